@@ -48,7 +48,6 @@ export const enLabs = {
   "lock.verdict.over": "All clients have exited",
   "lock.verdict.went-wrong": "Two clients claimed the lock at once",
   "lock.went-wrong.more": "{first} and {second}, for {span}: {damage}.",
-  "lock.verdict.waiting": { one: "1 client waits for it.", other: "{count} clients wait for it." },
   "lock.verdict.unwanted": "No client waits for it.",
   "lock.verdict.deceived": "{id} thinks it holds the lock, but does not",
   "lock.verdict.deceived.taken": "The servers have granted it to another client.",

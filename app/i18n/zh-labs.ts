@@ -48,7 +48,6 @@ export const zhLabs = {
   "lock.verdict.over": "所有客户端都已结束",
   "lock.verdict.went-wrong": "曾有两个客户端都认为锁在自己手里",
   "lock.went-wrong.more": "{first} 与 {second}，历时 {span}：{damage}。",
-  "lock.verdict.waiting": { other: "{count} 个客户端在等待它。" },
   "lock.verdict.unwanted": "没有人在等待它。",
   "lock.verdict.deceived": "{id} 以为自己持有锁，其实没有",
   "lock.verdict.deceived.taken": "在服务器看来，锁属于别人。",

@@ -3,12 +3,12 @@ import { range } from "d3-array";
 import { type Both, both, type Micros } from "../../../engine/index.ts";
 import type { ForkComparison } from "../../../engine/replay.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
-import type { StoryBand } from "../../views/story/timeline/lane.ts";
+import type { TimelineBand } from "../../views/stage/timeline/lane.ts";
 import type { BranchStrings } from "./messages.ts";
 
 export interface ForkedLane {
   readonly name: string;
-  readonly bands: Both<readonly StoryBand[]>;
+  readonly bands: Both<readonly TimelineBand[]>;
   /** Null if the lane never diverges. */
   readonly forksAt: Micros | null;
 }
@@ -25,9 +25,9 @@ export function forkedLanes({ replays, to }: ForkComparison, strings: BranchStri
   });
 }
 
-const keyOf = ({ kind, from, label }: StoryBand): string => `${kind} ${from} ${label}`;
+const keyOf = ({ kind, from, label }: TimelineBand): string => `${kind} ${from} ${label}`;
 
-function agreeUntil(bands: readonly StoryBand[], others: readonly StoryBand[]): Micros {
+function agreeUntil(bands: readonly TimelineBand[], others: readonly TimelineBand[]): Micros {
   const twins = new Map(others.map((band) => [keyOf(band), band]));
   return bands.reduce(
     (first, band) => Math.min(first, divergesAt(band, twins.get(keyOf(band)))),
@@ -35,7 +35,7 @@ function agreeUntil(bands: readonly StoryBand[], others: readonly StoryBand[]): 
   );
 }
 
-function divergesAt({ from, to, fill }: StoryBand, twin: StoryBand | undefined): Micros {
+function divergesAt({ from, to, fill }: TimelineBand, twin: TimelineBand | undefined): Micros {
   if (twin === undefined) return from;
   const end = Math.min(to, twin.to);
   const drained =
@@ -50,7 +50,7 @@ function divergesAt({ from, to, fill }: StoryBand, twin: StoryBand | undefined):
 export function rowsOf(lanes: readonly ForkedLane[]) {
   return lanes.flatMap(({ name, bands }) => {
     const ends = both(bands, (all) => new Map(all.map((band) => [keyOf(band), band.to])));
-    const isShared = (band: StoryBand): boolean => ends.every((end) => end.get(keyOf(band)) === band.to);
+    const isShared = (band: TimelineBand): boolean => ends.every((end) => end.get(keyOf(band)) === band.to);
     const own = both(bands, (all, side) =>
       all.filter((band) => !isShared(band)).map((band) => ({ ...band, name, side })),
     );

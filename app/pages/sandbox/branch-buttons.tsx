@@ -1,5 +1,4 @@
 /** The buttons under the sandbox's stage that open other branches, and offer "What if" branches when a story ends. */
-import { Suspense } from "react";
 import { MESSAGES } from "../../features/branches/messages.ts";
 import WhatIfButtons from "../../features/branches/what-if-buttons.tsx";
 import { useMessages } from "../../i18n/store.ts";
@@ -17,7 +16,7 @@ export default function SandboxBranches() {
     <>
       <WhatIfButtons />
       {count > 0 ? <Button onClick={() => playback.compare(count - 1)}>{strings.others(count)}</Button> : null}
-      <Suspense fallback={null}>{compared === undefined ? null : <BranchesDialog compared={compared} />}</Suspense>
+      {compared === undefined ? null : <BranchesDialog compared={compared} />}
     </>
   );
 }

@@ -1,5 +1,4 @@
 /** The etcd sandbox: the console beside the store. The gateway's page is the same, with external clients. */
-import { Suspense } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
@@ -57,9 +56,7 @@ export default function EtcdPage() {
       controls={
         <>
           {hasExternalClients ? <ExternalHeadline /> : <StoreHeadline />}
-          <Suspense>
-            <ConsolePanel />
-          </Suspense>
+          <ConsolePanel />
           <TryNext />
         </>
       }

@@ -1,5 +1,5 @@
 /** The layout of every sandbox: controls on the left, the subject and its timeline on the right, and a drawer. */
-import { type ReactNode, Suspense, useCallback, useState } from "react";
+import { type ReactNode, useCallback, useState } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useRunState, useStarted, useView } from "../../playback/live/use.ts";
 import { mayNeedRecovery, runsRaft, subjectOf } from "../../playback/store/selectors.ts";
@@ -68,11 +68,9 @@ export function Frame({ controls, subject, lanes, panels: own }: Props) {
                   ← {messages.collapse[kind]}
                 </Button>
               ) : null}
-              <Suspense>
-                {hasDisabledRules ? <DisabledRulesBanner /> : null}
-                {needsRecovery ? <Problems onTab={show} /> : null}
-              </Suspense>
-              <Suspense>{started ? <Branches /> : null}</Suspense>
+              {hasDisabledRules ? <DisabledRulesBanner /> : null}
+              {needsRecovery ? <Problems onTab={show} /> : null}
+              {started ? <Branches /> : null}
             </div>
             <div className={css["subject"]}>
               {showsLog ? <RaftSubject /> : subject}
@@ -81,21 +79,19 @@ export function Frame({ controls, subject, lanes, panels: own }: Props) {
             <div className={css["time"]}>
               <div className={css["transport"]}>
                 <Transport />
-                <Suspense>{started ? <WhySuggestion /> : null}</Suspense>
+                {started ? <WhySuggestion /> : null}
               </div>
               <LatestEvents />
               <div className={css["timeline"]}>
-                <Suspense>
-                  {started ? <Timeline lanes={isExpanded ? raftLanes : lanes} Branches={BranchStrip} /> : null}
-                </Suspense>
+                {started ? <Timeline lanes={isExpanded ? raftLanes : lanes} Branches={BranchStrip} /> : null}
               </div>
             </div>
           </div>
-          <Suspense>{started ? <Announcer /> : null}</Suspense>
+          {started ? <Announcer /> : null}
         </main>
         <OpenMenu onWrite={kind === "raft" ? () => show("write") : undefined} />
         <Drawer panels={panels} />
-        <Suspense>{help ? <HelpDialog keys={keys} onKeys={setKeys} onClose={() => setHelp(false)} /> : null}</Suspense>
+        {help ? <HelpDialog keys={keys} onKeys={setKeys} onClose={() => setHelp(false)} /> : null}
       </div>
     </ShowPanel>
   );

@@ -1,5 +1,5 @@
 /** The sandbox's header: navigation, the drawers, reset, sharing, theme, help and language. */
-import { Suspense, useState } from "react";
+import { useState } from "react";
 import { create } from "zustand";
 import { otherLang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
@@ -125,9 +125,7 @@ export function Header({ onHelp }: Props) {
           </button>
         </div>
       </div>
-      <Suspense>
-        {dialog && <ShareDialog what={dialog} onOpenFile={openFile} onClose={() => setDialog(null)} />}
-      </Suspense>
+      {dialog && <ShareDialog what={dialog} onOpenFile={openFile} onClose={() => setDialog(null)} />}
     </header>
   );
 }

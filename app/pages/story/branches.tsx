@@ -1,5 +1,5 @@
 /** The story page's branch buttons and comparison. Both load on demand. */
-import { type ComponentType, lazy, Suspense, useEffect } from "react";
+import { type ComponentType, lazy, useEffect } from "react";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 
 /** If they cannot be loaded, the buttons are left out. */
@@ -22,5 +22,5 @@ function LoadFailed() {
 
 export function BranchButtons() {
   const isDue = usePlaybackValue((playback) => playback.position().isOver || playback.info().isEdited);
-  return <Suspense>{isDue ? <WhatIfButtons /> : null}</Suspense>;
+  return isDue ? <WhatIfButtons /> : null;
 }

@@ -1,6 +1,6 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
 import { NARRATED_STORIES } from "virtual:stories";
-import { Suspense, useEffect } from "react";
+import { useEffect } from "react";
 import { topicAndTitle } from "../../i18n/messages.ts";
 import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
@@ -28,9 +28,7 @@ export function StoryPage() {
       <Header />
       <main className={css["story"]}>
         <h1>{strings.of(heading)}</h1>
-        <Suspense>
-          {compared === undefined ? <Stage /> : <InlineComparison key={compared} branch={compared} />}
-        </Suspense>
+        {compared === undefined ? <Stage /> : <InlineComparison key={compared} branch={compared} />}
         <div className={css["words"]}>
           <SceneList />
           <BranchButtons />

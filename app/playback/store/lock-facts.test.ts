@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { LabClientView, LabView, ProcessId, QueuePlace } from "../../../engine/index.ts";
-import { letterOf, rowsOf, verdictOf, waitingCount } from "./lock-facts.ts";
+import { letterOf, rowsOf, verdictOf, waitersOf } from "./lock-facts.ts";
 import { labClientView, labView } from "./testing.ts";
 
 const place = (identity: string, owner: string, watches: string | null = null): QueuePlace => ({
@@ -71,12 +71,12 @@ describe("the lock's summary", () => {
   it("names the holder when the client and the servers agree", () => {
     const said = lab([believer, labClientView("c2"), labClientView("c3", { state: "acquiring" })], [place("a", "c1")]);
     expect(verdictOf(said)).toEqual({ is: "holds", id: "c1" });
-    expect(waitingCount(said)).toBe(2);
+    expect(waitersOf(said).waiters).toHaveLength(2);
   });
 
   it("a paused client still waits, and a crashed one does not", () => {
     const others = [labClientView("c2", { liveness: "paused" }), labClientView("c3", { liveness: "crashed" })];
-    expect(waitingCount(lab([believer, ...others], [place("a", "c1")]))).toBe(1);
+    expect(waitersOf(lab([believer, ...others], [place("a", "c1")])).waiters).toHaveLength(1);
   });
 
   it("a paused holder still holds the lock, and a client whose belief the servers do not share is mistaken", () => {
@@ -95,10 +95,10 @@ describe("the lock's summary", () => {
     expect(verdictOf(lab([crashed], [place("a", "c1")]))).toEqual({ is: "dead", id: "c1" });
     const unaware = lab([labClientView("c1")], [place("a", "c1")]);
     expect(verdictOf(unaware)).toEqual({ is: "unaware", id: "c1" });
-    expect(waitingCount(unaware)).toBe(0);
+    expect(waitersOf(unaware).waiters).toHaveLength(0);
     const another = labClientView("c1", { identity: "b" });
     expect(verdictOf(lab([another], [place("a", "c1")]))).toEqual({ is: "left", id: "c1" });
-    expect(waitingCount(lab([another], [place("a", "c1"), place("b", "c1")]))).toBe(1);
+    expect(waitersOf(lab([another], [place("a", "c1"), place("b", "c1")])).waiters).toHaveLength(1);
     const gone = labClientView("c1", { state: "gave-up" });
     expect(verdictOf(lab([gone], [place("a", "c1")]))).toEqual({ is: "left", id: "c1" });
     const typed = labClientView("c1", { program: "redis-by-hand", state: "done" });

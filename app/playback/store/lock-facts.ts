@@ -204,8 +204,6 @@ export function waitersOf(lab: LabView): { readonly waiters: readonly ProcessId[
   };
 }
 
-export const waitingCount = (lab: LabView): number => waitersOf(lab).waiters.length;
-
 /** The remaining fraction of a lease, from 1 to 0. It is 1 if there is no expiry. */
 export function levelAt({ expiresAt, span }: Pick<QueuePlace, "expiresAt" | "span">, at: number): number {
   return expiresAt === null || span === null ? 1 : Math.max(0, Math.min(1, (expiresAt - at) / Math.max(1, span)));

@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useMemo, useRef } from "react";
+import { useEffect, useMemo, useRef } from "react";
 import type { Flight } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunId } from "../../playback/live/use.ts";
@@ -82,7 +82,7 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
         role="img"
         aria-label={language.text("stage.canvas")}
       />
-      <Suspense fallback={null}>{pointedAt === null ? null : <FlightTip id={pointedAt} layout={layout} />}</Suspense>
+      {pointedAt === null ? null : <FlightTip id={pointedAt} layout={layout} />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { memo, Suspense } from "react";
+import { memo } from "react";
 import { isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { memberIds } from "../../playback/store/selectors.ts";
@@ -74,7 +74,7 @@ export const Links = memo(function Links({ layout, marked }: Props) {
           const { a, b } = lane(from, to, 0);
           return <line key={connection} className={css["connection"]} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
         })}
-      <Suspense fallback={null}>{anySlow ? <SlowMarks layout={layout} /> : null}</Suspense>
+      {anySlow ? <SlowMarks layout={layout} /> : null}
     </g>
   );
 });
@@ -96,9 +96,7 @@ const Link = memo(function Link({ from, to, scale, forth, back, down, marked, cr
   if (forth && back) return <line className={css["link"]} {...data} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
   return (
     <g className={css["cut"]} {...data}>
-      <Suspense fallback={null}>
-        <CutLink {...{ a, b, scale, crossed }} open={forth ? "forth" : back ? "back" : null} />
-      </Suspense>
+      <CutLink {...{ a, b, scale, crossed }} open={forth ? "forth" : back ? "back" : null} />
     </g>
   );
 });

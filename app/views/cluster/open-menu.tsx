@@ -1,4 +1,3 @@
-import { Suspense } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
 import { useRunId } from "../../playback/live/use.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
@@ -21,14 +20,12 @@ export function OpenMenu({ onWrite }: { readonly onWrite?: (() => void) | undefi
     onWrite?.();
   };
   return (
-    <Suspense>
-      <ProcessMenu
-        key={member}
-        id={member}
-        {...at}
-        onClose={() => interaction.setState({ menu: null })}
-        onWrite={onWrite === undefined ? null : writeAt}
-      />
-    </Suspense>
+    <ProcessMenu
+      key={member}
+      id={member}
+      {...at}
+      onClose={() => interaction.setState({ menu: null })}
+      onWrite={onWrite === undefined ? null : writeAt}
+    />
   );
 }

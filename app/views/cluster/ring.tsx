@@ -2,7 +2,7 @@
  * A live run's cluster on a ring, with its links and partitions. Messages are on a canvas that is drawn each frame
  * outside React. Drawing a path on the ring partitions members or cuts links.
  */
-import { type PointerEvent, Suspense, useCallback, useMemo, useRef, useState } from "react";
+import { type PointerEvent, useCallback, useMemo, useRef, useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunId, useRunState, useView } from "../../playback/live/use.ts";
@@ -77,7 +77,7 @@ export function Ring() {
     >
       {layout === null ? null : (
         <>
-          <Suspense>{layout.grounds.length === 0 ? null : <PartitionAreas layout={layout} />}</Suspense>
+          {layout.grounds.length === 0 ? null : <PartitionAreas layout={layout} />}
           <svg className={css["layer"]} width={layout.width} height={layout.height} aria-hidden>
             <Links layout={layout} marked={gesture !== undefined && "pairs" in gesture ? gesture.pairs : []} />
           </svg>
@@ -97,7 +97,7 @@ export function Ring() {
             {tiles.map((id) => (
               <Tile key={id} id={id} layout={layout} />
             ))}
-            <Suspense>{hasConsole ? <RequestMarks layout={layout} /> : null}</Suspense>
+            {hasConsole ? <RequestMarks layout={layout} /> : null}
             {stroke === null ? null : (
               <polyline
                 className={css["stroke"]}
@@ -115,12 +115,10 @@ export function Ring() {
             : text(gesture.is === "cut" ? "stage.cuts" : "stage.mends", { count: gesture.pairs.length })}
         </p>
       )}
-      <Suspense>
-        {started ? <StageSummary /> : null}
-        {opened === null ? null : (
-          <FlightPopover {...opened} onClose={() => interaction.setState({ opened: null, pointedAt: null })} />
-        )}
-      </Suspense>
+      {started ? <StageSummary /> : null}
+      {opened === null ? null : (
+        <FlightPopover {...opened} onClose={() => interaction.setState({ opened: null, pointedAt: null })} />
+      )}
     </section>
   );
 }

@@ -1,4 +1,4 @@
-import { Suspense, useState } from "react";
+import { useState } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { leaderKind, leaderOrPrimary } from "../../playback/store/selectors.ts";
@@ -32,11 +32,7 @@ export default function StageTools() {
           {text("stage.heal")}
         </Button>
       )}
-      {splitting ? (
-        <Suspense fallback={null}>
-          <PartitionDialog onClose={() => setSplitting(false)} />
-        </Suspense>
-      ) : null}
+      {splitting ? <PartitionDialog onClose={() => setSplitting(false)} /> : null}
     </div>
   );
 }

@@ -4,14 +4,8 @@ import { useThrottled } from "../../playback/live/use-throttled.ts";
 import { type Position, positionOf, type Question, questionOf } from "./position.ts";
 import { useSession } from "./session.ts";
 
-/** Throttles a value during playback only, so that a step shows at once. */
-export function useReadable<T>(value: T): T {
-  const throttled = useThrottled(value);
-  return useRunState((state) => state.playing) ? throttled : value;
-}
-
 export function useClients(): readonly LabClientView[] | undefined {
-  return useReadable(useView((view) => view.lab?.clients));
+  return useThrottled(useView((view) => view.lab?.clients));
 }
 
 export function usePositionOf(): (client: LabClientView) => Position {

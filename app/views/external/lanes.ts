@@ -1,7 +1,7 @@
 /** A timeline lane for each external client, with the locks that it waited for, held or lost. */
 import type { ClaimView, Micros } from "../../../engine/index.ts";
 import { drainingFill } from "../store/lanes.ts";
-import type { StoryBand } from "../story/timeline/lane.ts";
+import type { TimelineBand } from "../stage/timeline/lane.ts";
 import { faultBands, type LaneSource } from "../timeline/live-lanes.ts";
 import { EXTERNAL_MESSAGES, type ExternalStrings } from "./messages.ts";
 
@@ -32,12 +32,18 @@ function abbreviate(name: string): string {
   return name.length > 7 ? `${name.slice(0, 4)}…${name.slice(-2).trim()}` : name;
 }
 
-function claimBands(claim: ClaimView, end: Micros, { endings }: ExternalStrings): StoryBand[] {
+function claimBands(claim: ClaimView, end: Micros, { endings }: ExternalStrings): TimelineBand[] {
   const { lock, askedAt, heldAt, goneAt, finishedAt, ending, counts, isStuck } = claim;
   const to = goneAt ?? end;
-  const waits: StoryBand = { kind: "waits", from: askedAt, to: heldAt ?? to, label: "" };
+  const waits: TimelineBand = { kind: "waits", from: askedAt, to: heldAt ?? to, label: "" };
   if (heldAt === null) return [waits];
-  const holds: StoryBand = { kind: "holds", from: heldAt, to, label: lock, fill: drainingFill(isStuck ? [] : counts) };
+  const holds: TimelineBand = {
+    kind: "holds",
+    from: heldAt,
+    to,
+    label: lock,
+    fill: drainingFill(isStuck ? [] : counts),
+  };
   if (goneAt === null || goneAt === finishedAt) return [waits, holds];
   return [waits, holds, { kind: "wrong", from: goneAt, to: finishedAt ?? end, label: endings[ending ?? "expired"] }];
 }

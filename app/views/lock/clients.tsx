@@ -1,5 +1,5 @@
 /** The sandbox's clients: the shared card with a menu, a position and fault buttons, and the tiles of a crowd. */
-import { Suspense, useState } from "react";
+import { useState } from "react";
 import { clientName, type Command, isDown, type LabView, linkKey, type ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
@@ -100,9 +100,7 @@ export function Client({ lab, row, terms, isNamed }: CardProps) {
           ? action(messages.heal, { type: "mend", links: cut })
           : action(messages.partition, { type: "cut", links })}
       </div>
-      <Suspense>
-        {menuAt && <ProcessMenu id={id} {...menuAt} onClose={() => setMenuAt(null)} onWrite={null} />}
-      </Suspense>
+      {menuAt && <ProcessMenu id={id} {...menuAt} onClose={() => setMenuAt(null)} onWrite={null} />}
     </ClientCard>
   );
 }

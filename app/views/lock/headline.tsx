@@ -15,6 +15,7 @@ import { NAMED_MAX } from "./card-model.ts";
 import css from "./headline.module.css";
 import { LOCK_MESSAGES } from "./messages.ts";
 import { type LockSummary, lockSummarySelector } from "./summary.ts";
+import { useThrottled } from "../../playback/live/use-throttled.ts";
 
 /** A story in which two holders both write to the resource, and the same story with fencing. */
 const LOST_UPDATE_STORY = "pause-open-write";
@@ -26,8 +27,9 @@ const LINE_LENGTH = 24;
 export function LockHeadline() {
   const language = useLanguage();
   const player = usePlayer();
-  const summary = useRunState(useMemo(() => lockSummarySelector(), []));
-  const over = summary?.verdict.is === "over";
+  const latest = useRunState(useMemo(() => lockSummarySelector(), []));
+  const summary = useThrottled(latest);
+  const over = latest?.verdict.is === "over";
   useEffect(() => {
     if (over) player.pause();
   }, [over, player]);

@@ -2,7 +2,7 @@
 import { clientName, type Hold, type LabView, type Micros, type ProcessId, type Wait } from "../../../engine/index.ts";
 import { levelAt } from "../../playback/store/lock-facts.ts";
 import type { Fill } from "../../shared/draw/lanes.ts";
-import type { StoryBand, StoryLane } from "../story/timeline/lane.ts";
+import type { TimelineBand, TimelineLane } from "../stage/timeline/lane.ts";
 import { clusterLane, faultBands, type LaneSource, networkLanes } from "../timeline/live-lanes.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
 
@@ -17,7 +17,7 @@ export const lockLanes: LaneSource = (run, end, language) => {
     ...lab.held.map((hold) => ({ client: hold.client, band: heldBand(hold, end) })),
     ...beliefsOf(lab, end).map(({ client, from, to, isTrue }) => {
       const label = isCrowd ? clientName(client ?? "") : isTrue ? messages.holdsLock : messages.stale;
-      return { client, band: { kind: isTrue ? "holds" : "wrong", from, to, label } satisfies StoryBand };
+      return { client, band: { kind: isTrue ? "holds" : "wrong", from, to, label } satisfies TimelineBand };
     }),
   ];
   const writes = (lab.resource?.writes ?? []).flatMap(({ client, at, taken, lostUpdate }) =>
@@ -30,26 +30,26 @@ export const lockLanes: LaneSource = (run, end, language) => {
             from: at,
             to: at + 1,
             label: taken ? messages.staleWrite : messages.refusedWrite,
-          } satisfies StoryBand,
+          } satisfies TimelineBand,
         },
   );
   const expiries = lab.held.flatMap(({ client, to, expired }) =>
     expired === true && to !== null
-      ? { client, band: { kind: "refused", from: to, to: to + 1, label: messages.expired } satisfies StoryBand }
+      ? { client, band: { kind: "refused", from: to, to: to + 1, label: messages.expired } satisfies TimelineBand }
       : [],
   );
   const waits = isCrowd
     ? []
     : waitsOf(lab, end).map(({ client, from, to, holder, isNext }) => {
         const label = isNext && holder !== null ? messages.waitsForLane(clientName(holder)) : messages.queued;
-        return { client, band: { kind: "waits", from, to, label } satisfies StoryBand };
+        return { client, band: { kind: "waits", from, to, label } satisfies TimelineBand };
       });
   const bands = [...waits, ...holds, ...expiries, ...writes];
   const lane = (
     name: string,
     keep: (one: (typeof bands)[number]) => boolean,
-    under: readonly StoryBand[] = [],
-  ): StoryLane => ({
+    under: readonly TimelineBand[] = [],
+  ): TimelineLane => ({
     name,
     bands: [...bands.filter(keep).map(({ band }) => band), ...under],
     main: true,
@@ -66,7 +66,7 @@ export const lockLanes: LaneSource = (run, end, language) => {
 };
 
 /** The servers' side of a hold has no outline. Its fill is the lease that remains. */
-function heldBand(hold: Hold, end: Micros): StoryBand {
+function heldBand(hold: Hold, end: Micros): TimelineBand {
   return { kind: "unaware", from: hold.from, to: hold.to ?? end, label: "", fill: leaseFill(hold) };
 }
 

@@ -6,7 +6,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
 import { fileAfter } from "../stage/lock/model.ts";
 import { SharedFile } from "../stage/lock/shared-file.tsx";
 import { STORY_MESSAGES } from "../story/messages.ts";
@@ -50,6 +50,7 @@ interface InvariantProps {
 export function Invariant({ lab, config, resource }: InvariantProps) {
   const messages = useMessages(LOCK_MESSAGES);
   const show = use(ShowPanel);
+  const hasDrawers = use(HasDrawers);
   const canPause = config.params.writes.length > 0 && (lab.queue[0]?.expiresAt ?? null) !== null;
   const step = staleWriteStep(lab, canPause);
   const { lostUpdates } = resource;
@@ -62,6 +63,7 @@ export function Invariant({ lab, config, resource }: InvariantProps) {
         className={css["invariant"]}
         data-violated={lostUpdates > 0 ? "" : undefined}
         aria-label={verdict}
+        disabled={!hasDrawers}
         onClick={() => show("history")}
       >
         <span data-long>{verdict}</span>

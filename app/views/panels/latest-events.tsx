@@ -1,4 +1,3 @@
-import { Suspense } from "react";
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { originOf, playingOf } from "../../playback/store/selectors.ts";
@@ -36,9 +35,7 @@ export default function LatestEvents() {
       {shown !== null ? (
         <p>
           <time>{number((shown.at - origin) / SECOND, 3)}</time>
-          <Suspense fallback={null}>
-            <ViolationLine violation={shown} />
-          </Suspense>
+          <ViolationLine violation={shown} />
         </p>
       ) : note === undefined ? (
         <p>{text(isRaftStarting ? "latest.raft-start" : "latest.none")}</p>

@@ -1,4 +1,3 @@
-import { Suspense } from "react";
 import { refusalOrGoalOf } from "../../playback/store/selectors.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
@@ -12,12 +11,8 @@ export function Notices() {
   const problems = useRunState((state) => state.problems);
   return (
     <div className={css["notices"]}>
-      <div role="status">
-        <Suspense fallback={null}>{notice === null ? null : <NoticeList shown={notice} />}</Suspense>
-      </div>
-      <div role="alert">
-        <Suspense fallback={null}>{problems.length === 0 ? null : <NoticeList shown={problems} />}</Suspense>
-      </div>
+      <div role="status">{notice === null ? null : <NoticeList shown={notice} />}</div>
+      <div role="alert">{problems.length === 0 ? null : <NoticeList shown={problems} />}</div>
     </div>
   );
 }

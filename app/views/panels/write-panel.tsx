@@ -1,4 +1,4 @@
-import { type FormEvent, Suspense, useEffect, useRef, useState } from "react";
+import { type FormEvent, useEffect, useRef, useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunId } from "../../playback/live/use.ts";
@@ -126,7 +126,7 @@ export default function WritePanel() {
           {text("read.send")}
         </Button>
       </form>
-      <Suspense fallback={null}>{isEmpty ? null : <WriteResults clients={clients} members={members} />}</Suspense>
+      {isEmpty ? null : <WriteResults clients={clients} members={members} />}
     </section>
   );
 }

@@ -2,7 +2,7 @@ import type { Micros, ProcessId, WriteView } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { FRAME_MESSAGES } from "../sandbox/messages.ts";
-import type { StoryBand, StoryLane } from "../story/timeline/lane.ts";
+import type { TimelineBand, TimelineLane } from "../stage/timeline/lane.ts";
 import { faultBands, type LaneSource, networkLanes } from "../timeline/live-lanes.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
@@ -17,8 +17,8 @@ export const raftLanes: LaneSource = (run, end, language) => [
   ...networkLanes(run, end, language),
 ];
 
-function electionBands({ leaderships, candidacies }: Mirror, id: ProcessId, end: Micros, lang: Lang): StoryBand[] {
-  const elections = candidacies.flatMap(({ candidate, from, to, pre, votes }): StoryBand[] => {
+function electionBands({ leaderships, candidacies }: Mirror, id: ProcessId, end: Micros, lang: Lang): TimelineBand[] {
+  const elections = candidacies.flatMap(({ candidate, from, to, pre, votes }): TimelineBand[] => {
     if (candidate === id) return [{ kind: "asks", from, to: to ?? end, label: RAFT_MESSAGES[lang].candidate(pre) }];
     const vote = votes[id];
     if (vote === undefined || vote.answer === "ignored") return [];
@@ -27,7 +27,7 @@ function electionBands({ leaderships, candidacies }: Mirror, id: ProcessId, end:
   const terms = leaderships
     .filter(({ leader }) => leader === id)
     .map(
-      ({ from, to, term }): StoryBand => ({
+      ({ from, to, term }): TimelineBand => ({
         kind: "leads",
         from,
         to: to ?? end,
@@ -37,7 +37,7 @@ function electionBands({ leaderships, candidacies }: Mirror, id: ProcessId, end:
   return [...elections, ...terms];
 }
 
-const WRITE_KINDS: Readonly<Record<WriteView["outcome"], StoryBand["kind"]>> = {
+const WRITE_KINDS: Readonly<Record<WriteView["outcome"], TimelineBand["kind"]>> = {
   done: "committed",
   pending: "pending",
   unknown: "pending",
@@ -45,7 +45,7 @@ const WRITE_KINDS: Readonly<Record<WriteView["outcome"], StoryBand["kind"]>> = {
 };
 
 /** A write's band extends to the next write, to make room for its label. */
-function writeLanes({ clients }: Mirror, end: Micros, lang: Lang): StoryLane[] {
+function writeLanes({ clients }: Mirror, end: Micros, lang: Lang): TimelineLane[] {
   const writes = [...clients.values()].flatMap((client) => client.writes).toSorted((a, b) => a.askedAt - b.askedAt);
   const bands = writes.map(({ outcome, askedAt, value }, i) => ({
     kind: WRITE_KINDS[outcome],

@@ -7,9 +7,9 @@ import { leaderId } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Range } from "../../shared/ui/field.tsx";
 import { usePalette } from "../../shared/ui/palette.ts";
-import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
-import { RulesLight } from "../panels/rules-light.tsx";
+import { InvariantStatus } from "../panels/invariant-status.tsx";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { LogGrid, LogLegend } from "../stage/log/log-grid.tsx";
 import type { LogCursor } from "../stage/log/model.ts";
@@ -50,6 +50,7 @@ export function LiveLog() {
   const { text } = language;
   const messages = useMessages(RAFT_MESSAGES);
   const showPanel = use(ShowPanel);
+  const hasDrawers = use(HasDrawers);
   const player = usePlayer();
   const askWhy = useAskWhy();
   const view = useThrottledView();
@@ -138,9 +139,13 @@ export function LiveLog() {
         <LogTable />
       </div>
       <LogLegend>
-        <Button look="quiet" onClick={() => showPanel("rules")}>
-          <RulesLight />
-        </Button>
+        {hasDrawers ? (
+          <Button look="quiet" onClick={() => showPanel("rules")}>
+            <InvariantStatus />
+          </Button>
+        ) : (
+          <InvariantStatus />
+        )}
       </LogLegend>
     </div>
   );

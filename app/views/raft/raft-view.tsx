@@ -1,5 +1,5 @@
 /** The two columns of the Raft view. The etcd and lock sandboxes show it when their cluster is expanded. */
-import { Suspense, useMemo } from "react";
+import { useMemo } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState, useView } from "../../playback/live/use.ts";
@@ -34,9 +34,7 @@ export function RaftControls() {
       </div>
       {isRaft ? <VoteTally /> : null}
       <div className={css["tools"]}>
-        <Suspense>
-          <StageTools />
-        </Suspense>
+        <StageTools />
       </div>
       <p className={css["hint"]}>{isRaft ? messages[isTouch ? "touchHint" : "hint"] : messages.serverHint}</p>
     </>
@@ -57,7 +55,7 @@ export function RaftHeadline() {
         {useThrottled(details)}
         {isPast ? ` · ${language.text("head.past")}` : null}
       </Headline>
-      <Suspense>{head.absent ? <Unstarted /> : null}</Suspense>
+      {head.absent ? <Unstarted /> : null}
     </div>
   );
 }

@@ -5,7 +5,7 @@ import type { Mirror } from "../../playback/store/mirror.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 import { clientIds, leaderId } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
 import { headlineSelector } from "../cluster/headline.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
@@ -20,6 +20,7 @@ export function WriteButton() {
   const messages = useMessages(RAFT_MESSAGES);
   const player = usePlayer();
   const show = use(ShowPanel);
+  const hasDrawers = use(HasDrawers);
   const [client] = useView(clientIds);
   const leader = useView(leaderId);
   const { status } = useView(useMemo(() => headlineSelector(), []));
@@ -40,9 +41,11 @@ export function WriteButton() {
       <Button look="solid" disabled={client === undefined} onClick={write}>
         {messages.write(value)}
       </Button>
-      <Button look="quiet" square aria-label={messages.moreWrites} onClick={() => show("write")}>
-        …
-      </Button>
+      {hasDrawers ? (
+        <Button look="quiet" square aria-label={messages.moreWrites} onClick={() => show("write")}>
+          …
+        </Button>
+      ) : null}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
-import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
 import { linksOf } from "../cluster/gesture.ts";
 import { useConsole } from "../panels/etcd/use-console.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
@@ -31,6 +31,7 @@ export default function ClientMenu({ target: { client, lease, name, element, byK
   const player = usePlayer();
   const console = useConsole();
   const show = use(ShowPanel);
+  const hasDrawers = use(HasDrawers);
   const view = useThrottledView();
   const { etcd } = view;
   const faults = etcd !== null && client !== null && isSimulatedClient(etcd, client) ? faultsFor(view, client) : [];
@@ -45,7 +46,8 @@ export default function ClientMenu({ target: { client, lease, name, element, byK
       { id: "renew", title: menu.renew, separated: faults.length > 0, onSelect: () => console.run(renewLine(lease)) },
       { id: "revoke", title: menu.revoke, onSelect: () => console.run(`lease revoke ${lease}`) },
     );
-  entries.push({ id: "details", title: menu.details, onSelect: () => show(lease === null ? "watches" : "leases") });
+  if (hasDrawers)
+    entries.push({ id: "details", title: menu.details, onSelect: () => show(lease === null ? "watches" : "leases") });
   const { x, bottom } = element.getBoundingClientRect();
   return (
     <MenuAt {...{ entries, x, byKey, onClose }} y={bottom} label={menu.label(name)} title={name} returnTo={element} />

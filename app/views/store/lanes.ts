@@ -1,7 +1,7 @@
 /** The etcd sandbox's timeline: a lane for each client with its leases and faults, and then the cluster. */
 import type { LeaseSpan, Micros } from "../../../engine/index.ts";
 import type { Fill } from "../../shared/draw/lanes.ts";
-import type { StoryBand, StoryLane } from "../story/timeline/lane.ts";
+import type { TimelineBand, TimelineLane } from "../stage/timeline/lane.ts";
 import { faultBands, type LaneSource } from "../timeline/live-lanes.ts";
 import { clientLabel } from "../panels/etcd/client-label.ts";
 import { STORE_MESSAGES, type StoreStrings } from "./messages.ts";
@@ -22,7 +22,7 @@ export const clientLanes: LaneSource = (run, end, language) => {
   const { etcd } = run;
   if (etcd === null) return [];
   const spans = [...etcd.leaseSpans.values()];
-  return [...run.clients.keys()].sort().flatMap((id): StoryLane[] => {
+  return [...run.clients.keys()].sort().flatMap((id): TimelineLane[] => {
     if (etcd.programs?.has(id) === true) return [];
     const leases = leaseBands(
       spans.filter(({ client }) => client === id),
@@ -34,9 +34,15 @@ export const clientLanes: LaneSource = (run, end, language) => {
   });
 };
 
-function leaseBands(spans: readonly LeaseSpan[], end: Micros, { lease }: StoreStrings): StoryBand[] {
-  return spans.flatMap(({ from, to, isExpired, countdowns }, i): StoryBand[] => {
-    const band: StoryBand = { kind: "holds", from, to: to ?? end, label: lease.band, fill: drainingFill(countdowns) };
+function leaseBands(spans: readonly LeaseSpan[], end: Micros, { lease }: StoreStrings): TimelineBand[] {
+  return spans.flatMap(({ from, to, isExpired, countdowns }, i): TimelineBand[] => {
+    const band: TimelineBand = {
+      kind: "holds",
+      from,
+      to: to ?? end,
+      label: lease.band,
+      fill: drainingFill(countdowns),
+    };
     if (to === null || !isExpired) return [band];
     const until = Math.max(to + 1, spans[i + 1]?.from ?? end);
     return [band, { kind: "refused", from: to, to: until, label: lease.expiredBand }];

@@ -1,11 +1,11 @@
 /** The subject of the etcd sandbox: keys, leases and watches on one revision axis. */
-import { type ReactNode, Suspense, use, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, use, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { EtcdView } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
-import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import Unstarted from "../cluster/recovery/unstarted.tsx";
@@ -53,6 +53,11 @@ function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView 
   const language = useLanguage();
   const messages = useMessages(STORE_MESSAGES);
   const show = use(ShowPanel);
+  const hasDrawers = use(HasDrawers);
+  const showHistory = (key: string): void => {
+    useSelectedKey.setState({ key });
+    show("history");
+  };
   const [measure, size] = useSize();
   const { scale } = usePalette();
   const [query, setQuery] = useState("");
@@ -87,13 +92,10 @@ function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView 
         keysNote={omissions(etcd, rows, query, language)}
         watchesNote={watched.hidden > 0 && messages.moreWatches(watched.hidden)}
         scroller={scroller}
-        onKey={(key) => {
-          useSelectedKey.setState({ key });
-          show("history");
-        }}
+        {...(hasDrawers && { onKey: showHistory })}
         onCard={(card, element, byKey) => setMenu({ ...card, element, byKey })}
       />
-      <Suspense>{menu && <ClientMenu target={menu} onClose={() => setMenu(null)} />}</Suspense>
+      {menu && <ClientMenu target={menu} onClose={() => setMenu(null)} />}
     </div>
   );
 }

@@ -4,13 +4,13 @@ import type { Language } from "../../i18n/language.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { leaderKind } from "../../playback/store/selectors.ts";
 import { FRAME_MESSAGES } from "../sandbox/messages.ts";
-import type { StoryBand, StoryLane } from "../story/timeline/lane.ts";
+import type { TimelineBand, TimelineLane } from "../stage/timeline/lane.ts";
 
 /**
  * @param run the view at the furthest point simulated
  * @param end the time at which open bands end
  */
-export type LaneSource = (run: Mirror, end: Micros, language: Language) => readonly StoryLane[];
+export type LaneSource = (run: Mirror, end: Micros, language: Language) => readonly TimelineLane[];
 
 type FaultKind = "down" | "frozen" | "split";
 
@@ -36,13 +36,13 @@ function changeBy({ what, process, figures }: Note, id: ProcessId): Partial<Reco
 }
 
 /** The spans in which a process was down, paused, or cut off from the majority. */
-export function faultBands(run: Mirror, id: ProcessId, end: Micros, { find, lang }: Language): StoryBand[] {
+export function faultBands(run: Mirror, id: ProcessId, end: Micros, { find, lang }: Language): TimelineBand[] {
   // A client's restart is a scene, and is not among the faults.
   const restarts = run.members.has(id) ? [] : run.scenes.filter(({ what }) => what === "restarted");
   const faults = [...run.faults, ...restarts].toSorted((a, b) => a.event - b.event);
   const liveness = (run.lab?.clients.find((client) => client.id === id) ?? run.clients.get(id))?.liveness;
   return (["split", "frozen", "down"] as const).flatMap((kind) => {
-    const bands: StoryBand[] = [];
+    const bands: TimelineBand[] = [];
     let start: Note | null = null;
     const close = (from: Note, to: Micros): void => {
       const label = from.what === "partitioned" ? FRAME_MESSAGES[lang].partitioned : find(`fault.${from.what}`);
@@ -60,9 +60,9 @@ export function faultBands(run: Mirror, id: ProcessId, end: Micros, { find, lang
 }
 
 /** The faults that no process's lane shows, such as a cut link or a slow disk. Empty if there are none. */
-export function networkLanes({ faults }: Mirror, end: Micros, { find, lang }: Language): StoryLane[] {
+export function networkLanes({ faults }: Mirror, end: Micros, { find, lang }: Language): TimelineLane[] {
   const notes = faults.filter(({ what }) => !(what in CHANGES) && what !== "partitioned" && what !== "healed");
-  const bands = notes.map(({ what, at, means, process, figures }, i): StoryBand => {
+  const bands = notes.map(({ what, at, means, process, figures }, i): TimelineBand => {
     const subject = process ?? [figures["from"], figures["to"]].filter(Boolean).join(" → ");
     const label = `${subject} ${find(`fault.${what}`) ?? what}`.trim();
     return {
@@ -76,7 +76,7 @@ export function networkLanes({ faults }: Mirror, end: Micros, { find, lang }: La
 }
 
 /** One lane for all servers: which one leads or is the primary, and a cross at each crash or deleted lock. */
-export function clusterLane(run: Mirror, end: Micros, language: Language): StoryLane {
+export function clusterLane(run: Mirror, end: Micros, language: Language): TimelineLane {
   const { leadsNamed, primary } = FRAME_MESSAGES[language.lang];
   const spans =
     leaderKind(run) === "primary"
@@ -85,8 +85,8 @@ export function clusterLane(run: Mirror, end: Micros, language: Language): Story
   const crashes = run.memberIds
     .flatMap((id) => faultBands(run, id, end, language))
     .flatMap((band) => (band.kind === "down" ? { ...band, to: band.from + 1, label: "" } : []));
-  const leading = spans.map(({ from, to, label }): StoryBand => ({ kind: "leads", from, to: to ?? end, label }));
-  const marks = run.landmarks.flatMap(({ what, at }): StoryBand[] => {
+  const leading = spans.map(({ from, to, label }): TimelineBand => ({ kind: "leads", from, to: to ?? end, label }));
+  const marks = run.landmarks.flatMap(({ what, at }): TimelineBand[] => {
     const label = language.find(`timeline.${what}`);
     return label === null ? [] : [{ kind: "refused", from: at, to: at + 1, label }];
   });

@@ -1,15 +1,6 @@
 /** The sandbox's timeline: a lane per process, scene numbers, and a slider for seeking. */
 import { scaleLinear } from "d3-scale";
-import {
-  type ComponentType,
-  type KeyboardEvent,
-  memo,
-  type PointerEvent,
-  Suspense,
-  useEffect,
-  useMemo,
-  useRef,
-} from "react";
+import { type ComponentType, type KeyboardEvent, memo, type PointerEvent, useEffect, useMemo, useRef } from "react";
 import { type Micros, MS, type RunScene, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunId, useRunState } from "../../playback/live/use.ts";
@@ -21,7 +12,7 @@ import { throttle } from "../../shared/ui/throttle.ts";
 import { useThrottled } from "../../playback/live/use-throttled.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { useScenes, useSceneText } from "../panels/scenes/use-scenes.ts";
-import { LaneRows } from "../story/timeline/lane-rows.tsx";
+import { LaneRows } from "../stage/timeline/lane-rows.tsx";
 import type { LaneSource } from "./live-lanes.ts";
 import css from "./timeline.module.css";
 import { onePerPixel, spanFor, ticksFor } from "./scale.ts";
@@ -141,7 +132,7 @@ export default function Timeline({ lanes, Branches }: Props) {
           </div>
         </div>
       </div>
-      <Suspense fallback={null}>{forked ? <Branches {...{ x, width }} /> : null}</Suspense>
+      {forked ? <Branches {...{ x, width }} /> : null}
     </section>
   );
 }

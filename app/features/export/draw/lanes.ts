@@ -4,7 +4,7 @@ import type { Replay } from "../../../../engine/replay.ts";
 import { type LaneBand, layoutLane, type PlacedBand, type TimeAxis } from "../../../shared/draw/lanes.ts";
 import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { lanesOf } from "../../../views/story/timeline/bands.ts";
-import type { StoryLane } from "../../../views/story/timeline/lane.ts";
+import type { TimelineLane } from "../../../views/stage/timeline/lane.ts";
 import type { ColorToken } from "../../../shared/styles/color-tokens.ts";
 import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, widthOf } from "./text.ts";
@@ -149,10 +149,10 @@ export function drawPlayhead(style: DrawStyle, x: number, { y, height }: Pick<Re
   return [path(`M${x} ${y}v${height}`, stroke(style.ink)), circle(x, y, 3.5, style.ink)];
 }
 
-const laneCache = { en: new WeakMap<Replay, StoryLane[]>(), "zh-CN": new WeakMap<Replay, StoryLane[]>() };
+const laneCache = { en: new WeakMap<Replay, TimelineLane[]>(), "zh-CN": new WeakMap<Replay, TimelineLane[]>() };
 
 /** Cached, because lanes take longer than the rest of an image and the build draws each replay ten times. */
-export function cachedLanes(replay: Replay, { lang, strings }: DrawStyle): readonly StoryLane[] {
+export function cachedLanes(replay: Replay, { lang, strings }: DrawStyle): readonly TimelineLane[] {
   const lanes = laneCache[lang].get(replay) ?? lanesOf(replay, strings);
   laneCache[lang].set(replay, lanes);
   return lanes;

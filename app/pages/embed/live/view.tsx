@@ -1,4 +1,3 @@
-import { Suspense } from "react";
 import { dataUrlOf } from "../../../features/export/canvas.ts";
 import { lanesOfCase } from "../../../features/export/case.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
@@ -40,12 +39,10 @@ export function LiveView({ player, subject, show }: Props) {
     <RunIdContext value={player.runId}>
       <PlaybackProvider playback={player}>
         <Card>
-          <StageViewport grows>
-            <Suspense>{started || replays ? <Running /> : <Poster subject={subject} />}</Suspense>
-          </StageViewport>
+          <StageViewport grows>{started || replays ? <Running /> : <Poster subject={subject} />}</StageViewport>
           {useShows("caption") ? <Caption subject={subject} show={show} /> : null}
           <div className={css["bar"]}>
-            <Suspense>{transport ? <Transport /> : <PlayButton playing={playing} />}</Suspense>
+            {transport ? <Transport /> : <PlayButton playing={playing} />}
             <FullPageLink path={options.link?.replace(/^[^#]*#?/, "#") ?? `?${query || "sandbox"}`} />
           </div>
         </Card>
@@ -78,10 +75,8 @@ function Caption({ subject, show }: Omit<Props, "player">) {
   const broken = useRunState(() => show.status().violation);
   return (
     <div className={css["about"]}>
-      <Suspense>
-        {hasDisabledRules ? <DisabledRulesBanner /> : null}
-        {narrated ? <Why /> : <p>{about}</p>}
-      </Suspense>
+      {hasDisabledRules ? <DisabledRulesBanner /> : null}
+      {narrated ? <Why /> : <p>{about}</p>}
       <Stopped why={why}>
         <b>{broken ? `${embedStrings.broken} ${broken}` : verdict}</b>
       </Stopped>

@@ -14,10 +14,10 @@ import {
 } from "../../../../engine/replay.ts";
 import type { EN } from "../en.ts";
 import { labLanes } from "./lab-bands.ts";
-import type { StoryBand, StoryLane } from "./lane.ts";
+import type { TimelineBand, TimelineLane } from "../../stage/timeline/lane.ts";
 import { storeLanes } from "./store-lanes.ts";
 
-export function lanesOf(replay: Replay, strings: typeof EN): StoryLane[] {
+export function lanesOf(replay: Replay, strings: typeof EN): TimelineLane[] {
   const servers = replay.servers.map(({ id }, place) => ({
     name: id,
     bands: serverBands(replay, place, strings),
@@ -34,7 +34,7 @@ export function lanesOf(replay: Replay, strings: typeof EN): StoryLane[] {
   return labLanes(replay, strings, raft);
 }
 
-function serverBands(replay: Replay, place: number, strings: typeof EN): StoryBand[] {
+function serverBands(replay: Replay, place: number, strings: typeof EN): TimelineBand[] {
   const track = instantsOf(replay).map((at) => [at, serversAt(replay, at)[place] as ServerSnapshot] as const);
   const kindOf = (server: ServerSnapshot, at: Micros) => {
     if (isDown(server.liveness)) return "down";

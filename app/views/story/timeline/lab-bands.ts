@@ -16,10 +16,10 @@ import {
 import type { StoryText } from "../en.ts";
 import { observedText, stringsFor } from "../stage/card-text.ts";
 import { leaseFraction } from "../stage/file-state.ts";
-import type { StoryBand, StoryLane } from "./lane.ts";
+import type { TimelineBand, TimelineLane } from "../../stage/timeline/lane.ts";
 
 /** @param servers the lane with the servers' elections and crashes */
-export function labLanes(replay: Replay, defaults: StoryText, servers: StoryLane): StoryLane[] {
+export function labLanes(replay: Replay, defaults: StoryText, servers: TimelineLane): TimelineLane[] {
   const strings = stringsFor(defaults, replay);
   const thin = replay.programs.length > CARDS_MAX;
   const programs = replay.programs.map((program) => ({
@@ -49,7 +49,7 @@ export function labLanes(replay: Replay, defaults: StoryText, servers: StoryLane
   ];
 }
 
-const mark = (kind: StoryBand["kind"], at: Micros): StoryBand => ({ kind, from: at, to: at + 1, label: "" });
+const mark = (kind: TimelineBand["kind"], at: Micros): TimelineBand => ({ kind, from: at, to: at + 1, label: "" });
 
 function beliefOf({ believes, place, state, liveness }: ProgramSample) {
   if (believes) return place === 0 ? "holds" : "wrong";
@@ -61,7 +61,7 @@ function beliefBands(
   { endsAt, lab, programs }: Replay,
   { id, samples }: ProgramReplay,
   strings: StoryText,
-): StoryBand[] {
+): TimelineBand[] {
   const name = clientName(id);
   const waits = lab?.goal === "version" ? strings.getLock : strings.waits;
   const labels = { holds: strings.hasIt(name), wrong: strings.thinksSo(name), unaware: strings.lab.inItsName, waits };
@@ -79,7 +79,7 @@ function beliefBands(
   }));
 }
 
-function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, strings: StoryText): StoryBand[] {
+function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, strings: StoryText): TimelineBand[] {
   const { endsAt, cuts } = replay;
   const labels = { frozen: strings.roles.paused, split: strings.split };
   return [
@@ -92,13 +92,13 @@ function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, string
   ];
 }
 
-function observerBands(replay: Replay, { id, variables }: ProgramReplay, strings: StoryText): StoryBand[] {
+function observerBands(replay: Replay, { id, variables }: ProgramReplay, strings: StoryText): TimelineBand[] {
   return spansOf(variables, replay.endsAt, (_, at) => observedText(strings, observedBy(replay, id, at)) || false).map(
     ({ key, ...span }) => ({ ...span, kind: "written", label: strings.lab.sees(key) }),
   );
 }
 
-function fileBands({ writes, endsAt }: Replay, strings: StoryText): StoryBand[] {
+function fileBands({ writes, endsAt }: Replay, strings: StoryText): TimelineBand[] {
   return writes.map(({ at, client, taken, lostUpdate }) => ({
     from: at,
     to: writes.find((next) => next.at > at && next.taken)?.at ?? endsAt,
@@ -107,7 +107,7 @@ function fileBands({ writes, endsAt }: Replay, strings: StoryText): StoryBand[] 
   }));
 }
 
-function rowBands({ lab, endsAt }: Replay): StoryBand[] {
+function rowBands({ lab, endsAt }: Replay): TimelineBand[] {
   return spansOf(lab?.row ?? [], endsAt, (row) => row?.value ?? false).map(({ key: label, ...span }) => ({
     ...span,
     kind: "written",
@@ -115,7 +115,7 @@ function rowBands({ lab, endsAt }: Replay): StoryBand[] {
   }));
 }
 
-function primaryBands(replay: Replay, strings: StoryText): StoryBand[] {
+function primaryBands(replay: Replay, strings: StoryText): TimelineBand[] {
   const primaries = instantsOf(replay).map((at) => [at, primaryAt(replay, at)] as const);
   return spansOf(primaries, replay.endsAt, (id) => id ?? false).map(({ key, ...span }) => ({
     ...span,

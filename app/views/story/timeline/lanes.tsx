@@ -4,7 +4,7 @@ import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useStoryStrings } from "../messages.ts";
 import { lanesOf } from "./bands.ts";
-import { LaneRows } from "./lane-rows.tsx";
+import { LaneRows } from "../../stage/timeline/lane-rows.tsx";
 
 /** The whole chapter at a glance. */
 export function Lanes() {

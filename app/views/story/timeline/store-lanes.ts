@@ -2,9 +2,9 @@
 import { type Micros, SECOND } from "../../../../engine/index.ts";
 import { clampedRatio, leaseLeft, type Replay, type StoreReplay } from "../../../../engine/replay.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
-import type { StoryBand, StoryLane } from "./lane.ts";
+import type { TimelineBand, TimelineLane } from "../../stage/timeline/lane.ts";
 
-export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof CLUSTER_EN): StoryLane[] {
+export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof CLUSTER_EN): TimelineLane[] {
   const { changes, leases, delivered } = store;
   if (changes.length < 2 && leases.length === 0)
     return replay.servers.map(({ id }) => ({
@@ -23,7 +23,7 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
   }));
   const instants = [...new Set(delivered.map(({ at }) => at))];
   const bands = instants.map(
-    (from, i): StoryBand => ({
+    (from, i): TimelineBand => ({
       from,
       to: instants[i + 1] ?? replay.endsAt,
       kind: "written",
@@ -36,11 +36,11 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
   return delivered.length === 0 ? keys : [...keys, { name: strings.watcher, main: false, bands }];
 }
 
-function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): StoryBand[] {
+function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): TimelineBand[] {
   const own = changes.filter((change) => change.key === key);
   const levelAt = (at: Micros): number => clampedRatio(leaseLeft(replay, at) ?? 0, (leases[0]?.ttl ?? 0) * SECOND);
   const fill = { levelAt, breaks: leases.flatMap(({ at, left }) => [at, at + (left ?? 0)]) };
-  return own.flatMap(({ type, at, value, lease }, i): StoryBand[] =>
+  return own.flatMap(({ type, at, value, lease }, i): TimelineBand[] =>
     type === "delete"
       ? []
       : [
@@ -54,7 +54,7 @@ function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay)
   );
 }
 
-function putBands(way: StoreReplay["way"], endsAt: Micros, strings: typeof CLUSTER_EN): StoryBand[] {
+function putBands(way: StoreReplay["way"], endsAt: Micros, strings: typeof CLUSTER_EN): TimelineBand[] {
   const [durable = endsAt, applied = endsAt] = ["durable", "applied"].map(
     (stage) => way.find((step) => step.stage === stage)?.at,
   );

@@ -1,12 +1,12 @@
 import { layoutLane, type TimeAxis } from "../../../shared/draw/lanes.ts";
-import type { StoryLane } from "./lane.ts";
+import type { TimelineLane } from "./lane.ts";
 import css from "./lanes.module.css";
 
 /**
  * The lanes of a story's or a sandbox's timeline. Screen readers skip them, because the stage has the same facts.
  * @param axis its positions are percentages
  */
-export function LaneRows({ lanes, axis }: { readonly lanes: readonly StoryLane[]; readonly axis: TimeAxis }) {
+export function LaneRows({ lanes, axis }: { readonly lanes: readonly TimelineLane[]; readonly axis: TimeAxis }) {
   return (
     <div className={css["lanes"]} aria-hidden>
       {lanes.map(({ name, bands, main, thin }) => (

@@ -1,3 +1,4 @@
+/** The view model of a timeline, which a replay and a live run both produce. */
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
 
 type BandKind =
@@ -21,13 +22,13 @@ type BandKind =
   | "lost"
   | "refused";
 
-export interface StoryBand extends LaneBand<BandKind> {
+export interface TimelineBand extends LaneBand<BandKind> {
   readonly label: string;
 }
 
-export interface StoryLane {
+export interface TimelineLane {
   readonly name: string;
-  readonly bands: readonly StoryBand[];
+  readonly bands: readonly TimelineBand[];
   /** The lane shows the story's subject, so small images keep it. */
   readonly main: boolean;
   /** The lane is one of many, and has no room for labels. */
