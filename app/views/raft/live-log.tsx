@@ -9,7 +9,7 @@ import { Range } from "../../shared/ui/field.tsx";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
-import { RulesLight } from "../panels/rules-light.tsx";
+import { InvariantStatus } from "../panels/invariant-status.tsx";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { LogGrid, LogLegend } from "../stage/log/log-grid.tsx";
 import type { LogCursor } from "../stage/log/model.ts";
@@ -139,7 +139,7 @@ export function LiveLog() {
       </div>
       <LogLegend>
         <Button look="quiet" onClick={() => showPanel("rules")}>
-          <RulesLight />
+          <InvariantStatus />
         </Button>
       </LogLegend>
     </div>
