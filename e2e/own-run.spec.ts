@@ -64,7 +64,7 @@ test("a put has four scenes under the console, and a link that names a panel ope
   await expect(life).toHaveText([
     /You ask n\d: put greeting=hello/,
     /appends it to the log|forwards it to n\d, the leader/,
-    /disks have it: committed/,
+    /disks, and is committed/,
     /answers: OK/,
   ]);
   await life.nth(1).click();
