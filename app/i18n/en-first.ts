@@ -42,13 +42,6 @@ export const enFirst = {
   "member.hint.crash": "Press to crash it, M for its menu",
   "member.term": "term {term}",
 
-  "ballot.label": "Votes: {granted} of {members}, {needed} needed",
-
-  "client.label": "Client {id}: {step}",
-  "client.step.idle": "idle",
-
-  "write.none": "Nothing written yet.",
-
   "flight.vote-request": "vote request",
   "flight.vote-granted": "granted",
   "flight.vote-refused": "refused",

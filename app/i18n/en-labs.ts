@@ -3,7 +3,6 @@ import { EN_OF_LOCKS } from "../../engine/strings.ts";
 
 export const enLabs = {
   ...Object.fromEntries(Object.values(EN_OF_LOCKS).flatMap((strings) => Object.entries<string>(strings))),
-  "lock.order.plain": "no.",
   "lock.token": "token #{token}",
   "lock.waits-for": "waits for {id}",
   "lock.standing.holds": "holds the lock",
@@ -27,9 +26,6 @@ export const enLabs = {
   "lock.state.failed": "failed",
   "lock.overlap.none": "No two clients held it at once.",
   "lock.resource": "The resource",
-  "lock.fenced": "accepts tokens ≥ #{token}",
-  "lock.fenced.any": "checks tokens",
-  "lock.open": "accepts every write",
   "lock.lost-updates": { one: "1 update was lost", other: "{count} updates were lost" },
   "lock.refused-writes": { one: "1 write was refused", other: "{count} writes were refused" },
   "lock.no-damage": "no update was lost",

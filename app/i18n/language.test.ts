@@ -30,7 +30,7 @@ describe("the dictionaries", () => {
   it("leave nothing untranslated", () => {
     // Names that both languages share.
     const shared =
-      /^(?:app\.(?:name|subject\.(?:raft|etcd))|member\.fsync|requests\.revision|lock\.order\..*|cluster\.timing\.etcd|key\.(?:shift|alt|enter|tab))$/u;
+      /^(?:app\.(?:name|subject\.(?:raft|etcd))|member\.fsync|requests\.revision|cluster\.timing\.etcd|key\.(?:shift|alt|enter|tab))$/u;
     // Numbers and the names of server settings need no translation.
     const wordless = (entry: DictionaryEntry): boolean =>
       !/[a-z]/iu.test((forms(entry)[0] ?? "").replaceAll(/\{\w+\}|\w+_\w+/gu, ""));

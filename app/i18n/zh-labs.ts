@@ -3,7 +3,6 @@ import { ZH_OF_LOCKS } from "../../engine/strings.ts";
 
 export const zhLabs = {
   ...Object.fromEntries(Object.values(ZH_OF_LOCKS).flatMap((strings) => Object.entries<string>(strings))),
-  "lock.order.plain": "序号",
   "lock.token": "token：{token}",
   "lock.waits-for": "等待 {id}",
   "lock.standing.holds": "持有锁",
@@ -27,9 +26,6 @@ export const zhLabs = {
   "lock.state.failed": "失败",
   "lock.overlap.none": "没有两个客户端同时持有。",
   "lock.resource": "受保护的资源",
-  "lock.fenced": "只接受 token ≥ {token}",
-  "lock.fenced.any": "检查 token",
-  "lock.open": "接受任何写入",
   "lock.lost-updates": { other: "丢失了 {count} 次更新" },
   "lock.refused-writes": { other: "拒绝了 {count} 次写入" },
   "lock.no-damage": "没有丢失更新",

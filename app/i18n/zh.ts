@@ -80,7 +80,6 @@ const zhRaft = {
   "member.hint.crash": "按下使其宕机，按 M 查看更多",
   "member.hint.restart": "按下使其重启，按 M 查看更多",
   "member.term": "任期 {term}",
-  "member.value": "值 {value}",
   "member.menu.label": "对 {id} 的操作",
   "member.menu.cut-off": "与所有成员断开",
   "member.menu.reconnect": "重新连接",
@@ -90,16 +89,6 @@ const zhRaft = {
   "member.log": "{id} 的日志：共 {length} 条，最后一条属于任期 {term}；已提交到 {commit}，已应用到 {applied}",
   "member.log.empty": "{id} 的日志：空",
 
-  "ballot.label": "选票：{members} 票中的 {granted} 票，需要 {needed} 票",
-
-  "client.yours": "你的控制台",
-  "client.label": "客户端 {id}：{step}",
-  "client.label.member": "客户端 {id}：{step}，连接到 {member}",
-  "client.step.idle": "空闲",
-  "client.step.connect": "正在连接",
-  "client.step.send": "正在发送",
-  "client.step.await": "等待答复",
-  "client.step.back-off": "稍候重试",
   "client.at": "连接到 {member}",
 
   "write.outcome.else": "走了失败分支",
@@ -111,7 +100,6 @@ const zhRaft = {
   "write.client": "客户端",
   "write.send": "写入",
   "write.list": "写入记录，最新在前",
-  "write.none": "还没有写入过。",
   "write.outcome.pending": "等待中",
   "write.outcome.done": "已完成",
   "write.outcome.refused": "被拒绝",

@@ -3,7 +3,6 @@ export const EN = {
   "lock.name.etcd-election": "Election API",
   "lock.hint.etcd-election": "a queue of candidates",
   "lab.system.etcd-election.about": "The same queue, with a value for each candidate.",
-  "lock.order.etcd-election": "rev",
   "lock.ordered.etcd-election": "ordered by create revision",
   "lab.take.etcd-election":
     "When one instance of a service should lead for a long time, and others need to know which.",

@@ -5,7 +5,6 @@ export const ZH: typeof EN = {
   "lock.name.etcd-election": "Election 接口",
   "lock.hint.etcd-election": "候选者排队",
   "lab.system.etcd-election.about": "同样的队列，每个候选者带一个值。",
-  "lock.order.etcd-election": "revision",
   "lock.ordered.etcd-election": "按 create revision 排队",
   "lab.take.etcd-election": "需要一个实例长期做主，而且别人要知道是哪一个。",
   "lab.duty.etcd-election": "维持会话，留意其结束",

@@ -4,7 +4,6 @@ export const EN = {
   "lock.hint.etcd-fair": "ordered by revision",
   "lab.system.etcd-fair.about":
     "Each client puts a key with its lease. The lowest revision holds the lock, and each other client watches the key just before its own.",
-  "lock.order.etcd-fair": "rev",
   "lock.ordered.etcd-fair": "ordered by revision",
   "lab.take.etcd-fair":
     "When your etcd client library has no lock. Otherwise use the library’s: it is the same idea, with the pitfalls handled.",

@@ -5,7 +5,6 @@ export const ZH: typeof EN = {
   "lock.name.etcd-fair": "公平锁",
   "lock.hint.etcd-fair": "按 revision 排队",
   "lab.system.etcd-fair.about": "每个客户端带租约写入一个键；revision 最小者持有，其余各自监听前一个键。",
-  "lock.order.etcd-fair": "revision",
   "lock.ordered.etcd-fair": "按 revision 排队",
   "lab.take.etcd-fair": "所用的 etcd 客户端没有自带锁时才自己写。自带的锁原理相同，坑已经填过了。",
   "lab.duty.etcd-fair": "续约，计算自己的期限，每个事件后重读",

@@ -3,7 +3,6 @@ export const EN = {
   "lock.name.etcd-mutex": "Lock API",
   "lock.hint.etcd-mutex": "the built-in mutex",
   "lab.system.etcd-mutex.about": "Callers queue by create revision; each watches the key before its own.",
-  "lock.order.etcd-mutex": "rev",
   "lock.ordered.etcd-mutex": "ordered by create revision",
   "lab.take.etcd-mutex":
     "When you run etcd, and the lock must survive a server failure. It is fair, and its revision is a fencing token. Start here.",

@@ -5,7 +5,6 @@ export const ZH: typeof EN = {
   "lock.name.etcd-mutex": "Lock 接口",
   "lock.hint.etcd-mutex": "自带的互斥锁",
   "lab.system.etcd-mutex.about": "调用者按 create revision 排队，各自监听前一个键。",
-  "lock.order.etcd-mutex": "revision",
   "lock.ordered.etcd-mutex": "按 create revision 排队",
   "lab.take.etcd-mutex":
     "已经在用 etcd，而且服务器宕机也不能丢锁。它是公平锁，revision 可以直接当 fencing token。首选。",

@@ -3,7 +3,6 @@ export const EN = {
   "lock.name.etcd-txn": "Transaction lock",
   "lock.hint.etcd-txn": "first to create the key",
   "lab.system.etcd-txn.about": "The client that creates the key holds the lock.",
-  "lock.order.etcd-txn": "rev",
   "lock.ordered.etcd-txn": "one key, one holder",
   "lab.take.etcd-txn":
     "When contention is low, or a loser can skip the job. It is the simplest lock on etcd, but not fair.",

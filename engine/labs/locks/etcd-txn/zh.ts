@@ -5,7 +5,6 @@ export const ZH: typeof EN = {
   "lock.name.etcd-txn": "事务锁",
   "lock.hint.etcd-txn": "先创建键者持有",
   "lab.system.etcd-txn.about": "谁创建了键，谁就持有锁。",
-  "lock.order.etcd-txn": "revision",
   "lock.ordered.etcd-txn": "一个键，一个所有者",
   "lab.take.etcd-txn": "竞争不多，或者没抢到就可以不做。它是 etcd 上最简单的锁，但不公平。",
   "lab.duty.etcd-txn": "续约，重试或监听",
