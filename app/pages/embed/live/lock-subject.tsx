@@ -1,11 +1,11 @@
-import { LockPageHeadline } from "../../../views/lock/headline.tsx";
+import { LockHeadline } from "../../../views/lock/headline.tsx";
 import { LockStage } from "../../../views/lock/stage.tsx";
 import css from "./running.module.css";
 
 export default function LockSubject() {
   return (
     <>
-      <LockPageHeadline />
+      <LockHeadline />
       <div className={css["subject"]}>
         <LockStage />
       </div>
