@@ -157,10 +157,12 @@ export function clipsOf(element: Element): Clip[] {
       ...(style.overflowX === "visible" ? { left: -Infinity, right: Infinity } : { left, right }),
       ...(style.overflowY === "visible" ? { top: -Infinity, bottom: Infinity } : { top, bottom }),
     };
+    // A reversed column scrolls upwards from its end.
+    const isReversed = style.flexDirection === "column-reverse";
     const reach = {
       ...port,
       ...(scrolls(style.overflowX) && { left: left - ancestor.scrollLeft, right: Infinity }),
-      ...(scrolls(style.overflowY) && { top: top - ancestor.scrollTop, bottom: Infinity }),
+      ...(scrolls(style.overflowY) && { top: isReversed ? -Infinity : top - ancestor.scrollTop, bottom: Infinity }),
     };
     const hasEllipsis = style.textOverflow === "ellipsis";
     clips.push({ port, reach, hasEllipsis, content: ancestor.textContent.trim() });
