@@ -18,9 +18,7 @@ export const WhileLoading = createContext<ReactNode>(null);
 /**
  * Loads a part of the sandbox on its first render. It also waits for the dictionary, so that no control appears without
  * its label, and it contains a failure to load or render within that part.
- *
- * It does not use Suspense, because React retries a suspended tree at a low priority. On a slow device, the updates of
- * a playing run would postpone that forever.
+ * It never suspends, so callers need no Suspense boundary.
  */
 export function lazyPanel<Props extends object>(load: Load<Props>): ComponentType<Props> {
   const usePanel = create<{ readonly Panel: ComponentType<Props> | null }>(() => ({ Panel: null }));
