@@ -9,7 +9,7 @@ const TABLE_LINE = /^[+|┌├│└]/;
 interface Props {
   readonly model: TranscriptModel;
   readonly label: string;
-  /** The user types into this terminal, so it scrolls and screen readers announce its output. */
+  /** The user types into this terminal, so screen readers announce its output. */
   readonly isInteractive?: boolean;
 }
 
@@ -25,8 +25,9 @@ export function Transcript({ model: { lines, highlightFrom, isBusy, prompt = "$ 
       ref={box}
       className={css["transcript"]}
       aria-label={label}
-      // A scrollable region must be focusable for keyboard scrolling.
-      {...(isInteractive === true ? { role: "log", tabIndex: 0 } : { role: "group" })}
+      role={isInteractive === true ? "log" : "group"}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard scrolling needs the focus
+      tabIndex={0}
     >
       <div data-busy={isBusy ? "" : undefined}>
         {lines.map(({ n, stream, text }) => (

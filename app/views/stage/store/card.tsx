@@ -9,7 +9,7 @@ export function SideCard({ card, onCard }: { readonly card: CardModel; readonly 
   const content = (
     <>
       <span className={css["title"]}>
-        <b>{name}</b> {fault === null ? <small>{aside}</small> : <em>{fault}</em>}
+        <b title={name}>{name}</b> {fault === null ? <small>{aside}</small> : <em>{fault}</em>}
       </span>{" "}
       <span className={css["status"]}>
         <span>{status}</span>
