@@ -45,7 +45,7 @@ export const Member = memo(function Member({ id, caught = false, swallowsClick, 
   return (
     <MemberButton
       member={member}
-      timerRef={useTimer(id, place.width)}
+      timerRef={useTimer(id)}
       small={place.width === undefined}
       style={place}
       title={panic ?? (place.width === undefined ? member.label : undefined)}
@@ -93,23 +93,25 @@ function useMemberModel(id: ProcessId): MemberModel {
   };
 }
 
-/** The timer is redrawn when its end has moved this many pixels, so an idle cluster costs few frames. */
-const TIMER_STEP = 8;
+/** During playback all timers are redrawn together at this interval, because each frame with a change costs a paint. */
+const REDRAW_MS = 80;
 
-/** Draws the member's election timer on each frame, outside React. */
-function useTimer(id: ProcessId, diameter = 40) {
+/** Draws the member's election timer outside React. */
+function useTimer(id: ProcessId) {
   const player = usePlayer();
   const arc = useRef<SVGCircleElement>(null);
   useEffect(() => {
-    const steps = Math.round((Math.PI * diameter) / TIMER_STEP);
-    let drawn = -1;
+    let drawnAt = -1;
     return player.onFrame(({ members }, now) => {
+      const interval = Math.floor(Number(document.timeline.currentTime) / REDRAW_MS);
+      if (interval === drawnAt && player.position().playing) return;
+      drawnAt = interval;
       const timer = members.get(id)?.timer ?? null;
-      const left = timer === null || timer.kind === "heartbeat" ? 0 : Math.round(steps * timerLeft(timer, now)) / steps;
-      if (left !== drawn) arc.current?.setAttribute("stroke-dasharray", `${left} 1`);
-      drawn = left;
+      const dashes = `${timer === null || timer.kind === "heartbeat" ? 0 : timerLeft(timer, now).toFixed(2)} 1`;
+      if (arc.current?.getAttribute("stroke-dasharray") !== dashes)
+        arc.current?.setAttribute("stroke-dasharray", dashes);
     });
-  }, [player, id, diameter]);
+  }, [player, id]);
   return arc;
 }
 

@@ -231,7 +231,7 @@ function leader(page: Page) {
 async function play(page: Page, site: BrowserFixture["site"], speed: number, run: RecordedRun): Promise<void> {
   await page.goto(`${site.address}?autoplay=1&speed=${speed}${linkTo(run)}`);
   await page.waitForFunction(
-    (seconds) => Number(document.querySelector("output")?.textContent?.replaceAll(",", "")) > seconds,
+    (seconds) => Number(document.querySelector("output[aria-label]")?.textContent?.replaceAll(",", "")) > seconds,
     run.at / SECOND,
     { timeout: 180_000 },
   );
