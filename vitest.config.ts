@@ -26,6 +26,7 @@ export default defineConfig({
     ],
     css: { include: [/\?raw$/] }, // pictures read their colours from the tokens
     environment: "node",
+    setupFiles: ["scripts/test/seed-properties.mjs"],
     // Simulations allocate many short-lived objects.
     execArgv: ["--max-semi-space-size=64"],
     maxWorkers: "100%", // by itself it leaves a core idle, which on two is half

@@ -236,6 +236,7 @@ describe("a hostile link", () => {
     ["seed", { ...plain, seed: "1" }],
     ["seed", { ...plain, seed: null }],
     ["v", { ...plain, v: 0 }],
+    ["v", { ...plain, v: ENGINE_VERSION + 0.5 }],
     ["hash", { ...plain, hash: "xyz" }],
     ["config", { ...plain, config: null }],
     ["config.members", { ...plain, config: { ...DEFAULT_CONFIG, members: 0 } }],

@@ -81,7 +81,8 @@ export function refuse(problem: LinkProblem): LinkResult<never> {
   return { ok: false, problem };
 }
 
-const Versions = v.object({ v: v.number(), recipe: v.optional(v.number(), 0) });
+const Version = v.pipe(v.number(), v.integer());
+const Versions = v.object({ v: Version, recipe: v.optional(Version, 0) });
 
 /** Classifies a validation error for the user: over a limit, from a newer release, or invalid. */
 function problemOf(body: unknown, issue: v.BaseIssue<unknown>): LinkProblem {

@@ -23,7 +23,7 @@ export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (json === null) return refuse({ why: open > 0 ? "cut" : "damaged" });
   const { lockstep: form, ...body } = json;
   if (form === RUN_FILE_FORM) return parseRun(body, FILE_LIMITS);
-  return refuse({ why: typeof form === "number" && form > RUN_FILE_FORM ? "newer" : "not-a-link" });
+  return refuse({ why: Number.isInteger(form) && Number(form) > RUN_FILE_FORM ? "newer" : "not-a-link" });
 }
 
 function parseObject(text: string): Readonly<Record<string, unknown>> | null {
