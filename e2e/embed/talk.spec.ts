@@ -12,6 +12,16 @@ async function standing(slide: Locator, stop: number): Promise<string | null> {
   return await slide.textContent();
 }
 
+/** reveal.js scales its slides, and Playwright ignores that scale when it aims a click into a cross-origin frame. */
+async function clickInScaledFrame(iframe: Locator, target: Locator) {
+  const box = await iframe.evaluate((frame) => frame.getBoundingClientRect().toJSON() as DOMRect);
+  const [x, y] = await target.evaluate((element) => {
+    const { left, top, width, height } = element.getBoundingClientRect();
+    return [(left + width / 2) / innerWidth, (top + height / 2) / innerHeight] as const;
+  });
+  await iframe.page().mouse.click(box.x + x * box.width, box.y + y * box.height);
+}
+
 test("a deck of ten slides and three stories runs from a local file by clicker alone, forwards and back", async ({
   page,
   context,
@@ -46,7 +56,7 @@ test("the clicker goes on working after a click into a deck's stage", async ({ p
   await page.goto(`${hosts.examples}deck/#/5/0/3`);
   const frame = page.frameLocator("[data-lockstep=crash-the-leader] iframe");
   await standing(frame.locator("main"), 5);
-  await leader(frame).click();
+  await clickInScaledFrame(page.locator("[data-lockstep=crash-the-leader] iframe"), leader(frame));
   await expect(frame.getByText("Off script")).toBeVisible();
   await page.keyboard.press("PageUp");
   await standing(frame.locator("main"), 4);

@@ -176,7 +176,8 @@ export async function keysOf(page) {
 /** @param {Page} page */
 export async function consoleOf(page) {
   if (isEngine7(page)) await openTab(page, /^(Code|代码|Console|控制台)$/);
-  return await texts(page, `${isEngine7(page) ? "[role=tabpanel]" : "[data-panel=console]"} [role=log] > div`);
+  const lines = isEngine7(page) ? "[role=tabpanel] [role=log] > div" : "[data-panel=console] [role=log] [data-stream]";
+  return await texts(page, lines);
 }
 
 /**
