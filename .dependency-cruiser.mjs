@@ -14,6 +14,7 @@ const stories = [...verified, "engine/story"];
 const engineApi = [
   "engine/index.ts",
   "engine/replay.ts",
+  "engine/annotate.ts",
   "engine/explain.ts",
   "engine/outcomes.ts",
   "engine/stories.ts",
@@ -45,6 +46,7 @@ export const MAY = {
   "engine/harness": [...stories, "engine/gateway", "engine/node"],
   "engine/index.ts": [...stories, "engine/worker/protocol.ts"],
   "engine/replay.ts": ["engine/story"],
+  "engine/annotate.ts": ["engine/story"],
   "engine/explain.ts": ["engine/chart", "engine/why"],
   "engine/outcomes.ts": ["engine/story"],
   "engine/stories.ts": ["engine/scenario"],

@@ -10,10 +10,11 @@ async function start(): Promise<void> {
   const root = document.querySelector<HTMLElement>("#root");
   if (root === null) throw new Error("the document has no #root");
   const own = ownStory();
-  if (own === undefined && location.hash !== "" && (await import("./shared/link/fragment.ts")).isLink(location.hash)) {
-    const isRedirected = await (await import("./shared/link/releases.ts")).redirectToRelease();
-    return isRedirected ? undefined : await startSandbox(root);
-  }
+  const linked =
+    own === undefined && location.hash !== "" && (await (await import("./pages/link-route.ts")).routeOfLink());
+  if (linked === "redirected") return;
+  if (linked === "sandbox") return await startSandbox(root);
+  if (linked === "own") return await (await import("./pages/own/start.tsx")).startOwn(root);
   const route = routeOf(parseParams(location.search), STORY_IDS, own);
   if (route.page === "story") startStory(root, await loadStoryBundle(route.id));
   else if (route.page === "talk") await (await import("./pages/talk/start.tsx")).startTalk(root);

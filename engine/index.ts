@@ -4,7 +4,7 @@ export { type Both, both } from "./base/both.ts";
 export type { Brand } from "./base/brand.ts";
 export { byLengthThenCodeUnits } from "./base/compare.ts";
 export { isEqual, share } from "./base/share.ts";
-export { HOUR, type Micros, MILLION, MS, SECOND } from "./base/units.ts";
+export { HOUR, inMicros, type Micros, MILLION, MS, SECOND } from "./base/units.ts";
 export { type InvariantName, RULES } from "./check/violation.ts";
 export { invariantsOf } from "./scenario/invariants.ts";
 export { NEWEST, type EtcdRelease, RELEASES } from "./systems/etcd/core/releases.ts";

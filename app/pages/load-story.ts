@@ -1,7 +1,7 @@
 import { NARRATED_STORIES } from "virtual:stories";
 import { present } from "../../engine/index.ts";
-import type { StoryBundle } from "../playback/replay/state.ts";
 import { loadExtraViews } from "../views/story/stage/stage.tsx";
+import type { StoryBundle } from "../playback/playback.ts";
 
 /** The ids of the stories that have scenes, in reading order. */
 export const STORY_IDS = NARRATED_STORIES.map(({ id }) => id);

@@ -1,25 +1,30 @@
 /** Makes links and run files from a playback. Loaded when a run is first shared. */
-import type { RunRecording } from "../../engine/index.ts";
-import type { SharedView } from "../shared/link/link-body.ts";
-import { encodeLink, type LinkResult } from "../shared/link/link.ts";
-import type { Playback } from "./playback.ts";
+import { type RunRecording, SECOND } from "../../engine/index.ts";
+import { encodeLink, type LinkResult, type SharedRun } from "../shared/link/link.ts";
+import { bundleOfRun, wholeRecording } from "./own-story.ts";
+import type { Playback, StoryBundle } from "./playback.ts";
 
 export interface ShareOptions {
   /** Replaces the values and passwords that real clients sent. */
   readonly masked?: boolean;
+  /** The run plays as a story: with its captions if it has any, or else from its start to the current position. */
+  readonly asStory?: boolean;
 }
 
-type SharedRecording = RunRecording & { readonly view: SharedView };
+export type SharedRecording = RunRecording & Pick<SharedRun, "view" | "story">;
+
+/** `isTrimmed`: to fit in a link, the other branches and the commands after the current position were left out. */
+export type SharedLink = LinkResult<string> & { readonly isTrimmed?: true };
 
 /** The URL fragment, without "#", that replays the run up to the current position. */
-export async function linkFragment(playback: Playback, options: ShareOptions = {}): Promise<LinkResult<string>> {
+export async function linkFragment(playback: Playback, options: ShareOptions = {}): Promise<SharedLink> {
   const run = await recordingOf(playback, options).catch(() => null);
   if (run === null) return { ok: false, problem: { why: "not-replayable", detail: "no run" } };
   const whole = await encode(playback, run);
-  if (whole.ok) return whole;
+  if (whole.ok || run.story?.end !== undefined) return whole;
   // A user who has gone back in order to share less should not be refused for later commands or other branches.
   const past = run.commands.filter(({ n, at }) => n <= run.n && at <= run.at);
-  return await encode(playback, { ...run, commands: past, futures: [] });
+  return { ...(await encode(playback, { ...run, commands: past, futures: [] })), isTrimmed: true };
 }
 
 export async function sharedRecording(playback: Playback, options: ShareOptions): Promise<SharedRecording> {
@@ -28,13 +33,23 @@ export async function sharedRecording(playback: Playback, options: ShareOptions)
   return await withMarks(playback, run);
 }
 
-async function recordingOf(playback: Playback, { masked }: ShareOptions): Promise<SharedRecording | null> {
-  const run = await playback.recording();
+/** The story that is being played, or else the run from its start to the current position. */
+export async function storyBundleOf(playback: Playback, options: ShareOptions = {}): Promise<LinkResult<StoryBundle>> {
+  const { bundle, isEdited } = playback.info();
+  if (bundle !== undefined && !isEdited && options.masked !== true) return { ok: true, value: bundle };
+  return await bundleOfRun(await sharedRecording(playback, { ...options, asStory: true }), (task) =>
+    playback.compute(task),
+  );
+}
+
+async function recordingOf(playback: Playback, { masked, asStory }: ShareOptions): Promise<SharedRecording | null> {
+  const { bundle, isEdited, view } = playback.info();
+  const own = asStory === true && !isEdited ? bundle?.own : undefined;
+  const run =
+    own && bundle ? await wholeRecording(bundle, (task) => playback.compute(task)) : await playback.recording();
   if (run === null) return null;
-  return {
-    ...(masked === true ? await playback.compute((engine) => engine.mask(run)) : run),
-    view: playback.info().view,
-  };
+  const story = own?.story ?? (asStory === true ? { origin: playback.position().origin / SECOND } : undefined);
+  return { ...(masked === true ? await playback.compute((engine) => engine.mask(run)) : run), view, story };
 }
 
 /** Marking reruns the simulation, so the size limits are checked first. */

@@ -3,7 +3,9 @@
  * keyboard shortcuts. `replay/` implements it with a precomputed replay, and `live/` with a running simulation.
  * Times are simulated microseconds since the run began. A page's clock shows them minus `PlaybackPosition.origin`.
  */
+import type { TimedAnnotation } from "../../engine/annotate.ts";
 import type {
+  Branches,
   Command,
   CommandRefusal,
   Coordinator,
@@ -12,7 +14,7 @@ import type {
   RunRecording,
   StepKind,
 } from "../../engine/index.ts";
-import type { Localized, Replay, ShownScene, TimeScale, TimeSpan } from "../../engine/replay.ts";
+import type { Localized, Replay, ScriptedStory, ShownScene, TimeScale, TimeSpan } from "../../engine/replay.ts";
 import type { SharedView } from "../shared/link/link-body.ts";
 import type { Speed } from "../shared/speed.ts";
 import type { Branching } from "./branching.ts";
@@ -93,12 +95,22 @@ export interface RunInfo {
   /** The part of the run that can be exported, counted from the origin. */
   readonly span: TimeSpan;
   readonly narration?: Narration;
+  /** The story as it was written, if one with scenes is being played. */
+  readonly bundle?: StoryBundle;
   /** `connected`: real clients are using the run, so it must not be paused. `recorded`: it holds their data. */
   readonly externalClients?: "connected" | "recorded" | undefined;
   /** Set if the run has continued beyond the end of a full record. Nothing after this time can be replayed. */
   readonly recordEndsAt?: Micros | undefined;
   /** The page that opens links to this run. Default: the site's first page. */
   readonly linkBase?: string;
+}
+
+/** A story with the replay of its run, so that it plays before an engine has loaded. It is plain JSON. */
+export interface StoryBundle {
+  readonly story: ScriptedStory;
+  readonly replay: Replay;
+  /** For a user's own story: what a link to it must carry besides the run. */
+  readonly own?: { readonly story: TimedAnnotation; readonly branches: Branches };
 }
 
 export interface Narration {

@@ -10,11 +10,11 @@ export type LinkProblem =
   | { readonly why: "too-large"; readonly of: "bytes" | "commands" | "events" | "seconds"; readonly limit: number }
   | { readonly why: "cut" }
   /** It cannot be decompressed, or is not JSON. */
-  | { readonly why: "damaged" }
+  | { readonly why: "damaged"; readonly detail?: string }
   /** The value at `path`, such as `config.members`, is out of range. */
-  | { readonly why: "not-valid"; readonly path: string; readonly limit?: number }
-  /** It uses a format or a field from a later release. */
-  | { readonly why: "newer" }
+  | { readonly why: "not-valid"; readonly path: string; readonly limit?: number; readonly expected?: string }
+  /** It is from a later release. With `path`, a name there is unknown, which may also be a typing mistake. */
+  | { readonly why: "newer"; readonly path?: string }
   /** It is valid, but the engine could not replay it. */
   | { readonly why: "not-replayable"; readonly detail: string };
 

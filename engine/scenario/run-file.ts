@@ -23,19 +23,34 @@ export interface RunToShare extends Branch, Branches {
   readonly hash: string;
   /** UI state, such as the speed and the selected panel. */
   readonly view?: object;
+  /** The title and captions, if the run plays as a story. */
+  readonly story?: object | undefined;
 }
 
 /** The version fields come first, so that they can be read from a truncated link. */
-export function bodyOf({ spec, commands, at, n, hash, view, name, futures = [] }: RunToShare): object {
+export function bodyOf({ spec, commands, at, n, hash, view, story, name, futures = [] }: RunToShare): object {
   const others = futures.slice(-LINK_LIMITS.futures).map((branch) => {
     const after = divergenceOf(commands, branch.commands)?.commands ?? commands.length;
     return { name: branch.name, after, commands: branch.commands.slice(after), n: branch.n, at: branch.at };
   });
   const { engine = ENGINE_VERSION, seed, config } = spec;
-  const run = { v: engine, recipe: HASH_RECIPE, seed, config, commands, at, n, hash, view, name };
+  const run = { v: engine, recipe: HASH_RECIPE, story, seed, config, commands, at, n, hash, view, name };
   return others.length === 0 ? run : { ...run, futures: others };
 }
 
+/** A story's file is laid out for people and for diffs: its text is indented, and each command has one line. */
 export function runFileOf(run: RunToShare): string {
-  return `${JSON.stringify({ lockstep: RUN_FILE_FORM, ...bodyOf(run) })}\n`;
+  const file = { lockstep: RUN_FILE_FORM, ...bodyOf(run) };
+  if (run.story === undefined) return `${JSON.stringify(file)}\n`;
+  const fields = Object.entries(file).flatMap(([name, value]: [string, unknown]) =>
+    value === undefined ? [] : `"${name}": ${name === "story" ? JSON.stringify(value, null, 2) : withItemLines(value)}`,
+  );
+  return `{\n${indented(fields.join(",\n"))}\n}\n`;
 }
+
+function withItemLines(value: unknown): string {
+  if (!Array.isArray(value) || value.length === 0) return JSON.stringify(value);
+  return `[\n${indented(value.map((item) => JSON.stringify(item)).join(",\n"))}\n]`;
+}
+
+const indented = (lines: string): string => `  ${lines.replaceAll("\n", "\n  ")}`;

@@ -16,7 +16,7 @@ import { targetOf } from "./turn.ts";
 /** A scene with its time span resolved and its placeholders filled in. */
 export interface ShownScene
   extends TimeSpan,
-    Pick<StoryScene, "title" | "text" | "claims" | "show" | "caption" | "note"> {
+    Pick<StoryScene, "title" | "text" | "claims" | "show" | "caption" | "note" | "moment"> {
   /** Its index in the script, or null for an aside. */
   readonly index: number | null;
   /** The time of the still frame that is shown when the user steps from scene to scene. */
@@ -49,7 +49,7 @@ export interface Chapter extends TimeSpan, Headings {
 
 interface PlacedScene
   extends Aside,
-    Pick<StoryScene, "caption" | "note" | "still">,
+    Pick<StoryScene, "caption" | "note" | "still" | "moment">,
     Pick<ShownScene, "index" | "turn"> {
   /** When its `eventually` claims have all come true. */
   readonly trueAt?: Micros;
@@ -103,6 +103,9 @@ export function layOut(script: StoryScript, index: number, replay: Replay): Chap
 export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: EvaluatedTurn }) | undefined {
   return scenes.find((scene): scene is ShownScene & { turn: EvaluatedTurn } => scene.turn?.doneBy === null);
 }
+
+/** A caption about one moment is not shown before that moment, although the first scene begins with the story. */
+export const isCaptionDue = ({ moment, stillTime }: ShownScene, at: Micros): boolean => !moment || at >= stillTime;
 
 const tailOf = ({ speed }: StoryScript): Micros => TAIL_SECONDS * speed * SECOND;
 
@@ -215,7 +218,7 @@ function withStatusAsides(scene: PlacedScene, to: Micros, replay: Replay): Place
 }
 
 function toShownScene(
-  { at, title, text, claims, show, index, turn, caption, note, still, trueAt = at }: PlacedScene,
+  { at, title, text, claims, show, index, turn, caption, note, still, moment, trueAt = at }: PlacedScene,
   to: Micros,
   replay: Replay,
 ): ShownScene {
@@ -227,18 +230,19 @@ function toShownScene(
   };
   const fill = (text: string): string =>
     text.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(placeholders[name] ?? "…"));
-  const both = ([en, zh]: Localized): Localized => [fill(en), fill(zh)];
+  const both = ([en, zh]: Localized): Localized => (moment ? [en, zh] : [fill(en), fill(zh)]);
   const stillAt = still === undefined ? null : instantOf(still, replay, at);
   return {
     from: at,
     to,
-    stillTime: Math.max(at, Math.min(to - 1, stillAt ?? trueAt)),
+    stillTime: Math.max(at, Math.min(moment ? to : to - 1, stillAt ?? trueAt)),
     hasStill: stillAt !== null,
     title: both(title),
     text: both(text),
     claims,
     show,
     index,
+    ...(moment && { moment }),
     ...(caption !== undefined && { caption: both(caption) }),
     ...(note !== undefined && { note: both(note) }),
     ...(turn !== undefined && { turn: { ...turn, hint: both(turn.hint) } }),

@@ -18,12 +18,20 @@ const NO_ANSWER = /deadline exceeded|timed out|Unavailable/;
 
 /** @param span excludes both its ends */
 export function consequencesIn(replay: Replay, { from, to }: TimeSpan, withLock: boolean): Aside[] {
-  const ofLock = withLock && hasSingleLock(replay) ? [handovers, withdrawals, harmlessResumes, lostUpdates] : [];
-  return [...ofLock, callResults, keyChanges, commandResults]
-    .flatMap((events) => events(replay))
+  return [...(withLock ? eventsOfLock(replay) : []), ...eventsOfRequests(replay)]
     .filter(({ at }) => from < at && at < to)
     .sort((a, b) => a.at - b.at)
     .slice(0, EVENTS_MAX);
+}
+
+export function eventsOfLock(replay: Replay): Aside[] {
+  return hasSingleLock(replay)
+    ? [handovers, withdrawals, harmlessResumes, lostUpdates].flatMap((events) => events(replay))
+    : [];
+}
+
+export function eventsOfRequests(replay: Replay): Aside[] {
+  return [callResults, keyChanges, commandResults].flatMap((events) => events(replay));
 }
 
 function handovers(replay: Replay): Aside[] {

@@ -2,12 +2,13 @@
  * Records the replay of a plot. The run is simulated with all invariant checks on, and the view is sampled after each
  * instant.
  */
-import type { Micros } from "../base/units.ts";
+import { inMicros, type Micros } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import { RunExecution } from "../scenario/execution.ts";
 import { Fold } from "../scenario/fold/fold.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { LabView } from "../trace/lab-view.ts";
+import type { Simulation } from "../verify/simulation.ts";
 import { runPlot } from "./run-plot.ts";
 import { ReplayRecorder } from "./recorder.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
@@ -19,14 +20,18 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
   const { config, engine } = plot.spec;
   const fold = new Fold(config, registry.parts(config, null, engine));
   const checks = new Checks(null, registry.machineCheck);
-  const recorder = new ReplayRecorder(plot.startsAt);
+  const recorder = new ReplayRecorder(plot.startsAt, plot.recorded?.from);
+  const nextSampleAt = samplingOf(plot);
   const { own, refused, leftOut, endsAt } = runPlot(registry, plot, shiftTimes(actions, plot.startsAt), {
     listener(event, state) {
       fold.add(event);
       checks.add(event);
       recorder.add(event, state);
     },
-    afterInstant(at, { sim, state }) {
+    afterInstant(at, simulation) {
+      const { sim, state } = simulation;
+      const due = nextSampleAt(at, simulation);
+      if (due > at) return due;
       fold.settle(at, sim.n, checks.violation);
       const frame = fold.keyframe();
       recorder.sample(frame, state);
@@ -48,9 +53,29 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
   };
 }
 
+/** A user's run can be hours long, so it is sampled about this many times, plus as many again around its key events. */
+const SAMPLES_MAX = 4_000;
+
+/** @returns a function that gives the time of the next sample. If that is `at`, the sample counts as taken. */
+function samplingOf({ recorded, startsAt, endsAt }: Plot): (at: Micros, simulation: Simulation) => Micros {
+  if (recorded === undefined) return (at) => at;
+  const end = startsAt + inMicros(endsAt);
+  const interval = Math.ceil((end - startsAt - recorded.from) / SAMPLES_MAX);
+  let [due, spare, before] = [0, SAMPLES_MAX, ""];
+  return (at, { state, commands }) => {
+    const now = JSON.stringify([commands.length, state.leader]);
+    const isElecting = state.leader === null && state.hasQuorum;
+    if (at < due && !((now !== before || isElecting) && spare > 0)) return due;
+    if (at < due) spare -= 1;
+    [due, before] = [at < end ? Math.min(end, at + interval) : at + interval, now];
+    return at;
+  };
+}
+
 /** The data for a link to one moment of the replay. */
 export function recordingAt(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[], shown: Micros) {
-  const { commands } = runPlot(registry, plot, shiftTimes(actions, plot.startsAt));
+  const { commands } =
+    (actions.length === 0 ? plot.recorded : undefined) ?? runPlot(registry, plot, shiftTimes(actions, plot.startsAt));
   const at = plot.startsAt + shown;
   const live = new RunExecution(plot.spec, null, registry);
   while (live.replayOne(commands, { n: ALL, at, commands: ALL }));

@@ -3,14 +3,13 @@
  * link and does not mark which commands were scripted, so the fault injector replays it to find out which steps are
  * left.
  */
-import { assert } from "../base/assert.ts";
 import { isEqual } from "../base/share.ts";
 import { inMicros, type Micros } from "../base/units.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
 import type { SkippedFault } from "../verify/injector.ts";
-import { Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
+import { RecordedSimulation } from "./recorded-simulation.ts";
 import type { Plot } from "./story-data.ts";
 
 export interface RemainingSteps {
@@ -23,7 +22,7 @@ export function resume(registry: SystemRegistry, plot: Plot, past: readonly Reco
   const now = past.at(-1)?.at ?? 0;
   const end = lastDue(plot);
   if (now > plot.startsAt + end) return { commands: [], leftOut: [] };
-  const run = new ResumedRun(registry, plot, past);
+  const run = new ResumedRun(past, registry, { ...plot, faults: faultsOf(plot.steps) });
   run.runUntil(plot.startsAt + end);
   run.injector.finish();
   return { commands: run.commands.slice(past.length), leftOut: run.injector.skipped.filter(({ at }) => at >= now) };
@@ -37,39 +36,19 @@ function lastDue({ steps, endsAt }: Plot): Micros {
 }
 
 /** A simulation that executes only the recorded commands until they are used up, whatever the injector requests. */
-class ResumedRun extends Simulation {
-  readonly #past: readonly Recorded[];
-
-  constructor(registry: SystemRegistry, { spec, startsAt, steps }: Plot, past: readonly Recorded[]) {
-    super(registry, { spec, startsAt, faults: faultsOf(steps) });
-    this.#past = past;
-  }
-
-  get #next(): Recorded | undefined {
-    return this.#past[this.commands.length];
-  }
-
+class ResumedRun extends RecordedSimulation {
   override command(command: Command): CommandRefusal | null {
-    for (let next = this.#next; next !== undefined; next = this.#next) {
+    for (let { next } = this; next !== undefined; next = this.next) {
       // The recorded run did not execute this command. Any refusal will do: past skips are not reported.
       if (next.n !== this.sim.n || next.at !== this.sim.now) return { rule: "no-leader" };
-      this.#redo(next);
+      this.redo(next);
       if (isEqual(command, next.command)) return null;
     }
     return super.command(command);
   }
 
-  protected override advance(limit: Micros): boolean {
-    for (let next = this.#next; next !== undefined && next.at <= limit && next.n <= this.sim.n; next = this.#next) {
-      // The injector may be about to issue this very command.
-      if (next.at === limit && this.sim.nextAt > limit) break;
-      this.#redo(next);
-    }
-    return super.advance(limit);
-  }
-
-  #redo({ n, at, command }: Recorded): void {
-    this.sim.idleUntil(at);
-    assert(this.sim.n === n && super.command(command) === null, "a record fits its run");
+  protected override isDue(next: Recorded, limit: Micros): boolean {
+    // The injector may be about to issue this very command.
+    return super.isDue(next, limit) && !(next.at === limit && this.sim.nextAt > limit);
   }
 }

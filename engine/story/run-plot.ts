@@ -1,5 +1,6 @@
 /** Simulates a story's scripted steps together with the user's actions, and returns the commands that were executed. */
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
+import type { StoryStep } from "../labs/story-data.ts";
 import { clientIds, paramsOf } from "../labs/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
@@ -7,8 +8,9 @@ import { NEVER } from "../sim/sim-process.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
 import { commandsAt } from "../verify/fault.ts";
 import type { SkippedFault } from "../verify/injector.ts";
-import { type Observers, Simulation } from "../verify/simulation.ts";
+import type { Observers, Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
+import { RecordedSimulation } from "./recorded-simulation.ts";
 import type { Plot } from "./story-data.ts";
 import { targetOf } from "./turn.ts";
 
@@ -48,16 +50,22 @@ export function runPlot(
   own: readonly UserAction[],
   recorder?: RunObserver,
 ): PlotResult {
-  const { spec, startsAt, steps, endsAt } = plot;
+  const { spec, startsAt, steps, endsAt, recorded: { commands = [], from = 0 } = {} } = plot;
   const end = Math.max(inMicros(endsAt), ...own.map(({ at, command }) => at - startsAt + aftermathOf(command, spec)));
   const actions = own.map(({ at, command }) => commandsAt(at - startsAt, command));
-  const faults = [...faultsOf(steps), ...actions];
-  const simulation = new Simulation(registry, { spec, startsAt, faults }, { listener: recorder?.listener });
+  const past = commands.filter(({ at }) => at < (own[0]?.at ?? NEVER));
+  const faults = [...faultsOf([...steps, ...asSteps(commands.slice(past.length), startsAt)]), ...actions];
+  const simulation = new RecordedSimulation(
+    past,
+    registry,
+    { spec, startsAt, faults },
+    { listener: recorder?.listener },
+  );
   if (recorder !== undefined)
-    for (let at = startsAt; at <= startsAt + end; ) {
+    for (let at = startsAt + from; at <= startsAt + end; ) {
       simulation.runUntil(at);
       const wanted = recorder.afterInstant(at, simulation) ?? NEVER;
-      at = Math.min(simulation.sim.nextAt, simulation.injector.nextAt, wanted);
+      at = Math.min(simulation.nextAt, wanted);
     }
   simulation.runUntil(startsAt + end);
   simulation.injector.finish();
@@ -73,6 +81,13 @@ export function runPlot(
     leftOut: skipped.filter(({ fault }) => fault.scripted),
     endsAt: startsAt + end,
   };
+}
+
+/** After a user's action, event numbers and message ids differ, so recorded commands keep only their times. */
+function asSteps(commands: readonly Recorded[], startsAt: Micros): StoryStep[] {
+  return commands
+    .filter(({ command }) => !("message" in command))
+    .map(({ at, command }) => ({ when: { at: (at - startsAt) / SECOND }, action: { do: "command", command } }));
 }
 
 /** How long the run continues after a user action: long enough for an election, and for a client's lease to expire. */

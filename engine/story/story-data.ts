@@ -5,7 +5,7 @@
 import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/story-data.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId, Recorded } from "../sim/command.ts";
 import type { SceneClaim } from "./claims.ts";
 import type { Fact } from "./facts.ts";
 
@@ -26,6 +26,8 @@ export interface Plot {
   readonly steps: readonly StoryStep[];
   /** In seconds of the story. */
   readonly endsAt: number;
+  /** For a user's own run: its commands, and the story time from which its replay is recorded. */
+  readonly recorded?: { readonly commands: readonly Recorded[]; readonly from: Micros } | undefined;
 }
 
 export interface Story extends Plot {
@@ -90,6 +92,15 @@ export interface StoryScene {
    */
   readonly until?: number;
   readonly turn?: UserTurn;
+  /** Set in a user's own story, where a scene describes one moment: its still frame. */
+  readonly moment?: SceneMoment;
+}
+
+export interface SceneMoment {
+  /** A person wrote the text. It is shown as theirs, and exactly as they typed it. */
+  readonly isAuthored: boolean;
+  /** The part of the stage to point at; see `highlightsOf`. */
+  readonly highlight?: string;
 }
 
 export interface ChapterStart {
@@ -121,6 +132,6 @@ export interface UserTurn {
 
 export type ScriptedStory = Story & { readonly script: StoryScript };
 
-export function plotOf({ spec, startsAt, steps, endsAt, branches, reruns }: Story, branch?: string): Plot {
-  return reruns?.[branch ?? ""] ?? { spec, startsAt, endsAt, steps: branches[branch ?? ""] ?? steps };
+export function plotOf({ spec, startsAt, steps, endsAt, recorded, branches, reruns }: Story, branch?: string): Plot {
+  return reruns?.[branch ?? ""] ?? { spec, startsAt, endsAt, recorded, steps: branches[branch ?? ""] ?? steps };
 }

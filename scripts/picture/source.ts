@@ -3,12 +3,12 @@ import { existsSync, openAsBlob } from "node:fs";
 import { type Clip, clipOf, plainClip } from "../../app/features/export/clip.ts";
 import { runTitle } from "../../app/features/export/run-title.ts";
 import type { Lang } from "../../app/i18n/lang.ts";
-import { languageOf, loadLang } from "../../app/i18n/language.ts";
+import { loadLang } from "../../app/i18n/language.ts";
 import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
 import { isLink } from "../../app/shared/link/fragment.ts";
 import { decodeLink } from "../../app/shared/link/link.ts";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
-import { describeFileProblem } from "../../app/views/panels/messages.ts";
+import { describeFileProblem } from "../../app/views/file-problem.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
 import { chapterOf, type ScriptedStory, type Story, type TimeSpan } from "../../engine/replay.ts";
 import { rerunCommands } from "../../engine/scenario/rerun.ts";
@@ -82,13 +82,11 @@ async function read(source: string): Promise<Plain> {
   const run = isFile ? await decodeFile(await openAsBlob(source)) : decodeLink(source);
   await loadLang("en");
   if (!run.ok)
-    throw new Error(
-      isFile ? describeFileProblem(languageOf("en"), run.problem) : `The link cannot be read (${run.problem.why}).`,
-    );
+    throw new Error(isFile ? describeFileProblem("en", run.problem) : `The link cannot be read (${run.problem.why}).`);
   const { spec, at, version, view } = run.value;
   const replayed = replaysExactly(version)
     ? run.value
-    : rerunCommands(ALL_SYSTEMS, { ...run.value, eventsMax: FILE_LIMITS.events });
+    : rerunCommands(ALL_SYSTEMS, { ...run.value, story: undefined, eventsMax: FILE_LIMITS.events });
   if (replayed !== run.value)
     process.stderr.write("It is from another release and told by today's rules, so it may end otherwise.\n");
   const { commands } = present(replayed, "a run within the limits");

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { MS, present, RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
+import { MS, RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
 import { useLang } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
 import type { RunInfo } from "../../playback/playback.ts";
@@ -7,6 +7,7 @@ import { usePlayback } from "../../playback/use.ts";
 import { encodeFile } from "../../shared/link/run-file.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
+import { FileButton } from "../../shared/ui/file-button.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { animationOf, type AnimationRequest } from "../export/animation.ts";
@@ -71,7 +72,7 @@ export function Save({ info, masked, onOpenFile }: Props) {
       <AnimationRow {...{ info, strings }} onSave={replay} onWrong={stop} />
       <Row label={strings.run}>
         {button(strings.save, RUN_FILE_ENDING, runFile)}
-        <OpenButton label={strings.open} onFile={onOpenFile} />
+        <FileButton label={strings.open} onFile={onOpenFile} />
       </Row>
       <Row label={strings.trace}>
         <Button onClick={() => void trace("jsonl")}>JSON Lines</Button>
@@ -134,22 +135,6 @@ function AnimationRow({ info, strings, onSave, onWrong }: AnimationRowProps) {
         ))}
       </div>
     </Row>
-  );
-}
-
-function OpenButton({ label, onFile }: { readonly label: string; readonly onFile: (file: File) => void }) {
-  const input = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <Button onClick={() => input.current?.click()}>{label}</Button>
-      <input
-        ref={input}
-        type="file"
-        accept=".json"
-        hidden
-        onChange={({ target }) => onFile(present(target.files?.[0], "a file"))}
-      />
-    </>
   );
 }
 

@@ -54,7 +54,12 @@ export default function ShareDialog({ what, onOpenFile, onClose }: Props) {
     </>
   );
   const embed = (close: () => void) => (
-    <EmbedDialog {...embedSubject(info, language)} fragment={fragment} onClose={close}>
+    <EmbedDialog
+      {...embedSubject(info, language)}
+      fragment={fragment}
+      asStory={{ hasCaptions: false, fragment: null, fileName: "", saveFile: () => undefined }}
+      onClose={close}
+    >
       {status}
     </EmbedDialog>
   );

@@ -17,6 +17,7 @@ import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { SiteLink } from "../../views/panels/site-link.tsx";
 import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
 import css from "./header.module.css";
+import { openInSandbox } from "./open-file.ts";
 import { toggleDrawer, usePanelState } from "./panel-state.ts";
 import { useSession } from "./session.ts";
 
@@ -44,7 +45,7 @@ export function Header({ onHelp }: Props) {
   const [isMenuOpen, setMenuOpen] = useState(false);
   const openFile = (file: File): void => {
     setDialog(null);
-    void player.loadLink(file);
+    void openInSandbox(player, file);
   };
   return (
     <header className={css["page"]}>

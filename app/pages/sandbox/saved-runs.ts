@@ -2,7 +2,6 @@
  * Keeps the last run of each sandbox, as a run file. Runs are kept in memory for switching between sandboxes, and in
  * `sessionStorage` for a reload. A run that may contain a password stays in memory only.
  */
-import type { Branch } from "../../../engine/index.ts";
 import type { SandboxKind } from "../../playback/store/selectors.ts";
 import type { Problem } from "../../shared/problem.ts";
 
@@ -23,19 +22,6 @@ interface LostRun {
 
 const inMemory = new Map<SandboxKind, SavedRun>();
 const nameOf = (kind: SandboxKind): string => `lockstep-run-${kind}`;
-
-/** Matches etcdctl's user commands, flags and variables, Redis's AUTH, and SQL's PASSWORD. It errs on the safe side. */
-const CREDENTIALS = /(?<![\w/.-])(?:user|auth)\s|--user|ETCDCTL_USER|passw/i;
-
-export function mayHavePasswords(branches: readonly Pick<Branch, "commands">[]): boolean {
-  const mentions = (value: unknown): boolean =>
-    typeof value === "string"
-      ? CREDENTIALS.test(value)
-      : typeof value === "object" && value !== null && Object.values(value).some((inner) => mentions(inner));
-  return branches.some(({ commands }) =>
-    commands.some(({ command }) => command.type === "outside" || mentions(command)),
-  );
-}
 
 export function saveRun(kind: SandboxKind, run: SavedRun, hasPasswords: boolean): void {
   inMemory.set(kind, run);

@@ -8,10 +8,12 @@ import type { LivePlayback } from "../../playback/live/controls.ts";
 import { startRun } from "../../playback/live/start.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 import { type SandboxKind, subjectOf } from "../../playback/store/selectors.ts";
+import { mayHavePasswords } from "../../shared/link/passwords.ts";
 import { currentEntry, onHistoryMove, pushUrl, updateEntry } from "../../shared/url/history.ts";
 import { parseParams, replaceUrl, runUrl } from "../../shared/url/location.ts";
+import { siteUrl } from "../../shared/url/site.ts";
 import { usePanelState } from "./panel-state.ts";
-import { loadRun, mayHavePasswords, saveRun } from "./saved-runs.ts";
+import { loadRun, saveRun } from "./saved-runs.ts";
 
 const URL_NAMES: Readonly<Record<SandboxKind, string>> = { raft: "raft", etcd: "etcd", labs: "locks" };
 const KINDS = ["raft", "etcd", "labs"] as const;
@@ -92,6 +94,8 @@ export class Session {
     if (!isSameRun && (runKey !== undefined || location.hash === "")) return await this.openEntry();
     const { redirectToRelease, isLink } = await import("../../shared/link/releases.ts");
     if (!isLink(location.hash) || (await redirectToRelease())) return;
+    const { isStoryLink } = await import("../../shared/link/fragment.ts");
+    if (isStoryLink(location.hash)) return location.replace(siteUrl(`?play${location.hash}`));
     this.#nextKey = newKey();
     await this.#player.loadLink(location.hash);
   }

@@ -11,6 +11,7 @@ import { queryParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { lazyPanel, WhileLoading } from "../../views/boundary/lazy-panel.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
+import { openInSandbox } from "./open-file.ts";
 import { RaftPage } from "./raft-page.tsx";
 import { Session, SessionContext } from "./session.ts";
 import { Frame } from "./frame.tsx";
@@ -21,7 +22,7 @@ export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_RU
   if (queryParam("present") !== null) document.documentElement.dataset["present"] = "";
   const session = new Session(player);
   void session.openEntry();
-  onDroppedFile((file) => void player.loadLink(file));
+  onDroppedFile((file) => void openInSandbox(player, file));
   renderRoot(
     root,
     <SessionContext value={session}>

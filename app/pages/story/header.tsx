@@ -15,13 +15,11 @@ export function Header() {
   const other = otherLang(strings.lang);
   const open = async (what: "share" | "embed"): Promise<void> => {
     player.pause();
-    const [{ default: ShareDialog }, { openInSandbox }] = await Promise.all([
+    const [{ default: ShareDialog }, { openFile }] = await Promise.all([
       import("../../features/share/share-dialog.tsx"),
-      import("./open-file.ts"),
+      import("../open-file.ts"),
     ]);
-    setDialog(
-      <ShareDialog what={what} onOpenFile={(file) => void openInSandbox(file)} onClose={() => setDialog(null)} />,
-    );
+    setDialog(<ShareDialog what={what} onOpenFile={(file) => void openFile(file)} onClose={() => setDialog(null)} />);
   };
   const fail = (error: unknown): void => player.reportError(error);
   const roomy = useMedia("(min-width: 56rem)");

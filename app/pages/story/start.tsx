@@ -1,8 +1,8 @@
 import { flushSync } from "react-dom";
-import { type Compute, crashLeader } from "../../playback/playback.ts";
+import { type Compute, crashLeader, type StoryBundle } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { createReplayPlayback } from "../../playback/replay/create.ts";
-import type { StoryBundle } from "../../playback/replay/state.ts";
+import { STORY_FILE } from "../../shared/link/file-handoff.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { queryParam, replaceUrl } from "../../shared/url/location.ts";
@@ -27,7 +27,7 @@ export function startStory(root: HTMLElement, bundle: StoryBundle): void {
     ),
   );
   listenForKeys(playback);
-  onDroppedFile((file) => void import("./open-file.ts").then(({ openInSandbox }) => openInSandbox(file)));
+  onDroppedFile((file) => void import("../open-file.ts").then(({ openFile }) => openFile(file)));
   addEventListener("hashchange", () => void followLink());
   void import("./history.ts").then(
     ({ keepPlace }) => keepPlace(playback),
@@ -39,7 +39,7 @@ export function startStory(root: HTMLElement, bundle: StoryBundle): void {
 
 /** Pasting a run's link into the address bar changes only the fragment, so the page has to reload itself. */
 async function followLink(): Promise<void> {
-  if (!(await import("../../shared/link/fragment.ts")).isLink(location.hash)) return;
+  if (location.hash !== STORY_FILE && !(await import("../../shared/link/fragment.ts")).isLink(location.hash)) return;
   replaceUrl(siteUrl(location.hash));
   location.reload();
 }

@@ -3,20 +3,25 @@ import { TOPICS } from "virtual:stories/topics";
 import { useState } from "react";
 import { oneLine } from "../../i18n/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { describeFileProblem } from "../../views/file-problem.ts";
 import { useStoryStrings } from "../../views/story/messages.ts";
 import { KeyList } from "./speaker.tsx";
 import { useTalkStrings } from "./messages.ts";
+import type { NoTalk } from "./stories.ts";
 import css from "./speaker.module.css";
 
-export function Chooser({ unknown }: { readonly unknown: readonly string[] }) {
+export function Chooser({ reason }: { readonly reason: NoTalk }) {
   const [strings, talkStrings] = [useStoryStrings(), useTalkStrings()];
   const [chosen, choose] = useState<readonly string[]>([]);
   const toggle = (id: string): void =>
     choose(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id]);
+  const unknown = "unknown" in reason ? reason.unknown.join().slice(0, 60) : "";
+  const problem =
+    "why" in reason ? describeFileProblem(strings.lang, reason, "link") : unknown && talkStrings.unknown(unknown);
   return (
     <main className={css["chooser"]}>
       <h1>{talkStrings.choose}</h1>
-      {unknown.length === 0 ? null : <p role="alert">{talkStrings.unknown(unknown.join().slice(0, 60))}</p>}
+      {problem === "" ? null : <p role="alert">{problem}</p>}
       <p>{talkStrings.chooseHow}</p>
       <div>
         {TOPICS.map(({ id, topic, title }) => (

@@ -27,7 +27,7 @@ const EN = {
   choose: "Choose the stories for your talk",
   chooseHow: "Tick them in the order of your talk. This file contains them all and works offline.",
   begin: "Begin",
-  unknown: (ids: string) => `There is no story with scenes called “${ids}”. Choose from this list.`,
+  unknown: (ids: string) => `There is no story called “${ids}”. Choose from this list.`,
 };
 
 const ZH: typeof EN = {

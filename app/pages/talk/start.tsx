@@ -4,30 +4,29 @@ import { useStore } from "zustand";
 import { topicAndTitle } from "../../i18n/messages.ts";
 import { setLang } from "../../i18n/store.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
+import type { StoryBundle } from "../../playback/playback.ts";
 import { createPresentation } from "../../playback/replay/create-presentation.ts";
 import { asTheme, currentTheme, setTheme } from "../../shared/ui/theme.ts";
 import { parseParams, setFragmentParam } from "../../shared/url/location.ts";
-import { ownStory } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { useStoryStrings } from "../../views/story/messages.ts";
-import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { Chooser } from "./chooser.tsx";
 import { useTalkStrings } from "./messages.ts";
 import css from "./slide.module.css";
 import { Slide } from "./slide.tsx";
 import { SpeakerWindow } from "./speaker.tsx";
+import { storiesIn } from "./stories.ts";
 import { Talk } from "./talk.ts";
 
-export async function startTalk(root: HTMLElement): Promise<void> {
+/** @param stories the stories to present. Default: those that the URL names. */
+export async function startTalk(root: HTMLElement, stories?: readonly StoryBundle[]): Promise<void> {
   const html = document.documentElement;
   const given = parseParams(location.hash, location.search);
   setTheme(asTheme(given.get("theme")) ?? currentTheme());
   setLang(given.get("lang"));
   addEventListener("hashchange", () => location.reload());
-  const ids = [...new Set((given.get("story") ?? ownStory())?.split(","))];
-  const unknown = ids.filter((id) => !STORY_IDS.includes(id));
-  if (ids.length === 0 || unknown.length > 0) return void renderRoot(root, <Chooser unknown={unknown} />);
-  const bundles = await Promise.all(ids.map(loadStoryBundle));
+  const bundles = stories ?? (await storiesIn(given));
+  if ("why" in bundles || "unknown" in bundles) return void renderRoot(root, <Chooser reason={bundles} />);
   const talk = new Talk(bundles.map((bundle) => createPresentation(bundle, computeOnWorker)));
   await talk.begin(Number(given.get("stop")) || 1);
   html.dataset["view"] = "talk";

@@ -1,8 +1,7 @@
-import type { Compute } from "../playback.ts";
+import type { Compute, StoryBundle } from "../playback.ts";
 import type { PresentationOptions, PresentationPlayback } from "./controls.ts";
 import { defaultOptions, withClock } from "./create.ts";
 import { Presentation } from "./presentation.ts";
-import type { StoryBundle } from "./state.ts";
 
 export function createPresentation(
   bundle: StoryBundle,

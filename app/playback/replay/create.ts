@@ -1,7 +1,6 @@
-import type { Compute } from "../playback.ts";
+import type { Compute, StoryBundle } from "../playback.ts";
 import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
 import { ReplayPlayer } from "./replay-player.ts";
-import type { StoryBundle } from "./state.ts";
 
 export function createReplayPlayback(bundle: StoryBundle, compute: Compute): ReplayPlayback {
   return withClock(new ReplayPlayer(bundle, compute, defaultOptions()));

@@ -2,10 +2,10 @@
 import { createStore } from "zustand/vanilla";
 import { type Command, type CommandRefusal, present } from "../../../engine/index.ts";
 import type { Plot, RecordedAction, Replay } from "../../../engine/replay.ts";
-import type { Compute } from "../playback.ts";
+import type { Compute, StoryBundle } from "../playback.ts";
 import type { PresentationOptions, PresentationPlayback, StopPosition } from "./controls.ts";
 import { ReplayPlayer } from "./replay-player.ts";
-import { isAnsweredWrongly, isAsking, sceneIndex, type StoryBundle } from "./state.ts";
+import { isAnsweredWrongly, isAsking, type ReplayPlayhead, sceneIndex } from "./state.ts";
 import { cacheReplays, legTo, type RecordReplay, replayAtStop, type Stop, stopsOf } from "./stops.ts";
 
 export class Presentation extends ReplayPlayer implements PresentationPlayback {
@@ -55,8 +55,8 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
       this.enterScene(replay, stop.index);
       const { from, to } = legTo(stop, this.state);
       const playing = plays && this.options.autoplay && from < to;
-      super.scrub(playing ? from : to);
       this.progress.setState({ limit: to });
+      super.scrub(playing ? from : to);
       this.store.setState({ playing });
     }
     this.#isLoadingStop = false;
@@ -130,6 +130,15 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
     } else if (isAsked && (await this.replayAt(before.stop + 1).catch(() => null)) === this.state.replay)
       await this.go(before.stop + 1, true);
     return refusal;
+  }
+
+  /** A caption about one moment is shown at the click, while the run plays up to that moment. */
+  protected override playheadAt(playbackTime: number): ReplayPlayhead {
+    const { stop, limit } = this.progress.getState();
+    const scene = this.state.chapter.scenes.findIndex(
+      ({ index, moment }) => moment && index === this.stops[stop]?.index,
+    );
+    return { ...super.playheadAt(playbackTime), ...(limit !== null && scene >= 0 && { scene }) };
   }
 
   protected override record(plot: Plot, actions: readonly RecordedAction[]): Promise<Replay> {

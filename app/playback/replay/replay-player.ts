@@ -34,7 +34,7 @@ import {
 } from "../../../engine/replay.ts";
 import type { Speed } from "../../shared/speed.ts";
 import type { Alternative, ComparedRuns } from "../branching.ts";
-import type { Compute, PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
+import type { Compute, PlaybackPosition, RunInfo, RunView, StoryBundle, Topic } from "../playback.ts";
 import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
 import {
   isFinished,
@@ -44,7 +44,6 @@ import {
   type ReplayState,
   sceneEntry,
   sceneIndex,
-  type StoryBundle,
 } from "./state.ts";
 import { stepTimes, topicOf, viewOf } from "./view.ts";
 
@@ -62,14 +61,14 @@ export class ReplayPlayer implements ReplayPlayback {
   protected rate = 1;
   /** The last replay that was requested. The results of earlier requests are ignored. */
   protected latest: Promise<Replay> | null = null;
-  readonly #bundled: Replay;
+  readonly #bundle: StoryBundle;
 
-  constructor({ story, replay }: StoryBundle, compute: Compute, options: ReplayOptions) {
-    this.story = story;
+  constructor(bundle: StoryBundle, compute: Compute, options: ReplayOptions) {
+    this.story = bundle.story;
     this.compute = compute;
     this.options = options;
-    this.#bundled = replay;
-    const initial = this.#layOut(replay, 0);
+    this.#bundle = bundle;
+    const initial = this.#layOut(bundle.replay, 0);
     const playbackTime = this.#posterTime(initial.timeScale);
     this.store = createStore(() => ({
       ...initial,
@@ -115,7 +114,8 @@ export class ReplayPlayer implements ReplayPlayback {
     const { id, script } = this.story;
     const { chapter, timeScale, replay, compared } = this.state;
     return {
-      view: { story: id },
+      view: this.#bundle.own ? {} : { story: id },
+      bundle: this.#bundle,
       title: script.title,
       isEdited: replay.userActions.length > 0,
       revision: chapter,
@@ -132,7 +132,9 @@ export class ReplayPlayer implements ReplayPlayback {
 
   async recording(): Promise<RunRecording> {
     const { plot, state } = this;
-    return await this.compute((engine) => engine.recordingAt(plot, state.replay.userActions, state.at));
+    const { userActions } = state.replay;
+    const run = await this.compute((engine) => engine.recordingAt(plot, userActions, state.at));
+    return { ...run, ...(userActions.length === 0 && this.#bundle.own?.branches) };
   }
 
   async replay(): Promise<Replay> {
@@ -174,7 +176,7 @@ export class ReplayPlayer implements ReplayPlayback {
     if (!playing || pending !== null) return;
     const next = playbackTime + seconds * this.rate;
     if (posterAge === null)
-      return this.store.setState({ ...playhead(timeScale, next), playing: next < lengthOf(timeScale) });
+      return this.store.setState({ ...this.playheadAt(next), playing: next < lengthOf(timeScale) });
     const rewound = clampedRatio(posterAge + seconds - POSTER_SECONDS, REWIND_SECONDS);
     this.store.setState({
       ...playhead(timeScale, this.#posterTime(timeScale) * (1 - rewound)),
@@ -202,7 +204,7 @@ export class ReplayPlayer implements ReplayPlayback {
   }
 
   scrub(playbackTime: number): void {
-    this.store.setState({ ...playhead(this.state.timeScale, playbackTime), posterAge: null });
+    this.store.setState({ ...this.playheadAt(playbackTime), posterAge: null });
   }
 
   async seek(at: Micros): Promise<void> {
@@ -233,7 +235,8 @@ export class ReplayPlayer implements ReplayPlayback {
   async open(index: number): Promise<void> {
     const { script } = this.story;
     const { branch } = script.scenes[chapterOf(script, index)[0] ?? 0] ?? {};
-    const replay = branch === undefined ? this.#bundled : await this.#request(plotOf(this.story, branch), "chapter");
+    const replay =
+      branch === undefined ? this.#bundle.replay : await this.#request(plotOf(this.story, branch), "chapter");
     if (replay !== null) this.enterScene(replay, index);
   }
 
@@ -266,7 +269,7 @@ export class ReplayPlayer implements ReplayPlayback {
     if (scene?.turn.isWrong !== true) return;
     const answers = chapter.scenes.flatMap(({ turn }) => turn?.doneBy ?? []);
     const isShipped = answers.length === 0 && this.story.script.scenes[chapter.first]?.branch === undefined;
-    const next = isShipped ? this.#bundled : await this.#request(this.plot, answers);
+    const next = isShipped ? this.#bundle.replay : await this.#request(this.plot, answers);
     if (next !== null) this.enterScene(next, scene.index ?? chapter.first);
   }
 
@@ -290,6 +293,10 @@ export class ReplayPlayer implements ReplayPlayback {
     const timeScale = timeScaleOf(chapter, this.story.script.speed, atBaseSpeed);
     const position = playhead(timeScale, playbackTimeAt(timeScale, at));
     this.store.setState({ atBaseSpeed, timeScale, ...position, posterAge: null });
+  }
+
+  protected playheadAt(playbackTime: number): ReplayPlayhead {
+    return playhead(this.state.timeScale, playbackTime);
   }
 
   protected record(plot: Plot, actions: readonly RecordedAction[]): Promise<Replay> {

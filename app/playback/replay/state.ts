@@ -9,7 +9,6 @@ import {
   openTurn,
   type RecordedAction,
   type Replay,
-  type ScriptedStory,
   segmentAt,
   type TimeScale,
 } from "../../../engine/replay.ts";
@@ -91,10 +90,4 @@ export function playhead(timeScale: TimeScale, wanted: number): ReplayPlayhead {
     scene: segmentAt(timeScale, playbackTime).scene,
     compared: undefined,
   };
-}
-
-/** A story as the build ships it. It includes the replay of its own run, so it plays before an engine has loaded. */
-export interface StoryBundle {
-  readonly story: ScriptedStory;
-  readonly replay: Replay;
 }

@@ -13,7 +13,8 @@ import {
   solutionOf,
   type StoryScript,
 } from "../../../engine/replay.ts";
-import type { ReplayState, StoryBundle } from "./state.ts";
+import type { ReplayState } from "./state.ts";
+import type { StoryBundle } from "../playback.ts";
 
 export type RecordReplay = (plot: Plot, actions: readonly RecordedAction[]) => Promise<Replay>;
 
@@ -61,6 +62,9 @@ export function legTo({ index, outcome }: Stop, { chapter, timeScale }: Pick<Rep
   const from = action === null ? starts : playbackTimeAt(timeScale, action.at);
   const shown = chapter.scenes[scene];
   if (shown?.turn?.doneBy === null) return { from, to: starts };
+  const previous = chapter.scenes[scene - 1];
+  if (shown?.moment !== undefined)
+    return { from: previous ? exactlyAt(timeScale, previous.stillTime) : 0, to: exactlyAt(timeScale, shown.stillTime) };
   if (shown?.hasStill === true && !outcome) return { from, to: exactlyAt(timeScale, shown.stillTime) };
   const next = outcome ? undefined : startOf(scene + 1);
   return { from, to: next === undefined ? lengthOf(timeScale) : next - EPSILON };

@@ -1,4 +1,7 @@
-/** Passes a run file from the story page to the sandbox through IndexedDB, because it is too large for a URL. */
+/** Passes a run file from one page to another through IndexedDB, because it is too large for a URL. */
+
+/** The fragment of a page whose story is too large for a link. */
+export const STORY_FILE = "#story-file";
 
 const STORE = "handed";
 

@@ -54,7 +54,17 @@ export function readFragment(text: string): Fragment | null {
   const [, v, r] = /^\{"v":(\d{1,7})(?:,"recipe":(\d{1,7}))?[,}]/.exec(found.body) ?? [];
   const engine = v === undefined ? null : Number(v);
   const recipe = engine === null ? null : Number(r ?? FIRST_RECIPE);
-  return { form: FORM, engine, recipe, run: found.is === "whole" && (engine !== 7 || fitsEngine7(found.body)), link };
+  const run = found.is === "whole" && (engine !== 7 || fitsEngine7(found.body));
+  return { form: FORM, engine, recipe, run, link };
+}
+
+/** Quotation marks inside JSON strings are escaped, and a view's `story` is a string, so no parsing is needed. */
+export const hasStory = (json: string): boolean => /"story"\s*:\s*\{/.test(json);
+
+/** Whether the link has a `story`, and so plays as one. */
+export function isStoryLink(text: string): boolean {
+  const found = unpackFragment(text);
+  return "body" in found && hasStory(found.body);
 }
 
 /** Engine 7 rejects links with any other field, and cannot report that they come from a newer release. */

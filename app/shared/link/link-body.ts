@@ -1,5 +1,6 @@
 /** The schema of a link's or run file's body: the run, the position in it, and the page's state. */
 import * as v from "valibot";
+import type { Annotation } from "../../../engine/annotate.ts";
 import {
   CommandSchema,
   type Branch,
@@ -12,12 +13,10 @@ import {
   type RunLimits,
 } from "../../../engine/index.ts";
 import type { Speed } from "../speed.ts";
+import { AnnotationSchema, AT_MAX_US } from "./annotation-schema.ts";
 import { FIRST_RECIPE } from "./fragment.ts";
 import { SeedSchema, SpeedSchema, StorySchema } from "../url/ranges.ts";
 import { ConfigSchema } from "./schema.ts";
-
-/** One simulated day. */
-export const AT_MAX_US = 86_400_000_000;
 
 const Id = processId();
 const Version = integer(1, 1_000_000);
@@ -37,6 +36,7 @@ export interface LinkBody {
   /** The version of the engine that made the run. */
   readonly v: number;
   readonly recipe: number;
+  readonly story?: Annotation | undefined;
   readonly seed: number;
   readonly config: RunConfig;
   readonly commands: readonly Marked[];
@@ -72,6 +72,7 @@ export function bodySchema(limits: RunLimits): v.GenericSchema<unknown, LinkBody
   return v.strictObject({
     v: Version,
     recipe: v.optional(Version, FIRST_RECIPE),
+    story: v.optional(AnnotationSchema),
     seed: SeedSchema,
     config: ConfigSchema,
     commands,

@@ -16,7 +16,7 @@ import {
   VALUE_LENGTH_MAX,
 } from "../../../engine/index.ts";
 import { PACKED_BYTES_MAX, UNPACKED_BYTES_MAX } from "./fragment.ts";
-import { AT_MAX_US } from "./link-body.ts";
+import { AT_MAX_US } from "./annotation-schema.ts";
 import { decodeLink, encodeLink } from "./link.ts";
 
 const { commands: COMMANDS_MAX, events: EVENTS_MAX } = LINK_LIMITS;
@@ -171,7 +171,7 @@ describe("a link from a newer release", () => {
     ["a later engine and a wider range", { v: ENGINE_VERSION + 1, config: { ...DEFAULT_CONFIG, members: 11 } }],
     ["bytes from outside", { outside: [{ n: 0, at: 0, after: 0, to: "n1", connection: 1, bytes: "UElORw==" }] }],
   ])("with %s is reported as newer", (_, part) => {
-    expect(decodeLink(forge({ ...plain, ...part }))).toStrictEqual({ ok: false, problem: { why: "newer" } });
+    expect(decodeLink(forge({ ...plain, ...part }))).toMatchObject({ ok: false, problem: { why: "newer" } });
   });
 
   it("with several branches opens the branch that was displayed", () => {

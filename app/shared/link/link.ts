@@ -4,6 +4,7 @@
  * then validates every field.
  */
 import * as v from "valibot";
+import { type Annotation, withTimes } from "../../../engine/annotate.ts";
 import {
   bodyOf,
   type Branches,
@@ -19,6 +20,7 @@ import {
   SECOND,
 } from "../../../engine/index.ts";
 import type { LinkProblem } from "../problem.ts";
+import { misplacedTime } from "./annotation-schema.ts";
 import { FORM, PACKED_BYTES_MAX, toBase64Url, UNPACKED_BYTES_MAX, unpackFragment } from "./fragment.ts";
 import { bodySchema, inSequence, type SharedView } from "./link-body.ts";
 
@@ -36,9 +38,13 @@ export interface SharedRun extends Branches {
   readonly version: number;
   readonly recipe: number;
   readonly view: SharedView;
+  /** Set if the run plays as a story. */
+  readonly story?: Annotation | undefined;
 }
 
-export async function encodeLink(run: RunRecording & { readonly view?: SharedView }): Promise<LinkResult<string>> {
+export async function encodeLink(
+  run: RunRecording & Partial<Pick<SharedRun, "view" | "story">>,
+): Promise<LinkResult<string>> {
   const body = bodyOf(run);
   // Never issue a link that could not be opened again.
   const checked = parseRun(body, LINK_LIMITS);
@@ -64,6 +70,8 @@ export function parseRun(body: unknown, limits: RunLimits): LinkResult<SharedRun
   const { v: version, seed, config, view = {}, futures: others, ...rest } = checked.output;
   const isOlder = version < ENGINE_VERSION && replaysExactly(version);
   const run = { ...rest, spec: { seed, config, ...(isOlder && { engine: version }) }, version, view };
+  const misplaced = run.story && misplacedTime(withTimes(run), run.at);
+  if (misplaced) return refuse({ why: "not-valid", ...misplaced });
   if (others === undefined) return { ok: true, value: run };
   const branches = others.map(({ after, ...branch }) => ({
     ...branch,
@@ -87,14 +95,15 @@ const Versions = v.object({ v: Version, recipe: v.optional(Version, 0) });
 /** Classifies a validation error for the user: over a limit, from a newer release, or invalid. */
 function problemOf(body: unknown, issue: v.BaseIssue<unknown>): LinkProblem {
   const versions = v.safeParse(Versions, body);
-  if (
-    versions.success &&
-    (versions.output.v > ENGINE_VERSION || versions.output.recipe > HASH_RECIPE || isUnknownName(issue))
-  )
+  if (versions.success && (versions.output.v > ENGINE_VERSION || versions.output.recipe > HASH_RECIPE))
     return { why: "newer" };
   // Truncated, because the keys are untrusted input.
   const path = (v.getDotPath(issue) ?? "/").slice(0, 80);
-  if (issue.type !== "max_value" && issue.type !== "max_length") return { why: "not-valid", path };
+  if (versions.success && isUnknownName(issue)) return { why: "newer", path };
+  if (issue.type !== "max_value" && issue.type !== "max_length") {
+    const expected = issue.type === "strict_object" ? null : issue.expected;
+    return { why: "not-valid", path, ...(path.startsWith("story") && expected !== null && { expected }) };
+  }
   const limit = Number(issue.requirement);
   switch (path.replace(/^commands\.\d+\./, "")) {
     case "commands":

@@ -1,5 +1,6 @@
 /** Encodes and decodes run files: a link's body as plain JSON, with higher limits. Files are as untrusted as links. */
 import { bodyOf, FILE_LIMITS, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
+import { hasStory } from "./fragment.ts";
 import { type LinkResult, refuse, parseRun, type SharedRun, tooLarge } from "./link.ts";
 
 export function encodeFile(run: RunToShare): LinkResult<Blob> {
@@ -14,23 +15,37 @@ const PARTS_MAX = 16 * FILE_LIMITS.commands;
 
 export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (file.size > FILE_LIMITS.bytes) return tooLarge(FILE_LIMITS.bytes);
-  // Reading fails for a folder or a deleted file.
-  const text = await file.text().catch(() => "");
+  const text = await textOf(file);
   if (!/^\s*\{/.test(text) || !/"lockstep"\s*:\s*\d/.test(text)) return refuse({ why: "not-a-link" });
   const { parts, open } = outlineOf(text);
   if (parts > PARTS_MAX) return refuse({ why: "too-large", of: "commands", limit: FILE_LIMITS.commands });
   const json = parseObject(text);
-  if (json === null) return refuse({ why: open > 0 ? "cut" : "damaged" });
+  // A file that still has its last line was edited, not truncated.
+  if (json instanceof Error)
+    return refuse(
+      open > 0 && !/\n}\s*$/.test(text) ? { why: "cut" } : { why: "damaged", detail: json.message.slice(0, 200) },
+    );
   const { lockstep: form, ...body } = json;
   if (form === RUN_FILE_FORM) return parseRun(body, FILE_LIMITS);
   return refuse({ why: Number.isInteger(form) && Number(form) > RUN_FILE_FORM ? "newer" : "not-a-link" });
 }
 
-function parseObject(text: string): Readonly<Record<string, unknown>> | null {
+export async function isStoryFile(file: Blob): Promise<boolean> {
+  return file.size <= FILE_LIMITS.bytes && hasStory(await textOf(file));
+}
+
+/** Windows editors and PowerShell's redirection save UTF-16, with a byte order mark. */
+async function textOf(file: Blob): Promise<string> {
+  // Reading fails for a folder or a deleted file.
+  const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)));
+  return new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+}
+
+function parseObject(text: string): Readonly<Record<string, unknown>> | Error {
   try {
     return JSON.parse(text) as Record<string, unknown>;
-  } catch {
-    return null;
+  } catch (error) {
+    return error as Error;
   }
 }
 

@@ -9,7 +9,7 @@ import type { RefusedCommand } from "../../playback/store/run-state.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { describeFileProblem } from "./messages.ts";
+import { describeFileProblem } from "../file-problem.ts";
 import { processName } from "./note-line.tsx";
 import css from "./panels.module.css";
 import skippedCss from "./skipped-commands.module.css";
@@ -126,7 +126,7 @@ function describeProblem(
     case "link":
       return text(problem.kept ? "problem.link.kept" : "problem.link.new-run", {
         why: problem.file
-          ? describeFileProblem({ lang, text, number }, problem.link)
+          ? describeFileProblem(lang, problem.link)
           : describeLinkProblem({ text, number }, problem.link),
       });
     default:

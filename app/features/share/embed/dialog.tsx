@@ -21,6 +21,14 @@ export interface EmbedSubject {
 interface Props extends EmbedSubject {
   /** The link to the current moment. Null while it is being made, or if it cannot be. */
   readonly fragment: string | null;
+  /** The run as a story: with the author's captions, or else from its start to this moment. */
+  readonly asStory: {
+    readonly hasCaptions: boolean;
+    /** Null while the link is being made, and "too-large" if only a file can hold the story. */
+    readonly fragment: string | null;
+    readonly fileName: string;
+    readonly saveFile: () => void;
+  };
   /** What the user must see before copying the link. */
   readonly children: ReactNode;
   readonly onClose: () => void;

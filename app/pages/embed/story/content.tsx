@@ -4,7 +4,7 @@ import { localize, oneLine } from "../../../i18n/messages.ts";
 import { currentLang } from "../../../i18n/store.ts";
 import type { PresentationPlayback } from "../../../playback/replay/controls.ts";
 import { createPresentation } from "../../../playback/replay/create-presentation.ts";
-import { isFinished, sceneIndex, type StoryBundle } from "../../../playback/replay/state.ts";
+import { isFinished, sceneIndex } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
 import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.ts";
@@ -13,6 +13,7 @@ import type { EmbedOptions } from "../options.ts";
 import { pauseFor, reportAction, useFrame } from "../state.ts";
 import { Marks } from "./marks.ts";
 import { StoryView, whyStopped } from "./view.tsx";
+import type { StoryBundle } from "../../../playback/playback.ts";
 
 export class StoryContent implements EmbedContent {
   readonly playback: PresentationPlayback;

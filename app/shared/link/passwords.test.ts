@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Command } from "../../../engine/index.ts";
-import { mayHavePasswords } from "./saved-runs.ts";
+import { mayHavePasswords } from "./passwords.ts";
 
 const typed = (text: string) => [
   { commands: [{ n: 0, at: 0, command: { type: "console", client: "c1", input: { do: "line", text } } as Command }] },

@@ -1,0 +1,152 @@
+import { describe, expect, it } from "vitest";
+import { CORPUS } from "../../e2e/links/corpus.ts";
+import type { Annotation } from "../../engine/annotate.ts";
+import { type ProcessId, replaysExactly, SECOND } from "../../engine/index.ts";
+import { layOut } from "../../engine/replay.ts";
+import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
+import { decodeLink, encodeLink, type LinkResult } from "../shared/link/link.ts";
+import { encodeFile } from "../shared/link/run-file.ts";
+import { describeFileProblem } from "../views/file-problem.ts";
+import { linkFragment, sharedRecording } from "./link.ts";
+import { bundleOfRun, openOwnStory } from "./own-story.ts";
+import type { Compute } from "./playback.ts";
+import { Presentation } from "./replay/presentation.ts";
+
+const engine = inPageCoordinator();
+const compute: Compute = (task) => task(engine as never);
+
+function valueOf<Value>(result: LinkResult<Value>): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.problem));
+  return result.value;
+}
+
+const released = (name: string) => valueOf(decodeLink(CORPUS.find((link) => link.name === name)?.address ?? ""));
+const AS_STORY = { asStory: true };
+const RUN = released("e8-raft-own");
+const STORY: Annotation = {
+  title: "Our {leader} </script> outage",
+  start: 0.5,
+  captions: [
+    { at: 0.6, heading: "All is well, {term}." },
+    { at: 2, heading: "Second", text: "More.", highlight: "n5", note: "Pause here." },
+    { at: RUN.at / SECOND, heading: "Last" },
+  ],
+};
+
+async function presentation(run = { ...RUN, story: STORY }) {
+  return new Presentation(valueOf(await bundleOfRun(run, compute)), compute, { autoplay: true });
+}
+
+describe("a released link as a story", () => {
+  const links = CORPUS.flatMap(({ name, address }) => {
+    const run = decodeLink(address);
+    return run.ok && run.value.n < 60_000 && run.value.at > 0 ? [[name, run.value] as const] : [];
+  });
+
+  it.each(links)("%s shows every generated scene, and ends in the shared state", async (_, run) => {
+    const bundle = valueOf(await bundleOfRun(run, compute));
+    expect(JSON.parse(JSON.stringify(bundle))).toEqual(bundle);
+    const chapter = layOut(bundle.story.script, 0, bundle.replay);
+    expect(chapter.scenes.map(({ index }) => index)).toEqual([...bundle.story.script.scenes.keys()]);
+    expect(bundle.story.startsAt + chapter.to).toBe(run.at);
+    if (!replaysExactly(run.version)) return;
+    const player = new Presentation(bundle, compute, { autoplay: false });
+    await player.go(Number.POSITIVE_INFINITY);
+    const { at, n, hash, commands, futures } = await player.recording();
+    expect({ at, commands, futures }).toEqual({ at: run.at, commands: run.commands, futures: run.futures });
+    // A link may be shared between two events of one instant.
+    if (n === run.n) expect(hash).toBe(run.hash);
+  });
+});
+
+describe("an annotated run", () => {
+  it("has one stop per caption, at the caption's moment, with the text exactly as typed", async () => {
+    const player = await presentation();
+    const seen = [];
+    for (const stop of player.stops.keys()) {
+      await player.go(stop);
+      seen.push([player.state.at / SECOND, player.state.chapter.scenes[player.state.scene]?.title[0]]);
+    }
+    expect(seen).toEqual(STORY.captions?.map(({ at, heading }) => [at, heading]));
+    expect([player.state.chapter.from, player.state.chapter.title[0]]).toEqual([0.5 * SECOND, STORY.title]);
+  });
+
+  it("shows the next caption at the click, and plays from the previous moment to its own", async () => {
+    const player = await presentation();
+    await player.go(0);
+    await player.next();
+    expect(player.state).toMatchObject({ scene: 1, at: 0.6 * SECOND, playing: true });
+    while (player.state.playing) player.pass(0.25);
+    expect(player.state).toMatchObject({ scene: 1, at: 2 * SECOND });
+  });
+
+  it("withdraws the author's title and later captions when the reader changes the run", async () => {
+    const player = await presentation();
+    await player.go(0);
+    expect(await player.dispatch({ type: "crash", process: "n1" as ProcessId })).toBeNull();
+    const { title, scenes, missed } = player.state.chapter;
+    expect([title[0], missed]).toEqual(["A Raft cluster", [1, 2]]);
+    expect(scenes.map((scene) => scene.title[0])).toContain("You crashed n1.");
+    expect(valueOf(decodeLink(valueOf(await linkFragment(player, AS_STORY)))).story).toEqual({ origin: 0 });
+  });
+
+  it("is whole when it is shared again from its first scene, by link or by file", async () => {
+    const player = await presentation({
+      ...released("e8-raft-futures"),
+      story: { captions: [{ at: 0.1, heading: "A" }] },
+    });
+    await player.go(0);
+    const { own } = player.info().bundle ?? {};
+    expect(own?.branches.futures?.length).toBeGreaterThan(0);
+    const file = valueOf(encodeFile(await sharedRecording(player, AS_STORY)));
+    for (const source of [valueOf(await linkFragment(player, AS_STORY)), file])
+      expect(valueOf(await openOwnStory(source, compute)).own).toEqual(own);
+  });
+
+  it("is not put in a link without its captions", async () => {
+    const noise = (seed: number) =>
+      Array.from({ length: 2_000 }, (_, i) => String.fromCharCode(0x4e00 + ((seed * 7_919 + i) ** 2 % 20_011))).join(
+        "",
+      );
+    const captions = Array.from({ length: 50 }, (_, i) => ({ at: i / 100, heading: "A", note: noise(i) }));
+    const player = await presentation({ ...RUN, story: { captions } });
+    expect(await linkFragment(player, AS_STORY)).toMatchObject({ ok: false, problem: { why: "too-large" } });
+    expect(await encodeLink(RUN)).toMatchObject({ ok: true });
+  });
+});
+
+describe("a story file", async () => {
+  const text = await valueOf(encodeFile({ ...RUN, story: STORY })).text();
+  const open = (content: BlobPart) => openOwnStory(new Blob([content]), compute);
+
+  it("has its text first, and one line per command", () => {
+    expect(text.split("\n").slice(0, 6).at(-1)).toBe(`    "title": "${STORY.title}",`);
+    expect(text.match(/^ {4}\{.*"command":/gm)).toHaveLength(RUN.commands.length);
+  });
+
+  it.each([
+    ["a byte order mark and CR LF", `\uFEFF${text.replaceAll("\n", "\r\n")}`],
+    ["UTF-16", Buffer.from(`\uFEFF${text}`, "utf16le")],
+    ["big-endian UTF-16", Buffer.from(`\uFEFF${text}`, "utf16le").swap16()],
+  ])("opens when saved with %s", async (_, content) => {
+    expect(valueOf(await open(content)).own?.story.title).toBe(STORY.title);
+  });
+
+  it.each([
+    ['"heading": "Second"', '"headline": "Second"', /invalid value at story\.captions\.1\.heading\./],
+    ['"note"', '"notes"', /unknown field or value at story\.captions\.1\.notes\./],
+    ['"seed"', '"title": "x", "seed"', /unknown field or value at title\./],
+    ['"at": 2,', '"at": "2",', /story\.captions\.1\.at\. Expected: number/],
+    ['"at": 2,', '"at": 99,', /story\.captions\.1\.at\. Expected: 0\.5 … 3\.08/],
+    ['"at": 2,', '"at": 0.55,', /story\.captions\.1\.at\. Expected: > 0\.6/],
+    ['"start": 0.5', '"end": 86400', /story\.end\. Expected: ≤ 603/],
+    ['"start": 0.5', '"start": 9', /story\.end\. Expected: > 9/],
+    ['"highlight": "n5"', '"highlight": "A"', /story\.captions\.1\.highlight\. Expected: n1 \| n2/],
+    ["More.", "x".repeat(401), /story\.captions\.1\.text\. The limit is 400/],
+    ["More.", 'An "open quote', /not valid JSON: .*position/],
+    [`"n":${RUN.commands[1]?.n},`, `"n":${(RUN.commands[1]?.n ?? 0) - 1},`, /invalid value at commands\.1\./],
+  ])("with %s changed (%#) names the mistake", async (from, to, message) => {
+    const result = await open(text.replace(from, to));
+    expect(result.ok ? "opened" : describeFileProblem("en", result.problem)).toMatch(message);
+  });
+});

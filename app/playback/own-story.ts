@@ -1,0 +1,53 @@
+/** Makes a playable story from a link, a run file or a playback. Loaded on demand. */
+import { highlightsOf, ownStory, recordedPlot, withTimes } from "../../engine/annotate.ts";
+import { FILE_LIMITS, replaysExactly, type RunRecording } from "../../engine/index.ts";
+import { plotOf } from "../../engine/replay.ts";
+import { decodeLink, type LinkResult, refuse, type SharedRun } from "../shared/link/link.ts";
+import { decodeFile } from "../shared/link/run-file.ts";
+import { messageOf } from "./engine/engine.ts";
+import type { Compute, StoryBundle } from "./playback.ts";
+
+export type StorySource = Pick<SharedRun, "spec" | "commands" | "at" | "story" | "name" | "futures"> & {
+  /** The version of the engine that made the run. Default: this one. */
+  readonly version?: number;
+};
+
+/** @param source text that contains a link, or a run file */
+export async function openOwnStory(source: string | Blob, compute: Compute): Promise<LinkResult<StoryBundle>> {
+  const run = typeof source === "string" ? decodeLink(source) : await decodeFile(source);
+  return run.ok ? await bundleOfRun(run.value, compute) : run;
+}
+
+/** A run without an annotation plays from its start to its shared moment, with its notable events as scenes. */
+export async function bundleOfRun(given: StorySource, compute: Compute): Promise<LinkResult<StoryBundle>> {
+  const story = withTimes(given);
+  if (story.end <= story.start) return refuse({ why: "not-valid", path: "at", expected: "> 0" });
+  try {
+    const run = given.version === undefined || replaysExactly(given.version) ? given : await rerun(given, compute);
+    const plot = recordedPlot(run, story);
+    const replay = await compute((engine) => engine.recordReplay(plot, []));
+    const allowed = highlightsOf(replay);
+    const wrong = story.captions?.findIndex(({ highlight }) => highlight !== undefined && !allowed.includes(highlight));
+    if (wrong !== undefined && wrong >= 0)
+      return refuse({ why: "not-valid", path: `story.captions.${wrong}.highlight`, expected: allowed.join(" | ") });
+    const own = { story, branches: { name: run.name, futures: run.futures } };
+    return { ok: true, value: { story: ownStory(plot, story, replay), replay, own } };
+  } catch (error) {
+    const detail = messageOf(error);
+    // A worker passes on only the text of an error.
+    const path = /commands\.\d+(?= does not fit)/.exec(detail)?.[0];
+    return refuse(path === undefined ? { why: "not-replayable", detail } : { why: "not-valid", path });
+  }
+}
+
+/** The run of a user's own story with its branches, positioned at the story's end. */
+export async function wholeRecording({ story, replay, own }: StoryBundle, compute: Compute): Promise<RunRecording> {
+  return { ...(await compute((engine) => engine.recordingAt(plotOf(story), [], replay.endsAt))), ...own?.branches };
+}
+
+/** Another engine's commands are repeated by their times. Its branches cannot be replayed. */
+async function rerun({ spec, commands, at }: StorySource, compute: Compute): Promise<StorySource> {
+  const result = await compute((engine) => engine.rerunCommands({ spec, commands, at, eventsMax: FILE_LIMITS.events }));
+  if (result === null) throw new Error(`The run has more than ${FILE_LIMITS.events} events.`);
+  return { spec, at, commands: result.commands };
+}

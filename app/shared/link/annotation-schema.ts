@@ -1,0 +1,57 @@
+/** The schema of a link's or run file's `story`. People edit it by hand, so each check says what it expects. */
+import * as v from "valibot";
+import { ANNOTATION_LIMITS, type Annotation, type TimedAnnotation } from "../../../engine/annotate.ts";
+import { type Micros, SECOND } from "../../../engine/index.ts";
+
+/** One simulated day. */
+export const AT_MAX_US = 86_400_000_000;
+
+const Seconds = v.pipe(v.number(), v.minValue(0), v.maxValue(AT_MAX_US / SECOND));
+const text = (limit: number) => v.pipe(v.string(), v.maxLength(limit));
+const Word = text(40);
+
+const CaptionSchema = v.strictObject({
+  at: Seconds,
+  heading: text(ANNOTATION_LIMITS.heading),
+  text: v.optional(text(ANNOTATION_LIMITS.text)),
+  highlight: v.optional(Word),
+  note: v.optional(text(ANNOTATION_LIMITS.note)),
+  show: v.optional(v.picklist(["lock", "servers"])),
+});
+
+const LineSchema = v.strictObject({ text: Word, steps: v.pipe(v.array(Word), v.maxLength(40)) });
+
+export const AnnotationSchema: v.GenericSchema<unknown, Annotation> = v.strictObject({
+  title: v.optional(text(ANNOTATION_LIMITS.title)),
+  start: v.optional(Seconds),
+  end: v.optional(Seconds),
+  poster: v.optional(Seconds),
+  origin: v.optional(Seconds),
+  captions: v.optional(v.pipe(v.array(CaptionSchema), v.maxLength(ANNOTATION_LIMITS.captions))),
+  program: v.optional(v.pipe(v.array(LineSchema), v.maxLength(6))),
+  order: v.optional(Word),
+});
+
+/** How far a story may continue after the run's shared moment. A link's limits only cover the time up to that. */
+export const EXTRA_SECONDS_MAX = 600;
+
+/**
+ * The first time that is out of order, and the range that it must be in.
+ *
+ * @param sharedAt the run's shared moment, in simulation time
+ */
+export function misplacedTime({ origin, start, end, poster, captions = [] }: TimedAnnotation, sharedAt: Micros) {
+  const latest = sharedAt / SECOND + EXTRA_SECONDS_MAX - origin;
+  if (end <= start) return { path: "story.end", expected: `> ${start}` };
+  if (end > latest) return { path: "story.end", expected: `≤ ${Math.floor(latest)}` };
+  if (poster !== undefined && (poster < start || poster > end))
+    return { path: "story.poster", expected: `${start} … ${end}` };
+  for (const [i, { at }] of captions.entries()) {
+    const before = captions[i - 1]?.at;
+    const path = `story.captions.${i}.at`;
+    if (at < start || at > end) return { path, expected: `${start} … ${end}` };
+    if (before !== undefined && Math.round(at * SECOND) <= Math.round(before * SECOND))
+      return { path, expected: `> ${before}` };
+  }
+  return null;
+}

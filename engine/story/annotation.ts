@@ -1,0 +1,74 @@
+/**
+ * The annotation that turns any recorded run into a story. Links and run files store it as `story`;
+ * docs/reference/story-files.md describes the format. Times are seconds on the story's clock.
+ */
+import { inMicros, type Micros, SECOND } from "../base/units.ts";
+import { processName } from "../labs/names.ts";
+import type { RecordedStory } from "../scenario/stories/story.ts";
+import { hasFile } from "./facts.ts";
+import type { Replay } from "./replay.ts";
+import type { Plot, StoryScene } from "./story-data.ts";
+
+/** Lengths are in UTF-16 code units, as in a text field's `maxlength`. */
+export const ANNOTATION_LIMITS = { captions: 50, title: 100, heading: 100, text: 400, note: 2_000 } as const;
+
+/** The id of every story that is made from an annotation. */
+export const OWN_STORY_ID = "own";
+
+export interface Caption {
+  readonly at: number;
+  readonly heading: string;
+  readonly text?: string | undefined;
+  /** One of `highlightsOf(replay)`. */
+  readonly highlight?: string | undefined;
+  /** A speaker note. */
+  readonly note?: string | undefined;
+  /** In a lock run, whether the clients or the servers fill the stage. Default: `lock`. */
+  readonly show?: StoryScene["show"] | undefined;
+}
+
+export interface Annotation {
+  /** Default: the name of the run's system. */
+  readonly title?: string | undefined;
+  /** Default: 0. */
+  readonly start?: number | undefined;
+  /** Default: the run's shared moment. */
+  readonly end?: number | undefined;
+  /** The time of the frame that is shown before playback. Default: the first highlighted caption, or the first one. */
+  readonly poster?: number | undefined;
+  /** The simulated second at which the story's clock shows 0. Default: the end of a lock run's warm-up, or else 0. */
+  readonly origin?: number | undefined;
+  /** Without any, the run's notable events are the scenes. */
+  readonly captions?: readonly Caption[] | undefined;
+  /** The lines on a client's card, each with the program steps that it stands for. */
+  readonly program?: readonly { readonly text: string; readonly steps: readonly string[] }[] | undefined;
+  /** The label of the number that orders the lock's queue. */
+  readonly order?: string | undefined;
+}
+
+export interface AnnotatedRun extends RecordedStory {
+  /** The shared moment, in simulation time. */
+  readonly at: Micros;
+  readonly story?: Annotation | undefined;
+}
+
+/** An annotation whose times do not depend on the run's shared moment, which changes when a reader shares it again. */
+export type TimedAnnotation = Annotation & { readonly start: number; readonly end: number; readonly origin: number };
+
+export function withTimes({ spec, at, story = {} }: AnnotatedRun): TimedAnnotation {
+  const warmUp = spec.config.lab?.warmUp ?? 0;
+  const { origin = warmUp < at ? warmUp / SECOND : 0, start = 0, end = (at - inMicros(origin)) / SECOND } = story;
+  return { ...story, origin, start, end };
+}
+
+export function recordedPlot({ spec, commands }: RecordedStory, { origin, start, end }: TimedAnnotation): Plot {
+  return { spec, startsAt: inMicros(origin), steps: [], endsAt: end, recorded: { commands, from: inMicros(start) } };
+}
+
+/** What a caption can point at: servers and clients by their displayed names, and the stage's other parts. */
+export function highlightsOf(replay: Replay): string[] {
+  const { servers, programs, lab, store } = replay;
+  const parts =
+    lab !== undefined ? ["lock", ...(hasFile(replay) ? ["file"] : [])] : store ? ["console", "keys"] : ["logs"];
+  return [...[...programs, ...servers].map(({ id }) => processName(id)), ...parts];
+}

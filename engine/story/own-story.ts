@@ -1,0 +1,114 @@
+/** Builds an ordinary story from an annotated run, so that every player, embed and export handles it like a built-in one. */
+import { inMicros, SECOND } from "../base/units.ts";
+import { TIMINGS } from "../systems/contract/config.ts";
+import { type Caption, OWN_STORY_ID, type TimedAnnotation } from "./annotation.ts";
+import { never } from "./claims.ts";
+import { not } from "./facts.ts";
+import { electionsIn, notableEvents } from "./notable.ts";
+import type { Replay, TimeSpan } from "./replay.ts";
+import type { Localized, Plot, ScriptedStory, SlowMotion, StoryScene } from "./story-data.ts";
+
+const GENERATED_SCENES_MAX = 10;
+const SLOW_ELECTIONS_MAX = 3;
+const ELECTION_SECONDS = 4;
+/** At the base speed, an election timeout takes at least this many seconds of playback. */
+const TIMEOUT_SECONDS = 1.5;
+/** The timeline has a tick for each second of playback at the base speed. */
+const TICKS_MAX = 120;
+
+const same = (text: string): Localized => [text, text];
+
+type Moment = Pick<StoryScene, "title" | "text" | "note" | "show" | "moment"> & { readonly at: number };
+
+export function ownStory(plot: Plot, annotation: TimedAnnotation, replay: Replay): ScriptedStory {
+  const { start, end, captions = [], program, order } = annotation;
+  const span = { from: inMicros(start), to: inMicros(end) };
+  const show = replay.programs.length > 0 ? "lock" : "servers";
+  const moments =
+    captions.length > 0
+      ? captions.map((caption) => authoredMoment(caption, show))
+      : generatedMoments(replay, span, show);
+  const elections = electionsIn(replay)
+    .filter(({ from }) => from >= span.from)
+    .slice(0, SLOW_ELECTIONS_MAX);
+  const scenes = moments.map(({ at, ...scene }, i): StoryScene => {
+    const [when, until] = [i === 0 ? start : at, moments[i + 1]?.at ?? end];
+    // A reader's action changes what follows, so the later captions no longer describe the run.
+    return {
+      ...scene,
+      when,
+      until,
+      still: at,
+      claims: [not({ is: "acted" })],
+      pace: slowMotion(elections, when, until),
+    };
+  });
+  const topic = systemName(plot, replay);
+  const poster = captions.length > 0 ? moments.find(({ moment }) => moment?.highlight !== undefined) : moments.at(-1);
+  return {
+    ...plot,
+    id: OWN_STORY_ID,
+    branches: {},
+    script: {
+      category: replay.lab !== undefined ? "lock" : plot.spec.config.system === "etcd" ? "etcd" : "raft",
+      title: annotation.title ? same(annotation.title) : topic,
+      // The author's title may state an outcome, and nothing can check it once a reader has acted.
+      titleClaims: [never({ is: "acted" })],
+      topic,
+      poster: annotation.poster ?? (poster ?? moments[0])?.at ?? start,
+      speed: baseSpeed(plot, end - start),
+      scenes,
+      staging: {
+        ...(program && { lines: program.map(({ text, steps }) => ({ text: same(text), steps })) }),
+        ...(order !== undefined && { order: same(order) }),
+      },
+    },
+  };
+}
+
+function authoredMoment({ at, heading, text = "", note, highlight, show }: Caption, usual: Moment["show"]): Moment {
+  return {
+    at,
+    title: same(heading),
+    text: same(text),
+    ...(note ? { note: same(note) } : {}),
+    show: usual === "lock" ? (show ?? usual) : usual,
+    moment: { isAuthored: true, ...(highlight !== undefined && { highlight }) },
+  };
+}
+
+function generatedMoments(replay: Replay, span: TimeSpan, show: Moment["show"]): Moment[] {
+  const events = notableEvents(replay, span, GENERATED_SCENES_MAX);
+  const all: { at: number; heading: Localized; highlight?: string }[] = [
+    { at: span.from, heading: ["The run starts.", "运行开始。"] },
+    ...events,
+    ...(events.at(-1)?.at === span.to ? [] : [{ at: span.to, heading: ["The run ends.", "运行结束。"] as const }]),
+  ];
+  return all.map(({ at, heading, highlight }) => {
+    const seconds = Number((at / SECOND).toFixed(3));
+    return {
+      at: at / SECOND,
+      title: heading,
+      text: [`At ${seconds} s.`, `第 ${seconds} 秒。`],
+      show,
+      moment: { isAuthored: false, ...(highlight !== undefined && { highlight }) },
+    };
+  });
+}
+
+function slowMotion(elections: readonly TimeSpan[], from: number, to: number): SlowMotion[] {
+  return elections
+    .map((election) => ({ from: election.from / SECOND, to: election.to / SECOND, seconds: ELECTION_SECONDS }))
+    .filter((election) => from <= election.from && election.from < to);
+}
+
+function baseSpeed({ spec: { config } }: Plot, seconds: number): number {
+  const { tick, electionTicks } = TIMINGS[config.timing];
+  const usual = config.lab === undefined ? Math.min(1, (tick * electionTicks) / SECOND / TIMEOUT_SECONDS) : 1;
+  return Math.max(usual, seconds / TICKS_MAX);
+}
+
+function systemName({ spec: { config } }: Plot, { lab }: Replay): Localized {
+  if (lab !== undefined) return [`Clients on ${lab.system}`, `${lab.system} 上的客户端`];
+  return config.system === "etcd" ? ["An etcd cluster", "etcd 集群"] : ["A Raft cluster", "Raft 集群"];
+}
