@@ -107,7 +107,7 @@ const RequestRow = memo(function RequestRow({ request, shown, onChoose }: Reques
       <button type="button" aria-pressed={shown} onClick={() => onChoose(id)}>
         <span>{number(sentAt / SECOND, 2)}</span>
         <b>{client}</b>
-        <code>{label}</code>
+        <code title={label}>{label}</code>
         <small data-outcome={outcome}>
           {text(request.otherwise ? "write.outcome.else" : `requests.outcome.${outcome}`)}
         </small>
