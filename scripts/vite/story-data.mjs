@@ -1,6 +1,7 @@
 /** Virtual modules with the results of running the stories at build time. */
 import { hashSources } from "../build/sources.mjs";
 import { literal, loadStories } from "../build/stories.mjs";
+import { packedLiteral } from "./packed-replay.mjs";
 import { virtualModule } from "./virtual-module.mjs";
 
 /**
@@ -18,7 +19,7 @@ export function narratedStories() {
       // The query keeps a browser from using a cached replay of another version.
       const url = `new URL(/* @vite-ignore */ "../replays/" + id + ".js?${hashSources(["engine"])}", import.meta.url)`;
       const index = indexOf(NARRATED_STORIES, (story, i) =>
-        i === 0 ? `({ default: ${literal(replayOf(story))} })` : `load("${story.id}")`,
+        i === 0 ? `({ default: ${packedLiteral(replayOf(story))} })` : `load("${story.id}")`,
       );
       return `const load = (id) => import(/* @vite-ignore */ ${url}.href);\n${index}`;
     }),
