@@ -18,6 +18,7 @@ import {
 import { languageOf } from "../../i18n/language.ts";
 import { cardText, holderNames, stringsFor } from "../../views/story/stage/card-text.ts";
 import { answerOf } from "../../views/story/stage/cluster/call-text.ts";
+import { CLUSTER_MESSAGES } from "../../views/story/stage/cluster/messages.ts";
 import { fileAt } from "../../views/story/stage/file-state.ts";
 import type { BranchStrings } from "./messages.ts";
 
@@ -102,7 +103,7 @@ function overlapIn(replay: Replay): Micros {
 }
 
 function dataFacts(replay: Replay, at: Micros, { stage }: BranchStrings): BranchFact[] {
-  const { cluster } = stage;
+  const cluster = CLUSTER_MESSAGES[stage.lang];
   const counts = new Map<string, number>();
   const values = new Set(serversAt(replay, at).flatMap(({ value }) => value ?? []));
   const keys = new Map(

@@ -1,16 +1,15 @@
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { defineMessages } from "../../i18n/messages.ts";
-import { EN as STAGE_EN } from "../../views/story/en.ts";
-import { ZH as STAGE_ZH } from "../../views/story/zh.ts";
+import { STORY_MESSAGES, type StoryStrings } from "../../views/story/messages.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 
-export type BranchStrings = typeof EN & { readonly lang: Lang; readonly stage: typeof STAGE_EN };
+export type BranchStrings = typeof EN & { readonly lang: Lang; readonly stage: StoryStrings };
 
 export const MESSAGES = defineMessages<BranchStrings>({
-  en: { ...EN, lang: "en", stage: STAGE_EN },
-  zh: { ...ZH, lang: "zh-CN", stage: STAGE_ZH },
+  en: { ...EN, lang: "en", stage: STORY_MESSAGES.en },
+  zh: { ...ZH, lang: "zh-CN", stage: STORY_MESSAGES["zh-CN"] },
 });
 
 export function formatTime({ stage }: BranchStrings, at: Micros): string {

@@ -1,5 +1,4 @@
 /** English strings for the story views. Each story's own text is in its script. */
-import { CLUSTER_EN } from "./stage/cluster/en.ts";
 import { LAB_EN } from "./stage/en.ts";
 
 export const EN = {
@@ -115,7 +114,6 @@ export const EN = {
   firstInLine: (who: string) => `${who} is first in the queue: the lock is ${who}’s.`,
   nobodyInLine: "The queue is empty.",
   running: (up: number, of: number) => `${up} of ${of} servers are up.`,
-  cluster: CLUSTER_EN,
   logs: "Logs",
   applied: "applied",
 

@@ -1,5 +1,4 @@
 import type { EN } from "./en.ts";
-import { CLUSTER_ZH } from "./stage/cluster/zh.ts";
 import { LAB_ZH } from "./stage/zh.ts";
 
 export const ZH: typeof EN = {
@@ -115,7 +114,6 @@ export const ZH: typeof EN = {
   firstInLine: (who) => `${who} 排在第一位，锁归 ${who}。`,
   nobodyInLine: "没有人排队。",
   running: (up, of) => `${of} 台服务器中有 ${up} 台在运行。`,
-  cluster: CLUSTER_ZH,
   logs: "各自的日志",
   applied: "已应用",
 

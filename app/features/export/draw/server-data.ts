@@ -11,6 +11,7 @@ import {
 } from "../../../../engine/replay.ts";
 import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { answerOf } from "../../../views/story/stage/cluster/call-text.ts";
+import { CLUSTER_MESSAGES } from "../../../views/story/stage/cluster/messages.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import type { DrawStyle } from "./style.ts";
 import { text } from "./text.ts";
@@ -20,7 +21,8 @@ const LINE_PX = 19;
 
 export function drawLogs(style: DrawStyle, moment: ReplayFrame, box: Rect): Shapes {
   const { replay, at } = moment;
-  const { cluster, logs, applied } = style.strings;
+  const { logs, applied } = style.strings;
+  const cluster = CLUSTER_MESSAGES[style.lang];
   const servers = serversAt(replay, at);
   const skipped = Math.max(0, ...servers.map((server) => logOf(server, replay, at).length - LOG_COLUMNS));
   const call = callsAt(replay, at).at(-1);
@@ -77,7 +79,7 @@ function drawLog(
 }
 
 export function drawStore(style: DrawStyle, { replay, at }: ReplayFrame, box: Rect): Shapes {
-  const { cluster } = style.strings;
+  const cluster = CLUSTER_MESSAGES[style.lang];
   const latest = new Map(storeAt(replay, "changes", at).map((change) => [change.key, change]));
   const facts = [...latest.values()]
     .slice(-2)

@@ -4,8 +4,7 @@ import { present } from "../../../../engine/index.ts";
 import type { Localized } from "../../../../engine/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize, oneLine } from "../../../i18n/messages.ts";
-import type { EN } from "../../../views/story/en.ts";
-import { STORY_MESSAGES } from "../../../views/story/messages.ts";
+import { STORY_MESSAGES, type StoryStrings } from "../../../views/story/messages.ts";
 import { COLOR_TOKENS, type ColorToken } from "../../../shared/styles/color-tokens.ts";
 import tokens from "../../../shared/styles/tokens.css?raw";
 import { escapeXml, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
@@ -17,7 +16,7 @@ export interface Appearance {
 
 export interface DrawStyle extends Readonly<Record<ColorToken, string>> {
   readonly lang: Lang;
-  readonly strings: typeof EN;
+  readonly strings: StoryStrings;
   /** Picks this language's text, without line breaks. */
   readonly of: (both: Localized) => string;
   readonly term: (term: number) => string;

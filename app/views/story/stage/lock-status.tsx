@@ -1,7 +1,6 @@
-/** The state that the clients compete for: the lock, its queue, and the file that it protects. */
-import { clientName } from "../../../../engine/index.ts";
-import { CARDS_MAX, programsAt, rowAt, valueAt } from "../../../../engine/replay.ts";
-import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
+/** The state that the clients compete for: the lock and the file that it protects. */
+import { rowAt, valueAt } from "../../../../engine/replay.ts";
+import { useReplayFrame, useReplayState } from "../../../playback/replay/use.ts";
 import { SharedFile as File } from "../../stage/lock/shared-file.tsx";
 import { useStoryStrings } from "../messages.ts";
 import { holderNames, stringsFor } from "./card-text.ts";
@@ -15,7 +14,7 @@ const SIGNS = {
   version: "M8 3 5 21M15 3l-3 18M2 8.5h17M1 15.5h17",
 };
 
-/** Shows the lock (or other goal) with its actual holder, and the queue for it. */
+/** Shows the lock (or other goal) with its actual holder. */
 export function LockStatusBadge() {
   const replay = useReplayState((state) => state.replay);
   const strings = stringsFor(useStoryStrings(), replay);
@@ -34,27 +33,6 @@ export function LockStatusBadge() {
         {row === null ? null : <small>{strings.lab.version(row.version)}</small>}
       </span>
     </p>
-  );
-}
-
-/** The front of the queue with its ordering numbers, if the story has a label for them. */
-export function Queue() {
-  const strings = useStoryStrings();
-  const { replay, at } = useReplayFrame();
-  const orderLabel = useReplayPlayback().story.script.staging?.order;
-  if (orderLabel === undefined) return null;
-  const queue = programsAt(replay, at)
-    .flatMap(({ id, order }) => (order === undefined ? [] : { id, order }))
-    .sort((a, b) => a.order - b.order);
-  return (
-    <ol className={css["queue"]} aria-label={strings.lab.line}>
-      {queue.slice(0, CARDS_MAX).map(({ id, order }) => (
-        <li key={id}>
-          <b>{clientName(id)}</b> {strings.of(orderLabel)} {order}
-        </li>
-      ))}
-      {queue.length > CARDS_MAX ? <li data-more="">+{queue.length - CARDS_MAX}</li> : null}
-    </ol>
   );
 }
 

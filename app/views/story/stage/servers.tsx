@@ -1,23 +1,16 @@
 /** The animated servers, small inside the lock's capsule or filling the stage. A click crashes or restarts one. */
 import type { ProcessId } from "../../../../engine/index.ts";
-import {
-  majorityOf,
-  partitionsOf,
-  reachableFrom,
-  serversAt,
-  type ServerSnapshot,
-  targetOf,
-} from "../../../../engine/replay.ts";
+import { partitionsOf, reachableFrom, serversAt, type ServerSnapshot, targetOf } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
 import { useStoryStrings } from "../messages.ts";
 import { toggleCommand } from "./actions.ts";
+import { extra } from "./extra.ts";
 import { Message } from "./message.tsx";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
 import { isVisible, linkBetween, memberModel, timerLeft, visibleMessages } from "./server-state.ts";
-import sidesCss from "./cluster/sides.module.css";
 
 /** With more messages than this, labels would overlap. */
 const LABELLED_MAX = 8;
@@ -46,7 +39,7 @@ export function Servers({ open }: { readonly open: boolean }) {
     >
       {ring === null ? null : (
         <>
-          {open ? <Sides ring={ring} /> : null}
+          {open ? extra && <extra.Sides ring={ring} /> : null}
           <Links ring={ring} servers={servers} />
           {messages.map((sent) => (
             <Message key={replay.messages.indexOf(sent)} message={sent} ring={ring} />
@@ -129,45 +122,5 @@ function Server({
       style={{ left: x, top: y, width: 2 * ring.radius }}
       onClick={() => void player.dispatch(toggleCommand(server))}
     />
-  );
-}
-
-/** The width of a side's background, relative to a server. */
-const BACKGROUND_SCALE = 1.16;
-
-/** During a partition, draws a background behind each side, labelled with whether it has a quorum. */
-function Sides({ ring }: { readonly ring: Ring }) {
-  const strings = useStoryStrings();
-  const { replay, at } = useReplayFrame();
-  const sides = partitionsOf(replay, at).map((side) => side.toSorted((a, b) => a.place - b.place));
-  if (sides.length < 2) return null;
-  const grounds = sides.map((side) => {
-    const running = side.filter(({ liveness }) => liveness === "running").length;
-    const points = side.map(({ id }) => ring.placeOf(id)).map(({ x, y }) => `${x} ${y}`);
-    const x = side.reduce((sum, { id }) => sum + ring.placeOf(id).x, 0) / side.length;
-    // Labels stand below the ring. A side without a server down there is labelled in an upper corner.
-    const isHigh = side.every(({ id }) => ring.placeOf(id).y < ring.middle);
-    const corner = isHigh ? (x < ring.placeOf(replay.servers[0]?.id ?? "").x - 1 ? "left" : "right") : undefined;
-    return { path: `M${points.join("L")}Z`, x, corner, running, decides: running >= majorityOf(replay) };
-  });
-  return (
-    <>
-      <svg className={sidesCss["grounds"]} strokeWidth={2 * BACKGROUND_SCALE * ring.radius} aria-hidden>
-        {grounds.map(({ path, decides }) => (
-          <path key={path} d={path} data-decides={decides} />
-        ))}
-      </svg>
-      <p className={sidesCss["says"]}>
-        {grounds
-          .filter(({ running }) => running > 0)
-          .slice(0, 2)
-          .toSorted((a, b) => a.x - b.x)
-          .map(({ path, corner, running, decides }) => (
-            <b key={path} data-decides={decides} data-corner={corner}>
-              {strings.cluster.side(running, replay.servers.length, decides)}
-            </b>
-          ))}
-      </p>
-    </>
   );
 }

@@ -5,18 +5,14 @@ import { useStoryStrings } from "../messages.ts";
 import page from "../page.module.css";
 import { SceneNumber } from "../../stage/timeline/scene-number.tsx";
 import { buttonsAt, showsServers } from "./actions.ts";
+import { extra } from "./extra.ts";
 import { LockQueueTable } from "./lists.tsx";
-import { LockStatusBadge, Queue, SharedFile } from "./lock-status.tsx";
+import { LockStatusBadge, SharedFile } from "./lock-status.tsx";
 import { ProgramCard } from "./program-card.tsx";
 import css from "./stage.module.css";
 import { Servers } from "./servers.tsx";
 
-let extra: typeof import("./extra-views.ts") | undefined;
-
-/** Unlike React's `lazy`, loading these in advance needs no placeholder frame. */
-export async function loadExtraViews(): Promise<void> {
-  extra = await import("./extra-views.ts");
-}
+export { loadExtraViews } from "./extra.ts";
 
 export function Stage() {
   const strings = useStoryStrings();
@@ -46,7 +42,7 @@ export function Stage() {
       </button>
       <div className={css["capsule"]} data-hosts={hasHosts ? "" : undefined}>
         {open ? null : <LockStatusBadge />}
-        {open || layout === "pair" ? null : <Queue />}
+        {open || layout === "pair" ? null : extra && <extra.Queue />}
         {hasHosts ? extra && <extra.Hosts /> : <Servers open={open} />}
         {open && programs.length > 0 ? <LockQueueTable /> : null}
         {open && programs.length === 0 ? extra && <extra.ClusterData /> : null}

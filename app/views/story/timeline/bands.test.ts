@@ -4,7 +4,7 @@ import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
 import { NARRATED_STORIES } from "../../../../engine/story/catalog.ts";
 import { recordReplay } from "../../../../engine/story/record-replay.ts";
 import { layoutLane, linearAxis } from "../../../shared/draw/lanes.ts";
-import { EN } from "../en.ts";
+import { STORY_MESSAGES } from "../messages.ts";
 import { lanesOf } from "./bands.ts";
 
 it.each(["lease", "lease-and-leader"])("%s: the holder's band shows its lease draining", (id) => {
@@ -13,7 +13,7 @@ it.each(["lease", "lease-and-leader"])("%s: the holder's band shows its lease dr
     id,
   );
   const replay = recordReplay(ALL_SYSTEMS, story);
-  const bands = lanesOf(replay, EN).flatMap((lane) => lane.bands.filter(({ kind }) => kind === "holds"));
+  const bands = lanesOf(replay, STORY_MESSAGES.en).flatMap((lane) => lane.bands.filter(({ kind }) => kind === "holds"));
   const [first] = layoutLane(bands, linearAxis({ from: 0, to: replay.endsAt }, 0, 100));
   expect(first?.fill?.some(([, y]) => y > 0.1 && y < 0.9)).toBe(true);
 });

@@ -1,62 +1,17 @@
-/** Builds the timeline's lanes from a replay: leaders, crashes, partitions, lock holders and writes. */
-import { isDown, type Micros } from "../../../../engine/index.ts";
-import {
-  activeLeader,
-  instantsOf,
-  isCampaigning,
-  majorityOf,
-  reachableFrom,
-  type Replay,
-  serversAt,
-  type ServerSnapshot,
-  spansOf,
-  valueAt,
-} from "../../../../engine/replay.ts";
-import type { EN } from "../en.ts";
+/** Builds the timeline's lanes from any replay. */
+import type { Replay } from "../../../../engine/replay.ts";
+import type { TimelineLane } from "../../stage/timeline/lane.ts";
+import type { StoryStrings } from "../messages.ts";
+import { CLUSTER_MESSAGES } from "../stage/cluster/messages.ts";
 import { labLanes } from "./lab-bands.ts";
-import type { TimelineBand, TimelineLane } from "../../stage/timeline/lane.ts";
+import { clusterBands, serverLanes } from "./server-bands.ts";
 import { storeLanes } from "./store-lanes.ts";
 
-export function lanesOf(replay: Replay, strings: typeof EN): TimelineLane[] {
-  const servers = replay.servers.map(({ id }, place) => ({
-    name: id,
-    bands: serverBands(replay, place, strings),
-    main: true,
-  }));
-  if (replay.programs.length === 0 && replay.store === undefined) return servers;
-  const bands = servers.flatMap((lane) => lane.bands);
-  const crashes = bands
-    .filter(({ kind }) => kind === "down")
-    .map((band) => ({ ...band, to: band.from + 1, label: "" }));
-  const leading = ["asks", "wrong", "leads"].flatMap((shown) => bands.filter(({ kind }) => kind === shown));
-  const raft = { name: "Raft", bands: [...leading, ...crashes], main: false };
-  if (replay.store !== undefined) return [...storeLanes(replay, replay.store, strings.cluster), raft];
-  return labLanes(replay, strings, raft);
-}
-
-function serverBands(replay: Replay, place: number, strings: typeof EN): TimelineBand[] {
-  const track = instantsOf(replay).map((at) => [at, serversAt(replay, at)[place] as ServerSnapshot] as const);
-  const kindOf = (server: ServerSnapshot, at: Micros) => {
-    if (isDown(server.liveness)) return "down";
-    if (server.role === "leader") return activeLeader(replay, at)?.id === server.id ? "leads" : "wrong";
-    return isCampaigning(server) && "asks";
-  };
-  const isCutOff = (server: ServerSnapshot, at: Micros): boolean =>
-    server.liveness === "running" &&
-    valueAt(replay.cuts, at).some((link) => link.startsWith(server.id)) &&
-    reachableFrom(server, replay, at).length < majorityOf(replay);
+export function lanesOf(replay: Replay, strings: StoryStrings): TimelineLane[] {
+  if (replay.programs.length > 0) return labLanes(replay, strings);
+  if (replay.store === undefined) return serverLanes(replay, strings);
   return [
-    ...spansOf(track, replay.endsAt, kindOf),
-    ...spansOf(track, replay.endsAt, (server, at) => isCutOff(server, at) && "split"),
-  ].map(({ key: kind, ...span }) => {
-    const { id, term } = valueAt(track, span.from);
-    const labels = {
-      down: strings.roles.crashed,
-      leads: strings.leads(id, term),
-      wrong: strings.unheard,
-      asks: strings.asksVotes(id),
-      split: `${id} ${strings.split}`,
-    };
-    return { ...span, kind, label: labels[kind] };
-  });
+    ...storeLanes(replay, replay.store, CLUSTER_MESSAGES[strings.lang]),
+    { name: "Raft", bands: clusterBands(replay, strings), main: false },
+  ];
 }

@@ -17,9 +17,9 @@ import type { StoryText } from "../en.ts";
 import { observedText, stringsFor } from "../stage/card-text.ts";
 import { leaseFraction } from "../stage/file-state.ts";
 import type { TimelineBand, TimelineLane } from "../../stage/timeline/lane.ts";
+import { clusterBands } from "./server-bands.ts";
 
-/** @param servers the lane with the servers' elections and crashes */
-export function labLanes(replay: Replay, defaults: StoryText, servers: TimelineLane): TimelineLane[] {
+export function labLanes(replay: Replay, defaults: StoryText): TimelineLane[] {
   const strings = stringsFor(defaults, replay);
   const thin = replay.programs.length > CARDS_MAX;
   const programs = replay.programs.map((program) => ({
@@ -42,9 +42,9 @@ export function labLanes(replay: Replay, defaults: StoryText, servers: TimelineL
     ...programs,
     ...(file ? [{ name: strings.fileLane, bands: kept, main: false }] : []),
     {
-      ...servers,
       name: replay.servers.length > 1 ? `n1–${replay.servers.length}` : "n1",
-      bands: [...primaryBands(replay, strings), ...servers.bands],
+      bands: [...primaryBands(replay, strings), ...clusterBands(replay, strings)],
+      main: false,
     },
   ];
 }

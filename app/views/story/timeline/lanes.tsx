@@ -3,7 +3,8 @@ import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useStoryStrings } from "../messages.ts";
-import { lanesOf } from "./bands.ts";
+import { extra } from "../stage/extra.ts";
+import { labLanes } from "./lab-bands.ts";
 import { LaneRows } from "../../stage/timeline/lane-rows.tsx";
 
 /** The whole chapter at a glance. */
@@ -15,7 +16,7 @@ export function Lanes() {
   const end = useReplayState((state) => (isAsking(state) ? state.at : Number.POSITIVE_INFINITY));
   const lanes = useMemo(
     () =>
-      lanesOf(replay, strings).map((lane) => ({
+      (extra?.lanesOf ?? labLanes)(replay, strings).map((lane) => ({
         ...lane,
         bands: lane.bands.flatMap((band) => (band.from > end ? [] : { ...band, to: Math.min(band.to, end) })),
       })),

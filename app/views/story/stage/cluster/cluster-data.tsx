@@ -1,4 +1,5 @@
 import { callsAt, isStale } from "../../../../../engine/replay.ts";
+import { useMessages } from "../../../../i18n/store.ts";
 import { useReplayFrame, useReplayState } from "../../../../playback/replay/use.ts";
 import { Transcript } from "../../../stage/console/transcript.tsx";
 import { LogGrid, LogLegend } from "../../../stage/log/log-grid.tsx";
@@ -6,6 +7,7 @@ import { StoreGrid } from "../../../stage/store/store-grid.tsx";
 import { useStoryStrings } from "../../messages.ts";
 import { answerOf } from "./call-text.ts";
 import css from "./cluster-data.module.css";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 import { logModel, storeModel, transcriptModel } from "./models.ts";
 import { PutProgress } from "./put-progress.tsx";
 
@@ -30,7 +32,7 @@ export function ClusterData() {
 const CALLS_SHOWN = 2;
 
 function Calls() {
-  const { cluster: strings } = useStoryStrings();
+  const strings = useMessages(CLUSTER_MESSAGES);
   const { replay, at } = useReplayFrame();
   return (
     <ul className={css["calls"]} aria-label={strings.client}>
@@ -51,7 +53,7 @@ function Calls() {
 }
 
 function Console() {
-  const { cluster: strings } = useStoryStrings();
+  const strings = useMessages(CLUSTER_MESSAGES);
   const { replay, at } = useReplayFrame();
   const sceneStart = useReplayState(({ chapter, scene }) => chapter.scenes[scene]?.from ?? 0);
   return (

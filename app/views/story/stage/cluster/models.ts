@@ -7,6 +7,7 @@ import { FIRST_CHANGE } from "../../../stage/store/axis.ts";
 import { leaseStatus } from "../../../stage/store/lease-card.ts";
 import type { CardModel, StoreModel, WatchRow } from "../../../stage/store/model.ts";
 import type { StoryStrings } from "../../messages.ts";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 
 const LOG_COLUMNS = { min: 4, max: 6 };
 /** The width of a character of a key's name, in em, and the least number of characters that the column fits. */
@@ -68,11 +69,11 @@ export function storeModel(replay: Replay, at: Micros, strings: StoryStrings): S
   };
 }
 
-function leaseCard(replay: Replay, at: Micros, { lang, cluster }: StoryStrings): CardModel | null {
+function leaseCard(replay: Replay, at: Micros, { lang }: StoryStrings): CardModel | null {
   const lease = storeAt(replay, "leases", at).at(-1);
   if (lease === undefined) return null;
   const facts = { ...lease, left: leaseLeft(replay, at), age: at - lease.at, isUnrenewed: false };
-  const name = cluster.lease(lease.ttl);
+  const name = CLUSTER_MESSAGES[lang].lease(lease.ttl);
   return { ...leaseStatus(facts, lang, 1), client: null, lease: lease.id, name, aside: "", fault: null };
 }
 

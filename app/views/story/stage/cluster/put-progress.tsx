@@ -1,13 +1,14 @@
 /** How far one put has come on each server: its log, its disk and its store. */
 import { logOf, serversAt, type ServerSnapshot, storeAt } from "../../../../../engine/replay.ts";
+import { useMessages } from "../../../../i18n/store.ts";
 import { useReplayFrame } from "../../../../playback/replay/use.ts";
-import { useStoryStrings } from "../../messages.ts";
 import css from "./cluster-data.module.css";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 
 const STAGES = ["proposed", "durable", "applied"] as const;
 
 export function PutProgress() {
-  const { cluster: strings } = useStoryStrings();
+  const strings = useMessages(CLUSTER_MESSAGES);
   const { replay, at } = useReplayFrame();
   const way = storeAt(replay, "way", at);
   const counts = way.some(({ stage }) => stage === "committed");
