@@ -14,16 +14,18 @@ interface Props {
   readonly badge: ReactNode;
   /** Where the client is in its program. */
   readonly position: ReactNode;
+  readonly highlighted?: "" | undefined;
   readonly children: ReactNode;
 }
 
-export function ClientCard({ card, label, className, level, badge, position, children }: Props) {
+export function ClientCard({ card, label, className, level, badge, position, highlighted, children }: Props) {
   return (
     <div
       className={`${css["card"]} ${className}`}
       role="group"
       aria-label={label}
       data-belief={card.isTrue}
+      data-highlighted={highlighted}
       data-down={card.isDown ? "" : undefined}
     >
       <div data-part="level" {...level} />

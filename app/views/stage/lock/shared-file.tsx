@@ -10,16 +10,18 @@ interface Props extends FileModel {
   >;
   /** Lays out the title (`small`), the contents (`b`) and the note (`span`). */
   readonly className: string | undefined;
+  readonly highlighted?: "" | undefined;
   readonly children?: ReactNode;
 }
 
-export function SharedFile({ last, lost, isFenced, minToken, strings, className, children }: Props) {
+export function SharedFile({ last, lost, isFenced, minToken, strings, className, highlighted, children }: Props) {
   return (
     <div
       className={`${css["file"]} ${className}`}
       role="group"
       aria-label={strings.file}
       data-lost-update={lost && ""}
+      data-highlighted={highlighted}
       data-fenced={isFenced ? "" : undefined}
     >
       <small>{strings.file}</small>

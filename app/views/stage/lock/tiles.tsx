@@ -14,8 +14,10 @@ export function tileStateOf(
   return "away";
 }
 
+type MarkedTile = TileModel & { readonly highlighted?: "" | undefined };
+
 interface Props {
-  readonly tiles: readonly TileModel[];
+  readonly tiles: readonly MarkedTile[];
   readonly label: string;
   /** Sets the grid's columns and rows. */
   readonly className: string | undefined;
@@ -34,13 +36,13 @@ export function Tiles({ tiles, label, className, selected, onSelect }: Props) {
   );
 }
 
-interface TileProps extends TileModel {
+interface TileProps extends MarkedTile {
   readonly isSelected: boolean;
   readonly onSelect: Props["onSelect"];
 }
 
-const Tile = memo(({ id, state, description, count, isSelected, onSelect }: TileProps) => (
-  <li data-stand={state} title={description}>
+const Tile = memo(({ id, state, description, count, highlighted, isSelected, onSelect }: TileProps) => (
+  <li data-stand={state} data-highlighted={highlighted} title={description}>
     {onSelect === undefined ? (
       <>
         <b>{clientName(id)}</b> <small aria-hidden>{count}</small> <span className="sr-only">{description}</span>

@@ -1,4 +1,5 @@
 /** A story's crowd of clients, with its totals. A tile lights up when its client is notified. */
+import { clientName } from "../../../../engine/index.ts";
 import { hasBelieved, playbackTimeAt, valueAt, wakeUpsAt } from "../../../../engine/replay.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
@@ -7,6 +8,9 @@ import { Tiles, tileStateOf } from "../../stage/lock/tiles.tsx";
 import { useStoryStrings } from "../messages.ts";
 import { cardText } from "./card-text.ts";
 import css from "./crowd.module.css";
+import { fileAt } from "./file-state.ts";
+import { isEverHighlighted } from "./highlight.ts";
+import { useHighlight } from "./use-highlight.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -27,15 +31,17 @@ const LIT_SECONDS = 2.5;
 export function Crowd() {
   const strings = useStoryStrings();
   const messages = useMessages(MESSAGES);
-  const { replay, at, timeScale, playbackTime } = useReplayFrame();
+  const { replay, at, timeScale, playbackTime, chapter } = useReplayFrame();
+  const highlighted = useHighlight();
   const tiles = replay.programs.map(({ id, samples, notifiedAt }) => {
     const sample = valueAt(samples, at);
-    const last = notifiedAt.findLast((one) => one <= at);
+    const wokenAt = notifiedAt.findLast((one) => one <= at);
     const count = wakeUpsAt(replay, at, id);
-    const isLit = last !== undefined && playbackTime - playbackTimeAt(timeScale, last) < LIT_SECONDS;
+    const isLit = wokenAt !== undefined && playbackTime - playbackTimeAt(timeScale, wokenAt) < LIT_SECONDS;
     const description = [...cardText(strings, { ...sample, id }, replay, at), strings.lab.woken(count)].join(" ");
-    return { id, state: tileStateOf(sample, isLit), description, count };
+    return { id, state: tileStateOf(sample, isLit), description, count, highlighted: highlighted(clientName(id)) };
   });
+  const { last } = fileAt(replay, at);
   return (
     <div className={css["crowd"]}>
       <Tiles tiles={tiles} label={strings.lab.programs(tiles.length)} className={css["tiles"]} />
@@ -47,6 +53,11 @@ export function Crowd() {
           <b>{replay.programs.filter(({ id }) => hasBelieved(replay, id, at)).length}</b> {messages.served}
         </span>
         <small>{messages.legend}</small>
+        {isEverHighlighted(chapter.scenes, "file") ? (
+          <small data-highlighted={highlighted("file")}>
+            {strings.file}: <strong>{last ? strings.update(clientName(last.client)) : strings.empty}</strong>
+          </small>
+        ) : null}
       </p>
     </div>
   );

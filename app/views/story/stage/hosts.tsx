@@ -7,12 +7,14 @@ import { useStoryStrings } from "../messages.ts";
 import { toggleCommand } from "./actions.ts";
 import css from "./hosts.module.css";
 import sessionCss from "./sessions.module.css";
+import { useHighlight } from "./use-highlight.ts";
 
 /** Servers that hold no elections, each with its own copy of the lock. A click crashes or restarts one. */
 export function Hosts() {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const { replay, at } = useReplayFrame();
+  const highlighted = useHighlight();
   const sessions = hostsAt(replay, at)[0]?.sessions;
   return (
     <div className={css["hosts"]}>
@@ -30,6 +32,7 @@ export function Hosts() {
             type="button"
             className={css["host"]}
             data-stand={runs ? role : "down"}
+            data-highlighted={highlighted(id)}
             data-link={from && (isCut ? "cut" : "whole")}
             aria-label={`${id}: ${description.filter(Boolean).join(", ")}`}
             title={runs ? strings.crash(id) : strings.bringBack(id)}

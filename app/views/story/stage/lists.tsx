@@ -5,12 +5,14 @@ import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../messages.ts";
 import { holderNames, stringsFor } from "./card-text.ts";
 import css from "./lists.module.css";
+import { useHighlight } from "./use-highlight.ts";
 
 const ROWS_MAX = 4;
 
 export function LockQueueTable() {
   const { replay, at } = useReplayFrame();
   const strings = stringsFor(useStoryStrings(), replay);
+  const highlighted = useHighlight();
   const servers = serversAt(replay, at);
   const rows = replay.queueChanges
     .map((entry) => ({
@@ -35,6 +37,7 @@ export function LockQueueTable() {
           {rows.map(({ index, who, what, copies, at: counts }) => (
             <tr
               key={index + who}
+              data-highlighted={highlighted(clientName(who))}
               data-struck={
                 rows.some((later) => later.who === who && later.index > index && later.at <= at) ? "" : undefined
               }
@@ -54,7 +57,7 @@ export function LockQueueTable() {
           ))}
         </tbody>
       </table>
-      <p>
+      <p data-highlighted={highlighted("lock")}>
         <b>{holder === "" ? strings.nobodyInLine : strings.firstInLine(holder)}</b>
         {rows.some((row) => row.at > at)
           ? strings.notCounted

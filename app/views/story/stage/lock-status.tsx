@@ -7,6 +7,7 @@ import { holderNames, stringsFor } from "./card-text.ts";
 import { fileAt } from "./file-state.ts";
 import fileCss from "./programs.module.css";
 import css from "./stage.module.css";
+import { useHighlight } from "./use-highlight.ts";
 
 const SIGNS = {
   lead: "M3 24V2h15l-4 5.5 4 5.5H3",
@@ -20,10 +21,11 @@ export function LockStatusBadge() {
   const strings = stringsFor(useStoryStrings(), replay);
   const holders = useReplayState(({ at }) => holderNames(strings, replay, at));
   const row = useReplayState(({ at }) => rowAt(replay, at));
+  const highlighted = useHighlight();
   const goal = replay.lab?.goal ?? "lock";
   const shackle = holders === "" ? "M4.5 10V7a5.5 5.5 0 0 1 10.5-2" : "M4.5 10V7a5.5 5.5 0 0 1 11 0v3";
   return (
-    <p className={css["lock"]} data-goal={goal}>
+    <p className={css["lock"]} data-goal={goal} data-highlighted={highlighted("lock")}>
       <svg viewBox="0 0 20 24" aria-hidden>
         {goal === "lock" ? <rect y="10" width="20" height="14" rx="3" /> : null}
         <path d={goal === "lock" ? shackle : SIGNS[goal]} />
@@ -40,12 +42,14 @@ export function LockStatusBadge() {
 export function SharedFile() {
   const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
+  const highlighted = useHighlight();
   const file = fileAt(replay, at);
   return (
     <File
       {...file}
       isFenced={valueAt(replay.fenced, at)}
       minToken={file.last?.token ?? null}
+      highlighted={highlighted("file")}
       strings={strings}
       className={fileCss["file"]}
     />

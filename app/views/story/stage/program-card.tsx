@@ -17,6 +17,7 @@ import { cardAt } from "./card-text.ts";
 import { leaseFraction } from "./file-state.ts";
 import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
+import { useHighlight } from "./use-highlight.ts";
 
 interface Props {
   readonly program: ProgramReplay;
@@ -26,6 +27,7 @@ interface Props {
 export function ProgramCard({ program, side }: Props) {
   const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
+  const highlighted = useHighlight();
   const sample = valueAt(program.samples, at);
   const name = clientName(program.id);
   const card = cardAt(strings, { ...sample, id: program.id }, replay, at);
@@ -40,6 +42,7 @@ export function ProgramCard({ program, side }: Props) {
       <ClientCard
         card={card}
         label={strings.program(name)}
+        highlighted={highlighted(name)}
         badge={name}
         className={css["card"]}
         level={{ style: { "--level": leaseFraction(sample, at) } }}

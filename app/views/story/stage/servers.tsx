@@ -11,6 +11,7 @@ import { Message } from "./message.tsx";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
 import { isVisible, linkBetween, memberModel, timerLeft, visibleMessages } from "./server-state.ts";
+import { useHighlight } from "./use-highlight.ts";
 
 /** With more messages than this, labels would overlap. */
 const LABELLED_MAX = 8;
@@ -107,6 +108,7 @@ function Server({
   const player = useReplayPlayback();
   const moment = useReplayFrame();
   const { at, pending } = moment;
+  const highlighted = useHighlight();
   const { id } = server;
   const { x, y } = ring.placeOf(id);
   return (
@@ -114,6 +116,7 @@ function Server({
       member={memberModel(server, moment, strings)}
       timer={timerLeft(server, moment)}
       small={small}
+      data-highlighted={highlighted(id)}
       data-low={y > ring.middle ? "" : undefined}
       title={server.liveness === "running" ? strings.crash(id) : strings.bringBack(id)}
       aria-busy={

@@ -10,12 +10,15 @@ import css from "./cluster-data.module.css";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 import { logModel, storeModel, transcriptModel } from "./models.ts";
 import { PutProgress } from "./put-progress.tsx";
+import { isEverHighlighted } from "../highlight.ts";
+import { useHighlight } from "../use-highlight.ts";
 
 /** The panel beside the servers in a story without lock clients. It shows requests and logs, or etcd's store. */
 export function ClusterData() {
   const { calls, store } = useReplayState(({ replay }) => replay);
+  const { scenes } = useReplayState(({ chapter }) => chapter);
   if (store === undefined)
-    return calls === undefined ? null : (
+    return calls === undefined && !isEverHighlighted(scenes, "logs") ? null : (
       <div className={css["panel"]}>
         <Calls />
         <Logs />
@@ -56,8 +59,9 @@ function Console() {
   const strings = useMessages(CLUSTER_MESSAGES);
   const { replay, at } = useReplayFrame();
   const sceneStart = useReplayState(({ chapter, scene }) => chapter.scenes[scene]?.from ?? 0);
+  const highlighted = useHighlight();
   return (
-    <div className={css["console"]}>
+    <div className={css["console"]} data-highlighted={highlighted("console")}>
       <Transcript model={transcriptModel(replay, at, sceneStart)} label={strings.console} />
     </div>
   );
@@ -66,8 +70,13 @@ function Console() {
 function Store() {
   const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
+  const highlighted = useHighlight();
   return (
-    <div className={css["store"]} data-lease={replay.store?.leases.length === 0 ? undefined : ""}>
+    <div
+      className={css["store"]}
+      data-highlighted={highlighted("keys")}
+      data-lease={replay.store?.leases.length === 0 ? undefined : ""}
+    >
       <StoreGrid model={storeModel(replay, at, strings)} />
     </div>
   );
@@ -76,8 +85,9 @@ function Store() {
 function Logs() {
   const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
+  const highlighted = useHighlight();
   return (
-    <div className={css["logs"]}>
+    <div className={css["logs"]} data-highlighted={highlighted("logs")}>
       <LogGrid label={strings.logs} model={logModel(replay, at, strings)} />
       <LogLegend />
     </div>

@@ -4,12 +4,14 @@ import { useMessages } from "../../../../i18n/store.ts";
 import { useReplayFrame } from "../../../../playback/replay/use.ts";
 import css from "./cluster-data.module.css";
 import { CLUSTER_MESSAGES } from "./messages.ts";
+import { useHighlight } from "../use-highlight.ts";
 
 const STAGES = ["proposed", "durable", "applied"] as const;
 
 export function PutProgress() {
   const strings = useMessages(CLUSTER_MESSAGES);
   const { replay, at } = useReplayFrame();
+  const highlighted = useHighlight();
   const way = storeAt(replay, "way", at);
   const counts = way.some(({ stage }) => stage === "committed");
   const writes = (server: ServerSnapshot, when: number): number =>
@@ -19,7 +21,7 @@ export function PutProgress() {
       ? writes(server, at) > writes(server, 0)
       : way.some((step) => step.stage === stage && step.process === server.id);
   return (
-    <table className={css["progress"]}>
+    <table className={css["progress"]} data-highlighted={highlighted("keys")}>
       <thead>
         <tr>
           <th>{strings.thePut}</th>
