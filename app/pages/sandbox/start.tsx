@@ -8,6 +8,7 @@ import { MAIN_RUN } from "../../playback/store/run-state.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { queryParam } from "../../shared/url/location.ts";
+import { redirectToRepairedUrl } from "../../shared/url/repair.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { lazyPanel, WhileLoading } from "../../views/boundary/lazy-panel.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
@@ -17,6 +18,7 @@ import { Session, SessionContext } from "./session.ts";
 import { Frame } from "./frame.tsx";
 
 export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_RUN), beside?: ReactNode): void {
+  if (redirectToRepairedUrl()) return;
   currentTheme();
   document.documentElement.dataset["view"] = "sandbox";
   if (queryParam("present") !== null) document.documentElement.dataset["present"] = "";

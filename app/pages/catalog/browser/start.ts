@@ -2,6 +2,7 @@
 import { pickLang } from "../../../i18n/lang.ts";
 import { currentTheme } from "../../../shared/ui/theme.ts";
 import { parseParams, queryParam, setQuery, withAppearance } from "../../../shared/url/location.ts";
+import { redirectToRepairedUrl } from "../../../shared/url/repair.ts";
 import { LANG_PARAMETER } from "../../../shared/url/site.ts";
 import { all, one, queryValue } from "./document.ts";
 import { initSearch } from "./results.ts";
@@ -12,7 +13,7 @@ showLanguage();
 document.documentElement.dataset["search"] = queryValue("q") === "" ? "idle" : "coming";
 
 addEventListener("DOMContentLoaded", () => {
-  if (all(".missing").length > 0) adaptToUrl();
+  if (all(".missing").length > 0 && !redirectToRepairedUrl()) adaptToUrl();
   if (all(".list").length > 0) initSearch();
   for (const chart of all(".chart")) addSaveButtons(chart);
   initLanguageSwitch();
