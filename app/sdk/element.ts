@@ -3,6 +3,7 @@
  * fallback without JavaScript. The iframe is in the light DOM, because frames cannot find each other in shadow DOM.
  */
 import { addressIn, lookOf, mount, type MountOptions, SITE, type Stage, type StageMethods } from "./embed.ts";
+import { shareClicker } from "./slide.ts";
 import type { EventOf, StageEventMap } from "./protocol.ts";
 
 export interface StoryElement extends HTMLElement, Omit<StageMethods, "until"> {
@@ -20,13 +21,21 @@ declare global {
 }
 
 const NAME = "lockstep-story";
-const ATTRIBUTES = "site story s at until start show act keys size speed theme sandbox seed members timing".split(" ");
+const ATTRIBUTES = "site story s src at until start show act keys size speed theme sandbox seed members timing".split(
+  " ",
+);
 const VERBS = "play pause next back link seek do step open set picture".split(" ");
+// The transition fires an event when the inherited text colour changes, however the page switches its theme.
 const STYLE =
-  ":host{display:block}img,button{display:block;width:100%;border-radius:12px}" +
-  "button{padding:0;border:1px solid #8885;background:none;color:inherit;font:inherit;cursor:pointer}" +
-  "b{display:inline-block;margin:12px;padding:12px 2em;border-radius:2em;background:#234;color:#fff}@media print{b{display:none}}";
-const NARROW_PX = 480;
+  ":host{display:block;transition:color 1ms!important}img{flex:1;min-height:0;width:100%;object-fit:contain}" +
+  "button{display:flex;flex-direction:column;align-items:center;width:100%;padding:0;overflow:hidden;" +
+  "border:1px solid #8885;border-radius:12px;font:inherit;cursor:pointer}" +
+  "b{margin:12px;padding:12px 2em;border-radius:2em;background:#234;color:#fff}@media print{b{display:none}}" +
+  ":host([keys=slide]){position:absolute;inset:0}:host([keys=slide]) ::slotted(iframe){height:100%!important}";
+/** The frame switches to its narrow layout at the same width. */
+const NARROW_PX = 576;
+/** The posters' background colours. */
+const PAPER = { light: "#fbfaf7", dark: "#13161d" };
 
 /** Does nothing if the script was already included, or during server-side rendering. */
 export function define(): void {
@@ -34,6 +43,7 @@ export function define(): void {
   class Story extends HTMLElement {
     static observedAttributes = ATTRIBUTES;
     readonly #shadow = this.attachShadow({ mode: "open" });
+    readonly #sheet = new CSSStyleSheet();
     #stage: Promise<Stage> | undefined;
     #leave: (() => void) | undefined;
     #look = "";
@@ -47,17 +57,13 @@ export function define(): void {
     }
 
     connectedCallback(): void {
-      const sheet = new CSSStyleSheet();
-      sheet.replaceSync(STYLE);
-      this.#shadow.adoptedStyleSheets = [sheet];
+      this.#shadow.adoptedStyleSheets = [this.#sheet];
       const fit = (): void => this.#fit();
-      const fitIfAround = ({ target }: Event | MutationRecord): unknown => (target as Node).contains(this) && fit();
-      const changes = new MutationObserver((records) => records.map(fitIfAround));
+      const changes = new MutationObserver(fit);
       const listening = new AbortController();
-      changes.observe(document, { subtree: true, attributeFilter: ["lang", "class", "data-theme"] });
+      changes.observe(document, { subtree: true, attributeFilter: ["lang"] });
       changes.observe(this, { childList: true }); // the fallback is parsed later
-      matchMedia("(prefers-color-scheme:dark)").addEventListener("change", fit, listening);
-      addEventListener("transitionend", fitIfAround, listening);
+      this.addEventListener("transitionend", fit, listening);
       // The element may start in a hidden dialog or tab. Wait a frame, because a new poster changes its size again.
       const sizes = new ResizeObserver(() => requestAnimationFrame(() => this.#leave && fit()));
       sizes.observe(this);
@@ -67,6 +73,8 @@ export function define(): void {
         listening.abort();
       };
       fit();
+      if (this.#options.keys === "slide")
+        this.ready.then((stage) => shareClicker(stage, listening.signal)).catch(() => {});
     }
 
     disconnectedCallback(): void {
@@ -85,13 +93,19 @@ export function define(): void {
 
     #fit(): void {
       const { site = SITE, story, at, start = "poster", lang, theme } = { ...lookOf(this), ...this.#options };
-      const look = `${lang}.${theme}${this.clientWidth < NARROW_PX ? ".narrow" : ""}`;
+      const isNarrow = this.clientWidth < NARROW_PX;
+      // Only a built-in story's default poster is a file. The iframe draws any other, and reports an unknown story.
+      const hasImage = story && !at && start === "poster";
+      // The image and the iframe that replaces it have one height, so the page does not move. The stage scales to fit.
+      const height = isNarrow ? 640 : Math.min(680, Math.max(572, Math.round(this.clientWidth * 0.8)));
+      const box = `button,::slotted(iframe){height:${height}px!important}button{background:${PAPER[theme as "dark"]}}`;
+      this.#sheet.replaceSync(STYLE + (hasImage ? box : ""));
+      const look = `${lang}.${theme}${isNarrow ? ".narrow" : ""}`;
       const alt = this.querySelector("img")?.alt ?? story;
       if (look + alt === this.#look) return;
       this.#look = look + alt;
-      // Only a story's default poster is a file. The iframe draws any other moment, and reports an unknown story.
       const inFrame = (): unknown => this.ready.then((stage) => stage.set({ lang, theme })).catch(() => {});
-      if (this.#stage || !story || at || start !== "poster") return void inFrame();
+      if (this.#stage || !hasImage) return void inFrame();
       const src = addressIn(site, `story/${story}/poster.${look}.svg`);
       const button = make("button", {
         onclick: () => this.ready.then((stage) => (stage.frame.focus(), stage.play())).catch(() => {}),

@@ -1,8 +1,9 @@
-/** The host page's side of the embed protocol. It has no dependencies, and must fit in 3 kB with the element. */
+/** The host page's side of the embed protocol. It has no dependencies, and must fit in 4 kB with the element. */
 import {
   type Answer,
   type StageCommand,
   type EventOf,
+  type FetchedFile,
   type StageEventMap,
   type Mark,
   type Options,
@@ -52,7 +53,7 @@ export interface Stage extends StageMethods {
 }
 
 export interface MountOptions extends Options {
-  /** The URL of the published site, with a trailing slash. */
+  /** The URL of the folder that holds Lockstep's files. */
   readonly site?: string;
 }
 
@@ -63,8 +64,32 @@ export type { MountOptions as Placing, StageMethods as Verbs };
 export const SITE = (globalThis.document?.currentScript as HTMLScriptElement | null)?.src || "";
 const PATIENCE_MS = 10_000;
 const stages = new WeakMap<HTMLIFrameElement, Promise<Stage>>();
+const files = new WeakMap<HTMLIFrameElement, Promise<FetchedFile>>();
 
-export const addressIn = (site: string, path: string): string => new URL(path, new URL(site, document.baseURI)).href;
+/** A site's URL names a folder, with or without its final slash, or else a script or page in that folder. */
+export function addressIn(site: string, path: string): string {
+  const base = new URL(site, document.baseURI);
+  if (site !== SITE && !/\/$|\.(?:js|html)$/.test(base.pathname)) base.pathname += "/";
+  return new URL(path, base).href;
+}
+
+/** Some sites host only `embed.html`. The probe is an image, because that needs no CORS headers and works from disk. */
+function playerIn(site: string): Promise<string> {
+  return new Promise((resolve) => {
+    const probe = new Image();
+    probe.onload = () => resolve("player");
+    probe.onerror = () => resolve("embed");
+    probe.src = addressIn(site, "player/here.gif");
+  });
+}
+
+/** The frame reports any failure, because it has the messages in both languages. */
+async function fetchFile(src: string): Promise<FetchedFile> {
+  const request = { type: "file", url: new URL(src, document.baseURI).href } as const;
+  return await fetch(request.url)
+    .then(async (response) => ({ ...request, status: response.status, file: await response.blob() }))
+    .catch(() => ({ ...request, status: 0 }));
+}
 
 /** Detects language and theme. Light text means a dark page. A canvas is used because it parses any colour syntax. */
 export function lookOf(place: Element): { lang: string; theme: "light" | "dark" } {
@@ -77,7 +102,7 @@ export function lookOf(place: Element): { lang: string; theme: "light" | "dark" 
   };
 }
 
-/** Appends an iframe to `where`. It follows the page's language and theme, and adjusts its own height. */
+/** Appends an iframe to `where`. It takes the page's language, follows its theme, and adjusts its own height. */
 export async function mount(where: string | Element, { site = SITE, ...options }: MountOptions): Promise<Stage> {
   const place = typeof where === "string" ? document.querySelector(where) : where;
   if (!place) throw new Error(`Lockstep: no ${where as string}`);
@@ -86,11 +111,16 @@ export async function mount(where: string | Element, { site = SITE, ...options }
   frame.sandbox = "allow-scripts";
   frame.title = "Lockstep";
   frame.slot = "frame";
-  frame.style.cssText = "display:block;width:100%;height:480px;border:0";
-  // `anew` prevents a redirect to an older release, whose page does not support this protocol.
-  frame.src = addressIn(site, `embed.html#anew&${given}`);
+  // The transition fires an event when the inherited text colour changes, however the page switches its theme.
+  frame.style.cssText = "display:block;width:100%;height:480px;border:0;transition:color 1ms!important";
+  if (options.src) files.set(frame, fetchFile(options.src));
   place.append(frame);
+  // `anew` prevents a redirect to an older release, whose page does not support this protocol.
+  frame.src = addressIn(site, `${await playerIn(site)}.html#anew&${given}`);
   const stage = await connect(frame);
+  const followTheme = (): unknown => options.theme ?? stage.set({ theme: lookOf(place).theme }).catch(() => {});
+  frame.addEventListener("transitionend", followTheme);
+  if (lookOf(place).theme !== given.get("theme")) followTheme();
   stage.on("title", ({ title }) => (frame.title = title));
   stage.on("height", ({ px }) => (frame.style.height = `${px}px`));
   stage.on("page", ({ address }) => address.startsWith(addressIn(site, ".")) && open(address, "", "noopener"));
@@ -109,23 +139,29 @@ function greet(frame: HTMLIFrameElement): Promise<Stage> {
   const greeting = new AbortController();
   return new Promise<Stage>((resolve, reject) => {
     const { origin } = new URL(frame.src);
+    let isLoading = false;
     const fail = (): void =>
       reject(
         new Error(
           lookOf(frame).lang !== "en"
-            ? `Lockstep 未能加载。请检查地址，允许 frame-src ${origin}，并去掉该站的 X-Frame-Options。`
-            : `Lockstep did not load. Check its address, allow frame-src ${origin}, and send no X-Frame-Options there.`,
+            ? `Lockstep 未能加载。请检查地址，允许 frame-src ${origin} 及 img-src，并去掉该站的 X-Frame-Options。`
+            : `Lockstep did not load. Check its address, allow img-src and frame-src ${origin}, and send no X-Frame-Options there.`,
         ),
       );
     const hello = (): void => {
       const { port1, port2 } = new MessageChannel();
-      port1.onmessage = ({ data }) => resolve(stageOf(frame, port1, data));
-      frame.contentWindow?.postMessage({ lockstep: VERSION, type: "hello" }, "*", [port2]);
+      port1.onmessage = ({ data }) => {
+        if (data.type === "loading") isLoading = true;
+        else if (data.type === "refused") reject(refused(data));
+        else resolve(stageOf(frame, port1, data));
+      };
+      frame.contentWindow?.postMessage({ lockstep: VERSION, type: "hello", loading: true }, "*", [port2]);
+      void files.get(frame)?.then((file) => port1.postMessage(file));
     };
-    // The timeout starts after loading, so a slow download does not fail.
+    // The timeout starts after loading, so a slow download does not fail. Simulating a long run may take longer.
     const loaded = (): void => {
       hello();
-      setTimeout(fail, PATIENCE_MS);
+      setTimeout(() => isLoading || fail(), PATIENCE_MS);
     };
     // A lazy frame far down the page would not load, and so never answer.
     frame.loading = "eager";
@@ -144,6 +180,9 @@ function greet(frame: HTMLIFrameElement): Promise<Stage> {
   }).finally(() => greeting.abort());
 }
 
+/** A refusal that has a `message` for the reader replaces the default one. */
+const refused = (why: { rule: string }): Error => Object.assign(new Error(`Lockstep: ${why.rule}`), why);
+
 function stageOf(frame: HTMLIFrameElement, port: MessagePort, ready: EventOf<"ready">): Stage {
   const listeners = new Set<(event: AnyEvent) => unknown>();
   const waiting = new Map<unknown, (answer: Answer) => void>();
@@ -153,7 +192,6 @@ function stageOf(frame: HTMLIFrameElement, port: MessagePort, ready: EventOf<"re
     stages.delete(frame);
     for (const settle of waiting.values()) settle({ rule: "closed" } as never);
   };
-  const refused = (why: { rule: string }): Error => Object.assign(new Error(`Lockstep: ${why.rule}`), why);
   const ask = <Value>(request: Request): Promise<Value> =>
     new Promise((resolve, reject) => {
       if (!port.onmessage || !frame.isConnected) throw refused({ rule: "closed" });

@@ -10,8 +10,11 @@ export type Command = StageCommand;
 
 export const VERSION = 1;
 
-/** Seconds, or a named position. `step:3+` is the outcome of the reader's turn in scene 3, which ends its chapter. */
-export type Mark = number | "start" | "poster" | "overlap" | "verdict" | `step:${number}${"" | "+"}`;
+/**
+ * Seconds, or a named position. `scene:3` and `step:3` both mean the third scene. `step:3+` is the outcome of the
+ * reader's turn in that scene, which ends its chapter.
+ */
+export type Mark = number | "start" | "poster" | "overlap" | "verdict" | `${"scene" | "step"}:${number}${"" | "+"}`;
 
 export interface Settings {
   /** "deserved" is an older name for "auto". */
@@ -28,12 +31,15 @@ export interface Options extends Omit<Settings, "ticks"> {
   readonly story?: string;
   /** What follows `#s=` in a link. */
   readonly s?: string;
+  /** The URL of a story file or run file, relative to the host page. The SDK fetches it. */
+  readonly src?: string;
   readonly at?: Mark;
   readonly until?: Mark;
   readonly start?: "poster" | "still" | "visible" | "now";
   readonly show?: string;
   readonly act?: "all" | "play" | "none";
-  readonly keys?: "host" | "own";
+  /** `slide` makes the element fill its slide, and share the clicker with the deck. */
+  readonly keys?: "host" | "own" | "slide";
   readonly sandbox?: "raft" | "etcd" | "locks";
   readonly seed?: number;
   readonly members?: number;
@@ -48,10 +54,19 @@ export type Request =
       readonly kind?: "event" | "message" | "role" | "lock" | `step:${string}`;
       readonly back?: boolean;
     }
-  | { readonly type: "open"; readonly story?: string; readonly s?: string }
+  | { readonly type: "open"; readonly story?: string; readonly s?: string; readonly file?: Blob }
   | ({ readonly type: "set" } & Settings)
   | { readonly type: "do"; readonly command: StageCommand }
   | { readonly type: "picture"; readonly as: "svg" | "png"; readonly width?: number };
+
+/** The host's first message to a frame that has `src`. The frame's own policy forbids all requests. */
+export interface FetchedFile {
+  readonly type: "file";
+  readonly url: string;
+  /** The HTTP status, or 0 if the request failed. */
+  readonly status: number;
+  readonly file?: Blob;
+}
 
 /** Included in every event and every `done` reply. */
 export interface Position {
@@ -111,5 +126,5 @@ export type EventOf<Type extends keyof StageEventMap> = { readonly type: Type } 
 
 export type Answer = { readonly id: number | string | null } & (
   | ({ readonly type: "done"; readonly value?: string | Blob } & Position)
-  | ({ readonly type: "refused" } & Refusal)
+  | ({ readonly type: "refused"; readonly message?: string } & Refusal)
 );

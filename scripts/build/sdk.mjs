@@ -8,7 +8,7 @@ import { ROOT, write } from "../lib/files.mjs";
 import { runPackage, TOOLS } from "../lib/process.mjs";
 import { bundleScript, importSource } from "../vite/bundle.mjs";
 
-const MODULES = ["protocol", "embed", "element", "reveal"];
+const MODULES = ["protocol", "embed", "element", "slide", "reveal", "react"];
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildSdk({ files }) {

@@ -25,10 +25,10 @@ function useTitle(): string {
 
 export function Frame() {
   const strings = useEmbedStrings();
-  const { show, invalidOptions, workersBlocked } = useFrame();
+  const { show, failure, invalidOptions, workersBlocked } = useFrame();
   const title = useTitle();
   useEffect(() => {
-    document.title = `${title} · Lockstep`;
+    if (title !== "") document.title = `${title} · Lockstep`;
   }, [title]);
   return (
     <div className={css["frame"]}>
@@ -37,18 +37,30 @@ export function Frame() {
           <p key={given}>{strings.invalidOption(given, allowed.join(", "))}</p>
         ))}
         {workersBlocked ? <p>{strings.workers}</p> : null}
+        {failure === null ? null : <p>{failure}</p>}
       </div>
-      {show?.view}
+      {show?.view ?? (failure === null ? <p className={css["loading"]}>{strings.loading}</p> : null)}
     </div>
   );
 }
 
-export function Card({ isStory = false, children }: { readonly isStory?: boolean; readonly children: ReactNode }) {
+interface CardProps {
+  readonly isStory?: boolean;
+  /** The title is an author's, so Lockstep has not checked it. */
+  readonly isAuthored?: boolean;
+  readonly children: ReactNode;
+}
+
+export function Card({ isStory = false, isAuthored = false, children }: CardProps) {
+  const { authorsTitle } = useEmbedStrings();
   const started = useFrame((frame) => frame.started);
   const act = useFrame(({ options }) => options.act ?? "all");
   return (
     <main className={classes(isStory ? page["page"] : undefined, css["card"])} data-act={started ? act : "poster"}>
-      <h1 className={useShows("title") ? undefined : "sr-only"}>{useTitle()}</h1>
+      <hgroup className={useShows("title") ? css["title"] : "sr-only"}>
+        <h1>{useTitle()}</h1>
+        {isAuthored ? <p className={css["author"]}>{authorsTitle}</p> : null}
+      </hgroup>
       {children}
     </main>
   );
@@ -59,26 +71,33 @@ export function StageViewport({ grows = false, children }: { readonly grows?: bo
   const [measureRoom, room] = useSize();
   const [measureStage, stage] = useSize();
   const { started, options } = useFrame();
-  const most = useRef({ width: 0, height: 0 });
+  const { lang } = useStoryStrings();
+  const roomElement = useRef<HTMLDivElement>(null);
+  const measuredFor = useRef("");
   useLayoutEffect(() => {
     if (room === null || stage === null || room.width === 0) return;
-    // The height never shrinks during a story, because the text below it would jump.
-    const height = Math.max(stage.height, most.current.width === room.width ? most.current.height : 0);
-    most.current = { width: room.width, height };
-    const wantedHeight = innerHeight - room.height + height;
+    // Once the run has started, the height is fixed for each width, because the text below the frame would jump.
+    const layout = `${room.width} ${lang}`;
+    if (started && measuredFor.current === layout) return;
+    // The state may be older than the host's last resize.
+    const roomHeight = roomElement.current?.clientHeight ?? room.height;
+    // If the text alone overflows the frame, the result is too small, and is corrected after the host has resized it.
+    if (roomHeight > 0) measuredFor.current = layout;
+    const wantedHeight = innerHeight - roomHeight + stage.height;
     if (Math.abs(wantedHeight - (useFrame.getState().wantedHeight ?? 0)) > 1) useFrame.setState({ wantedHeight });
-  }, [room, stage]);
+  }, [room, stage, started, lang]);
   const scale =
     room === null || stage === null ? 1 : Math.min(1, room.height / stage.height, room.width / stage.width) || 1;
   const inert = !started || (options.act ?? "all") !== "all";
   return (
     // Keyboard users have the play button.
     <div
-      ref={measureRoom}
+      ref={roomElement}
       className={css["room"]}
       role="presentation"
       onClick={started ? undefined : () => void play()}
     >
+      <div ref={measureRoom} className={css["extent"]} />
       <div ref={measureStage} className={grows ? css["gauge"] : css["scaled"]} style={{ scale }} inert={inert}>
         {grows ? null : children}
       </div>

@@ -73,8 +73,11 @@ async function execute(request: ValidRequest, show: EmbedContent): Promise<unkno
       return await dispatch(show, request.command);
     case "link": {
       const [{ linkFragment }] = await Promise.all([import("../../playback/link.ts"), show.load()]);
-      const fragment = await linkFragment(playback);
+      const { bundle, isEdited } = playback.info();
+      const fragment = await linkFragment(playback, { asStory: bundle?.own !== undefined && !isEdited });
       if (!fragment.ok) throw new RequestError({ rule: "bad-link", ...fragment.problem });
+      // The host page could not tell that branches or later commands are missing.
+      if (fragment.isTrimmed) throw new RequestError({ rule: "bad-link", why: "too-large" });
       return pageUrl(`#${fragment.value}`);
     }
     case "picture": {

@@ -16,6 +16,20 @@ const EN = {
     turn: "Your turn.",
     crowded: "Paused: three other embeds on this page are running.",
   } as Readonly<Record<string, string>>,
+  authorsTitle: "Author’s title",
+  authorsCaption: "Author’s caption",
+  console: "Commands and their output",
+  loading: "Loading the story…",
+  inFile: (name: string, problem: string) => `${name}: ${problem}`,
+  httpError: (url: string, status: number) =>
+    `The story file ${url} could not be loaded (HTTP ${status}). Check src, which is relative to the page.`,
+  isHtml: (url: string) =>
+    `The server sent an HTML page instead of the story file ${url}. Check src, which is relative to the page.`,
+  notFetched: (url: string) =>
+    `The story file ${url} could not be fetched. Check the connection and the page’s connect-src policy. A file on another origin needs CORS headers.`,
+  fromDisk: (url: string) =>
+    `A page that is opened from disk cannot read ${url}. Serve the page over HTTP, or embed the story’s link with the s attribute.`,
+  noHost: "A plain iframe cannot load src. Use <lockstep-story src>, or embed the story’s link with s.",
   broken: "Invariant violated:",
   changed: "You changed this run.",
   cluster: (system: string, members: number, seed: number) =>
@@ -36,6 +50,16 @@ const ZH: typeof EN = {
     turn: "等你动手。",
     crowded: "已暂停：本页另有三个正在运行。",
   },
+  authorsTitle: "作者的标题",
+  authorsCaption: "作者的说明",
+  console: "命令及其输出",
+  loading: "正在加载场景…",
+  inFile: (name, problem) => `${name}：${problem}`,
+  httpError: (url, status) => `无法加载场景文件 ${url}（HTTP ${status}）。请检查 src，它是相对于页面的路径。`,
+  isHtml: (url) => `服务器返回的是 HTML 页面，而不是场景文件 ${url}。请检查 src，它是相对于页面的路径。`,
+  notFetched: (url) => `无法获取场景文件 ${url}。请检查网络和页面的 connect-src 策略；跨域的文件需要 CORS 响应头。`,
+  fromDisk: (url) => `从磁盘打开的页面无法读取 ${url}。请通过 HTTP 提供页面，或改用 s 属性嵌入场景的链接。`,
+  noHost: "普通的 iframe 无法加载 src。请使用 <lockstep-story src>，或改用 s 嵌入场景的链接。",
   broken: "不变式被违反：",
   changed: "你改动过这次运行。",
   cluster: (system, members, seed) => `${system}，${members} 台服务器，种子 ${seed}`,

@@ -1,15 +1,17 @@
 /** Loads the story or run that an embed's options name, and starts it according to `start`. */
+import { currentLang } from "../../i18n/store.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { applyAppearance } from "./appearance.ts";
 import { claimSlot, waitForQuiet } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { waitUntilVisible } from "./in-view.ts";
-import { type EmbedOptions, type InvalidOption, invalidOption, wantsLive } from "./options.ts";
+import { invalidSource } from "./not-opened.ts";
+import { type EmbedOptions, type InvalidOption, invalidOption, isOwnStory, wantsLive, wantsScenes } from "./options.ts";
 import { RequestError, type EmbedContent } from "./content.ts";
 import { begin, play, useFrame } from "./state.ts";
 import { StoryContent } from "./story/content.tsx";
 
-/** Invalid options are reported and ignored. */
+/** Invalid options are reported and ignored. An author's story that cannot be played throws `NotOpenedError`. */
 export async function openEmbed(options: EmbedOptions, invalidOptions: readonly InvalidOption[]): Promise<void> {
   const show = await contentFor(options);
   if (show === null)
@@ -30,16 +32,21 @@ export async function openEmbed(options: EmbedOptions, invalidOptions: readonly 
 }
 
 /** Handles the host page's `open` request. An invalid request changes nothing. */
-export async function openOther({ story, s }: { readonly story?: string; readonly s?: string }): Promise<void> {
-  if ((story === undefined) === (s === undefined))
-    throw new RequestError({ rule: "invalid", field: "story", problem: "either story or s" });
+export async function openOther({
+  story,
+  s,
+  file,
+}: Pick<EmbedOptions, "story" | "file"> & { readonly s?: string }): Promise<void> {
+  if ([story, s, file].filter((source) => source !== undefined).length !== 1)
+    throw new RequestError({ rule: "invalid", field: "story", problem: "one of story, s and file" });
   const link = s?.includes("s=") ? s : `#s=${s}`;
   const decoded = s === undefined ? null : (await import("../../shared/link/link.ts")).decodeLink(link);
   if (decoded?.ok === false) throw new RequestError({ rule: "bad-link", ...decoded.problem });
   const kept = Object.entries(useFrame.getState().options).filter(([name]) =>
     ["lang", "theme", "size", "show", "act", "keys"].includes(name),
   );
-  const options: EmbedOptions = { ...Object.fromEntries(kept), ...(story === undefined ? { link } : { story }) };
+  const source = file !== undefined ? { file } : story !== undefined ? { story } : { link };
+  const options: EmbedOptions = { ...Object.fromEntries(kept), ...source };
   const show = await contentFor(options);
   if (show === null) throw new RequestError({ rule: "unknown-story", allowed: STORY_IDS });
   mountContent(show, options, []);
@@ -47,15 +54,26 @@ export async function openOther({ story, s }: { readonly story?: string; readonl
 }
 
 async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
-  const { story = "" } = options;
-  if (STORY_IDS.includes(story) && !wantsLive(options)) return new StoryContent(await loadStoryBundle(story), options);
-  return await (await import("./live/content.tsx")).liveContent(options, (story) => openOther({ story }).then(play));
+  const { story, file, link, src } = options;
+  const source = file ?? link;
+  if (source !== undefined && (isOwnStory(options) || wantsScenes(options))) {
+    const subject = await (await import("./story/own.ts")).recordOwnStory(source);
+    if (subject.ok) return new StoryContent(subject.value, options);
+    // A plain link opens live instead: it may have no time to play, and the live view explains a damaged link.
+    if (isOwnStory(options)) throw await invalidSource(currentLang(), file ? "file" : "link", subject.problem, src);
+  } else if (source === undefined && story !== undefined && !wantsLive(options)) {
+    if (STORY_IDS.includes(story))
+      return new StoryContent({ bundle: await loadStoryBundle(story), page: { story } }, options);
+    const subject = wantsScenes(options) ? await (await import("./story/own.ts")).recordCase(story) : null;
+    if (subject !== null) return new StoryContent(subject, options);
+  }
+  return await (await import("./live/content.tsx")).liveContent(options, (id) => openOther({ story: id }).then(play));
 }
 
 function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions: readonly InvalidOption[]): void {
   useFrame.getState().show?.close();
   applyAppearance(options);
-  useFrame.setState({ show, options, invalidOptions, started: false, pausedBy: null });
+  useFrame.setState({ show, options, invalidOptions, started: false, pausedBy: null, failure: null });
   let before = show.playback.position();
   show.playback.subscribe(() => {
     const now = show.playback.position();
@@ -69,13 +87,13 @@ function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions:
 }
 
 async function start(show: EmbedContent, options: EmbedOptions): Promise<void> {
-  const hasPoster = options.story !== undefined && options.link === undefined;
+  const hasScenes = show instanceof StoryContent;
+  const hasPoster = hasScenes || (options.story !== undefined && options.link === undefined);
   const {
     start: when = options.autoplay === true ? "now" : hasPoster && options.size !== "talk" ? "poster" : "still",
   } = options;
   const isUntouched = (): boolean => useFrame.getState().show === show && !useFrame.getState().started;
   if (when === "poster") return await show.showPoster().then(() => engine.sleep());
-  const hasScenes = show instanceof StoryContent;
   if (when === "visible" || (when === "still" && !hasScenes)) await waitUntilVisible();
   if (!hasScenes) await waitForQuiet();
   if (!isUntouched()) return;

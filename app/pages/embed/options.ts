@@ -2,9 +2,11 @@
 import * as v from "valibot";
 import { MEMBERS_MAX } from "../../../engine/index.ts";
 import type { Mark } from "../../sdk/protocol.ts";
+import { isStoryLink } from "../../shared/link/fragment.ts";
 import { SPEEDS } from "../../shared/speed.ts";
 import { parseParams } from "../../shared/url/location.ts";
 import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
+import { withoutPunctuation } from "../../shared/url/repair.ts";
 import { TimingSchema } from "../../shared/url/ranges.ts";
 import { SANDBOX_PARAMETERS } from "../../shared/url/site.ts";
 
@@ -14,7 +16,11 @@ export type EmbedPart = (typeof PARTS)[number];
 const SECONDS_MAX = 3_600;
 export const MarkSchema = v.union([
   v.pipe(v.number(), v.minValue(0), v.maxValue(SECONDS_MAX)),
-  v.custom<Mark>((text) => typeof text === "string" && /^(?:start|poster|overlap|verdict|step:\d\d?\+?)$/.test(text)),
+  v.pipe(
+    v.string(),
+    v.regex(/^(?:start|poster|overlap|verdict|(?:scene|step):\d\d?\+?)$/),
+    v.transform((text) => text.replace("scene", "step") as Mark),
+  ),
 ]);
 
 const MarkText = v.pipe(
@@ -24,6 +30,7 @@ const MarkText = v.pipe(
 );
 
 const OWN = {
+  src: v.pipe(v.string(), v.nonEmpty()),
   at: MarkText,
   until: MarkText,
   start: v.picklist(["poster", "still", "visible", "now"]),
@@ -34,10 +41,10 @@ const OWN = {
   ),
   act: v.picklist(["all", "play", "none"]),
   size: v.picklist(["auto", "talk"]),
-  keys: v.picklist(["host", "own"]),
+  keys: v.picklist(["host", "own", "slide"]),
 };
 
-const MARKS = [`0…${SECONDS_MAX}`, "start", "poster", "overlap", "verdict", "step:N"];
+const MARKS = [`0…${SECONDS_MAX}`, "start", "poster", "overlap", "verdict", "scene:N"];
 const ALLOWED: Readonly<Record<string, readonly (string | number)[]>> = {
   story: [],
   s: [],
@@ -56,11 +63,14 @@ const ALLOWED: Readonly<Record<string, readonly (string | number)[]>> = {
   members: [`1…${MEMBERS_MAX}`],
   timing: TimingSchema.options,
   autoplay: [0, 1],
+  src: ["NAME.lockstep.json"],
 };
 
 export type EmbedOptions = Parameters & { readonly [Name in keyof typeof OWN]?: v.InferOutput<(typeof OWN)[Name]> } & {
   /** Text that contains a run's link. */
   readonly link?: string;
+  /** A story file or run file from the host page. */
+  readonly file?: Blob;
 };
 
 export interface InvalidOption {
@@ -81,12 +91,14 @@ export function readOptions({ search, hash }: Pick<URL, "search" | "hash">, isLi
   const invalidOptions = problems.flatMap((one) =>
     one.kind === "parameter" && one.name !== "story" ? invalidOption(one.name, one.value) : [],
   );
-  const own = Object.entries({ ...OWN, story: v.string() }).flatMap(([name, schema]) => {
-    const value = given.get(name);
-    const read = v.safeParse(schema, value);
-    if (value !== null && !read.success) invalidOptions.push(invalidOption(name, value));
-    return read.success ? [[name, read.output]] : [];
-  });
+  const own = Object.entries({ ...OWN, story: v.pipe(v.string(), v.transform(withoutPunctuation)) }).flatMap(
+    ([name, schema]) => {
+      const value = given.get(name);
+      const read = v.safeParse(schema, value);
+      if (value !== null && !read.success) invalidOptions.push(invalidOption(name, value));
+      return read.success ? [[name, read.output]] : [];
+    },
+  );
   // Third parties add query parameters such as `utm_source`, so only the fragment is checked for unknown names.
   const unknown = [...parseParams(hash).entries()].find(([name]) => name !== "anew" && !Object.hasOwn(ALLOWED, name));
   if (unknown !== undefined && !isLink) invalidOptions.push(invalidOption(...unknown, Object.keys(ALLOWED)));
@@ -95,6 +107,16 @@ export function readOptions({ search, hash }: Pick<URL, "search" | "hash">, isLi
 }
 
 /** As on the site, these open a live run even for a story with scenes. */
-export function wantsLive(options: EmbedOptions): boolean {
-  return options.link !== undefined || SANDBOX_PARAMETERS.some((name) => options[name] !== undefined);
+export const wantsLive = (options: EmbedOptions): boolean =>
+  SANDBOX_PARAMETERS.some((name) => options[name] !== undefined);
+
+/** Whether the author supplied the run as a story. Failing to play it as one is then an error. */
+export function isOwnStory({ file, link, sandbox }: EmbedOptions): boolean {
+  return file !== undefined || (link !== undefined && sandbox === undefined && isStoryLink(link));
+}
+
+/** Whether the options ask a plain link or a case for something that needs scenes. */
+export function wantsScenes(options: EmbedOptions): boolean {
+  const { link, at, start, size } = options;
+  return !wantsLive(options) && (size === "talk" || (link !== undefined && (at === "start" || start === "poster")));
 }

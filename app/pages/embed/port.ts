@@ -2,7 +2,8 @@
  * The frame's end of the embed protocol. A sandboxed frame's origin is "null", so origins cannot identify a peer. The
  * parent passes in one MessagePort instead, and all further messages use it.
  */
-import { type Answer, VERSION } from "../../sdk/protocol.ts";
+import * as v from "valibot";
+import { type Answer, type FetchedFile, VERSION } from "../../sdk/protocol.ts";
 import { RequestError } from "./content.ts";
 
 const WAITING_MAX = 50;
@@ -24,8 +25,24 @@ export function waitForHandshake(): Promise<MessagePort> {
           figures: { allowed: [VERSION] },
         });
       removeEventListener("message", hear);
+      // Only a host that asks gets this, because others expect `ready` first.
+      if (data.loading === true) port.postMessage({ type: "loading" });
       resolve(port);
     });
+  });
+}
+
+const FetchedFileSchema = v.object({
+  type: v.literal("file"),
+  url: v.string(),
+  status: v.number(),
+  file: v.exactOptional(v.blob()),
+});
+
+/** A frame with `src` has nothing to show without its file, so it ignores any other message until then. */
+export function waitForFile(port: MessagePort): Promise<FetchedFile> {
+  return new Promise((resolve) => {
+    port.onmessage = ({ data }) => v.is(FetchedFileSchema, data) && resolve(data);
   });
 }
 

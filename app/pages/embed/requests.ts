@@ -28,7 +28,11 @@ const FIELDS: Readonly<Record<Request["type"], v.ObjectEntries>> = {
     kind: maybe(v.custom<StepKind>(isStepKind, "event, message, role, lock or step:LABEL")),
     back: maybe(v.boolean()),
   },
-  open: { story: maybe(StorySchema), s: maybe(v.pipe(v.string(), v.maxLength(LINK_LENGTH_MAX))) },
+  open: {
+    story: maybe(StorySchema),
+    s: maybe(v.pipe(v.string(), v.maxLength(LINK_LENGTH_MAX))),
+    file: maybe(v.blob()),
+  },
   set: {
     speed: maybe(SpeedSchema),
     theme: maybe(v.picklist(["auto", "light", "dark"])),

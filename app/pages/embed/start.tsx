@@ -2,38 +2,65 @@
  * Starts `embed.html`. It must work in a frame that only allows scripts, and from a local file. It stores nothing and
  * never takes the focus.
  */
+import { currentLang } from "../../i18n/store.ts";
+import type { Answer } from "../../sdk/protocol.ts";
 import { isLink } from "../../shared/link/fragment.ts";
 import { redirectToRelease } from "../../shared/link/releases.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
+import { applyAppearance } from "./appearance.ts";
 import { watchSlot } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { Frame } from "./frame.tsx";
 import { pauseWhenHidden } from "./in-view.ts";
 import { listenForKeys } from "./keys.ts";
+import { MESSAGES } from "./messages.ts";
+import { fileIn, NotOpenedError } from "./not-opened.ts";
 import { openEmbed } from "./open.ts";
 import { readOptions } from "./options.ts";
-import { waitForHandshake } from "./port.ts";
+import { waitForFile, waitForHandshake } from "./port.ts";
 import { pauseFor, useFrame } from "./state.ts";
+
+/** The SDK connects as soon as the frame has loaded. */
+const HANDSHAKE_MS = 3_000;
 
 export async function startEmbed(root: HTMLElement): Promise<void> {
   // Listen before the first await, because the host sends its handshake as soon as the frame has loaded.
   const handshake = waitForHandshake();
   watchSlot(releaseEngine);
   listenForKeys();
-  if (!(await openFromUrl())) return;
+  if (await redirectToRelease()) return;
+  const opening = openFromUrl(handshake);
   renderRoot(root, <Frame />);
   pauseWhenHidden();
-  addEventListener("popstate", () => void openFromUrl());
-  const port = await handshake;
-  (await import("./host.ts")).serve(port);
+  addEventListener("popstate", () => void redirectToRelease().then((left) => (left ? null : openFromUrl(handshake))));
+  const [failure, port] = [await opening, await handshake];
+  if (failure === null) (await import("./host.ts")).serve(port);
+  else port.postMessage({ type: "refused", id: null, ...failure.refusal, message: failure.message } satisfies Answer);
 }
 
-/** @returns false if the link was redirected to an older release */
-async function openFromUrl(): Promise<boolean> {
-  if (await redirectToRelease()) return false;
+/** The frame displays a failure itself, because there may be no host page to do so. */
+async function openFromUrl(handshake: Promise<MessagePort>): Promise<NotOpenedError | null> {
   const { options, invalidOptions } = readOptions(location, isLink(location.hash));
-  await openEmbed(options, invalidOptions);
-  return true;
+  applyAppearance(options);
+  try {
+    await openEmbed(
+      options.src === undefined ? options : { ...options, file: await fileFrom(handshake) },
+      invalidOptions,
+    );
+    return null;
+  } catch (error) {
+    if (!(error instanceof NotOpenedError)) throw error;
+    useFrame.setState({ failure: error.message });
+    return error;
+  }
+}
+
+async function fileFrom(handshake: Promise<MessagePort>): Promise<Blob> {
+  const timer = setTimeout(() => useFrame.setState({ failure: MESSAGES[currentLang()].noHost }), HANDSHAKE_MS);
+  const port = await handshake;
+  clearTimeout(timer);
+  useFrame.setState({ failure: null });
+  return await fileIn(currentLang(), await waitForFile(port));
 }
 
 /** A replay needs no engine, so only a live run is paused. */

@@ -9,6 +9,8 @@ export interface FrameState {
   readonly options: EmbedOptions;
   readonly invalidOptions: readonly InvalidOption[];
   readonly show: EmbedContent | null;
+  /** Why the story in the URL could not be opened. */
+  readonly failure: string | null;
   /** False while the poster is shown. */
   readonly started: boolean;
   /** Why the embed paused the run. Null once it plays again. */
@@ -25,6 +27,7 @@ export const useFrame = create<FrameState>(() => ({
   options: {},
   invalidOptions: [],
   show: null,
+  failure: null,
   started: false,
   pausedBy: null,
   workersBlocked: false,

@@ -11,9 +11,17 @@ import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.
 import { engine } from "../engine.ts";
 import type { EmbedOptions } from "../options.ts";
 import { pauseFor, reportAction, useFrame } from "../state.ts";
+import { showsCaption } from "./caption.tsx";
 import { Marks } from "./marks.ts";
-import { StoryView, whyStopped } from "./view.tsx";
+import { type FullPage, StoryView, whyStopped } from "./view.tsx";
 import type { StoryBundle } from "../../../playback/playback.ts";
+
+export interface StorySubject {
+  readonly bundle: StoryBundle;
+  readonly page: FullPage;
+}
+
+let stories = 0;
 
 export class StoryContent implements EmbedContent {
   readonly playback: PresentationPlayback;
@@ -23,7 +31,7 @@ export class StoryContent implements EmbedContent {
   /** The playback time of the poster. A scene that the options name is shown at its end until it is played. */
   #posterTime: number | null = null;
 
-  constructor(bundle: StoryBundle, { at, until }: EmbedOptions) {
+  constructor({ bundle, page }: StorySubject, { at, until, speed }: EmbedOptions) {
     this.playback = createPresentation(bundle, (task) => task(engine.coordinator), {
       onDispatch: reportAction,
       ...(until !== undefined && {
@@ -31,8 +39,11 @@ export class StoryContent implements EmbedContent {
       }),
     });
     this.#marks = new Marks(this.playback);
-    this.#at = at;
-    this.view = <StoryView key={bundle.story.id} presentation={this.playback} />;
+    // A link asks for its story with `at=start`, and its first frame would make an empty poster.
+    this.#at = bundle.own !== undefined && at === "start" ? undefined : at;
+    if (speed !== undefined) this.playback.setSpeed(speed);
+    stories += 1;
+    this.view = <StoryView key={stories} presentation={this.playback} page={page} />;
   }
 
   get acceptsCommands(): boolean {
@@ -58,7 +69,9 @@ export class StoryContent implements EmbedContent {
       scene === undefined ? ["", ""] : [localize(scene.title, lang), localize(scene.caption ?? scene.text, lang)];
     const violatedIn = scenes.findLast(({ from }) => from <= (state.replay.broken?.at ?? -1));
     return {
-      step: { n: sceneIndex(state) + 1, of: story.script.scenes.length, title, caption },
+      step: showsCaption(state, this.playback.progress.getState())
+        ? { n: sceneIndex(state) + 1, of: story.script.scenes.length, title, caption }
+        : null,
       stopped: whyStopped(state) ?? (isWaiting ? "scene" : null),
       verdict: isFinished(state) ? `${title} ${caption}` : null,
       violation: violatedIn === undefined ? null : localize(violatedIn.text, lang),

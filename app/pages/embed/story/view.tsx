@@ -1,7 +1,7 @@
+import { useStore } from "zustand";
 import { lengthOf } from "../../../../engine/replay.ts";
 import type { PresentationPlayback } from "../../../playback/replay/controls.ts";
 import {
-  captionOf,
   isAnsweredWrongly,
   isAsking,
   isFinished,
@@ -24,61 +24,53 @@ import { Card, PlayButton, StageViewport, Stopped, FullPageLink } from "../frame
 import { useEmbedStrings } from "../messages.ts";
 import type { PauseReason } from "../content.ts";
 import { useFrame, useShows } from "../state.ts";
+import { Caption } from "./caption.tsx";
+
+/** How the site opens a story: by its id or by its link. Null for a file that fits in no link. */
+export type FullPage = { readonly story: string } | { readonly link: string } | null;
 
 interface Props {
   readonly presentation: PresentationPlayback;
+  readonly page: FullPage;
 }
 
 export function whyStopped(state: ReplayState): PauseReason | null {
   return isOver(state) ? (state.chapter.waits ? "turn" : "end") : null;
 }
 
-export function StoryView({ presentation }: Props) {
+export function StoryView({ presentation, page }: Props) {
   const { options, started } = useFrame();
   const [timeline, caption] = [useShows("timeline"), useShows("caption")];
+  const title = presentation.info().bundle?.own?.story.title;
+  // A reader's action replaces the author's title by the name of the system.
+  const isAuthored = useStore(presentation.store, ({ chapter }) => chapter.title[0] === title);
+  // A case is recorded like an author's story, but its title is Lockstep's.
+  const isCase = page !== null && "story" in page && page.story !== presentation.story.id;
   if (options.size === "talk") return <Slide presentation={presentation} inert={(options.act ?? "all") !== "all"} />;
   const hasControls = started && options.act !== "none";
   return (
     <PlaybackContext value={presentation}>
-      <Card isStory>
+      <Card isStory isAuthored={isAuthored && !isCase}>
         <StageViewport>
           <Stage />
         </StageViewport>
         {timeline ? (
-          <div className={css["time"]}>
+          <div className={options.show === undefined ? css["optional"] : undefined}>
             <RunLanes>{hasControls ? <Slider steps={100} /> : null}</RunLanes>
           </div>
         ) : null}
-        {caption ? <Caption /> : null}
-        <Bar presentation={presentation} hasControls={hasControls} />
+        {caption ? <Caption presentation={presentation} /> : null}
+        <Bar presentation={presentation} page={page} hasControls={hasControls} />
       </Card>
     </PlaybackContext>
   );
 }
 
-function Caption() {
-  const { of } = useStoryStrings();
-  const { scenes } = useReplayState(({ chapter }) => chapter);
-  const now = scenes[useReplayState(({ scene }) => scene)];
-  const currentCaption = useReplayState(captionOf);
-  return (
-    <div className={css["caption"]}>
-      {scenes.map(({ title, text, caption = text }, i) => (
-        <p key={i} data-title={of(title)} data-words={of(caption)} />
-      ))}
-      {scenes.map(({ title, turn }, i) => turn && <p key={i} data-title={of(title)} data-words={of(turn.hint)} />)}
-      <p aria-live="polite" aria-atomic>
-        <b>{now && of(now.title)}</b> {currentCaption && of(currentCaption)}
-      </p>
-    </div>
-  );
-}
-
-function Bar({ presentation, hasControls }: Props & { readonly hasControls: boolean }) {
+function Bar({ presentation, page, hasControls }: Props & { readonly hasControls: boolean }) {
   const [strings, embedStrings, { count }] = [useStoryStrings(), useEmbedStrings(), useTalkStrings()];
   const playing = useReplayState((state) => state.playing);
   const seconds = useReplayState(({ timeScale }) => Math.round(lengthOf(timeScale)));
-  const isWhole = useFrame(({ options }) => (options.at ?? options.until) === undefined);
+  const isWhole = useFrame(({ options }) => (options.at ?? "start") === "start" && options.until === undefined);
   const isWrong = useReplayState(isAnsweredWrongly);
   const [index, why] = [useReplayState(sceneIndex), useReplayState(whyStopped)];
   return (
@@ -96,7 +88,13 @@ function Bar({ presentation, hasControls }: Props & { readonly hasControls: bool
         </div>
       ) : null}
       <Stopped why={hasControls && !isWrong ? why : null}>{hasControls ? <NextAction /> : null}</Stopped>
-      <FullPageLink path={`story/${presentation.story.id}/?lang=${strings.lang}`} />
+      {page && (
+        <FullPageLink
+          path={
+            "link" in page ? `?play&lang=${strings.lang}#${page.link}` : `story/${page.story}/?lang=${strings.lang}`
+          }
+        />
+      )}
     </div>
   );
 }

@@ -1,0 +1,37 @@
+import { useStore } from "zustand";
+import { isCaptionDue } from "../../../../engine/replay.ts";
+import type { PresentationPlayback, StopPosition } from "../../../playback/replay/controls.ts";
+import { captionOf, type ReplayState } from "../../../playback/replay/state.ts";
+import { useReplayState } from "../../../playback/replay/use.ts";
+import { useStoryStrings } from "../../../views/story/messages.ts";
+import css from "../frame.module.css";
+import { useEmbedStrings } from "../messages.ts";
+
+/** A reader who steps to a scene sees its caption at once, while the run plays up to that moment. */
+export function showsCaption({ chapter, scene, at }: ReplayState, { limit }: StopPosition): boolean {
+  const shown = chapter.scenes[scene];
+  return shown !== undefined && (limit !== null || isCaptionDue(shown, at));
+}
+
+export function Caption({ presentation }: { readonly presentation: PresentationPlayback }) {
+  const [{ of }, { authorsCaption }] = [useStoryStrings(), useEmbedStrings()];
+  const progress = useStore(presentation.progress);
+  const { scenes } = useReplayState(({ chapter }) => chapter);
+  const now = useReplayState((state) =>
+    showsCaption(state, progress) ? state.chapter.scenes[state.scene] : undefined,
+  );
+  const currentCaption = useReplayState(captionOf);
+  const hasAuthor = presentation.story.script.scenes.some(({ moment }) => moment?.isAuthored);
+  return (
+    <div className={css["caption"]} data-labelled={hasAuthor ? "" : undefined}>
+      {scenes.map(({ title, text, caption = text }, i) => (
+        <p key={i} data-title={of(title)} data-words={of(caption)} />
+      ))}
+      {scenes.map(({ title, turn }, i) => turn && <p key={i} data-title={of(title)} data-words={of(turn.hint)} />)}
+      <p aria-live="polite" aria-atomic>
+        {now?.moment?.isAuthored === true ? <small className={css["author"]}>{authorsCaption}</small> : null}
+        <b>{now && of(now.title)}</b> {now && currentCaption && of(currentCaption)}
+      </p>
+    </div>
+  );
+}
