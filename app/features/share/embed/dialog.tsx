@@ -2,11 +2,14 @@
 import { createElement, type ReactNode, useId, useState } from "react";
 import "../../../sdk/element.ts";
 import { useLang } from "../../../i18n/store.ts";
+import { Button } from "../../../shared/ui/button.tsx";
 import { Dialog } from "../../../shared/ui/dialog.tsx";
+import { TextField } from "../../../shared/ui/field.tsx";
 import { isLocal, siteUrl } from "../../../shared/url/site.ts";
 import { CopyField } from "../copy-field.tsx";
 import css from "./dialog.module.css";
-import { type SnippetOptions, KINDS, policyFor, snippetFor } from "./snippets.ts";
+import { DEFAULT_FOLDER, exportCommand, parseFolder, rememberedFolder, rememberFolder } from "./hosting.ts";
+import { type SnippetKind, type SnippetOptions, KINDS, policyFor, snippetFor } from "./snippets.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 
 export interface EmbedSubject {
@@ -34,42 +37,87 @@ interface Props extends EmbedSubject {
   readonly onClose: () => void;
 }
 
+type Strings = typeof EMBED_MESSAGES.en;
+
+interface Opening {
+  readonly id: string;
+  readonly label: string;
+  /** What the preview shows. Null while its link is being made, or if there can be none. */
+  readonly named: SnippetOptions["named"] | null;
+}
+
 export function EmbedDialog(props: Props) {
-  const { story, scene, onClose } = props;
+  const { story, scene, asStory, onClose } = props;
   const [lang, site] = [useLang(), new URL(".", siteUrl("")).href];
   const strings = EMBED_MESSAGES[lang];
-  const startPoints = openingsOf(props, strings);
-  const [startIndex, setStartIndex] = useState(0);
+  const openings = openingsOf(props, strings);
+  const [openingId, setOpeningId] = useState(openings[0]?.id);
   const [place, setPlace] = useState(0);
   const [width, setWidth] = useState(0);
-  const [kind, named] = [KINDS[place] ?? "HTML", startPoints[startIndex]?.named ?? null];
-  const title = named?.s === undefined ? props.title : props.linkTitle;
-  const snippet = named && snippetFor(kind, { site, lang, title, named });
+  const [prefersFile, setPrefersFile] = useState(false);
+  const [typed, setTyped] = useState(() => rememberedFolder() ?? (isLocal(site) ? DEFAULT_FOLDER : site));
+  const folders = useId();
+  const [kind, folder] = [KINDS[place] ?? "HTML", parseFolder(typed)];
+  const chosen = openings.findIndex(({ id }) => id === openingId);
+  const named = openings[chosen]?.named ?? null;
+  const [isStory, isTooLarge] = [openingId === "story", asStory.fragment === "too-large"];
+  const file = isStory && (prefersFile || isTooLarge) ? asStory.fileName : null;
+  const title = named?.story === undefined ? props.linkTitle : props.title;
   const shown =
-    kind === "reveal.js"
+    kind === "reveal.js" || kind === "Marp"
       ? { size: "talk", keys: "own", start: "still" }
-      : kind === "iframe" && scene !== undefined
+      : kind === "iframe" && named?.story !== undefined && scene !== undefined
         ? { at: "poster" }
         : {};
+  const changeFolder = (text: string): void => {
+    setTyped(text);
+    if (parseFolder(text) !== null) rememberFolder(text);
+  };
   return (
     <Dialog title={strings.heading} close={strings.close} onClose={onClose}>
       <div className={css["sides"]}>
         <div className={css["decisions"]}>
           <Choice
             label={strings.opens}
-            among={startPoints.map(({ label }) => label)}
-            chosen={startIndex}
-            choose={setStartIndex}
+            among={openings.map(({ label }) => label)}
+            chosen={chosen}
+            choose={(index) => setOpeningId(openings[index]?.id)}
           />
+          {isStory && asStory.fragment === null && props.fragment !== null ? (
+            <p className={css["late"]}>{strings.nothingToPlay}</p>
+          ) : null}
+          {isStory && isTooLarge ? <p role="status">{strings.tooLarge}</p> : null}
+          {isStory && !isTooLarge ? (
+            <Choice
+              label={strings.carried}
+              among={strings.carriers}
+              chosen={Number(prefersFile)}
+              choose={(index) => setPrefersFile(index === 1)}
+            />
+          ) : null}
           <Choice label={strings.written} among={KINDS} chosen={place} choose={setPlace} />
+          <TextField
+            label={strings.folder}
+            what={strings.folderHint}
+            problem={folder === null ? strings.badFolder : null}
+            value={typed}
+            list={folders}
+            autoCapitalize="off"
+            onChange={changeFolder}
+          />
+          <datalist id={folders}>
+            {[DEFAULT_FOLDER, "lockstep/", site].map((url) => (
+              <option key={url}>{url}</option>
+            ))}
+          </datalist>
           {props.children}
-          {snippet === null ? null : <CopyField key={snippet} label={strings.line} content={snippet} rows={6} />}
-          {isLocal(site) ? <p>{strings.local}</p> : null}
-          <p>
-            {strings.policy} <code>{policyFor(kind, site).replaceAll("; ", ";\n")}</code>
-          </p>
-          <p>{kind === "reveal.js" ? strings.deck : kind === "iframe" ? strings.plain : strings.fits}</p>
-          {scene === undefined ? null : (
+          {file === null ? null : (
+            <div>
+              <Button onClick={asStory.saveFile}>{strings.save(file)}</Button>
+            </div>
+          )}
+          {folder === null ? null : <Instructions {...{ kind, site, folder, title, named, file }} />}
+          {scene === undefined || story === undefined ? null : (
             <p>
               <a href={`${site}?present&story=${story}&lang=${lang}`}>{strings.present}</a> ·{" "}
               <a href={`${site}talk.html`} download>
@@ -79,8 +127,9 @@ export function EmbedDialog(props: Props) {
           )}
         </div>
         <div className={css["result"]} data-phone={width === 1 ? "" : undefined}>
-          <p>{strings.sees}</p>
+          <p>{isStory && isTooLarge ? strings.noPreview : strings.sees}</p>
           <Choice label={strings.width} among={strings.widths} chosen={width} choose={setWidth} />
+          {/* The preview loads from this site, because the files may not be in their folder yet. */}
           {named &&
             createElement(
               "lockstep-story",
@@ -93,18 +142,55 @@ export function EmbedDialog(props: Props) {
   );
 }
 
-/** The choice of the current moment stays listed while its link is being made, so the selection does not jump. */
-function openingsOf(
-  { story, scene, fragment }: Props,
-  strings: typeof EMBED_MESSAGES.en,
-): { label: string; named: SnippetOptions["named"] | null }[] {
-  const moment = [{ label: strings.moment, named: fragment === null ? null : { s: fragment.replace(/^s=/, "") } }];
-  if (story === undefined) return moment;
-  if (scene === undefined) return [...moment, { label: strings.whole, named: { story } }];
+interface InstructionsProps extends Pick<Opening, "named"> {
+  readonly kind: SnippetKind;
+  /** This site's URL. */
+  readonly site: string;
+  readonly folder: string;
+  readonly title: string;
+  /** The name of the story file, if the snippet refers to one. */
+  readonly file: string | null;
+}
+
+function Instructions({ kind, site, folder, title, named: linked, file }: InstructionsProps) {
+  const lang = useLang();
+  const strings = EMBED_MESSAGES[lang];
+  const isExported = folder !== site;
+  // An author cannot add a file to this site, so it goes next to the author's page.
+  const named = file === null ? linked : { src: `${isExported ? folder : ""}${encodeURIComponent(file)}` };
+  if (named === null) return null;
+  const snippet = snippetFor(kind, { site: folder, isExported, lang, title, named });
+  const source = file ?? named.story ?? `${site}#s=${named.s}`;
+  const needsCommand = isExported || (file !== null && kind === "iframe");
+  const command = exportCommand(kind, source, isExported ? folder : "./");
+  return (
+    <>
+      {needsCommand ? <CopyField key={command} label={strings.command} content={command} /> : null}
+      <CopyField key={snippet} label={strings.line} content={snippet} rows={6} />
+      {file !== null && !needsCommand ? <p>{strings.beside(file)}</p> : null}
+      {!isExported && isLocal(site) ? <p>{strings.local}</p> : null}
+      <p>{strings.notes[kind] ?? strings.fits}</p>
+      <p>
+        {strings.policy} <code>{policyFor(kind, { site: folder, named }).replaceAll("; ", ";\n")}</code>
+      </p>
+    </>
+  );
+}
+
+/** A choice stays listed while its link is being made, so the selection does not jump. The first is the default. */
+function openingsOf({ story, scene, fragment, asStory }: Props, strings: Strings): Opening[] {
+  const linked = (link: string | null) =>
+    link === null || link === "too-large" ? null : { s: link.replace(/^s=/, "") };
+  const moment = { id: "moment", label: strings.moment, named: linked(fragment) };
+  const label = asStory.hasCaptions ? strings.captioned : strings.fromStart;
+  const played = { id: "story", label, named: linked(asStory.fragment) };
+  if (story === undefined || asStory.hasCaptions) return [played, moment];
+  if (scene === undefined) return [played, moment, { id: "whole", label: strings.whole, named: { story } }];
   return [
-    { label: strings.best, named: { story } },
-    { label: strings.scene(scene), named: { story, at: `step:${scene}` } },
-    ...moment,
+    { id: "whole", label: strings.best, named: { story } },
+    { id: "scene", label: strings.scene(scene), named: { story, at: `scene:${scene}` } },
+    played,
+    moment,
   ];
 }
 
