@@ -8,10 +8,18 @@ export function applyAppearance({ theme = "auto", lang, size }: EmbedOptions): v
   setLang(lang);
 }
 
-/** Resolves a path on the site that serves this file. In a `srcdoc` frame there is no such site. */
+/** False in a kit or a standalone file, which has no full page to link to. */
+export function hasSite(): boolean {
+  return !("copy" in document.documentElement.dataset);
+}
+
+/**
+ * Resolves a path on the site that serves this file. Without a site, a fragment refers to this file. A `srcdoc` frame
+ * has no URL to resolve against.
+ */
 export function pageUrl(path: string): string {
   try {
-    return new URL(`./${path}`, location.href).href;
+    return new URL(hasSite() ? `./${path}` : path, location.href).href;
   } catch {
     return path;
   }

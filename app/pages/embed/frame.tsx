@@ -6,9 +6,10 @@ import { Icon } from "../../shared/ui/icon.tsx";
 import { useSize } from "../../shared/ui/use-size.ts";
 import page from "../../views/story/page.module.css";
 import { useStoryStrings } from "../../views/story/messages.ts";
-import { pageUrl } from "./appearance.ts";
+import { hasSite, pageUrl } from "./appearance.ts";
 import css from "./frame.module.css";
 import { useEmbedStrings } from "./messages.ts";
+import { PresentLink } from "./present-link.tsx";
 import type { PauseReason } from "./content.ts";
 import { emit, play, useFrame, useShows } from "./state.ts";
 
@@ -127,6 +128,7 @@ export function FullPageLink({ path }: { readonly path: string }) {
   const [shown, setShown] = useState(false);
   const url = pageUrl(path);
   if (!useShows("open")) return null;
+  if (!hasSite()) return <PresentLink />;
   return (
     <>
       <a

@@ -11,28 +11,29 @@ import { Frame } from "./frame.tsx";
 import { pauseWhenHidden } from "./in-view.ts";
 import { listenForKeys } from "./keys.ts";
 import { openEmbed } from "./open.ts";
-import { readOptions } from "./options.ts";
+import { type EmbedOptions, readOptions } from "./options.ts";
 import { waitForHandshake } from "./port.ts";
 import { pauseFor, useFrame } from "./state.ts";
 
-export async function startEmbed(root: HTMLElement): Promise<void> {
+/** @param defaults the options that apply unless the URL sets them */
+export async function startEmbed(root: HTMLElement, defaults: EmbedOptions = {}): Promise<void> {
   // Listen before the first await, because the host sends its handshake as soon as the frame has loaded.
   const handshake = waitForHandshake();
   watchSlot(releaseEngine);
   listenForKeys();
-  if (!(await openFromUrl())) return;
+  if (!(await openFromUrl(defaults))) return;
   renderRoot(root, <Frame />);
   pauseWhenHidden();
-  addEventListener("popstate", () => void openFromUrl());
+  addEventListener("popstate", () => void openFromUrl(defaults));
   const port = await handshake;
   (await import("./host.ts")).serve(port);
 }
 
 /** @returns false if the link was redirected to an older release */
-async function openFromUrl(): Promise<boolean> {
+async function openFromUrl(defaults: EmbedOptions): Promise<boolean> {
   if (await redirectToRelease()) return false;
   const { options, invalidOptions } = readOptions(location, isLink(location.hash));
-  await openEmbed(options, invalidOptions);
+  await openEmbed({ ...defaults, ...options }, invalidOptions);
   return true;
 }
 

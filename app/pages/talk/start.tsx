@@ -18,12 +18,15 @@ import { SpeakerWindow } from "./speaker.tsx";
 import { storiesIn } from "./stories.ts";
 import { Talk } from "./talk.ts";
 
-/** @param stories the stories to present. Default: those that the URL names. */
-export async function startTalk(root: HTMLElement, stories?: readonly StoryBundle[]): Promise<void> {
+/**
+ * @param stories the stories to present. Default: those that the URL names.
+ * @param lang the language, unless the URL names one
+ */
+export async function startTalk(root: HTMLElement, stories?: readonly StoryBundle[], lang?: string): Promise<void> {
   const html = document.documentElement;
   const given = parseParams(location.hash, location.search);
   setTheme(asTheme(given.get("theme")) ?? currentTheme());
-  setLang(given.get("lang"));
+  setLang(given.get("lang") ?? lang);
   addEventListener("hashchange", () => location.reload());
   const bundles = stories ?? (await storiesIn(given));
   if ("why" in bundles || "unknown" in bundles) return void renderRoot(root, <Chooser reason={bundles} />);

@@ -1,0 +1,19 @@
+import { inflate } from "../link/inflate.ts";
+import type { Packed } from "./manifest.ts";
+
+/** The block that the page itself contains under this id. */
+export function inlineBlock(id: string): Packed | null {
+  const element = document.getElementById(id);
+  return element && { bytes: Number(element.dataset["bytes"]), base64: element.textContent };
+}
+
+export function unpackText({ bytes, base64 }: Packed): string {
+  return new TextDecoder().decode(inflate(bytesOf(base64), bytes).bytes);
+}
+
+function bytesOf(base64: string): Uint8Array {
+  const { fromBase64 } = Uint8Array as { fromBase64?: (text: string) => Uint8Array };
+  if (fromBase64 !== undefined) return fromBase64(base64);
+  const letters = atob(base64);
+  return new Uint8Array(letters.length).map((_, i) => letters.charCodeAt(i));
+}
