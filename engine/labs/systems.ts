@@ -6,6 +6,7 @@ import type { Env } from "../sim/process.ts";
 import { LOCK_SYSTEMS } from "../systems/all/running.ts";
 import type { Driver } from "../systems/contract/driver.ts";
 import type { Oracle } from "../systems/contract/oracle.ts";
+import { includedSystem } from "../systems/contract/included.ts";
 import type { LockSystem } from "../systems/contract/system.ts";
 import { backingSystemOf, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import type { LabConfig } from "./config.ts";
@@ -24,7 +25,7 @@ export function programNamed(id: string): AnyProgram {
 }
 
 export function systemOf({ system }: LabConfig): LockSystem {
-  return LOCK_SYSTEMS[backingSystemOf(system)];
+  return includedSystem(LOCK_SYSTEMS, backingSystemOf(system));
 }
 
 export function driverOf(program: string, servers: readonly ProcessId[], ttl: Micros, env: Env): Driver {

@@ -13,6 +13,7 @@ import type { SimulatorConfig } from "../sim/simulator.ts";
 import { CLUSTER_SYSTEMS, MACHINE_CHECK } from "../systems/all/running.ts";
 import { simulatorConfigOf } from "../systems/contract/cluster.ts";
 import type { PartStates } from "../systems/contract/fold.ts";
+import { includedSystem } from "../systems/contract/included.ts";
 import { withEngine } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { showDisks } from "./disks.ts";
@@ -42,14 +43,16 @@ function sim({ seed, config, engine }: RunSpec): SimulatorConfig {
   if (lab !== undefined) assertLab(lab);
   const current =
     lab === undefined
-      ? simulatorConfigOf(seed, config, CLUSTER_SYSTEMS[system].cluster(config))
+      ? simulatorConfigOf(seed, config, includedSystem(CLUSTER_SYSTEMS, system).cluster(config))
       : LAB_REGISTRY.sim(lab, seed);
   return withEngine(current, engine);
 }
 
 function parts(config: RunConfig, saved: PartStates | null, engine?: number): Parts {
   const { lab, system = "register" } = config;
-  return lab === undefined ? partsOf(CLUSTER_SYSTEMS[system], config, saved ?? {}) : labParts(lab, saved ?? {}, engine);
+  return lab === undefined
+    ? partsOf(includedSystem(CLUSTER_SYSTEMS, system), config, saved ?? {})
+    : labParts(lab, saved ?? {}, engine);
 }
 
 function labParts(lab: LabConfig, saved: PartStates, engine?: number): Parts {

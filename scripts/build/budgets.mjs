@@ -1,6 +1,6 @@
 /** Size budgets of the built site. pako compresses the same on every Node version, which Node's own zlib does not. */
 import { readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { gzip } from "pako";
 import { listFiles, readText } from "../lib/files.mjs";
 
@@ -13,7 +13,8 @@ export function measureBudgets(site) {
   const current = listFiles(site).filter((name) => !/^v\d+\/|\/preview\.[\w-]+\.png$/.test(name));
   return [
     budget("Initial scripts, gzip", initialScripts(site).map(compressed), 120_000),
-    budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 3_000),
+    budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 4_000),
+    budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 250_000),
     budget(
       "Site without older engines and previews",
       current.map((name) => statSync(join(site, name)).size),
@@ -50,4 +51,23 @@ function initialScripts(site) {
     ))
       found.add(join(path, "..", name));
   return [...found];
+}
+
+/**
+ * The sizes of the files that `<lockstep-story>` loads for the built-in story that needs the most. A browser test
+ * checks that it loads no others.
+ *
+ * @param {string} site
+ * @param {(file: string) => number} sizeOf
+ */
+function largestEmbed(site, sizeOf) {
+  const scripts = listFiles(join(site, "player"));
+  const block = (/** @type {string} */ name) => `player/${scripts.find((file) => file.startsWith(`${name}.`))}`;
+  const size = (/** @type {string} */ path) => sizeOf(join(site, path));
+  const stories = listFiles(join(site, "replays")).map((replay) => {
+    const id = basename(replay, ".js");
+    const posters = listFiles(join(site, "story", id)).filter((name) => name.startsWith("poster."));
+    return size(block(id)) + Math.max(...posters.map((name) => size(`story/${id}/${name}`)));
+  });
+  return [...["lockstep.js", "player/here.gif", "player.html", block("main")].map(size), Math.max(...stories)];
 }

@@ -2,6 +2,9 @@
 import { basename } from "node:path";
 import { withInlineScript } from "../vite/policy.mjs";
 
+/** A page probes for a folder with an image, which needs neither `connect-src` nor CORS headers. */
+export const SMALLEST_GIF = Buffer.from("R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==", "base64");
+
 /**
  * Normalises the site's root URL to end with a slash. Null if the URL is invalid.
  *

@@ -12,11 +12,25 @@ export function recordPackages() {
   return {
     name: "record-packages",
     renderChunk(_code, { moduleIds }) {
-      for (const id of moduleIds) {
-        const [folder] = /[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll("\\", "/")) ?? [];
-        if (folder !== undefined) recordPackage(folder);
-      }
+      for (const folder of foldersOf(moduleIds)) recordPackage(folder);
     },
+  };
+}
+
+/** @param {readonly string[]} moduleIds */
+function foldersOf(moduleIds) {
+  return moduleIds.flatMap((id) => /[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll("\\", "/")) ?? []);
+}
+
+/** The notices so far, for outputs that each contain only some of the packages. */
+export function noticesByPackage() {
+  const packages = [...new Set(bundled.values())].sort();
+  return {
+    notices: { own: ownNotices(), separator: RULE, packages },
+    /** @param {readonly string[]} moduleIds */
+    indexesOf: (moduleIds) => [
+      ...new Set(foldersOf(moduleIds).map((folder) => packages.indexOf(bundled.get(folder) ?? ""))),
+    ],
   };
 }
 
@@ -48,8 +62,11 @@ export function noticesComment(others = []) {
 function notices(others) {
   /** @type {Set<string>} */
   const packages = new Set([...bundled.values(), ...others.flatMap((folder) => readJson(folder, "packages.json"))]);
-  const own = ["NOTICE", "LICENSE"].map((name) => readText(ROOT, name).trimEnd());
-  return `${[...own, "THIRD-PARTY NOTICES", ...[...packages].sort()].join(RULE)}\n`;
+  return `${[ownNotices(), ...[...packages].sort()].join(RULE)}\n`;
+}
+
+function ownNotices() {
+  return [...["NOTICE", "LICENSE"].map((name) => readText(ROOT, name).trimEnd()), "THIRD-PARTY NOTICES"].join(RULE);
 }
 
 /** @param {string} folder */

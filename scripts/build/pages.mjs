@@ -3,9 +3,10 @@ import { join } from "node:path";
 import { build, mergeConfig } from "vite";
 import { readText, ROOT, write } from "../lib/files.mjs";
 import { baseConfig } from "../vite/config.mjs";
+import { PLAYER_OUTPUT, playerPages } from "../vite/player.mjs";
 import { sitePolicy } from "../vite/policy.mjs";
-import { SINGLE_OUTPUT, singleFile } from "../vite/single-file.mjs";
 import { bundledStories, cases, narratedStories } from "../vite/story-data.mjs";
+import { optionalSystems } from "../vite/systems.mjs";
 import { fitForHosts } from "./hosting.mjs";
 import { readOutcomes, readReplays } from "./stories.mjs";
 
@@ -28,21 +29,22 @@ export const buildApp = async ({ out, files }, releases) => {
 };
 
 /** @type {PageBuild} */
-export const buildSingleFile = async ({ files, folderOf }, releases) => {
+export const buildPlayer = async ({ files, folderOf }, releases) => {
   const outcomes = readOutcomes(folderOf("outcomes"));
   await viteBuild(baseConfig("frame", releases), {
     mode: "single",
     plugins: [
       bundledStories(readReplays(folderOf("replays"))),
       cases(outcomes),
-      singleFile(outcomes.map(({ id }) => id)),
+      await optionalSystems(),
+      playerPages(outcomes.map(({ id }) => id)),
     ],
     build: {
       outDir: files,
       copyPublicDir: false,
       cssCodeSplit: false,
       assetsInlineLimit: Number.MAX_SAFE_INTEGER,
-      rolldownOptions: { input: join(ROOT, "app/pages/embed/main.ts"), platform: "browser", output: SINGLE_OUTPUT },
+      rolldownOptions: { input: join(ROOT, "app/pages/embed/main.ts"), platform: "browser", output: PLAYER_OUTPUT },
     },
   });
 };

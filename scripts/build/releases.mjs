@@ -4,11 +4,8 @@ import { join } from "node:path";
 import { readText, write } from "../lib/files.mjs";
 import { bundleScript } from "../vite/bundle.mjs";
 import { afterPolicy, withInlineScript } from "../vite/policy.mjs";
-import { fitForHosts } from "./hosting.mjs";
+import { fitForHosts, SMALLEST_GIF } from "./hosting.mjs";
 import { noticesComment, writeNotices } from "./notices.mjs";
-
-/** embed.html probes for the folder with an image, the only kind of request that its policy allows. */
-const SMALLEST_GIF = "R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==";
 
 /**
  * @param {import("./targets.mjs").Job} job
@@ -19,7 +16,7 @@ export async function buildReleasePages({ files, folderOf }, engine) {
   const script = await bundleScript("app/shared/link/release-page.ts");
   const attribute = ` data-engine="${engine}"`;
   await cp(join(built, "files"), folder, { recursive: true });
-  write(join(folder, "here.gif"), Buffer.from(SMALLEST_GIF, "base64"));
+  write(join(folder, "here.gif"), SMALLEST_GIF);
   write(join(folder, "release.js"), script);
   const index = afterPolicy(readText(folder, "index.html"), `<script${attribute} src="./release.js"></script>`);
   write(join(folder, "index.html"), fitForHosts("index.html", index));

@@ -36,7 +36,7 @@ const APP = [...ENGINE, "app", "index.html", "tsconfig.app.json"];
 const EXAMPLES = [...APP, "examples/embed"];
 
 /** The targets whose third-party code the site's notices cover. The others carry their own. */
-const BUNDLES = ["app", "catalogue", "single-file", "sdk", "examples"];
+const BUNDLES = ["app", "catalogue", "player", "sdk", "examples"];
 
 /**
  * @param {Options} options
@@ -75,13 +75,13 @@ export function targetsFor({ releases = [], url, devIndex }) {
       serves: /^\/(?:lockstep(?:-reveal)?\.js$|sdk\/)/,
       build: async (job) => (await import("./sdk.mjs")).buildSdk(job),
     },
-    "single-file": {
-      title: "embed.html and talk.html",
+    player: {
+      title: "player.html, embed.html and talk.html",
       sources: APP,
       needs: ["replays", "outcomes"],
       settings: releases,
-      serves: /^\/(?:embed|talk)\.html$/,
-      build: async (job) => (await import("./pages.mjs")).buildSingleFile(job, releases),
+      serves: /^\/(?:(?:embed|talk|player)\.html$|player\/)/,
+      build: async (job) => (await import("./pages.mjs")).buildPlayer(job, releases),
     },
     "example-tools": {
       title: "VitePress and MDX (download)",

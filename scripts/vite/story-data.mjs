@@ -29,7 +29,7 @@ export function narratedStories() {
 }
 
 /**
- * `virtual:stories` for the single-file pages, with each replay as a chunk.
+ * `virtual:stories` for the player, with each replay as a chunk. In a standalone file it lists only that file's story.
  *
  * @param {readonly import("../build/story-data.ts").BuiltReplay[]} replays
  */
@@ -39,7 +39,9 @@ export function bundledStories(replays) {
     if (id.endsWith("/topics")) return topicsOf(stories);
     const replay = replays.find(({ story }) => id.endsWith(`/${story.id}`));
     if (replay !== undefined) return `export default ${literal(replay)};`;
-    return indexOf(stories, (story) => `import("virtual:stories/${story.id}")`);
+    return `import { INCLUDED_STORY } from "/app/pages/embed/included-story.ts";
+      ${indexOf(stories, (story) => `import("virtual:stories/${story.id}")`, "const BUILT_IN")}
+      export const NARRATED_STORIES = INCLUDED_STORY === null ? BUILT_IN : [INCLUDED_STORY];`;
   });
 }
 
@@ -47,12 +49,12 @@ export function bundledStories(replays) {
  * @param {readonly import("../../engine/story/story-data.ts").ScriptedStory[]} stories
  * @param {(story: (typeof stories)[number], index: number) => string} loader an expression for the story's replay module
  */
-function indexOf(stories, loader) {
+function indexOf(stories, loader, declaration = "export const NARRATED_STORIES") {
   const rows = stories.map(
     (story, i) =>
       `{ id: "${story.id}", title: ${JSON.stringify(story.script.title)}, load: async () => ${loader(story, i)} }`,
   );
-  return `export const NARRATED_STORIES = [${rows.join()}];`;
+  return `${declaration} = [${rows.join()}];`;
 }
 
 /** @param {readonly import("../../engine/story/story-data.ts").ScriptedStory[]} stories */

@@ -1,42 +1,87 @@
 /**
- * The single-file build's loader, and the only script that runs at once. The other chunks are stored compressed and
- * unpacked on demand, so ten posters in an article do not parse ten engines. The Content-Security-Policy lists each
- * chunk's hash.
+ * The player's module loader, and the only script that runs at once. A block is in the page or in a file of `player/`,
+ * and is unpacked on demand, so ten posters in an article do not parse ten engines. The Content-Security-Policy lists
+ * each block's hash.
  */
-import { inflate } from "../../shared/link/inflate.ts";
+import { blockPath, loadedPlayerFile, loadPlayerFile } from "../../shared/player/files.ts";
+import { type ChunkTable, MAIN, type Packed } from "../../shared/player/manifest.ts";
+import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
 
-interface Module {
-  exports: object;
+/** `scripts/vite/player.mjs` compiles chunks against this interface. */
+interface Runtime {
+  /** @returns null if this copy of the player omits the chunk */
+  optional(path: string): object | null;
+  load?(path: string): Promise<void>;
+  workerProgram?(path: string): Promise<string>;
 }
-type Chunk = HTMLScriptElement & { run?: (require: typeof load, module: Module, exports: object) => void };
+type Definition = (require: (path: string) => object, module: object, exports: object, runtime: Runtime) => void;
+type Definitions = Record<string, Definition>;
 
-const loaded = new Map<string, Module>();
+const { version, chunks }: ChunkTable = JSON.parse(document.getElementById("chunks")?.textContent ?? "");
+const definitions: Definitions = {};
+const requests = new Map<string, Promise<unknown>>();
 
-function load(name: string): object {
-  const module = loaded.get(name) ?? { exports: {} };
-  if (loaded.has(name)) return module.exports;
-  loaded.set(name, module);
-  const script: Chunk = Object.assign(document.createElement("script"), { text: unpackChunk(name) });
+/** Workers get this function as text, so it must not use anything outside itself. */
+function run(defined: Definitions, entry: string, extras: Omit<Runtime, "optional">): void {
+  const modules = new Map<string, { exports: object }>();
+  const runtime: Runtime = { ...extras, optional: (path) => (path in defined ? require(path) : null) };
+  function require(path: string): object {
+    const module = modules.get(path) ?? { exports: {} };
+    if (modules.has(path)) return module.exports;
+    modules.set(path, module);
+    (defined[path] as Definition)(require, module, module.exports, runtime);
+    return module.exports;
+  }
+  require(entry);
+}
+
+const pathOf = (name: string): string => `./${name}.js`;
+
+/** A chunk and all that it imports, directly or not. */
+function closureOf(path: string): string[] {
+  const first = chunks.find(([name]) => pathOf(name) === path);
+  if (first === undefined) throw new Error(`This copy of Lockstep omits ${path}.`);
+  const found = new Set([first]);
+  for (const [, ...imports] of found) for (const index of imports) found.add(chunks[index] ?? first);
+  return [...found].map(([name]) => name);
+}
+
+async function load(path: string): Promise<void> {
+  const missing = closureOf(path).filter((name) => !(pathOf(name) in definitions));
+  await Promise.all(missing.filter((name) => blockNamed(name) === undefined).map(request));
+  for (const name of missing) define(name);
+}
+
+/** A failed request is forgotten, so that the next use tries again. */
+function request(name: string): Promise<unknown> {
+  const pending = requests.get(name) ?? loadPlayerFile(blockPath(name, version)).finally(() => requests.delete(name));
+  requests.set(name, pending);
+  return pending;
+}
+
+function blockNamed(name: string): Packed | undefined {
+  return inlineBlock(`./${name}`) ?? (loadedPlayerFile(blockPath(name, version)) as Packed | undefined);
+}
+
+function define(name: string): void {
+  if (pathOf(name) in definitions) return;
+  const block = blockNamed(name);
+  if (block === undefined) throw new Error(`${blockPath(name, version)} could not be loaded.`);
+  const script: HTMLScriptElement & { chunks?: Definitions } = document.createElement("script");
+  script.text = unpackText(block);
   document.head.append(script);
   script.remove();
-  if (script.run === undefined) throw new Error(`${name} did not run`);
-  script.run(load, module, module.exports);
-  return module.exports;
+  if (script.chunks === undefined) throw new Error(`The browser did not run the block ${name}.`);
+  Object.assign(definitions, script.chunks);
+  document.getElementById(`./${name}`)?.remove();
 }
 
-function unpackChunk(name: string): string {
-  const block = document.getElementById(name);
-  if (block === null) throw new Error(`the file has no ${name}`);
-  block.remove();
-  const packed = bytesOf(block.textContent);
-  return new TextDecoder().decode(inflate(packed, Number(block.dataset["bytes"])).bytes);
+/** A worker runs the same chunks as the page, so the engine is stored only once. */
+async function workerProgram(path: string): Promise<string> {
+  await load(path);
+  const entries = closureOf(path).map((name) => `"${pathOf(name)}":${String(definitions[pathOf(name)])}`);
+  return `(${String(run)})({${entries.join()}},"${path}",{})`;
 }
 
-function bytesOf(base64: string): Uint8Array {
-  const { fromBase64 } = Uint8Array as { fromBase64?: (text: string) => Uint8Array };
-  if (fromBase64 !== undefined) return fromBase64(base64);
-  const letters = atob(base64);
-  return new Uint8Array(letters.length).map((_, i) => letters.charCodeAt(i));
-}
-
-load("./main.js");
+define(MAIN);
+run(definitions, pathOf(MAIN), { load, workerProgram });

@@ -2,13 +2,11 @@
 import type { Coordinator } from "../../../engine/index.ts";
 import type { Compute } from "../playback.ts";
 import { type Connect, type Engine, EngineFailure, type EngineBundleName, withTimeout } from "./engine.ts";
+import { loadProgram } from "./program.ts";
 
 export async function startEngine(): Promise<Engine> {
-  const [{ connectProgram }, program] = await Promise.all([
-    import("./connect-program.ts"),
-    import("virtual:worker-program-systems"),
-  ]);
-  return await connectProgram("systems", program.default);
+  const [{ connectProgram }, program] = await Promise.all([import("./connect-program.ts"), loadProgram()]);
+  return await connectProgram("systems", program);
 }
 
 /** Keeps one engine per worker entry point. An engine that failed to start or was disposed restarts on its next use. */

@@ -72,4 +72,5 @@ function withLastRevision(request: object, revision: number): RawRequest {
   return fill(request) as RawRequest;
 }
 
-export const PROGRAMS = TERMINALS.map(terminalProgram);
+/** An exported copy of the player contains only the systems that it uses. */
+export const PROGRAMS = TERMINALS.filter(({ system }) => system in LOCK_SYSTEMS).map(terminalProgram);

@@ -1,0 +1,205 @@
+/**
+ * Packs the player's chunks into blocks, and writes `player.html` with `player/`, and the self-contained `embed.html`
+ * and `talk.html`. `app/shared/player/manifest.ts` describes the format, and `app/pages/embed/unpack.ts` loads it.
+ */
+import { deflateRawSync } from "node:zlib";
+import { noticesByPackage } from "../build/notices.mjs";
+import { SMALLEST_GIF } from "../build/hosting.mjs";
+import { digest, readText, ROOT } from "../lib/files.mjs";
+import { bundle, importSource } from "./bundle.mjs";
+import { afterPolicy, sourceHash, withPolicy } from "./policy.mjs";
+import { sourceId, systemOfModule } from "./systems.mjs";
+
+/**
+ * @typedef {import("vite").Rolldown.OutputChunk} OutputChunk
+ * @typedef {import("../../app/shared/player/manifest.ts").Chunk} Chunk
+ * @typedef {import("../../app/shared/player/manifest.ts").Manifest} Manifest
+ */
+
+/** @type {import("vite").Rolldown.OutputOptions} */
+export const PLAYER_OUTPUT = {
+  format: "cjs",
+  dynamicImportInCjs: false,
+  exports: "named",
+  entryFileNames: "[name].js",
+  chunkFileNames: "[name].js",
+  // GitHub Pages and MkDocs drop files whose names begin with an underscore or a dot.
+  sanitizeFileName: (name) => name.replace(/[^\w./-]/g, "-").replace(/^[-_.]+/, ""),
+};
+
+/** A built-in story loads these as it starts, so they are in the main block. */
+const STARTUP = [
+  "app/pages/embed/main.ts",
+  "app/pages/embed/host.ts",
+  "app/views/story/stage/extra-views.ts",
+  "app/views/story/stage/label-placement.ts",
+].map(sourceId);
+
+/** @type {ReadonlyMap<string, Chunk["part"]>} The dynamically imported modules that begin a part. */
+const PARTS = new Map([
+  [sourceId("app/pages/embed/live/content.tsx"), "live"],
+  [sourceId("app/pages/case-story.ts"), "cases"],
+  [sourceId("app/playback/live/stories.ts"), "cases"],
+]);
+
+const DYNAMIC_IMPORT = /Promise\.resolve\(\)(\.then\(\(\)=>[\w$.(]*require\((["'`]\.\/[^"'`]+["'`])\))/g;
+const RUNTIME_CALL = /lockstepRuntime\.(optional|workerProgram)\(["'`]\.\/([^"'`]+)\.js["'`]\)/g;
+
+/**
+ * @param {readonly string[]} storyIds
+ * @returns {import("vite").Plugin}
+ */
+export function playerPages(storyIds) {
+  return {
+    name: "player-pages",
+    enforce: "post",
+    generateBundle: {
+      order: "post",
+      async handler(_options, built) {
+        const outputs = Object.values(built);
+        const style = outputs.map((file) => (file.type === "asset" ? String(file.source) : "")).join("");
+        const { manifest, packed } = await pack(
+          outputs.filter((file) => file.type === "chunk"),
+          style,
+        );
+        for (const name of Object.keys(built)) delete built[name];
+        for (const [fileName, source] of await filesOf(manifest, packed, storyIds))
+          this.emitFile({ type: "asset", fileName, source });
+      },
+    },
+  };
+}
+
+/** @type {() => Promise<typeof import("../build/player-format.ts")>} */
+const loadFormat = () => importSource("scripts/build/player-format.ts");
+
+/**
+ * @param {Manifest} manifest
+ * @param {ReadonlyMap<string, import("../../app/shared/player/manifest.ts").Packed>} inline
+ * @param {readonly string[]} storyIds
+ * @returns {Promise<[path: string, content: string | Buffer][]>}
+ */
+async function filesOf(manifest, inline, storyIds) {
+  const { blockPath, blocksOf, chunksFor, MANIFEST_PATH, playerFileOf, playerPage } = await loadFormat();
+  const options = { chunks: chunksFor(manifest, () => true), noscript: withoutScripts(storyIds) };
+  const ofTalk = chunksFor(manifest, (part) => part !== "live");
+  const talkBlocks = new Map([...inline].filter(([name]) => blocksOf(manifest, ofTalk).includes(name)));
+  /** @type {(path: string, value: unknown) => [string, string]} */
+  const script = (path, value) => [path, playerFileOf(path, value)];
+  return [
+    ["embed.html", playerPage(manifest, { ...options, inline })],
+    ["talk.html", playerPage(manifest, { ...options, chunks: ofTalk, inline: talkBlocks, flag: "talk" })],
+    ["player.html", playerPage(manifest, options)],
+    ["player/here.gif", SMALLEST_GIF],
+    script(MANIFEST_PATH, manifest),
+    ...[...inline].map(([name, block]) => script(blockPath(name, manifest.version), block)),
+  ];
+}
+
+/**
+ * @param {readonly OutputChunk[]} outputs
+ * @param {string} style
+ */
+async function pack(outputs, style) {
+  const startup = new Set(outputs.filter(({ moduleIds }) => STARTUP.some((id) => moduleIds.includes(id))));
+  for (const { imports } of startup)
+    for (const output of outputs) if (imports.includes(output.fileName)) startup.add(output);
+  const blockOf = (/** @type {OutputChunk} */ output) => (startup.has(output) ? "main" : nameOf(output.fileName));
+  const loader = await bundle("app/pages/embed/unpack.ts", "browser");
+  const { notices, indexesOf } = noticesByPackage();
+  const blocks = [...new Set(outputs.map(blockOf))].map((name) => {
+    const members = outputs.filter((output) => blockOf(output) === name);
+    const modules = [...members, ...(name === "main" ? [loader] : [])].flatMap(({ moduleIds }) => moduleIds);
+    const script = `document.currentScript.chunks={${members.map(definitionOf).join()}}`;
+    return { name, script, hash: sourceHash(script), packages: indexesOf(modules) };
+  });
+  /** @type {Manifest} */
+  const manifest = {
+    version: digest(blocks.map(({ hash }) => hash).join()).slice(0, 8),
+    template: templateOf(style),
+    style,
+    loader: { code: loader.code, hash: sourceHash(loader.code) },
+    chunks: Object.fromEntries(outputs.map((output) => [nameOf(output.fileName), chunkOf(output, blockOf(output))])),
+    blocks: Object.fromEntries(blocks.map(({ name, hash, packages }) => [name, { hash, packages }])),
+    notices,
+  };
+  const compress = (/** @type {string} */ script) => ({
+    bytes: Buffer.byteLength(script),
+    base64: deflateRawSync(script, { level: 9 }).toString("base64"),
+  });
+  return { manifest, packed: new Map(blocks.map(({ name, script }) => [name, compress(script)])) };
+}
+
+/** @param {string} fileName */
+const nameOf = (fileName) => fileName.slice(0, -".js".length);
+
+/**
+ * The bundler turns a dynamic import into a deferred `require`, which must wait until the chunk has been loaded.
+ *
+ * @param {OutputChunk} output
+ */
+function definitionOf({ fileName, code }) {
+  const loading = code.replace(DYNAMIC_IMPORT, "lockstepRuntime.load($2)$1");
+  const missed = /Promise\.resolve\(\)\.then\([^;]{0,40}require\(.{0,40}/.exec(loading);
+  if (missed !== null) throw new Error(`${fileName} has a dynamic import of an unknown form: ${missed[0]}`);
+  return `"./${fileName}":function(require,module,exports,lockstepRuntime){"use strict";${loading}\n}`;
+}
+
+/**
+ * @param {OutputChunk} output
+ * @param {string} block
+ * @returns {Chunk}
+ */
+function chunkOf({ code, imports, dynamicImports, moduleIds, facadeModuleId }, block) {
+  const named = (/** @type {string} */ method) =>
+    [...code.matchAll(RUNTIME_CALL)].flatMap(([, called, name = ""]) => (called === method ? [name] : []));
+  const part = partOf([facadeModuleId ?? "", ...moduleIds]);
+  return {
+    block,
+    imports: imports.map(nameOf),
+    optional: [...new Set(named("optional"))],
+    lazy: [...dynamicImports.map(nameOf), ...named("workerProgram")],
+    ...(part !== undefined && { part }),
+  };
+}
+
+/**
+ * @param {readonly string[]} ids a chunk's modules
+ * @returns {Chunk["part"]}
+ */
+function partOf(ids) {
+  for (const id of ids) {
+    const [system, story] = [systemOfModule(id), /virtual:stories\/(?!topics$)(.+)/.exec(id)?.[1]];
+    if (system !== undefined) return `system:${system}`;
+    if (story !== undefined) return `story:${story}`;
+    if (PARTS.has(id)) return PARTS.get(id);
+  }
+  return undefined;
+}
+
+/** @param {string} style */
+function templateOf(style) {
+  const policy = `script-src {{scriptSources}}; style-src ${sourceHash(style)} {{styleSources}}`;
+  return afterPolicy(withPolicy(readText(ROOT, "index.html"), policy), "<style>{{style}}</style>")
+    .replace(/<html[^>]*>/, "<html {{root}}>")
+    .replace(/<title>.*<\/title>/, "<title>{{title}}</title>")
+    .replace(/<script.*<\/script>/, "{{body}}");
+}
+
+/**
+ * `#story=ID` is also the id of that story's poster, which is fetched only when it is the target.
+ *
+ * @param {readonly string[]} ids
+ */
+function withoutScripts(ids) {
+  const posters = (/** @type {string} */ theme) =>
+    ids.map((id) => `[id="story=${id}"]{background-image:url(story/${id}/poster.en.${theme}.svg)}`).join("");
+  const style =
+    "#root,noscript [id],noscript :target~a:not([id]){display:none}" +
+    "noscript :is(:target,a:not([id])){display:grid;place-content:end center;position:fixed;inset:0;padding:1em;font-size:1rem;" +
+    `background-repeat:no-repeat;background-size:contain;background-position:top}${posters("light")}` +
+    `@media(prefers-color-scheme:dark){${posters("dark")}}`;
+  const links = ids.map((id) => `<a id="story=${id}" href="story/${id}/">Read it at Lockstep</a>`).join("");
+  const any = '<a href="stories/">This plays with JavaScript. Without it, read the stories at Lockstep.</a>';
+  return { hash: sourceHash(style), markup: `<noscript><style>${style}</style>${links}${any}</noscript>` };
+}
