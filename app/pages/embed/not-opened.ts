@@ -1,5 +1,6 @@
 /** Why an embed has nothing to show. */
 import type { Lang } from "../../i18n/lang.ts";
+import { messageOf } from "../../playback/engine/engine.ts";
 import type { FetchedFile } from "../../sdk/protocol.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { RequestError } from "./content.ts";
@@ -7,8 +8,8 @@ import { MESSAGES } from "./messages.ts";
 
 /** The message is for the page's author, in the embed's language. */
 export class NotOpenedError extends RequestError {
-  constructor(source: "file" | "link", figures: object, message: string) {
-    super({ rule: `bad-${source}`, ...figures });
+  constructor(rule: "bad-file" | "bad-link" | "failed", figures: object, message: string) {
+    super({ rule, ...figures });
     this.message = message;
   }
 }
@@ -17,13 +18,23 @@ export class NotOpenedError extends RequestError {
 export async function invalidSource(lang: Lang, source: "file" | "link", problem: LinkProblem, name?: string) {
   const { describeFileProblem } = await import("../../views/file-problem.ts");
   const message = describeFileProblem(lang, problem, source);
-  return new NotOpenedError(source, problem, name === undefined ? message : MESSAGES[lang].inFile(name, message));
+  return new NotOpenedError(
+    `bad-${source}`,
+    problem,
+    name === undefined ? message : MESSAGES[lang].inFile(name, message),
+  );
+}
+
+/** Usually a script is missing, because the files were exported for other stories. */
+export function notLoaded(lang: Lang, error: unknown): NotOpenedError {
+  const why = messageOf(error);
+  return new NotOpenedError("failed", { why }, `${MESSAGES[lang].notLoaded} (${why})`);
 }
 
 /** Returns the file that the host page fetched, or throws if the response is not one. */
 export async function fileIn(lang: Lang, { url, status, file }: FetchedFile): Promise<Blob> {
   const messages = MESSAGES[lang];
-  const failure = (why: string, message: string) => new NotOpenedError("file", { why, status }, message);
+  const failure = (why: string, message: string) => new NotOpenedError("bad-file", { why, status }, message);
   if (file === undefined)
     throw failure("not-fetched", url.startsWith("file:") ? messages.fromDisk(url) : messages.notFetched(url));
   if (status >= 400) throw failure("http-error", messages.httpError(url, status));

@@ -14,33 +14,38 @@ import { Frame } from "./frame.tsx";
 import { pauseWhenHidden } from "./in-view.ts";
 import { listenForKeys } from "./keys.ts";
 import { MESSAGES } from "./messages.ts";
-import { fileIn, NotOpenedError } from "./not-opened.ts";
+import { fileIn, notLoaded, NotOpenedError } from "./not-opened.ts";
 import { openEmbed } from "./open.ts";
-import { readOptions } from "./options.ts";
+import { type EmbedOptions, readOptions } from "./options.ts";
 import { waitForFile, waitForHandshake } from "./port.ts";
 import { pauseFor, useFrame } from "./state.ts";
 
 /** The SDK connects as soon as the frame has loaded. */
 const HANDSHAKE_MS = 3_000;
 
-export async function startEmbed(root: HTMLElement): Promise<void> {
+/** @param defaults the options that apply unless the URL sets them */
+export async function startEmbed(root: HTMLElement, defaults: EmbedOptions = {}): Promise<void> {
   // Listen before the first await, because the host sends its handshake as soon as the frame has loaded.
   const handshake = waitForHandshake();
   watchSlot(releaseEngine);
   listenForKeys();
   if (await redirectToRelease()) return;
-  const opening = openFromUrl(handshake);
+  const opening = openFromUrl(defaults, handshake);
   renderRoot(root, <Frame />);
   pauseWhenHidden();
-  addEventListener("popstate", () => void redirectToRelease().then((left) => (left ? null : openFromUrl(handshake))));
+  addEventListener(
+    "popstate",
+    () => void redirectToRelease().then((left) => (left ? null : openFromUrl(defaults, handshake))),
+  );
   const [failure, port] = [await opening, await handshake];
   if (failure === null) (await import("./host.ts")).serve(port);
   else port.postMessage({ type: "refused", id: null, ...failure.refusal, message: failure.message } satisfies Answer);
 }
 
 /** The frame displays a failure itself, because there may be no host page to do so. */
-async function openFromUrl(handshake: Promise<MessagePort>): Promise<NotOpenedError | null> {
-  const { options, invalidOptions } = readOptions(location, isLink(location.hash));
+async function openFromUrl(defaults: EmbedOptions, handshake: Promise<MessagePort>): Promise<NotOpenedError | null> {
+  const { options: given, invalidOptions } = readOptions(location, isLink(location.hash));
+  const options = { ...defaults, ...given };
   applyAppearance(options);
   try {
     await openEmbed(
@@ -49,9 +54,9 @@ async function openFromUrl(handshake: Promise<MessagePort>): Promise<NotOpenedEr
     );
     return null;
   } catch (error) {
-    if (!(error instanceof NotOpenedError)) throw error;
-    useFrame.setState({ failure: error.message });
-    return error;
+    const failure = error instanceof NotOpenedError ? error : notLoaded(currentLang(), error);
+    useFrame.setState({ failure: failure.message });
+    return failure;
   }
 }
 
