@@ -101,7 +101,8 @@ test("the Embed dialog keeps its masking ticked, and its snippet has no values",
   await new TestGrpcClient(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
   await page.getByRole("button", { name: "Embed", exact: true }).click();
   const dialog = page.getByRole("dialog");
-  const body = async () => bodyOf(`#s=${/ s="([^"]+)"/.exec(await dialog.getByRole("textbox").inputValue())?.[1]}`);
+  const body = async () =>
+    bodyOf(`#s=${/ s="([^"]+)"/.exec(await dialog.getByLabel("Code to paste").inputValue())?.[1]}`);
   expect(await body()).toContain("hunter2");
   const mask = dialog.getByRole("checkbox", { name: "Mask values and passwords" });
   await mask.check();
