@@ -108,7 +108,8 @@ export async function mount(where: string | Element, { site = SITE, ...options }
   if (!place) throw new Error(`Lockstep: no ${where as string}`);
   const frame = document.createElement("iframe");
   const given = new URLSearchParams({ ...lookOf(place), ...JSON.parse(JSON.stringify(options)) }); // drops undefined options
-  frame.sandbox = "allow-scripts";
+  // Chromium lets no frame with an opaque origin load a local script. Local files are still isolated from each other.
+  frame.sandbox = addressIn(site, ".").startsWith("file:") ? "allow-scripts allow-same-origin" : "allow-scripts";
   frame.title = "Lockstep";
   frame.slot = "frame";
   // The transition fires an event when the inherited text colour changes, however the page switches its theme.

@@ -20,8 +20,7 @@ const EN = {
   authorsCaption: "Author’s caption",
   console: "Commands and their output",
   loading: "Loading the story…",
-  notLoaded:
-    "This story could not be loaded. Reload the page. If you exported these files, export them again with this story.",
+  notLoaded: "This story could not be loaded.",
   inFile: (name: string, problem: string) => `${name}: ${problem}`,
   httpError: (url: string, status: number) =>
     `The story file ${url} could not be loaded (HTTP ${status}). Check src, which is relative to the page.`,
@@ -56,7 +55,7 @@ const ZH: typeof EN = {
   authorsCaption: "作者的说明",
   console: "命令及其输出",
   loading: "正在加载场景…",
-  notLoaded: "无法加载这个场景。请刷新页面。如果这些文件是你导出的，请带上这个场景重新导出。",
+  notLoaded: "无法加载这个场景。",
   inFile: (name, problem) => `${name}：${problem}`,
   httpError: (url, status) => `无法加载场景文件 ${url}（HTTP ${status}）。请检查 src，它是相对于页面的路径。`,
   isHtml: (url) => `服务器返回的是 HTML 页面，而不是场景文件 ${url}。请检查 src，它是相对于页面的路径。`,

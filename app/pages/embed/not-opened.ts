@@ -28,7 +28,7 @@ export async function invalidSource(lang: Lang, source: "file" | "link", problem
 /** Usually a script is missing, because the files were exported for other stories. */
 export function notLoaded(lang: Lang, error: unknown): NotOpenedError {
   const why = messageOf(error);
-  return new NotOpenedError("failed", { why }, `${MESSAGES[lang].notLoaded} (${why})`);
+  return new NotOpenedError("failed", { why }, `${MESSAGES[lang].notLoaded} ${why}`);
 }
 
 /** Returns the file that the host page fetched, or throws if the response is not one. */
