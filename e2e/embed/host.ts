@@ -34,6 +34,8 @@ interface Hosts {
   readonly examples: string;
   /** Serves a third-party page with this body, and returns its URL. */
   page(body: string, lang?: string): string;
+  /** Serves a file beside those pages. */
+  file(name: string, content: string): void;
   frame(fragment: string, width?: number, height?: number): string;
   /** Mounts an embed on a third-party page. The page has it as the global `mounted`, and its events in `heard`. */
   mount(page: Page, options: Options): Promise<void>;
@@ -65,6 +67,7 @@ export const test = base.extend<{ readonly hosts: Hosts }>({
         );
         return theirs + path;
       },
+      file: (name, content) => void pages.set(`/${name}`, content),
       frame: (fragment, width = 700, height = 600) =>
         `<iframe title="Story" sandbox="allow-scripts" src="${site}embed.html#${fragment}" width="${width}" height="${height}"></iframe>`,
       async mount(page, options) {
@@ -89,8 +92,14 @@ async function listen(listener: RequestListener): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-function built(path: string): Buffer | undefined {
-  const file = fileURLToPath(new URL(`.${path}`, DIST));
+/** Serves a folder as a static host would, and returns its URL with a trailing slash. The folder may not exist yet. */
+export async function serveFolder(folder: string): Promise<string> {
+  const root = pathToFileURL(`${folder}/`);
+  return `${await listen(({ url = "/" }, response) => respond((path) => built(path, root), url, response))}/`;
+}
+
+function built(path: string, root = DIST): Buffer | undefined {
+  const file = fileURLToPath(new URL(`.${path}`, root));
   return existsSync(file) && statSync(file).isFile() ? readFileSync(file) : undefined;
 }
 

@@ -16,8 +16,9 @@ test("the article shows ten posters, also in print, and loads a frame only on a 
   await page.emulateMedia({ media: "print" });
   await expect(page.locator("button img:visible")).toHaveCount(10);
   await page.emulateMedia({ media: "screen" });
-  expect(hosts.fetched).not.toContain("/lab/embed.html");
+  expect(hosts.fetched).not.toContain("/lab/player.html");
   await playFirst(page);
+  expect(hosts.fetched).toContain("/lab/player.html");
   await expect(page.locator("iframe")).toHaveAttribute("title", /Both think/);
   await expect.poll(() => page.locator("iframe").evaluate((frame) => frame.clientHeight)).toBeGreaterThan(520);
   expect(page.workers()).toEqual([]);
@@ -48,7 +49,11 @@ test("the Embed dialog's snippet plays on a dark Chinese page with only the poli
   await page.goto(`${hosts.site}?story=figure-8&autoplay=0`);
   await page.getByRole("button", { name: "Embed" }).click();
   const dialog = page.getByRole("dialog");
-  const [line, policy] = [await dialog.getByRole("textbox").inputValue(), await dialog.locator("code").innerText()];
+  await dialog.getByLabel("Where will Lockstep’s files live?").fill(hosts.site);
+  const [line, policy] = [
+    await dialog.getByLabel("Code to paste").inputValue(),
+    await dialog.locator("code").innerText(),
+  ];
   // Made while the dialog was closed, the element has found its width since.
   await expect(dialog.locator("button img")).toHaveAttribute("src", /poster\.en\.light\.svg$/);
   expect((await new AxeBuilder({ page }).include("dialog").analyze()).violations).toEqual([]);

@@ -1,0 +1,48 @@
+/** Builds and serves a site with the real MkDocs Material. */
+import { join } from "node:path";
+import { write } from "../../scripts/lib/files.mjs";
+import { serveFolder } from "./host.ts";
+import { installTool, succeed } from "./tools.ts";
+
+const IS_WINDOWS = process.platform === "win32";
+const PYTHON = IS_WINDOWS ? "venv/Scripts/python.exe" : "venv/bin/python";
+
+/** The palette toggle is Material's documented one. Web fonts are off, because the tests allow no outside requests. */
+const configFor = (url: string, instant: boolean): string => `site_name: Runbook
+site_url: ${url}
+theme:
+  name: material
+  font: false
+  features: [${instant ? "navigation.instant" : ""}]
+  palette:
+    - { scheme: default, toggle: { icon: material/brightness-7, name: Switch to dark mode } }
+    - { scheme: slate, toggle: { icon: material/brightness-4, name: Switch to light mode } }
+`;
+
+/**
+ * Skips the current test if MkDocs cannot be installed.
+ *
+ * @param project a folder that contains `docs/`. This adds `mkdocs.yml` and `site/`.
+ * @returns the URL of the built site, with a trailing slash
+ */
+export async function serveMkDocs(project: string, { instant = false } = {}): Promise<string> {
+  const tools = await installTool("MkDocs", "requirements.txt", async (folder) => {
+    await succeed(folder, IS_WINDOWS ? "python" : "python3", "-m", "venv", "venv");
+    await succeed(
+      folder,
+      join(folder, PYTHON),
+      "-m",
+      "pip",
+      "install",
+      "--no-deps",
+      "--no-compile",
+      "-r",
+      "requirements.txt",
+    );
+  });
+  // Instant navigation works only at the URL that the site was built for, so the server starts first.
+  const url = await serveFolder(join(project, "site"));
+  write(join(project, "mkdocs.yml"), configFor(url, instant));
+  await succeed(project, join(tools, PYTHON), "-m", "mkdocs", "build", "--strict");
+  return url;
+}

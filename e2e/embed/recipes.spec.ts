@@ -1,0 +1,137 @@
+/** The recipes of docs/guides/embedding.md: the Embed dialog's command and snippet, in projects of the real tools. */
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { exportCommand } from "../../app/features/share/embed/hosting.ts";
+import { type SnippetKind, snippetFor } from "../../app/features/share/embed/snippets.ts";
+import { ROOT, write } from "../../scripts/lib/files.mjs";
+import { installPackages } from "../../scripts/lib/install.mjs";
+import { runPackage, TOOLS } from "../../scripts/lib/process.mjs";
+import { expect, serveFolder, test } from "./host.ts";
+import { serveMkDocs } from "./mkdocs.ts";
+import { OUTAGE, storyFile } from "./stories.ts";
+import { installTool, succeed } from "./tools.ts";
+
+const FILE = "outage.lockstep.json";
+const STORY = "crash-the-leader";
+const PAUSE = { name: "Pause", exact: true };
+
+/** Creates a project with the story file, runs the dialog's command in it, and returns the dialog's snippets. */
+async function project(kind: SnippetKind, site: string) {
+  const folder = test.info().outputPath("project");
+  mkdirSync(folder, { recursive: true });
+  write(join(folder, FILE), storyFile("e8-raft-futures", OUTAGE));
+  const [, ...args] = exportCommand(kind, FILE, site).split(" ");
+  await succeed(folder, process.execPath, join(ROOT, "bin/lockstep.mjs"), ...args.toSpliced(1, 0, STORY));
+  const options = { site, isExported: true, lang: "en", title: "Our *outage* {1}_a_" } as const;
+  return {
+    folder,
+    builtIn: snippetFor(kind, { ...options, named: { story: STORY } }),
+    own: snippetFor(kind, { ...options, named: { src: site + FILE } }),
+  };
+}
+
+for (const instant of [false, true])
+  test(`MkDocs Material ${instant ? "with" : "without"} instant navigation plays embeds on nested pages, in its palette`, async ({
+    page,
+  }) => {
+    const { folder, builtIn, own } = await project("MkDocs", "/lockstep/");
+    write(join(folder, "docs/index.md"), "# Home\n\n[The postmortem](ops/2026/outage.md)\n");
+    write(join(folder, "docs/ops/2026/outage.md"), `# Outage\n\n${builtIn}\n\nMy own run:\n\n${own}\n`);
+    const url = await serveMkDocs(folder, { instant });
+    await Promise.all([instant && page.waitForResponse(/sitemap/), page.goto(url)]);
+    await page.evaluate(() => (window.name = String(performance.timeOrigin)));
+    const [first, second] = [page.locator("lockstep-story").first(), page.locator("lockstep-story").last()];
+    const frame = second.frameLocator("iframe");
+    await page.getByRole("link", { name: "The postmortem" }).click();
+    await expect(frame.getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
+    expect(await page.evaluate(() => window.name === String(performance.timeOrigin))).toBe(instant);
+    await expect(page.locator("article img:visible")).toHaveCount(1);
+    await expect(first.locator("a > img")).toHaveCount(1);
+    await expect(second.locator("a")).toHaveText("Our *outage* {1}_a_");
+
+    await page.getByTitle("Switch to dark mode").click();
+    await expect(first.locator("button img")).toHaveAttribute("src", /poster\.en\.dark\.svg$/);
+    await expect(frame.locator("html")).toHaveAttribute("data-theme", "dark");
+    await first.getByRole("button").click();
+    await expect(first.frameLocator("iframe").getByRole("button", PAUSE)).toBeVisible();
+
+    await page.getByRole("link", { name: "Runbook" }).first().click();
+    await page.getByRole("link", { name: "The postmortem" }).click();
+    await frame.getByRole("button", { name: /^Play: / }).press("Enter");
+    await expect(frame.getByRole("button", PAUSE)).toBeVisible();
+  });
+
+test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", async ({
+  page,
+}) => {
+  const tools = await installTool("Marp", "package-lock.json", installPackages);
+  const { folder, own } = await project("Marp", "lockstep/");
+  write(join(folder, "deck.md"), `# Before\n\n---\n\n${own}\n\n---\n\n# After\n`);
+  const marp = join(tools, "node_modules/@marp-team/marp-cli/marp-cli.js");
+  await succeed(folder, process.execPath, marp, "--no-stdin", "--no-config-file", "--html", "deck.md");
+  write(join(folder, "favicon.ico"), "");
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`${await serveFolder(folder)}deck.html`);
+  const slide = page.frameLocator("iframe").locator("main");
+  const press = async (key: string, expected: { slide: number; stop: number }): Promise<void> => {
+    await page.keyboard.press(key);
+    await expect(page).toHaveURL(new RegExp(`#${expected.slide}$`));
+    await expect(slide).toHaveAttribute("data-stands", String(expected.stop));
+  };
+  await press("PageDown", { slide: 2, stop: 1 });
+  expect(await page.locator("iframe").boundingBox()).toEqual({ x: 0, y: 0, width: 1_280, height: 720 });
+  await press("PageDown", { slide: 2, stop: 2 });
+  await slide.getByRole("heading", { name: OUTAGE.captions[1].heading }).click();
+  await expect(page.locator("iframe")).toBeFocused();
+  await press("PageDown", { slide: 2, stop: 3 });
+  await slide.getByRole("heading", { level: 1 }).click();
+  await press("PageDown", { slide: 3, stop: 3 });
+  for (const stop of [3, 2, 1]) await press("PageUp", { slide: 2, stop });
+  await press("PageUp", { slide: 1, stop: 1 });
+});
+
+const REACT_APP = `import { StrictMode, useRef, useState } from "react";
+import { createRoot } from "react-dom/client";
+import type { StoryElement } from "lockstep/embed/element";
+import { Story } from "./story.tsx";
+
+function Controlled() {
+  const story = useRef<StoryElement>(null);
+  const [scene, setScene] = useState(0);
+  return (
+    <>
+      <button onClick={() => story.current?.seek("scene:2")}>Scene 2</button>
+      <output>{scene}</output>
+      <lockstep-story ref={story} site="/lockstep" story="${STORY}" onlockstep-step={({ detail }) => setScene(detail.n)} />
+    </>
+  );
+}
+// @ts-expect-error The attributes are typed.
+export const wrong = <lockstep-story start="soon" />;
+
+createRoot(document.body.appendChild(document.createElement("main"))).render(<StrictMode><Controlled /><Story /></StrictMode>);
+`;
+
+test("a React app with TypeScript type-checks the element, plays it, and receives its events", async ({ page }) => {
+  // The project is inside this package, so it resolves React and `lockstep/embed/react` without an install.
+  const { folder, own } = await project("React", "/lockstep/");
+  write(join(folder, "story.tsx"), own);
+  write(join(folder, "main.tsx"), REACT_APP);
+  write(
+    join(folder, "index.html"),
+    '<link rel="icon" href="data:,"><body><script type="module" src="./main.tsx"></script>',
+  );
+  const flags =
+    "--ignoreConfig --noEmit --strict --jsx react-jsx --module preserve --allowImportingTsExtensions main.tsx";
+  expect(await runPackage(TOOLS.tsc, flags.split(" "), { cwd: folder, output: "keep" })).toEqual({
+    code: 0,
+    output: "",
+  });
+  await succeed(folder, process.execPath, join(ROOT, "node_modules/vite/bin/vite.js"), "build");
+  await page.goto(await serveFolder(join(folder, "dist")));
+  await page.getByRole("button", { name: "Scene 2" }).click();
+  await expect(page.locator("output")).toHaveText("2");
+  const frame = page.locator("lockstep-story").last().frameLocator("iframe");
+  await expect(frame.getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
+});

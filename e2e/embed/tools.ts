@@ -1,0 +1,47 @@
+/** Installs the third-party tools that the recipes are tested with. Their versions are pinned in `tools/`. */
+import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "@playwright/test";
+import { digest, readText, remove, ROOT } from "../../scripts/lib/files.mjs";
+import { run } from "../../scripts/lib/process.mjs";
+
+const PINS = join(ROOT, "e2e/embed/tools");
+const CACHE = join(ROOT, ".tmp/tools");
+const INSTALL_MS = 300_000;
+
+/** Runs a program, and throws its output if it fails. */
+export async function succeed(cwd: string, program: string, ...args: string[]): Promise<void> {
+  const { code, output } = await run(program, args, { cwd, output: "keep" });
+  if (code !== 0) throw new Error(`${program} failed: ${output.trim()}`);
+}
+
+/**
+ * Installs a tool once for each version of its lock file. Skips the current test if that is not possible.
+ *
+ * @param install runs in a copy of `tools/`
+ * @returns that folder
+ */
+export async function installTool(
+  name: string,
+  lockFile: string,
+  install: (folder: string) => unknown,
+): Promise<string> {
+  const folder = join(CACHE, `${name}-${digest(readText(PINS, lockFile))}`);
+  if (existsSync(folder)) return folder;
+  test.setTimeout(test.info().timeout + INSTALL_MS);
+  mkdirSync(CACHE, { recursive: true });
+  // Another worker may be installing the same tool, so the folder appears only when it is complete.
+  const draft = mkdtempSync(join(CACHE, "draft-"));
+  try {
+    cpSync(PINS, draft, { recursive: true });
+    await install(draft);
+    if (!existsSync(folder)) renameSync(draft, folder);
+  } catch (error) {
+    const reason = `${name} could not be installed: ${(error as Error).message.split("\n").at(-1)}`;
+    console.warn(`Skipped: ${reason}`);
+    test.skip(true, reason);
+  } finally {
+    await remove(draft);
+  }
+  return folder;
+}
