@@ -8,7 +8,7 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
-import type { connect, mount, Options, Stage } from "../../app/sdk/embed.ts";
+import type { connect, mount, MountOptions, Stage } from "../../app/sdk/embed.ts";
 import { respond } from "../../bin/server.mjs";
 import { test as base } from "../harness.ts";
 import { SITE } from "../site.ts";
@@ -38,7 +38,7 @@ interface Hosts {
   file(name: string, content: string): void;
   frame(fragment: string, width?: number, height?: number): string;
   /** Mounts an embed on a third-party page. The page has it as the global `mounted`, and its events in `heard`. */
-  mount(page: Page, options: Options): Promise<void>;
+  mount(page: Page, options: MountOptions): Promise<void>;
 }
 
 export const test = base.extend<{ readonly hosts: Hosts }>({

@@ -31,9 +31,9 @@ async function project(kind: SnippetKind, site: string) {
 }
 
 for (const instant of [false, true])
-  test(`MkDocs Material ${instant ? "with" : "without"} instant navigation plays embeds on nested pages, in its palette`, async ({
-    page,
-  }) => {
+  test(`MkDocs Material ${instant ? "with" : "without"} instant navigation plays embeds on nested pages, in its palette`, {
+    tag: instant ? [] : ["@long"],
+  }, async ({ page }) => {
     const { folder, builtIn, own } = await project("MkDocs", "/lockstep/");
     write(join(folder, "docs/index.md"), "# Home\n\n[The postmortem](ops/2026/outage.md)\n");
     write(join(folder, "docs/ops/2026/outage.md"), `# Outage\n\n${builtIn}\n\nMy own run:\n\n${own}\n`);
@@ -61,9 +61,10 @@ for (const instant of [false, true])
     await expect(frame.getByRole("button", PAUSE)).toBeVisible();
   });
 
-test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", async ({
-  page,
-}) => {
+// Installing Marp takes most of the time.
+test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", {
+  tag: "@long",
+}, async ({ page }) => {
   const tools = await installTool("Marp", "package-lock.json", installPackages);
   const { folder, own } = await project("Marp", "lockstep/");
   write(join(folder, "deck.md"), `# Before\n\n---\n\n${own}\n\n---\n\n# After\n`);

@@ -1,5 +1,6 @@
 /** Installs the third-party tools that the recipes are tested with. Their versions are pinned in `tools/`. */
-import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "@playwright/test";
 import { digest, readText, remove, ROOT } from "../../scripts/lib/files.mjs";
@@ -33,7 +34,7 @@ export async function installTool(
   // Another worker may be installing the same tool, so the folder appears only when it is complete.
   const draft = mkdtempSync(join(CACHE, "draft-"));
   try {
-    cpSync(PINS, draft, { recursive: true });
+    await cp(PINS, draft, { recursive: true });
     await install(draft);
     if (!existsSync(folder)) renameSync(draft, folder);
   } catch (error) {

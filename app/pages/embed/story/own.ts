@@ -13,7 +13,11 @@ import type { StorySubject } from "./content.tsx";
 /** The reader has not asked for this engine, so it waits for those of the page's other embeds. */
 async function withEngine<T>(record: (compute: Compute) => Promise<T>): Promise<T> {
   await Promise.all([waitForQuiet(), loadExtraViews()]);
-  return await record((task) => task(engine.coordinator)).finally(() => engine.sleep());
+  try {
+    return await record((task) => task(engine.coordinator));
+  } finally {
+    await engine.sleep();
+  }
 }
 
 /** @param source text that contains a link, or a file */
