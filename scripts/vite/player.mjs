@@ -8,7 +8,7 @@ import { SMALLEST_GIF } from "../build/hosting.mjs";
 import { digest, readText, ROOT } from "../lib/files.mjs";
 import { bundle, importSource } from "./bundle.mjs";
 import { afterPolicy, sourceHash, withPolicy } from "./policy.mjs";
-import { sourceId, systemOfModule } from "./systems.mjs";
+import { sourceId, systemOfModule, WORKER_ENTRY } from "./systems.mjs";
 
 /**
  * @typedef {import("vite").Rolldown.OutputChunk} OutputChunk
@@ -34,6 +34,9 @@ const STARTUP = [
   "app/views/story/stage/extra-views.ts",
   "app/views/story/stage/label-placement.ts",
 ].map(sourceId);
+
+/** These are loaded on demand, but show a poster or a slide without an engine. */
+const WITHOUT_ENGINE = ["app/pages/embed/live/content.tsx", "app/pages/talk/start.tsx"].map(sourceId);
 
 /** @type {ReadonlyMap<string, Chunk["part"]>} The dynamically imported modules that begin a part. */
 const PARTS = new Map([
@@ -101,10 +104,7 @@ async function filesOf(manifest, inline, storyIds) {
  * @param {string} style
  */
 async function pack(outputs, style) {
-  const startup = new Set(outputs.filter(({ moduleIds }) => STARTUP.some((id) => moduleIds.includes(id))));
-  for (const { imports } of startup)
-    for (const output of outputs) if (imports.includes(output.fileName)) startup.add(output);
-  const blockOf = (/** @type {OutputChunk} */ output) => (startup.has(output) ? "main" : nameOf(output.fileName));
+  const blockOf = groupChunks(outputs);
   const loader = await bundle("app/pages/embed/unpack.ts", "browser");
   const { notices, indexesOf } = noticesByPackage();
   const blocks = [...new Set(outputs.map(blockOf))].map((name) => {
@@ -130,6 +130,36 @@ async function pack(outputs, style) {
   return { manifest, packed: new Map(blocks.map(({ name, script }) => [name, compress(script)])) };
 }
 
+/**
+ * Chunks that are always loaded together share a block, which saves requests and compresses better. The engine's chunks
+ * are grouped by their users, so that no block mixes two systems, and a poster loads none of the engine.
+ *
+ * @param {readonly OutputChunk[]} outputs
+ * @returns {(output: OutputChunk) => string} the name of a chunk's block
+ */
+function groupChunks(outputs) {
+  const closureOf = (/** @type {(ids: readonly string[]) => boolean} */ isRoot) => {
+    const found = new Set(outputs.filter((output) => isRoot(modulesOf(output))));
+    for (const { imports } of found) for (const other of outputs) if (imports.includes(other.fileName)) found.add(other);
+    return found;
+  };
+  const startup = closureOf((ids) => STARTUP.some((id) => ids.includes(id)));
+  const pages = closureOf((ids) => WITHOUT_ENGINE.some((id) => ids.includes(id)));
+  const worker = closureOf((ids) => ids.includes(WORKER_ENTRY));
+  const systems = [...new Set(outputs.flatMap(modulesOf).flatMap((id) => systemOfModule(id) ?? []))].sort();
+  const closures = systems.map((system) => closureOf((ids) => ids.some((id) => systemOfModule(id) === system)));
+  return (output) => {
+    if (startup.has(output)) return "main";
+    const users = systems.filter((_, i) => closures[i]?.has(output));
+    if (!worker.has(output) && users.length === 0) return nameOf(output.fileName);
+    const group = worker.has(output) ? "core" : users.join("-");
+    return `${pages.has(output) ? "shared" : "engine"}-${group}`;
+  };
+}
+
+/** @param {OutputChunk} output */
+const modulesOf = ({ facadeModuleId, moduleIds }) => [facadeModuleId ?? "", ...moduleIds];
+
 /** @param {string} fileName */
 const nameOf = (fileName) => fileName.slice(0, -".js".length);
 
@@ -150,10 +180,11 @@ function definitionOf({ fileName, code }) {
  * @param {string} block
  * @returns {Chunk}
  */
-function chunkOf({ code, imports, dynamicImports, moduleIds, facadeModuleId }, block) {
+function chunkOf(output, block) {
+  const { code, imports, dynamicImports } = output;
   const named = (/** @type {string} */ method) =>
     [...code.matchAll(RUNTIME_CALL)].flatMap(([, called, name = ""]) => (called === method ? [name] : []));
-  const part = partOf([facadeModuleId ?? "", ...moduleIds]);
+  const part = partOf(modulesOf(output));
   return {
     block,
     imports: imports.map(nameOf),

@@ -16,11 +16,12 @@ const TABLES = {
 const IMPORT = /^import \{ (\w+)(?: as (\w+))? \} from "(.+)";$/gm;
 const PREFIX = "\0system-";
 
-/** The chunk that workers start from. */
-export const WORKER_CHUNK = "worker";
+const WORKER_CHUNK = "worker";
 
 /** @param {string} path */
 export const sourceId = (path) => normalizePath(join(ROOT, path));
+
+export const WORKER_ENTRY = sourceId("engine/worker/program-systems.ts");
 
 /**
  * @param {string} id
@@ -42,7 +43,7 @@ export async function optionalSystems() {
     name: "optional-systems",
     enforce: "pre",
     buildStart() {
-      this.emitFile({ type: "chunk", id: sourceId("engine/worker/program-systems.ts"), name: WORKER_CHUNK });
+      this.emitFile({ type: "chunk", id: WORKER_ENTRY, name: WORKER_CHUNK });
     },
     resolveId: { filter: { id: /^.system-/ }, handler: (id) => (modules.has(id) ? id : null) },
     load: {

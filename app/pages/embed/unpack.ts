@@ -19,6 +19,7 @@ type Definitions = Record<string, Definition>;
 
 const { version, chunks }: ChunkTable = JSON.parse(document.getElementById("chunks")?.textContent ?? "");
 const definitions: Definitions = {};
+const unpacked = new Set<string>();
 const requests = new Map<string, Promise<unknown>>();
 
 /** Workers get this function as text, so it must not use anything outside itself. */
@@ -38,18 +39,18 @@ function run(defined: Definitions, entry: string, extras: Omit<Runtime, "optiona
 const pathOf = (name: string): string => `./${name}.js`;
 
 /** A chunk and all that it imports, directly or not. */
-function closureOf(path: string): string[] {
+function closureOf(path: string): ChunkTable["chunks"] {
   const first = chunks.find(([name]) => pathOf(name) === path);
   if (first === undefined) throw new Error(`This copy of Lockstep omits ${path}.`);
   const found = new Set([first]);
-  for (const [, ...imports] of found) for (const index of imports) found.add(chunks[index] ?? first);
-  return [...found].map(([name]) => name);
+  for (const [, , ...imports] of found) for (const index of imports) found.add(chunks[index] ?? first);
+  return [...found];
 }
 
 async function load(path: string): Promise<void> {
-  const missing = closureOf(path).filter((name) => !(pathOf(name) in definitions));
-  await Promise.all(missing.filter((name) => blockNamed(name) === undefined).map(request));
-  for (const name of missing) define(name);
+  const missing = [...new Set(closureOf(path).map(([, block]) => block))].filter((block) => !unpacked.has(block));
+  await Promise.all(missing.filter((block) => blockNamed(block) === undefined).map(request));
+  for (const block of missing) define(block);
 }
 
 /** A failed request is forgotten, so that the next use tries again. */
@@ -64,7 +65,7 @@ function blockNamed(name: string): Packed | undefined {
 }
 
 function define(name: string): void {
-  if (pathOf(name) in definitions) return;
+  if (unpacked.has(name)) return;
   const block = blockNamed(name);
   if (block === undefined) throw new Error(`${blockPath(name, version)} could not be loaded.`);
   const script: HTMLScriptElement & { chunks?: Definitions } = document.createElement("script");
@@ -73,13 +74,14 @@ function define(name: string): void {
   script.remove();
   if (script.chunks === undefined) throw new Error(`The browser did not run the block ${name}.`);
   Object.assign(definitions, script.chunks);
+  unpacked.add(name);
   document.getElementById(`./${name}`)?.remove();
 }
 
 /** A worker runs the same chunks as the page, so the engine is stored only once. */
 async function workerProgram(path: string): Promise<string> {
   await load(path);
-  const entries = closureOf(path).map((name) => `"${pathOf(name)}":${String(definitions[pathOf(name)])}`);
+  const entries = closureOf(path).map(([name]) => `"${pathOf(name)}":${String(definitions[pathOf(name)])}`);
   return `(${String(run)})({${entries.join()}},"${path}",{})`;
 }
 

@@ -42,10 +42,10 @@ export interface Packed {
   readonly base64: string;
 }
 
-/** What a page's loader knows: the build's version, and each chunk's name with the indexes of its imports. */
+/** What a page's loader knows: the build's version, and each chunk with its block and the indexes of its imports. */
 export interface ChunkTable {
   readonly version: string;
-  readonly chunks: readonly (readonly [name: string, ...imports: number[]])[];
+  readonly chunks: readonly (readonly [name: string, block: string, ...imports: number[]])[];
 }
 
 /** The names of the chunks in a copy that has the accepted parts. */

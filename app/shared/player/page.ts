@@ -53,7 +53,7 @@ function tableOf({ version, chunks }: Manifest, names: readonly string[]): Chunk
     [...(chunks[name]?.imports ?? []), ...(chunks[name]?.optional ?? [])]
       .map((other) => names.indexOf(other))
       .filter((index) => index >= 0);
-  return { version, chunks: names.map((name) => [name, ...importsOf(name)]) };
+  return { version, chunks: names.map((name) => [name, chunks[name]?.block ?? name, ...importsOf(name)]) };
 }
 
 function elementOf([name, { bytes, base64 }]: readonly [string, Packed]): string {
