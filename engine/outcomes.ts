@@ -1,2 +1,3 @@
 /** Engine entry point for the types of story outcomes, which the build computes by running each story. */
 export type * from "./story/outcome/outcome.ts";
+export { systemsOfStory } from "./story/systems-used.ts";

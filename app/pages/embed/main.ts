@@ -9,11 +9,8 @@ import { INCLUDED_STORY } from "./included-story.ts";
 import { startEmbed } from "./start.tsx";
 
 const MESSAGES = defineMessages({
-  en: {
-    failed:
-      "This story could not be loaded. Reload the page. If you exported these files, export them again with this story.",
-  },
-  zh: { failed: "无法加载这个故事。请刷新页面。如果这些文件是你导出的，请带上这个故事重新导出。" },
+  en: { failed: "This story could not be loaded." },
+  zh: { failed: "无法加载这个故事。" },
 });
 
 const root = present(document.querySelector<HTMLElement>("#root"), "a #root");
@@ -33,7 +30,7 @@ async function start(): Promise<void> {
 
 start().catch((error: unknown) => {
   const notice = Object.assign(document.createElement("p"), { role: "alert" });
-  notice.textContent = `${MESSAGES[setLang(parameters().get("lang"))].failed} (${messageOf(error)})`;
+  notice.textContent = `${MESSAGES[setLang(parameters().get("lang"))].failed} ${messageOf(error)}`;
   notice.style.padding = "1em";
   root.replaceChildren(notice);
 });

@@ -41,7 +41,8 @@ const pathOf = (name: string): string => `./${name}.js`;
 /** A chunk and all that it imports, directly or not. */
 function closureOf(path: string): ChunkTable["chunks"] {
   const first = chunks.find(([name]) => pathOf(name) === path);
-  if (first === undefined) throw new Error(`This copy of Lockstep omits ${path}.`);
+  if (first === undefined)
+    throw new Error(`This copy of Lockstep was exported without ${path}. Export it again with this story.`);
   const found = new Set([first]);
   for (const [, , ...imports] of found) for (const index of imports) found.add(chunks[index] ?? first);
   return [...found];
@@ -85,5 +86,11 @@ async function workerProgram(path: string): Promise<string> {
   return `(${String(run)})({${entries.join()}},"${path}",{})`;
 }
 
-define(MAIN);
-run(definitions, pathOf(MAIN), { load, workerProgram });
+try {
+  define(MAIN);
+  run(definitions, pathOf(MAIN), { load, workerProgram });
+} catch (error) {
+  // The translations are in the block that failed.
+  document.getElementById("root")?.replaceChildren(`Lockstep could not start. Lockstep 无法启动。${String(error)}`);
+  throw error;
+}

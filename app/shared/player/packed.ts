@@ -17,3 +17,10 @@ function bytesOf(base64: string): Uint8Array {
   const letters = atob(base64);
   return new Uint8Array(letters.length).map((_, i) => letters.charCodeAt(i));
 }
+
+export async function packText(text: string): Promise<Packed> {
+  const plain = new Blob([text]);
+  const packed = await new Response(plain.stream().pipeThrough(new CompressionStream("deflate-raw"))).arrayBuffer();
+  const letters = Array.from(new Uint8Array(packed), (byte) => String.fromCharCode(byte)).join("");
+  return { bytes: plain.size, base64: btoa(letters) };
+}

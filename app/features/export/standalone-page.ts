@@ -1,0 +1,21 @@
+/** Assembles one self-contained HTML file for a story. The page's download and `lockstep export` both use it. */
+import { systemsOfStory } from "../../../engine/outcomes.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { localize, oneLine } from "../../i18n/messages.ts";
+import type { StoryBundle } from "../../playback/playback.ts";
+import { blockPath, MANIFEST_PATH, type ReadPlayerFile } from "../../shared/player/files.ts";
+import { blocksOf, chunksFor, type Manifest, type Packed, STORY_BLOCK } from "../../shared/player/manifest.ts";
+import { packText } from "../../shared/player/packed.ts";
+import { playerPage } from "../../shared/player/page.ts";
+
+export async function standalonePage(bundle: StoryBundle, lang: Lang, read: ReadPlayerFile): Promise<string> {
+  const manifest = (await read(MANIFEST_PATH)) as Manifest;
+  const parts = systemsOfStory(bundle.story).map((system) => `system:${system}`);
+  const chunks = chunksFor(manifest, (part) => parts.includes(part));
+  const readBlock = async (name: string) => [name, (await read(blockPath(name, manifest.version))) as Packed] as const;
+  const inline = new Map(await Promise.all(blocksOf(manifest, chunks).map(readBlock)));
+  // As base64, no caption can be mistaken for markup.
+  inline.set(STORY_BLOCK, await packText(JSON.stringify(bundle)));
+  const title = oneLine(localize(bundle.story.script.title, lang));
+  return playerPage(manifest, { chunks, inline, title, lang, flag: "copy" });
+}
