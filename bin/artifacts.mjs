@@ -10,6 +10,7 @@ import { folderSite } from "./server.mjs";
  * @property {() => Promise<import("./server.mjs").Site>} site
  * @property {() => Promise<string>} gatewayPage the folder of gateway.html
  * @property {() => Promise<string>} gatewayHost the folder of node.mjs
+ * @property {() => Promise<string>} exporter the folder of export.mjs
  */
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
@@ -24,6 +25,7 @@ export async function findArtifacts() {
     site: async () => folderSite(packaged("dist")),
     gatewayPage: async () => packaged("dist-gateway/page"),
     gatewayHost: async () => packaged("dist-gateway"),
+    exporter: async () => packaged("dist-export"),
   };
 }
 

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { findArtifacts } from "./artifacts.mjs";
 import { loadEngine } from "./engine.mjs";
 import { exitWith } from "./errors.mjs";
+import { runExport } from "./export.mjs";
 import { readFlags } from "./flags.mjs";
 import { GATEWAY_HELP } from "./gateway.mjs";
 import { checkNode } from "./node-version.mjs";
@@ -12,6 +13,7 @@ import { DEFAULT_PORT } from "./server.mjs";
 
 const HELP = `Usage: lockstep [--port N] [--no-open] [--gateway]
        lockstep etcd [flags] -- COMMAND …     run tests against a simulated cluster; see lockstep etcd --help
+       lockstep export SOURCE OUT             write a story as HTML, an image or a kit; see lockstep export --help
 
 Serves Lockstep's page on 127.0.0.1, and opens it in your browser.
 
@@ -29,6 +31,8 @@ async function main(args) {
   checkNode();
   const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
   if (args[0] === "etcd") process.exit(await (await loadEngine()).etcdCommand(args.slice(1), version));
+  if (args[0] === "export")
+    return void (process.exitCode = await runExport(args.slice(1), { command: "lockstep export" }));
   const flags = readFlags(args, HELP, { version: { type: "boolean", short: "v" } });
   if (flags.more["version"] !== true) return await serve(await findArtifacts(), flags);
   console.log(version);

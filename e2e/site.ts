@@ -1,14 +1,23 @@
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { folderSite, listen, siteHandler } from "../bin/server.mjs";
-import { ROOT } from "../scripts/lib/files.mjs";
+import { remove, ROOT } from "../scripts/lib/files.mjs";
 
 /** The folder of the site under test. */
 export const SITE = process.env["E2E_SITE"] ?? join(ROOT, "dist");
 
-/** Playwright's global setup: serves the site on a free port. Workers load the config afterwards, and so see the URL. */
-export default async function serveSite(): Promise<() => void> {
+/**
+ * Playwright's global setup: serves the site on a free port, and makes a temporary folder outside the repository for
+ * all workers. Workers load the config afterwards, and so see both.
+ */
+export default async function serveSite(): Promise<() => Promise<void>> {
   const { server, host } = await listen(0);
   server.on("request", siteHandler(folderSite(SITE)));
   process.env["E2E_URL"] = `http://${host}`;
-  return () => server.close().closeAllConnections();
+  const temporary = (process.env["E2E_TEMP"] = mkdtempSync(join(tmpdir(), "lockstep-user-")));
+  return async () => {
+    server.close().closeAllConnections();
+    await remove(temporary);
+  };
 }

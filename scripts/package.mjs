@@ -13,9 +13,9 @@ export async function main() {
   if (inClone && env["npm_lifecycle_event"] !== "prepack") return indexLocks();
   prepareCheckout();
   const { Builder } = await import("./build/builder.mjs");
-  const { writeGateway, writeSite } = await import("./build/dist.mjs");
+  const { writeCommands, writeSite } = await import("./build/dist.mjs");
   const { availableReleases } = await import("./build/released-engines.mjs");
   const builder = new Builder({ releases: await availableReleases() });
   await writeSite(builder);
-  await writeGateway(builder);
+  await writeCommands(builder);
 }

@@ -22,15 +22,28 @@ export async function runInFirefox(executable: string, path: string, steps: read
   const html = String(files.get("/index.html")).replace("</head>", '<script src="/steps.js"></script></head>');
   files.set("/index.html", Buffer.from(html));
   files.set("/steps.js", Buffer.from(`(${performSteps.toString()})(${JSON.stringify(steps)}, ${STEP_TIMEOUT_MS})`));
+  return await reportFromFirefox<Report>(executable, files, (origin) => origin + path);
+}
+
+/**
+ * Serves the files, and opens a page that sends its report as the JSON parameter `report` of any request.
+ *
+ * @param urlOf receives the server's origin
+ */
+export async function reportFromFirefox<Result>(
+  executable: string,
+  files: ReadonlyMap<string, Buffer>,
+  urlOf: (origin: string) => string,
+): Promise<Result> {
   const server = createServer(({ url = "/" }, response) => respond((file) => files.get(file), url, response));
-  const reported = new Promise<Report>((resolve) => {
+  const reported = new Promise<Result>((resolve) => {
     server.on("request", ({ url = "/" }) => {
       const report = new URL(url, "http://localhost").searchParams.get("report");
-      if (report !== null) resolve(JSON.parse(report) as Report);
+      if (report !== null) resolve(JSON.parse(report) as Result);
     });
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`;
+  const url = urlOf(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   const profile = await mkdtemp(join(tmpdir(), "lockstep-firefox-"));
   const args = ["--headless", "--no-remote", "--profile", profile, url];
   const firefox = spawn(executable, args, { stdio: "ignore", timeout: TIMEOUT_MS });

@@ -16,8 +16,14 @@ export async function writeSite(builder, { folder = DIST, downloads = true } = {
   await replace(folder, (staging) => parts.forEach((part) => copy(part, staging)));
 }
 
-/** @param {import("./builder.mjs").Builder} builder */
-export async function writeGateway(builder) {
+/**
+ * Writes what the installed commands need besides the site.
+ *
+ * @param {import("./builder.mjs").Builder} builder
+ */
+export async function writeCommands(builder) {
+  const exporter = await builder.files("exporter");
+  await replace(join(ROOT, "dist-export"), (staging) => copy(exporter, staging));
   const [host, page] = await Promise.all([builder.build("gateway-host"), builder.build("gateway-page")]);
   await replace(join(ROOT, "dist-gateway"), (staging) => {
     copy(join(host, "files"), staging);

@@ -13,6 +13,7 @@ export function onDemand() {
     site: async () => lazySite(await siteBuilder()),
     gatewayPage: async () => (await siteBuilder()).files("gateway-page"),
     gatewayHost: () => new Builder().files("gateway-host"),
+    exporter: () => new Builder({}, () => undefined).files("exporter"),
     async buildRest() {
       const builder = await siteBuilder();
       builder.lowPriority = true;

@@ -116,6 +116,11 @@ export function targetsFor({ releases = [], url, devIndex }) {
       sources: ENGINE,
       build: async (job) => (await import("./gateway-host.mjs")).buildGatewayHost(job),
     },
+    exporter: {
+      title: "the export command",
+      sources: [...APP, "scripts/export", "scripts/picture"],
+      build: async (job) => (await import("./exporter.mjs")).buildExporter(job),
+    },
     "gateway-page": {
       title: "the gateway's page",
       sources: [...APP, "gateway.html"],

@@ -1,6 +1,7 @@
 /** Pictures in Node: what the command finds and draws, and what the build puts beside a story's page. */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { framesOf, imageAt } from "../../app/features/export/clip.ts";
 import { postersOf, previewsOf } from "../../app/pages/catalog/posters.ts";
 import { tagsOf } from "../../app/pages/catalog/tags.tsx";
 import { CHINESE } from "../../app/pages/catalog/messages.tsx";
@@ -12,7 +13,7 @@ import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import { recordingAt } from "../../engine/story/record-replay.ts";
 import { siteUrl } from "../build/hosting.mjs";
-import { find, framesOf, imageAt } from "./source.ts";
+import { find } from "./source.ts";
 import { ROOT } from "../lib/files.mjs";
 import { raster } from "./raster.mjs";
 
@@ -30,8 +31,8 @@ describe("the command", () => {
     expect(await titleOf([{ at: 1, command: { type: "crash", process: N1 } }])).not.toEqual(split.script?.title);
   });
 
-  it("draws a scene at its still frame", async () => {
-    expect((await find({ ...LOOKS, source: "split-vote", to: "scene:3", still: true })).span.to).toBe(163_500);
+  it.each(["scene:3", "step:3"])("draws %s at its still frame", async (to) => {
+    expect((await find({ ...LOOKS, source: "split-vote", to, still: true })).span.to).toBe(163_500);
   });
 
   it("draws a link's position in the theme's colours, whatever characters its title has", async () => {
@@ -57,9 +58,9 @@ describe("the command", () => {
   });
 
   it.each([
-    [{ source: "no-such" }, /no story, no link and no file/],
+    [{ source: "no-such" }, /"no-such" is not a story id, a link or an existing file/],
     [{ source: join(ROOT, "LICENSE") }, /not a Lockstep run file/],
-    [{ to: "99" }, /no moment here. There are the seconds .* poster, scene:1/],
+    [{ to: "99" }, /--to is "99", and must be a time from .* poster, scene:1/],
     [{ to: "scene:99" }, /has the scenes 1 to/],
     [{ from: "verdict", to: "start" }, /must come before/],
   ])("reports a source that it cannot find with an error message: %#", async (wrong, sentence) => {

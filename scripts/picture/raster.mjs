@@ -1,4 +1,4 @@
-/** Rasterises SVG in Node, with this machine's fonts. */
+/** Rasterizes the site's link previews. There are hundreds, so this uses resvg's native build, which runs in parallel. */
 import { copyFileSync, existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { renderAsync } from "@resvg/resvg-js";
@@ -27,7 +27,7 @@ const FONTS = {
  * @param {keyof typeof FONTS} lang
  * @param {string} svg an image in that language, which names its fonts
  */
-export async function needFont(lang, svg) {
+async function needFont(lang, svg) {
   const { signs, name, debian } = FONTS[lang];
   const head = svg.slice(0, svg.indexOf(">") + 1);
   const drawn = await Promise.all(

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { measureBudgets } from "../build/budgets.mjs";
 import { Builder } from "../build/builder.mjs";
-import { DIST, writeGateway, writeSite } from "../build/dist.mjs";
+import { DIST, writeCommands, writeSite } from "../build/dist.mjs";
 import { availableReleases } from "../build/released-engines.mjs";
 import { optionalProgram } from "../lib/apt.mjs";
 import { ensureChromium } from "../lib/browsers.mjs";
@@ -17,7 +17,7 @@ const quietBuilder = async () => new Builder({ releases: await availableReleases
 /** @type {Promise<unknown> | undefined} */
 let whole;
 const buildEverything = () =>
-  (whole ??= quietBuilder().then((builder) => writeSite(builder).then(() => writeGateway(builder))));
+  (whole ??= quietBuilder().then((builder) => writeSite(builder).then(() => writeCommands(builder))));
 
 /** @type {Runner} The quick tier downloads nothing, so its site is incomplete and stays out of `dist/`. */
 export const journeys = async (context) => {

@@ -20,7 +20,7 @@ export async function bundle(entry, platform, { shipped = true } = {}) {
     root: ROOT,
     logLevel: "warn",
     plugins: shipped ? [recordPackages()] : [],
-    ssr: { noExternal: true, external: ["react", "react-dom"] },
+    ssr: { noExternal: true, external: shipped ? [] : ["react", "react-dom"] },
     build: {
       write: false,
       ssr: platform === "node",

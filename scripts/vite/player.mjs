@@ -140,7 +140,8 @@ async function pack(outputs, style) {
 function groupChunks(outputs) {
   const closureOf = (/** @type {(ids: readonly string[]) => boolean} */ isRoot) => {
     const found = new Set(outputs.filter((output) => isRoot(modulesOf(output))));
-    for (const { imports } of found) for (const other of outputs) if (imports.includes(other.fileName)) found.add(other);
+    for (const { imports } of found)
+      for (const other of outputs) if (imports.includes(other.fileName)) found.add(other);
     return found;
   };
   const startup = closureOf((ids) => STARTUP.some((id) => ids.includes(id)));

@@ -1,0 +1,98 @@
+/** `player.html`: what it loads, and where it runs. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { env } from "node:process";
+import { pathToFileURL } from "node:url";
+import { gzipSync } from "node:zlib";
+import { filesIn } from "../../bin/server.mjs";
+import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
+import { member } from "../cluster.ts";
+import { DIST, expect, test } from "../embed/host.ts";
+import { reportFromFirefox } from "../firefox/driver.ts";
+import { scratchFolder, test as withPackage } from "../installed.ts";
+import { SITE } from "../site.ts";
+
+const ENGINE = /\/player\/engine-/;
+
+// This story has the largest replay.
+for (const { id } of NARRATED_STORIES)
+  test(`${id} plays within 250 kB, and loads the engine for the first action`, {
+    tag: id === "thundering-herd" ? [] : ["@long"],
+  }, async ({ page, hosts }) => {
+    const script = `<script src="${hosts.site}lockstep.js"></script>`;
+    const poster = `<img alt="" src="${hosts.site}story/${id}/poster.en.light.svg">`;
+    await page.goto(hosts.page(script + poster + hosts.frame(`story=${id}`).replace("embed.html", "player.html")));
+    await page.locator("iframe").evaluate(async (frame: HTMLIFrameElement) => {
+      globalThis.mounted = await Lockstep.connect(frame);
+      await mounted.set({ ticks: true });
+      await Promise.all([new Promise((resolve) => mounted.on("tick", resolve)), mounted.play()]);
+      await mounted.pause();
+    });
+    const paths = hosts.fetched.map((url) => url.slice("/lab/".length));
+    const sizes = paths.map((path) => gzipSync(readFileSync(join(SITE, path))).length);
+    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(250_000);
+    // The size budget counts exactly these.
+    expect(paths.flatMap((path) => /^player\/([^.]+)\..*js$/.exec(path)?.[1] ?? [])).toEqual(["main", id]);
+
+    await page.evaluate(() => mounted.link());
+    expect(hosts.fetched.some((url) => ENGINE.test(url))).toBe(true);
+  });
+
+test("its policy allows no connections, and a failed download is repeated", async ({ page, context, hosts }) => {
+  await page.goto(`${hosts.site}player.html`.concat("#story=figure-8"));
+  const policy = await page.locator("meta[http-equiv=Content-Security-Policy]").getAttribute("content");
+  expect(policy).toMatch(/^default-src 'none';/);
+  expect(policy).not.toMatch(/connect-src|unsafe|strict-dynamic|\*/);
+  // The failed requests would be console errors of the fixture's page.
+  const other = await context.newPage();
+  await other.route(ENGINE, (route) => route.abort());
+  await other.goto(`${hosts.site}player.html#story=crash-the-leader&start=still`);
+  await Promise.all([other.waitForEvent("requestfailed"), member(other, "n1").click()]);
+  await other.unroute(ENGINE);
+  await expect(async () => {
+    await member(other, "n2").click();
+    await expect(member(other, "n2")).toHaveAccessibleName(/crashed/, { timeout: 5_000 });
+  }).toPass();
+});
+
+test("without workers, the engine runs in the page", async ({ page, hosts }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(globalThis, "Worker"));
+  await page.goto(`${hosts.site}player.html#story=redis-lock&start=still`);
+  await member(page, "n1").click();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+});
+
+test("a page on disk mounts it from disk", async ({ page }) => {
+  const host = join(scratchFolder(), "host.html");
+  writeFileSync(host, `<!doctype html><script src="${DIST.href}lockstep.js"></script><main></main>`);
+  await page.goto(pathToFileURL(host).href);
+  await page.evaluate(async () => {
+    const stage = await Lockstep.mount("main", { story: "crash-the-leader" });
+    await stage.do({ type: "crash", process: "n1" });
+  });
+  await expect(member(page.frameLocator("iframe"), "n1")).toHaveAccessibleName(/crashed/);
+});
+
+withPackage("Firefox runs it in a sandboxed frame and from disk, and a standalone file", async ({ installed }) => {
+  withPackage.skip(!env["FIREFOX_PATH"], "FIREFOX_PATH is not set");
+  withPackage.slow();
+  expect(installed.lockstep("export", "lease", "lease.html").status).toBe(0);
+  const report = await reportFromFirefox(env["FIREFOX_PATH"] ?? "", filesIn(SITE), (origin) => {
+    const frames = [
+      ["allow-scripts", `${origin}/player.html#story=lease`],
+      ["allow-scripts allow-same-origin", `${DIST.href}player.html#story=lease`],
+      ["allow-scripts", "lease.html"],
+    ].map(([sandbox, src]) => `<iframe sandbox="${sandbox}" src="${src}" width="700" height="500"></iframe>`);
+    const script = `(async () => {
+      const results = [];
+      for (const frame of document.querySelectorAll("iframe"))
+        results.push(await Lockstep.connect(frame)
+          .then((stage) => stage.do({ type: "crash", process: "n1" })).then(() => "crashed", String));
+      new Image().src = "${origin}/?report=" + encodeURIComponent(JSON.stringify(results));
+    })()`;
+    const host = join(installed.folder, "host.html");
+    writeFileSync(host, `${frames.join("")}<script src="${origin}/lockstep.js"></script><script>${script}</script>`);
+    return pathToFileURL(host).href;
+  });
+  expect(report).toEqual(["crashed", "crashed", "crashed"]);
+});

@@ -1,0 +1,140 @@
+/** Parses the arguments of `lockstep export` and `npm run picture`. */
+import { statSync } from "node:fs";
+import { extname } from "node:path";
+import { parseArgs } from "node:util";
+
+export const helpOf = (command: string): string => `Usage: ${command} SOURCE FILE [options]
+       ${command} [SOURCE…] DIR/ [options]
+
+SOURCE is a story's id, a link (in quotes), a run file or a story file.
+
+The last argument selects the output:
+  FILE.html        one file that plays offline, in an iframe and as a talk
+  FILE.svg, .png   a still image
+  FILE.gif         an animation; in a clone, npm run picture also writes FILE.webm
+  DIR/             a kit: the files that a site needs for several embeds.
+                   Without a SOURCE, the kit plays any link or story file.
+
+For a file:
+  --lang L         en or zh-CN (default: en)
+
+For images and animations:
+  --at MOMENT      the moment of a still image (default: a story's poster, a run's end)
+  --from MOMENT    the start of an animation (default: start)
+  --to MOMENT      its end (default: verdict)
+  --seconds N      its duration, 0.2 to 120 (default: the story's own pace, or 10 for a run)
+  --width N        in pixels, 200 to 4000 (default: 800 for SVG and GIF, 1280 for WebM, 1600 for PNG)
+  --theme T        light or dark (default: light)
+  --font FILE      a font for characters that the bundled font lacks; repeatable
+
+For a kit:
+  --url PATH       where your site serves DIR, for the printed snippet (default: guessed from DIR)
+  --all            also play any other link or story file
+  --force          overwrite files that this command did not write, or that were edited
+
+A MOMENT is a time in seconds, start, poster, scene:N (or step:N) or verdict.
+
+Examples:
+  ${command} outage.lockstep.json outage.html
+  ${command} crash-the-leader vote.gif --from scene:3 --to scene:4
+  ${command} figure-8 outage.lockstep.json docs/lockstep/`;
+
+const TEXT = { type: "string" } as const;
+const OPTIONS = {
+  at: TEXT,
+  from: TEXT,
+  to: TEXT,
+  seconds: TEXT,
+  width: TEXT,
+  lang: TEXT,
+  theme: TEXT,
+  font: { type: "string", multiple: true },
+  url: TEXT,
+  all: { type: "boolean" },
+  force: { type: "boolean" },
+  help: { type: "boolean", short: "h" },
+} as const;
+
+const STILL = ["lang", "at", "width", "theme"];
+const ANIMATION = ["lang", "from", "to", "seconds", "width", "theme"];
+const ALLOWED = {
+  ".html": ["lang"],
+  ".svg": STILL,
+  ".png": [...STILL, "font"],
+  ".gif": [...ANIMATION, "font"],
+  ".webm": ANIMATION,
+  kit: ["url", "all", "force"],
+};
+const WIDTHS = { ".svg": 800, ".png": 1_600, ".gif": 800, ".webm": 1_280 };
+
+export type Request = NonNullable<ReturnType<typeof parseRequest>>;
+export type KitRequest = Extract<Request, { kind: "kit" }>;
+export type ImageRequest = Exclude<Request, { kind: "kit" | ".html" }>;
+
+/** Throws an error that names the wrong argument. @returns null if the user asks for help */
+export function parseRequest(args: string[], command: string) {
+  const { values, positionals } = parseFlags(args, command);
+  if (values.help === true) return null;
+  const [out, sources] = [positionals.at(-1), positionals.slice(0, -1)];
+  if (out === undefined) throw new Error(helpOf(command));
+  if (sources.length === 0 && !/[/\\]$/.test(out))
+    throw new Error(`Give a SOURCE and an output, such as: ${command} figure-8 story.html. See ${command} --help.`);
+  const kind = kindOf(out);
+  const stray = Object.keys(values).find((name) => !ALLOWED[kind].includes(name));
+  if (stray !== undefined)
+    throw new Error(
+      `--${stray} does not apply to ${kind === "kit" ? "a kit" : kind}, which takes --${ALLOWED[kind].join(", --")}.`,
+    );
+  if (kind === "kit") {
+    const { url, force = false, all = sources.length === 0 } = values;
+    return { kind, sources, out, url, all, force };
+  }
+  const [source = ""] = sources;
+  if (sources.length > 1)
+    throw new Error(`${out} takes one SOURCE, but ${sources.length} were given. For several, name a folder: DIR/.`);
+  const lang = oneOf("--lang", values.lang?.replace(/^zh$/, "zh-CN") ?? "en", ["en", "zh-CN"]);
+  if (kind === ".html") return { kind, source, out, lang };
+  return {
+    kind,
+    source,
+    out,
+    lang,
+    still: kind === ".svg" || kind === ".png",
+    from: values.from,
+    to: values.at ?? values.to,
+    seconds: within("--seconds", values.seconds, 0.2, 120),
+    width: Math.round(within("--width", values.width, 200, 4_000) ?? WIDTHS[kind]),
+    theme: oneOf("--theme", values.theme ?? "light", ["light", "dark"]),
+    fonts: values.font ?? [],
+  };
+}
+
+function parseFlags(args: string[], command: string) {
+  try {
+    return parseArgs({ args, allowPositionals: true, options: OPTIONS });
+  } catch (cause) {
+    const [sentence] = (cause as Error).message.split(/\.\s/, 1);
+    throw new Error(`${sentence}. See ${command} --help.`, { cause });
+  }
+}
+
+function kindOf(out: string): keyof typeof ALLOWED {
+  if (/[/\\]$/.test(out)) return "kit";
+  const extensions = [".html", ".svg", ".png", ".gif", ".webm"] as const;
+  const extension = extensions.find((one) => one === extname(out).toLowerCase());
+  if (extension !== undefined) return extension;
+  if (out.length < 200 && statSync(out, { throwIfNoEntry: false })?.isDirectory()) return "kit";
+  throw new Error(`The output "${out.slice(0, 80)}" must end in .html, .svg, .png or .gif, or in / for a kit.`);
+}
+
+function oneOf<const Word extends string>(name: string, given: string, words: readonly Word[]): Word {
+  const word = words.find((one) => one === given);
+  if (word === undefined) throw new Error(`${name} is "${given}", and must be one of ${words.join(", ")}.`);
+  return word;
+}
+
+function within(name: string, given: string | undefined, least: number, most: number): number | undefined {
+  if (given === undefined) return undefined;
+  if (Number(given) >= least && Number(given) <= most) return Number(given);
+  throw new Error(`${name} is "${given}", and must be a number from ${least} to ${most}.`);
+}

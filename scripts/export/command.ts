@@ -1,0 +1,46 @@
+/** `lockstep export` and `npm run picture`. The build bundles this file, so the installed command needs only Node. */
+import { standalonePage } from "../../app/features/export/standalone-page.ts";
+import { parsePlayerFile } from "../../app/shared/player/files.ts";
+import { renderImage, type VideoEncoder } from "../picture/render.ts";
+import { helpOf, parseRequest, type Request } from "./arguments.ts";
+import { type ReadSite, writeKit } from "./kit.ts";
+import { writeOutput } from "./output.ts";
+import { bundleOf, readSource } from "./source.ts";
+
+export interface ExportHost {
+  /** The command as the user types it. */
+  readonly command: string;
+  /** The folder with the rasterizer and its fonts. */
+  readonly assets: string;
+  readonly readSite: ReadSite;
+  /** Only a clone can encode WebM, which needs a browser. */
+  readonly encodeVideo?: VideoEncoder | undefined;
+}
+
+/** @returns the exit code */
+export async function exportCommand(args: string[], host: ExportHost): Promise<number> {
+  try {
+    const request = parseRequest(args, host.command);
+    process.stdout.write(`${request === null ? helpOf(host.command) : await carryOut(request, host)}\n`);
+    return 0;
+  } catch (error) {
+    process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+    return 2;
+  }
+}
+
+/** @returns the text to print */
+async function carryOut(request: Request, host: ExportHost): Promise<string> {
+  if (request.kind === "kit") return await writeKit(request, host.readSite);
+  const readPlayerFile = async (path: string) => parsePlayerFile(String(await host.readSite(path)));
+  const content =
+    request.kind === ".html"
+      ? await standalonePage(
+          await bundleOf(await readSource(request.source), request.lang),
+          request.lang,
+          readPlayerFile,
+        )
+      : await renderImage(request, host.assets, host.encodeVideo);
+  writeOutput(request.out, content);
+  return request.out;
+}

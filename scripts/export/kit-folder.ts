@@ -1,0 +1,75 @@
+/**
+ * Updates a kit's folder without harming other files. A record in the folder lists the files that earlier exports
+ * wrote, with their digests, and the stories and systems that earlier embeds still need.
+ */
+import { createHash } from "node:crypto";
+import { existsSync, lstatSync, readFileSync, rmSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import * as v from "valibot";
+import { writeOutput } from "./output.ts";
+
+const RECORD = "player/kit.json";
+const RecordSchema = v.object({
+  all: v.boolean(),
+  parts: v.array(v.string()),
+  files: v.record(v.string(), v.string()),
+});
+/** The blocks of another release are the only files that an export removes. */
+const BLOCK = /^player\/[\w.-]+\.[\da-f]{8}\.js$/;
+
+export type KitRecord = v.InferOutput<typeof RecordSchema>;
+export type KitFiles = ReadonlyMap<string, Buffer>;
+
+export function readRecord(folder: string): KitRecord {
+  const path = join(folder, RECORD);
+  if (!existsSync(path)) return { all: false, parts: [], files: {} };
+  try {
+    return v.parse(RecordSchema, JSON.parse(readFileSync(path, "utf8")));
+  } catch (cause) {
+    throw new Error(`${path} is not the record of a kit. Remove it, or export to another folder.`, { cause });
+  }
+}
+
+/** Git may check text files out with CR LF, which is not an edit. */
+export function digestOf(content: Buffer): string {
+  const normalized = content.toString("latin1").replaceAll("\r\n", "\n");
+  return createHash("sha256").update(normalized, "latin1").digest("hex").slice(0, 16);
+}
+
+/** Null if the path is not a file. */
+export function digestAt(path: string): string | null {
+  return existsSync(path) && statSync(path).isFile() ? digestOf(readFileSync(path)) : null;
+}
+
+/** Writes nothing if any file is in the way. */
+export function updateFolder(folder: string, files: KitFiles, record: KitRecord, force: boolean): void {
+  for (const name of files.keys()) checkPlace(join(folder, name));
+  const isOurs = (name: string): boolean => digestAt(join(folder, name)) === record.files[name];
+  const changed = [...files].filter(([name, content]) => digestAt(join(folder, name)) !== digestOf(content));
+  const foreign = changed.flatMap(([name]) =>
+    lstatSync(join(folder, name), { throwIfNoEntry: false }) === undefined || isOurs(name) ? [] : join(folder, name),
+  );
+  if (foreign.length > 0 && !force)
+    throw new Error(
+      `These files were edited or were not written by this command, so nothing was exported:\n  ${foreign.join("\n  ")}\n` +
+        "Move them, export to another folder, or add --force to overwrite them.",
+    );
+  for (const [name, content] of changed) writeOutput(join(folder, name), content);
+  const digests = new Map(Object.entries(record.files));
+  for (const name of digests.keys())
+    if (BLOCK.test(name) && !files.has(name)) {
+      if (isOurs(name)) rmSync(join(folder, name));
+      digests.delete(name);
+    }
+  // A story file that was already in the folder stays the user's own.
+  for (const [name, content] of changed) digests.set(name, digestOf(content));
+  writeOutput(join(folder, RECORD), `${JSON.stringify({ ...record, files: Object.fromEntries(digests) }, null, 2)}\n`);
+}
+
+function checkPlace(path: string): void {
+  if (existsSync(path) && !statSync(path).isFile())
+    throw new Error(`${path} is a folder, but the kit needs a file there.`);
+  let parent = dirname(path);
+  while (!existsSync(parent) && dirname(parent) !== parent) parent = dirname(parent);
+  if (!statSync(parent).isDirectory()) throw new Error(`${parent} is a file, but the kit needs a folder there.`);
+}

@@ -1,0 +1,73 @@
+/** Resolves a SOURCE argument: a story's id, a link, a run file or a story file. */
+import { readFileSync, statSync } from "node:fs";
+import type { Lang } from "../../app/i18n/lang.ts";
+import { bundleOfCase } from "../../app/pages/case-story.ts";
+import { storyNamed } from "../../app/playback/live/stories.ts";
+import { bundleOfRun } from "../../app/playback/own-story.ts";
+import type { Compute, StoryBundle } from "../../app/playback/playback.ts";
+import { isLink } from "../../app/shared/link/fragment.ts";
+import { decodeLink, type LinkResult, type SharedRun } from "../../app/shared/link/link.ts";
+import { decodeFile } from "../../app/shared/link/run-file.ts";
+import { describeFileProblem } from "../../app/views/file-problem.ts";
+import { type Coordinator, FILE_LIMITS, present, replaysExactly } from "../../engine/index.ts";
+import type { Story } from "../../engine/replay.ts";
+import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { recordReplay } from "../../engine/story/record-replay.ts";
+import { createExtendedApi } from "../../engine/worker/extended-api.ts";
+
+export interface RunSource {
+  readonly kind: "file" | "link";
+  /** The argument as it was given. */
+  readonly given: string;
+  readonly run: SharedRun;
+}
+
+export type Source = { readonly kind: "story"; readonly story: Story } | RunSource;
+
+const SHOWN_LENGTH = 80;
+const compute: Compute = (task) => task(createExtendedApi(ALL_SYSTEMS) as Required<Coordinator>);
+
+/** Throws an error with a message for the user. */
+export async function readSource(given: string): Promise<Source> {
+  const story = storyNamed(given);
+  if (story !== undefined) return { kind: "story", story };
+  const size = sizeOfFile(given);
+  if (size === null && !isLink(given))
+    throw new Error(`SOURCE "${given.slice(0, SHOWN_LENGTH)}" is not a story id, a link or an existing file.`);
+  const origin = { kind: size === null ? "link" : "file", given } as const;
+  const run = valueOf(size === null ? decodeLink(given) : await decodeSized(given, size), origin);
+  if (!replaysExactly(run.version))
+    process.stderr.write(`The ${origin.kind} is from another release, so the run may end differently here.\n`);
+  return { ...origin, run };
+}
+
+/** The source as a playable story. A run without captions gets scenes from its notable events. */
+export async function bundleOf(source: Source, lang: Lang): Promise<StoryBundle> {
+  if (source.kind !== "story") return valueOf(await bundleOfRun(source.run, compute), source);
+  const { story } = source;
+  if (story.script === undefined) return present(await bundleOfCase(story.id, compute, lang), story.id);
+  const scripted = { ...story, script: story.script };
+  return { story: scripted, replay: recordReplay(ALL_SYSTEMS, scripted) };
+}
+
+async function decodeSized(path: string, size: number): Promise<LinkResult<SharedRun>> {
+  if (size > FILE_LIMITS.bytes)
+    return { ok: false, problem: { why: "too-large", of: "bytes", limit: FILE_LIMITS.bytes } };
+  return await decodeFile(new Blob([readFileSync(path)]));
+}
+
+/** Null if there is no such file. A long link is not even a valid file name. */
+function sizeOfFile(path: string): number | null {
+  try {
+    const stat = statSync(path);
+    return stat.isFile() ? stat.size : null;
+  } catch {
+    return null;
+  }
+}
+
+function valueOf<T>(result: LinkResult<T>, { kind, given }: Omit<RunSource, "run">): T {
+  if (result.ok) return result.value;
+  const name = kind === "file" ? given : `${given.slice(0, SHOWN_LENGTH / 2)}…`;
+  throw new Error(`${name}: ${describeFileProblem("en", result.problem, kind)}`);
+}

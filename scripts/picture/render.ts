@@ -1,0 +1,32 @@
+/** Renders one frame of a source as SVG or PNG, or a time range as GIF or WebM. */
+import { framesOf, imageAt, secondsOf, STILL_SECONDS, VIDEO_FRAMES_A_SECOND } from "../../app/features/export/clip.ts";
+import { GIF_FRAMES_A_SECOND, gifOf } from "../../app/features/export/gif.ts";
+import type { ImageRequest } from "../export/arguments.ts";
+import { createRasterizer } from "./rasterizer.ts";
+import { find } from "./source.ts";
+
+export type VideoEncoder = (video: { frames: string[]; perSecond: number; width: number }) => Promise<Uint8Array>;
+
+/** @param assets the folder with the rasterizer and its fonts */
+export async function renderImage(
+  request: ImageRequest,
+  assets: string,
+  encodeVideo: VideoEncoder | undefined,
+): Promise<string | Uint8Array> {
+  const { kind, still, width, seconds, fonts } = request;
+  if (kind === ".webm" && encodeVideo === undefined)
+    throw new Error(
+      `${request.out}: WebM needs a browser. Use the page's Share dialog, or npm run picture in a clone.`,
+    );
+  const { clip, span } = await find({ ...request, seconds: still ? STILL_SECONDS : seconds });
+  if (still) {
+    const svg = imageAt(clip, span.to, request);
+    if (kind === ".png") return (await createRasterizer(assets, fonts, [svg])).png(svg, width);
+    return svg.replace(/width="(\d+)" height="(\d+)"/, (_, w, h) => `width="${width}" height="${(width * h) / w}"`);
+  }
+  const perSecond = kind === ".gif" ? GIF_FRAMES_A_SECOND : VIDEO_FRAMES_A_SECOND;
+  const frames = framesOf(clip, span, request, perSecond * (seconds ?? secondsOf(clip, span)));
+  if (kind === ".webm" && encodeVideo !== undefined) return await encodeVideo({ frames, perSecond, width });
+  const { bitmap } = await createRasterizer(assets, fonts, frames);
+  return await gifOf(frames, (svg) => bitmap(svg, width));
+}
