@@ -6,7 +6,7 @@ import { queryParam } from "../shared/url/location.ts";
 /** Which page opens the run in the URL's fragment. Null if there is none. */
 export async function routeOfLink(): Promise<"own" | "sandbox" | "redirected" | null> {
   const { hash } = location;
-  if (hash === STORY_FILE) return "own";
+  if (hash.startsWith(STORY_FILE)) return "own";
   if (!isLink(hash)) return null;
   if (queryParam("annotate") !== null || queryParam("play") !== null) return "own";
   if (await redirectToRelease()) return "redirected";

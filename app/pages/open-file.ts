@@ -1,7 +1,7 @@
 import { FILE_LIMITS } from "../../engine/index.ts";
 import { storeFile, STORY_FILE } from "../shared/link/file-handoff.ts";
 import { isStoryFile } from "../shared/link/run-file.ts";
-import { siteUrl } from "../shared/url/site.ts";
+import { navigate } from "./navigate.ts";
 
 /**
  * A file with captions opens as a story, and any other in the sandbox. If storage is blocked, the user at least arrives
@@ -14,5 +14,5 @@ export async function openFile(file: Blob, openHere?: (file: Blob) => unknown): 
   if (!isStory && openHere !== undefined) return void openHere(file);
   // One byte over the limit is enough for the file to be refused.
   await storeFile(file.slice(0, FILE_LIMITS.bytes + 1)).catch(() => null);
-  location.assign(siteUrl(isStory ? `?play${STORY_FILE}` : "?sandbox=raft#file"));
+  navigate(isStory ? `?play${STORY_FILE}` : "?sandbox=raft#file");
 }

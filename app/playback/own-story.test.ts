@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { CORPUS } from "../../e2e/links/corpus.ts";
 import type { Annotation } from "../../engine/annotate.ts";
@@ -8,7 +9,7 @@ import { decodeLink, encodeLink, type LinkResult } from "../shared/link/link.ts"
 import { encodeFile } from "../shared/link/run-file.ts";
 import { describeFileProblem } from "../views/file-problem.ts";
 import { linkFragment, sharedRecording } from "./link.ts";
-import { bundleOfRun, openOwnStory } from "./own-story.ts";
+import { bundleOfRun, openOwnStory, wholeRecording } from "./own-story.ts";
 import type { Compute } from "./playback.ts";
 import { Presentation } from "./replay/presentation.ts";
 
@@ -118,6 +119,14 @@ describe("an annotated run", () => {
 describe("a story file", async () => {
   const text = await valueOf(encodeFile({ ...RUN, story: STORY })).text();
   const open = (content: BlobPart) => openOwnStory(new Blob([content]), compute);
+
+  it("opens as the reference page shows it, with the hash that it states", async () => {
+    const page = readFileSync(new URL("../../docs/reference/story-files.md", import.meta.url), "utf8");
+    const example = /```json\n(.*?)```/s.exec(page)?.[1] ?? "";
+    const bundle = valueOf(await open(example));
+    expect(bundle.story.script.scenes).toHaveLength(2);
+    expect((await wholeRecording(bundle, compute)).hash).toBe(JSON.parse(example).hash);
+  });
 
   it("has its text first, and one line per command", () => {
     expect(text.split("\n").slice(0, 6).at(-1)).toBe(`    "title": "${STORY.title}",`);

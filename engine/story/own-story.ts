@@ -109,6 +109,7 @@ function baseSpeed({ spec: { config } }: Plot, seconds: number): number {
 }
 
 function systemName({ spec: { config } }: Plot, { lab }: Replay): Localized {
+  if (lab?.goal === "lock") return [`A lock on ${lab.system}`, `${lab.system} 上的锁`];
   if (lab !== undefined) return [`Clients on ${lab.system}`, `${lab.system} 上的客户端`];
   return config.system === "etcd" ? ["An etcd cluster", "etcd 集群"] : ["A Raft cluster", "Raft 集群"];
 }

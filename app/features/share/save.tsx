@@ -1,22 +1,22 @@
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { MS, RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
 import { useLang } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
 import type { RunInfo } from "../../playback/playback.ts";
 import { usePlayback } from "../../playback/use.ts";
-import { encodeFile } from "../../shared/link/run-file.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { FileButton } from "../../shared/ui/file-button.tsx";
-import { saveFile } from "../../shared/ui/save-file.ts";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { animationOf, type AnimationRequest } from "../export/animation.ts";
 import { imageBlob } from "../export/canvas.ts";
 import { captureStill } from "../export/capture.ts";
 import { PLAIN_SECONDS, SECONDS_MAX, secondsOf } from "../export/clip.ts";
 import { snapshotOf } from "../export/snapshot.ts";
+import { fileNameOf, htmlFile, isOwnStory, runFile } from "./files.ts";
 import { MESSAGES } from "./messages.ts";
 import css from "./save.module.css";
+import { type ExportJob, useExportJob } from "./use-export-job.ts";
 
 const STILLS = ["svg", "png"] as const;
 
@@ -28,21 +28,16 @@ interface Props {
 
 export function Save({ info, masked, onOpenFile }: Props) {
   const playback = usePlayback();
-  const name = info.view.story ?? "run";
-  const recording = () => sharedRecording(playback, { masked });
+  const name = fileNameOf(info);
+  const recording = () => sharedRecording(playback, { masked, asStory: isOwnStory(info) });
   const appearance = { lang: useLang(), theme: useResolvedTheme() };
   const strings = MESSAGES[appearance.lang];
-  const { status, part, stop, save } = useJob(strings);
+  const { status, part, stop, save } = useExportJob();
   const button = (label: string, ending: string, make: ExportJob) => (
     <Button key={label} onClick={() => void save(name + ending, make)}>
       {label}
     </Button>
   );
-  const runFile = async (): Promise<Blob> => {
-    const file = encodeFile(await recording());
-    if (!file.ok) throw new Error(strings.tooLong);
-    return file.value;
-  };
   const trace = async (format: "jsonl" | "shiviz"): Promise<void> => {
     stop(strings.working);
     try {
@@ -59,6 +54,9 @@ export function Save({ info, masked, onOpenFile }: Props) {
   return (
     <section className={css["save"]}>
       <h3>{strings.export}</h3>
+      <Row label={strings.offline}>
+        {button(strings.html, ".html", () => htmlFile(playback, { ...appearance, masked }))}
+      </Row>
       <Row label={strings.moment}>
         {STILLS.map((as) => button(as.toUpperCase(), `.${as}`, () => captureStill(playback, { ...appearance, as })))}
       </Row>
@@ -70,8 +68,8 @@ export function Save({ info, masked, onOpenFile }: Props) {
         )}
       </Row>
       <AnimationRow {...{ info, strings }} onSave={replay} onWrong={stop} />
-      <Row label={strings.run}>
-        {button(strings.save, RUN_FILE_ENDING, runFile)}
+      <Row label={isOwnStory(info) ? strings.storyFile : strings.run}>
+        {button(strings.save, RUN_FILE_ENDING, async () => runFile(await recording(), appearance.lang))}
         <FileButton label={strings.open} onFile={onOpenFile} />
       </Row>
       <Row label={strings.trace}>
@@ -136,34 +134,4 @@ function AnimationRow({ info, strings, onSave, onWrong }: AnimationRowProps) {
       </div>
     </Row>
   );
-}
-
-type ExportJob = (onProgress: (part: number) => void) => Promise<Blob>;
-
-/** Runs one export at a time. A new export, Stop, or closing the dialog cancels it. */
-function useJob(strings: typeof MESSAGES.en) {
-  const [state, setState] = useState<{ readonly status: string; readonly part?: number }>({ status: "" });
-  const job = useRef<AbortController>(null);
-  useEffect(() => () => job.current?.abort(), []);
-  const stop = (status = ""): void => {
-    job.current?.abort();
-    setState({ status });
-  };
-  const save = async (name: string, make: ExportJob): Promise<void> => {
-    stop(strings.working);
-    job.current = new AbortController();
-    const { signal } = job.current;
-    try {
-      const content = await make((part) => {
-        signal.throwIfAborted();
-        setState({ status: strings.working, part });
-      });
-      signal.throwIfAborted();
-      saveFile(content, name);
-      setState({ status: strings.saved(name) });
-    } catch (error) {
-      if (!signal.aborted) setState({ status: strings.failed(error instanceof Error ? error.message : String(error)) });
-    }
-  };
-  return { ...state, stop, save };
 }

@@ -1,13 +1,13 @@
 /** The Share dialog and the Embed dialog, for any playback. */
 import { useCallback, useState } from "react";
+import { RUN_FILE_ENDING } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { localize, oneLine } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { linkFragment } from "../../playback/link.ts";
+import { linkFragment, type SharedLink, sharedRecording } from "../../playback/link.ts";
 import type { Playback, RunInfo } from "../../playback/playback.ts";
 import { usePlayback } from "../../playback/use.ts";
-import type { LinkResult } from "../../shared/link/link.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
@@ -16,23 +16,30 @@ import { isLocal, siteUrl, storyPath } from "../../shared/url/site.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { CopyField } from "./copy-field.tsx";
 import { EmbedDialog, type EmbedSubject } from "./embed/dialog.tsx";
+import { fileNameOf, isOwnStory, runFile } from "./files.ts";
 import { MESSAGES } from "./messages.ts";
 import { Save } from "./save.tsx";
+import { useExportJob } from "./use-export-job.ts";
 
 interface Props {
   readonly what: "share" | "embed";
   readonly onOpenFile: (file: File) => void;
+  /** Opens the run in the editor. */
+  readonly onAnnotate?: (() => void) | undefined;
   readonly onClose: () => void;
 }
 
-export default function ShareDialog({ what, onOpenFile, onClose }: Props) {
+export default function ShareDialog({ what, onOpenFile, onAnnotate, onClose }: Props) {
   const messages = useMessages(MESSAGES);
   const language = useLanguage();
   const playback = usePlayback();
   const [info] = useState(() => playback.info());
   const [masked, setMasked] = useState(false);
   const [isEmbedding, setEmbedding] = useState(false);
-  const outcome = useLinkFragment(playback, masked);
+  const outcome = useLinkFragment(playback, masked, false);
+  const asStory = useLinkFragment(playback, masked, true);
+  const { status: saving, save } = useExportJob();
+  const isOwn = isOwnStory(info);
   const fragment = outcome?.ok ? outcome.value : null;
   const status = (
     <>
@@ -51,27 +58,53 @@ export default function ShareDialog({ what, onOpenFile, onClose }: Props) {
       )}
       {outcome === undefined ? <p role="status">{messages.preparing}</p> : null}
       {outcome?.ok === false ? <p role="alert">{describeProblem(language, outcome.problem)}</p> : null}
+      {outcome?.ok === true && outcome.isTrimmed ? <p role="alert">{messages.trimmed}</p> : null}
+      {isOwn && outcome?.ok === true && asStory?.ok === false ? <p role="alert">{messages.storyTooLarge}</p> : null}
+      {saving === "" ? null : <p role="status">{saving}</p>}
     </>
   );
+  const fileName = fileNameOf(info) + RUN_FILE_ENDING;
+  const storyToEmbed = {
+    hasCaptions: isOwn,
+    fragment:
+      asStory === undefined
+        ? null
+        : asStory.ok && !asStory.isTrimmed
+          ? asStory.value
+          : isTooLarge(asStory)
+            ? "too-large"
+            : null,
+    fileName,
+    saveFile: () =>
+      void save(fileName, async () =>
+        runFile(await sharedRecording(playback, { masked, asStory: true }), language.lang),
+      ),
+  };
   const embed = (close: () => void) => (
-    <EmbedDialog
-      {...embedSubject(info, language)}
-      fragment={fragment}
-      asStory={{ hasCaptions: false, fragment: null, fileName: "", saveFile: () => undefined }}
-      onClose={close}
-    >
+    <EmbedDialog {...embedSubject(info, language)} fragment={fragment} asStory={storyToEmbed} onClose={close}>
       {status}
     </EmbedDialog>
   );
   if (what === "embed") return embed(onClose);
   const { story } = info.view;
   const prefersStory = info.narration !== undefined && !info.isEdited;
-  const link = fragment === null ? null : `${info.linkBase ?? siteUrl("")}#${fragment}`;
+  const urlOf = (text: string): string => `${info.linkBase ?? siteUrl("")}#${text}`;
+  const link = fragment === null ? null : urlOf(fragment);
+  const storyLink =
+    asStory?.ok !== true || (prefersStory && !isOwn) ? null : (
+      <CopyField
+        label={isOwn ? messages.ownStory : messages.fromStart}
+        content={urlOf(asStory.value)}
+        isSelected={isOwn}
+      />
+    );
   return (
     <Dialog title={messages.heading} close={messages.close} onClose={onClose}>
+      {isOwn ? storyLink : null}
       <p>{messages.contents}</p>
       {status}
       {link === null ? null : <CopyField label={messages.link} content={link} isSelected={!prefersStory} />}
+      {isOwn ? null : storyLink}
       {story === undefined ? null : (
         <CopyField
           label={messages.story}
@@ -81,7 +114,8 @@ export default function ShareDialog({ what, onOpenFile, onClose }: Props) {
       )}
       {link !== null && isLocal(link) ? <p>{messages.local}</p> : null}
       <div>
-        <Button onClick={() => setEmbedding(true)}>{messages.embed}</Button>
+        <Button onClick={() => setEmbedding(true)}>{messages.embed}</Button>{" "}
+        {onAnnotate && <Button onClick={onAnnotate}>{messages.annotate}</Button>}
         {isEmbedding ? embed(() => setEmbedding(false)) : null}
       </div>
       <Save {...{ info, masked, onOpenFile }} />
@@ -110,8 +144,11 @@ function describeProblem({ lang, text, number }: Language, problem: LinkProblem)
   return problem.why === "not-valid" ? messages.notValid(problem.path) : messages.noRun;
 }
 
+const isTooLarge = (link: SharedLink): boolean =>
+  link.isTrimmed === true || (!link.ok && link.problem.why === "too-large");
+
 /** Undefined while a link is being made, so an unmasked link is never shown after masking is turned on. */
-function useLinkFragment(playback: Playback, masked: boolean): LinkResult<string> | undefined {
-  const result = useAsync(useCallback(() => linkFragment(playback, { masked }), [playback, masked]));
+function useLinkFragment(playback: Playback, masked: boolean, asStory: boolean): SharedLink | undefined {
+  const result = useAsync(useCallback(() => linkFragment(playback, { masked, asStory }), [playback, masked, asStory]));
   return result instanceof Error ? { ok: false, problem: { why: "not-replayable", detail: result.message } } : result;
 }

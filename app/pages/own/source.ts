@@ -5,15 +5,15 @@ import { decodeLink, encodeLink, type LinkResult, type SharedRun } from "../../s
 import { mayHavePasswords } from "../../shared/link/passwords.ts";
 import { decodeFile, encodeFile } from "../../shared/link/run-file.ts";
 import { replaceUrl } from "../../shared/url/location.ts";
-import { siteUrl } from "../../shared/url/site.ts";
 import type { SharedRecording } from "../../playback/link.ts";
+import { navigate } from "../navigate.ts";
 
 export type OwnPage = "play" | "annotate" | "present";
 
 const isPrivate = (run: SharedRecording): boolean => mayHavePasswords([run, ...(run.futures ?? [])]);
 
 export async function goTo(page: OwnPage, run: SharedRecording): Promise<void> {
-  location.assign(siteUrl(`?${page}${await fragmentFor(run)}`));
+  navigate(`?${page}${await fragmentFor(run)}`);
 }
 
 /** If storage is blocked, the next page asks for the file. */
@@ -28,7 +28,7 @@ async function fragmentFor(run: SharedRecording): Promise<string> {
 
 /** @returns null if the URL names a file that the browser no longer has */
 export async function runInUrl(): Promise<LinkResult<SharedRun> | null> {
-  if (location.hash !== STORY_FILE) return decodeLink(location.hash);
+  if (!location.hash.startsWith(STORY_FILE)) return decodeLink(location.hash);
   const file = await takeFile();
   return file && (await runInFile(file));
 }
@@ -39,6 +39,7 @@ export async function runInFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (!run.ok || isPrivate(run.value)) return run;
   const link = replaysExactly(run.value.version) ? await encodeLink(run.value) : null;
   if (link?.ok !== true) await storeFile(file).catch(() => null);
-  replaceUrl(link?.ok === true ? `#${link.value}` : STORY_FILE);
+  if (link?.ok === true || !location.hash.startsWith(STORY_FILE))
+    replaceUrl(link?.ok === true ? `#${link.value}` : STORY_FILE);
   return run;
 }

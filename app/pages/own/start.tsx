@@ -7,6 +7,7 @@ import { queryParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 import { startStory } from "../story/start.tsx";
+import { Byline, PresentOffer } from "./offers.tsx";
 import { NotOpened, Opening } from "./opening.tsx";
 import { runInFile, runInUrl } from "./source.ts";
 
@@ -34,7 +35,9 @@ export async function startOwn(
     );
     return;
   }
+  if (queryParam("annotate") !== null)
+    return (await import("../annotate/start.tsx")).startEditor(root, run.value, bundle.value);
   removeEventListener("hashchange", reload);
   if (queryParam("present") !== null) await (await import("../talk/start.tsx")).startTalk(root, [bundle.value]);
-  else startStory(root, bundle.value);
+  else startStory(root, bundle.value, { byline: <Byline />, offer: <PresentOffer /> });
 }

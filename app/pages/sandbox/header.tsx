@@ -8,6 +8,7 @@ import { chooseLang, useMessages } from "../../i18n/store.ts";
 import { useLanguage, useText } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { subjectOf, writtenStory } from "../../playback/store/selectors.ts";
+import { usePlaybackValue } from "../../playback/use.ts";
 import "../../shared/styles/header.css";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
@@ -47,6 +48,12 @@ export function Header({ onHelp }: Props) {
     setDialog(null);
     void openInSandbox(player, file);
   };
+  // Leaving the gateway's page would disconnect its clients. Their run is annotated from its file.
+  const isConnected = usePlaybackValue((playback) => playback.info().externalClients === "connected");
+  const annotate = (): void =>
+    void import("../own/annotate.ts")
+      .then(({ annotateRun }) => annotateRun(player))
+      .catch((error: unknown) => player.reportError(error));
   return (
     <header className={css["page"]}>
       <div className="head">
@@ -103,6 +110,11 @@ export function Header({ onHelp }: Props) {
           <button type="button" onClick={() => void session.reset()}>
             {messages.reset}
           </button>
+          {isConnected ? null : (
+            <button type="button" onClick={annotate}>
+              {messages.annotate}
+            </button>
+          )}
           <button type="button" onClick={() => setDialog("share")}>
             {text("share.button")}
           </button>

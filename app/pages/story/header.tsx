@@ -19,28 +19,33 @@ export function Header() {
       import("../../features/share/share-dialog.tsx"),
       import("../open-file.ts"),
     ]);
-    setDialog(<ShareDialog what={what} onOpenFile={(file) => void openFile(file)} onClose={() => setDialog(null)} />);
+    setDialog(
+      <ShareDialog
+        what={what}
+        onAnnotate={annotate}
+        onOpenFile={(file) => void openFile(file)}
+        onClose={() => setDialog(null)}
+      />,
+    );
   };
   const fail = (error: unknown): void => player.reportError(error);
+  const annotate = (): void =>
+    void import("../own/annotate.ts").then(({ annotateStory }) => annotateStory(player)).catch(fail);
   const roomy = useMedia("(min-width: 56rem)");
   return (
     <header className="head">
-      <a className="brand" href={siteUrl("")}>
-        <Brand />
-        <span>Lockstep</span>
-      </a>
-      <nav aria-label={strings.sandboxes}>
-        <a href={siteUrl("?sandbox=raft")}>Raft</a>
-        <a href={siteUrl("?sandbox=etcd")}>etcd</a>
-        <a href={siteUrl("?sandbox=locks")}>{strings.locks}</a>
-      </nav>
-      <a href={siteUrl("stories/")}>{strings.stories}</a>
+      <SiteNavigation />
       <button
         type="button"
         onClick={() => void import("./history.ts").then(({ takeOver }) => takeOver(player)).catch(fail)}
       >
         {strings.takeOver}
       </button>
+      {roomy ? (
+        <button type="button" onClick={annotate}>
+          {strings.annotate}
+        </button>
+      ) : null}
       <button type="button" onClick={() => void open("share").catch(fail)}>
         {strings.share}
       </button>
@@ -54,5 +59,23 @@ export function Header() {
       </button>
       {dialog}
     </header>
+  );
+}
+
+export function SiteNavigation() {
+  const strings = useStoryStrings();
+  return (
+    <>
+      <a className="brand" href={siteUrl("")}>
+        <Brand />
+        <span>Lockstep</span>
+      </a>
+      <nav aria-label={strings.sandboxes}>
+        <a href={siteUrl("?sandbox=raft")}>Raft</a>
+        <a href={siteUrl("?sandbox=etcd")}>etcd</a>
+        <a href={siteUrl("?sandbox=locks")}>{strings.locks}</a>
+      </nav>
+      <a href={siteUrl("stories/")}>{strings.stories}</a>
+    </>
   );
 }

@@ -19,7 +19,7 @@ export function Notices() {
   const lang = queryParam("lang") ?? "auto";
   const { title, scenes } = player.story.script;
   const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.text])].some(
-    (text) => inLang(text, strings.lang) === "",
+    (text) => inLang(text, strings.lang) !== strings.of(text),
   );
   return (
     <div className={css["notices"]} role="status">

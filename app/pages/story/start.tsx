@@ -2,18 +2,17 @@ import { flushSync } from "react-dom";
 import { type Compute, crashLeader, type StoryBundle } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { createReplayPlayback } from "../../playback/replay/create.ts";
-import { STORY_FILE } from "../../shared/link/file-handoff.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { queryParam, replaceUrl } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
-import { StoryPage } from "./story-page.tsx";
+import { type OwnParts, StoryPage } from "./story-page.tsx";
 
 const compute: Compute = async (task) => await (await import("../../playback/engine/loader.ts")).computeOnWorker(task);
 
-export function startStory(root: HTMLElement, bundle: StoryBundle): void {
+export function startStory(root: HTMLElement, bundle: StoryBundle, own?: OwnParts): void {
   currentTheme();
   document.documentElement.dataset["view"] = "story";
   const playback = createReplayPlayback(bundle, compute);
@@ -22,7 +21,7 @@ export function startStory(root: HTMLElement, bundle: StoryBundle): void {
     renderRoot(
       root,
       <PlaybackProvider playback={playback}>
-        <StoryPage />
+        <StoryPage {...own} />
       </PlaybackProvider>,
     ),
   );
@@ -39,7 +38,7 @@ export function startStory(root: HTMLElement, bundle: StoryBundle): void {
 
 /** Pasting a run's link into the address bar changes only the fragment, so the page has to reload itself. */
 async function followLink(): Promise<void> {
-  if (location.hash !== STORY_FILE && !(await import("../../shared/link/fragment.ts")).isLink(location.hash)) return;
+  if (!(await import("../../shared/link/fragment.ts")).isLink(location.hash)) return;
   replaceUrl(siteUrl(location.hash));
   location.reload();
 }

@@ -1,6 +1,6 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
 import { NARRATED_STORIES } from "virtual:stories";
-import { useEffect } from "react";
+import { type ReactNode, useEffect } from "react";
 import { topicAndTitle } from "../../i18n/messages.ts";
 import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
@@ -14,7 +14,13 @@ import { Header } from "./header.tsx";
 import { Notices } from "./notices.tsx";
 import { SceneList } from "./scene-list.tsx";
 
-export function StoryPage() {
+/** What a user's own story adds to the page. It is passed in, which keeps it out of the first page's scripts. */
+export interface OwnParts {
+  readonly byline?: ReactNode;
+  readonly offer?: ReactNode;
+}
+
+export function StoryPage({ byline, offer }: OwnParts) {
   const strings = useStoryStrings();
   const { id, script } = useReplayPlayback().story;
   const system = useReplayState(({ replay }) => replay.lab?.system);
@@ -33,9 +39,10 @@ export function StoryPage() {
           <SceneList />
           <BranchButtons />
           <RelatedCases />
+          {byline}
           <Notices />
         </div>
-        <Offers />
+        <Offers offer={offer} />
         {compared === undefined ? <Timeline /> : null}
         <p className={css["real"]}>
           {id === NARRATED_STORIES[0]?.id
@@ -70,7 +77,7 @@ function RelatedCases() {
 }
 
 /** Buttons for the next chapters, or else the next story. The first is highlighted when this chapter ends. */
-function Offers() {
+function Offers({ offer }: OwnParts) {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const { id, script } = player.story;
@@ -88,7 +95,9 @@ function Offers() {
           {strings.of(label)} <small>{strings.of(topic)}</small>
         </button>
       ))}
-      {later.length > 0 ? null : (
+      {later.length > 0 || offer ? (
+        offer
+      ) : (
         <a className={css["offer"]} href={siteUrl(next === undefined ? "stories/" : `?story=${next.id}`)}>
           {next === undefined ? strings.stories : strings.of(next.title)}{" "}
           {next === undefined ? null : <small>{strings.nextStory}</small>}

@@ -121,6 +121,7 @@ export class ReplayPlayer implements ReplayPlayback {
       revision: chapter,
       branches: 0,
       compared,
+      externalClients: this.story.spec.config.etcd?.outside && "recorded",
       span: chapter,
       narration: { heading: chapter.heading, timeScale, scenes: chapter.scenes, scene: sceneIndex(this.state) },
     };

@@ -8,6 +8,7 @@ export const EN = {
   locks: "Locks",
   sandboxes: "Sandboxes",
   takeOver: "Take over",
+  annotate: "Annotate",
   share: "Share",
   close: "Close",
   embed: "Embed",

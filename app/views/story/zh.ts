@@ -8,6 +8,7 @@ export const ZH: typeof EN = {
   locks: "锁",
   sandboxes: "沙盒",
   takeOver: "接管",
+  annotate: "添加字幕",
   share: "分享",
   close: "关闭",
   embed: "嵌入",

@@ -1,0 +1,168 @@
+/** The list of captions, with the fields of the selected one, and the suggestions. */
+import { useEffect, useRef } from "react";
+import { ANNOTATION_LIMITS, type Caption, highlightsOf, type TimedAnnotation } from "../../../engine/annotate.ts";
+import { inMicros } from "../../../engine/index.ts";
+import { hostsAt } from "../../../engine/replay.ts";
+import { useReplayState } from "../../playback/replay/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { Select } from "../../shared/ui/select.tsx";
+import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
+import css from "./captions.module.css";
+import { captionAt, type DraftCaption, withoutCaption } from "./draft.ts";
+import { useEditor, useEditorState } from "./editor.ts";
+import { GrowingText, TimeField } from "./fields.tsx";
+import { useEditorStrings } from "./messages.ts";
+import { useSuggestions, useTimeText } from "./suggestions.ts";
+
+export function Captions({ related }: { readonly related: TimedAnnotation | undefined }) {
+  const [messages, editor, timeText] = [useEditorStrings(), useEditor(), useTimeText()];
+  const { draft, past, future, selected, isSaved } = useEditorState((state) => state);
+  const isEmpty = draft.captions.length === 0;
+  return (
+    <section className={css["captions"]} aria-label={messages.captions}>
+      <div className={css["bar"]}>
+        <h2>{messages.captions}</h2>
+        <button
+          type="button"
+          data-undo
+          aria-disabled={past.length === 0}
+          aria-keyshortcuts="Control+Z"
+          onClick={() => editor.undo()}
+        >
+          {messages.undo}
+        </button>
+        <button
+          type="button"
+          aria-disabled={future.length === 0}
+          aria-keyshortcuts="Control+Shift+Z"
+          onClick={() => editor.redo()}
+        >
+          {messages.redo}
+        </button>
+      </div>
+      <p className={css["saved"]} role="status" data-failed={isSaved === false ? "" : undefined}>
+        {isSaved === null ? null : isSaved ? messages.saved : messages.notSaved}
+      </p>
+      <div className={css["list"]}>
+        {isEmpty ? <p>{messages.none}</p> : null}
+        {isEmpty && related !== undefined ? (
+          <Button onClick={() => editor.replace({ ...related, end: Math.max(related.end, draft.end) })}>
+            {messages.restore(related.captions?.length ?? 0)}
+          </Button>
+        ) : null}
+        <ol>
+          {draft.captions.map((caption, i) =>
+            caption.id === selected ? (
+              <CaptionFields key={caption.id} caption={caption} n={i + 1} />
+            ) : (
+              <li key={caption.id}>
+                <button type="button" className={css["row"]} onClick={() => editor.select(caption.id)}>
+                  <SceneNumber n={i + 1} /> <span>{caption.heading || messages.untitled}</span>{" "}
+                  <small>{timeText(caption.at)}</small>
+                </button>
+              </li>
+            ),
+          )}
+        </ol>
+        <Suggestions />
+      </div>
+    </section>
+  );
+}
+
+function CaptionFields({ caption, n }: { readonly caption: DraftCaption; readonly n: number }) {
+  const [messages, editor] = [useEditorStrings(), useEditor()];
+  const draft = useEditorState((state) => state.draft);
+  const replay = useReplayState((state) => state.replay);
+  const { id } = caption;
+  const [item, heading] = [useRef<HTMLLIElement>(null), useRef<HTMLTextAreaElement>(null)];
+  useEffect(() => {
+    // A number on the timeline keeps the focus, so that it can be dragged or moved with the arrow keys.
+    if (document.activeElement?.role === "slider" || !navigator.userActivation?.hasBeenActive) return;
+    heading.current?.select();
+    item.current?.scrollIntoView({ block: "nearest" });
+  }, [item, heading]);
+  const text = (name: "heading" | "text" | "note") => ({
+    label: messages[name],
+    limit: ANNOTATION_LIMITS[name],
+    value: caption[name] ?? "",
+    onChange: (value: string) => editor.change(id, { [name]: value }),
+  });
+  const nameOf = (part: string): string =>
+    messages.parts[part] ??
+    (replay.servers.some((server) => server.id === part) ? messages.server(part) : messages.client(part));
+  const remove = (): void => {
+    editor.edit(withoutCaption(draft, id));
+    document.querySelector<HTMLElement>("[data-undo]")?.focus();
+  };
+  return (
+    <li ref={item}>
+      <div className={css["open"]} role="group" aria-label={messages.caption(n)}>
+        <SceneNumber n={n} present />
+        <GrowingText
+          ref={heading}
+          {...text("heading")}
+          bare
+          placeholder={messages.heading}
+          className={css["heading"]}
+        />
+        <GrowingText {...text("text")} bare placeholder={messages.more} className={css["wide"]} />
+        <GrowingText {...text("note")} className={css["note"]} />
+        <div className={css["settings"]}>
+          <TimeField
+            label={messages.at}
+            value={caption.at}
+            range={[draft.start, draft.end]}
+            problemWith={(at) => (captionAt(withoutCaption(draft, id), at) ? messages.occupied : null)}
+            onChange={(at) => editor.change(id, { at })}
+          />
+          <Select
+            label={messages.highlight}
+            value={caption.highlight ?? ""}
+            options={[
+              { value: "", text: messages.nothing },
+              ...highlightsOf(replay).map((value) => ({ value, text: nameOf(value) })),
+            ]}
+            onChange={(highlight) => editor.change(id, { highlight })}
+          />
+          {replay.programs.length === 0 || hostsAt(replay, 0).length > 0 ? null : (
+            <Select
+              label={messages.show}
+              value={caption.show ?? "lock"}
+              options={Object.entries(messages.views).map(([value, label]) => ({ value, text: label }))}
+              onChange={(show) => editor.change(id, { show: show as Caption["show"] })}
+            />
+          )}
+          <button type="button" className={css["link"]} onClick={remove}>
+            {messages.remove}
+          </button>
+        </div>
+      </div>
+    </li>
+  );
+}
+
+function Suggestions() {
+  const [messages, editor, timeText, suggestions] = [useEditorStrings(), useEditor(), useTimeText(), useSuggestions()];
+  if (suggestions.length === 0) return null;
+  return (
+    <div className={css["suggestions"]} role="group" aria-label={messages.suggested}>
+      <h3>{messages.suggested}</h3>
+      {suggestions.map((caption) => (
+        <div key={caption.at}>
+          <button type="button" className={css["row"]} onClick={() => editor.seek(inMicros(caption.at))}>
+            <span>{caption.heading}</span> <small>{timeText(caption.at)}</small>
+          </button>
+          <button
+            type="button"
+            className={css["link"]}
+            aria-label={messages.addSuggested(caption.heading, timeText(caption.at))}
+            onClick={() => editor.add(caption)}
+          >
+            + {messages.add}
+          </button>
+        </div>
+      ))}
+    </div>
+  );
+}

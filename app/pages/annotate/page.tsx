@@ -1,0 +1,64 @@
+/** The editor's page: the writer's text on the left, and the story as readers see it on the right. */
+import { useEffect, useState } from "react";
+import { ANNOTATION_LIMITS, type TimedAnnotation } from "../../../engine/annotate.ts";
+import ShareDialog from "../../features/share/share-dialog.tsx";
+import { otherLang } from "../../i18n/lang.ts";
+import { chooseLang } from "../../i18n/store.ts";
+import { classes } from "../../shared/ui/css.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
+import page from "../../views/story/page.module.css";
+import { openFile } from "../open-file.ts";
+import { PlaybackProvider } from "../playback-provider.tsx";
+import { SiteNavigation } from "../story/header.tsx";
+import { Captions } from "./captions.tsx";
+import { useEditor, useEditorState } from "./editor.ts";
+import { GrowingText } from "./fields.tsx";
+import { useEditorStrings } from "./messages.ts";
+import css from "./page.module.css";
+import { Preview } from "./preview.tsx";
+import { SharePanel } from "./share-panel.tsx";
+import { EditorTimeline } from "./timeline.tsx";
+
+/** @param related a draft for a similar run, which the writer may take over */
+export function EditorPage({ related }: { readonly related: TimedAnnotation | undefined }) {
+  const [strings, messages, editor] = [useStoryStrings(), useEditorStrings(), useEditor()];
+  const { draft, playback } = useEditorState((state) => state);
+  const [dialog, setDialog] = useState<"share" | "embed" | null>(null);
+  const [title, other] = [strings.of(playback.story.script.title), otherLang(strings.lang)];
+  useEffect(() => {
+    document.title = `${messages.page} · ${title} · Lockstep`;
+  }, [messages, title]);
+  return (
+    <PlaybackProvider playback={playback}>
+      <div className={classes(page["page"], css["page"])}>
+        <header className="head">
+          <SiteNavigation />
+          <h1 className={css["current"]}>{messages.page}</h1>
+          <button type="button" onClick={() => setDialog("share")}>
+            {strings.share}
+          </button>
+          <button type="button" lang={other} onClick={() => chooseLang(other)}>
+            {strings.other}
+          </button>
+        </header>
+        <main className={css["editor"]}>
+          <GrowingText
+            label={messages.title}
+            className={css["title"]}
+            placeholder={strings.of(playback.story.script.topic)}
+            limit={ANNOTATION_LIMITS.title}
+            value={draft.title ?? ""}
+            onChange={(text) => editor.edit({ ...draft, title: text }, "title")}
+          />
+          <Preview />
+          <EditorTimeline />
+          <Captions related={related} />
+          <SharePanel onEmbed={() => setDialog("embed")} />
+        </main>
+        {dialog && (
+          <ShareDialog what={dialog} onOpenFile={(file) => void openFile(file)} onClose={() => setDialog(null)} />
+        )}
+      </div>
+    </PlaybackProvider>
+  );
+}

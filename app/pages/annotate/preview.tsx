@@ -1,0 +1,40 @@
+/** The story as readers see it, at the editor's playhead. */
+import { isCaptionDue } from "../../../engine/replay.ts";
+import { useReplayState } from "../../playback/replay/use.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
+import { Stage } from "../../views/story/stage/stage.tsx";
+import { useTalkStrings } from "../talk/messages.ts";
+import { useEditor, useEditorState } from "./editor.ts";
+import { leaveFor } from "./leave.ts";
+import { useEditorStrings } from "./messages.ts";
+import css from "./page.module.css";
+
+export function Preview() {
+  const [strings, messages, { count }, editor] = [useStoryStrings(), useEditorStrings(), useTalkStrings(), useEditor()];
+  const { title, scenes } = useReplayState(({ chapter }) => chapter);
+  const index = useReplayState(({ scene }) => scene);
+  const scene = scenes[index];
+  const isDue = useReplayState(({ at }) => scene !== undefined && isCaptionDue(scene, at));
+  const failure = useEditorState((state) => state.failure);
+  return (
+    <section className={css["preview"]} aria-label={messages.preview}>
+      <div className={css["bar"]}>
+        <h2>{messages.preview}</h2>
+        <span role="alert">{failure === null ? null : messages.failed(failure)}</span>
+        <button type="button" onClick={() => leaveFor("play", editor)}>
+          {messages.done}
+        </button>
+      </div>
+      <div className={css["card"]}>
+        <h3>{strings.of(title)}</h3>
+        <small>{count(index + 1, scenes.length)}</small>
+        <div className={css["stage"]} inert>
+          <Stage />
+        </div>
+        <p className={css["caption"]}>
+          <b>{isDue && scene ? strings.of(scene.title) : null}</b> {isDue && scene ? strings.of(scene.text) : null}
+        </p>
+      </div>
+    </section>
+  );
+}

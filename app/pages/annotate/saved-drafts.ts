@@ -1,0 +1,77 @@
+/** Keeps the latest drafts in `localStorage`. Only their text and times are stored: the run itself is in the URL. */
+import * as v from "valibot";
+import { type TimedAnnotation, withTimes } from "../../../engine/annotate.ts";
+import { AnnotationSchema, misplacedTime } from "../../shared/link/annotation-schema.ts";
+import type { SharedRun } from "../../shared/link/link.ts";
+
+const NAME = "lockstep-drafts";
+const DRAFTS_MAX = 20;
+
+const SavedSchema = v.object({ key: v.string(), setup: v.string(), story: AnnotationSchema });
+type Saved = v.InferOutput<typeof SavedSchema>;
+
+export class SavedDrafts {
+  readonly #run: SharedRun;
+  /** Identifies the run and the text that it came with, but not the shared moment. */
+  readonly #key: string;
+  readonly #setup: string;
+
+  constructor(run: SharedRun) {
+    const { spec, commands, story: { title, captions } = {} } = run;
+    this.#run = run;
+    this.#key = fingerprint([spec, commands.map(({ at, command }) => [at, command]), title, captions]);
+    this.#setup = fingerprint(spec);
+  }
+
+  /** The draft of this very run. */
+  own(): TimedAnnotation | undefined {
+    return this.#latest(({ key }) => key === this.#key);
+  }
+
+  /** The latest captions for the same seed and settings. The writer may have gone back to add one more fault. */
+  related(): TimedAnnotation | undefined {
+    return this.#latest(
+      ({ key, setup, story }) => key !== this.#key && setup === this.#setup && (story.captions ?? []).length > 0,
+    );
+  }
+
+  /** @returns false if storage is blocked or full */
+  save(story: TimedAnnotation): boolean {
+    const others = read().filter(({ key }) => key !== this.#key);
+    try {
+      localStorage.setItem(
+        NAME,
+        JSON.stringify([{ key: this.#key, setup: this.#setup, story }, ...others].slice(0, DRAFTS_MAX)),
+      );
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  #latest(matches: (saved: Saved) => boolean): TimedAnnotation | undefined {
+    const story = read().find(matches)?.story;
+    const timed = story && withTimes({ ...this.#run, story });
+    return timed && misplacedTime(timed, this.#run.at) === null ? timed : undefined;
+  }
+}
+
+/** Damaged entries are skipped. */
+function read(): Saved[] {
+  try {
+    const stored = JSON.parse(localStorage.getItem(NAME) ?? "[]") as unknown[];
+    return stored
+      .map((entry) => v.safeParse(SavedSchema, entry))
+      .flatMap((entry) => (entry.success ? entry.output : []));
+  } catch {
+    return [];
+  }
+}
+
+/** FNV-1a. A collision only restores the wrong draft, and 32 bits reveal nothing of a run's values. */
+function fingerprint(value: unknown): string {
+  const text = JSON.stringify(value);
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < text.length; i += 1) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  return (hash >>> 0).toString(36);
+}

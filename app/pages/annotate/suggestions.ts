@@ -1,0 +1,36 @@
+import { useMemo } from "react";
+import { type Caption, notableEvents } from "../../../engine/annotate.ts";
+import { inMicros } from "../../../engine/index.ts";
+import { useReplayState } from "../../playback/replay/use.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
+import { captionAt, isFull } from "./draft.ts";
+import { secondsAt, useEditorState } from "./editor.ts";
+
+const SUGGESTIONS_MAX = 12;
+
+/** Captions for the run's most notable events that have none yet. */
+export function useSuggestions(): readonly Caption[] {
+  const strings = useStoryStrings();
+  const replay = useReplayState((state) => state.replay);
+  const draft = useEditorState((state) => state.draft);
+  const { start, end } = draft;
+  const events = useMemo(
+    () => notableEvents(replay, { from: inMicros(start), to: inMicros(end) }, SUGGESTIONS_MAX),
+    [replay, start, end],
+  );
+  const captions = events.map(({ at, heading, highlight }) => ({
+    at: Math.min(end, secondsAt(at)),
+    heading: strings.of(heading),
+    highlight,
+  }));
+  return isFull(draft)
+    ? []
+    : captions.filter(({ at }, i) => captionAt(draft, at) === undefined && at !== captions[i - 1]?.at);
+}
+
+/** Formats times with enough digits to tell the events of this story apart. */
+export function useTimeText(): (seconds: number) => string {
+  const strings = useStoryStrings();
+  const length = useEditorState(({ draft }) => draft.end - draft.start);
+  return (seconds) => strings.seconds(seconds.toFixed(length < 5 ? 3 : length < 15 ? 2 : 1));
+}

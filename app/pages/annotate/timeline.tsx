@@ -1,0 +1,74 @@
+/** The editor's timeline. Its axis is simulated time, because the story's own axis changes whenever a caption moves. */
+import { useMemo } from "react";
+import { ANNOTATION_LIMITS } from "../../../engine/annotate.ts";
+import { MS } from "../../../engine/index.ts";
+import { useReplayState } from "../../playback/replay/use.ts";
+import { linearAxis, type TimeAxis } from "../../shared/draw/lanes.ts";
+import { ticksApart } from "../../shared/ui/ticks.ts";
+import { useSize } from "../../shared/ui/use-size.ts";
+import { LaneRows } from "../../views/stage/timeline/lane-rows.tsx";
+import { formatInstant, useStoryStrings } from "../../views/story/messages.ts";
+import { lanesOf } from "../../views/story/timeline/bands.ts";
+import { isFull } from "./draft.ts";
+import { useEditor, useEditorState } from "./editor.ts";
+import { Marks } from "./marks.tsx";
+import { useEditorStrings } from "./messages.ts";
+import css from "./timeline.module.css";
+import { Transport } from "./transport.tsx";
+
+/** In pixels. */
+const TICK_GAP = 80;
+const SLIDER_STEPS = 1_000;
+
+export function EditorTimeline() {
+  const [strings, messages] = [useStoryStrings(), useEditorStrings()];
+  const draft = useEditorState((state) => state.draft);
+  const [measure, size] = useSize();
+  const replay = useReplayState((state) => state.replay);
+  const { from, to } = useReplayState(({ chapter }) => chapter);
+  const lanes = useMemo(() => lanesOf(replay, strings), [replay, strings]);
+  const axis = linearAxis({ from, to }, 0, 100);
+  const width = size?.width || 1;
+  return (
+    <section className={css["timeline"]} aria-label={strings.time}>
+      <Transport />
+      <div ref={measure} className={css["chart"]}>
+        <Marks axis={axis} width={width} />
+        <div className={css["lanes"]}>
+          <LaneRows lanes={lanes} axis={axis} />
+          <Playhead axis={axis} />
+        </div>
+        <div className={css["ticks"]} aria-hidden>
+          {ticksApart(from / MS, to / MS, ((to - from) / MS / width) * TICK_GAP).map((ms) => (
+            <span key={ms} style={{ left: `${axis.xOf(ms * MS)}%` }}>
+              {strings.seconds(String(ms / 1_000))}
+            </span>
+          ))}
+        </div>
+      </div>
+      <p className={css["hint"]}>
+        {isFull(draft) ? messages.full(ANNOTATION_LIMITS.captions) : draft.captions.length > 0 ? messages.drag : null}
+      </p>
+    </section>
+  );
+}
+
+function Playhead({ axis }: { readonly axis: TimeAxis }) {
+  const [strings, editor] = [useStoryStrings(), useEditor()];
+  const at = useReplayState((state) => state.at);
+  const { from, to } = axis;
+  return (
+    <>
+      <input
+        type="range"
+        className={css["slider"]}
+        max={SLIDER_STEPS}
+        value={Math.round((axis.xOf(at) / 100) * SLIDER_STEPS)}
+        aria-label={strings.shownMoment}
+        aria-valuetext={formatInstant(strings, at, 3)}
+        onChange={({ target }) => editor.seek(Math.round(from + (target.valueAsNumber / SLIDER_STEPS) * (to - from)))}
+      />
+      <i className={css["playhead"]} style={{ left: `${axis.xOf(at)}%` }} />
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+/** The controls above the editor's timeline: playback, the story's start and end, and adding a caption. */
+import { inMicros } from "../../../engine/index.ts";
+import { instantsOf } from "../../../engine/replay.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { Icon } from "../../shared/ui/icon.tsx";
+import { formatInstant, useStoryStrings } from "../../views/story/messages.ts";
+import { type Edge, isFull, rangeOf, withEdge } from "./draft.ts";
+import { secondsAt, useEditor, useEditorState } from "./editor.ts";
+import { TimeField } from "./fields.tsx";
+import { useEditorStrings } from "./messages.ts";
+import { useSuggestions } from "./suggestions.ts";
+import css from "./timeline.module.css";
+
+export function Transport() {
+  const [strings, messages, editor, playback] = [
+    useStoryStrings(),
+    useEditorStrings(),
+    useEditor(),
+    useReplayPlayback(),
+  ];
+  const playing = useReplayState((state) => state.playing);
+  const time = useReplayState(({ at }) => formatInstant(strings, at, playing ? 1 : 3));
+  const draft = useEditorState((state) => state.draft);
+  const suggestions = useSuggestions();
+  /** Steps between captions and notable events. With Shift, it steps through every change on the stage. */
+  const step = (direction: 1 | -1, isFine: boolean): void => {
+    const { at, replay, chapter } = playback.state;
+    const stops = isFine
+      ? instantsOf(replay)
+      : [...draft.captions, ...suggestions].map((caption) => inMicros(caption.at));
+    editor.seek(
+      direction > 0
+        ? stops.reduce((next, stop) => (stop > at ? Math.min(next, stop) : next), chapter.to)
+        : stops.reduce((last, stop) => (stop < at ? Math.max(last, stop) : last), chapter.from),
+    );
+  };
+  return (
+    <div className={css["transport"]}>
+      <Button
+        look="solid"
+        square
+        aria-label={playing ? strings.pause : strings.play}
+        aria-keyshortcuts="Space"
+        onClick={() => playback.toggle()}
+      >
+        <Icon name={playing ? "pause" : "play"} />
+      </Button>
+      <Button square aria-label={messages.before} onClick={({ shiftKey }) => step(-1, shiftKey)}>
+        <Icon name="back" />
+      </Button>
+      <Button square aria-label={messages.after} onClick={({ shiftKey }) => step(1, shiftKey)}>
+        <Icon name="forward" />
+      </Button>
+      <b role="timer">{time}</b>
+      <div className={css["span"]}>
+        <EdgeField edge="start" />
+        <EdgeField edge="end" />
+      </div>
+      <Button
+        disabled={isFull(draft)}
+        onClick={() => editor.add({ at: Math.min(draft.end, secondsAt(playback.state.at)), heading: "" })}
+      >
+        <span aria-hidden>+</span> {messages.addCaption}
+      </Button>
+    </div>
+  );
+}
+
+function EdgeField({ edge }: { readonly edge: Edge }) {
+  const [messages, editor] = [useEditorStrings(), useEditor()];
+  const draft = useEditorState((state) => state.draft);
+  return (
+    <TimeField
+      label={messages[edge]}
+      value={draft[edge]}
+      range={rangeOf(draft, edge, editor.latest)}
+      onChange={(seconds) => editor.edit(withEdge(draft, edge, seconds))}
+    />
+  );
+}

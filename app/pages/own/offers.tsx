@@ -1,0 +1,38 @@
+/** What the story page offers for a user's own story, in place of the next built-in one. */
+import { defineMessages } from "../../i18n/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
+import { sharedRecording } from "../../playback/link.ts";
+import { useReplayPlayback } from "../../playback/replay/use.ts";
+import css from "../../views/story/page.module.css";
+import { goTo } from "./source.ts";
+
+const MESSAGES = defineMessages({
+  en: {
+    present: "Present",
+    slides: "One slide per scene",
+    authored: "These are the author’s words. The stage shows what the simulation did.",
+  },
+  zh: { present: "演示", slides: "每一步一张幻灯片", authored: "以上文字由作者撰写，画面显示的是模拟的实际结果。" },
+});
+
+export function PresentOffer() {
+  const [messages, player] = [useMessages(MESSAGES), useReplayPlayback()];
+  const present = async (): Promise<void> => await goTo("present", await sharedRecording(player, { asStory: true }));
+  return (
+    <button
+      type="button"
+      className={css["offer"]}
+      onClick={() => void present().catch((error: unknown) => player.reportError(error))}
+    >
+      {messages.present} <small>{messages.slides}</small>
+    </button>
+  );
+}
+
+export function Byline() {
+  const [{ authored }, { title, captions = [] } = {}] = [
+    useMessages(MESSAGES),
+    useReplayPlayback().info().bundle?.own?.story,
+  ];
+  return title || captions.length > 0 ? <p className={css["further"]}>{authored}</p> : null;
+}
