@@ -71,6 +71,13 @@ const SCREENSHOTS = {
     await page.locator("[role=group] > button:has(> svg)").first().click();
     await page.locator("section[tabindex]").getByRole("slider").waitFor();
   },
+  async annotate(page) {
+    await page.goto("/?story=pause-open-write&autoplay=0");
+    await page.getByRole("button", { name: "Annotate" }).click();
+    await page.locator("[role=slider]").nth(2).click();
+    await page.getByRole("combobox").first().selectOption("A");
+    await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
+  },
   async embed(page) {
     await page.goto("/examples/article/");
     await expect(page.locator("lockstep-story img:visible").first()).toHaveJSProperty("complete", true);
