@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Flight, MemberView, MessageId, ProcessId } from "../../../engine/index.ts";
-import { frameDelay } from "./pace.ts";
+import { EMPTY_MIRROR } from "../store/mirror.ts";
+import { frameDelay, isIdleBetween } from "./pace.ts";
 
 const flight = (id: MessageId, part: Partial<Flight>): Flight =>
   ({ id, kind: "heartbeat", lost: null, arrivesAt: 200, heldAt: null, ...part }) as Flight;
@@ -29,4 +30,21 @@ describe("the delay between two frames", () => {
     const members = new Map([["n1" as ProcessId, { timer } as MemberView]]);
     expect(frameDelay({ ...view(), members }, 0.1)).toBe(10);
   });
+});
+
+describe("an idle cluster", () => {
+  const members = (part: object) => new Map([["n1" as ProcessId, { commit: 1, timer: null, ...part } as MemberView]]);
+  const before = { ...EMPTY_MIRROR, members: members({}) };
+  it("changes only its timers and heartbeats", () => {
+    expect(isIdleBetween(before, { ...before, ...view({}), n: 5, members: members({ timer: { firesAt: 9 } }) })).toBe(
+      true,
+    );
+  });
+  it.each([
+    ["a vote request", { flights: view({ kind: "vote-request" }).flights }],
+    ["a commit", { members: members({ commit: 2 }) }],
+    ["a partition", { cuts: new Set(["n1>n2"]) }],
+    ["a tenth of a second", { at: 100_000 }],
+    ["a step back", { at: -1 }],
+  ])("is redrawn after %s", (_, change) => expect(isIdleBetween(before, { ...before, ...change })).toBe(false));
 });

@@ -2,7 +2,7 @@
  * Lowers the frame rate in slow motion while only timers and heartbeats move. A frame costs the browser about the same
  * however little has changed.
  */
-import type { FlightKind, Micros, SimulationView } from "../../../engine/index.ts";
+import { type FlightKind, isEqual, type Micros, MS, type SimulationView } from "../../../engine/index.ts";
 import type { Speed } from "../../shared/speed.ts";
 
 /** The highest speed at which the frame rate is lowered. */
@@ -35,4 +35,23 @@ function nextTimer({ members, at }: Pick<SimulationView, "members" | "at">): Mic
   for (const { timer } of members.values())
     if (timer !== null && timer.firesAt > at) next = Math.min(next, timer.firesAt);
   return next;
+}
+
+/** Text that depends on the time, such as a lease's remaining seconds, may be this much out of date. */
+const IDLE_MAX: Micros = 90 * MS;
+
+/** Whether two views are close in time, and differ only in their timers and heartbeats. */
+export function isIdleBetween(before: SimulationView, after: SimulationView): boolean {
+  const isSame = (name: keyof SimulationView): boolean => {
+    if (name === "at") return before.at <= after.at && after.at - before.at < IDLE_MAX;
+    if (name === "flights")
+      return [...before.flights.values(), ...after.flights.values()].every(({ kind }) => ROUTINE.has(kind));
+    if (name === "members") return isEqual(withoutTimers(before), withoutTimers(after));
+    return name === "n" || before[name] === after[name];
+  };
+  return (Object.keys(after) as (keyof SimulationView)[]).every(isSame);
+}
+
+function withoutTimers({ members }: SimulationView): object[] {
+  return Array.from(members.values(), (member) => ({ ...member, timer: null }));
 }

@@ -4,6 +4,7 @@
  */
 import { useLayoutEffect, useRef, useState } from "react";
 import { READABLE_MS } from "../../shared/ui/throttle.ts";
+import { isIdleBetween } from "./pace.ts";
 import type { Mirror } from "../store/mirror.ts";
 import { readRunState } from "../store/run-state.ts";
 import { useRunId, useRunState } from "./use.ts";
@@ -33,12 +34,22 @@ export function useThrottled<T>(value: T): T {
   return playing ? shown : value;
 }
 
-/** The whole view, for a component that reads much of it. During playback it renders only at each refresh. */
-export function useThrottledView(): Mirror {
+/**
+ * The whole view, for a component that reads much of it but shows no heartbeats or timers. During playback it renders
+ * only at each refresh, and less often while the cluster is idle.
+ */
+export function useThrottledView(which: "view" | "furthest" = "view"): Mirror {
   const runId = useRunId();
-  const paused = useRunState(({ playing, view }) => (playing ? null : view));
-  const [shown, setShown] = useState(() => readRunState(runId).view);
+  const paused = useRunState((state) => (state.playing ? null : state[which]));
+  const [shown, setShown] = useState(() => readRunState(runId)[which]);
   const playing = paused === null;
-  useLayoutEffect(() => (playing ? onRefresh(() => setShown(readRunState(runId).view)) : undefined), [playing, runId]);
+  useLayoutEffect(() => {
+    let last: Mirror | undefined;
+    const refresh = (): void => {
+      const view = readRunState(runId)[which];
+      if (last === undefined || !isIdleBetween(last, view)) setShown((last = view));
+    };
+    return playing ? onRefresh(refresh) : undefined;
+  }, [playing, runId, which]);
   return paused ?? shown;
 }

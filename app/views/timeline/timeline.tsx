@@ -9,7 +9,7 @@ import { inPast, originOf } from "../../playback/store/selectors.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { throttle } from "../../shared/ui/throttle.ts";
-import { useThrottled } from "../../playback/live/use-throttled.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { useScenes, useSceneText } from "../panels/scenes/use-scenes.ts";
 import { LaneRows } from "../stage/timeline/lane-rows.tsx";
@@ -148,7 +148,7 @@ const Lanes = memo(function Lanes({ lanes: source, width, height, span, from, x 
   const language = useLanguage();
   const { scale } = usePalette();
   const origin = useRunState(originOf);
-  const run = useThrottled(useRunState((state) => state.furthest));
+  const run = useThrottledView("furthest");
   const step = span * AHEAD;
   const end = useRunState((state) =>
     state.playing && !inPast(state) ? (Math.ceil(state.headAt / step) + 1) * step : state.headAt,
