@@ -33,7 +33,7 @@ test("the Embed dialog offers a run from its start, for the folder that the user
   await expect(dialog.getByRole("alert")).toContainText("Enter a path such as /lockstep/");
   await expect(code).toHaveCount(0);
   await page.keyboard.press("Escape");
-  await expect((await openDialog(page)).folder).toHaveValue("https://docs.example/assets/sim");
+  await expect((await openDialog(page)).folder).toHaveValue("https://docs.example/assets/sim/");
 });
 
 test("the Embed dialog saves a captioned story as the file that its snippet names, even without storage", async ({

@@ -6,7 +6,8 @@ import { type SnippetKind, snippetFor } from "../../app/features/share/embed/sni
 import { ROOT, write } from "../../scripts/lib/files.mjs";
 import { installPackages } from "../../scripts/lib/install.mjs";
 import { runPackage, TOOLS } from "../../scripts/lib/process.mjs";
-import { expect, serveFolder, test } from "./host.ts";
+import { expect, type Installed, test } from "../installed.ts";
+import { serveFolder } from "./host.ts";
 import { serveMkDocs } from "./mkdocs.ts";
 import { OUTAGE, storyFile } from "./stories.ts";
 import { installTool, succeed } from "./tools.ts";
@@ -16,12 +17,12 @@ const STORY = "crash-the-leader";
 const PAUSE = { name: "Pause", exact: true };
 
 /** Creates a project with the story file, runs the dialog's command in it, and returns the dialog's snippets. */
-async function project(kind: SnippetKind, site: string) {
+async function project({ program }: Installed, kind: SnippetKind, site: string) {
   const folder = test.info().outputPath("project");
   mkdirSync(folder, { recursive: true });
   write(join(folder, FILE), storyFile("e8-raft-futures", OUTAGE));
   const [, ...args] = exportCommand(kind, FILE, site).split(" ");
-  await succeed(folder, process.execPath, join(ROOT, "bin/lockstep.mjs"), ...args.toSpliced(1, 0, STORY));
+  await succeed(folder, process.execPath, program, ...args.toSpliced(1, 0, STORY));
   const options = { site, isExported: true, lang: "en", title: "Our *outage* {1}_a_" } as const;
   return {
     folder,
@@ -33,8 +34,8 @@ async function project(kind: SnippetKind, site: string) {
 for (const instant of [false, true])
   test(`MkDocs Material ${instant ? "with" : "without"} instant navigation plays embeds on nested pages, in its palette`, {
     tag: instant ? [] : ["@long"],
-  }, async ({ page }) => {
-    const { folder, builtIn, own } = await project("MkDocs", "/lockstep/");
+  }, async ({ page, installed }) => {
+    const { folder, builtIn, own } = await project(installed, "MkDocs", "/lockstep/");
     write(join(folder, "docs/index.md"), "# Home\n\n[The postmortem](ops/2026/outage.md)\n");
     write(join(folder, "docs/ops/2026/outage.md"), `# Outage\n\n${builtIn}\n\nMy own run:\n\n${own}\n`);
     const url = await serveMkDocs(folder, { instant });
@@ -64,9 +65,9 @@ for (const instant of [false, true])
 // Installing Marp takes most of the time.
 test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", {
   tag: "@long",
-}, async ({ page }) => {
+}, async ({ page, installed }) => {
   const tools = await installTool("Marp", "package-lock.json", installPackages);
-  const { folder, own } = await project("Marp", "lockstep/");
+  const { folder, own } = await project(installed, "Marp", "lockstep/");
   write(join(folder, "deck.md"), `# Before\n\n---\n\n${own}\n\n---\n\n# After\n`);
   const marp = join(tools, "node_modules/@marp-team/marp-cli/marp-cli.js");
   await succeed(folder, process.execPath, marp, "--no-stdin", "--no-config-file", "--html", "deck.md");
@@ -114,9 +115,12 @@ export const wrong = <lockstep-story start="soon" />;
 createRoot(document.body.appendChild(document.createElement("main"))).render(<StrictMode><Controlled /><Story /></StrictMode>);
 `;
 
-test("a React app with TypeScript type-checks the element, plays it, and receives its events", async ({ page }) => {
+test("a React app with TypeScript type-checks the element, plays it, and receives its events", async ({
+  page,
+  installed,
+}) => {
   // The project is inside this package, so it resolves React and `lockstep/embed/react` without an install.
-  const { folder, own } = await project("React", "/lockstep/");
+  const { folder, own } = await project(installed, "React", "/lockstep/");
   write(join(folder, "story.tsx"), own);
   write(join(folder, "main.tsx"), REACT_APP);
   write(
