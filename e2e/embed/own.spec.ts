@@ -65,7 +65,10 @@ test("a live etcd run shows the user's commands, and a live run's link keeps its
   expect(unpack(link)).toMatchObject({ name: "a follower dies", futures: [{ n: 389 }] });
 });
 
-test("the link request is refused for a story whose branch is too long for a link", async ({ page, hosts }) => {
+test("the link request is refused for a story whose branch is too long for a link", { tag: "@long" }, async ({
+  page,
+  hosts,
+}) => {
   const run = JSON.parse(storyFile(RUN, OUTAGE));
   run.futures[0].n = LINK_LIMITS.events + 1;
   hosts.file("large.json", JSON.stringify(run));
