@@ -1,6 +1,7 @@
 /** The package as a user gets it: installed into an empty folder elsewhere. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
@@ -45,13 +46,13 @@ async function expectWorkingPackage(page: Page, { project, root, program }: Inst
   expect(readFileSync(join(root, "dist-export/LICENSES.txt"), "utf8")).toMatch(
     /^@resvg\/resvg-wasm \d[^]*^dejavu-fonts-ttf \d[^]*Bitstream Vera/m,
   );
-  expectRemedyWithoutBuild(root);
+  await expectRemedyWithoutBuild(root);
 }
 
 /** npm leaves the package in this state if it is not allowed to run a git dependency's prepare script. */
-function expectRemedyWithoutBuild(root: string): void {
+async function expectRemedyWithoutBuild(root: string): Promise<void> {
   const installed = scratchFolder();
-  for (const name of ["bin", "package.json"]) cpSync(join(root, name), join(installed, name), { recursive: true });
+  for (const name of ["bin", "package.json"]) await cp(join(root, name), join(installed, name), { recursive: true });
   for (const args of [["--port", "0"], ["etcd"], ["export"], WITH_PAGE])
     expect(
       spawnSync(process.execPath, [join(installed, "bin/lockstep.mjs"), ...args], { encoding: "utf8" }),

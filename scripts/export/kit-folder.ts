@@ -3,7 +3,8 @@
  * wrote, with their digests, and the stories and systems that earlier embeds still need.
  */
 import { createHash } from "node:crypto";
-import { existsSync, lstatSync, readFileSync, rmSync, statSync } from "node:fs";
+import { existsSync, lstatSync, readFileSync, statSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
 import { writeOutput } from "./output.ts";
@@ -42,7 +43,7 @@ export function digestAt(path: string): string | null {
 }
 
 /** Writes nothing if any file is in the way. */
-export function updateFolder(folder: string, files: KitFiles, record: KitRecord, force: boolean): void {
+export async function updateFolder(folder: string, files: KitFiles, record: KitRecord, force: boolean): Promise<void> {
   for (const name of files.keys()) checkPlace(join(folder, name));
   const isOurs = (name: string): boolean => digestAt(join(folder, name)) === record.files[name];
   const changed = [...files].filter(([name, content]) => digestAt(join(folder, name)) !== digestOf(content));
@@ -55,12 +56,9 @@ export function updateFolder(folder: string, files: KitFiles, record: KitRecord,
         "Move them, export to another folder, or add --force to overwrite them.",
     );
   for (const [name, content] of changed) writeOutput(join(folder, name), content);
-  const digests = new Map(Object.entries(record.files));
-  for (const name of digests.keys())
-    if (BLOCK.test(name) && !files.has(name)) {
-      if (isOurs(name)) rmSync(join(folder, name));
-      digests.delete(name);
-    }
+  const stale = Object.keys(record.files).filter((name) => BLOCK.test(name) && !files.has(name));
+  await Promise.all(stale.filter(isOurs).map((name) => rm(join(folder, name))));
+  const digests = new Map(Object.entries(record.files).filter(([name]) => !stale.includes(name)));
   // A story file that was already in the folder stays the user's own.
   for (const [name, content] of changed) digests.set(name, digestOf(content));
   writeOutput(join(folder, RECORD), `${JSON.stringify({ ...record, files: Object.fromEntries(digests) }, null, 2)}\n`);

@@ -46,7 +46,7 @@ export async function writeKit(request: KitRequest, readSite: ReadSite): Promise
       ? `story="${source.story.id}"`
       : `src="${escapeXml(base + encodeURIComponent(addStoryFile(source, files, out)))}"`,
   );
-  updateFolder(out, files, { ...before, all, parts }, force);
+  await updateFolder(out, files, { ...before, all, parts }, force);
   const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
   return [
     `Wrote a kit of ${files.size} files (${(bytes / 1e6).toFixed(1)} MB) to ${out}`,

@@ -24,12 +24,15 @@ export interface RunSource {
 
 export type Source = { readonly kind: "story"; readonly story: Story } | RunSource;
 
+/** The URL of a built-in story's page. With other parameters, a URL may describe another run. */
+const STORY_URL =
+  /^https?:[^?#]*(?:\/story\/|\?story=)([\w-]+)(?:\/(?:index\.html|zh\.html)?)?(?:[?&](?:lang|theme)=[\w-]+)*$/;
 const SHOWN_LENGTH = 80;
 const compute: Compute = (task) => task(createExtendedApi(ALL_SYSTEMS) as Required<Coordinator>);
 
 /** Throws an error with a message for the user. */
 export async function readSource(given: string): Promise<Source> {
-  const story = storyNamed(given);
+  const story = storyNamed(STORY_URL.exec(given)?.[1] ?? given);
   if (story !== undefined) return { kind: "story", story };
   const size = sizeOfFile(given);
   if (size === null && !isLink(given))

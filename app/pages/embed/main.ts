@@ -10,7 +10,7 @@ import { startEmbed } from "./start.tsx";
 
 const MESSAGES = defineMessages({
   en: { failed: "This story could not be loaded." },
-  zh: { failed: "无法加载这个故事。" },
+  zh: { failed: "无法加载这个场景。" },
 });
 
 const root = present(document.querySelector<HTMLElement>("#root"), "a #root");

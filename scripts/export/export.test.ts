@@ -1,0 +1,80 @@
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { listFiles, remove } from "../lib/files.mjs";
+import { parseRequest } from "./arguments.ts";
+import { readRecord, updateFolder } from "./kit-folder.ts";
+import { readSource } from "./source.ts";
+
+const parse = (line: string) => parseRequest(line.split(" "), "lockstep export");
+
+describe("the arguments", () => {
+  it.each([
+    ["a b.HTML --lang zh", { kind: ".html", lang: "zh-CN" }],
+    ["a b.png --at step:3", { kind: ".png", to: "step:3", width: 1_600 }],
+    ["a b kit\\", { kind: "kit", sources: ["a", "b"], all: false }],
+    ["kit/", { kind: "kit", sources: [], all: true }],
+  ])("accept %s", (line, request) => expect(parse(line)).toMatchObject(request));
+
+  it.each([
+    ["a", /Give a SOURCE and an output/],
+    ["a b c.svg", /c\.svg takes one SOURCE, but 2/],
+    ["a b.gif --at 1", /--at does not apply to \.gif/],
+    ["a kit/ --lang en", /--lang does not apply to a kit/],
+    ["a b.gif --seconds 0", /--seconds is "0"/],
+    ["a b.svg --colour red", /--colour/],
+  ])("reject %s", (line, message) => expect(() => parse(line)).toThrow(message));
+});
+
+describe("a source", () => {
+  it.each(["https://a.example/b/story/lease/zh.html", "http://127.0.0.1:4173/?story=lease&theme=dark"])(
+    "can be the page %s",
+    async (url) => expect(await readSource(url)).toMatchObject({ story: { id: "lease" } }),
+  );
+
+  it("is not taken for a built-in story if its URL changes the run", async () => {
+    await expect(readSource("https://a.example/?story=lease&seed=3")).rejects.toThrow(/is not a story id/);
+  });
+});
+
+describe("a kit's folder", () => {
+  function emptyKit() {
+    const folder = mkdtempSync(join(tmpdir(), "lockstep-kit-"));
+    onTestFinished(() => remove(folder));
+    const update = (files: Record<string, string>) => {
+      const contents = new Map(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)]));
+      return updateFolder(folder, contents, readRecord(folder), false);
+    };
+    return { folder, update };
+  }
+
+  it("loses only the unchanged scripts of an earlier release", async () => {
+    const { folder, update } = emptyKit();
+    await update({ "player/a.00000000.js": "1", "player/b.00000000.js": "1", "old.lockstep.json": "1" });
+    for (const name of ["b", "mine"]) writeFileSync(join(folder, `player/${name}.00000000.js`), "mine");
+    await update({ "player/a.11111111.js": "2" });
+    expect(listFiles(folder).join(" ")).toBe(
+      "old.lockstep.json player/a.11111111.js player/b.00000000.js player/kit.json player/mine.00000000.js",
+    );
+  });
+
+  it("replaces its own file after a checkout with CR LF, but not after an edit", async () => {
+    const { folder, update } = emptyKit();
+    const path = join(folder, "a.json");
+    await update({ "a.json": "1\n" });
+    writeFileSync(path, "1\r\n");
+    await update({ "a.json": "2\n" });
+    expect(readFileSync(path, "utf8")).toBe("2\n");
+    writeFileSync(path, "edited");
+    await expect(update({ "new.js": "3", "a.json": "3\n" })).rejects.toThrow(/a\.json/);
+    expect(listFiles(folder)).toEqual(["a.json", "player/kit.json"]);
+  });
+
+  it("is left alone if a folder is in a file's place", async () => {
+    const { folder, update } = emptyKit();
+    mkdirSync(join(folder, "b.js"));
+    await expect(update({ "a.js": "1", "b.js": "1" })).rejects.toThrow(/b\.js is a folder/);
+    expect(listFiles(folder)).toEqual([]);
+  });
+});
