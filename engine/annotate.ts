@@ -1,4 +1,4 @@
 /** Engine entry point for turning a recorded run into a story. It includes no simulator code. */
 export * from "./story/annotation.ts";
-export { type NotableEvent, notableEvents } from "./story/notable.ts";
+export { notableEvents } from "./story/notable.ts";
 export { ownStory } from "./story/own-story.ts";

@@ -56,7 +56,8 @@ describe("a released link as a story", () => {
     const { at, n, hash, commands, futures } = await player.recording();
     expect({ at, commands, futures }).toEqual({ at: run.at, commands: run.commands, futures: run.futures });
     // A link may be shared between two events of one instant.
-    if (n === run.n) expect(hash).toBe(run.hash);
+    expect(n === run.n ? hash : run.hash).toBe(run.hash);
+    expect(n).toBeGreaterThanOrEqual(run.n);
   });
 });
 

@@ -9,7 +9,7 @@ import { type Replay, spansOf, type TimeSpan, type Track } from "./replay.ts";
 import { type Aside, goalLabel, hasSingleLock } from "./status.ts";
 import type { Localized } from "./story-data.ts";
 
-export interface NotableEvent {
+interface NotableEvent {
   readonly at: Micros;
   readonly heading: Localized;
   /** One of `highlightsOf(replay)`. */

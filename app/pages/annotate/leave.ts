@@ -1,5 +1,5 @@
 import { messageOf } from "../../playback/engine/engine.ts";
-import { goTo, type OwnPage } from "../own/source.ts";
+import { goTo, type OwnPage } from "../handoff/source.ts";
 import type { Editor } from "./editor.ts";
 
 /** Opens the draft on another page. Back returns to the editor. */

@@ -17,7 +17,8 @@ import { useEditorStrings } from "./messages.ts";
 import css from "./share-panel.module.css";
 
 export function SharePanel({ onEmbed }: { readonly onEmbed: () => void }) {
-  const [messages, editor, playback, lang] = [useEditorStrings(), useEditor(), useReplayPlayback(), useLang()];
+  const editor = useEditor();
+  const [messages, playback, lang] = [useEditorStrings(), useReplayPlayback(), useLang()];
   const draft = useEditorState((state) => state.draft);
   const { status, stop, save } = useExportJob();
   const field = useRef<HTMLInputElement>(null);

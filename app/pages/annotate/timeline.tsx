@@ -21,7 +21,8 @@ const TICK_GAP = 80;
 const SLIDER_STEPS = 1_000;
 
 export function EditorTimeline() {
-  const [strings, messages] = [useStoryStrings(), useEditorStrings()];
+  const strings = useStoryStrings();
+  const messages = useEditorStrings();
   const draft = useEditorState((state) => state.draft);
   const [measure, size] = useSize();
   const replay = useReplayState((state) => state.replay);

@@ -4,7 +4,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import css from "../../views/story/page.module.css";
-import { goTo } from "./source.ts";
+import { goTo } from "../handoff/source.ts";
 
 const MESSAGES = defineMessages({
   en: {

@@ -9,7 +9,7 @@ import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 import { startStory } from "../story/start.tsx";
 import { Byline, PresentOffer } from "./offers.tsx";
 import { NotOpened, Opening } from "./opening.tsx";
-import { runInFile, runInUrl } from "./source.ts";
+import { runInFile, runInUrl } from "../handoff/source.ts";
 
 export async function startOwn(
   root: HTMLElement,

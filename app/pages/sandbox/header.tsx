@@ -51,7 +51,7 @@ export function Header({ onHelp }: Props) {
   // Leaving the gateway's page would disconnect its clients. Their run is annotated from its file.
   const isConnected = usePlaybackValue((playback) => playback.info().externalClients === "connected");
   const annotate = (): void =>
-    void import("../own/annotate.ts")
+    void import("../handoff/annotate.ts")
       .then(({ annotateRun }) => annotateRun(player))
       .catch((error: unknown) => player.reportError(error));
   return (

@@ -30,7 +30,7 @@ export function Header() {
   };
   const fail = (error: unknown): void => player.reportError(error);
   const annotate = (): void =>
-    void import("../own/annotate.ts").then(({ annotateStory }) => annotateStory(player)).catch(fail);
+    void import("../handoff/annotate.ts").then(({ annotateStory }) => annotateStory(player)).catch(fail);
   const roomy = useMedia("(min-width: 56rem)");
   return (
     <header className="head">

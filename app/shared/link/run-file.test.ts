@@ -45,6 +45,8 @@ describe("a run file", () => {
     ["nothing", "not-a-link", ""],
     ["other JSON", "not-a-link", '{"bin":{"lockstep":1}}'],
     ["a wrong sign", "damaged", TEXT.replace(",", ";")],
+    ["a comment before it", "damaged", `// Ours\n${TEXT}`],
+    ["its form in quotation marks", "not-valid", changed({ lockstep: "1" })],
     ["a later form", "newer", changed({ lockstep: 2 })],
     ["an unknown field", "newer", changed({ colour: 1 })],
     ["a figure out of range", "not-valid", changed({ seed: -1 })],

@@ -16,7 +16,7 @@ const PARTS_MAX = 16 * FILE_LIMITS.commands;
 export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (file.size > FILE_LIMITS.bytes) return tooLarge(FILE_LIMITS.bytes);
   const text = await textOf(file);
-  if (!/^\s*\{/.test(text) || !/"lockstep"\s*:\s*\d/.test(text)) return refuse({ why: "not-a-link" });
+  if (!/"lockstep"\s*:\s*"?\d/.test(text)) return refuse({ why: "not-a-link" });
   const { parts, open } = outlineOf(text);
   if (parts > PARTS_MAX) return refuse({ why: "too-large", of: "commands", limit: FILE_LIMITS.commands });
   const json = parseObject(text);
@@ -27,7 +27,12 @@ export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
     );
   const { lockstep: form, ...body } = json;
   if (form === RUN_FILE_FORM) return parseRun(body, FILE_LIMITS);
-  return refuse({ why: Number.isInteger(form) && Number(form) > RUN_FILE_FORM ? "newer" : "not-a-link" });
+  if (Number.isInteger(form) && Number(form) > RUN_FILE_FORM) return refuse({ why: "newer" });
+  return refuse(
+    form === undefined
+      ? { why: "not-a-link" }
+      : { why: "not-valid", path: "lockstep", expected: String(RUN_FILE_FORM) },
+  );
 }
 
 export async function isStoryFile(file: Blob): Promise<boolean> {
