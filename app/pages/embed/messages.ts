@@ -52,7 +52,7 @@ const ZH: typeof EN = {
     crowded: "已暂停：本页另有三个正在运行。",
   },
   authorsTitle: "作者的标题",
-  authorsCaption: "作者的说明",
+  authorsCaption: "作者的字幕",
   console: "命令及其输出",
   loading: "正在加载场景…",
   notLoaded: "无法加载这个场景。",
