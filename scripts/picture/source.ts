@@ -1,5 +1,6 @@
 /** Resolves the arguments of `npm run picture` (a story id, link or run file, and a time range) to drawable scenery. */
 import { existsSync, openAsBlob } from "node:fs";
+import { loadLang } from "../../app/i18n/language.ts";
 import { type Clip, clipOf, plainClip } from "../../app/features/export/clip.ts";
 import { runTitle } from "../../app/features/export/run-title.ts";
 import type { Lang } from "../../app/i18n/lang.ts";
@@ -72,6 +73,7 @@ async function ofRun(run: Plain, request: PictureRequest): Promise<Found> {
   const origin = Math.min(endsAt, story?.startsAt ?? 0);
   const span = spanOf(request, { from: 0, to: endsAt - origin }, new Map());
   const named = run.isEdited === true ? undefined : story;
+  await loadLang(request.lang);
   const title = named?.script?.title ?? (await runTitle(spec, named?.id, request.lang));
   return { clip: plainClip(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, request.seconds), span };
 }
