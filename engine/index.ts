@@ -117,3 +117,4 @@ export type {
 export type { Highlight } from "./scenario/highlights.ts";
 export type { LabConsole } from "./systems/contract/config.ts";
 export type { SessionView } from "./trace/lab-view.ts";
+export { newestConf } from "./trace/newest-conf.ts";

@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { processName } from "../labs/names.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { always, never, violatedAt } from "./claims.ts";
-import { activeLeader, type Fact, firstAt, hostsAt, majorityOf, not, programAt } from "./facts.ts";
+import { activeLeader, confAt, type Fact, firstAt, hostsAt, majorityOf, not, programAt } from "./facts.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import { type Aside, serverStatus } from "./status.ts";
 import type { Localized } from "./story-data.ts";
@@ -106,7 +106,7 @@ function election(replay: Replay, from: Micros): Aside[] {
     requests.findLast(({ kind }) => kind === "pre-vote-request")?.at ??
     firstAt({ is: "asks", who: id, term }, replay, from);
   if (at === null || at === from || at >= wonAt) return [won];
-  const [needs, all] = [majorityOf(replay), replay.servers.length];
+  const [needs, all] = [majorityOf(replay, at), confAt(replay, at).voters.length];
   return [
     {
       at,

@@ -5,6 +5,7 @@ import { always, never } from "./claims.ts";
 import {
   activeLeader,
   all,
+  confAt,
   expiredAt,
   hasFile,
   holderAt,
@@ -55,7 +56,7 @@ export function serverStatus(replay: Replay, at: Micros, announceChange = true):
 
 function raftStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
   const leader = activeLeader(replay, at);
-  const [needs, total] = [majorityOf(replay), replay.servers.length];
+  const [needs, total] = [majorityOf(replay, at), confAt(replay, at).voters.length];
   if (leader !== null) {
     const { id, term } = leader;
     if (announceChange && holdsAt({ is: "asks", who: id }, replay, at - 1)) return electionText(leader, replay, at);

@@ -15,9 +15,13 @@ export class TracedLog {
     return this.#entries.start;
   }
 
-  /** A copy of the entries from `firstIndex` on. */
-  entries(): EntryShown[] {
-    return this.#entries.from(this.firstIndex);
+  get lastIndex(): number {
+    return this.#entries.last;
+  }
+
+  /** A copy of the entries from this index on. */
+  entries(from = this.firstIndex): EntryShown[] {
+    return this.#entries.from(from);
   }
 
   at(index: number): EntryShown | undefined {

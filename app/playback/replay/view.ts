@@ -2,6 +2,7 @@
 import type { Micros, StepKind } from "../../../engine/index.ts";
 import {
   activeLeader,
+  cellAt,
   hasFile,
   instantsOf,
   primaryAt,
@@ -72,9 +73,12 @@ export function topicOf({ replay, at, chapter, scene }: ReplayState): Topic | nu
 function isOverwritten({ servers }: Replay, at: Micros): boolean {
   return servers.some(({ log }) =>
     log.some(
-      ([from, cells], i) =>
+      ([from, tail], i) =>
         from <= at &&
-        log[i - 1]?.[1].some(({ kind, term }, index) => kind === "write" && (cells[index]?.term || term) !== term),
+        log[i - 1]?.[1].cells.some(
+          ({ kind, term }, n) =>
+            kind === "write" && (cellAt(tail, (log[i - 1]?.[1].first ?? 0) + n)?.term ?? term) !== term,
+        ),
     ),
   );
 }

@@ -1,6 +1,6 @@
 /** Draws a log entry in flight as a labelled chip on a canvas. */
 import type { Palette } from "../../shared/ui/palette.ts";
-import { shorten } from "./labels.ts";
+import { shorten } from "../../shared/shorten.ts";
 
 const HEIGHT = 20;
 const WIDTH_MAX = 110;

@@ -41,7 +41,8 @@ export interface Headline {
   readonly groups: readonly (readonly ProcessId[])[];
 }
 
-type Facts = Pick<SimulationView, "members" | "cuts"> & { readonly servers?: readonly LabServerView[] };
+type Server = Pick<LabServerView, "id" | "role">;
+type Facts = Pick<SimulationView, "members" | "cuts"> & { readonly servers?: readonly Server[] };
 
 const isUp = (member: MemberView): boolean => !isDown(member.liveness);
 
@@ -110,7 +111,7 @@ const everybody = (members: Facts["members"]): ConfView => ({
   learnersNext: [],
 });
 
-function primariesOf(members: Facts["members"], servers: readonly LabServerView[]): ClusterStatus {
+function primariesOf(members: Facts["members"], servers: readonly Server[]): ClusterStatus {
   const up = servers.filter(({ id }) => {
     const member = members.get(id);
     return member !== undefined && isUp(member);

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { languageOf } from "../../i18n/language.ts";
-import { plainLabel, shorten } from "./labels.ts";
+import { shorten } from "../../shared/shorten.ts";
+import { plainLabel } from "./labels.ts";
 
 it("frame names and watch ids get plain labels, and other values are unchanged", () => {
   const labels = ["RST_STREAM", "cancel 0", "constructor"].map((value) => plainLabel(languageOf("en"), value));

@@ -1,4 +1,5 @@
 /** Formats the stage's labels for messages, members and the cluster's status. */
+import { shorten } from "../../shared/shorten.ts";
 import type {
   Flight,
   LabServerView,
@@ -163,9 +164,4 @@ export function headlineDetails({ text }: Language, head: Headline): string {
   if (head.groups.length > 0)
     parts.push(text("head.split", { groups: head.groups.map((group) => group.length).join(" | ") }));
   return parts.join(" · ");
-}
-
-/** Never splits a surrogate pair. */
-export function shorten(value: string, length: number): string {
-  return value.length <= length ? value : `${value.slice(0, length - 1).replace(/[\ud800-\udbff]$/, "")}…`;
 }
