@@ -32,7 +32,7 @@ export function replayOf(
 ): Replay {
   const live = new RunExecution(spec, null, registry);
   const state = new State(registry.sim(spec));
-  const recorder = new ReplayRecorder(origin, from);
+  const recorder = new ReplayRecorder(origin, { from, to });
   live.listener = (event) => {
     state.add(event);
     recorder.add(event, state);

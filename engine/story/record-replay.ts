@@ -7,6 +7,7 @@ import { Checks } from "../check/checks.ts";
 import { RunExecution } from "../scenario/execution.ts";
 import { Fold } from "../scenario/fold/fold.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
+import type { Command } from "../sim/command.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import type { Simulation } from "../verify/simulation.ts";
 import { runPlot } from "./run-plot.ts";
@@ -20,7 +21,10 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
   const { config, engine } = plot.spec;
   const fold = new Fold(config, registry.parts(config, null, engine));
   const checks = new Checks(null, registry.machineCheck);
-  const recorder = new ReplayRecorder(plot.startsAt, plot.recorded?.from);
+  const recorder = new ReplayRecorder(
+    plot.startsAt,
+    plot.recorded && { from: plot.recorded.from, to: inMicros(plot.endsAt) },
+  );
   const nextSampleAt = samplingOf(plot);
   const { own, refused, leftOut, endsAt } = runPlot(registry, plot, shiftTimes(actions, plot.startsAt), {
     listener(event, state) {
@@ -53,24 +57,35 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
   };
 }
 
-/** A user's run can be hours long, so it is sampled about this many times, plus as many again around its key events. */
-const SAMPLES_MAX = 4_000;
+/**
+ * A user's run can be hours long, so it is sampled about this many times. As many samples again are kept for faults and
+ * elections, and fewer for requests, so that a flood of requests cannot use up those of a later election.
+ */
+const SAMPLES_MAX = 3_000;
 
 /** @returns a function that gives the time of the next sample. If that is `at`, the sample counts as taken. */
 function samplingOf({ recorded, startsAt, endsAt }: Plot): (at: Micros, simulation: Simulation) => Micros {
   if (recorded === undefined) return (at) => at;
   const end = startsAt + inMicros(endsAt);
   const interval = Math.ceil((end - startsAt - recorded.from) / SAMPLES_MAX);
-  let [due, spare, before] = [0, SAMPLES_MAX, ""];
+  const spare = { fault: SAMPLES_MAX, request: SAMPLES_MAX / 6 };
+  let [due, seen, leader] = [0, 0, ""];
   return (at, { state, commands }) => {
-    const now = JSON.stringify([commands.length, state.leader]);
-    const isElecting = state.leader === null && state.hasQuorum;
-    if (at < due && !((now !== before || isElecting) && spare > 0)) return due;
-    if (at < due) spare -= 1;
-    [due, before] = [at < end ? Math.min(end, at + interval) : at + interval, now];
+    const fresh = commands.slice(seen);
+    const isElecting = (state.leader ?? "") !== leader || (state.leader === null && state.hasQuorum);
+    const isFault = isElecting || fresh.some(({ command }) => !REQUESTS.has(command.type));
+    [seen, leader] = [commands.length, state.leader ?? ""];
+    if (at < due) {
+      const reason = isFault ? "fault" : fresh.length > 0 ? "request" : null;
+      if (reason === null || spare[reason] === 0) return due;
+      spare[reason] -= 1;
+    }
+    due = at < end ? Math.min(end, at + interval) : at + interval;
     return at;
   };
 }
+
+const REQUESTS: ReadonlySet<Command["type"]> = new Set(["write", "read", "console", "outside"]);
 
 /** The data for a link to one moment of the replay. */
 export function recordingAt(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[], shown: Micros) {

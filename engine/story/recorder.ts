@@ -3,54 +3,59 @@
  * and client calls, come from the simulation state and the trace, because claims are checked against the replay.
  */
 import type { Micros } from "../base/units.ts";
-import type { EntryShown } from "../replica/events.ts";
-import { cellOf } from "../scenario/fold/logs.ts";
 import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import type { Delta, Flight, LogCell, MemberView } from "../trace/view.ts";
+import { newestConf } from "../trace/newest-conf.ts";
+import type { Delta, Flight, MemberView } from "../trace/view.ts";
 import type { TracedLog } from "../verify/raft-log.ts";
 import type { State } from "../verify/state.ts";
 import { CallsRecorder } from "./recorders/calls.ts";
 import { isCrowded } from "./recorders/program-sample.ts";
 import { ProgramsRecorder } from "./recorders/programs.ts";
+import { ServersRecorder } from "./recorders/servers.ts";
 import { StoreRecorder } from "./recorders/store.ts";
 import { appendIfChanged, type TrackWriter } from "./recorders/track-writer.ts";
-import type { ClusterSample, Replay, ReplayMessage, ServerSample } from "./replay.ts";
+import { type ClusterSample, LOG_COLUMNS_MAX, type Replay, type ReplayMessage, type TimeSpan } from "./replay.ts";
 
-interface ServerTracks {
-  readonly id: ProcessId;
-  readonly samples: TrackWriter<ServerSample>;
-  readonly log: TrackWriter<readonly LogCell[]>;
-  readonly timer: TrackWriter<Micros | null>;
-}
+/** In a user's own run, a message names this many of its entries. */
+const CARRIED_MAX = 3;
+/**
+ * In a user's own run, this many replication messages are recorded. The first half are recorded as they come, and the
+ * rest are spread over the run. A run with more is so long that it plays too fast for them to be drawn.
+ */
+const ROUTINE_MESSAGES_MAX = 8_000;
 
 export class ReplayRecorder {
   readonly #startsAt: Micros;
-  readonly #servers = new Map<ProcessId, ServerTracks>();
+  readonly #servers: ServersRecorder;
   readonly #programs: ProgramsRecorder;
   readonly #calls = new CallsRecorder();
-  readonly #store = new StoreRecorder();
+  readonly #store: StoreRecorder;
   readonly #messages = new Map<MessageId, ReplayMessage>();
   readonly #cluster: TrackWriter<ClusterSample> = [];
   readonly #cuts: TrackWriter<readonly string[]> = [];
   readonly #refusals: Replay["refusals"][number][] = [];
-  readonly #logVersions = new Map<ProcessId, number>();
-  /** Every recorded state of a log shares its cells with the others. */
-  readonly #cells = new WeakMap<EntryShown, LogCell>();
-  readonly #beginsAt: Micros;
+  readonly #own: TimeSpan | undefined;
+  #file: ProcessId | undefined;
+  #routineMessages = 0;
   #now: Micros = 0;
 
-  /** @param beginsAt the replay's first instant, on the story's clock. Earlier events are recorded at that instant. */
-  constructor(startsAt: Micros, beginsAt: Micros = 0) {
-    this.#beginsAt = beginsAt;
+  /**
+   * @param own for a user's own run, the span to record on the story's clock. Earlier events are recorded at its start.
+   *   Such a run can be of any length and has no claims to check, so only what the stage can show is recorded.
+   */
+  constructor(startsAt: Micros, own?: TimeSpan) {
+    this.#own = own;
     this.#startsAt = startsAt;
+    this.#servers = new ServersRecorder(startsAt, own === undefined ? Number.POSITIVE_INFINITY : LOG_COLUMNS_MAX);
     this.#programs = new ProgramsRecorder(startsAt);
+    this.#store = new StoreRecorder(own !== undefined);
   }
 
   /** Call this with every event, after `state` has seen it. */
   add(traced: TraceEvent, state: State): void {
-    const at = Math.max(this.#beginsAt, traced.at - this.#startsAt);
+    const at = Math.max(this.#own?.from ?? 0, traced.at - this.#startsAt);
     this.#calls.add(traced, at);
     this.#store.add(traced, at, state);
   }
@@ -59,12 +64,14 @@ export class ReplayRecorder {
     const { members = [], flights = [], notes = [], cuts = [] } = frame;
     const lab = frame.parts?.lab?.fields as LabView | undefined;
     this.#now = frame.at - this.#startsAt;
-    for (const member of members) this.#recordServer(member, isCrowded(lab) ? undefined : logs.get(member.id));
-    for (const flight of flights) if (this.#isShown(flight, lab)) this.#recordMessage(flight);
+    this.#file = lab?.resource?.id;
+    const shownLogs = isCrowded(lab) ? undefined : logs;
+    this.#servers.sample(this.#now, members, shownLogs);
+    for (const flight of flights) if (this.#isShown(flight, lab)) this.#recordMessage(flight, shownLogs);
     for (const { what, at, process: by, figures } of notes)
       if (at === frame.at && what === "vote-refused" && by !== null)
         this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
-    appendIfChanged(this.#cluster, this.#now, { leader, hasQuorum });
+    appendIfChanged(this.#cluster, this.#now, { leader, hasQuorum, ...unusualConf(members) });
     appendIfChanged(this.#cuts, this.#now, cuts);
     this.#programs.sample(frame, logs);
     if (lab === undefined) this.#store.sample(frame, this.#now);
@@ -72,7 +79,7 @@ export class ReplayRecorder {
 
   replay(): Omit<Replay, "endsAt" | "userActions" | "leftOut"> {
     return {
-      servers: [...this.#servers.values()],
+      servers: this.#servers.replay(),
       ...this.#programs.replay(),
       ...this.#calls.replay(this.#now),
       ...this.#store.replay(),
@@ -83,32 +90,6 @@ export class ReplayRecorder {
     };
   }
 
-  #recordServer(
-    { id, liveness, role, term, ballots, commit, value, timer }: MemberView,
-    log: TracedLog | undefined,
-  ): void {
-    const tracks = this.#servers.get(id) ?? { id, samples: [], log: [], timer: [] };
-    this.#servers.set(id, tracks);
-    const votes = Object.values(ballots ?? {}).filter((ballot) => ballot === "granted").length;
-    appendIfChanged(tracks.samples, this.#now, { liveness, role, term, votes, commit, value });
-    const version = log?.version ?? 0;
-    if (version !== this.#logVersions.get(id))
-      appendIfChanged(tracks.log, this.#now, log === undefined ? [] : this.#cellsOf(log));
-    this.#logVersions.set(id, version);
-    if (timer?.kind !== "election" || liveness !== "running") return appendIfChanged(tracks.timer, this.#now, null);
-    const setAt = timer.setAt - this.#startsAt;
-    if (setAt > (tracks.timer.at(-1)?.[0] ?? setAt - 1)) tracks.timer.push([setAt, timer.firesAt - timer.setAt]);
-  }
-
-  #cellsOf(log: TracedLog): LogCell[] {
-    const cells = log.entries().map((entry) => {
-      const cell = this.#cells.get(entry) ?? cellOf(entry);
-      this.#cells.set(entry, cell);
-      return cell;
-    });
-    return [...Array.from({ length: log.firstIndex - 1 }, () => IN_SNAPSHOT), ...cells];
-  }
-
   #isShown({ kind, from, to }: Flight, lab: LabView | undefined): boolean {
     if (isCrowded(lab) && kind !== "heartbeat" && !kind.includes("vote")) return false;
     if (kind === "request" || kind === "response")
@@ -116,28 +97,45 @@ export class ReplayRecorder {
     return kind !== "heartbeat-ok" && this.#servers.has(from) && this.#servers.has(to);
   }
 
-  #recordMessage({ id, kind, from, to, sentAt, arrivesAt, lost, entryCount, figures }: Flight): void {
+  #recordMessage(flight: Flight, logs: State["logs"] | undefined): void {
+    const { id, kind, from, to, sentAt, arrivesAt, lost } = flight;
     if (arrivesAt === null) return;
-    const first = Number(figures["prevIndex"]);
-    const log = kind === "append" ? this.#servers.get(from)?.log.at(-1)?.[1] : undefined;
-    const carries =
-      log
-        ?.slice(first, first + entryCount)
-        .map(({ label }) => label || "·")
-        .join(" ") ?? "";
-    const message = this.#messages.get(id) ?? {
-      kind,
-      from,
-      to,
-      at: sentAt - this.#startsAt,
-      ...(carries !== "" && { carries }),
-    };
+    let message = this.#messages.get(id);
+    if (message === undefined) {
+      if (!kind.includes("vote") && kind !== "snapshot" && !this.#isWithinBudget(flight)) return;
+      const carries = kind === "append" ? this.#labelsIn(flight, logs?.get(from)) : "";
+      message = { kind, from, to, at: sentAt - this.#startsAt, ...(carries !== "" && { carries }), duration: 0 };
+    }
     this.#messages.set(id, {
       ...message,
       duration: arrivesAt - this.#startsAt - message.at,
       ...(lost !== null && { lost: true }),
     });
   }
+
+  #isWithinBudget({ from, to }: Flight): boolean {
+    // The stage of a lock run needs every message to and from the file.
+    if (this.#own === undefined || from === this.#file || to === this.#file) return true;
+    const progress = Math.min(1, (this.#now - this.#own.from) / Math.max(1, this.#own.to - this.#own.from));
+    if (this.#routineMessages >= (ROUTINE_MESSAGES_MAX * (1 + progress)) / 2) return false;
+    this.#routineMessages += 1;
+    return true;
+  }
+
+  #labelsIn({ figures, entryCount }: Flight, log: TracedLog | undefined): string {
+    if (log === undefined) return "";
+    const named = this.#own === undefined ? entryCount : Math.min(entryCount, CARRIED_MAX);
+    const labels = Array.from({ length: named }, (_, i) => log.at(Number(figures["prevIndex"]) + 1 + i)?.label || "·");
+    return [...labels, ...(named < entryCount ? [`+${entryCount - named}`] : [])].join(" ");
+  }
 }
 
-const IN_SNAPSHOT: LogCell = { term: 0, kind: "no-op", label: "" };
+function unusualConf(members: readonly MemberView[]): Pick<ClusterSample, "conf"> {
+  const conf = newestConf(members);
+  if (conf === null) return {};
+  const isUsual =
+    conf.votersOutgoing.length + conf.learners.length === 0 &&
+    conf.voters.length === members.length &&
+    members.every(({ id }) => conf.voters.includes(id));
+  return isUsual ? {} : { conf };
+}

@@ -7,7 +7,7 @@ import type { Micros } from "../base/units.ts";
 import type { Command, CommandRefusal, ProcessId } from "../sim/command.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
 import type { ProcessLiveness } from "../trace/liveness.ts";
-import type { FlightKind, LogCell, MemberRole, WriteView } from "../trace/view.ts";
+import type { ConfView, FlightKind, LogCell, MemberRole, WriteView } from "../trace/view.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import type { State } from "../verify/state.ts";
 import type { LabReplay, ProgramReplay } from "./lab-replay.ts";
@@ -15,6 +15,9 @@ import type { StoreReplay } from "./store-replay.ts";
 import type { TimeSpan, Track } from "./track.ts";
 
 export * from "./track.ts";
+
+/** The stage shows this many entries of a log, and the replay of a user's own run has no more. */
+export const LOG_COLUMNS_MAX = 6;
 
 export interface ServerSample {
   readonly liveness: ProcessLiveness;
@@ -25,13 +28,21 @@ export interface ServerSample {
   readonly commit: number;
   /** The value of the server's state machine. */
   readonly value: string | null;
+  /** The server has not been added yet, or has been removed. `serversAt` leaves it out. */
+  readonly isAbsent?: true;
+}
+
+/** The end of a log. Earlier entries are in a snapshot or, in a user's own run, were too old to be recorded. */
+export interface LogTail {
+  /** The index of the first cell. */
+  readonly first: number;
+  readonly cells: readonly LogCell[];
 }
 
 export interface ServerReplay {
   readonly id: ProcessId;
   readonly samples: Track<ServerSample>;
-  /** The log from index 1. Entries that exist only in a snapshot have term 0. */
-  readonly log: Track<readonly LogCell[]>;
+  readonly log: Track<LogTail>;
   /** One item per reset of the election timer, with the timeout. The timeout is null while no timer runs. */
   readonly timer: readonly (readonly [setAt: Micros, span: Micros | null])[];
 }
@@ -74,7 +85,10 @@ export interface RecordedAction {
 }
 
 /** Copied from the simulation state, so that stories and scenarios share one definition of both. */
-export type ClusterSample = Pick<State, "leader" | "hasQuorum">;
+export type ClusterSample = Pick<State, "leader" | "hasQuorum"> & {
+  /** Omitted while exactly the present servers are the voters. */
+  readonly conf?: ConfView;
+};
 
 export interface Replay {
   readonly endsAt: Micros;

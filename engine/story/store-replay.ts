@@ -1,10 +1,24 @@
 /** The part of a replay that holds etcd's key-value store and the etcdctl console. */
 import type { Micros } from "../base/units.ts";
-import type { ConsoleLine, Delivered, KeyChange, LeaseView, RequestStep } from "../systems/etcd/view.ts";
+import type { ConsoleLine, Delivered, KeyChange, LeaseView, RequestStep, WatchView } from "../systems/etcd/view.ts";
 
 type Timed<Value> = readonly (Value & { readonly at: Micros })[];
 
-interface StoreChange extends Pick<KeyChange, "type" | "revision" | "value" | "lease"> {
+interface Owned {
+  /** In a user's own run: neither the console nor a real client caused it. */
+  readonly isBackground?: true;
+}
+
+interface StoreLine extends Pick<ConsoleLine, "stream" | "text"> {
+  /** On the request of a real client: that client's name. */
+  readonly client?: string;
+}
+
+interface StoreWatch extends Owned, Pick<WatchView, "id" | "target" | "firstRevision"> {
+  readonly isCancelled: boolean;
+}
+
+interface StoreChange extends Owned, Pick<KeyChange, "type" | "revision" | "value" | "lease"> {
   readonly key: string;
   /** The complete texts, where `key` or `value` is shortened for display. */
   readonly full?: { readonly key: string; readonly value: string };
@@ -12,13 +26,15 @@ interface StoreChange extends Pick<KeyChange, "type" | "revision" | "value" | "l
 
 /** Each list is in order of time. */
 export interface StoreReplay {
-  readonly lines: Timed<Pick<ConsoleLine, "stream" | "text">>;
+  readonly lines: Timed<StoreLine>;
   readonly changes: Timed<StoreChange>;
   readonly compactions: Timed<{ readonly revision: number }>;
   /** One item each time a lease is granted, renewed or ended. `left` is null while no leader is counting it down. */
-  readonly leases: Timed<Pick<LeaseView, "id" | "ttl" | "state" | "by"> & { readonly left: Micros | null }>;
+  readonly leases: Timed<Owned & Pick<LeaseView, "id" | "ttl" | "state" | "by"> & { readonly left: Micros | null }>;
   /** The stages that the run's first request passed through. */
   readonly way: Timed<Pick<RequestStep, "stage" | "process">>;
   /** The events delivered to watchers. */
-  readonly delivered: Timed<Pick<Delivered, "key" | "revision">>;
+  readonly delivered: Timed<Pick<Delivered, "key" | "revision"> & { readonly watch?: string }>;
+  /** In a user's own run: one item each time a watch is created or cancelled. */
+  readonly watches: Timed<StoreWatch>;
 }

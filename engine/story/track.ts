@@ -5,7 +5,13 @@ import type { Micros } from "../base/units.ts";
 export type Track<Value> = readonly (readonly [from: Micros, value: Value])[];
 
 export function entryAt<Value>(track: Track<Value>, at: Micros): Track<Value>[number] {
-  return (track.findLast(([from]) => from <= at) ?? track[0]) as Track<Value>[number];
+  let [low, high] = [0, track.length];
+  while (high - low > 1) {
+    const middle = (low + high) >> 1;
+    if ((track[middle]?.[0] ?? at) <= at) low = middle;
+    else high = middle;
+  }
+  return track[low] as Track<Value>[number];
 }
 
 export function valueAt<Value>(track: Track<Value>, at: Micros): Value {

@@ -133,7 +133,8 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
     const entry = queueChanges.find((one) => one.who === who && one.what === what);
     return (
       entry !== undefined &&
-      servers.filter(({ log }) => valueAt(log, at)[entry.index - 1]?.term === entry.term).length >= count
+      servers.filter(({ log }) => valueAt(log, at).cells[entry.index - valueAt(log, at).first]?.term === entry.term)
+        .length >= count
     );
   },
 };

@@ -1,8 +1,8 @@
 /** Facts about Raft servers and their logs. */
 import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
-import type { FlightKind, LogCell, MemberRole } from "../../trace/view.ts";
-import { type RegisterCall, type Replay, type ServerSample, valueAt } from "../replay.ts";
+import type { ConfView, FlightKind, LogCell, MemberRole } from "../../trace/view.ts";
+import { type LogTail, type RegisterCall, type Replay, type ServerSample, valueAt } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";
 import { hostsAt } from "./programs.ts";
 
@@ -48,7 +48,7 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
   majority: (_, replay, at) =>
     // Servers that do not run Raft have no voter configuration.
     hostsAt(replay, at).length > 0
-      ? serversAt(replay, at).some((server) => reachableFrom(server, replay, at).length >= majorityOf(replay))
+      ? serversAt(replay, at).some((server) => reachableFrom(server, replay, at).length >= majorityOf(replay, at))
       : valueAt(replay.cluster, at).hasQuorum,
   "leader-stopped"(_, replay, at) {
     const [, { leader = null } = {}] =
@@ -56,10 +56,10 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
     const server = serversAt(replay, at).find(({ id }) => id === leader);
     if (server === undefined) return false;
     const cuts = valueAt(replay.cuts, at);
-    const linked = replay.servers.filter(({ id }) =>
+    const linked = serversAt(replay, at).filter(({ id }) =>
       [linkKey({ from: server.id, to: id }), linkKey({ from: id, to: server.id })].every((key) => !cuts.includes(key)),
     );
-    return server.liveness !== "running" || linked.length < majorityOf(replay);
+    return server.liveness !== "running" || linked.length < majorityOf(replay, at);
   },
   connected: (_, { cuts }, at) => valueAt(cuts, at).length === 0,
   "same-logs": (_, { servers }, at) => new Set(servers.map(({ log }) => JSON.stringify(valueAt(log, at)))).size === 1,
@@ -105,9 +105,7 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
     refusals.some((one) => one.at <= at && one.by === who && one.rule === rule),
   committed: (fact, replay, at) =>
     matchingServers(fact, replay, at).some((server) =>
-      logOf(server, replay, at)
-        .slice(0, server.commit)
-        .some(({ label }) => label === fact.entry),
+      committedBy(server, replay, at).cells.some(({ label }) => label === fact.entry),
     ),
   applied: (fact, replay, at) => matchingServers(fact, replay, at).some(({ value }) => value === fact.entry),
   acknowledged({ who, entry, count }, { servers, messages }, at) {
@@ -117,14 +115,17 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
     );
     const known = servers.filter(({ id, log }) => {
       const reportedAt = id === who ? at : acks.findLast(({ from }) => from === id)?.at;
-      return reportedAt !== undefined && valueAt(log, reportedAt).some(({ label }) => label === entry);
+      return reportedAt !== undefined && valueAt(log, reportedAt).cells.some(({ label }) => label === entry);
     });
     return known.length === count;
   },
   copies({ count, entry, ...where }, { servers }, at) {
-    const isMatch = ({ label, term }: LogCell, i: number): boolean =>
-      label === entry && term === (where.term ?? term) && i + 1 === (where.index ?? i + 1);
-    return servers.filter(({ log }) => valueAt(log, at).some(isMatch)).length === count;
+    const hasCopy = ({ first, cells }: LogTail): boolean =>
+      cells.some(
+        ({ label, term }, i) =>
+          label === entry && term === (where.term ?? term) && first + i === (where.index ?? first + i),
+      );
+    return servers.filter(({ log }) => hasCopy(valueAt(log, at))).length === count;
   },
 };
 
@@ -148,23 +149,45 @@ function matchingServers(
   return serversAt(replay, at).filter(({ id, term }) => id === (fact.who ?? id) && term === (fact.term ?? term));
 }
 
-export function logOf({ place }: ServerSnapshot, { servers }: Replay, at: Micros): readonly LogCell[] {
-  const log = servers[place]?.log;
-  return log === undefined ? [] : valueAt(log, at);
+export function logOf({ place }: ServerSnapshot, { servers }: Replay, at: Micros): LogTail {
+  return valueAt((servers[place] as Replay["servers"][number]).log, at);
+}
+
+export function cellAt({ first, cells }: LogTail, index: number): LogCell | undefined {
+  return cells[index - first];
+}
+
+function committedBy(server: ServerSnapshot, replay: Replay, at: Micros): LogTail {
+  const { first, cells } = logOf(server, replay, at);
+  return { first, cells: cells.filter((_, i) => first + i <= server.commit) };
 }
 
 export type ServerSnapshot = ServerSample & { readonly id: ProcessId; readonly place: number };
 
+/** `place` is the index in `replay.servers`, which also has the servers that are absent at this time. */
 export function serversAt(replay: Replay, at: Micros): ServerSnapshot[] {
-  return replay.servers.map(({ id, samples }, place) => ({ ...valueAt(samples, at), id, place }));
+  return replay.servers
+    .map(({ id, samples }, place) => ({ ...valueAt(samples, at), id, place }))
+    .filter(({ isAbsent }) => !isAbsent);
 }
 
 export function isCampaigning({ role, liveness }: ServerSample): boolean {
   return liveness === "running" && (role === "candidate" || role === "pre-candidate");
 }
 
-export function majorityOf({ servers }: Replay): number {
-  return Math.floor(servers.length / 2) + 1;
+export function confAt(replay: Replay, at: Micros): ConfView {
+  return (
+    valueAt(replay.cluster, at).conf ?? {
+      voters: serversAt(replay, at).map(({ id }) => id),
+      votersOutgoing: [],
+      learners: [],
+      learnersNext: [],
+    }
+  );
+}
+
+export function majorityOf(replay: Replay, at: Micros): number {
+  return Math.floor(confAt(replay, at).voters.length / 2) + 1;
 }
 
 /** The running servers that can receive this server's messages, itself included. */
@@ -198,14 +221,15 @@ export function isStale({ does, value, outcome, from, to }: RegisterCall, replay
 /** The servers grouped by network partition. A fully connected cluster is one group. */
 export function partitionsOf(replay: Replay, at: Micros): ServerSnapshot[][] {
   const cuts = valueAt(replay.cuts, at);
+  const isOpen = (from: ProcessId, to: ProcessId): boolean => !cuts.includes(linkKey({ from, to }));
   return serversAt(replay, at).reduce<ServerSnapshot[][]>((sides, server) => {
-    const joined = sides.filter((side) => side.some(({ id }) => !cuts.includes(linkKey({ from: id, to: server.id }))));
+    const joined = sides.filter((side) => side.some(({ id }) => isOpen(id, server.id) || isOpen(server.id, id)));
     return [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), server]];
   }, []);
 }
 
 /** Whether two servers have committed different entries at the same log index. */
 export function commitsDiffer(replay: Replay, at: Micros): boolean {
-  const logs = serversAt(replay, at).map((server) => logOf(server, replay, at).slice(0, server.commit));
-  return logs.some((a) => logs.some((b) => a.some(({ term }, i) => term > 0 && term < (b[i]?.term ?? 0))));
+  const logs = serversAt(replay, at).map((server) => committedBy(server, replay, at));
+  return logs.some((a) => logs.some((b) => a.cells.some(({ term }, i) => term < (cellAt(b, a.first + i)?.term ?? 0))));
 }

@@ -1,5 +1,5 @@
 /**
- * Records etcd's store, in a run that has a console. Keys come from the simulation state, and console output and watch
+ * Records etcd's store, in a story that has a console and in any etcd run of a user. Keys come from the simulation state, and console output and watch
  * events from the trace, because the view drops and shortens all three.
  */
 import type { Micros } from "../../base/units.ts";
@@ -8,68 +8,115 @@ import { leaseHex, NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { MvccChange } from "../../systems/etcd/core/mvcc/history.ts";
 import { ConsoleScreen, emptyConsole } from "../../systems/etcd/fold/screen.ts";
 import { keyText, shortText, textOf } from "../../systems/etcd/key-text.ts";
-import { VALUE_SHOWN } from "../../systems/etcd/view.ts";
+import { type ProgramView, VALUE_SHOWN } from "../../systems/etcd/view.ts";
 import type { Delta } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
 import type { Replay } from "../replay.ts";
 import type { StoreReplay } from "../store-replay.ts";
+import { type ClientLine, UserRequests } from "./user-requests.ts";
 
-type Lists = { [Name in keyof StoreReplay]: StoreReplay[Name][number][] };
+type Lists = { [Name in Exclude<keyof StoreReplay, "lines">]: StoreReplay[Name][number][] };
 
 const UNLIMITED = { lines: Number.POSITIVE_INFINITY, lineLength: Number.POSITIVE_INFINITY };
+/** For each write to the console in a user's own run. */
+const LIMITED = { lines: 100, lineLength: 400 };
+const BACKGROUND = { isBackground: true } as const;
 
 export class StoreRecorder {
-  readonly #lists: Lists = { lines: [], changes: [], compactions: [], leases: [], way: [], delivered: [] };
+  readonly #lists: Lists = { changes: [], compactions: [], leases: [], way: [], delivered: [], watches: [] };
+  /** The console's lines have their numbers as keys, and the lines of real clients have negative ones. */
+  readonly #lines = new Map<number, StoreReplay["lines"][number]>();
   readonly #seen = new Set<string>();
+  /** Null in a built-in story. */
+  readonly #user: UserRequests | null;
+  readonly #clientNames = new Map<string, string>();
   #screen: ConsoleScreen | null = null;
   #recorded: readonly MvccChange[] = [];
   #firstRequest: string | undefined;
+  #hasStore = false;
+
+  constructor(isOwnRun: boolean) {
+    this.#user = isOwnRun ? new UserRequests() : null;
+  }
 
   /** @param at the event's time on the story's clock */
   add(traced: TraceEvent, at: Micros, { latestChanges }: State): void {
     const { event } = traced;
-    if (latestChanges !== this.#recorded)
-      for (const change of latestChanges) this.#lists.changes.push(changeOf(change, at));
+    const user = this.#user;
+    if (latestChanges !== this.#recorded) {
+      const isUsers = user === null || (event.type === "etcd-applied" && user.isUserEntry(event.key));
+      for (const change of latestChanges)
+        this.#lists.changes.push({ ...changeOf(change, at, user === null), ...(!isUsers && BACKGROUND) });
+    }
     this.#recorded = latestChanges;
     if (event.type === "etcd-watch-told")
-      for (const { key, revision } of event.events)
-        this.#recordOnce("delivered", [event.watch, key, revision], { at, key: keyText(key), revision });
-    if (event.type === "command" && event.command.type === "console")
-      this.#screen ??= new ConsoleScreen(emptyConsole(event.command.client), UNLIMITED);
-    this.#screen?.add(traced);
-    const view = this.#screen?.takeChange() ?? null;
-    if (view === null) return;
-    for (const { n, stream, text } of view.lines) {
-      const line = { at, stream, text: text.trimEnd() };
-      if (this.#lists.lines[n]?.text !== line.text) this.#lists.lines[n] = line;
-    }
-    // Later output can continue only the last line.
-    this.#screen = new ConsoleScreen({ ...view, lines: view.lines.slice(-1) }, UNLIMITED);
+      for (const { key, revision } of event.events) {
+        const item = { at, key: keyText(key), revision, ...(user && { watch: event.watch }) };
+        this.#recordOnce("delivered", [event.watch, key, revision], item);
+      }
+    this.#addClientLine(user?.add(traced), at);
+    this.#addConsoleLines(traced, at);
   }
 
   /** @param at the frame's time on the story's clock */
   sample(frame: Delta, at: Micros): void {
     const { fields, tables = {} } = frame.parts?.etcd ?? {};
-    if (fields?.console === undefined || fields.console === null) return;
+    const user = this.#user;
+    if (fields === undefined || (user === null && !fields.console)) return;
+    this.#hasStore = user !== null || this.#lines.size > 0;
     const { compactRevision = -1 } = fields;
     if (compactRevision > 0) this.#recordOnce("compactions", [compactRevision], { at, revision: compactRevision });
-    for (const { id, ttl, state, by, expiresAt, renewedAt } of tables.leases?.changed ?? []) {
+    for (const { id, ttl, state, by, expiresAt, renewedAt, grantedTo } of tables.leases?.changed ?? []) {
       const left = expiresAt === null ? null : expiresAt - frame.at;
-      this.#recordOnce("leases", [id, state, expiresAt, renewedAt], { at, id, ttl, state, by, left });
+      const item = { at, id, ttl, state, by, left, ...(user?.isUser(grantedTo) === false && BACKGROUND) };
+      this.#recordOnce("leases", [id, state, expiresAt, renewedAt], item);
     }
     const requests = tables.requests?.changed ?? [];
     // The view drops its oldest requests, so its first row does not stay the run's first request.
     this.#firstRequest ??= requests[0]?.id;
     for (const { stage, process } of requests.find(({ id }) => id === this.#firstRequest)?.steps ?? [])
       this.#recordOnce("way", [stage, process], { at, stage, process });
+    if (user === null) return;
+    const { programs } = tables as { readonly programs?: { readonly changed: readonly ProgramView[] } };
+    for (const { id, name } of programs?.changed ?? []) this.#clientNames.set(id, name);
+    for (const watch of tables.watches?.changed ?? []) {
+      const { id, target, firstRevision, client } = watch;
+      const isCancelled = watch.state === "cancelled";
+      const item = { at, id, target, firstRevision, isCancelled, ...(!user.isUser(client) && BACKGROUND) };
+      this.#recordOnce("watches", [id, isCancelled], item);
+      this.#addClientLine(user.addWatch(watch), at);
+    }
   }
 
   replay(): Pick<Replay, "store"> {
-    return this.#lists.lines.length === 0 ? {} : { store: this.#lists };
+    const lines = Array.from(this.#lines.values(), (line) =>
+      line.client === undefined ? line : { ...line, client: this.#clientNames.get(line.client) ?? line.client },
+    );
+    return this.#hasStore ? { store: { lines, ...this.#lists } } : {};
+  }
+
+  #addClientLine(line: ClientLine | null | undefined, at: Micros): void {
+    if (line) this.#lines.set(-1 - this.#lines.size, { at, ...line });
+  }
+
+  #addConsoleLines(traced: TraceEvent, at: Micros): void {
+    const { event } = traced;
+    const limits = this.#user === null ? UNLIMITED : LIMITED;
+    if (event.type === "command" && event.command.type === "console")
+      this.#screen ??= new ConsoleScreen(emptyConsole(event.command.client), limits);
+    this.#screen?.add(traced);
+    const view = this.#screen?.takeChange() ?? null;
+    if (view === null) return;
+    for (const { n, stream, text } of view.lines) {
+      const line = { at, stream, text: text.trimEnd() };
+      if (this.#lines.get(n)?.text !== line.text) this.#lines.set(n, line);
+    }
+    // Later output can continue only the last line.
+    this.#screen = new ConsoleScreen({ ...view, lines: view.lines.slice(-1) }, limits);
   }
 
   /** Appends an item, unless one with the same identity has been recorded. */
-  #recordOnce<Name extends keyof StoreReplay>(
+  #recordOnce<Name extends keyof Lists>(
     name: Name,
     identity: readonly unknown[],
     item: StoreReplay[Name][number],
@@ -80,10 +127,11 @@ export class StoreRecorder {
   }
 }
 
-function changeOf({ main, tombstone, kv }: MvccChange, at: Micros): StoreReplay["changes"][number] {
+/** @param isClaimed whether a script's claims may need the complete key and value */
+function changeOf({ main, tombstone, kv }: MvccChange, at: Micros, isClaimed: boolean): StoreReplay["changes"][number] {
   const bytes = tombstone ? "" : kv.value;
   const [key, value] = [keyText(kv.key), shortText(bytes, VALUE_SHOWN)];
-  const full = { key: textOf(kv.key), value: textOf(bytes) };
+  const full = isClaimed ? { key: textOf(kv.key), value: textOf(bytes) } : { key, value };
   return {
     at,
     key,

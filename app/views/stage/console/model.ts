@@ -1,8 +1,13 @@
 /** The view model of a terminal's transcript. */
 import type { ConsoleLine } from "../../../../engine/index.ts";
 
+interface TranscriptLine extends Pick<ConsoleLine, "n" | "stream" | "text"> {
+  /** Replaces the transcript's prompt. */
+  readonly prompt?: string | undefined;
+}
+
 export interface TranscriptModel {
-  readonly lines: readonly Pick<ConsoleLine, "n" | "stream" | "text">[];
+  readonly lines: readonly TranscriptLine[];
   /** The lines from this number on are highlighted. Default: those of the last command. */
   readonly highlightFrom?: number | undefined;
   /** A command is waiting for its response. */

@@ -30,8 +30,8 @@ export function Transcript({ model: { lines, highlightFrom, isBusy, prompt = "$ 
       tabIndex={0}
     >
       <div data-busy={isBusy ? "" : undefined}>
-        {lines.map(({ n, stream, text }) => (
-          <Line key={n} {...{ stream, text, prompt }} isLatest={n >= from} />
+        {lines.map(({ n, stream, text, prompt: own = prompt }) => (
+          <Line key={n} {...{ stream, text }} prompt={own} isLatest={n >= from} />
         ))}
       </div>
     </div>

@@ -78,7 +78,9 @@ function Row({ model, row, cursor, onPoint }: Props & { readonly row: LogRow }) 
       {before === 0 ? null : (
         <td className={css["cell"]} data-is="gone" {...span(before)} {...pointing(model.first + before - 1)}>
           <div>
-            <span>{row.hasSnapshot ? messages.snapshot : "…"}</span>
+            <span title={row.hasSnapshot ? messages.snapshot : undefined}>
+              {row.hasSnapshot ? messages.snapshot : "…"}
+            </span>
           </div>
         </td>
       )}
@@ -99,7 +101,7 @@ function Row({ model, row, cursor, onPoint }: Props & { readonly row: LogRow }) 
                 {term}
               </small>
             ) : null}{" "}
-            <b>{kind === "no-op" ? <span>{messages.noOp}</span> : label}</b>
+            <b title={label === "" ? undefined : label}>{kind === "no-op" ? <span>{messages.noOp}</span> : label}</b>
           </div>
           {isCommitted ? null : <span className="sr-only">{messages.uncommitted}</span>}
         </td>
@@ -116,7 +118,14 @@ function Row({ model, row, cursor, onPoint }: Props & { readonly row: LogRow }) 
         </td>
       ) : (
         fields.map(({ text, isViolation }, i) => (
-          <td key={i} className={css["field"]} data-field="" data-violation={flag(isViolation)} {...pointing(null)}>
+          <td
+            key={i}
+            className={css["field"]}
+            data-field=""
+            title={text}
+            data-violation={flag(isViolation)}
+            {...pointing(null)}
+          >
             {text}
           </td>
         ))

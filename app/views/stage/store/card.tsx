@@ -12,7 +12,7 @@ export function SideCard({ card, onCard }: { readonly card: CardModel; readonly 
         <b title={name}>{name}</b> {fault === null ? <small>{aside}</small> : <em>{fault}</em>}
       </span>{" "}
       <span className={css["status"]}>
-        <span>{status}</span>
+        <span title={tooltip ?? status}>{status}</span>
         {remark === undefined ? null : <small> · {remark}</small>}
       </span>{" "}
       {warning === undefined ? null : <span className={css["warning"]}>{warning}</span>}

@@ -33,7 +33,7 @@ export function KeyTable({ model, onKey, onCard }: StoreActions & { readonly mod
               <tr key={key.id} data-key={key.id} data-state={key.changes.at(-1)?.type ?? "future"}>
                 <th scope="row">
                   {onKey === undefined ? (
-                    <span className={css["name"]}>
+                    <span className={css["name"]} title={key.id}>
                       <code>{key.id}</code>
                     </span>
                   ) : (

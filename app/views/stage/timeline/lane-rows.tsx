@@ -9,9 +9,9 @@ import css from "./lanes.module.css";
 export function LaneRows({ lanes, axis }: { readonly lanes: readonly TimelineLane[]; readonly axis: TimeAxis }) {
   return (
     <div className={css["lanes"]} aria-hidden>
-      {lanes.map(({ name, bands, main, thin }) => (
+      {lanes.map(({ name, bands, main, thin }, i) => (
         <div
-          key={name}
+          key={i}
           className={css["lane"]}
           data-main={main ? "" : undefined}
           data-thin={thin === true ? "" : undefined}

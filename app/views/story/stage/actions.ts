@@ -62,7 +62,7 @@ function crashButton(strings: StoryText, replay: Replay, at: Micros): Fault {
   if (primary !== null) return [strings.lab.crashPrimary, { type: "crash", process: primary }];
   const running = serversAt(replay, at).filter(({ liveness }) => liveness === "running");
   const any = running[0] && toggleCommand(running[0]);
-  if (any !== undefined && running.length < replay.servers.length) return [strings.crashMore, any];
+  if (any !== undefined && running.length < serversAt(replay, at).length) return [strings.crashMore, any];
   return hostsAt(replay, at).length > 0 ? [strings.lab.crashServer, any] : [strings.crashLeader, null];
 }
 

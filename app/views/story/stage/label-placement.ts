@@ -4,26 +4,10 @@
  */
 import type { ReplayMessage } from "../../../../engine/replay.ts";
 import type { Point } from "../../stage/cluster/ring.ts";
+import { isInside, type LabelRequest, movesFor, type Shape, touches } from "./label-geometry.ts";
 import type { Ring } from "./ring.ts";
 
-/** A rounded rectangle in the window's pixels. A circle has no width or height, only a radius. */
-interface Shape extends Point {
-  readonly halfWidth: number;
-  readonly halfHeight: number;
-  readonly radius: number;
-}
-
-interface Request {
-  readonly point: Point;
-  readonly message: ReplayMessage;
-  readonly ring: Ring;
-}
-
-/** The places are fixed, so a label that waits for its message to leave a server stands still. */
-const PLACES = Array.from({ length: 41 }, (_, i) => i / 40);
-const GAP = 1;
-
-const requests = new Map<HTMLElement, Request>();
+const requests = new Map<HTMLElement, LabelRequest>();
 
 /**
  * The labels of one frame are placed together, so the page is measured only once.
@@ -67,18 +51,6 @@ function placeAll(): void {
   requests.clear();
 }
 
-/**
- * The offsets from a label's default place, nearest first: above the link, below it, or else on it.
- *
- * @param lift the default place's height above the message
- */
-function movesFor({ point, message, ring }: Request, lift: number): Point[] {
-  const along = [point, ...PLACES.flatMap((progress) => ring.between(message.from, message.to, progress) ?? [])]
-    .map(({ x, y }) => ({ x: x - point.x, y: y - point.y }))
-    .sort((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y));
-  return [0, 2 * lift, lift].flatMap((drop) => along.map(({ x, y }) => ({ x, y: y + drop })));
-}
-
 function obstaclesIn(stage: Element): Shape[] {
   return [...stage.querySelectorAll("*")].flatMap((element) => {
     const isCircle = element instanceof SVGCircleElement;
@@ -92,17 +64,4 @@ function obstaclesIn(stage: Element): Shape[] {
 function shapeOf(element: Element): Shape {
   const { x, y, width, height } = element.getBoundingClientRect();
   return { x: x + width / 2, y: y + height / 2, halfWidth: width / 2, halfHeight: height / 2, radius: 0 };
-}
-
-function touches(a: Shape, b: Shape): boolean {
-  const gapX = Math.max(0, Math.abs(a.x - b.x) - a.halfWidth - b.halfWidth);
-  const gapY = Math.max(0, Math.abs(a.y - b.y) - a.halfHeight - b.halfHeight);
-  return Math.hypot(gapX, gapY) < a.radius + b.radius + GAP;
-}
-
-function isInside(a: Shape, bounds: Shape): boolean {
-  return (
-    Math.abs(a.x - bounds.x) + a.halfWidth <= bounds.halfWidth &&
-    Math.abs(a.y - bounds.y) + a.halfHeight <= bounds.halfHeight
-  );
 }

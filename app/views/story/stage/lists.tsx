@@ -1,6 +1,6 @@
 /** A table of the lock's log entries, and which servers have a copy of each. */
 import { clientName, isDown } from "../../../../engine/index.ts";
-import { serversAt, valueAt } from "../../../../engine/replay.ts";
+import { cellAt, serversAt, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../messages.ts";
 import { holderNames, stringsFor } from "./card-text.ts";
@@ -17,7 +17,10 @@ export function LockQueueTable() {
   const rows = replay.queueChanges
     .map((entry) => ({
       ...entry,
-      copies: replay.servers.map(({ log }) => valueAt(log, at)[entry.index - 1]?.term === entry.term),
+      copies: replay.servers.map(({ log }) => {
+        const tail = valueAt(log, at);
+        return cellAt(tail, entry.index)?.term === entry.term || (entry.at <= at && entry.index < tail.first);
+      }),
     }))
     .filter(({ copies }) => copies.includes(true))
     .slice(-ROWS_MAX);

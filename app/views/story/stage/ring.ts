@@ -16,26 +16,45 @@ const RADIUS_MIN = 22;
 const ASPECT_MAX = 1.7;
 const FLAT = 110;
 
+/** The share of a large ring's smaller side that a server's radius takes. */
+const shareOf = (count: number): number => (count > 5 ? 0.11 - (count - 6) * 0.006 : count > 3 ? 0.135 : 0.175);
+
 export function ringOf(ids: readonly string[], { width, height }: Size, large: boolean): Ring {
+  const count = ids.length;
   const isRow = height < 4 * RADIUS_MIN;
-  const radius = Math.max(RADIUS_MIN, Math.min(width, height) * (large ? (ids.length > 3 ? 0.135 : 0.175) : 0.21));
-  const points =
-    isRow && !(large && ids.length === 3)
-      ? normalize([...ids.keys()]).map((x) => ({ x, y: 0 }))
-      : ringPoints(ids.length);
+  const share = large ? shareOf(count) : count > 3 ? 0 : 0.21;
+  const radius = Math.max(RADIUS_MIN, Math.min(width, height) * share);
   const tall = height - 2 * radius;
-  const wide = Math.min(width - 2 * radius, isRow || (large && tall < FLAT) ? width : tall * ASPECT_MAX);
-  const placeOf = (id: string): Point => {
-    const point = points[ids.indexOf(id)];
-    if (point === undefined) return { x: width + 1.5 * radius, y: 0 };
-    return { x: width / 2 + point.x * wide, y: height / 2 + (isRow ? 0 : point.y) * tall };
-  };
+  const spread = (points: readonly Point[], wide: number): Point[] =>
+    points.map(({ x, y }) => ({ x: width / 2 + x * wide, y: height / 2 + (isRow ? 0 : y) * tall }));
+  const full = width - 2 * radius;
+  const ring = spread(
+    isRow && !(large && count === 3) ? inRows(count, count) : ringPoints(count),
+    isRow || (large && tall < FLAT) ? full : Math.min(full, tall * ASPECT_MAX),
+  );
+  const isTight =
+    count > (large ? 5 : 3) &&
+    ring.some((a, i) => ring.some((b, j) => i < j && Math.hypot(a.x - b.x, a.y - b.y) < 2 * radius));
+  const points = isTight && !isRow ? spread(inRows(count, Math.ceil(count / 2)), full) : ring;
+  const fitting = isTight && isRow ? width / count / 2 : radius;
+  const places = isTight && isRow ? spread(inRows(count, count), width - 2 * fitting) : points;
+  return ringAt(new Map(ids.map((id, i) => [id, places[i]])), fitting, { width, height });
+}
+
+/** One or two rows, clockwise from the top left. */
+function inRows(count: number, columns: number): Point[] {
+  const xs = normalize([...Array(columns).keys()]);
+  return [...xs.map((x) => ({ x, y: -0.5 })), ...xs.map((x) => ({ x: -x, y: 0.5 }))].slice(0, count);
+}
+
+export function ringAt(places: ReadonlyMap<string, Point | undefined>, radius: number, { width, height }: Size): Ring {
+  const placeOf = (id: string): Point => places.get(id) ?? { x: width + 1.5 * radius, y: 0 };
   return {
     radius,
     middle: height * 0.6,
     placeOf,
     between(from, to, way) {
-      if (!ids.includes(from) && !ids.includes(to)) return null;
+      if (!places.has(from) && !places.has(to)) return null;
       const [a, b] = [placeOf(from), placeOf(to)];
       const angle = Math.atan2(b.y - a.y, b.x - a.x);
       const far = radius + way * (Math.hypot(b.x - a.x, b.y - a.y) - 2 * radius);

@@ -3,6 +3,7 @@ import { isDown, linkKey, type Micros } from "../../../../engine/index.ts";
 import {
   activeLeader,
   clampedRatio,
+  confAt,
   entryAt,
   type Replay,
   type ReplayMessage,
@@ -11,6 +12,7 @@ import {
   type TimeScale,
   valueAt,
 } from "../../../../engine/replay.ts";
+import { shorten } from "../../../shared/shorten.ts";
 import { memberLook, type MemberModel } from "../../stage/cluster/model.ts";
 import type { EN } from "../en.ts";
 
@@ -31,15 +33,23 @@ export function isVisible(span: number, { timeScale, playbackTime }: ReplayFrame
 
 export function visibleMessages(moment: ReplayFrame): ReplayMessage[] {
   const { replay, at } = moment;
+  const isAbsent = (id: string): boolean =>
+    replay.servers.some((server) => server.id === id && valueAt(server.samples, at).isAbsent);
   return replay.messages.filter(
-    (sent) => sent.at <= at && at < sent.at + sent.duration / (sent.lost ? 2 : 1) && isVisible(sent.duration, moment),
+    (sent) =>
+      sent.at <= at &&
+      at < sent.at + sent.duration / (sent.lost ? 2 : 1) &&
+      isVisible(sent.duration, moment) &&
+      ![sent.from, sent.to].some(isAbsent),
   );
 }
+
+const ENTRY_LENGTH_MAX = 20;
 
 /** The label of the entry in a message. Lock entries get a symbol, because the table beside them explains them. */
 export function entryIn({ carries }: ReplayMessage, { programs, store }: Replay): string | undefined {
   if (carries === undefined) return undefined;
-  return programs.length > 0 ? "≡" : store === undefined ? carries : carries.split(" ")[0];
+  return programs.length > 0 ? "≡" : store === undefined ? shorten(carries, ENTRY_LENGTH_MAX) : carries.split(" ")[0];
 }
 
 export function linkBetween(
@@ -58,7 +68,7 @@ export function memberModel(server: ServerSnapshot, { replay, at }: ReplayFrame,
   const state = liveness === "running" ? server.role : liveness;
   const look = memberLook(server.role, liveness, activeLeader(replay, at)?.id === id);
   const [role, term] = [strings.roles[state], strings.term(server.term)];
-  const tally = state === "candidate" && votes > 0 ? strings.votes(votes, replay.servers.length) : null;
+  const tally = state === "candidate" && votes > 0 ? strings.votes(votes, confAt(replay, at).voters.length) : null;
   return {
     id,
     look,

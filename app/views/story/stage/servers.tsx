@@ -21,14 +21,8 @@ export function Servers({ open }: { readonly open: boolean }) {
   const moment = useReplayFrame();
   const { replay, at } = moment;
   const servers = serversAt(replay, at);
-  const ring =
-    size === null
-      ? null
-      : ringOf(
-          servers.map(({ id }) => id),
-          size,
-          open,
-        );
+  const ids = open && extra ? extra.ringOrder(replay, at) : servers.map(({ id }) => id);
+  const ring = size && ringOf(ids, size, open);
   const messages = visibleMessages(moment);
   return (
     <div
@@ -66,8 +60,8 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
     : servers.filter(({ role }) => role === "leader");
   return (
     <svg className={css["links"]} aria-hidden>
-      {servers.flatMap((a) =>
-        servers.slice(a.place + 1).map((b) => {
+      {servers.flatMap((a, i) =>
+        servers.slice(i + 1).map((b) => {
           const state = linkBetween(a, b, moment);
           return (
             <line

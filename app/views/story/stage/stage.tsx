@@ -1,6 +1,7 @@
 /** A story's stage. It shows the lock between its clients, or the servers and their data. */
 import { CARDS_MAX, hasFile, hostsAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
+import "../../../shared/ui/css.ts";
 import { useStoryStrings } from "../messages.ts";
 import page from "../page.module.css";
 import { SceneNumber } from "../../stage/timeline/scene-number.tsx";
@@ -18,6 +19,7 @@ export function Stage() {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const { programs } = useReplayState(({ replay }) => replay);
+  const servers = useReplayState(({ replay }) => replay.servers.length);
   const { first, scenes } = useReplayState(({ chapter }) => chapter);
   const now = useReplayState(({ scene }) => scene);
   const hasHosts = useReplayState(({ replay }) => hostsAt(replay, 0).length > 0);
@@ -29,6 +31,8 @@ export function Stage() {
       className={css["stage"]}
       aria-label={strings.stage}
       data-open={open ? "" : undefined}
+      data-servers={servers > 5 ? "many" : servers > 3 ? "several" : undefined}
+      style={{ "--servers": servers }}
       data-layout={open ? undefined : layout}
     >
       <button

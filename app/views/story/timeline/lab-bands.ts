@@ -4,7 +4,6 @@ import {
   CARDS_MAX,
   hasFile,
   holdsAt,
-  instantsOf,
   observedBy,
   primaryAt,
   type ProgramReplay,
@@ -17,7 +16,7 @@ import type { StoryText } from "../en.ts";
 import { observedText, stringsFor } from "../stage/card-text.ts";
 import { leaseFraction } from "../stage/file-state.ts";
 import type { TimelineBand, TimelineLane } from "../../stage/timeline/lane.ts";
-import { clusterBands } from "./server-bands.ts";
+import { clusterBands, stateInstants } from "./server-bands.ts";
 
 export function labLanes(replay: Replay, defaults: StoryText): TimelineLane[] {
   const strings = stringsFor(defaults, replay);
@@ -116,7 +115,7 @@ function rowBands({ lab, endsAt }: Replay): TimelineBand[] {
 }
 
 function primaryBands(replay: Replay, strings: StoryText): TimelineBand[] {
-  const primaries = instantsOf(replay).map((at) => [at, primaryAt(replay, at)] as const);
+  const primaries = stateInstants(replay).map((at) => [at, primaryAt(replay, at)] as const);
   return spansOf(primaries, replay.endsAt, (id) => id ?? false).map(({ key, ...span }) => ({
     ...span,
     kind: "leads",

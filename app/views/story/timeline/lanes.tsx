@@ -16,7 +16,7 @@ export function Lanes() {
   const end = useReplayState((state) => (isAsking(state) ? state.at : Number.POSITIVE_INFINITY));
   const lanes = useMemo(
     () =>
-      (extra?.lanesOf ?? labLanes)(replay, strings).map((lane) => ({
+      (extra?.timelineLanes ?? labLanes)(replay, strings).map((lane) => ({
         ...lane,
         bands: lane.bands.flatMap((band) => (band.from > end ? [] : { ...band, to: Math.min(band.to, end) })),
       })),

@@ -1,12 +1,17 @@
 /** Builds the timeline's lanes for a story about etcd's store: its keys, or the progress of its only put. */
 import { type Micros, SECOND } from "../../../../engine/index.ts";
 import { clampedRatio, leaseLeft, type Replay, type StoreReplay } from "../../../../engine/replay.ts";
+import { shorten } from "../../../shared/shorten.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
+import { isSinglePut, rankedKeys } from "../stage/cluster/store-model.ts";
 import type { TimelineBand, TimelineLane } from "../../stage/timeline/lane.ts";
 
+const KEYS_MAX = 3;
+const NAME_LENGTH_MAX = 6;
+
 export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof CLUSTER_EN): TimelineLane[] {
-  const { changes, leases, delivered } = store;
-  if (changes.length < 2 && leases.length === 0)
+  const { changes, delivered } = store;
+  if (isSinglePut(store))
     return replay.servers.map(({ id }) => ({
       name: id,
       main: true,
@@ -16,30 +21,46 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
         strings,
       ),
     }));
-  const keys = [...new Set(changes.map(({ key }) => key))].map((key) => ({
-    name: key.replace(/.*\//, ""),
+  const shown = new Set(
+    rankedKeys(changes)
+      .slice(0, KEYS_MAX)
+      .map(({ key }) => key),
+  );
+  const names = [...new Set(changes.map(({ key }) => key))].filter((key) => shown.has(key));
+  const keys = names.map((key) => ({
+    name: laneName(key),
     main: true,
     bands: keyBands(key, replay, store),
   }));
-  const instants = [...new Set(delivered.map(({ at }) => at))];
-  const bands = instants.map(
-    (from, i): TimelineBand => ({
+  const revisions = new Map<Micros, Set<number>>();
+  for (const { at, revision } of delivered) revisions.set(at, (revisions.get(at) ?? new Set()).add(revision));
+  const bands = [...revisions].map(
+    ([from, sent], i, all): TimelineBand => ({
       from,
-      to: instants[i + 1] ?? replay.endsAt,
+      to: all[i + 1]?.[0] ?? replay.endsAt,
       kind: "written",
-      label: delivered
-        .filter(({ at }) => at === from)
-        .map(({ revision }) => revision)
-        .join(", "),
+      label: [...sent].join(", "),
     }),
   );
   return delivered.length === 0 ? keys : [...keys, { name: strings.watcher, main: false, bands }];
 }
 
+/** A key's last segment, with more of the key if that segment is only a number. */
+function laneName(key: string): string {
+  const segment = key.replace(/.*\/(?=.)/, "");
+  if (!/^\d+$/.test(segment)) return shorten(segment, NAME_LENGTH_MAX);
+  return key.length <= NAME_LENGTH_MAX ? key : `…${key.slice(2 - NAME_LENGTH_MAX)}`;
+}
+
 function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): TimelineBand[] {
   const own = changes.filter((change) => change.key === key);
-  const levelAt = (at: Micros): number => clampedRatio(leaseLeft(replay, at) ?? 0, (leases[0]?.ttl ?? 0) * SECOND);
-  const fill = { levelAt, breaks: leases.flatMap(({ at, left }) => [at, at + (left ?? 0)]) };
+  const fillOf = (id: string) => {
+    const countdowns = leases.filter((lease) => lease.id === id);
+    return {
+      levelAt: (at: Micros): number => clampedRatio(leaseLeft(replay, at, id) ?? 0, (countdowns[0]?.ttl ?? 1) * SECOND),
+      breaks: countdowns.flatMap(({ at, left }) => [at, at + (left ?? 0)]),
+    };
+  };
   return own.flatMap(({ type, at, value, lease }, i): TimelineBand[] =>
     type === "delete"
       ? []
@@ -48,7 +69,7 @@ function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay)
             from: at,
             to: own[i + 1]?.at ?? replay.endsAt,
             label: value,
-            ...(lease === null ? { kind: "value" } : { kind: "holds", fill }),
+            ...(lease === null ? { kind: "value" } : { kind: "holds", fill: fillOf(lease) }),
           },
         ],
   );

@@ -1,6 +1,8 @@
-import { callsAt, isStale } from "../../../../../engine/replay.ts";
+import { callsAt, isStale, type RegisterCall } from "../../../../../engine/replay.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useReplayFrame, useReplayState } from "../../../../playback/replay/use.ts";
+import "../../../../shared/ui/css.ts";
+import { useSize } from "../../../../shared/ui/use-size.ts";
 import { Transcript } from "../../../stage/console/transcript.tsx";
 import { LogGrid, LogLegend } from "../../../stage/log/log-grid.tsx";
 import { StoreGrid } from "../../../stage/store/store-grid.tsx";
@@ -8,26 +10,28 @@ import { useStoryStrings } from "../../messages.ts";
 import { answerOf } from "./call-text.ts";
 import css from "./cluster-data.module.css";
 import { CLUSTER_MESSAGES } from "./messages.ts";
-import { logModel, storeModel, transcriptModel } from "./models.ts";
+import { logModel, showsConsole, showsLogs, SHORT_VALUE, transcriptModel, valueLength } from "./models.ts";
 import { PutProgress } from "./put-progress.tsx";
-import { isEverHighlighted } from "../highlight.ts";
+import { isSinglePut, STORE_ROWS, storeModel } from "./store-model.ts";
 import { useHighlight } from "../use-highlight.ts";
 
 /** The panel beside the servers in a story without lock clients. It shows requests and logs, or etcd's store. */
 export function ClusterData() {
-  const { calls, store } = useReplayState(({ replay }) => replay);
+  const replay = useReplayState((state) => state.replay);
+  const { calls, store } = replay;
   const { scenes } = useReplayState(({ chapter }) => chapter);
   if (store === undefined)
-    return calls === undefined && !isEverHighlighted(scenes, "logs") ? null : (
+    return !showsLogs(replay, scenes) ? null : (
       <div className={css["panel"]}>
-        <Calls />
+        {calls === undefined ? null : <Calls />}
         <Logs />
       </div>
     );
+  const hasConsole = showsConsole(replay, scenes);
   return (
     <div className={css["panel"]} data-store="">
-      <Console />
-      {store.leases.length > 0 || store.changes.length > 1 ? <Store /> : <PutProgress />}
+      {hasConsole ? <Console /> : null}
+      {isSinglePut(store) ? <PutProgress /> : <Store rows={hasConsole ? STORE_ROWS.shared : STORE_ROWS.alone} />}
     </div>
   );
 }
@@ -37,18 +41,20 @@ const CALLS_SHOWN = 2;
 function Calls() {
   const strings = useMessages(CLUSTER_MESSAGES);
   const { replay, at } = useReplayFrame();
+  const asked = ({ does, value }: RegisterCall): string =>
+    does === "write" ? strings.write(value ?? "") : strings.read;
   return (
     <ul className={css["calls"]} aria-label={strings.client}>
       {callsAt(replay, at)
         .slice(-CALLS_SHOWN)
-        .map((call) => (
-          <li key={call.from} data-outcome={isStale(call, replay) ? "stale" : call.outcome}>
+        .map((call, i) => (
+          <li key={i} data-outcome={isStale(call, replay) ? "stale" : call.outcome}>
             <small>
               {strings.client}
               {call.member === null ? "" : ` → ${call.member}`}
             </small>
-            <span>{call.does === "write" ? strings.write(call.value ?? "") : strings.read}</span>
-            <b>{answerOf(call, replay, strings)}</b>
+            <span title={asked(call)}>{asked(call)}</span>
+            <b title={answerOf(call, replay, strings)}>{answerOf(call, replay, strings)}</b>
           </li>
         ))}
     </ul>
@@ -67,17 +73,20 @@ function Console() {
   );
 }
 
-function Store() {
-  const strings = useStoryStrings();
+function Store({ rows }: { readonly rows: number }) {
+  const { lang } = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const highlighted = useHighlight();
+  const model = storeModel(replay, at, lang, rows);
   return (
     <div
       className={css["store"]}
       data-highlighted={highlighted("keys")}
-      data-lease={replay.store?.leases.length === 0 ? undefined : ""}
+      data-lease={model.isAboutLease ? "" : undefined}
+      data-windowed={model.isWindowed ? "" : undefined}
+      data-cards={model.hasCards ? "" : undefined}
     >
-      <StoreGrid model={storeModel(replay, at, strings)} />
+      <StoreGrid model={model} keysNote={model.hiddenKeys > 0 && CLUSTER_MESSAGES[lang].moreKeys(model.hiddenKeys)} />
     </div>
   );
 }
@@ -86,9 +95,18 @@ function Logs() {
   const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const highlighted = useHighlight();
+  const [ref, size] = useSize();
+  const length = valueLength(replay);
+  const model = logModel(replay, at, strings, size?.width ?? 0);
   return (
-    <div className={css["logs"]} data-highlighted={highlighted("logs")}>
-      <LogGrid label={strings.logs} model={logModel(replay, at, strings)} />
+    <div
+      ref={ref}
+      className={css["logs"]}
+      data-highlighted={highlighted("logs")}
+      data-long={length > SHORT_VALUE ? "" : undefined}
+      style={{ "--length": length }}
+    >
+      <LogGrid label={strings.logs} model={model} />
       <LogLegend />
     </div>
   );

@@ -12,7 +12,9 @@ export const CLUSTER_EN = {
   yes: "yes",
   notYet: "not yet",
   deleted: "deleted",
+  noKeys: "no keys",
+  moreKeys: (count: number) => `${count} more ${count === 1 ? "key" : "keys"}`,
+  endsAt: (index: number) => (index === 0 ? "empty" : `ends at index ${index}`),
   watcher: "watch",
-  left: (seconds: string) => `${seconds} s left`,
   lease: (seconds: number) => `Lease of ${seconds} s`,
 };

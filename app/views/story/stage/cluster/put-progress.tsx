@@ -15,7 +15,7 @@ export function PutProgress() {
   const way = storeAt(replay, "way", at);
   const counts = way.some(({ stage }) => stage === "committed");
   const writes = (server: ServerSnapshot, when: number): number =>
-    logOf(server, replay, when).filter(({ kind }) => kind === "write").length;
+    logOf(server, replay, when).cells.filter(({ kind }) => kind === "write").length;
   const has = (server: ServerSnapshot, stage: (typeof STAGES)[number]): boolean =>
     stage === "proposed"
       ? writes(server, at) > writes(server, 0)

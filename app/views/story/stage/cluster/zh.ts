@@ -13,7 +13,9 @@ export const CLUSTER_ZH: typeof CLUSTER_EN = {
   yes: "是",
   notYet: "还没有",
   deleted: "已删除",
+  noKeys: "没有键",
+  moreKeys: (count) => `另有 ${count} 个键`,
+  endsAt: (index) => (index === 0 ? "空" : `止于索引 ${index}`),
   watcher: "监听",
-  left: (seconds) => `还剩 ${seconds} 秒`,
   lease: (seconds) => `${seconds} 秒的租约`,
 };

@@ -1,0 +1,168 @@
+/** Builds the view model of etcd's store from a replay. */
+import type { Micros } from "../../../../../engine/index.ts";
+import { leaseLeft, type Replay, storeAt, type StoreReplay } from "../../../../../engine/replay.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import { FIRST_CHANGE } from "../../../stage/store/axis.ts";
+import { leaseStatus } from "../../../stage/store/lease-card.ts";
+import type { CardModel, KeyGroup, StoreModel, WatchRow } from "../../../stage/store/model.ts";
+import { CLUSTER_MESSAGES } from "./messages.ts";
+
+type Change = StoreReplay["changes"][number];
+
+/** The width of a character of a key's name, in em, and the least number of characters that the column fits. */
+const NAME = { character: 0.62, min: 7, max: 14 };
+/** The rows for keys and watches together, with and without the console above them. */
+export const STORE_ROWS = { shared: 4, alone: 7 };
+/** The columns of the revision axis, with and without lease cards beside it. */
+const REVISIONS = { plain: 6, leased: 3 };
+
+/** On a moving axis the last column is this many times as wide as the others, so that the newest value can be read. */
+const LAST_COLUMN = 2;
+
+export interface StoryStoreModel extends StoreModel {
+  /** The number of existing keys that have no row. */
+  readonly hiddenKeys: number;
+  readonly isWindowed: boolean;
+  readonly hasCards: boolean;
+  /** Whether one lease is the story's subject, and so gets a large card. */
+  readonly isAboutLease: boolean;
+}
+
+/** A run that consists of a single put is shown as that put's progress. */
+export function isSinglePut({ changes, leases, lines }: StoreReplay): boolean {
+  return changes.length <= 1 && leases.length === 0 && /\bput /.test(lines[0]?.text ?? "");
+}
+
+/** The latest change of each key, by importance: the user's keys, then existing keys, then recent changes. */
+export function rankedKeys(changes: readonly Change[]): Change[] {
+  const own = new Set(changes.filter(({ isBackground }) => !isBackground).map(({ key }) => key));
+  const rank = ({ key, type }: Change): number => 2 * Number(own.has(key)) + Number(type === "put");
+  return [...new Map(changes.map((change) => [change.key, change])).values()].toSorted(
+    (a, b) => rank(b) - rank(a) || b.revision - a.revision,
+  );
+}
+
+/**
+ * If all of a story's keys and revisions fit, they have their places from the start, so that nothing moves. Otherwise
+ * the model has the most important keys and the latest revisions.
+ */
+export function storeModel(replay: Replay, at: Micros, lang: Lang, rows: number): StoryStoreModel {
+  const all = replay.store?.changes ?? [];
+  const leaseIds = new Set(replay.store?.leases.map(({ id }) => id));
+  const changes = sinceRestore(storeAt(replay, "changes", at));
+  const revision = changes.at(-1)?.revision ?? 1;
+  const watches = watchRows(replay, at, changes, rows > STORE_ROWS.shared ? 2 : 1);
+  const hasCards =
+    all.some(({ lease }) => lease !== null) || replay.store?.leases.some(({ isBackground }) => !isBackground) === true;
+  const columns = hasCards ? REVISIONS.leased : REVISIONS.plain;
+  const final = Math.max(FIRST_CHANGE, all.at(-1)?.revision ?? 0);
+  const isShort = final < FIRST_CHANGE + columns && revision <= final;
+  const room = rows - watches.length;
+  const fits = isShort && leaseIds.size <= 1 && new Set(all.map(({ key }) => key)).size <= room;
+  const groups = fits ? fixedGroups(replay, at, lang, changes) : windowedGroups(replay, at, lang, changes, room);
+  const ids = groups.flatMap(({ keys }) => keys.map(({ id }) => id));
+  const last = isShort ? final : Math.max(revision, FIRST_CHANGE);
+  const first = Math.max(FIRST_CHANGE, last - (hasCards && !isShort ? 2 : columns) + 1);
+  const longest = Math.max(
+    NAME.min,
+    all.reduce((most, { key }) => Math.max(most, key.length + 1), 0),
+  );
+  const side = !hasCards ? "0em" : fits ? "42cqw" : "36cqw";
+  const widths = {
+    name: `min(${NAME.character * Math.min(NAME.max, longest)}em, ${hasCards ? 28 : 32}cqw)`,
+    next: hasCards ? "1em" : "0.5em",
+    side,
+  };
+  return {
+    revision,
+    compactRevision: storeAt(replay, "compactions", at).at(-1)?.revision ?? -1,
+    axis: { first, last, column: 1 / (last - first + (isShort ? 1 : LAST_COLUMN)), widths },
+    groups,
+    watches,
+    hasCards,
+    isWindowed: !fits,
+    hiddenKeys: fits ? 0 : rankedKeys(changes).filter(({ key, type }) => type === "put" && !ids.includes(key)).length,
+    isAboutLease: fits && leaseIds.size === 1 && ids.length + watches.length <= 1,
+  };
+}
+
+/** A cluster that is restored from a backup goes back to an earlier revision, and records all of its keys again. */
+function sinceRestore(changes: readonly Change[]): readonly Change[] {
+  const before = changes.findLastIndex(({ at, revision }, i) => {
+    const next = changes[i + 1];
+    return next !== undefined && next.at > at && next.revision < revision;
+  });
+  return changes.slice(before + 1);
+}
+
+function fixedGroups(replay: Replay, at: Micros, lang: Lang, changes: readonly Change[]): KeyGroup[] {
+  const all = replay.store?.changes ?? [];
+  const lease =
+    all.find((change) => change.lease !== null)?.lease ??
+    replay.store?.leases.find(({ isBackground }) => !isBackground)?.id;
+  const keys = [...new Set(all.map(({ key }) => key))].map((id) => rowOf(id, changes));
+  const isLeased = (id: string): boolean => all.some((change) => change.key === id && change.lease !== null);
+  const groups: KeyGroup[] = [
+    { id: "no-lease", kind: "no-lease", keys: keys.filter(({ id }) => !isLeased(id)), side: "" },
+    {
+      id: "lease",
+      kind: "lease",
+      keys: keys.filter(({ id }) => isLeased(id)),
+      side: leaseCard(replay, at, lang, lease),
+    },
+  ];
+  return groups.filter((group) => group.keys.length > 0 || (group.kind === "lease" && lease !== undefined));
+}
+
+function windowedGroups(replay: Replay, at: Micros, lang: Lang, changes: readonly Change[], rows: number): KeyGroup[] {
+  const ranked = rankedKeys(changes);
+  const leases = new Map(storeAt(replay, "leases", at).map((lease) => [lease.id, lease]));
+  const unused = [...leases.values()].findLast(
+    ({ id, isBackground, state }) => !isBackground && state === "alive" && ranked.every(({ lease }) => lease !== id),
+  );
+  // A deleted key stays beside the card of its lease, which says why it is gone.
+  const leaseOf = (id: string) => changes.findLast(({ key, type }) => key === id && type === "put")?.lease ?? null;
+  const keys = ranked
+    .slice(0, rows - Number(unused !== undefined))
+    .map(({ key }) => ({ key, lease: leaseOf(key) }))
+    .toSorted((a, b) => (a.key < b.key ? -1 : 1));
+  return [...new Set([...keys.map(({ lease }) => lease), ...(unused ? [unused.id] : [])])].map((id) => ({
+    id: id ?? "no-lease",
+    kind: id === null ? "no-lease" : "lease",
+    keys: keys.filter(({ lease }) => lease === id).map(({ key }) => rowOf(key, changes)),
+    side: id === null ? "" : leaseCard(replay, at, lang, id),
+    placeholder: CLUSTER_MESSAGES[lang].noKeys,
+  }));
+}
+
+const rowOf = (id: string, changes: readonly Change[]) => ({ id, changes: changes.filter(({ key }) => key === id) });
+
+function leaseCard(replay: Replay, at: Micros, lang: Lang, id: string | undefined): CardModel | "" {
+  const lease = replay.store?.leases.findLast((one) => one.id === id && one.at <= at);
+  if (lease === undefined) return "";
+  const facts = { ...lease, left: leaseLeft(replay, at, id), age: at - lease.at, isUnrenewed: false };
+  const name = CLUSTER_MESSAGES[lang].lease(lease.ttl);
+  return { ...leaseStatus(facts, lang, 1), client: null, lease: lease.id, name, aside: "", fault: null };
+}
+
+/** A built-in story has one row for all its watches. Of a user's run, the user's latest watches come first. */
+function watchRows(replay: Replay, at: Micros, changes: readonly Change[], limit: number): WatchRow[] {
+  const delivered = storeAt(replay, "delivered", at);
+  const latest = changes.filter(({ revision }) => revision > (changes.at(-1)?.revision ?? 0) - REVISIONS.plain);
+  const eventsOf = (id?: string) => {
+    const own = delivered.filter(({ watch, revision }) => watch === id && revision >= (latest[0]?.revision ?? 0));
+    const sent = new Set(own.map(({ key, revision }) => `${revision} ${key}`));
+    const events = latest.filter(({ key, revision }) => sent.has(`${revision} ${key}`));
+    return { events, receivedRevision: events.at(-1)?.revision ?? 0 };
+  };
+  if (replay.store?.watches.length === 0) {
+    const row = { id: "watch", target: null, isCancelled: false, ...eventsOf() };
+    return replay.store.delivered.length === 0 ? [] : [{ ...row, firstRevision: row.events[0]?.revision ?? null }];
+  }
+  const rank = ({ isBackground, isCancelled }: StoreReplay["watches"][number]): number =>
+    2 * Number(!isBackground) + Number(!isCancelled);
+  return [...new Map(storeAt(replay, "watches", at).map((watch) => [watch.id, watch])).values()]
+    .toSorted((a, b) => rank(a) - rank(b))
+    .slice(-limit)
+    .map(({ id, target, isCancelled, firstRevision }) => ({ id, target, isCancelled, firstRevision, ...eventsOf(id) }));
+}
