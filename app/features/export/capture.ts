@@ -2,6 +2,7 @@
 import { present } from "../../../engine/index.ts";
 import type { Localized, TimeSpan } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
+import { loadLang } from "../../i18n/language.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { imageBlob } from "./canvas.ts";
 import { type Clip, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
@@ -20,7 +21,7 @@ export interface StillOptions extends Appearance {
  */
 export async function captureSpan(playback: Playback, span: TimeSpan, lang: Lang, seconds: number): Promise<Clip> {
   const { narration } = playback.info();
-  const replay = await playback.replay(span);
+  const [replay] = await Promise.all([playback.replay(span), narration ?? loadLang(lang)]);
   if (narration === undefined) return plainClip(await titleOf(playback, lang), replay, span, seconds);
   return { title: narration.heading, replay, timeScale: narration.timeScale, scenes: narration.scenes };
 }

@@ -5,10 +5,10 @@
 import { range } from "d3-array";
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import {
-  activeLeader,
   type Chapter,
   hostsAt,
   instantAt,
+  isCaptionDue,
   type Localized,
   playbackTimeAt,
   type Replay,
@@ -19,14 +19,18 @@ import {
   timeScaleOf,
   type TimeSpan,
 } from "../../../engine/replay.ts";
-import { defineMessages } from "../../i18n/messages.ts";
 import { playbackAxis } from "../../shared/draw/lanes.ts";
 import { cellOf, toMarkup, type Rect, type Shapes } from "../../shared/draw/svg.ts";
-import type { ReplayFrame } from "../../views/story/stage/server-state.ts";
-import { drawFrame, type ImageFrame, WIDE } from "./draw/frame.ts";
+import { showsConsole, showsLogs } from "../../views/story/stage/cluster/models.ts";
+import { highlightAt } from "../../views/story/stage/highlight.ts";
+import { headlineAt } from "../../views/story/stage/replay-headline.ts";
+import { drawFrame, frameFor, type ImageFrame, WIDE } from "./draw/frame.ts";
 import { cachedLanes, drawLanes, drawPlayhead } from "./draw/lanes.ts";
 import { drawPrograms } from "./draw/programs.ts";
-import { drawLogs, drawStore } from "./draw/server-data.ts";
+import type { StageFrame } from "./draw/highlight.ts";
+import { drawLogs } from "./draw/logs.ts";
+import { sandboxRing, storyRing } from "./draw/rings.ts";
+import { drawStore } from "./draw/store.ts";
 import { drawServers } from "./draw/servers.ts";
 import { type Appearance, type DrawStyle, drawStyleOf } from "./draw/style.ts";
 
@@ -46,12 +50,13 @@ export const PLAIN_SECONDS = 10;
 /** A still image has no time limit, so every message in flight is drawn, however fast. */
 export const STILL_SECONDS = 1e9;
 
+/** A clip of a sandbox run. Before it is drawn, `loadLang` must have finished for the image's language. */
 export function plainClip(title: Localized, replay: Replay, { from, to }: TimeSpan, lasts = PLAIN_SECONDS): Clip {
   return { title, replay, timeScale: [{ from, to, scene: 0, starts: 0, lasts, speedChange: null }], scenes: [] };
 }
 
 export function imageAt(clip: Clip, at: Micros, appearance: Appearance, frame = WIDE): string {
-  return painterOf(clip, appearance, frame)(playbackTimeAt(clip.timeScale, at), at);
+  return painterOf(clip, { from: at, to: at }, appearance, frame)(playbackTimeAt(clip.timeScale, at), at);
 }
 
 export const VIDEO_FRAMES_A_SECOND = 25;
@@ -64,60 +69,79 @@ export function secondsOf({ timeScale }: Pick<Clip, "timeScale">, { from, to }: 
 /** Renders `count` frames at the story's playback pace, including both ends of the span. */
 export function framesOf(clip: Clip, span: TimeSpan, appearance: Appearance, count: number): string[] {
   const { timeScale } = clip;
-  const paint = painterOf(clip, appearance, WIDE);
+  const paint = painterOf(clip, span, appearance, WIDE);
   const [first, last] = [playbackTimeAt(timeScale, span.from), playbackTimeAt(timeScale, span.to)];
   const steps = Math.max(1, Math.round(count) - 1);
   const playbackTime = range(steps).map((i) => first + ((last - first) * i) / steps);
   return [...playbackTime.map((second) => paint(second, instantAt(timeScale, second))), paint(last, span.to)];
 }
 
-function painterOf({ title, replay, timeScale, scenes }: Clip, appearance: Appearance, frame: ImageFrame) {
+/** @param span the image is tall enough for every caption in it */
+function painterOf(clip: Clip, span: TimeSpan, appearance: Appearance, usual: ImageFrame) {
+  const { title, replay, timeScale, scenes } = clip;
   const style = drawStyleOf(appearance);
+  const shown = scenes.filter(({ from, to }) => from <= span.to && to >= span.from);
+  const frame = frameFor(
+    style,
+    usual,
+    shown.map((scene) => sceneCaption(style, scene)),
+  );
   const { inside, isNarrow } = frame;
   const all = cachedLanes(replay, style);
   const lanes = all.length > 3 && replay.programs.length > 0 ? all.filter(({ main }) => main) : all;
-  const isFull = isNarrow && (replay.calls ?? replay.store) !== undefined;
+  const isFull = isNarrow && replay.programs.length === 0 && panelOf(clip) !== null;
   const height = isFull ? 0 : Math.min(78, 29 * lanes.length);
   const below = { ...inside, y: inside.y + inside.height - height, height };
   const gutter = lanes.some(({ name }) => name.length > 2) ? 56 : 32;
   const axis = playbackAxis(timeScale, inside.x + gutter, inside.width - gutter);
   const bands = toMarkup(drawLanes(style, lanes, below, axis));
   return (playbackTime: number, at: Micros): string => {
-    const moment = { replay, timeScale, playbackTime, at };
     const scene = scenes[segmentAt(timeScale, playbackTime).scene];
+    const moment = { replay, timeScale, playbackTime, at, highlight: highlightAt(scene, at) };
     const time = style.strings.seconds((at / SECOND).toFixed(axis.to - axis.from < 10 * SECOND ? 3 : 1));
-    const caption = scene === undefined ? leaderLabel(style, moment) : style.of(scene.title);
-    return drawFrame(style, frame, { title: style.of(title), caption, time }, [
-      stage(style, moment, scene?.show, { ...inside, height: inside.height - (isFull ? 0 : height + 12) }, isNarrow),
+    const box = { ...inside, height: inside.height - (isFull ? 0 : height + 12) };
+    return drawFrame(style, frame, { title: style.of(title), time, ...captionAt(style, moment, scene) }, [
+      stage(style, clip, moment, scene?.show, box, isNarrow),
       !isFull && [bands, drawPlayhead(style, axis.xOf(at), below)],
     ]);
   };
 }
 
+function sceneCaption({ of }: DrawStyle, { title, text, moment }: ShownScene) {
+  return { caption: of(title), ...(moment?.isAuthored && { isAuthored: true, detail: of(text) }) };
+}
+
+function captionAt(style: DrawStyle, { replay, at }: StageFrame, scene: ShownScene | undefined) {
+  if (scene !== undefined) return isCaptionDue(scene, at) ? sceneCaption(style, scene) : { caption: "" };
+  const { title, detail } = headlineAt(replay, at, style.lang);
+  return { caption: title, detail };
+}
+
+/** The data beside the ring. A clip without scenes is of a sandbox, which always shows the logs. */
+function panelOf({ replay, scenes }: Clip): "programs" | "store" | "logs" | null {
+  if (replay.programs.length > 0) return "programs";
+  if (replay.store !== undefined) return "store";
+  return scenes.length === 0 || showsLogs(replay, scenes) ? "logs" : null;
+}
+
 function stage(
   style: DrawStyle,
-  moment: ReplayFrame,
+  clip: Clip,
+  moment: StageFrame,
   show: ShownScene["show"] | undefined,
   box: Rect,
   isNarrow: boolean,
 ): Shapes {
-  const { replay, at } = moment;
-  const isLab = replay.programs.length > 0;
-  if (isLab && (show !== "servers" || isNarrow || hostsAt(replay, at).length > 0))
-    return drawPrograms(style, moment, box);
-  const beside = isLab ? drawPrograms : replay.store ? drawStore : replay.calls ? drawLogs : null;
+  const { replay, scenes } = clip;
+  const panel = panelOf(clip);
+  if (panel === "programs" && (show !== "servers" || isNarrow || hostsAt(replay, moment.at).length > 0))
+    return drawPrograms(style, moment, box, false);
   const half = (i: number): Rect => (isNarrow ? cellOf(box, i, 1, 2, 10) : cellOf(box, i, 2, 1, 28));
-  const { x, y, width, height } = beside === null ? box : half(0);
+  const ringBox = panel === null ? box : half(0);
   return [
-    drawServers(style, moment, { x: x + 28, y: y + 5, width: width - 56, height: height - 15 }),
-    beside?.(style, moment, half(1)),
+    drawServers(style, moment, ringBox, (scenes.length === 0 ? sandboxRing : storyRing)(style, moment, ringBox)),
+    panel === "programs" && drawPrograms(style, moment, half(1), true),
+    panel === "store" && drawStore(style, moment, half(1), showsConsole(replay, scenes)),
+    panel === "logs" && drawLogs(style, moment, half(1)),
   ];
-}
-
-const MESSAGES = defineMessages({ en: { noLeader: "No leader" }, zh: { noLeader: "没有领导者" } });
-
-function leaderLabel({ strings, lang }: DrawStyle, { replay, at }: ReplayFrame): string {
-  if (replay.lab !== undefined) return replay.lab.system;
-  const leader = activeLeader(replay, at);
-  return leader === null ? MESSAGES[lang].noLeader : strings.leads(leader.id, leader.term);
 }

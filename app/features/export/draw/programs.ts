@@ -4,7 +4,6 @@ import {
   CARDS_MAX,
   hasFile,
   holdsAt,
-  hostsAt,
   programsAt,
   type ProgramSnapshot,
   rowAt,
@@ -14,6 +13,8 @@ import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/dr
 import { cardText, holderNames, stringsFor } from "../../../views/story/stage/card-text.ts";
 import { fileAt, leaseFraction } from "../../../views/story/stage/file-state.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
+import { drawHighlight, type StageFrame } from "./highlight.ts";
+import { drawServerRow } from "./server-row.ts";
 import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, twoLines } from "./text.ts";
 
@@ -21,7 +22,8 @@ const FACTS_HEIGHT = 44;
 /** Below this width the cards are stacked. */
 const ROW_WIDTH_MIN = 500;
 
-export function drawPrograms(style: DrawStyle, moment: ReplayFrame, box: Rect): Shapes {
+/** @param hasRing whether the image also has the servers' ring */
+export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect, hasRing: boolean): Shapes {
   const programs = programsAt(moment.replay, moment.at);
   const isWide = box.width >= ROW_WIDTH_MIN;
   const isCrowd = programs.length > CARDS_MAX;
@@ -29,14 +31,38 @@ export function drawPrograms(style: DrawStyle, moment: ReplayFrame, box: Rect): 
   const cards = { ...box, height: box.height - FACTS_HEIGHT - 10 };
   const cell = (i: number): Rect =>
     cellOf(cards, i, columns, Math.ceil(programs.length / columns), isWide && !isCrowd ? 20 : 6);
-  const facts = factsOf(style, moment).slice(0, isWide ? 3 : 2);
-  const strip = { ...box, y: box.y + box.height - FACTS_HEIGHT, height: FACTS_HEIGHT };
+  const { highlight, replay } = moment;
+  // A narrow image has room for two facts, so the servers are there only if a caption points at one of them.
+  const hasServers = !hasRing && (isWide || replay.servers.some(({ id }) => id === highlight));
+  const facts = factsOf(style, moment).slice(0, hasServers && !isWide ? 1 : 2);
+  const serversWidth = hasServers
+    ? Math.min(box.width * 0.55, replay.servers.length * (replay.servers.length > 5 ? 50 : 74))
+    : 0;
+  const gap = isWide ? 14 : 6;
+  const strip = {
+    ...box,
+    width: box.width - (hasServers ? serversWidth + gap : 0),
+    y: box.y + box.height - FACTS_HEIGHT,
+    height: FACTS_HEIGHT,
+  };
   return [
     programs.map((program, i) => [
       background(style, program, moment, cell(i)),
       (isCrowd ? tile : card)(style, program, moment, cell(i)),
+      drawHighlight(
+        style,
+        moment,
+        clientName(program.id),
+        cell(i),
+        Math.min(12, cell(i).height / 5),
+        isCrowd || !isWide ? 3 : 5,
+      ),
     ]),
-    facts.map((one, i) => fact(style, one, cellOf(strip, i, facts.length, 1, isWide ? 20 : 6))),
+    facts.map((one, i) => {
+      const place = cellOf(strip, i, facts.length, 1, gap);
+      return [fact(style, one, place), drawHighlight(style, moment, one.part, place, 8, 2)];
+    }),
+    hasServers && drawServerRow(style, moment, { ...strip, x: box.x + box.width - serversWidth, width: serversWidth }),
   ];
 }
 
@@ -99,24 +125,31 @@ function card(
 }
 
 interface Fact {
+  /** Its name as a highlight. */
+  readonly part: string;
   readonly name: string;
   readonly is: string;
   readonly isAnomaly?: boolean;
 }
 
-function factsOf(style: DrawStyle, { replay, at }: ReplayFrame): Fact[] {
+function factsOf(style: DrawStyle, { replay, at, highlight }: StageFrame): Fact[] {
   const strings = stringsFor(style.strings, replay);
   const holders = holderNames(strings, replay, at);
   const facts: Fact[] = [
     {
+      part: "lock",
       name: strings.theLock,
       is: rowAt(replay, at)?.value ?? (holders === "" ? strings.lockFree : strings.lockOf(holders)),
     },
   ];
-  if (replay.programs.length > CARDS_MAX)
+  if (replay.programs.length > CARDS_MAX && highlight !== "file")
     return [
       ...facts,
-      { name: strings.lab.programs(replay.programs.length), is: strings.lab.woken(wakeUpsAt(replay, at)) },
+      {
+        part: "clients",
+        name: strings.lab.programs(replay.programs.length),
+        is: strings.lab.woken(wakeUpsAt(replay, at)),
+      },
     ];
   const { last, lost, refused } = fileAt(replay, at);
   const update = ({ client }: NonNullable<typeof last>): string => strings.update(clientName(client));
@@ -126,11 +159,13 @@ function factsOf(style: DrawStyle, { replay, at }: ReplayFrame): Fact[] {
       ? ` · ${update(refused)} ${strings.refused}`
       : "";
   if (hasFile(replay))
-    facts.push({ name: strings.file + remark, is: last ? update(last) : strings.empty, isAnomaly: lost !== undefined });
-  const hosts = hostsAt(replay, at).flatMap(({ id, keeps, liveness }) =>
-    keeps === undefined ? [] : `${id} ${liveness !== "running" ? "×" : keeps === null ? "–" : clientName(keeps)}`,
-  );
-  return hosts.length < 2 ? facts : [...facts, { name: strings.lab.hostsLane, is: hosts.join(" · ") }];
+    facts.push({
+      part: "file",
+      name: strings.file + remark,
+      is: last ? update(last) : strings.empty,
+      isAnomaly: lost !== undefined,
+    });
+  return facts;
 }
 
 function fact(style: DrawStyle, { name, is, isAnomaly = false }: Fact, box: Rect): Shapes {

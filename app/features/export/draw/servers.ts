@@ -7,7 +7,9 @@ import {
   type ServerSnapshot,
 } from "../../../../engine/replay.ts";
 import { circle, cross, path, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
-import { type Ring, ringOf } from "../../../views/story/stage/ring.ts";
+import type { Point } from "../../../views/stage/cluster/ring.ts";
+import { isInside, movesFor, type Shape, touches } from "../../../views/story/stage/label-geometry.ts";
+import type { Ring } from "../../../views/story/stage/ring.ts";
 import {
   entryIn,
   isVisible,
@@ -18,29 +20,48 @@ import {
   visibleMessages,
 } from "../../../views/story/stage/server-state.ts";
 import type { ColorToken } from "../../../shared/styles/color-tokens.ts";
+import { drawHighlight, type StageFrame } from "./highlight.ts";
+import type { DrawnRing } from "./rings.ts";
 import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 
 /** With more messages than this, there is no room for labels. */
-const LABELLED_MAX = 4;
+const LABELLED_MAX = 8;
+const PILL = { size: 10, bold: true, anchor: "middle" } as const;
 
-export function drawServers(style: DrawStyle, moment: ReplayFrame, box: Rect): Shapes {
+export function drawServers(style: DrawStyle, moment: StageFrame, box: Rect, drawn: DrawnRing): Shapes {
+  const { ring, radius, areas } = drawn;
   const servers = serversAt(moment.replay, moment.at);
-  const ring = ringOf(
-    servers.map(({ id }) => id),
-    box,
-    true,
+  const messages = visibleMessages(moment).filter(
+    ({ kind }) => moment.replay.lab === undefined || (kind !== "request" && kind !== "response"),
   );
-  const messages = visibleMessages(moment);
+  const notes = servers.flatMap((server) => {
+    const { note, look } = memberModel(server, moment, style.strings);
+    const { x, y } = ring.placeOf(server.id);
+    return note === null ? [] : { ...pillAt(note, x, y + radius + 1), color: style[DISCS[look]?.[2] ?? "ink-2"] };
+  });
+  const taken = [
+    ...servers.map(({ id }) => ({ ...ring.placeOf(id), halfWidth: 0, halfHeight: 0, radius })),
+    ...notes,
+    ...drawn.labels.map(shapeOf),
+  ];
+  const bounds = shapeOf({ ...box, x: 0, y: 0 });
   return tag(
     "g",
     { transform: `translate(${box.x} ${box.y})` },
-    servers.map((a) => servers.slice(a.place + 1).map((b) => drawLink(style, a, b, ring, moment))),
+    areas,
+    servers.map((a, i) => servers.slice(i + 1).map((b) => drawLink(style, a, b, drawn, moment))),
     !isVisible(moment.replay.messages[0]?.duration ?? 0, moment) &&
       servers.map((server) => drawHeartbeats(style, server, ring, moment)),
-    servers.map((server) => drawServer(style, server, ring, moment)),
-    messages.map((sent) => drawMessage(style, sent, ring, moment, messages.length <= LABELLED_MAX)),
+    messages.map((sent) => drawMessage(style, sent, ring, moment)),
+    servers.map((server) => drawServer(style, server, ring.placeOf(server.id), radius, moment)),
+    notes.map((note) => drawPill(note, note.color, style.paper)),
+    messages.length <= LABELLED_MAX && messages.map((sent) => drawLabel(style, sent, ring, moment, bounds, taken)),
   );
+}
+
+function shapeOf({ x, y, width, height }: Rect): Shape {
+  return { x: x + width / 2, y: y + height / 2, halfWidth: width / 2, halfHeight: height / 2, radius: 0 };
 }
 
 function linkPath(ring: Ring, a: ServerSnapshot, b: ServerSnapshot, from = 0, to = 1): string {
@@ -48,8 +69,15 @@ function linkPath(ring: Ring, a: ServerSnapshot, b: ServerSnapshot, from = 0, to
   return `M${start?.x} ${start?.y}L${end?.x} ${end?.y}`;
 }
 
-function drawLink(style: DrawStyle, a: ServerSnapshot, b: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
+function drawLink(
+  style: DrawStyle,
+  a: ServerSnapshot,
+  b: ServerSnapshot,
+  { ring, areas }: DrawnRing,
+  moment: ReplayFrame,
+): Shapes {
   const state = linkBetween(a, b, moment);
+  if (state === "cut" && areas !== null) return null;
   if (state === "cut") return path(linkPath(ring, a, b, 0, 0.2) + linkPath(ring, a, b, 0.8, 1), stroke(style.danger));
   return path(linkPath(ring, a, b), stroke(style["line-strong"], 1.2, state === "down" && "2 6"));
 }
@@ -71,65 +99,87 @@ function drawHeartbeats(
   );
 }
 
-const DISCS: Readonly<
+export const DISCS: Readonly<
   Record<string, readonly [edge: ColorToken, wash: ColorToken, word: ColorToken, dashes?: string]>
 > = {
   leader: ["leading", "leading-wash", "leading-ink"],
   candidate: ["asking", "asking-wash", "asking"],
   isolated: ["danger", "danger-wash", "danger", "5 3"],
+  learner: ["following", "raised", "ink-2", "1 4"],
   down: ["mark", "paper", "ink-2", "3 4"],
   paused: ["mark", "paper", "ink-2", "3 4"],
 };
 
-function drawServer(style: DrawStyle, server: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
-  const { look, role, note } = memberModel(server, moment, style.strings);
+/** Below this radius, a circle has room for one line under its name: a follower's term, or else the role. */
+const THREE_LINES_RADIUS = 26;
+
+function drawServer(style: DrawStyle, server: ServerSnapshot, { x, y }: Point, r: number, moment: StageFrame): Shapes {
+  const { look, role, term } = memberModel(server, moment, style.strings);
   const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
-  const { x, y } = ring.placeOf(server.id);
-  const r = ring.radius * ([4, 5].includes(moment.replay.servers.length) ? 1.2 : 1);
   const left = look === "leader" ? 1 : timerLeft(server, moment);
-  const type = { size: r * 0.3, fill: style[word], anchor: "middle", room: r * 1.6 } as const;
-  return [
+  const type = { size: Math.max(8, r * 0.3), fill: style[word], anchor: "middle", room: r * 1.6 } as const;
+  const name = { ...type, size: Math.max(11, r * 0.44), fill: style.ink, bold: true };
+  return tag(
+    "g",
+    { "data-member": server.id },
     circle(x, y, r, style.paper, stroke(style.line, 2.5)),
     circle(0, 0, r, "none", {
       ...stroke(style[edge], 2.5, `${Math.round(2 * Math.PI * r * left)} 999`),
       transform: `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(-90)`,
     }),
     circle(x, y, r - 3.5, look === "isolated" ? HATCHING : style[wash], stroke(style[edge], 1.2, dashes)),
-    text(server.id, x, y - r * 0.4, { ...type, size: r * 0.44, fill: style.ink, bold: true }),
-    text(role, x, y + r * 0.05, { ...type, bold: true }),
-    text(style.strings.term(server.term), x, y + r * 0.42, { ...type, size: r * 0.28 }),
+    r < THREE_LINES_RADIUS
+      ? [text(server.id, x, y - r * 0.26, name), text(look === "follower" ? (term ?? "") : role, x, y + r * 0.24, type)]
+      : [
+          text(server.id, x, y - r * 0.4, name),
+          text(role, x, y + r * 0.05, { ...type, bold: true }),
+          text(term ?? "", x, y + r * 0.42, { ...type, size: r * 0.28 }),
+        ],
     look === "down" && cross(x + r * 0.8, y - r * 0.8, 5, style.danger),
-    note !== null && drawPill(note, x, y + r + 3, style[word], style.paper),
-  ];
+    look === "paused" && path(`M${x + r * 0.8 - 2} ${y - r * 0.8 - 5}v10m4 0v-10`, stroke(style.danger, 2)),
+    drawHighlight(style, moment, server.id, { x: x - r, y: y - r, width: 2 * r, height: 2 * r }, r, 5),
+  );
 }
 
-function drawMessage(
-  style: DrawStyle,
-  sent: ReplayMessage,
-  ring: Ring,
-  { replay, at }: ReplayFrame,
-  isLabelled: boolean,
-): Shapes {
+function drawMessage(style: DrawStyle, sent: ReplayMessage, ring: Ring, { at }: ReplayFrame): Shapes {
   const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.duration));
   if (point === null) return null;
   const { x, y, angle } = point;
-  const entry = entryIn(sent, replay);
-  if (entry !== undefined) return drawPill(entry.slice(0, 12), x, y, style.paper, style.accent);
   if (sent.kind === "heartbeat") return circle(x, y, 3.5, style.leading);
-  const name = (style.strings.trips as Readonly<Record<string, string>>)[sent.kind];
-  const isClear = replay.servers.every(
-    ({ id }) => Math.hypot((ring.placeOf(id).x - x) / 1.5, ring.placeOf(id).y - y + 14) > 1.3 * ring.radius,
-  );
-  const fill = style[sent.kind.endsWith("refused") ? "danger" : /granted|ok/.test(sent.kind) ? "keeping" : "asking"];
+  const color = sent.kind.endsWith("refused") ? "danger" : /granted|ok/.test(sent.kind) ? "keeping" : "asking";
   const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${Math.round((angle * 180) / Math.PI)})`;
-  return [
-    isLabelled && isClear && name !== undefined && drawPill(name, x, y - 14, style.ink, style.paper),
-    path("M-7-6 7 0-7 6-3 0Z", { fill, transform }),
-  ];
+  return path("M-7-6 7 0-7 6-3 0Z", { fill: style[sent.carries === undefined ? color : "accent"], transform });
 }
 
-function drawPill(content: string, x: number, y: number, fill: string, background: string): Shapes {
-  const type = { size: 10, fill, bold: true, anchor: "middle" } as const;
-  const width = widthOf(content, type) + 7;
-  return [rect({ x: x - width / 2, y: y - 7, width, height: 14 }, 3, background), text(content, x, y, type)];
+/** As on the stage, the label slides along its link to a free place, which it adds to `taken`. Without one it is left out. */
+function drawLabel(
+  style: DrawStyle,
+  message: ReplayMessage,
+  ring: Ring,
+  { replay, at }: ReplayFrame,
+  bounds: Shape,
+  taken: Shape[],
+): Shapes {
+  const point = ring.between(message.from, message.to, clampedRatio(at - message.at, message.duration));
+  const entry = entryIn(message, replay);
+  const content = entry ?? (style.strings.trips as Readonly<Record<string, string>>)[message.kind];
+  if (point === null || content === undefined) return null;
+  const lift = entry === undefined ? 14 : 0;
+  const pill = movesFor({ point, message, ring }, lift)
+    .map(({ x, y }) => pillAt(content, point.x + x, point.y + y - lift))
+    .find((place) => isInside(place, bounds) && !taken.some((other) => touches(place, other)));
+  if (pill === undefined) return null;
+  taken.push(pill);
+  return entry === undefined ? drawPill(pill, style.ink, style.paper) : drawPill(pill, style.paper, style.accent);
+}
+
+function pillAt(content: string, x: number, y: number) {
+  return { content, x, y, halfWidth: widthOf(content, PILL) / 2 + 3.5, halfHeight: 7, radius: 0 };
+}
+
+function drawPill({ content, x, y, halfWidth }: ReturnType<typeof pillAt>, fill: string, background: string): Shapes {
+  return [
+    rect({ x: x - halfWidth, y: y - 7, width: 2 * halfWidth, height: 14 }, 3, background),
+    text(content, x, y, { ...PILL, fill }),
+  ];
 }

@@ -25,15 +25,26 @@ export interface DrawStyle extends Readonly<Record<ColorToken, string>> {
 /** The fill for a false belief, such as a client that wrongly thinks it holds the lock. */
 export const HATCHING = "url(#hatching)";
 
+const TERM_HUE = /\* (\d+) \+ (\d+), (\d+)\) \* 1deg \+ (\d+)deg/;
+
 export function drawStyleOf({ lang, theme }: Appearance): DrawStyle {
   const colors = Object.fromEntries(COLOR_TOKENS.map((name) => [name, rgbOf(tokenValue(name), theme)]));
-  const [step = 0, first = 0] = (tokenValue("term-hue").match(/[\d.]+(?=deg)/g) ?? []).map(Number);
+  const [step = 0, offset = 0, range = 360, first = 0] = present(
+    TERM_HUE.exec(tokenValue("term-hue")),
+    "the formula of --term-hue",
+  )
+    .slice(1)
+    .map(Number);
   return {
     ...(colors as Record<ColorToken, string>),
     lang,
     strings: STORY_MESSAGES[lang],
     of: (text) => oneLine(localize(text, lang)),
-    term: (term) => rgbOf(tokenValue("term-color").replaceAll("var(--term-hue)", String(term * step + first)), theme),
+    term: (term) =>
+      rgbOf(
+        tokenValue("term-color").replaceAll("var(--term-hue)", String(((term * step + offset) % range) + first)),
+        theme,
+      ),
   };
 }
 

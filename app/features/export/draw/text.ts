@@ -44,6 +44,19 @@ export function text(content: string, x: number, y: number, type: TextStyle): st
   return tag("text", { x, y: y + size * 0.35, fill, ...face, "text-anchor": anchor }, escapeXml(shown));
 }
 
+/** Breaks text into lines that fit the width: at spaces, between Chinese characters, or inside a word that is too long. */
+export function wrap(content: string, type: Omit<TextStyle, "fill"> & { readonly room: number }): string[] {
+  const words = content.match(/[\u2E80-\u{10FFFF}][，。：；？！、）”]* *|[^ \u2E80-\u{10FFFF}]+ *| +/gu) ?? [];
+  const pieces = words.flatMap((word) => (widthOf(word.trimEnd(), type) > type.room ? Array.from(word) : word));
+  const lines: string[] = [];
+  for (const piece of pieces) {
+    const last = lines.at(-1);
+    if (last === undefined || widthOf((last + piece).trimEnd(), type) > type.room) lines.push(piece);
+    else lines[lines.length - 1] = last + piece;
+  }
+  return lines.map((line) => line.trimEnd());
+}
+
 /** Wraps the text into at most two lines of similar length, centred on `y`. */
 export function twoLines(content: string, x: number, y: number, type: TextStyle & { readonly room: number }): string {
   const whole = widthOf(content, type);

@@ -1,0 +1,112 @@
+/** Draws the servers' Raft logs and the latest client call, for exported images. */
+import { sum } from "d3-array";
+import { callsAt, isStale } from "../../../../engine/replay.ts";
+import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import { LOG_MESSAGES } from "../../../views/stage/log/messages.ts";
+import { type LogModel, type LogRow, rowLayout } from "../../../views/stage/log/model.ts";
+import { answerOf } from "../../../views/story/stage/cluster/call-text.ts";
+import { CLUSTER_MESSAGES } from "../../../views/story/stage/cluster/messages.ts";
+import { logModel } from "../../../views/story/stage/cluster/models.ts";
+import { drawHighlight, type StageFrame } from "./highlight.ts";
+import type { DrawStyle } from "./style.ts";
+import { text, widthOf } from "./text.ts";
+
+const LINE_PX = 19;
+const NAME_WIDTH = 30;
+const GAP = 3;
+/** Columns are as wide as their labels need at this size, within these bounds. */
+const LABEL = { size: 12, bold: true, least: 36, most: 150 };
+
+/** An image has smaller text than the stage, and no column for the terms. */
+const TEXT_DENSITY = 1.6;
+
+type Column = Pick<Rect, "x" | "width">;
+
+export function drawLogs(style: DrawStyle, moment: StageFrame, box: Rect): Shapes {
+  const { replay, at } = moment;
+  const strings = CLUSTER_MESSAGES[style.lang];
+  const model = logModel(replay, at, style.strings, box.width * TEXT_DENSITY);
+  const { length } = model.rows;
+  const call = callsAt(replay, at).at(-1);
+  const rows = { ...box, y: box.y + LINE_PX, height: Math.min(box.height - 2.4 * LINE_PX, 46 * length) };
+  const columns = columnsOf(model, box);
+  const small = { size: 11, fill: style["ink-2"] };
+  return [
+    text(LOG_MESSAGES[style.lang].index, box.x, box.y + 6, { ...small, room: NAME_WIDTH }),
+    columns
+      .slice(0, -1)
+      .map(({ x, width }, i) =>
+        text(String(model.first + i), x + width / 2, box.y + 6, { ...small, anchor: "middle" }),
+      ),
+    text(style.strings.applied, box.x + box.width, box.y + 6, { ...small, anchor: "end" }),
+    model.rows.map((row, i) => drawLog(style, model, row, columns, cellOf(rows, i, 1, length, length > 5 ? 2 : 4))),
+    drawHighlight(style, moment, "logs", { ...box, height: rows.height + LINE_PX }, 4, 5),
+    call &&
+      text(
+        `${call.does === "write" ? strings.write(call.value ?? "") : strings.read} → ${answerOf(call, replay, strings)}`,
+        box.x,
+        rows.y + rows.height + 18,
+        { size: 15, bold: true, fill: isStale(call, replay) ? style.danger : style.ink, room: box.width },
+      ),
+  ];
+}
+
+/** The entries' columns, followed by the column of the applied values. */
+function columnsOf(model: LogModel, box: Rect): Column[] {
+  const entries = model.rows.flatMap((row) => rowLayout(model, row).entries);
+  const labels = [
+    ...Array.from({ length: model.columns }, (_, i) =>
+      entries.filter(({ index }) => index === model.first + i).map(({ label }) => label),
+    ),
+    model.rows.flatMap(({ fields }) => fields.map((field) => field.text)),
+  ];
+  const needs = labels.map((column) =>
+    Math.min(LABEL.most, Math.max(LABEL.least, ...column.map((label) => widthOf(label, LABEL) + 8))),
+  );
+  const scale = (box.width - NAME_WIDTH + GAP) / sum(needs);
+  return needs.map((need, i) => ({
+    x: box.x + NAME_WIDTH + scale * sum(needs.slice(0, i)),
+    width: scale * need - GAP,
+  }));
+}
+
+/** Uncommitted entries are dashed. */
+function drawLog(style: DrawStyle, model: LogModel, row: LogRow, columns: readonly Column[], box: Rect): Shapes {
+  const messages = LOG_MESSAGES[style.lang];
+  const y = box.y + box.height / 2;
+  const type = { size: Math.min(15, box.height * 0.8), fill: style.ink, bold: true };
+  const remark = { size: Math.min(11, type.size), fill: style["ink-2"] };
+  const { before, entries } = rowLayout(model, row);
+  const left = box.x + NAME_WIDTH;
+  const snapshot = { ...box, x: left, width: (columns[before]?.x ?? left) - left - GAP };
+  return [
+    text(row.id, box.x, y, type),
+    before > 0 && [
+      rect(snapshot, 4, style.line),
+      text(messages.snapshot, left + 3, y, { ...remark, room: snapshot.width - 6 }),
+    ],
+    entries.map(({ index, term, kind, label, isCommitted }) => {
+      const cell = { ...box, ...columns[index - model.first] };
+      const fill = isCommitted ? style["on-term"] : style.ink;
+      const inner = { ...type, fill, anchor: "middle", room: cell.width - 4 } as const;
+      const [x, isTall] = [cell.x + cell.width / 2, cell.height > 26];
+      return [
+        rect(cell, 4, style.term(term), isCommitted ? {} : { "fill-opacity": 0.3, ...stroke(style.mark, 1.2, "3 2") }),
+        kind === "no-op"
+          ? text(messages.noOp, x, y - (isTall ? 6 : 0), { ...inner, size: remark.size, bold: false })
+          : text(label, x, y - (isTall ? 6 : 0), { ...inner, size: Math.min(type.size, 13) }),
+        isTall && text(style.strings.term(term), x, y + 8, { ...inner, size: 9, bold: false }),
+      ];
+    }),
+    text(row.note ?? "", left, y, remark),
+    row.fields.map((field) =>
+      text(field.text, box.x + box.width, y, {
+        ...type,
+        size: Math.min(type.size, 13),
+        fill: field.isViolation ? style.danger : style.ink,
+        anchor: "end",
+        room: columns.at(-1)?.width ?? 0,
+      }),
+    ),
+  ];
+}

@@ -1,0 +1,45 @@
+/** Draws a lock run's servers in a row, for exported images. */
+import { clientName, isDown } from "../../../../engine/index.ts";
+import { hostsAt, serversAt } from "../../../../engine/replay.ts";
+import { cellOf, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import { memberModel } from "../../../views/story/stage/server-state.ts";
+import { drawHighlight, type StageFrame } from "./highlight.ts";
+import { DISCS } from "./servers.ts";
+import type { DrawStyle } from "./style.ts";
+import { text } from "./text.ts";
+
+export function drawServerRow(style: DrawStyle, moment: StageFrame, box: Rect): Shapes {
+  return serversOf(style, moment).map(({ id, look, role, owner }, i, { length }) => {
+    const cell = cellOf(box, i, length, 1, 6);
+    const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
+    const x = cell.x + cell.width / 2;
+    const type = { anchor: "middle", room: cell.width - 4 } as const;
+    return tag(
+      "g",
+      { "data-member": id },
+      rect(cell, 10, style[wash], stroke(style[edge], 1.4, dashes)),
+      text(owner === undefined ? id : `${id} · ${owner}`, x, cell.y + 15, {
+        ...type,
+        size: 14,
+        fill: style.ink,
+        bold: true,
+      }),
+      text(role, x, cell.y + 31, { ...type, size: 11, fill: style[word] }),
+      drawHighlight(style, moment, id, cell, 10, 3),
+    );
+  });
+}
+
+/** `owner` is the lock's holder according to that server, where the servers can disagree. */
+function serversOf({ strings }: DrawStyle, moment: StageFrame) {
+  const { replay, at } = moment;
+  const hosts = hostsAt(replay, at);
+  if (hosts.length === 0)
+    return serversAt(replay, at).map((server) => ({ ...memberModel(server, moment, strings), owner: undefined }));
+  return hosts.map(({ id, role, liveness, keeps }) => ({
+    id,
+    look: liveness !== "running" ? "down" : role === "primary" ? "leader" : "follower",
+    role: liveness === "running" ? strings.lab.hosts[role] : strings.roles[liveness],
+    owner: keeps === undefined || isDown(liveness) ? undefined : keeps === null ? "–" : clientName(keeps),
+  }));
+}
