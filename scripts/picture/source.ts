@@ -1,6 +1,5 @@
 /** Resolves the arguments of `npm run picture` (a story id, link or run file, and a time range) to drawable scenery. */
 import { existsSync, openAsBlob } from "node:fs";
-import { loadLang } from "../../app/i18n/language.ts";
 import { type Clip, clipOf, plainClip } from "../../app/features/export/clip.ts";
 import { runTitle } from "../../app/features/export/run-title.ts";
 import type { Lang } from "../../app/i18n/lang.ts";
