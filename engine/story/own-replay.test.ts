@@ -16,15 +16,15 @@ function ownReplay(spec: RunSpec, commands: readonly StoryCommand[], end: number
 }
 
 it("keeps only the end of a long log, and the exact time of a fault after many writes", () => {
-  const writes = Array.from({ length: 700 }, (_, i) => write(1_000 + 40 * i, `v${i}`, null));
-  const replay = ownReplay(cluster(1), [...writes, crash(30_001, N2)], 31);
+  const writes = Array.from({ length: 700 }, (_, i) => write(1_000 + 60 * i, `v${i}`, null));
+  const replay = ownReplay(cluster(1), [...writes, crash(44_001, N2)], 45);
   const tails = replay.servers.flatMap(({ log }) => log.map(([, { cells }]) => cells.length));
   expect(Math.max(...tails)).toBe(LOG_COLUMNS_MAX);
-  for (const server of serversAt(replay, inMicros(30))) {
-    const { first, cells } = logOf(server, replay, inMicros(30));
+  for (const server of serversAt(replay, inMicros(44))) {
+    const { first, cells } = logOf(server, replay, inMicros(44));
     expect([first + cells.length - 1, cells.at(-1)?.label]).toEqual([server.commit, "v699"]);
   }
-  expect(replay.servers[1]?.samples.find(([, { liveness }]) => liveness === "crashed")?.[0]).toBe(30_001_000);
+  expect(replay.servers[1]?.samples.find(([, { liveness }]) => liveness === "crashed")?.[0]).toBe(44_001_000);
 });
 
 it("shows a server only while it exists, and counts only voters towards the quorum", () => {

@@ -23,7 +23,6 @@ import { playbackAxis } from "../../shared/draw/lanes.ts";
 import { cellOf, toMarkup, type Rect, type Shapes } from "../../shared/draw/svg.ts";
 import { showsConsole, showsLogs } from "../../views/story/stage/cluster/models.ts";
 import { highlightAt } from "../../views/story/stage/highlight.ts";
-import { headlineAt } from "../../views/story/stage/replay-headline.ts";
 import { drawFrame, frameFor, type ImageFrame, WIDE } from "./draw/frame.ts";
 import { cachedLanes, drawLanes, drawPlayhead } from "./draw/lanes.ts";
 import { drawPrograms } from "./draw/programs.ts";
@@ -33,6 +32,7 @@ import { sandboxRing, storyRing } from "./draw/rings.ts";
 import { drawStore } from "./draw/store.ts";
 import { drawServers } from "./draw/servers.ts";
 import { type Appearance, type DrawStyle, drawStyleOf } from "./draw/style.ts";
+import { headlineAt } from "./headline.ts";
 
 export interface Clip {
   readonly title: Localized;

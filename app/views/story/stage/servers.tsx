@@ -6,7 +6,7 @@ import { useSize } from "../../../shared/ui/use-size.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
 import { useStoryStrings } from "../messages.ts";
 import { toggleCommand } from "./actions.ts";
-import { extra } from "./extra.ts";
+import { extra } from "../extra.ts";
 import { Message } from "./message.tsx";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";

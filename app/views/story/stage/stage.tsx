@@ -6,14 +6,14 @@ import { useStoryStrings } from "../messages.ts";
 import page from "../page.module.css";
 import { SceneNumber } from "../../stage/timeline/scene-number.tsx";
 import { buttonsAt, showsServers } from "./actions.ts";
-import { extra } from "./extra.ts";
+import { extra } from "../extra.ts";
 import { LockQueueTable } from "./lists.tsx";
 import { LockStatusBadge, SharedFile } from "./lock-status.tsx";
 import { ProgramCard } from "./program-card.tsx";
 import css from "./stage.module.css";
 import { Servers } from "./servers.tsx";
 
-export { loadExtraViews } from "./extra.ts";
+export { loadExtraViews } from "../extra.ts";
 
 export function Stage() {
   const strings = useStoryStrings();

@@ -3,7 +3,7 @@ import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useStoryStrings } from "../messages.ts";
-import { extra } from "../stage/extra.ts";
+import { extra } from "../extra.ts";
 import { labLanes } from "./lab-bands.ts";
 import { LaneRows } from "../../stage/timeline/lane-rows.tsx";
 

@@ -1,10 +1,10 @@
 /** The sandbox's headline, for a moment of a replay. */
-import { type Micros, newMember } from "../../../../engine/index.ts";
-import { confAt, hostsAt, type Replay, serversAt, valueAt } from "../../../../engine/replay.ts";
-import { languageOf } from "../../../i18n/language.ts";
-import type { Lang } from "../../../i18n/lang.ts";
-import { headline } from "../../cluster/headline.ts";
-import { describeStatus, headlineDetails } from "../../cluster/labels.ts";
+import { type Micros, newMember } from "../../../engine/index.ts";
+import { confAt, hostsAt, type Replay, serversAt, valueAt } from "../../../engine/replay.ts";
+import { languageOf } from "../../i18n/language.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { headline } from "../../views/cluster/headline.ts";
+import { describeStatus, headlineDetails } from "../../views/cluster/labels.ts";
 
 /** The language's dictionary must have been loaded. */
 export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: string; detail: string } {

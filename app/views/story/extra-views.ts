@@ -1,0 +1,8 @@
+/** The parts of the stage that the site's first story does not use. `loadExtraViews` keeps them out of the first page. */
+export { timelineLanes } from "./timeline/bands.ts";
+export { ClusterData } from "./stage/cluster/cluster-data.tsx";
+export { ringOrder } from "./stage/cluster/partition.ts";
+export { Sides } from "./stage/cluster/sides.tsx";
+export { Crowd } from "./stage/crowd.tsx";
+export { Hosts } from "./stage/hosts.tsx";
+export { Queue } from "./stage/queue.tsx";
