@@ -1,0 +1,29 @@
+/** Checks the layout and the highlights of stories that are made from arbitrary runs. */
+import { expect, test } from "../harness.ts";
+import { atEachSize, expectCleanLayout } from "./check.ts";
+import { OWN_RUNS, playUrl } from "./own-runs.ts";
+
+test.use({ contextOptions: { reducedMotion: "reduce" } });
+
+const SIZES = [
+  { width: 1366, height: 700 },
+  { width: 360, height: 800 },
+];
+const SAMPLE = ["nine members in three sides", "etcd workload and console"];
+
+for (const lang of ["en", "zh-CN"])
+  for (const [name, make] of Object.entries(OWN_RUNS))
+    test(`${name}: clean layout in every scene (${lang})`, {
+      tag: lang === "en" && SAMPLE.includes(name) ? [] : ["@long"],
+    }, async ({ page }) => {
+      const run = make();
+      await page.goto(await playUrl(run, lang));
+      const scenes = page.locator("main ol > li > button");
+      await expect(page.locator("[aria-current=step]")).toBeVisible();
+      for (const [i, scene] of (await scenes.all()).entries()) {
+        // A phone hides the other scenes, so they cannot receive a real click.
+        await scene.dispatchEvent("click");
+        if (run.story.captions !== undefined) await expect(page.locator("[data-highlighted]")).toHaveCount(1);
+        await atEachSize(page, SIZES, () => expectCleanLayout(page, `${name}, scene ${i + 1}`));
+      }
+    });
