@@ -1,3 +1,4 @@
+import { useMemo } from "react";
 import { callsAt, isStale, type RegisterCall } from "../../../../../engine/replay.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useReplayFrame, useReplayState } from "../../../../playback/replay/use.ts";
@@ -97,7 +98,13 @@ function Logs() {
   const highlighted = useHighlight();
   const [ref, size] = useSize();
   const length = valueLength(replay);
-  const model = logModel(replay, at, strings, size?.width ?? 0);
+  // A talk has a larger root font.
+  const width = useMemo(
+    () =>
+      size === null ? 0 : (16 * size.width) / Number.parseFloat(getComputedStyle(document.documentElement).fontSize),
+    [size],
+  );
+  const model = logModel(replay, at, strings, width);
   return (
     <div
       ref={ref}
