@@ -69,16 +69,19 @@ export function topicOf({ replay, at, chapter, scene }: ReplayState): Topic | nu
   return isOverwritten(replay, at) ? { kind: "lost-write" } : { kind: "leader", process: leader.id };
 }
 
-/** Whether a write in some log has been replaced by an entry of another term. */
-function isOverwritten({ servers }: Replay, at: Micros): boolean {
-  return servers.some(({ log }) =>
-    log.some(
-      ([from, tail], i) =>
-        from <= at &&
-        log[i - 1]?.[1].cells.some(
-          ({ kind, term }, n) =>
-            kind === "write" && (cellAt(tail, (log[i - 1]?.[1].first ?? 0) + n)?.term ?? term) !== term,
-        ),
-    ),
-  );
+const overwrittenAt = new WeakMap<Replay, Micros>();
+
+/** Whether a write in some log has been replaced by an entry of another term. This is asked on every frame. */
+function isOverwritten(replay: Replay, at: Micros): boolean {
+  const first = overwrittenAt.get(replay) ?? Math.min(...replay.servers.map(firstOverwrite));
+  overwrittenAt.set(replay, first);
+  return first <= at;
+}
+
+function firstOverwrite({ log }: Replay["servers"][number]): Micros {
+  const change = log.find(([, tail], i) => {
+    const { first = 1, cells = [] } = log[i - 1]?.[1] ?? {};
+    return cells.some(({ kind, term }, n) => kind === "write" && (cellAt(tail, first + n)?.term ?? term) !== term);
+  });
+  return change?.[0] ?? Number.POSITIVE_INFINITY;
 }

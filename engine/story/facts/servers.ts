@@ -212,10 +212,11 @@ export function callsAt({ calls = [] }: Replay, at: Micros): RegisterCall[] {
 
 /** Whether a read returned neither the last write acknowledged before it nor any write that may be concurrent. */
 export function isStale({ does, value, outcome, from, to }: RegisterCall, replay: Replay): boolean {
+  if (does !== "read" || outcome !== "done") return false;
   const writes = callsAt(replay, to).filter((call) => call.does === "write");
   const settled = writes.findLastIndex((write) => write.outcome === "done" && write.to <= from);
   const possible = writes.filter((write, i) => i >= settled || write.outcome !== "done");
-  return does === "read" && outcome === "done" && settled >= 0 && possible.every((write) => write.value !== value);
+  return settled >= 0 && possible.every((write) => write.value !== value);
 }
 
 /** The servers grouped by network partition. A fully connected cluster is one group. */
