@@ -41,7 +41,7 @@ async function expectSameImage(page: Page, labels: readonly string[]): Promise<P
   expect(members.length).toBeGreaterThan(2);
   expect(drawn.map(({ id }) => id)).toEqual(members.map(({ id }) => id));
   for (const [i, { id, x, y, lines }] of drawn.entries()) {
-    expect(Math.hypot(x - (members[i]?.x ?? 9), y - (members[i]?.y ?? 9)), `the position of ${id}`).toBeLessThan(0.15);
+    expect(Math.hypot(x - (members[i]?.x ?? 9), y - (members[i]?.y ?? 9)), `the position of ${id}`).toBeLessThan(0.1);
     expect(members[i]?.lines).toEqual(expect.arrayContaining(lines));
   }
   expect(await sidesOn(image)).toEqual(sides);
@@ -56,7 +56,12 @@ test("a sandbox run with a crashed member", async ({ page }) => {
 
 test("a partitioned sandbox run", async ({ page }) => {
   await page.goto(`/${linkNamed("e8-raft-split-ahead").address}`);
-  await expectSameImage(page, ["3 of 7: no quorum", "4 of 7: quorum", "partition 4 | 3"]);
+  await expectSameImage(page, [
+    "3 of 7: no quorum",
+    "4 of 7: quorum",
+    "Partition: n5 leads one side, the other has no leader",
+    "partition 4 | 3",
+  ]);
 });
 
 test("a partition in a built-in story", async ({ page }) => {

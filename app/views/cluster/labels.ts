@@ -84,15 +84,21 @@ export function carriedLabel(
  * @param slow whether a request lasts long enough for its text to be read
  */
 export function statusText(language: Language, view: Mirror, leader: string, slow: boolean): string | null {
-  const { text } = language;
+  return partitionText(language, view, leader) ?? requestText(language, view, slow);
+}
+
+/** Null unless the cluster is partitioned into two sides. */
+export function partitionText(
+  { text }: Language,
+  view: Pick<Mirror, "memberIds" | "members" | "cuts">,
+  leader: string,
+): string | null {
   const sides = sidesOf(view);
-  if (sides.length === 2) {
-    const rival = sides
-      .find((side) => !side.some((id) => id === leader))
-      ?.find((id) => view.members.get(id)?.role === "leader");
-    return rival === undefined ? text("head.sides", { leader }) : text("head.rivals", { leader, rival });
-  }
-  return requestText(language, view, slow);
+  if (sides.length !== 2) return null;
+  const rival = sides
+    .find((side) => !side.some((id) => id === leader))
+    ?.find((id) => view.members.get(id)?.role === "leader");
+  return rival === undefined ? text("head.sides", { leader }) : text("head.rivals", { leader, rival });
 }
 
 /** The progress of the user's request, if it is `slow` enough to read. */

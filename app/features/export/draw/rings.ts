@@ -28,6 +28,8 @@ export interface DrawnRing {
 
 const LABEL = { size: 11, bold: true } as const;
 const LABEL_HEIGHT = 16;
+/** The size of the sandbox's ring on a laptop. A side's arrangement depends on its proportions. */
+const SANDBOX_RING = { width: 410, height: 450, scale: 1 };
 
 /** The ring of a story's stage. */
 export function storyRing(style: DrawStyle, { replay, at }: ReplayFrame, box: Rect): DrawnRing {
@@ -77,10 +79,9 @@ export function sandboxRing(style: DrawStyle, { replay, at }: ReplayFrame, { wid
   const scale = 0.85;
   const sides = sidesAt(replay, at, style.lang).toSorted((a, b) => a.ids.length - b.ids.length);
   const ids = serversAt(replay, at).map(({ id }) => id);
-  const { places, disc, grounds } = layoutSplit(
-    layoutRing(ids, [], { width, height, scale }),
-    sides.map((side) => side.ids),
-  );
+  const groups = sides.map((side) => side.ids);
+  const onScreen = layoutSplit(layoutRing(ids, [], SANDBOX_RING), groups);
+  const { places, disc, grounds } = layoutSplit(layoutRing(ids, [], { width, height, scale }), groups, onScreen);
   const radius = disc + 8 * scale;
   const labelled = grounds.map((ground, i) => {
     const { label = "", hasQuorum = false } = sides[i] ?? {};
