@@ -71,6 +71,7 @@ async function ofRun(run: Plain, request: PictureRequest): Promise<Found> {
   const origin = Math.min(endsAt, story?.startsAt ?? 0);
   const span = spanOf(request, { from: 0, to: endsAt - origin }, new Map());
   const named = run.isEdited === true ? undefined : story;
+  await loadLang(request.lang);
   const title = named?.script?.title ?? (await runTitle(spec, named?.id, request.lang));
   return { clip: plainClip(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, request.seconds), span };
 }

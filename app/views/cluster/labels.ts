@@ -1,4 +1,5 @@
 /** Formats the stage's labels for messages, members and the cluster's status. */
+import { shorten } from "../../shared/shorten.ts";
 import type {
   Flight,
   LabServerView,
@@ -83,15 +84,21 @@ export function carriedLabel(
  * @param slow whether a request lasts long enough for its text to be read
  */
 export function statusText(language: Language, view: Mirror, leader: string, slow: boolean): string | null {
-  const { text } = language;
+  return partitionText(language, view, leader) ?? requestText(language, view, slow);
+}
+
+/** Null unless the cluster is partitioned into two sides. */
+export function partitionText(
+  { text }: Language,
+  view: Pick<Mirror, "memberIds" | "members" | "cuts">,
+  leader: string,
+): string | null {
   const sides = sidesOf(view);
-  if (sides.length === 2) {
-    const rival = sides
-      .find((side) => !side.some((id) => id === leader))
-      ?.find((id) => view.members.get(id)?.role === "leader");
-    return rival === undefined ? text("head.sides", { leader }) : text("head.rivals", { leader, rival });
-  }
-  return requestText(language, view, slow);
+  if (sides.length !== 2) return null;
+  const rival = sides
+    .find((side) => !side.some((id) => id === leader))
+    ?.find((id) => view.members.get(id)?.role === "leader");
+  return rival === undefined ? text("head.sides", { leader }) : text("head.rivals", { leader, rival });
 }
 
 /** The progress of the user's request, if it is `slow` enough to read. */
@@ -163,9 +170,4 @@ export function headlineDetails({ text }: Language, head: Headline): string {
   if (head.groups.length > 0)
     parts.push(text("head.split", { groups: head.groups.map((group) => group.length).join(" | ") }));
   return parts.join(" · ");
-}
-
-/** Never splits a surrogate pair. */
-export function shorten(value: string, length: number): string {
-  return value.length <= length ? value : `${value.slice(0, length - 1).replace(/[\ud800-\udbff]$/, "")}…`;
 }

@@ -6,7 +6,7 @@ import { useSize } from "../../../shared/ui/use-size.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
 import { useStoryStrings } from "../messages.ts";
 import { toggleCommand } from "./actions.ts";
-import { extra } from "./extra.ts";
+import { extra } from "../extra.ts";
 import { Message } from "./message.tsx";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
@@ -21,14 +21,8 @@ export function Servers({ open }: { readonly open: boolean }) {
   const moment = useReplayFrame();
   const { replay, at } = moment;
   const servers = serversAt(replay, at);
-  const ring =
-    size === null
-      ? null
-      : ringOf(
-          servers.map(({ id }) => id),
-          size,
-          open,
-        );
+  const ids = open && extra ? extra.ringOrder(replay, at) : servers.map(({ id }) => id);
+  const ring = size && ringOf(ids, size, open);
   const messages = visibleMessages(moment);
   return (
     <div
@@ -66,8 +60,8 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
     : servers.filter(({ role }) => role === "leader");
   return (
     <svg className={css["links"]} aria-hidden>
-      {servers.flatMap((a) =>
-        servers.slice(a.place + 1).map((b) => {
+      {servers.flatMap((a, i) =>
+        servers.slice(i + 1).map((b) => {
           const state = linkBetween(a, b, moment);
           return (
             <line

@@ -3,7 +3,7 @@ import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useStoryStrings } from "../messages.ts";
-import { extra } from "../stage/extra.ts";
+import { extra } from "../extra.ts";
 import { labLanes } from "./lab-bands.ts";
 import { LaneRows } from "../../stage/timeline/lane-rows.tsx";
 
@@ -16,7 +16,7 @@ export function Lanes() {
   const end = useReplayState((state) => (isAsking(state) ? state.at : Number.POSITIVE_INFINITY));
   const lanes = useMemo(
     () =>
-      (extra?.lanesOf ?? labLanes)(replay, strings).map((lane) => ({
+      (extra?.timelineLanes ?? labLanes)(replay, strings).map((lane) => ({
         ...lane,
         bands: lane.bands.flatMap((band) => (band.from > end ? [] : { ...band, to: Math.min(band.to, end) })),
       })),
