@@ -2,6 +2,7 @@
 import { type Clip, clipOf, plainClip } from "../../app/features/export/clip.ts";
 import { runTitle } from "../../app/features/export/run-title.ts";
 import type { Lang } from "../../app/i18n/lang.ts";
+import { loadLang } from "../../app/i18n/language.ts";
 import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
 import type { SharedRun } from "../../app/shared/link/link.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
