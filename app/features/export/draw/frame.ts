@@ -57,7 +57,8 @@ function captionLines(style: DrawStyle, { inside, isNarrow }: ImageFrame, { capt
   if (detail === undefined) return [];
   const besideSign = inside.width - (isNarrow ? 0 : SIGN_WIDTH);
   const linesOf = (content: string, type: TextStyle & { readonly room: number }) =>
-    wrap(content, type).map((line) => ({ line, type }));
+    // A generated headline shrinks instead of wrapping, because it changes during an animation.
+    (isAuthored ? wrap(content, type) : content === "" ? [] : [content]).map((line) => ({ line, type }));
   return [
     ...linesOf(isAuthored ? MESSAGES[style.lang].authored : "", { size: 11, fill: style["ink-2"], room: besideSign }),
     ...linesOf(caption, { size: 15, fill: style.ink, bold: true, room: isAuthored ? inside.width : besideSign }),
