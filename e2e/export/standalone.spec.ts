@@ -5,6 +5,11 @@ import { pathToFileURL } from "node:url";
 import { inflateRawSync } from "node:zlib";
 import type { Page } from "@playwright/test";
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
+import { runFileOf } from "../../engine/scenario/run-file.ts";
+import { cluster, write } from "../../engine/scenario/stories/story.ts";
+import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { stepsOf } from "../../engine/story/cases.ts";
+import { recordingAt } from "../../engine/story/record-replay.ts";
 import { member } from "../cluster.ts";
 import { expect, type Installed, test } from "../installed.ts";
 import { HOSTILE, OUTAGE, storyLink, writeStory } from "./sources.ts";
@@ -112,4 +117,17 @@ test("every story, and a case of every lock, reruns in its own file", { tag: "@l
     const link = await page.evaluate(() => mounted.seek("verdict").then(() => mounted.link()));
     expect(link, id).toContain("out.html#s=1.");
   }
+});
+
+test("a run with thousands of writes stays within 1 MB, and plays", async ({ page, installed }) => {
+  const writes = Array.from({ length: 4_000 }, (_, i) => write(1_000 + 60 * i, `v${i}`, null));
+  const plot = { spec: cluster(1, { members: 5 }), startsAt: 0, steps: stepsOf(writes), endsAt: 242 };
+  writeFileSync(
+    join(installed.folder, "long.lockstep.json"),
+    runFileOf(recordingAt(ALL_SYSTEMS, plot, [], 242_000_000)),
+  );
+  const { url, html } = exported(installed, "long.lockstep.json");
+  expect(Buffer.byteLength(html)).toBeLessThanOrEqual(1_000_000);
+  await page.goto(`${url}#present&stop=99`);
+  await expect(page.locator("[data-stands]")).toContainText("v3999", { timeout: 45_000 });
 });

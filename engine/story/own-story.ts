@@ -28,8 +28,11 @@ export function ownStory(plot: Plot, annotation: TimedAnnotation, replay: Replay
     captions.length > 0
       ? captions.map((caption) => authoredMoment(caption, show))
       : generatedMoments(replay, span, show);
+  // In an etcd or lock run, the first election only starts the cluster.
+  const isAboutRaft = replay.lab === undefined && replay.store === undefined;
+  const firstLeaderAt = replay.cluster.find(([, { leader }]) => leader !== null)?.[0] ?? 0;
   const elections = electionsIn(replay)
-    .filter(({ from }) => from >= span.from)
+    .filter(({ from }) => from >= span.from && (isAboutRaft || from > firstLeaderAt))
     .slice(0, SLOW_ELECTIONS_MAX);
   const scenes = moments.map(({ at, ...scene }, i): StoryScene => {
     const [when, until] = [i === 0 ? start : at, moments[i + 1]?.at ?? end];

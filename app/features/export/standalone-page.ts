@@ -8,14 +8,22 @@ import { blocksOf, chunksFor, type Manifest, type Packed, STORY_BLOCK } from "..
 import { packText } from "../../shared/player/packed.ts";
 import { playerPage } from "../../shared/player/page.ts";
 
+/** A file that would be larger leaves out its replay, and simulates the run when it is opened. */
+const BYTES_MAX = 1_000_000;
+
 export async function standalonePage(bundle: StoryBundle, lang: Lang, read: ReadPlayerFile): Promise<string> {
   const manifest = (await read(MANIFEST_PATH)) as Manifest;
   const parts = systemsOfStory(bundle.story).map((system) => `system:${system}`);
   const chunks = chunksFor(manifest, (part) => parts.includes(part));
   const readBlock = async (name: string) => [name, (await read(blockPath(name, manifest.version))) as Packed] as const;
   const inline = new Map(await Promise.all(blocksOf(manifest, chunks).map(readBlock)));
-  // As base64, no caption can be mistaken for markup.
-  inline.set(STORY_BLOCK, await packText(JSON.stringify(bundle)));
   const title = oneLine(localize(bundle.story.script.title, lang));
-  return playerPage(manifest, { chunks, inline, title, lang, flag: "copy" });
+  const pageWith = async (story: Partial<StoryBundle>): Promise<string> => {
+    // As base64, no caption can be mistaken for markup.
+    inline.set(STORY_BLOCK, await packText(JSON.stringify(story)));
+    return playerPage(manifest, { chunks, inline, title, lang, flag: "copy" });
+  };
+  const whole = await pageWith(bundle);
+  const { replay: _, ...withoutReplay } = bundle;
+  return new Blob([whole]).size <= BYTES_MAX ? whole : await pageWith(withoutReplay);
 }

@@ -1,16 +1,25 @@
 /** The story inside a standalone file. It replaces the list of built-in stories (`virtual:stories`). */
+import { plotOf } from "../../../engine/replay.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import { STORY_BLOCK } from "../../shared/player/manifest.ts";
 import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
 import { loadExtraViews } from "../../views/story/stage/stage.tsx";
+import { engine } from "./engine.ts";
 
 const block = inlineBlock(`./${STORY_BLOCK}`);
-const bundle: StoryBundle | null = block && JSON.parse(unpackText(block));
+/** The file has no replay if that would make it too large. */
+const bundle: (Omit<StoryBundle, "replay"> & Partial<StoryBundle>) | null = block && JSON.parse(unpackText(block));
 
 export const INCLUDED_STORY = bundle && {
   id: bundle.story.id,
   title: bundle.story.script.title,
   /** The language that the author exported, which the URL can override. */
   lang: document.documentElement.lang === "en" ? ("en" as const) : ("zh-CN" as const),
-  load: () => loadExtraViews().then(() => ({ default: bundle })),
+  async load(): Promise<{ readonly default: StoryBundle }> {
+    const [replay] = await Promise.all([
+      bundle.replay ?? engine.coordinator.recordReplay(plotOf(bundle.story), []),
+      loadExtraViews(),
+    ]);
+    return { default: { ...bundle, replay } };
+  },
 };

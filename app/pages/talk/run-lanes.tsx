@@ -14,7 +14,12 @@ export function RunLanes({ children }: { readonly children?: ReactNode }) {
   const lanes = useMemo(() => lanesOf(replay, strings), [replay, strings]);
   const main = lanes.filter((lane) => lane.main).length;
   return (
-    <div className={css["lanes"]} data-all={main === 0 ? "" : undefined} style={{ "--lanes": main || lanes.length }}>
+    <div
+      className={css["lanes"]}
+      data-long-names={lanes.some(({ name, main }) => main && name.length > 5) ? "" : undefined}
+      data-all={main === 0 ? "" : undefined}
+      style={{ "--lanes": main || lanes.length }}
+    >
       <Lanes />
       <Playhead />
       {children}
