@@ -15,7 +15,7 @@ export const INCLUDED_STORY = bundle && {
   title: bundle.story.script.title,
   /** The language that the author exported, which the URL can override. */
   lang: document.documentElement.lang === "en" ? ("en" as const) : ("zh-CN" as const),
-  async load(): Promise<{ readonly default: StoryBundle }> {
+  load: async (): Promise<{ readonly default: StoryBundle }> => {
     const [replay] = await Promise.all([
       bundle.replay ?? engine.coordinator.recordReplay(plotOf(bundle.story), []),
       loadExtraViews(),
