@@ -94,7 +94,7 @@ function useMemberModel(id: ProcessId): MemberModel {
 }
 
 /** During playback all timers are redrawn together at this interval, because each frame with a change costs a paint. */
-const REDRAW_MS = 80;
+const REDRAW_MS = 100;
 
 /** Draws the member's election timer outside React. */
 function useTimer(id: ProcessId) {
