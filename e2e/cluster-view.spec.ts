@@ -1,4 +1,5 @@
 /** The etcd and lock pages keep their cluster in view, and embeds show the same views as the sandboxes. */
+import type { Page, Worker } from "@playwright/test";
 import { currentLeader, leader, member } from "./cluster.ts";
 import { expect, openSandboxed, test } from "./harness.ts";
 
@@ -6,6 +7,15 @@ const SUBJECTS = [
   ["etcd", "Key-value store", "Back to the store"],
   ["locks", "Lock queue", "Back to the lock"],
 ] as const;
+
+/** Members run in the coordinator until their workers have started, so a worker may exist and still be idle. */
+async function membersRunInWorkers(page: Page): Promise<void> {
+  const firstStep = (worker: Worker) =>
+    worker.evaluate(
+      () => new Promise((resolve) => addEventListener("message", ({ data }) => data.type === "step" && resolve(null))),
+    );
+  await Promise.any(page.workers().map(firstStep));
+}
 
 for (const [sandbox, subject, back] of SUBJECTS) {
   test(`${sandbox}: the cluster expands into the Raft view, and a crash terminates the member's worker`, async ({
@@ -20,6 +30,7 @@ for (const [sandbox, subject, back] of SUBJECTS) {
       (await cdp.send("Target.getTargets")).targetInfos.filter(({ title }) => title === "process").length;
     await expect.poll(processes).toBeGreaterThanOrEqual(3);
     await expect(leader(page)).toHaveCount(1);
+    await membersRunInWorkers(page);
     const before = await processes();
     await member(page, (await currentLeader(page)).id).click();
     await expect.poll(processes).toBe(before - 1);

@@ -26,7 +26,7 @@ async function writeStory(page: Page, { program, folder }: Installed, saveAs: Re
   const server = spawn(process.execPath, [program, "--no-open", "--port", "0"], { cwd: folder });
   try {
     await page.goto(`${await printedAddress(server)}?sandbox=locks`);
-    await expect(page.getByRole("heading", { name: /^A holds the lock.*waiting/ })).toBeVisible();
+    await expect(page.getByRole("heading", { name: /^A holds the lock\. B/ })).toBeVisible();
     await button(page, "Crash the leader").click();
     await expect(page.locator("[data-look=down]")).toBeVisible();
     await button(page, "Annotate").click();
