@@ -31,7 +31,7 @@ export const PLAYER_OUTPUT = {
 const STARTUP = [
   "app/pages/embed/main.ts",
   "app/pages/embed/host.ts",
-  "app/views/story/stage/extra-views.ts",
+  "app/views/story/extra-views.ts",
   "app/views/story/stage/label-placement.ts",
 ].map(sourceId);
 

@@ -1,10 +1,10 @@
 /** The story inside a standalone file. It replaces the list of built-in stories (`virtual:stories`). */
 import { plotOf } from "../../../engine/replay.ts";
+import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import { STORY_BLOCK } from "../../shared/player/manifest.ts";
 import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
 import { loadExtraViews } from "../../views/story/stage/stage.tsx";
-import { engine } from "./engine.ts";
 
 const block = inlineBlock(`./${STORY_BLOCK}`);
 /** The file has no replay if that would make it too large. */
@@ -17,7 +17,7 @@ export const INCLUDED_STORY = bundle && {
   lang: document.documentElement.lang === "en" ? ("en" as const) : ("zh-CN" as const),
   load: async (): Promise<{ readonly default: StoryBundle }> => {
     const [replay] = await Promise.all([
-      bundle.replay ?? engine.coordinator.recordReplay(plotOf(bundle.story), []),
+      bundle.replay ?? computeOnWorker((engine) => engine.recordReplay(plotOf(bundle.story), [])),
       loadExtraViews(),
     ]);
     return { default: { ...bundle, replay } };
