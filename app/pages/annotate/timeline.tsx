@@ -9,6 +9,7 @@ import { useSize } from "../../shared/ui/use-size.ts";
 import { LaneRows } from "../../views/stage/timeline/lane-rows.tsx";
 import { formatInstant, useStoryStrings } from "../../views/story/messages.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
+import playheadCss from "../../views/story/timeline/playhead.module.css";
 import { isFull } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";
 import { Marks } from "./marks.tsx";
@@ -62,7 +63,7 @@ function Playhead({ axis }: { readonly axis: TimeAxis }) {
     <>
       <input
         type="range"
-        className={css["slider"]}
+        className={playheadCss["slider"]}
         max={SLIDER_STEPS}
         value={Math.round((axis.xOf(at) / 100) * SLIDER_STEPS)}
         aria-label={strings.shownMoment}
