@@ -55,9 +55,7 @@ describe("a released link as a story", () => {
     await player.go(Number.POSITIVE_INFINITY);
     const { at, n, hash, commands, futures } = await player.recording();
     expect({ at, commands, futures }).toEqual({ at: run.at, commands: run.commands, futures: run.futures });
-    // A link may be shared between two events of one instant.
-    expect(n === run.n ? hash : run.hash).toBe(run.hash);
-    expect(n).toBeGreaterThanOrEqual(run.n);
+    expect({ n, hash }).toEqual({ n: run.n, hash: run.hash });
   });
 });
 
