@@ -19,6 +19,8 @@ export interface EtcdOptions {
   readonly faults?: string | undefined;
   /** Called for each event as it happens. */
   readonly onEvent?: (event: RunEvent) => void;
+  /** Called for each request that a client sends. */
+  readonly onCall?: (call: Call) => void;
   /** Called for each injected fault. `onEvent` receives these too. */
   onFault?: (injection: Injection) => void;
   /** Alias of `onFault`. */
@@ -30,6 +32,22 @@ export interface Timed {
   readonly time: number;
   /** Seconds since the cluster started, which is the clock of the page's timeline. */
   readonly seconds: number;
+}
+
+/** A request from a client. On a stream, each message counts as a call, except the cancellation of a watch. */
+export interface Call extends Timed {
+  /** The client's name in fault lines. */
+  readonly client: string;
+  /** Without its service, such as Txn, Range, LeaseGrant, LeaseKeepAlive, Watch or Lock. */
+  readonly method: string;
+  /** The first key or lock name in the request. */
+  readonly key: string | null;
+  /** Whether the request can change a key or a lease. */
+  readonly isWrite: boolean;
+  /** For LeaseGrant, the requested TTL in seconds. */
+  readonly ttl: number | null;
+  /** The client's relation to a lock when it sent the request. */
+  readonly lock: "holds" | "waits" | "lost" | null;
 }
 
 export interface FaultEvent extends Timed {
