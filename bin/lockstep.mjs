@@ -13,6 +13,7 @@ import { DEFAULT_PORT } from "./server.mjs";
 
 const HELP = `Usage: lockstep [--port N] [--no-open] [--gateway]
        lockstep etcd [flags] -- COMMAND …     run tests against a simulated cluster; see lockstep etcd --help
+       lockstep explore [flags] -- COMMAND …  find a fault that fails a test; see lockstep explore --help
        lockstep export SOURCE OUT             write a story as HTML, an image or a kit; see lockstep export --help
 
 Serves Lockstep's page on 127.0.0.1, and opens it in your browser.
@@ -31,6 +32,7 @@ async function main(args) {
   checkNode();
   const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
   if (args[0] === "etcd") process.exit(await (await loadEngine()).etcdCommand(args.slice(1), version));
+  if (args[0] === "explore") process.exit(await (await loadEngine()).exploreCommand(args.slice(1), version));
   if (args[0] === "export")
     return void (process.exitCode = await runExport(args.slice(1), { command: "lockstep export" }));
   const flags = readFlags(args, HELP, { version: { type: "boolean", short: "v" } });
