@@ -1,0 +1,35 @@
+/** Writes the trigger that fires at one call of one client, such as "when alice calls Txn on /lock for the 2nd time". */
+
+export interface CallSelector {
+  /** `Call.client`. */
+  readonly client: string;
+  readonly method: string;
+  /** `*` matches any text. Default: any key, or none. */
+  readonly key?: string | null | undefined;
+  /** Counts the calls that match, from 1. */
+  readonly nth: number;
+}
+
+/** Without quotes, these would be read as part of a phrase such as "a client" or "the holder". */
+const KEYWORDS = /^(?:an?|the|any|client|someone|somebody|anyone|holder|waiter|key|lock)$/i;
+const PLAIN = /^[\w/*](?:[\w/*.-]*[\w/*])?$/;
+/** A fault line cannot contain these, even in quotes. */
+const UNWRITABLE = /[\n\r\u2028\u2029\u200b-\u200d\u2060\ufeff]/gu;
+
+export function callTrigger({ client, method, key, nth }: CallSelector): string {
+  const on = key === undefined || key === null ? "" : ` on ${quoted(key)}`;
+  return `when ${quoted(client)} calls ${method}${on}${nth === 1 ? "" : ` for the ${ordinal(nth)} time`}`;
+}
+
+/** Prefers single quotes, because a fault line is usually in double quotes on a command line. */
+function quoted(given: string): string {
+  const text = given.replace(UNWRITABLE, "*");
+  if (PLAIN.test(text) && !KEYWORDS.test(text)) return text;
+  if (!/['’]/.test(text)) return `'${text}'`;
+  return `"${text.replaceAll('"', "*")}"`;
+}
+
+function ordinal(n: number): string {
+  const isTeen = Math.floor(n / 10) % 10 === 1;
+  return `${n}${(isTeen ? undefined : ["th", "st", "nd", "rd"][n % 10]) ?? "th"}`;
+}
