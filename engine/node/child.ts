@@ -1,4 +1,5 @@
 /** Runs the user's command, and returns the exit code that a shell would. */
+import type { ChildProcess } from "node:child_process";
 import { constants } from "node:os";
 import { setTimeout } from "node:timers";
 import spawn from "cross-spawn";
@@ -32,14 +33,18 @@ export async function runChild(
     log(`${program} will be killed if it has not exited in ${GRACE_MS / 1_000} s`);
     setTimeout(() => child.kill("SIGKILL"), GRACE_MS);
   });
-  const exitCode = await new Promise<number>((resolve) => {
+  const exitCode = await exitOf(child, program, log);
+  relay.close();
+  await childEnv.remove();
+  return exitCode;
+}
+
+export function exitOf(child: ChildProcess, program: string, log: (line: string) => void): Promise<number> {
+  return new Promise<number>((resolve) => {
     child.on("exit", (code, signal) => resolve(code ?? 128 + constants.signals[signal ?? "SIGKILL"]));
     child.on("error", ({ code, message }: NodeJS.ErrnoException) => {
       log(code === "ENOENT" ? `${program}: command not found` : message);
       resolve(code === "ENOENT" ? 127 : 126);
     });
   });
-  relay.close();
-  await childEnv.remove();
-  return exitCode;
 }

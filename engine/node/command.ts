@@ -1,8 +1,4 @@
 /** `lockstep etcd`: runs a simulated cluster for the duration of a command. It logs to stderr. */
-import { createWriteStream, mkdtempSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve as absolute } from "node:path";
-import { pipeline } from "node:stream/promises";
 import { setFlagsFromString } from "node:v8";
 import type { Report } from "../../bin/etcd.mjs";
 import { type ParsedFault, hasNoFaults, readFaults } from "../gateway/faults/file.ts";
@@ -11,15 +7,14 @@ import { FaultProblem } from "../gateway/faults/problem.ts";
 import { unreachableFaults } from "../gateway/faults/unreachable.ts";
 import { gatewaySpec } from "../gateway/spec.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../scenario/config.ts";
-import { RUN_FILE_ENDING, type RunToShare } from "../scenario/run-file.ts";
+import type { RunToShare } from "../scenario/run-file.ts";
 import { UsageError } from "./usage.ts";
 import { runChild } from "./child.ts";
 import { HeadlessCluster } from "./cluster.ts";
 import { type CommandLine, faultSources, type Flags, HELP, optionsOf, readCommandLine } from "./flags.ts";
 import { eventLogger, findings, lastLine, whyUntested } from "./log.ts";
 import { checkOptions } from "./options.ts";
-import { runFilePieces } from "./report.ts";
-import { reasonOf } from "./text-file.ts";
+import { type Saved, saveRun } from "./save.ts";
 
 const EXIT = { violation: 1, usage: 2, strict: 3 } as const;
 
@@ -28,11 +23,6 @@ const EXIT = { violation: 1, usage: 2, strict: 3 } as const;
  * command sets this limit, because `startEtcd` runs in its caller's process.
  */
 const HEAP_GROWTH_PERCENT = 25;
-
-interface Saved {
-  readonly runFile: string | null;
-  readonly link: string | null;
-}
 
 /** @returns the exit code */
 export async function etcdCommand(args: readonly string[], version: string): Promise<number> {
@@ -53,7 +43,7 @@ async function run(line: CommandLine): Promise<number> {
   const { flags, command } = line;
   const options = checkOptions({ ...optionsOf(flags), onEvent: eventLogger(log) });
   const { faults, warnings } = checkedFaults(line, gatewaySpec(options.seed, options.ports).config);
-  setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
+  limitHeapGrowth();
   const cluster = await HeadlessCluster.start(options, faults);
   // A closed pipe, as with `| head`, must not prevent the run file from being written.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
@@ -92,27 +82,20 @@ export function exitCodeOf(commandExitCode: number, report: Report, isStrict: bo
   return isStrict && isIncomplete ? EXIT.strict : 0;
 }
 
-async function save(report: Report, record: RunToShare, { page, out, mask: masked = false }: Flags): Promise<Saved> {
-  let link: string | null = null;
-  let runFile: string | null = null;
-  try {
-    link = page === undefined ? null : report.link(page, { masked });
-    if (link !== null) log(`replay: ${link}`);
-    else if (page !== undefined) log("the run is too long for a link");
-    if (link === null || out !== undefined) {
-      const file = absolute(out ?? join(mkdtempSync(join(tmpdir(), "lockstep-")), `run${RUN_FILE_ENDING}`));
-      await pipeline(runFilePieces(record, masked), createWriteStream(file, { mode: 0o600 }));
-      runFile = file;
-      log(`to replay the run, drop this file on the page: ${file}`);
-    }
-    const [first] = report.events.filter(({ time }) => time > 0);
-    if (first !== undefined)
-      log(`the page's timeline is ${(first.seconds - first.time).toFixed(3)} s ahead of the times above`);
-    if (!masked) log("the replay holds everything that the clients sent, passwords too; --mask hides the values");
-  } catch (error) {
-    log(`the run was not saved: ${reasonOf(error)}`);
-  }
-  return { runFile, link };
+async function save(report: Report, record: RunToShare, flags: Flags): Promise<Saved> {
+  const saved = await saveRun(record, flags, log);
+  if (saved.link !== null) log(`replay: ${saved.link}`);
+  if (saved.runFile !== null) log(`to replay the run, drop this file on the page: ${saved.runFile}`);
+  if (saved.link === null && saved.runFile === null) return saved;
+  const [first] = report.events.filter(({ time }) => time > 0);
+  if (first !== undefined)
+    log(`the page's timeline is ${(first.seconds - first.time).toFixed(3)} s ahead of the times above`);
+  if (!flags.mask) log("the replay holds everything that the clients sent, passwords too; --mask hides the values");
+  return saved;
+}
+
+export function limitHeapGrowth(): void {
+  setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
 }
 
 function withoutAliases(key: string, value: unknown): unknown {
@@ -127,7 +110,7 @@ Case, articles and the comma are optional. docs/guides/fault-injection.md lists 
 }
 
 /** Resolves once the text is flushed, because the process exits next and a pipe can be slow. */
-function write(stream: NodeJS.WriteStream, text: string): Promise<void> {
+export function write(stream: NodeJS.WriteStream, text: string): Promise<void> {
   return new Promise((resolve) => void stream.write(`${text}\n`, () => resolve()));
 }
 

@@ -1,7 +1,7 @@
 /** Flags and help text of `lockstep etcd`. Usage errors are reported before the cluster starts. */
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { parseArgs } from "node:util";
+import { parseArgs, type ParseArgsConfig } from "node:util";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
 import { editDistance } from "../gateway/faults/diagnose.ts";
@@ -39,7 +39,7 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
 const TEXT = { type: "string" } as const;
 const LIST = { type: "string", multiple: true } as const;
 const SWITCH = { type: "boolean" } as const;
-const FLAGS = {
+export const FLAGS = {
   faults: LIST,
   fault: LIST,
   "list-faults": SWITCH,
@@ -59,23 +59,27 @@ const FLAGS = {
   help: { ...SWITCH, short: "h" },
 } as const;
 
-export type Flags = ReturnType<typeof parseArgs<{ options: typeof FLAGS }>>["values"];
+type FlagTable = NonNullable<ParseArgsConfig["options"]>;
+export type Flags<Table extends FlagTable = typeof FLAGS> = ReturnType<typeof parseArgs<{ options: Table }>>["values"];
 
-export interface CommandLine {
-  readonly flags: Flags;
+export interface CommandLine<Table extends FlagTable = typeof FLAGS> {
+  readonly flags: Flags<Table>;
   readonly command: readonly string[];
   /** Every `--fault` and `--faults`, in the order given, because "TIME later" refers to the line before. */
   readonly faults: readonly { readonly isFile: boolean; readonly value: string }[];
 }
 
 /** The command starts after `--`, or at the first word that is not a flag, because PowerShell can drop the `--`. */
-export function readCommandLine(args: readonly string[]): CommandLine {
-  const all = parseArgs({ args: [...args], options: FLAGS, strict: false, tokens: true }).tokens;
+export function readCommandLine<Table extends FlagTable = typeof FLAGS>(
+  args: readonly string[],
+  table: FlagTable = FLAGS,
+): CommandLine<Table> {
+  const all = parseArgs({ args: [...args], options: table, strict: false, tokens: true }).tokens;
   const options = all
     .slice(0, all.findIndex(({ kind }) => kind !== "option") >>> 0)
     .filter((one) => one.kind === "option");
   const end = all[options.length]?.index ?? args.length;
-  for (const option of options) checkOption(option);
+  for (const option of options) checkOption(option, table);
   const last = options.at(-1);
   if (
     args[end] !== "--" &&
@@ -85,10 +89,14 @@ export function readCommandLine(args: readonly string[]): CommandLine {
     end < args.length
   )
     throw new UsageError(`Put the fault in double quotes: --fault "${last.value} ${args[end]} …".`);
-  if (args[end] !== "--" && args.slice(end).includes("--") && args.slice(end, args.indexOf("--")).some(isOwnFlag))
+  if (
+    args[end] !== "--" &&
+    args.slice(end).includes("--") &&
+    args.slice(end, args.indexOf("--")).some((arg) => isOwnFlag(arg, table))
+  )
     throw new UsageError(`Unexpected argument "${args[end]}": flags come first, and the command follows --.`);
   return {
-    flags: parseArgs({ args: args.slice(0, end), options: FLAGS, strict: false }).values as Flags,
+    flags: parseArgs({ args: args.slice(0, end), options: table, strict: false }).values as Flags<Table>,
     command: args.slice(args[end] === "--" ? end + 1 : end),
     faults: options.flatMap(({ name, value = "" }) =>
       /^faults?$/.test(name) ? [{ isFile: name === "faults", value }] : [],
@@ -96,19 +104,22 @@ export function readCommandLine(args: readonly string[]): CommandLine {
   };
 }
 
-function isOwnFlag(arg: string): boolean {
-  return arg.startsWith("--") && Object.hasOwn(FLAGS, arg.slice(2));
+function isOwnFlag(arg: string, table: FlagTable): boolean {
+  return arg.startsWith("--") && Object.hasOwn(table, arg.slice(2));
 }
 
-function checkOption({ name, rawName, value }: { name: string; rawName: string; value: string | undefined }): void {
-  if (!Object.hasOwn(FLAGS, name)) {
-    const [similar] = Object.keys(FLAGS)
+function checkOption(
+  { name, rawName, value }: { name: string; rawName: string; value: string | undefined },
+  table: FlagTable,
+): void {
+  if (!Object.hasOwn(table, name)) {
+    const [similar] = Object.keys(table)
       .filter((flag) => name.length > 2 && editDistance(name, flag) <= 2)
       .sort((a, b) => editDistance(name, a) - editDistance(name, b));
     const hint = similar === undefined ? "put -- before your command, or see --help." : `did you mean --${similar}?`;
     throw new UsageError(`There is no flag ${rawName}: ${hint}`);
   }
-  const takesValue = FLAGS[name as keyof typeof FLAGS].type === "string";
+  const takesValue = table[name]?.type === "string";
   if (takesValue && (value === undefined || value.startsWith("--"))) throw new UsageError(`${rawName} needs a value.`);
   if (!takesValue && value !== undefined) throw new UsageError(`${rawName} takes no value.`);
 }
@@ -116,7 +127,7 @@ function checkOption({ name, rawName, value }: { name: string; rawName: string; 
 export function optionsOf({ seed, members, release, page, out, ...rest }: Flags): EtcdOptions {
   if (page !== undefined && !(/^https?:/.test(page) && URL.canParse(page)))
     throw new UsageError(`--page ${page}: the URL must start with http:// or https://.`);
-  if (out !== undefined) checkWritable(out);
+  if (out !== undefined) checkWritable(out, "--out");
   return {
     seed: seed === undefined ? undefined : numberIn(seed),
     members: members === undefined ? undefined : numberIn(members),
@@ -136,8 +147,8 @@ export function faultSources({ faults }: CommandLine): (FaultFile & { readonly n
   });
 }
 
-function checkWritable(file: string): void {
-  const fail = (reason: string): UsageError => new UsageError(`--out ${file}: ${reason}.`);
+export function checkWritable(file: string, flag: string): void {
+  const fail = (reason: string): UsageError => new UsageError(`${flag} ${file}: ${reason}.`);
   const exists = existsSync(file);
   if (file === "" || /[\\/]$/.test(file) || (exists && statSync(file).isDirectory()))
     throw fail("name a file, not a directory");

@@ -23,7 +23,7 @@ function describeEvent(event: RunEvent): string {
   return `${event.type}: ${event.fault}${targets}`;
 }
 
-function describeLockEvent({ type, client, lock, held, by, key }: LockEvent): string {
+export function describeLockEvent({ type, client, lock, held, by, key }: LockEvent): string {
   const other = by === client ? `another ${client} process` : by;
   const lost = `${client} lost ${held ? lock : `its place in the queue for ${lock}`}`;
   switch (type) {
@@ -64,13 +64,16 @@ export function findings({ clients, untriggered, stuck, isFull, lag, violation, 
   ];
 }
 
+export function count(n: number, one: string, many: string): string {
+  return `${n} ${n === 1 ? one : many}`;
+}
+
 export function lastLine(report: Report): string {
   const why = whyUntested(report);
   if (why === "no client connected")
     return `this run tested nothing: ${why} (does the command read ETCD_ENDPOINTS, and was its result cached?)`;
   if (why !== null) return `this run tested nothing: ${why}`;
   const { injected, untriggered, lost, staleWrites, stuck } = report;
-  const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`;
   return [
     `${count(injected.length, "fault", "faults")} injected`,
     ...(untriggered.length > 0 ? [`${untriggered.length} never triggered`] : []),

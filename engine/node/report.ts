@@ -68,17 +68,17 @@ function violationOf({ violation, injector }: HeadlessRun): string | null {
 /** The text of a run file in pieces, so that a large one is never in memory twice. */
 export function* runFilePieces(run: RunToShare, masked: boolean): Generator<string> {
   const shared = sharedRun(run, masked);
-  const [head, tail] = runFileOf({ ...shared, commands: [] }).split('"commands":[]');
+  const [head, tail] = runFileOf({ ...shared, commands: [] }).split(/"commands": ?\[\]/);
   yield `${head}"commands":[`;
   for (const [i, recorded] of shared.commands.entries()) yield (i === 0 ? "" : ",") + JSON.stringify(recorded);
   yield `]${tail}`;
 }
 
 function sharedRun(run: RunToShare, masked = false): RunToShare {
-  return { ...(masked ? maskedRun(ALL_SYSTEMS, run) : run), view: { speed: 1 } };
+  return { ...(masked ? maskedRun(ALL_SYSTEMS, run) : run), view: { speed: 1 }, story: run.story };
 }
 
-function replaysOf(run: RunToShare): Pick<Report, "runFile" | "link"> {
+export function replaysOf(run: RunToShare): Pick<Report, "runFile" | "link"> {
   return {
     runFile: (options) => runFileOf(sharedRun(run, options?.masked)),
     link(page, options) {

@@ -1,0 +1,38 @@
+/** Saves a finished run as a link or a run file, as `--page`, `--out` and `--mask` ask. */
+import { createWriteStream, mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { RUN_FILE_ENDING, type RunToShare } from "../scenario/run-file.ts";
+import { replaysOf, runFilePieces } from "./report.ts";
+import { reasonOf } from "./text-file.ts";
+
+export interface SaveFlags {
+  readonly page?: string | undefined;
+  readonly out?: string | undefined;
+  readonly mask?: boolean | undefined;
+}
+
+export interface Saved {
+  readonly runFile: string | null;
+  readonly link: string | null;
+}
+
+export async function saveRun(
+  record: RunToShare,
+  { page, out, mask: masked = false }: SaveFlags,
+  warn: (problem: string) => void,
+): Promise<Saved> {
+  let link: string | null = null;
+  try {
+    link = page === undefined ? null : replaysOf(record).link(page, { masked });
+    if (link === null && page !== undefined) warn("the run is too long for a link");
+    if (link !== null && out === undefined) return { runFile: null, link };
+    const runFile = resolve(out ?? join(mkdtempSync(join(tmpdir(), "lockstep-")), `run${RUN_FILE_ENDING}`));
+    await pipeline(runFilePieces(record, masked), createWriteStream(runFile, { mode: 0o600 }));
+    return { runFile, link };
+  } catch (error) {
+    warn(`the run was not saved: ${reasonOf(error)}`);
+    return { runFile: null, link };
+  }
+}
