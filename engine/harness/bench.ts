@@ -6,6 +6,7 @@
  */
 import { type Benchmark, type Measurement, type BenchmarkResult, resultOf, rounded } from "./bench/benchmark.ts";
 import { engineBenchmarks } from "./bench/engine.ts";
+import { exploreBenchmarks } from "./bench/explore.ts";
 import { gatewayBenchmarks } from "./bench/gateway.ts";
 import { pageBenchmarks } from "./bench/page.ts";
 import { UsageError } from "../node/usage.ts";
@@ -19,7 +20,7 @@ interface Options {
 
 export async function bench(args: readonly string[]): Promise<number> {
   const { json, long, only } = readOptions(args);
-  const all = [...pageBenchmarks(long), ...engineBenchmarks(), ...gatewayBenchmarks()];
+  const all = [...pageBenchmarks(long), ...engineBenchmarks(), ...gatewayBenchmarks(), ...exploreBenchmarks()];
   const unknown = only.filter((name) => all.every((benchmark) => benchmark.name !== name));
   if (unknown.length > 0)
     throw new UsageError(

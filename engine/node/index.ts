@@ -2,3 +2,4 @@
 export { Bridge } from "./bridge.ts";
 export { startEtcd } from "./cluster.ts";
 export { etcdCommand } from "./command.ts";
+export { exploreCommand } from "./explore/command.ts";

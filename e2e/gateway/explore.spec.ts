@@ -1,0 +1,140 @@
+/** `lockstep explore`, from the installed package. */
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { decodeFile } from "../../app/shared/link/run-file.ts";
+import { expect, type Installed, test } from "../installed.ts";
+import { installed as tool } from "./fixtures.ts";
+
+test.describe.configure({ timeout: 600_000 });
+test.skip(process.platform === "win32", "Windows cannot pause a process");
+
+const example = ({ root }: Installed, variant: string): string[] => [
+  process.execPath,
+  join(root, "examples/javascript/guest-list/test.mjs"),
+  variant,
+];
+
+/** A test program, which has `put(key)` and the number of its `run`, from 1. */
+function program({ folder }: Installed, body: string): string[] {
+  const source = `import * as fs from "node:fs";
+    import { spawn } from "node:child_process";
+    fs.appendFileSync("runs", ".");
+    const run = fs.readFileSync("runs").length;
+    const url = process.env.ETCD_URLS.split(",")[0] + "/v3/kv/put";
+    const put = (key) => fetch(url, { method: "POST", body: JSON.stringify({ key: btoa(key) }) });
+    ${body}`;
+  writeFileSync(join(folder, "app.mjs"), source);
+  return [process.execPath, "app.mjs"];
+}
+
+function explore({ lockstep }: Installed, ...args: readonly string[]) {
+  const { status, stdout, stderr } = lockstep("explore", "--json", ...args);
+  expect(stdout, stderr).not.toBe("");
+  return { status, stderr, ...JSON.parse(stdout) };
+}
+
+/** The process's state as `ps` shows it, or "" if it has ended. A zombie has ended too. */
+function stateOf(pid: string): string {
+  return spawnSync("ps", ["-o", "state=", "-p", pid], { encoding: "utf8" }).stdout.trim().replace(/^Z.*/, "");
+}
+
+test("finds the example's bug, and writes a story that the page accepts", async ({ installed }) => {
+  const found = explore(installed, "--junit", "junit.xml", "--", ...example(installed, "buggy"));
+  const failure = found.results.at(-1);
+  expect(found).toMatchObject({ status: 1, error: null });
+  expect(failure).toMatchObject({ status: "failed", reproduce: expect.stringContaining(`--fault "${failure.fault}"`) });
+  expect(failure.summary).toContain("alice changed /guests/list after losing /guests/lock.");
+  expect(found.stderr).toContain(`lockstep open ${failure.runFile}`);
+  expect(readFileSync(join(installed.folder, "junit.xml"), "utf8")).toContain('failures="1"');
+  expect(await decodeFile(new Blob([readFileSync(failure.runFile)]))).toMatchObject({
+    ok: true,
+    value: { story: { captions: expect.arrayContaining([expect.objectContaining({ heading: failure.summary[0] })]) } },
+  });
+});
+
+for (const [name, body, flags, error] of [
+  ["fails", 'await put("a"); process.exit(3);', [], "exited with code 3 without any fault"],
+  ["never connects", "", [], "no client connected"],
+  ["hangs", "setInterval(() => {}, 1000);", ["--timeout", "200ms"], "did not finish within 0.2 s"],
+  ["is a cached go test", String.raw`console.log("ok  \tlock\t(cached)");`, [], "Add -count=1"],
+  ["leaves a file behind", 'if (run > 1) process.exit(1); await put("a");', [], "files that an earlier run left"],
+  ["never repeats its call", 'if (run === 1) await put("a");', ["--max-runs", "2"], "No fault could be tested"],
+] as const)
+  test(`stops if the command ${name}`, ({ installed }) => {
+    const { status, stderr } = explore(installed, ...flags, "--", ...program(installed, body));
+    expect([status, stderr]).toEqual([2, expect.stringContaining(error)]);
+  });
+
+test("stops if the command does not exist", ({ installed }) => {
+  const { status, stderr } = explore(installed, "--", "no-such-command");
+  expect([status, stderr]).toEqual([2, expect.stringContaining("no-such-command: command not found")]);
+});
+
+test("Ctrl+C during a pause reports the results so far, and leaves no process", async ({ installed }) => {
+  // The lease makes the pause last a minute.
+  const body = `const daemon = spawn("sleep", ["600"], { detached: true, stdio: "ignore" });
+    daemon.unref();
+    fs.appendFileSync("pids", daemon.pid + " " + process.pid + " ");
+    await fetch(url.replace("kv/put", "lease/grant"), { method: "POST", body: '{"TTL":60}' });
+    await put("a");`;
+  const args = [installed.program, "explore", "--json", "--junit", "junit.xml", "--", ...program(installed, body)];
+  const child = spawn(process.execPath, args, { cwd: installed.folder, stdio: ["ignore", "pipe", "ignore"] });
+  const printed = child.stdout.setEncoding("utf8").toArray();
+  const file = join(installed.folder, "pids");
+  const states = (): string[] => (existsSync(file) ? readFileSync(file, "utf8").trim().split(" ").map(stateOf) : []);
+  try {
+    await expect.poll(states, { timeout: 60_000 }).toContain("T");
+  } finally {
+    child.kill("SIGINT");
+  }
+  expect(await once(child, "exit")).toEqual([2, null]);
+  expect(JSON.parse((await printed).join(""))).toMatchObject({ interrupted: true, runs: 2, results: [] });
+  expect(readFileSync(join(installed.folder, "junit.xml"), "utf8")).toContain("interrupted by SIGINT");
+  await expect.poll(states).toEqual(["", "", "", ""]);
+});
+
+test("a hang is a failure, also at a key that is random in each run", { tag: "@long" }, ({ installed }) => {
+  const body = `const key = Array.from({ length: 12 }, () => "ghijklmnop"[Math.floor(Math.random() * 10)]).join("");
+    if (!(await put(key).catch(() => null))?.ok) setInterval(() => {}, 1000);`;
+  const { status, results } = explore(installed, "--timeout", "5s", "--", ...program(installed, body));
+  expect([status, results.at(-1)]).toMatchObject([
+    1,
+    { fault: "when app calls Put, drop the reply", commandExitCode: null },
+  ]);
+});
+
+test("the printed line reproduces the failure", { tag: "@long" }, ({ installed }) => {
+  const { results } = explore(installed, "--members", "5", "--", ...example(installed, "buggy"));
+  const line = results.at(-1).reproduce.replace(/^.*?lockstep /, '"$0" "$1" ');
+  const again = spawnSync("sh", ["-c", line, process.execPath, installed.program], { encoding: "utf8" });
+  expect([again.status, again.stdout]).toEqual([1, expect.stringContaining("FAIL: expected alice and bob")]);
+});
+
+test("the shards of the fixed example find nothing, and cover each fault once", { tag: "@long" }, ({ installed }) => {
+  const search = (...flags: string[]) => explore(installed, ...flags, "--", ...example(installed, "fixed"));
+  const shards = ["1/2", "2/2"].map((shard) => search("--jobs", "4", "--shard", shard));
+  const faults: string[] = shards.flatMap(({ results }) => results.map(({ fault }: { fault: string }) => fault));
+  expect(shards.map(({ status }) => status)).toEqual([0, 0]);
+  expect(faults).toHaveLength(search("--max-runs", "1").planned);
+  expect(new Set(faults).size).toBe(faults.length);
+});
+
+for (const [name, status] of [
+  ["TestBuggy", 1],
+  ["TestFixed", 0],
+] as const)
+  test(`the search of Go's ${name} exits ${status}`, { tag: "@long" }, ({ installed }) => {
+    const command = [
+      tool("go"),
+      "test",
+      "-C",
+      join(installed.root, "examples/go"),
+      "-count=1",
+      "-run",
+      name,
+      "./guestlist",
+    ];
+    expect(explore(installed, "--jobs", "2", "--", ...command)).toMatchObject({ status, error: null });
+  });

@@ -1,0 +1,149 @@
+/** Runs the cases of a plan, and decides whether a failure was caused by its fault. */
+import { type RunOutcome, runSearch } from "../../verify/search/search.ts";
+import { selectorOf, VaryingNames } from "./calls.ts";
+import { type Case, type CleanRun, faultLine } from "./cases.ts";
+import { Gate } from "./gate.ts";
+import { endingOf } from "./narrative.ts";
+import type { Result } from "./results.ts";
+import type { Trial, TrialRequest } from "./trial.ts";
+
+/** Clients that race for a lock may not make the same calls in the next run. */
+const RERUN_ATTEMPTS = 3;
+
+export const CACHED =
+  "go test printed a cached result without running the test. Add -count=1, as in: go test -count=1 ./...";
+
+export interface ExplorerOptions {
+  readonly clean: CleanRun;
+  /** In seconds, without the fault's duration. */
+  readonly timeout: number;
+  readonly jobs: number;
+  readonly stopsAtFailure: boolean;
+  /** The number of runs so far. */
+  readonly runs: () => number;
+  readonly warn: (warning: string) => void;
+  /** Resolves to null if the search was stopped. */
+  readonly runTrial: (request: TrialRequest) => Promise<Trial | null>;
+  /** Ends the search and its runs. */
+  readonly stop: (error: string, output: readonly string[]) => void;
+  readonly isStopped: () => boolean;
+  /** @param activity the fault line, or the purpose of a rerun */
+  readonly onStart: (activity: string) => void;
+  /** @param failed the failed run, if there is one */
+  readonly onResult: (result: Omit<Result, "failure">, failed: Trial | null) => void;
+}
+
+interface Outcome extends RunOutcome, Pick<Result, "fault" | "reason" | "run"> {
+  readonly trial: Trial;
+}
+
+export class Explorer {
+  readonly #options: ExplorerOptions;
+  readonly #names: VaryingNames;
+  /** A rerun has the machine and the test's files to itself, so that other jobs cannot be the cause of a failure. */
+  readonly #gate = new Gate();
+  /** Why each unconfirmed failure is unconfirmed. */
+  readonly #doubts = new Map<Case, string>();
+  #hasConfirmed = false;
+
+  constructor(options: ExplorerOptions) {
+    this.#options = options;
+    this.#names = new VaryingNames(options.clean.calls);
+  }
+
+  async search(cases: readonly Case[]): Promise<void> {
+    const { jobs, stopsAtFailure, isStopped, onResult } = this.#options;
+    await runSearch<Case, Outcome>(cases, {
+      run: (planned, isRerun) => (isRerun ? this.#gate.alone(() => this.#confirm(planned)) : this.#try(planned)),
+      onResult: ({ planned, status, outcome: { trial, ...outcome } }) => {
+        const doubt = this.#doubts.get(planned) ?? "the search ended before a rerun could confirm it";
+        const reason = status === "unconfirmed" ? doubt : outcome.reason;
+        onResult(
+          { ...outcome, planned, status, reason, seconds: trial.seconds },
+          outcome.status === "failed" ? trial : null,
+        );
+      },
+      confirms: true,
+      stopsAtFailure,
+      jobs,
+      isCancelled: isStopped,
+    });
+  }
+
+  faultOf(planned: Case): NonNullable<TrialRequest["fault"]> {
+    const selector = selectorOf(planned.site, this.#names.of(planned.site));
+    return { line: faultLine(planned, selector), selector };
+  }
+
+  async #try(planned: Case): Promise<Outcome | null> {
+    const outcome = await this.#gate.together(() => this.#run(planned));
+    if (outcome?.status !== "not-tested") return outcome;
+    if (outcome.trial.exitCode === 0) {
+      if (outcome.trial.calls.total > 0) this.#names.learn(outcome.trial.calls);
+      return this.faultOf(planned).line === outcome.fault ? outcome : await this.#try(planned);
+    }
+    this.#options.warn("the command failed in a run without a fault, so the test is flaky");
+    await this.#gate.alone(() => this.#passesWithoutFault());
+    return outcome;
+  }
+
+  /** A failure is confirmed if it repeats, and if the command still passes without the fault afterwards. */
+  async #confirm(planned: Case): Promise<Outcome | null> {
+    let rerun: Outcome | null = null;
+    for (let attempt = 0; attempt < RERUN_ATTEMPTS && (rerun === null || rerun.status === "not-tested"); attempt += 1) {
+      rerun = await this.#run(planned, "confirming: ");
+      if (rerun === null) return null;
+    }
+    if (rerun?.status === "passed") this.#doubts.set(planned, "it passed when it was rerun with the same fault");
+    if (rerun?.status === "not-tested") this.#doubts.set(planned, `in the reruns, ${rerun.reason}`);
+    const passes = await this.#passesWithoutFault();
+    if (passes === false) this.#doubts.set(planned, "the command then failed without a fault too");
+    if (passes !== true) return null;
+    this.#hasConfirmed ||= rerun?.status === "failed";
+    return rerun;
+  }
+
+  /** Stops the search if the command fails, because later results would mean nothing. Null if it did not run. */
+  async #passesWithoutFault(): Promise<boolean | null> {
+    const trial = await this.#start("checking that the command still passes without a fault", null, 0);
+    if (trial === null) return null;
+    if (trial.exitCode === 0) return true;
+    this.#options.stop(
+      `The command passed at first, but now it ${endingOf(trial)} without any fault. ` +
+        "The test is flaky, or it depends on files that an earlier run left behind.",
+      trial.output,
+    );
+    return false;
+  }
+
+  async #run(planned: Case, purpose = ""): Promise<Outcome | null> {
+    const [fault, run] = [this.faultOf(planned), this.#options.runs() + 1];
+    const trial = await this.#start(purpose + fault.line, fault, planned.seconds);
+    if (trial === null) return null;
+    const reason = whyNotTested(trial);
+    const status = reason !== null ? "not-tested" : trial.exitCode === 0 ? "passed" : "failed";
+    return { status, reason, fault: fault.line, run, trial };
+  }
+
+  async #start(activity: string, fault: TrialRequest["fault"], faultSeconds: number): Promise<Trial | null> {
+    const { runTrial, timeout, stopsAtFailure, stop, isStopped, onStart } = this.#options;
+    if (isStopped() || (stopsAtFailure && this.#hasConfirmed)) return null;
+    onStart(activity);
+    const trial = await runTrial({ fault, limit: timeout + faultSeconds });
+    if (trial === null || !trial.hasCachedGoTest || trial.report.clients.length > 0 || trial.exitCode !== 0)
+      return trial;
+    stop(CACHED, trial.output);
+    return null;
+  }
+}
+
+function whyNotTested(trial: Trial): string | null {
+  const { report, exitCode, faultedCalls } = trial;
+  if (report.injected.length > 0) return null;
+  if (exitCode !== 0) return `the command ${endingOf(trial)} before the fault was injected`;
+  if (report.clients.length === 0) return "no client connected";
+  if (faultedCalls.length === 0) return "the call did not occur";
+  return (
+    report.events.findLast((event) => event.type === "warning")?.message ?? "the fault does not apply to that call"
+  );
+}

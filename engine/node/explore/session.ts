@@ -1,0 +1,184 @@
+/** A whole search: the clean run, the plan and its cases. It prints as it goes. */
+import { performance } from "node:perf_hooks";
+import { count } from "../log.ts";
+import { saveRun } from "../save.ts";
+import { type Case, CASES_MAX, casesOf, type CleanRun, defaultTimeout, isInShard, TTL_MAX } from "./cases.ts";
+import { CACHED, Explorer } from "./explorer.ts";
+import { endingOf, narrativeOf } from "./narrative.ts";
+import type { Progress } from "./progress.ts";
+import { type Failure, Findings, type Result } from "./results.ts";
+import type { Settings } from "./settings.ts";
+import { lockstepLine, shellLine } from "./shell.ts";
+import { storyOf } from "./story.ts";
+import { callTable, durationText, estimatedSeconds, failureText } from "./text.ts";
+import { runTrial, type Trial, type TrialRequest } from "./trial.ts";
+
+/** In seconds. It leaves time to download and compile dependencies. */
+const CLEAN_RUN_LIMIT = 600;
+const LAG_WARNING = 0.5;
+
+export interface Printer {
+  /** Prints a line with the program's name. */
+  readonly log: (line: string) => void;
+  readonly print: (text: string) => void;
+  readonly progress: Pick<Progress, "show">;
+}
+
+export class SearchSession {
+  readonly findings = new Findings();
+  /** The end of the output of the run that stopped the search. */
+  errorOutput: readonly string[] = [];
+  readonly #settings: Settings;
+  readonly #printer: Printer;
+  readonly #aborter = new AbortController();
+  readonly #startedMs = performance.now();
+  /** Results are reported in order, although saving a run file takes time. */
+  #reported: Promise<void> = Promise.resolve();
+
+  constructor(settings: Settings, printer: Printer) {
+    this.#settings = settings;
+    this.#printer = printer;
+  }
+
+  get seconds(): number {
+    return (performance.now() - this.#startedMs) / 1_000;
+  }
+
+  /** Kills the running commands. Only the first error is reported. */
+  readonly stop = (error: string, output: readonly string[] = []): void => {
+    if (this.#aborter.signal.aborted) return;
+    this.findings.error = error;
+    this.errorOutput = output;
+    this.#aborter.abort();
+  };
+
+  async run(): Promise<void> {
+    const clean = await this.#runClean();
+    if (clean === null) return;
+    const { findings } = this;
+    const cases = this.#plan(clean);
+    await this.#search(clean, cases);
+    if (findings.count("not-tested") === findings.results.length && !findings.isEmptyShard)
+      this.stop("No fault could be tested, so this search says nothing about the command.");
+  }
+
+  async #runClean(): Promise<CleanRun | null> {
+    const { command, timeout } = this.#settings;
+    this.#printer.log(`running without faults: ${shellLine(command)}`);
+    const trial = await this.#runTrial({ fault: null, limit: timeout ?? CLEAN_RUN_LIMIT });
+    if (trial === null) return null;
+    const problem = problemOf(trial);
+    if (problem !== null) this.stop(problem, trial.output);
+    else if (trial.hasCachedGoTest)
+      this.#warn("go test printed a cached result for some packages, which are not searched; add -count=1");
+    return problem === null ? { calls: trial.calls, events: trial.report.events, seconds: trial.seconds } : null;
+  }
+
+  #plan(clean: CleanRun): Case[] {
+    const { kinds, shard } = this.#settings;
+    const { findings } = this;
+    const [{ sites, total }, { log, print }] = [clean.calls, this.#printer];
+    findings.calls = sites;
+    log(
+      `the command passed in ${clean.seconds.toFixed(1)} s, with ${count(total, "call", "calls")} (${sites.length} distinct):`,
+    );
+    print(callTable(sites).join("\n"));
+
+    const all = casesOf(clean, kinds);
+    const own = shard === null ? all : all.filter((planned) => isInShard(planned, shard));
+    if (own.length > CASES_MAX) this.#warn(`the ${own.length - CASES_MAX} least promising faults are left out`);
+    if (clean.calls.ttls().some((ttl) => ttl > TTL_MAX))
+      this.#warn(`no fault outlasts a TTL above ${TTL_MAX} s; use a shorter TTL in the test, or add --expire-leases`);
+    findings.planned = Math.min(own.length, CASES_MAX);
+    findings.isEmptyShard = own.length === 0 && all.length > 0;
+    if (shard !== null) log(`shard ${shard.index}/${shard.count} has ${own.length} of the ${all.length} faults`);
+    return own.slice(0, CASES_MAX);
+  }
+
+  async #search(clean: CleanRun, cases: readonly Case[]): Promise<void> {
+    const { jobs, maxRuns, flags } = this.#settings;
+    const { findings } = this;
+    const chosen = cases.slice(0, maxRuns);
+    const remaining = new Set(chosen);
+    const estimate = (): string => durationText(estimatedSeconds([...remaining], clean.seconds, jobs));
+    const until = flags.all ? "" : "; the search stops at the first confirmed failure";
+    if (chosen.length > 0)
+      this.#printer.log(`${count(chosen.length, "fault", "faults")} to try, in about ${estimate()}${until}`);
+
+    const explorer = new Explorer({
+      clean,
+      timeout: this.#settings.timeout ?? defaultTimeout(clean),
+      jobs,
+      stopsAtFailure: flags.all !== true,
+      runs: () => findings.runs,
+      warn: (warning) => this.#warn(warning),
+      runTrial: (request) => this.#runTrial(request),
+      stop: this.stop,
+      isStopped: () => this.#aborter.signal.aborted,
+      onStart: (activity) => {
+        const done = chosen.length - remaining.size;
+        this.#printer.progress.show(`lockstep: ${done}/${chosen.length} done, ${estimate()} left; ${activity}`);
+      },
+      onResult: (result, failed) => {
+        remaining.delete(result.planned);
+        this.#reported = this.#reported.then(() => this.#report(result, failed));
+      },
+    });
+    await explorer.search(chosen);
+    await this.#reported;
+    findings.untried = [...remaining, ...cases.slice(chosen.length)].map((planned) => explorer.faultOf(planned).line);
+  }
+
+  async #runTrial(request: TrialRequest): Promise<Trial | null> {
+    const { signal } = this.#aborter;
+    this.findings.runs += 1;
+    const trial = await runTrial(this.#settings, request, signal).catch((error: unknown) => {
+      this.stop(error instanceof Error ? error.message : String(error));
+      return null;
+    });
+    if (trial === null) return null;
+    const { lag, violation } = trial.report;
+    this.findings.commandSeconds += trial.seconds;
+    if (lag >= LAG_WARNING)
+      this.#warn("the cluster's clock fell behind the wall clock, so leases and faults lasted longer than stated");
+    if (violation !== null) this.#warn(`the simulated cluster failed: ${violation}`);
+    return signal.aborted ? null : trial;
+  }
+
+  async #report(outcome: Omit<Result, "failure">, failed: Trial | null): Promise<void> {
+    const result = { ...outcome, failure: failed === null ? null : await this.#describe(outcome, failed) };
+    this.findings.results.push(result);
+    if (result.failure !== null) this.#printer.print(`\n${failureText(result, result.failure)}\n`);
+  }
+
+  async #describe({ planned, fault, status }: Omit<Result, "failure">, trial: Trial): Promise<Failure> {
+    const { flags, command, clusterArgs } = this.#settings;
+    const { exitCode, output, record } = trial;
+    const [narrative, [injection]] = [narrativeOf(planned, trial), trial.report.injected];
+    // The command's output may contain the values that --mask hides.
+    const story = injection && storyOf(narrative, injection, record, flags.mask ? [] : output);
+    const out = status === "failed" && this.findings.count("failed") === 0 ? flags.out : undefined;
+    const saved = await saveRun({ ...record, story }, { ...flags, out }, (problem) => this.#warn(problem));
+    const reproduce = lockstepLine("etcd", "--fault", fault, ...clusterArgs, "--", ...command);
+    return { narrative, exitCode, output, reproduce, ...saved };
+  }
+
+  #warn(warning: string): void {
+    if (!this.findings.warnings.has(warning)) this.#printer.log(`warning: ${warning}`);
+    this.findings.warnings.add(warning);
+  }
+}
+
+/** Why a search cannot be planned from this run, or null if it can. */
+function problemOf(trial: Trial): string | null {
+  const { exitCode, calls, report, hasCachedGoTest } = trial;
+  if (exitCode === 126 || exitCode === 127) return `The command could not be run: it ${endingOf(trial)}.`;
+  const isAlone = report.clients.length === 0;
+  const advice = "The test must take etcd's address from ETCD_ENDPOINTS or ETCD_URLS.";
+  if (exitCode !== 0) {
+    const next = exitCode === null ? "Fix the test, or raise --timeout." : "Fix the test first.";
+    return `The command ${endingOf(trial)} without any fault. ${isAlone ? `No client connected. ${advice}` : next}`;
+  }
+  if (isAlone) return hasCachedGoTest ? CACHED : `The command passed, but no client connected. ${advice}`;
+  return calls.total === 0 ? "The command connected, but made no etcd call at which to inject a fault." : null;
+}

@@ -1,0 +1,124 @@
+/** Flags and help text of `lockstep explore`. The flags of the cluster and the run file are those of `lockstep etcd`. */
+import { checkWritable, FLAGS as ETCD_FLAGS, optionsOf, readCommandLine } from "../flags.ts";
+import { checkOptions, numberIn } from "../options.ts";
+import { UsageError } from "../usage.ts";
+import type { Shard } from "./cases.ts";
+import { DEFAULT_KINDS, type Kind } from "./priority.ts";
+
+export const HELP = `Usage: lockstep explore [flags] -- COMMAND …
+
+  lockstep explore -- go test -count=1 ./...
+
+Runs the command against a simulated etcd cluster, then reruns it with one fault at each distinct etcd call,
+most promising first: it pauses the caller, delays the request, drops the reply or crashes the leader.
+A run fails if the command exits with a non-zero code or hangs. A failure is confirmed if it repeats, and
+the command then passes without the fault. The command finds the members in ETCDCTL_ENDPOINTS and
+ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
+
+  --all             continue after the first confirmed failure
+  --max-runs N      try only the N most promising faults; the clean run and reruns do not count
+  --jobs N          concurrent runs, for tests that share no files or ports (default: 1)
+  --timeout TIME    a run hangs if the command takes longer than TIME plus the fault's duration
+                    (default: twice the clean run + the lease TTL + 10s; 10m for the clean run)
+  --shard I/N       try the Ith of N parts of the search, such as 2/4
+  --kill-clients    also kill the caller
+  --expire-leases   also expire the caller's lease early; these two faults fail many correct tests
+  --json            print a report on standard output; everything else goes to standard error
+  --junit FILE      write a JUnit XML report
+  --out FILE        where to save the first confirmed failure's run file (default: a temporary folder)
+  --seed, --members, --release, --ports, --cert-file, --key-file, --allow-host, --page, --mask
+                    as in lockstep etcd --help
+  -v, --version     print the version
+  -h, --help        print this help
+
+Exit code: 0 if nothing was found, 1 for a confirmed failure, 2 if the search could not run or was interrupted.`;
+
+const { fault: _fault, faults: _faults, "list-faults": _list, strict: _strict, ...SHARED } = ETCD_FLAGS;
+const FLAGS = {
+  ...SHARED,
+  all: { type: "boolean" },
+  "max-runs": { type: "string" },
+  jobs: { type: "string" },
+  timeout: { type: "string" },
+  shard: { type: "string" },
+  "kill-clients": { type: "boolean" },
+  "expire-leases": { type: "boolean" },
+  junit: { type: "string" },
+} as const;
+
+/** A failure is only reproduced on the same cluster. */
+const CLUSTER_FLAGS = ["seed", "members", "release", "ports", "cert-file", "key-file", "allow-host"] as const;
+const JOBS_MAX = 64;
+const TIMEOUT_MAX = 24 * 3_600;
+const SECONDS_PER: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, min: 60, h: 3_600 };
+
+export type ExploreLine = ReturnType<typeof readExploreLine>;
+
+export interface Settings {
+  readonly command: readonly string[];
+  readonly flags: ExploreLine["flags"];
+  readonly cluster: ReturnType<typeof checkOptions>;
+  /** The arguments that give `lockstep etcd` the same cluster. */
+  readonly clusterArgs: readonly string[];
+  readonly kinds: readonly Kind[];
+  readonly jobs: number;
+  readonly maxRuns: number;
+  /** In seconds. Null for the default. */
+  readonly timeout: number | null;
+  readonly shard: Shard | null;
+}
+
+export function readExploreLine(args: readonly string[]) {
+  return readCommandLine<typeof FLAGS>(args, FLAGS);
+}
+
+export function settingsOf({ flags, command }: ExploreLine): Settings {
+  for (const name of ["seed", "members", "release", "ports", "allow-host"] as const) checkClusterFlag(name, flags);
+  const cluster = checkOptions(optionsOf(flags));
+  const jobs = flags.jobs === undefined ? 1 : countIn("--jobs", flags.jobs, JOBS_MAX);
+  if (jobs > 1 && cluster.ports.some((port) => port !== 0))
+    throw new UsageError(`--jobs ${jobs}: concurrent runs cannot share --ports ${flags.ports}.`);
+  if (flags.junit !== undefined) checkWritable(flags.junit, "--junit");
+  const limits = {
+    maxRuns: flags["max-runs"] === undefined ? Infinity : countIn("--max-runs", flags["max-runs"], Infinity),
+    timeout: flags.timeout === undefined ? null : secondsIn(flags.timeout),
+    shard: flags.shard === undefined ? null : shardIn(flags.shard),
+  };
+  if (command.length === 0 || command[0] === "")
+    throw new UsageError("Name the command to test, as in: lockstep explore -- go test -count=1 ./...");
+  const kinds: Kind[] = [...DEFAULT_KINDS];
+  if (flags["kill-clients"]) kinds.push("crash");
+  if (flags["expire-leases"]) kinds.push("lease-expiry");
+  const clusterArgs = CLUSTER_FLAGS.flatMap((name) => [flags[name] ?? []].flat().flatMap((one) => [`--${name}`, one]));
+  return { command, flags, cluster, clusterArgs, kinds, jobs, ...limits };
+}
+
+/** The messages of `checkOptions` name no flag, because the Node API shares them. */
+function checkClusterFlag(name: (typeof CLUSTER_FLAGS)[number], flags: ExploreLine["flags"]): void {
+  try {
+    checkOptions(optionsOf({ [name]: flags[name] }));
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`--${name} ${String(flags[name])}: ${error.message}`) : error;
+  }
+}
+
+function countIn(flag: string, text: string, max: number): number {
+  const count = numberIn(text);
+  if (count >= 1 && count <= max) return count;
+  throw new UsageError(
+    `${flag} ${text}: use a whole number ${max === Infinity ? "of 1 or more" : `from 1 to ${max}`}.`,
+  );
+}
+
+function secondsIn(text: string): number {
+  const [, number, unit = "s"] = /^(\d+(?:\.\d+)?)(ms|s|m|min|h)?$/.exec(text) ?? [];
+  const seconds = Number(number) * (SECONDS_PER[unit] ?? Number.NaN);
+  if (seconds > 0 && seconds <= TIMEOUT_MAX) return seconds;
+  throw new UsageError(`--timeout ${text}: use a time such as 90s or 5m, above zero and up to 24h.`);
+}
+
+function shardIn(text: string): Shard {
+  const [index = 0, count = 0] = /^\d+\/\d+$/.test(text) ? text.split("/").map(Number) : [];
+  if (index >= 1 && index <= count) return { index, count };
+  throw new UsageError(`--shard ${text}: use I/N with I from 1 to N, such as 2/4.`);
+}
