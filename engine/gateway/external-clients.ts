@@ -1,23 +1,28 @@
 /** Tracks external clients and their locks, for fault conditions and for the run's report. */
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
+import { NO_LEASE } from "../systems/etcd/core/api/ids.ts";
 import { slotOf } from "../systems/etcd/external/calls.ts";
 import type { LockEvent } from "../systems/etcd/external/claims.ts";
 import { LockTracker } from "../systems/etcd/external/tracker.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";
 import type { LockClaim, LockClients } from "../verify/state.ts";
+import { ClientLeases } from "./client-leases.ts";
 import type { LockNotice } from "./notices.ts";
 
 export class ExternalClients implements LockClients {
   readonly ids = SLOTS;
   /** The names of all clients that have connected. */
   readonly names = new Set<string>();
+  readonly canStop: NonNullable<LockClients["canStop"]>;
+  readonly #leases = new ClientLeases();
   readonly #tracker = new LockTracker((event) => this.#onLockEvent(event));
   readonly #listener: (notice: Omit<LockNotice, "time">) => void;
   /** Cached, because predicates read the claims after every round. Null after a change. */
   #claims: readonly LockClaim[] | null = null;
 
-  constructor(listener: (notice: Omit<LockNotice, "time">) => void) {
+  constructor(listener: (notice: Omit<LockNotice, "time">) => void, canStop: ExternalClients["canStop"] = () => true) {
+    this.canStop = canStop;
     this.#listener = listener;
   }
 
@@ -30,6 +35,7 @@ export class ExternalClients implements LockClients {
 
   add(traced: TraceEvent): void {
     this.#tracker.add(traced);
+    this.#leases.add(traced);
     if (traced.event.type === "outside-opened" && traced.process !== null)
       for (const name of this.namesAt(traced.process)) this.names.add(name);
   }
@@ -47,11 +53,24 @@ export class ExternalClients implements LockClients {
 
   claims(): readonly LockClaim[] {
     this.#claims ??= this.#tracker.claims.flatMap((claim) => {
-      const { client, lock, state, heldAt } = claim;
+      const { client, lock, state, heldAt, lease } = claim;
       const counts = state === "holds" || state === "lost" || (state === "waits" && this.#tracker.isBlocked(claim));
-      return counts ? [{ client: slotOf(client), lock, state, heldAt }] : [];
+      return counts ? [{ client: slotOf(client), lock, state, heldAt, ...(lease !== NO_LEASE && { lease }) }] : [];
     });
     return this.#claims;
+  }
+
+  leasesOf(slot: ProcessId): readonly string[] {
+    const locks = this.claims().flatMap(({ client, state, lease }) =>
+      client === slot && state !== "lost" ? (lease ?? []) : [],
+    );
+    return [...new Set([...this.#leases.of(slot), ...locks])];
+  }
+
+  /** A process with several claims, as with threads, counts as holding if any of them does. */
+  lockStateOf(slot: ProcessId): LockClaim["state"] | null {
+    const own = this.claims().filter(({ client }) => client === slot);
+    return (["holds", "lost", "waits"] as const).find((state) => own.some((claim) => claim.state === state)) ?? null;
   }
 
   #onLockEvent({ type, claim: { name, lock, heldAt }, by, key }: LockEvent): void {

@@ -7,26 +7,39 @@ import type { RunPosition } from "../scenario/position.ts";
 import type { HashedPosition } from "../scenario/record-guard.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { RunLimits, RunToShare } from "../scenario/run-file.ts";
-import type { Command, CommandRefusal, ProcessId, Recorded } from "../sim/command.ts";
+import type { Command, CommandOf, CommandRefusal, ProcessId, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LinkCondition } from "../sim/network.ts";
 import type { TraceListener } from "../sim/simulator.ts";
+import { SLOTS } from "../systems/etcd/external/view.ts";
 import { TraceHash } from "../trace/hash.ts";
+import type { ClientCall } from "../verify/client-call.ts";
 import type { Fault } from "../verify/fault.ts";
 import type { FaultEvent, Injector } from "../verify/injector.ts";
 import { Simulation } from "../verify/simulation.ts";
-import { isStateBoundary, type State } from "../verify/state.ts";
+import { isStateBoundary, type ProcessState, type State } from "../verify/state.ts";
 import { BoundedRecord } from "./bounded-record.ts";
 import { ExternalClients } from "./external-clients.ts";
 import type { RunNotice } from "./notices.ts";
+import { RequestReader, type RequestSummary } from "./request-reader.ts";
 import type { SessionRun } from "./session.ts";
 import { impairedSlots, targetedSlots } from "./slot-faults.ts";
 
+/** The real processes behind the client slots, which follow the simulated ones when those stop and resume. */
+export interface ClientProcesses {
+  canStop(slot: ProcessId, how: "pause" | "crash"): boolean;
+  mirror(slot: ProcessId, change: "paused" | "resumed" | "crashed"): void;
+}
+
 export interface HeadlessOptions {
   readonly faults: readonly Fault[];
-  readonly onNotice: (notice: RunNotice) => void;
+  /** @param fault the fault that started or ended, if the notice is about one */
+  readonly onNotice: (notice: RunNotice, fault?: Fault) => void;
   /** Called when a fault aimed at a specific client hits its slot. */
   readonly onClientFault?: (slot: ProcessId) => void;
+  /** Called for each request of a client, before the faults that it triggers. */
+  readonly onCall?: ((call: ClientCall & RequestSummary) => void) | undefined;
+  readonly processes?: ClientProcesses;
   readonly limits?: RunLimits | undefined;
 }
 
@@ -43,6 +56,7 @@ export class HeadlessRun implements SessionRun {
   readonly #options: HeadlessOptions;
   readonly #hash = new TraceHash();
   readonly #checks: Checks;
+  readonly #requests = new RequestReader();
   /** The slots hit by a fault that was aimed at a specific client. */
   readonly #targeted = new Set<ProcessId>();
 
@@ -54,7 +68,10 @@ export class HeadlessRun implements SessionRun {
     this.guard = new BoundedRecord(options.limits, () =>
       options.onNotice({ time: this.time, type: "warning", message }),
     );
-    this.clients = new ExternalClients((notice) => options.onNotice({ time: this.time, ...notice }));
+    this.clients = new ExternalClients(
+      (notice) => options.onNotice({ time: this.time, ...notice }),
+      (slot, how) => this.#statusOf(slot) !== "down" && (options.processes?.canStop(slot, how) ?? true),
+    );
     this.#simulation = new Simulation(
       registry,
       { spec, faults: options.faults, startsAt: null },
@@ -108,6 +125,10 @@ export class HeadlessRun implements SessionRun {
     return Math.min(this.#simulation.sim.nextAt, this.injector.nextAt);
   }
 
+  get pausedSlots(): ProcessId[] {
+    return SLOTS.filter((slot) => this.#statusOf(slot) === "paused");
+  }
+
   links(): Iterable<LinkCondition> {
     return this.#simulation.sim.links();
   }
@@ -117,7 +138,7 @@ export class HeadlessRun implements SessionRun {
   }
 
   command(command: Command): CommandRefusal | null {
-    return this.#simulation.command(command);
+    return command.type === "outside" ? this.#onInput(command) : this.#simulation.command(command);
   }
 
   advance(to: Micros, expired?: () => boolean): void {
@@ -137,12 +158,43 @@ export class HeadlessRun implements SessionRun {
     return { ...this.position, hash: this.#hash.digits() };
   }
 
-  #onFaultEvent({ phase, fault, targets }: FaultEvent): void {
+  #statusOf(slot: ProcessId): ProcessState["status"] | undefined {
+    return this.state.processes.get(slot)?.status;
+  }
+
+  #onInput(command: CommandOf<"outside">): CommandRefusal | null {
+    const simulation = this.#simulation;
+    const { client: slot, input } = command;
+    if (this.#statusOf(slot) === "down") {
+      if (input.do !== "open") return { rule: "already-down", process: slot };
+      // A new process takes over the slot of one that was killed.
+      this.injector.repair({ type: "restart", process: slot });
+      simulation.runUntil(simulation.now);
+    }
+    this.#requests.onInput(input);
+    const { onCall } = this.#options;
+    const request = onCall !== undefined || this.injector.awaitsCalls ? this.#requests.read(input) : null;
+    if (request === null) return simulation.command(command);
+    const [client = ""] = this.clients.namesAt(slot);
+    const call = { ...request, process: slot, client, lock: this.clients.lockStateOf(slot) };
+    let refusal: CommandRefusal | null = null;
+    onCall?.(call);
+    this.injector.onCall(call, (flush) => {
+      refusal = simulation.command(command);
+      if (flush) simulation.runUntil(simulation.now);
+    });
+    return refusal;
+  }
+
+  #onFaultEvent({ phase, fault, targets, caller }: FaultEvent): void {
     const nameOf = (id: ProcessId): string[] => (this.clients.ids.includes(id) ? this.clients.namesAt(id) : [id]);
     const type = phase === "start" ? "injected" : "ended";
-    this.#options.onNotice({ time: this.time, type, fault: fault.label ?? "", targets: targets.flatMap(nameOf) });
+    this.#options.onNotice(
+      { time: this.time, type, fault: fault.label ?? "", targets: targets.flatMap(nameOf) },
+      fault,
+    );
     if (phase !== "start") return;
-    for (const slot of targetedSlots(fault.action, this.state)) {
+    for (const slot of targetedSlots(fault.action, this.state, caller)) {
       this.#targeted.add(slot);
       this.#options.onClientFault?.(slot);
     }
@@ -156,13 +208,20 @@ export class HeadlessRun implements SessionRun {
   }
 
   #add(traced: TraceEvent): void {
-    const { event, at } = traced;
+    const { event, at, process } = traced;
     // This comes first, so that the record ends with the hash from before the command.
     if (event.type === "command") this.guard.admit(event.command, this.#hashedPosition);
     if (event.type === "outside-opened" && this.injector.origin === null) this.injector.start(at);
     if (this.guard.end === null) this.#hash.add(traced);
     this.#checks.add(traced);
     this.clients.add(traced);
+    this.#requests.add(event);
+    if (
+      (event.type === "paused" || event.type === "resumed" || event.type === "crashed") &&
+      process !== null &&
+      SLOTS.includes(process)
+    )
+      this.#options.processes?.mirror(process, event.type);
     if (event.type === "command") this.#forgetEndedFaults();
     this.listener?.(traced);
     if (isStateBoundary(traced)) this.#notifyObservers(false);

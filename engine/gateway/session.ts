@@ -35,6 +35,8 @@ export interface SessionRun
   extends Pick<Run, "spec" | "guard" | "listener" | "position" | "head" | "nextAt" | "command" | "links"> {
   /** Whether the fault on a slot was aimed at one client. Default: true, as on the page, where faults are set per card. */
   isTargeted?(slot: ProcessId): boolean;
+  /** The slots whose process is stopped. A new process must avoid them. */
+  readonly pausedSlots?: readonly ProcessId[];
   advance(to: Micros, expired?: () => boolean): Promise<void> | void;
 }
 
@@ -174,7 +176,10 @@ export class GatewaySession {
   /** Reads the links instead of following their events, because the page can jump to another moment. */
   #updateFaulted(): void {
     const run = this.#run;
-    const slots = impairedSlots(run.links(), run.spec.config.network).filter((slot) => run.isTargeted?.(slot) ?? true);
+    const impaired = impairedSlots(run.links(), run.spec.config.network).filter(
+      (slot) => run.isTargeted?.(slot) ?? true,
+    );
+    const slots = [...new Set([...impaired, ...(run.pausedSlots ?? [])])];
     if (isEqual(slots, this.#faulted)) return;
     this.#faulted = slots;
     this.#inherited = this.#inherited.filter((slot) => slots.includes(slot));

@@ -3,10 +3,9 @@ import { isEqual } from "../base/share.ts";
 import type { LinkQuality, ProcessId } from "../sim/command.ts";
 import type { LinkCondition } from "../sim/network.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";
-import type { Action } from "../verify/fault.ts";
+import { type Action, targetsOf } from "../verify/fault.ts";
 import type { State } from "../verify/state.ts";
-import { resolve } from "../verify/target.ts";
-import { partsOf } from "./faults/targets.ts";
+import { isClient, resolve } from "../verify/target.ts";
 
 /** The slots with a link that is cut, or whose quality is not the usual one. */
 export function impairedSlots(links: Iterable<LinkCondition>, usual: LinkQuality): ProcessId[] {
@@ -15,11 +14,7 @@ export function impairedSlots(links: Iterable<LinkCondition>, usual: LinkQuality
 }
 
 /** The slots that an action names through one client. A fault on `every client` also applies to new processes. */
-export function targetedSlots(action: Action, state: State): readonly ProcessId[] {
-  if (!("target" in action)) return [];
-  const sides = action.do === "cut" && action.from !== "others" ? [action.target, action.from] : [action.target];
-  const clients = sides
-    .flatMap(partsOf)
-    .filter((one) => one === "holder" || (typeof one === "object" && "client" in one));
-  return resolve({ union: clients }, state);
+export function targetedSlots(action: Action, state: State, caller?: ProcessId): readonly ProcessId[] {
+  const clients = targetsOf(action).filter((one) => isClient(one) && one !== "clients");
+  return resolve({ union: clients }, state, caller);
 }

@@ -3,6 +3,7 @@ import { constants } from "node:os";
 import { setTimeout } from "node:timers";
 import spawn from "cross-spawn";
 import { withoutEndpointConflict } from "./etcdctl-env.ts";
+import type { ProcessTree } from "./process-tree.ts";
 import { SignalRelay, SIGNALS } from "./signals.ts";
 
 /** How long the command may take to exit after a second signal. */
@@ -12,22 +13,27 @@ export interface ChildOptions {
   readonly env: Readonly<Record<string, string>>;
   /** Sends the command's standard output to standard error. */
   readonly keepsStdoutFree: boolean;
+  /** Adopts the command, so that faults may signal it and its descendants. */
+  readonly tree: ProcessTree;
   readonly log: (line: string) => void;
 }
 
 /** Without a command, this waits for a signal. */
 export async function runChild(
   command: readonly string[],
-  { env, keepsStdoutFree, log }: ChildOptions,
+  { env, keepsStdoutFree, tree, log }: ChildOptions,
 ): Promise<number> {
   const [program, ...args] = command;
   if (program === undefined)
     return await new Promise((resolve) => SIGNALS.forEach((signal) => process.on(signal, () => resolve(0))));
-  const childEnv = withoutEndpointConflict(command, { ...process.env, ...env });
+  const childEnv = withoutEndpointConflict(command, { ...process.env, ...env, ...tree.env });
   const child = spawn(program, args, {
     stdio: ["inherit", keepsStdoutFree ? 2 : "inherit", "inherit"],
     env: childEnv.env,
   });
+  tree.adopt(child.pid);
+  // No fault may pause the command while it handles a signal.
+  for (const signal of SIGNALS) process.on(signal, tree.close);
   const relay = new SignalRelay(child, () => {
     log(`${program} will be killed if it has not exited in ${GRACE_MS / 1_000} s`);
     setTimeout(() => child.kill("SIGKILL"), GRACE_MS);

@@ -1,9 +1,9 @@
 /** The gateway without a page: the simulation runs in this thread, paced by Node's timers. */
 import { performance } from "node:perf_hooks";
 import { clearTimeout, setTimeout } from "node:timers";
-import type { Etcd, EtcdOptions, Injection, Report } from "../../bin/etcd.mjs";
+import type { Call, Etcd, EtcdOptions, Injection, Report } from "../../bin/etcd.mjs";
 import { SECOND } from "../base/units.ts";
-import { type ParsedFault, readCondition, readEffect, readFaults } from "../gateway/faults/file.ts";
+import { type ParsedFault, readCondition, readFaults, readInjection } from "../gateway/faults/file.ts";
 import { unreachableFaults } from "../gateway/faults/unreachable.ts";
 import { HeadlessRun } from "../gateway/headless-run.ts";
 import type { RunNotice } from "../gateway/notices.ts";
@@ -12,10 +12,13 @@ import { gatewaySpec } from "../gateway/spec.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
+import { clientStopOf, type Fault } from "../verify/fault.ts";
 import { holds } from "../verify/predicate.ts";
+import { ClientSignals, stopObstacles } from "./client-signals.ts";
 import { ConnectionManager } from "./connection-manager.ts";
 import { checkOptions } from "./options.ts";
 import { Ports } from "./ports.ts";
+import { ProcessTree } from "./process-tree.ts";
 import { injectionOf, type Logged, reportOf } from "./report.ts";
 
 type Options = ReturnType<typeof checkOptions>;
@@ -27,8 +30,8 @@ const FIRST_LAG_WARNING = 0.5;
 export async function startEtcd(given: EtcdOptions = {}): Promise<Etcd> {
   const options = checkOptions(given);
   const faults = readFaults(options.faults, gatewaySpec(options.seed, options.ports).config);
-  const cluster = await HeadlessCluster.start(options, faults);
-  for (const message of unreachableFaults(faults, options.ports.length)) cluster.warn(message);
+  const cluster = await HeadlessCluster.start(options, faults, ProcessTree.forThisProcess());
+  for (const message of unreachableFaults(faults, options.ports.length, stopObstacles(true))) cluster.warn(message);
   return cluster;
 }
 
@@ -38,7 +41,13 @@ export class HeadlessCluster implements Etcd {
   readonly #ports: Ports;
   readonly #run: HeadlessRun;
   readonly #session: GatewaySession;
+  readonly #tree: ProcessTree | null;
+  readonly #signals: ClientSignals;
   readonly #events: Logged[] = [];
+  /** The first injection of each fault, which `inject` returns. */
+  readonly #injections = new WeakMap<Fault, Injection>();
+  /** The calls of this turn, for `onCall`. */
+  readonly #calls: Call[] = [];
   /** The user's callbacks run between turns, because an exception inside a round would look like a member's panic. */
   #delivered = 0;
   readonly #ended: Promise<void>;
@@ -46,18 +55,39 @@ export class HeadlessCluster implements Etcd {
   #nextLagWarning = FIRST_LAG_WARNING;
   #wake = (): void => undefined;
 
-  static async start(options: Options, faults: readonly ParsedFault[]): Promise<HeadlessCluster> {
-    return new HeadlessCluster(options, faults, await Ports.listen(options.ports, options.tls, options.allowedHosts));
+  /** @param tree the processes that faults may pause and kill. `stop` closes it. */
+  static async start(
+    options: Options,
+    faults: readonly ParsedFault[],
+    tree: ProcessTree | null = null,
+  ): Promise<HeadlessCluster> {
+    return new HeadlessCluster(
+      options,
+      faults,
+      tree,
+      await Ports.listen(options.ports, options.tls, options.allowedHosts),
+    );
   }
 
-  private constructor(options: Options, faults: readonly ParsedFault[], ports: Ports) {
+  private constructor(options: Options, faults: readonly ParsedFault[], tree: ProcessTree | null, ports: Ports) {
     this.endpoints = ports.endpoints;
     this.#options = options;
     this.#ports = ports;
+    this.#tree = tree;
+    this.#signals = new ClientSignals(
+      tree,
+      (slot) => ports.manager?.processesAt(slot) ?? [],
+      (message) => this.warn(message),
+    );
     this.#run = new HeadlessRun(ALL_SYSTEMS, gatewaySpec(options.seed, ports.numbers, options.release), {
       faults,
-      onNotice: (notice) => this.#log(notice),
+      onNotice: (notice, fault) => this.#log(notice, fault),
       onClientFault: (slot) => this.#checkSharing(slot),
+      onCall:
+        options.onCall &&
+        (({ client, method, key, isWrite, ttl, lock }) =>
+          this.#calls.push({ time: this.#run.time, seconds: this.#seconds, client, method, key, isWrite, ttl, lock })),
+      processes: this.#signals,
     });
     this.#run.warmUp();
     this.#session = new GatewaySession(
@@ -86,14 +116,26 @@ export class HeadlessCluster implements Etcd {
   }
 
   async inject(text: string, withinMs = DEFAULT_TIMEOUT_MS): Promise<Injection> {
-    const effect = readEffect(text, this.#run.spec.config);
-    const attempt = (canInject: boolean): Injection | null => {
-      const fault = { trigger: { on: "time", at: 0 }, ...effect, waits: true, label: text } as const;
-      if (!canInject || this.#run.injector.inject(fault) !== null) return null;
-      const event = this.#events.findLast(({ type }) => type === "injected");
-      return event?.type === "injected" ? injectionOf(event) : null;
+    const fault = readInjection(text, this.#run.spec.config);
+    const { injector } = this.#run;
+    const withdraw = fault.trigger.on === "time" ? null : injector.schedule(fault);
+    const stop = clientStopOf(fault.action);
+    const refusalsBefore = this.#signals.refusals;
+    const attempt = (canInject: boolean): Injection | Error | null => {
+      if (canInject && withdraw === null) injector.inject(fault);
+      const injection = this.#injections.get(fault);
+      if (injection !== undefined) return injection;
+      if (stop === null || this.#signals.refusals === refusalsBefore) return null;
+      return new Error(`"${text}" could not be injected: ${this.#signals.lastRefusal}`);
     };
-    return await this.#retryUntil(attempt, withinMs, `"${text}" could not be injected`);
+    try {
+      const result = await this.#retryUntil(attempt, withinMs, `"${text}" could not be injected`);
+      if (result instanceof Error) throw result;
+      return result;
+    } catch (error) {
+      withdraw?.();
+      throw error;
+    }
   }
 
   strike(text: string, withinMs?: number): Promise<Injection> {
@@ -106,6 +148,7 @@ export class HeadlessCluster implements Etcd {
   }
 
   async stop(): Promise<Report> {
+    this.#tree?.close();
     this.#ports.close();
     this.#wake();
     await this.#ended;
@@ -116,11 +159,19 @@ export class HeadlessCluster implements Etcd {
     this.#log({ time: this.#run.time, type: "warning", message });
   }
 
-  #log(notice: RunNotice): void {
-    this.#events.push({ ...notice, seconds: this.#run.position.at / SECOND });
+  get #seconds(): number {
+    return this.#run.position.at / SECOND;
+  }
+
+  #log(notice: RunNotice, fault?: Fault): void {
+    const event = { ...notice, seconds: this.#seconds };
+    this.#events.push(event);
+    if (event.type === "injected" && fault !== undefined && !this.#injections.has(fault))
+      this.#injections.set(fault, injectionOf(event));
   }
 
   #deliver(): void {
+    for (const call of this.#calls.splice(0)) this.#options.onCall?.(call);
     while (this.#delivered < this.#events.length) {
       const event = this.#events[this.#delivered] as Logged;
       this.#delivered += 1;
@@ -152,6 +203,9 @@ export class HeadlessCluster implements Etcd {
     while (this.#ports.manager !== null) {
       const { skipped } = this.#session;
       const hadClient = this.#run.injector.origin !== null;
+      // After Ctrl+C the processes run again, and need replies in order to exit cleanly.
+      if (this.#tree?.isClosed === true)
+        for (const slot of this.#run.pausedSlots) this.#run.injector.repair({ type: "resume", process: slot });
       const outputs = await this.#session.turn();
       this.#ports.manager?.receive(outputs);
       if (hadClient) this.#checkLag(this.#session.skipped - skipped);

@@ -14,10 +14,12 @@ import { DEFAULT_CONFIG, type RunConfig } from "../scenario/config.ts";
 import { RUN_FILE_ENDING, type RunToShare } from "../scenario/run-file.ts";
 import { UsageError } from "./usage.ts";
 import { runChild } from "./child.ts";
+import { stopObstacles } from "./client-signals.ts";
 import { HeadlessCluster } from "./cluster.ts";
 import { type CommandLine, faultSources, type Flags, HELP, optionsOf, readCommandLine } from "./flags.ts";
 import { eventLogger, findings, lastLine, whyUntested } from "./log.ts";
 import { checkOptions } from "./options.ts";
+import { ProcessTree } from "./process-tree.ts";
 import { runFilePieces } from "./report.ts";
 import { reasonOf } from "./text-file.ts";
 
@@ -54,12 +56,18 @@ async function run(line: CommandLine): Promise<number> {
   const options = checkOptions({ ...optionsOf(flags), onEvent: eventLogger(log) });
   const { faults, warnings } = checkedFaults(line, gatewaySpec(options.seed, options.ports).config);
   setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
-  const cluster = await HeadlessCluster.start(options, faults);
+  const tree = ProcessTree.forCommand();
+  const cluster = await HeadlessCluster.start(options, faults, command.length === 0 ? null : tree);
   // A closed pipe, as with `| head`, must not prevent the run file from being written.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
   // The first line tells scripts that the ports are open, so the signal handlers are installed in the same tick.
   log(`etcd at ${cluster.endpoints.join()}`);
-  const commandExitCode = await runChild(command, { env: cluster.env, keepsStdoutFree: flags.json === true, log });
+  const commandExitCode = await runChild(command, {
+    env: cluster.env,
+    keepsStdoutFree: flags.json === true,
+    tree,
+    log,
+  });
   const report = await cluster.stop();
   for (const finding of findings(report)) log(finding);
   const saved = await save(report, cluster.record, flags);
@@ -78,7 +86,7 @@ function checkedFaults(line: CommandLine, config: RunConfig): { faults: ParsedFa
   const empty = sources.filter(({ text }) => hasNoFaults(text));
   const warnings = [
     ...empty.map(({ name }) => `${name} contains no faults.`),
-    ...unreachableFaults(faults, config.members),
+    ...unreachableFaults(faults, config.members, stopObstacles(line.command.length > 0)),
   ];
   if (line.flags.strict && warnings.length > 0) throw new UsageError(warnings.join("\nlockstep: "));
   for (const warning of warnings) log(`warning: ${warning}`);
@@ -122,6 +130,7 @@ function withoutAliases(key: string, value: unknown): unknown {
 function listOfFaults(): string {
   const lists = Object.entries(vocabulary(DEFAULT_CONFIG)).map(([rule, forms]) => [rule, ...forms].join("\n  "));
   const intro = `A line is "TRIGGER, FAULT" or "TRIGGER, FAULT for TIME". A TIME is 200ms, 1.5s or 2min, and an ID is n1, n2 …
+A METHOD is an etcd call such as Txn, Range, LeaseKeepAlive or Watch. NTH is 1st, 2nd … In a CALL, * matches any text.
 Case, articles and the comma are optional. docs/guides/fault-injection.md lists the synonyms.`;
   return [intro, ...lists].join("\n\n");
 }

@@ -78,9 +78,14 @@ export class ConnectionManager {
     for (const connection of this.#entries.keys()) this.#drop(connection);
   }
 
+  /** The process at the other end of each of the slot's open connections. */
+  processesAt(slot: ProcessId): ClientProcess[] {
+    return [...this.#entries.values()].flatMap(({ client, program }) => (client === slot ? [program] : []));
+  }
+
   /** Whether a fault on this slot may hit more than one process. */
   isShared(slot: ProcessId): boolean {
-    const programs = [...this.#entries.values()].flatMap(({ client, program }) => (client === slot ? [program] : []));
+    const programs = this.processesAt(slot);
     return programs.some(({ pid }) => pid === UNKNOWN.pid || pid !== programs[0]?.pid);
   }
 

@@ -150,7 +150,7 @@ export class Replica implements Process {
       case "closed":
         return this.#service.onClose(input.connection, stamp);
       case "asked":
-        return this.#onCommand(input.ask);
+        return this.#onCommand(input.ask, stamp);
       case "connected":
         return this.#service.onConnect?.(input.connection, stamp);
     }
@@ -552,7 +552,7 @@ export class Replica implements Process {
   }
 
   /** Handles a command addressed to this member. The peer traces any rejection itself. */
-  #onCommand(ask: ForwardedCommand): void {
+  #onCommand(ask: ForwardedCommand, stamp: Stamp): void {
     const peer = this.#requirePeer();
     switch (ask.type) {
       case "membership": {
@@ -571,6 +571,9 @@ export class Replica implements Process {
         return;
       case "snapshot":
         return this.#takeSnapshot(0);
+      case "expire-lease":
+      case "compact":
+        return this.#service.onCommand?.(ask, stamp);
       case "settings":
         this.#settings = ask.settings;
         applySettings(peer, ask.settings);

@@ -15,7 +15,7 @@ import type { ConfChange } from "../raft/conf-change.ts";
 import type { ProgressView, Reason } from "../raft/events.ts";
 import type { PeerStatus } from "../raft/peer.ts";
 import type { ConfState, EntryId, LogIndex, NodeId, Term } from "../raft/types.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { CommandOf, ProcessId } from "../sim/command.ts";
 import type { AnyEvent } from "../sim/events.ts";
 import type { ConnectionId, Stamp } from "../sim/process.ts";
 import type { LogCommand } from "./command.ts";
@@ -112,6 +112,8 @@ export interface Service {
   /** The member's role or known leader changed. */
   onRoleChange(status: PeerStatus, stamp: Stamp): void;
   onWake(stamp: Stamp): void;
+  /** A command that concerns the service and not Raft. */
+  onCommand?(command: CommandOf<"expire-lease"> | CommandOf<"compact">, stamp: Stamp): void;
 
   /** A short label for the command in the log view. */
   label(command: LogCommand): string;

@@ -70,6 +70,8 @@ export type ForwardedCommand = Extract<
       | "transfer"
       | "time-out"
       | "snapshot"
+      | "expire-lease"
+      | "compact"
       | "settings";
   }
 >;

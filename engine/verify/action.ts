@@ -2,9 +2,10 @@
 import type { Command, LinkEnds, LinkQuality, ProcessId } from "../sim/command.ts";
 import type { CommandTemplate } from "../sim/commands/entry.ts";
 import { between } from "../sim/commands/links.ts";
+import type { ClientCall } from "./client-call.ts";
 import type { Action, MessageAction } from "./fault.ts";
 import type { State } from "./state.ts";
-import { resolve, resolveStopped } from "./target.ts";
+import { resolve, resolveLeases, resolveStopped } from "./target.ts";
 
 export interface ResolvedAction {
   readonly targets: readonly ProcessId[];
@@ -12,17 +13,26 @@ export interface ResolvedAction {
   readonly commands: readonly Command[];
 }
 
+/** @param call the call that fired the trigger, if one did */
 export function resolveAction(
   action: Exclude<Action, MessageAction>,
   state: State,
   network: LinkQuality,
+  call?: ClientCall,
 ): ResolvedAction {
   if (action.do === "commands") return { targets: [], commands: action.commands };
+  if (action.do === "delay-request" || action.do === "drop-reply") {
+    if (call === undefined) return { targets: [], commands: [] };
+    return { targets: [call.process], commands: [callCommand(action.do === "drop-reply" ? action.do : "delay", call)] };
+  }
+  const caller = call?.process;
   const isResume = action.do === "each" && action.command.type === "resume";
-  const targets = isResume ? resolveStopped(action.target, state, "paused") : resolve(action.target, state);
+  const targets = isResume
+    ? resolveStopped(action.target, state, "paused", caller)
+    : resolve(action.target, state, caller);
   switch (action.do) {
     case "each": {
-      const useful = action.command.type === "transfer" ? successors(targets, state) : targets;
+      const useful = usefulTargets(action.command, targets, state);
       return { targets: useful, commands: useful.map((id) => instantiate(action.command, id)) };
     }
     case "restart": {
@@ -31,11 +41,30 @@ export function resolveAction(
       const types = ["crash", "restart"] as const;
       return { targets, commands: types.flatMap((type) => targets.map((process) => ({ type, process }))) };
     }
+    case "shut-down": {
+      const running = targets.filter((id) => state.processes.get(id)?.status === "running");
+      return { targets: running, commands: running.map((process) => ({ type: "crash", process })) };
+    }
+    case "expire-lease": {
+      const { leader } = state;
+      if (leader === null) return { targets: [], commands: [] };
+      const owned = resolveLeases(action.target, state, caller);
+      const leases = [...new Set(owned.map(({ lease }) => lease))];
+      return {
+        targets: [...new Set(owned.map(({ client }) => client))],
+        commands: leases.map((lease) => ({ type: "expire-lease", process: leader, lease })),
+      };
+    }
     case "cut": {
-      const { from } = action;
+      const { from, only } = action;
       const others =
-        from === "others" ? resolve("members", state).filter((id) => !targets.includes(id)) : resolve(from, state);
-      const links = linksBetween(targets, others, state);
+        from === "others"
+          ? resolve("members", state).filter((id) => !targets.includes(id))
+          : resolve(from, state, caller);
+      const [senders, receivers] = only === "incoming" ? [others, targets] : [targets, others];
+      const links = linksBetween(targets, others, state).filter(
+        (link) => only === undefined || (senders.includes(link.from) && receivers.includes(link.to)),
+      );
       return { targets, commands: links.length === 0 ? [] : [{ type: "cut", links }] };
     }
     case "slow-links": {
@@ -46,9 +75,29 @@ export function resolveAction(
   }
 }
 
-/** Raft ignores a transfer to the leader, or without a leader, so neither counts as an injected fault. */
-function successors(targets: readonly ProcessId[], { leader }: State): readonly ProcessId[] {
-  return leader === null ? [] : targets.filter((id) => id !== leader);
+export function callCommand(
+  fault: "delay" | "deliver" | "drop-reply",
+  { process, connection, call }: ClientCall,
+): Command {
+  return { type: "outside", client: process, input: { do: fault, connection, call } };
+}
+
+/** The member to which a leader among `stopping` transfers leadership first, or null if there is no need or no way. */
+export function successorOf(stopping: readonly ProcessId[], state: State): ProcessId | null {
+  if (state.leader === null || !stopping.includes(state.leader)) return null;
+  return resolve("followers", state).find((id) => !stopping.includes(id)) ?? null;
+}
+
+/** Leaves out the targets on which the command would have no effect, so that they do not count as injected faults. */
+function usefulTargets(
+  { type }: CommandTemplate,
+  targets: readonly ProcessId[],
+  { leader, clients }: State,
+): readonly ProcessId[] {
+  // Raft ignores a transfer to the leader, or without a leader.
+  if (type === "transfer") return leader === null ? [] : targets.filter((id) => id !== leader);
+  if (type !== "pause" && type !== "crash") return targets;
+  return targets.filter((id) => !clients.ids.includes(id) || (clients.canStop?.(id, type) ?? true));
 }
 
 function instantiate(template: CommandTemplate, process: ProcessId): Command {

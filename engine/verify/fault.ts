@@ -4,7 +4,8 @@ import type { MessageMatch } from "../labs/story-data.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import type { CommandTemplate } from "../sim/commands/entry.ts";
 import type { Predicate } from "./predicate.ts";
-import type { FaultTarget } from "./target.ts";
+import type { CallPattern } from "./client-call.ts";
+import { type FaultTarget, isClient, partsOf } from "./target.ts";
 
 /** Times count from the start of the scenario. */
 export type Trigger =
@@ -15,6 +16,8 @@ export type Trigger =
   | { readonly on: "previous"; readonly delay: Micros }
   /** With `repeats`, fires again each time the predicate goes from false to true. */
   | { readonly on: "state"; readonly predicate: Predicate; readonly heldFor?: Micros; readonly repeats?: boolean }
+  /** Fires when an external client sends the `nth` request that matches (default: the first), or each with `repeats`. */
+  | { readonly on: "call"; readonly call: CallPattern; readonly nth?: number; readonly repeats?: boolean }
   /** Fires when a lock client is about to run this step, for the first time after `from`. */
   | { readonly on: "step"; readonly client: ProcessId; readonly step: string; readonly from: Micros };
 
@@ -24,8 +27,19 @@ export type Action =
   | { readonly do: "each"; readonly target: FaultTarget; readonly command: CommandTemplate }
   /** Starts the targets that are down. If none is down, crashes them first. */
   | { readonly do: "restart"; readonly target: FaultTarget }
-  /** `others`: the members that are not targets. */
-  | { readonly do: "cut"; readonly target: FaultTarget; readonly from: FaultTarget | "others" }
+  /** Crashes the targets, after a leader among them has transferred leadership. */
+  | { readonly do: "shut-down"; readonly target: FaultTarget }
+  /** `others`: the members that are not targets. `only` cuts one direction, as seen from the targets. */
+  | {
+      readonly do: "cut";
+      readonly target: FaultTarget;
+      readonly from: FaultTarget | "others";
+      readonly only?: "outgoing" | "incoming";
+    }
+  | { readonly do: "expire-lease"; readonly target: FaultTarget }
+  /** These two act on the call that fired the trigger. */
+  | { readonly do: "delay-request"; readonly delay: Micros }
+  | { readonly do: "drop-reply" }
   | { readonly do: "slow-links"; readonly target: FaultTarget; readonly latency: Micros }
   | MessageAction;
 
@@ -56,13 +70,32 @@ export function commandsAt(at: Micros, ...commands: readonly Command[]): Fault {
   return { trigger: { on: "time", at }, action: { do: "commands", commands } };
 }
 
+/** The single targets that an action names, on both sides of a partition. */
+export function targetsOf(action: Action): readonly FaultTarget[] {
+  if (!("target" in action)) return [];
+  return (action.do === "cut" && action.from !== "others" ? [action.target, action.from] : [action.target]).flatMap(
+    partsOf,
+  );
+}
+
+/** Returns the command with which the action stops a client's process, or null if it stops none. */
+export function clientStopOf(action: Action): "pause" | "crash" | null {
+  if (action.do !== "each" || !targetsOf(action).some(isClient)) return null;
+  const { type } = action.command;
+  return type === "pause" || type === "crash" ? type : null;
+}
+
 /** The command that stands for an action in a report. */
 export function mainCommand(action: Action): { readonly type: Command["type"]; readonly process?: ProcessId } {
   if (action.do === "commands") return action.commands[0] ?? { type: "heal" };
   if (action.do === "each") return action.command;
   const types = {
     restart: "restart",
+    "shut-down": "crash",
     cut: "cut",
+    "expire-lease": "expire-lease",
+    "delay-request": "outside",
+    "drop-reply": "outside",
     "slow-links": "link",
     "drop-message": "drop",
     "hold-message": "hold",

@@ -5,14 +5,15 @@
  * call `fireNext`. Faults therefore land on exact events and instants, whatever paces the run.
  */
 import TinyQueue from "tinyqueue";
-import type { Micros } from "../base/units.ts";
+import { type Micros, SECOND } from "../base/units.ts";
 import type { Command, CommandRefusal, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { NEVER } from "../sim/sim-process.ts";
 import type { SimulatorConfig } from "../sim/simulator.ts";
 import type { System } from "../systems/contract/system.ts";
-import { resolveAction } from "./action.ts";
-import type { Fault, MessageAction } from "./fault.ts";
+import { callCommand, type ResolvedAction, resolveAction, successorOf } from "./action.ts";
+import type { ClientCall } from "./client-call.ts";
+import { clientStopOf, type Fault, type MessageAction } from "./fault.ts";
 import { Layers } from "./layers.ts";
 import { SentMessages } from "./messages.ts";
 import { isStateBoundary, type State } from "./state.ts";
@@ -33,6 +34,8 @@ export interface FaultEvent {
   readonly at: Micros;
   readonly fault: Fault;
   readonly targets: readonly ProcessId[];
+  /** At the start of a fault that a call triggered: the client that made the call. */
+  readonly caller?: ProcessId;
 }
 
 export interface SkippedFault {
@@ -56,6 +59,15 @@ interface Timer {
   readonly run: () => void;
 }
 
+/** A leader that is being shut down, and what to do once another member leads. */
+interface Handover {
+  readonly leader: ProcessId;
+  readonly stop: () => void;
+}
+
+/** How long a leader that shuts down waits for its successor: etcd's request timeout with the default timing. */
+const HANDOVER_TIMEOUT = 7 * SECOND;
+
 export class Injector {
   readonly faults: Fault[];
   readonly events: FaultEvent[] = [];
@@ -66,6 +78,9 @@ export class Injector {
   readonly #timers = new TinyQueue<Timer>([], (a, b) => a.at - b.at || a.rank - b.rank);
   /** Faults that wait for an event, or for their action to become possible. */
   readonly #watching = new Set<Armed>();
+  readonly #awaitingCall = new Set<Armed>();
+  readonly #withdrawn = new Set<Fault>();
+  readonly #handovers = new Set<Handover>();
   readonly #intercepting = new Map<Fault, MessageAction>();
   /** The injections with a duration that have not ended. */
   readonly #active = new Map<object, readonly [Fault, readonly ProcessId[]]>();
@@ -99,11 +114,49 @@ export class Injector {
     return this.faults.filter((fault) => !seen.has(fault));
   }
 
+  /** Whether `onCall` needs to see the external clients' requests. */
+  get awaitsCalls(): boolean {
+    return this.#awaitingCall.size > 0;
+  }
+
   start(origin: Micros): void {
     this.#origin = origin;
     for (const [index, { scripted, trigger }] of this.faults.entries())
       if (!scripted && trigger.on !== "previous") this.#arm(index, origin);
     this.#armScript(0);
+  }
+
+  /** Adds a fault with a state or call trigger. The returned function withdraws it. */
+  schedule(fault: Fault): () => void {
+    this.faults.push(fault);
+    if (this.#origin !== null) this.#arm(this.faults.length - 1, this.#origin);
+    return () => {
+      this.#withdrawn.add(fault);
+      for (const set of [this.#watching, this.#awaitingCall])
+        for (const armed of set) if (armed.fault === fault) set.delete(armed);
+    };
+  }
+
+  /**
+   * Fires the faults that wait for this request, all before it reaches a member. Call it between rounds.
+   *
+   * @param send submits the request. With `flush`, it also runs the round in which the request leaves its client.
+   */
+  onCall(call: ClientCall, send: (flush: boolean) => void): void {
+    const due = [...this.#awaitingCall].filter(({ trigger }) => trigger.onCall(call, this.#host.now));
+    // A client that is stopped first would not send the request.
+    const stops = due.filter(({ fault }) => clientStopOf(fault.action) !== null);
+    for (const armed of due) this.#watching.delete(armed);
+    for (const armed of due) if (!stops.includes(armed)) this.#fire(armed);
+    send(stops.length > 0);
+    for (const armed of stops) this.#fire(armed);
+    if (due.length > 0) this.#fireDueFaults();
+  }
+
+  /** Executes a repair that is not a fault of the schedule, and ends the faults that it undoes. */
+  repair(command: Command): void {
+    this.#layers.replace(command);
+    this.#emitEnds();
   }
 
   add(traced: TraceEvent): void {
@@ -115,6 +168,7 @@ export class Injector {
 
   afterRound(): void {
     this.#layers.afterRound();
+    if (this.#handovers.size > 0) this.#finishHandovers();
     if (this.#messages !== null) this.#intercept(this.#messages);
     this.#fireDueFaults();
   }
@@ -126,15 +180,25 @@ export class Injector {
   }
 
   /** Injects a fault now, ignoring its trigger. Returns null on success. */
-  inject(fault: Fault): SkippedFault["why"] | null {
+  inject(fault: Fault, call?: ClientCall): SkippedFault["why"] | null {
     const { action, duration } = fault;
     if ("message" in action) {
       this.#messages ??= new SentMessages(this.#host.callIn);
       this.#intercepting.set(fault, action);
       return null;
     }
-    const { targets, commands } = resolveAction(action, this.#host.state, this.#host.config.network);
-    return this.#apply(fault, targets, commands, this.#host.now + (duration ?? NEVER));
+    const { state, config, now } = this.#host;
+    const resolved = resolveAction(action, state, config.network, call);
+    const successor = action.do === "shut-down" ? successorOf(resolved.targets, state) : null;
+    if (successor !== null) return this.#handOver(fault, resolved, successor);
+    const why = this.#apply(fault, resolved.targets, resolved.commands, now + (duration ?? NEVER), call?.process);
+    if (why === null && action.do === "delay-request" && call !== undefined) {
+      this.#endAt(now + action.delay, () => {
+        this.#host.command(callCommand("deliver", call));
+        this.#emit("end", fault, resolved.targets);
+      });
+    }
+    return why;
   }
 
   /** Records the faults that are still waiting as skipped. Those scheduled for after the end are not. */
@@ -150,23 +214,52 @@ export class Injector {
     targets: readonly ProcessId[],
     commands: readonly Command[],
     endsAt: Micros,
+    caller?: ProcessId,
   ): SkippedFault["why"] | null {
     const owner = endsAt === NEVER ? null : {};
     const isLiteral = owner === null && !fault.waits && (fault.scripted ?? fault.action.do === "commands");
     const refusals = commands.map((one) => (isLiteral ? this.#layers.replace(one) : this.#layers.add(owner, one)));
     if (!refusals.includes(null)) return refusals[0] ?? { rule: "no-target" };
     const affected = fault.action.do === "each" ? targets.filter((_, i) => refusals[i] === null) : targets;
-    this.#emit("start", fault, affected);
+    this.#emit("start", fault, affected, caller);
     // A repair such as `heal` ends other faults before their time.
     this.#emitEnds();
-    if (owner === null) return null;
-    if (this.#layers.has(owner)) this.#active.set(owner, [fault, affected]);
-    const run = (): void => {
+    if (owner !== null) this.#keepUntil(endsAt, owner, fault, affected);
+    return null;
+  }
+
+  #keepUntil(endsAt: Micros, owner: object, fault: Fault, targets: readonly ProcessId[]): void {
+    if (this.#layers.has(owner)) this.#active.set(owner, [fault, targets]);
+    this.#endAt(endsAt, () => {
       this.#layers.remove(owner);
       this.#emitEnds();
+    });
+  }
+
+  #endAt(at: Micros, run: () => void): void {
+    this.#timers.push({ at, rank: Number.MIN_SAFE_INTEGER + this.events.length, run });
+  }
+
+  /** Starts a graceful shutdown of the leader. The fault's duration counts from when the members stop. */
+  #handOver(fault: Fault, { targets, commands }: ResolvedAction, successor: ProcessId): SkippedFault["why"] | null {
+    const leader = this.#host.state.leader as ProcessId;
+    const stop = (): void => {
+      if (!this.#handovers.delete(handover)) return;
+      const owner = {};
+      for (const command of commands) this.#layers.add(fault.duration === undefined ? null : owner, command);
+      if (fault.duration !== undefined) this.#keepUntil(this.#host.now + fault.duration, owner, fault, targets);
     };
-    this.#timers.push({ at: endsAt, rank: Number.MIN_SAFE_INTEGER + this.events.length, run });
+    const handover = { leader, stop };
+    const why = this.#apply(fault, targets, [{ type: "transfer", to: successor }], NEVER);
+    if (why !== null) return why;
+    this.#handovers.add(handover);
+    this.#endAt(this.#host.now + HANDOVER_TIMEOUT, stop);
     return null;
+  }
+
+  #finishHandovers(): void {
+    const current = this.#host.state.leader;
+    for (const { leader, stop } of this.#handovers) if (current !== null && current !== leader) stop();
   }
 
   #emitEnds(): void {
@@ -177,7 +270,9 @@ export class Injector {
   #arm(index: number, origin: Micros): Armed {
     const fault = this.faults[index] as Fault;
     const armed = { index, fault, trigger: new ArmedTrigger(fault.trigger, origin), queuedFor: NEVER };
-    if (armed.trigger.isEventDriven) this.#watching.add(armed);
+    if (this.#withdrawn.has(fault)) return armed;
+    if (fault.trigger.on === "call") this.#awaitingCall.add(armed);
+    else if (armed.trigger.isEventDriven) this.#watching.add(armed);
     else this.#queue(armed);
     return armed;
   }
@@ -224,7 +319,8 @@ export class Injector {
 
   #fire(armed: Armed): boolean {
     const { index, fault, trigger } = armed;
-    const why = this.inject(fault);
+    if (this.#withdrawn.has(fault)) return false;
+    const why = this.inject(fault, trigger.call);
     if (why !== null && fault.waits) {
       trigger.onBlocked();
       this.#watching.add(armed);
@@ -232,9 +328,11 @@ export class Injector {
     }
     trigger.onFire(this.#host.now);
     if (trigger.isSpent || !trigger.isEventDriven) this.#watching.delete(armed);
+    if (trigger.isSpent) this.#awaitingCall.delete(armed);
     this.#queue(armed);
     if (why !== null) this.#skip(fault, why);
-    else if (this.faults[index + 1]?.trigger.on === "previous") this.#arm(index + 1, this.#host.now);
+    else if (this.faults[index + 1]?.trigger.on === "previous")
+      this.#arm(index + 1, this.#host.now).trigger.call = trigger.call;
     if (fault.scripted) this.#armScript(index + 1);
     return true;
   }
@@ -254,8 +352,8 @@ export class Injector {
     messages.endRound();
   }
 
-  #emit(phase: FaultEvent["phase"], fault: Fault, targets: readonly ProcessId[]): void {
-    const event = { phase, at: this.#host.now, fault, targets };
+  #emit(phase: FaultEvent["phase"], fault: Fault, targets: readonly ProcessId[], caller?: ProcessId): void {
+    const event = { phase, at: this.#host.now, fault, targets, ...(caller !== undefined && { caller }) };
     this.events.push(event);
     this.listener?.(event);
   }

@@ -29,6 +29,8 @@ export interface LockClaim {
   /** `lost`: the servers no longer list the client, which has not released the lock. */
   readonly state: "waits" | "holds" | "lost";
   readonly heldAt: Micros | null;
+  /** The lease of an external client's lock key, if it has one. */
+  readonly lease?: string;
 }
 
 /** The lock clients of a run: a lab's programs, or external clients. */
@@ -36,6 +38,10 @@ export interface LockClients {
   readonly ids: readonly ProcessId[];
   named(name: string): readonly ProcessId[];
   claims(): readonly LockClaim[];
+  /** The live leases that an external client was granted, renews or holds a lock with. */
+  leasesOf?(client: ProcessId): readonly string[];
+  /** Whether the real process behind an external client can be paused or killed. Default: true. */
+  canStop?(client: ProcessId, how: "pause" | "crash"): boolean;
 }
 
 export class State {

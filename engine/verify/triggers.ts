@@ -2,6 +2,7 @@
 import { type Micros, MS } from "../base/units.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { NEVER } from "../sim/sim-process.ts";
+import { type ClientCall, matchesCall } from "./client-call.ts";
 import type { Trigger } from "./fault.ts";
 import { holds } from "./predicate.ts";
 import type { State } from "./state.ts";
@@ -13,9 +14,12 @@ export class ArmedTrigger {
   /** Whether the trigger will not fire again. */
   isSpent = false;
   dueAt: Micros = NEVER;
+  /** The call that fired this trigger, or that fired the one before a `previous` trigger. */
+  call: ClientCall | undefined;
   readonly #trigger: Trigger;
   readonly #origin: Micros;
   #isTrue = false;
+  #matchingCalls = 0;
   #notBefore: Micros = 0;
 
   /** @param origin the time that the trigger's own times count from */
@@ -38,6 +42,17 @@ export class ArmedTrigger {
     if (process === trigger.client && event.step === trigger.step && at > this.#origin + trigger.from) this.dueAt = at;
   }
 
+  /** Returns whether the call fires the trigger. */
+  onCall(call: ClientCall, now: Micros): boolean {
+    const trigger = this.#trigger;
+    if (trigger.on !== "call" || !matchesCall(trigger.call, call)) return false;
+    this.#matchingCalls += 1;
+    if (trigger.repeats !== true && this.#matchingCalls !== (trigger.nth ?? 1)) return false;
+    this.call = call;
+    this.dueAt = now;
+    return true;
+  }
+
   onStateChange(state: State, now: Micros): void {
     const trigger = this.#trigger;
     if (trigger.on !== "state" || holds(trigger.predicate, state) === this.#isTrue) return;
@@ -58,6 +73,6 @@ export class ArmedTrigger {
     this.dueAt = NEVER;
     this.#notBefore = now + REPEAT_GAP;
     if (trigger.on === "interval") this.dueAt = now + Math.max(REPEAT_GAP, trigger.every);
-    else this.isSpent = trigger.on !== "state" || trigger.repeats !== true;
+    else this.isSpent = !("repeats" in trigger && trigger.repeats === true);
   }
 }

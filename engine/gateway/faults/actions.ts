@@ -15,8 +15,22 @@ export function actionForms({ network, disk }: RunConfig): Forms<Action> {
     target,
     latency: requireDurationInRange(latency, MS, LATENCY_MAX),
   });
+  const oneWay = (target: FaultTarget, from: FaultTarget | "others"): Action => ({
+    do: "cut",
+    target,
+    from,
+    only: "outgoing",
+  });
+  const expire = (target: FaultTarget): Action => ({ do: "expire-lease", target });
   return {
     ...commandForms(),
+    "kill CLIENT | kill/crash TARGET | kill -9 TARGET": (target: FaultTarget) => ({
+      do: "each",
+      target,
+      command: { type: "crash" },
+    }),
+    "stop MEMBER gracefully | gracefully stop MEMBER | [gracefully] shut down MEMBER [gracefully] | shutdown/terminate/sigterm MEMBER | shut MEMBER down":
+      (target: FaultTarget) => ({ do: "shut-down", target }),
     "isolate TARGET | partition/disconnect TARGET | cut off TARGET | cut TARGET off": (target: FaultTarget) => ({
       do: "cut",
       target,
@@ -32,6 +46,12 @@ export function actionForms({ network, disk }: RunConfig): Forms<Action> {
       target,
       from,
     }),
+    "partition TARGET from TARGET one way | partition/cut TARGET from TARGET one-way | one-way partition [from] TARGET to TARGET | block/drop messages/packets from TARGET to TARGET":
+      oneWay,
+    "partition TARGET from the other members one way | partition TARGET from the other members one-way | partition TARGET from the rest/others one way | block/drop messages/packets from TARGET to the other members":
+      (target: FaultTarget) => oneWay(target, "others"),
+    "partition the other members from TARGET one way | partition the other members from TARGET one-way | partition the rest/others from TARGET one way | block/drop messages/packets from the other members to TARGET":
+      (target: FaultTarget) => ({ do: "cut", target, from: "others", only: "incoming" }),
     "heal | heal [all] network/partition/partitions": () => ({ do: "commands", commands: [{ type: "heal" }] }),
     "delay TARGET by TIME | slow [down] [network/link/links/line] [of] TARGET to TIME": slowLinks,
     "add TIME of latency to TARGET | add TIME [of] latency/delay to TARGET": (latency: Micros, target: FaultTarget) =>
@@ -49,6 +69,17 @@ export function actionForms({ network, disk }: RunConfig): Forms<Action> {
       const quality = { ...network, lossPerMillion: Math.round((percent * MILLION) / 100) };
       return { do: "commands", commands: [{ type: "network", quality }] };
     },
+    "delay the request by TIME | delay/hold [that/its] request/call by/for TIME": (delay: Micros) => ({
+      do: "delay-request",
+      delay: requireDurationInRange(delay, MS),
+    }),
+    "drop the reply | drop/lose [its] reply/response": () => ({ do: "drop-reply" }),
+    "expire the lease of CLIENT | expire [all] leases of CLIENT | expire OWNER lease/leases": expire,
+    "compact | compact [etcd] history/store/keyspace/revisions": () => ({
+      do: "each",
+      target: "leader",
+      command: { type: "compact" },
+    }),
   };
 }
 

@@ -5,31 +5,30 @@ import { type FaultToken, tokenize } from "./tokens.ts";
 
 /** Faults that people ask for and that Lockstep cannot inject, with what to use instead. */
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
-  [/\bwaiters?\b/, 'Targeting a waiter is not supported. Name it with "client NAME"'],
   [
-    /\b(?:pause|freeze|suspend|hang|resume|crash|kill|stop|restart) (?:\S+ ){0,2}(?:holder|owner|clients?)\b/,
-    'Pausing, crashing or restarting a client is not supported. "isolate the holder" cuts it off instead',
+    /\b(?:restart|reboot|start) (?:\S+ ){0,2}(?:holder|owner|waiters?|caller|clients?)\b/,
+    'Lockstep cannot start a client. "pause CLIENT for TIME" stops it for a while',
   ],
   [
-    /\b(?:drop|lose|delay|hold|duplicate|reorder) (?:\S+ ){0,3}(?:repl(?:y|ies)|responses?|requests?|calls?|keep-?alives?|watch)\b/,
-    'Faults on single requests or replies are not supported. "delay TARGET by TIME" slows all of them',
+    /\b(?:stop|shut ?down|terminate|sigterm) (?:\S+ ){0,2}(?:holder|owner|waiters?|caller|clients?)\b/,
+    'Only a member can be stopped. Write "pause CLIENT" or "kill CLIENT"',
   ],
-  [/\b(?:expire|revoke)\b/, 'Ending a lease directly is not supported. "isolate the holder" lets it expire'],
-  [/\b(?:compact|defrag)/, "Compaction and defragmentation are not supported as faults. Run them with etcdctl"],
+  [
+    /\b(?:drop|lose|delay|duplicate|reorder) (?:\S+ ){0,3}(?:repl(?:y|ies)|responses?|requests?|keep-?alives?|watch)\b(?<!(?:drop|lose) (?:the )?reply|delay (?:the )?request)/,
+    'The faults on one call are "when CALL, delay the request by TIME" and "when CALL, drop the reply"',
+  ],
+  [/\brevoke (?:\S+ ){0,2}leases?\b/, 'Write "expire the lease of CLIENT"'],
+  [/\bdefrag/, "Defragmentation is not supported as a fault. Run it with etcdctl"],
   [
     /\b(?:explore|fuzz|random(?:ly)?)\b/,
-    "Random or explored faults are not supported. List the faults, and vary --seed",
+    'Random faults are not supported in fault files. "lockstep explore" searches for a fault',
   ],
+  [/\bwhenever .* calls .* time\b/, '"whenever" fires at every matching call. Use "when" for one of them'],
   [/\b(?:clock|skew|drift)\b/, "Clock faults are not supported in fault files"],
   [
     /\b(?:wipe|corrupt|fill)\b/,
     'Damaging a disk is not supported in fault files. "slow the disk of MEMBER to TIME" is',
   ],
-  [
-    /\b(?:graceful(?:ly)?|shut ?down|sigterm)\b/,
-    'A graceful shutdown is not supported. "crash MEMBER" stops it at once',
-  ],
-  [/\b(?:one-way|asymmetric)\b/, "One-way partitions are not supported"],
 ];
 
 /** In order of priority. */
@@ -39,9 +38,12 @@ const EXPECTED: readonly (readonly [rule: string, description: string])[] = [
   ["FAULT", 'a fault such as "crash the leader"'],
   ["TRIGGER", 'a trigger such as "at 2s"'],
   ["TIME", "a duration such as 500ms, 2s or 1m"],
+  ["METHOD", "a method such as Txn, Range, Put, LeaseKeepAlive or Watch"],
+  ["NTH", 'a count such as "the 2nd time"'],
   ["PERCENT", "a percentage such as 10%"],
   ["TARGET", 'a member or client such as "the leader", n1 or "the holder"'],
   ["MEMBER", 'a member such as "the leader", "a follower" or n1'],
+  ["CLIENT", 'a client such as "the holder", "a waiter" or "client NAME"'],
 ];
 
 const TYPOS_MAX = 3;
@@ -63,7 +65,8 @@ function expectation({ rules, expected, furthest }: ParserInput): string {
   const isWholeLine = furthest === 0 && rules.has("TRIGGER");
   const [, description] = EXPECTED.find(([rule]) => (rule === "LINE" ? isWholeLine : rules.has(rule))) ?? [];
   const words = [...expected].filter((word) => /^[a-z]+$/.test(word)).slice(0, 6);
-  if (expected.has("for")) return 'the end of the line, or "for TIME" (write one fault on each line)';
+  if (expected.has("for") && !rules.has("FAULT"))
+    return 'the end of the line, or "for TIME" (write one fault on each line)';
   return description ?? (words.length === 0 ? "the end of the line" : words.map((word) => `"${word}"`).join(" or "));
 }
 

@@ -1,14 +1,16 @@
 /** The grammar of a fault line. docs/guides/fault-injection.md describes it for users. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { RunConfig } from "../../scenario/config.ts";
-import { type Action, type Fault, mainCommand, type Trigger } from "../../verify/fault.ts";
+import { type Action, clientStopOf, type Fault, mainCommand, type Trigger } from "../../verify/fault.ts";
+import type { CallPattern } from "../../verify/client-call.ts";
 import { isLasting } from "../../verify/layers.ts";
 import type { Predicate } from "../../verify/predicate.ts";
 import { actionForms } from "./actions.ts";
+import { CALL_FORMS, CALLER_FORMS, parseCallerName, parseMethod, parseOrdinal } from "./calls.ts";
 import { CONDITION_FORMS, CONJUNCTION_FORMS } from "./conditions.ts";
 import { type Forms, FREE_TEXT, oneOf, type GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
-import { CLIENT_FORMS, listForms, MEMBER_FORMS } from "./targets.ts";
+import { CLIENT_FORMS, listForms, MEMBER_FORMS, POSSESSIVE_FORMS } from "./targets.ts";
 import { memberId, parseName, parsePercent, parseTime, requireDurationInRange } from "./values.ts";
 
 export type FaultEffect = Pick<Fault, "action" | "duration">;
@@ -45,6 +47,13 @@ const TRIGGER_FORMS: Forms<Trigger> = {
     predicate,
     repeats: true,
   }),
+  "when CALL | once/if CALL | as soon as CALL": (call: CallPattern) => ({ on: "call", call, nth: 1 }),
+  "when CALL for the NTH time | once/if/when CALL [for] NTH time": (call: CallPattern, nth: number) => ({
+    on: "call",
+    call,
+    nth,
+  }),
+  "whenever CALL | every/each time CALL": (call: CallPattern) => ({ on: "call", call, repeats: true }),
 };
 
 const EFFECT_FORMS: Forms<FaultEffect> = { FAULT: (action: Action) => ({ action }), "FAULT for TIME": withDuration };
@@ -77,6 +86,14 @@ export function grammarOf(config: RunConfig): Grammar {
     ATOM: rule(CONDITION_FORMS),
     MEMBER: rule(listForms("ONEMEMBER", "MEMBER")),
     TARGET: rule(listForms("ONETARGET", "TARGET")),
+    CLIENT: rule(listForms("ONECLIENT", "CLIENT")),
+    ONECLIENT: rule(CLIENT_FORMS),
+    OWNER: rule(POSSESSIVE_FORMS),
+    CALL: rule(CALL_FORMS),
+    CALLER: rule(CALLER_FORMS),
+    CALLERNAME: parseCallerName,
+    METHOD: parseMethod,
+    NTH: parseOrdinal,
     ONEMEMBER: rule(MEMBER_FORMS),
     ONETARGET: rule({ ...MEMBER_FORMS, ...CLIENT_FORMS }),
     ID: memberId(config.members),
@@ -93,17 +110,28 @@ export function vocabulary(config: RunConfig): Readonly<Record<string, readonly 
   return {
     TRIGGER: standard(TRIGGER_FORMS),
     CONDITION: [...standard(CONDITION_FORMS), "CONDITION and CONDITION"],
+    CALL: standard(CALL_FORMS),
+    CALLER: standard(CALLER_FORMS).map((form) => form.replace("CALLERNAME", "NAME")),
     FAULT: standard(actionForms(config)),
     MEMBER: standard(MEMBER_FORMS),
-    TARGET: ["MEMBER", ...standard(CLIENT_FORMS)],
+    CLIENT: standard(CLIENT_FORMS),
+    TARGET: ["MEMBER", "CLIENT"],
   };
 }
 
+const ONE_OFF_NAMES: Partial<Record<Action["do"], string>> = {
+  "delay-request": "A request with a delay",
+  "drop-reply": "A dropped reply",
+  "expire-lease": "The expiry of a lease",
+};
+
 function withDuration(action: Action, duration: Micros): FaultEffect {
   const { type } = mainCommand(action);
+  if (clientStopOf(action) === "crash")
+    throw new FaultProblem('Lockstep cannot start a killed client again. Leave out "for …", or write "pause … for …".');
   if (isLasting({ type })) return { action, duration };
   throw new FaultProblem(
-    `A ${type} has no duration. Leave out "for …"${type === "restart" ? ', or write "crash … for …"' : ""}.`,
+    `${ONE_OFF_NAMES[action.do] ?? (type === "compact" ? "A compaction" : `A ${type}`)} has no duration. Leave out "for …"${type === "restart" ? ', or write "crash … for …"' : ""}.`,
   );
 }
 

@@ -1,6 +1,6 @@
 /** Grammar rules for the target in a fault line: members and clients. */
 import type { ProcessId } from "../../sim/command.ts";
-import type { FaultTarget } from "../../verify/target.ts";
+import { type FaultTarget, partsOf } from "../../verify/target.ts";
 import type { Forms } from "./parser.ts";
 
 export const MEMBER_FORMS: Forms<FaultTarget> = {
@@ -13,8 +13,18 @@ export const MEMBER_FORMS: Forms<FaultTarget> = {
 
 export const CLIENT_FORMS: Forms<FaultTarget> = {
   "the holder | lock/current holder | lock owner": () => "holder",
+  "a waiter | one/any/first/next waiter | one of the waiters | waiting client": () => "waiter",
+  "the waiters | all waiters | every waiter | waiting clients": () => "waiters",
+  "the caller": () => "caller",
   "every client | [all] clients | the client": () => "clients",
   "client NAME": (client: string) => ({ client }),
+};
+
+/** As in "the holder's lease". */
+export const POSSESSIVE_FORMS: Forms<FaultTarget> = {
+  "holder's": () => "holder",
+  "waiter's": () => "waiter",
+  "caller's": () => "caller",
 };
 
 /** "n1 and n2", or "n1, n2 and n3". */
@@ -25,8 +35,4 @@ export function listForms(item: string, list: string): Forms<FaultTarget> {
       union: [first, ...partsOf(rest)],
     }),
   };
-}
-
-export function partsOf(target: FaultTarget): readonly FaultTarget[] {
-  return typeof target === "object" && "union" in target ? target.union : [target];
 }

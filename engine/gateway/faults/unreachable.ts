@@ -1,19 +1,32 @@
 /** Finds the faults that can never trigger, whatever the clients do with their keys and locks. */
 import { isEqual } from "../../base/share.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
-import { type Action, mainCommand } from "../../verify/fault.ts";
+import { type Action, clientStopOf, mainCommand } from "../../verify/fault.ts";
 import { not, type Predicate } from "../../verify/predicate.ts";
-import type { FaultTarget } from "../../verify/target.ts";
+import { type FaultTarget, isClient, partsOf } from "../../verify/target.ts";
 import { atomsOf } from "./conditions.ts";
 import type { ParsedFault } from "./file.ts";
-import { partsOf } from "./targets.ts";
 
 const LEADER: Predicate = { is: "leader" };
 const QUORUM: Predicate = { is: "quorum" };
-const REPAIRS: readonly Command["type"][] = ["heal", "resume", "transfer"];
+const HARMLESS_TO_QUORUM: readonly Command["type"][] = [
+  "heal",
+  "resume",
+  "transfer",
+  "outside",
+  "expire-lease",
+  "compact",
+];
+
+/** Why no client can be paused, or killed, in this run. */
+export type StopObstacles = Readonly<Partial<Record<"pause" | "crash", string>>>;
 
 /** @returns an error message for each such fault */
-export function unreachableFaults(faults: readonly ParsedFault[], members: number): string[] {
+export function unreachableFaults(
+  faults: readonly ParsedFault[],
+  members: number,
+  obstacles: StopObstacles = {},
+): string[] {
   const reachable = new Set<ParsedFault>();
   const reasonOf = (fault: ParsedFault, index: number): string | null => {
     const { trigger, action } = fault;
@@ -21,7 +34,9 @@ export function unreachableFaults(faults: readonly ParsedFault[], members: numbe
     if (trigger.on === "previous" && !reachable.has(faults[index - 1] as ParsedFault))
       return "the fault before it never does";
     const others = Array.from(reachable, (other) => other.action);
+    const stop = "target" in action && isClient(action.target) ? clientStopOf(action) : null;
     return (
+      (stop === null ? undefined : obstacles[stop]) ??
       contradiction(atoms, members) ??
       missingTargetError(action, members) ??
       conflict(atoms, action) ??
@@ -94,7 +109,9 @@ function conflict(atoms: readonly Predicate[], action: Action): string | null {
   const { target } = action;
   const implies = (fact: Predicate): boolean => withImplications(atoms).some((one) => isEqual(one, fact));
   const needsLeader =
-    type === "transfer" || ((target === "leader" || isFollower(target)) && type !== "restart" && type !== "resume");
+    type === "transfer" ||
+    type === "expire-lease" ||
+    ((target === "leader" || isFollower(target)) && type !== "restart" && type !== "resume");
   if (needsLeader && implies(not(LEADER))) return "it needs a leader, and its condition says that there is none";
   if (target === "holder" && implies(not({ is: "lock", state: "holds" })))
     return "its condition says that there is no holder";
@@ -115,7 +132,7 @@ function missingCauseError(atoms: readonly Predicate[], action: Action, others: 
       (other) => types.includes(mainCommand(other).type) && "target" in other && mayOverlap(other.target, target),
     );
   for (const atom of atoms) {
-    if (isEqual(atom, not(QUORUM)) && others.every((other) => REPAIRS.includes(mainCommand(other).type)))
+    if (isEqual(atom, not(QUORUM)) && others.every(isHarmlessToQuorum))
       return "no other fault can cost the cluster its quorum";
     if (atom.is !== "status" || atom.status === "running") continue;
     const { process, status } = atom;
@@ -125,13 +142,21 @@ function missingCauseError(atoms: readonly Predicate[], action: Action, others: 
   const { type } = mainCommand(action);
   if (type === "heal" && !does(["cut"])) return "no other fault partitions the network";
   if (type === "resume" && "target" in action && !does(["pause"], action.target))
-    return "no other fault pauses that member";
+    return `no other fault pauses that ${isClient(action.target) ? "client" : "member"}`;
   return null;
+}
+
+function isHarmlessToQuorum(action: Action): boolean {
+  return (
+    HARMLESS_TO_QUORUM.includes(mainCommand(action).type) ||
+    ("target" in action && isClient(action.target) && action.do === "each")
+  );
 }
 
 function mayOverlap(a: FaultTarget, b: FaultTarget): boolean {
   const differ = (x: FaultTarget, y: FaultTarget): boolean =>
     (processOf(x) !== null && processOf(y) !== null && processOf(x) !== processOf(y)) ||
+    isClient(x) !== isClient(y) ||
     (x === "leader" && isFollower(y)) ||
     (y === "leader" && isFollower(x));
   return partsOf(a).some((x) => partsOf(b).some((y) => !differ(x, y)));
@@ -143,11 +168,4 @@ function processOf(target: FaultTarget): ProcessId | null {
 
 function isFollower(target: FaultTarget): boolean {
   return target === "follower" || target === "followers";
-}
-
-/** Whether the target names only clients. */
-export function isClient(target: FaultTarget): boolean {
-  return partsOf(target).every(
-    (one) => one === "holder" || one === "clients" || (typeof one === "object" && "client" in one),
-  );
 }

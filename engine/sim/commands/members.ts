@@ -12,6 +12,10 @@ declare module "../command.ts" {
     "time-out": { process: ProcessId };
     /** The member takes a snapshot and compacts its log. */
     snapshot: { process: ProcessId };
+    /** If the member is the leader, it treats the lease as expired now. The id is in decimal. */
+    "expire-lease": { process: ProcessId; lease: string };
+    /** The member proposes to discard its service's history before the current revision. */
+    compact: { process: ProcessId };
     /** Changes the settings of all members. */
     settings: { settings: RaftSettings };
     /** The member proposes a membership change. Empty `steps` leaves a joint configuration. */
@@ -34,6 +38,14 @@ export const MEMBERS = {
     execute: (command, { machines }) => machines.ask(command.process, command),
   },
   snapshot: {
+    check: ({ process }, sim) => memberIsUp(process, sim),
+    execute: (command, { machines }) => machines.ask(command.process, command),
+  },
+  "expire-lease": {
+    check: ({ process }, sim) => memberIsUp(process, sim),
+    execute: (command, { machines }) => machines.ask(command.process, command),
+  },
+  compact: {
     check: ({ process }, sim) => memberIsUp(process, sim),
     execute: (command, { machines }) => machines.ask(command.process, command),
   },

@@ -40,6 +40,8 @@ export function outsideInput() {
     }),
     v.strictObject({ do: v.literal("send"), connection, call, bytes }),
     v.strictObject({ do: v.picklist(["half-close", "cancel"]), connection, call }),
+    // Faults on one call. `delay` holds back its next request until `deliver`, and `drop-reply` loses its next response.
+    v.strictObject({ do: v.picklist(["delay", "deliver", "drop-reply"]), connection, call }),
     v.strictObject({ do: v.literal("window"), connection, call, taken: integer(1) }),
     // `instance` numbers the operating system processes of a run. Older records lack it.
     v.strictObject({ do: v.literal("open"), connection, to: processId(), name, instance: v.exactOptional(integer(1)) }),

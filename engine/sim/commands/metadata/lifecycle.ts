@@ -30,7 +30,7 @@ export const LIFECYCLE_METADATA = {
   },
   pause: {
     range: { process: processId() },
-    phrases: { "pause MEMBER | freeze MEMBER | suspend MEMBER | hang MEMBER": { type: "pause" } },
+    phrases: { "pause TARGET | freeze TARGET | suspend TARGET | hang TARGET": { type: "pause" } },
     generators: { pause: { weight: 3, commands: (fuzz) => [{ type: "pause", process: someMember(fuzz) }] } },
     calm: (fuzz) => allMembers(fuzz).map((process) => ({ type: "resume", process })),
     strings: {
@@ -44,7 +44,7 @@ export const LIFECYCLE_METADATA = {
   },
   resume: {
     range: { process: processId() },
-    phrases: { "resume MEMBER | unpause MEMBER | unfreeze MEMBER": { type: "resume" } },
+    phrases: { "resume TARGET | unpause TARGET | unfreeze TARGET": { type: "resume" } },
     generators: {
       resume: {
         weight: 4,

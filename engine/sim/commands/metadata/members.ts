@@ -43,6 +43,16 @@ export const MEMBERS_METADATA = {
     },
     strings: { "command.snapshot": ["Take a snapshot", "生成快照"] },
   },
+  "expire-lease": {
+    range: { process: processId(), lease: v.pipe(v.string(), v.regex(/^-?\d{1,19}$/)) },
+    generators: "Pauses and partitions already make leases expire.",
+    strings: { "command.expire-lease": ["Expire a lease", "让租约过期"] },
+  },
+  compact: {
+    range: { process: processId() },
+    generators: "The workload's clients already compact.",
+    strings: { "command.compact": ["Compact the history", "压缩历史版本"] },
+  },
   settings: {
     range: {
       settings: v.strictObject({

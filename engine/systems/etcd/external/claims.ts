@@ -222,8 +222,11 @@ export class Claims {
     const next = wasFirst ? this.at(this.#queues.get(claim.lock)?.[0] ?? "") : undefined;
     if (next !== undefined) live.set(next.key, { ...next, positionRevision: revision });
     const isLost = ending !== "released";
+    // The request itself took the lock. A paused client reads that reply later, and then acts as the holder.
+    const wasTakenAtOnce = isLost && wasFirst && claim.positionRevision === claim.created;
     const ended: ExternalClaim = {
       ...claim,
+      heldAt: claim.heldAt ?? (wasTakenAtOnce ? claim.askedAt : null),
       state: isLost ? "lost" : "finished",
       ending,
       goneAt: at,

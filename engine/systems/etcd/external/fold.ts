@@ -5,6 +5,7 @@ import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type { NoteContent } from "../../../trace/view.ts";
 import { notesOf } from "../../contract/fold.ts";
 import { leaseHex } from "../core/api/ids.ts";
+import { withoutService } from "../core/api/methods.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import { ETCD_NOTES } from "../notes.ts";
 import { setBounded, slotOf } from "./calls.ts";
@@ -46,6 +47,15 @@ export class ExternalFold {
   add(traced: TraceEvent): void {
     const { process, at, event } = traced;
     if (event.type === "etcd-lease-counted") return this.#onLeaseExpirySet(event, at);
+    if (
+      event.type === "outside-delayed" ||
+      event.type === "outside-delivered" ||
+      event.type === "outside-reply-dropped"
+    ) {
+      const name = (process === null ? undefined : this.#tracker.programs.kept.get(process)?.name) ?? "";
+      const content = note(event.type, { name, method: withoutService(event.method) });
+      return void this.#notes.push(event.type === "outside-reply-dropped" ? { ...content, landmark: true } : content);
+    }
     if (event.type !== "outside-opened" || process === null) return this.#tracker.add(traced);
     const { kept } = this.#tracker.programs;
     const before = kept.get(process)?.name;

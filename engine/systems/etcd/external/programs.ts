@@ -3,7 +3,7 @@ import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type * as m from "../core/api/messages.ts";
-import { isStream } from "../core/api/methods.ts";
+import { isStream, withoutService } from "../core/api/methods.ts";
 import type { RelayEvent } from "../core/client/relay.ts";
 import { shortText } from "../key-text.ts";
 import type { ExternalRequest, ProgramView } from "./view.ts";
@@ -30,6 +30,11 @@ export class Programs {
   constructor({ programs, lines }: ProgramsState = { programs: [], lines: new Map() }) {
     this.kept = new TrackedMap(programs);
     this.#connections = copyOf(lines);
+  }
+
+  /** The open connections of all programs. */
+  get connections(): number[] {
+    return [...this.#connections.keys()];
   }
 
   add(id: ProcessId, at: Micros, event: RelayEvent): void {
@@ -87,10 +92,7 @@ function applyRequest(
   const open = program[counter] + (calls.has(call) ? 0 : 1);
   calls.set(call, counter);
   const n = (program.asked.at(-1)?.n ?? 0) + 1;
-  const asked = [
-    ...program.asked,
-    { n, at, method: method.slice(method.indexOf("/") + 1), about: requestSubject(body) },
-  ];
+  const asked = [...program.asked, { n, at, method: withoutService(method), about: requestSubject(body) }];
   // Drop repeated requests first, or renewals would push out the request that took the lock.
   const repeated = asked.findIndex((one, i) => asked.findLastIndex((other) => isSame(one, other)) > i);
   if (asked.length > ASKED_SHOWN) asked.splice(Math.max(0, repeated), 1);

@@ -86,6 +86,7 @@ export class LockTracker {
         return this.#waiters.onWatchEnded(event.watch, at);
       case "crashed":
       case "panicked":
+        this.#closeConnectionsOf(process, at);
         return this.#waiters.endWatches(({ member }) => member === process, at);
       default:
         if (event.type.startsWith("outside-")) this.#onRelayEvent(process, event as RelayEvent, at);
@@ -113,6 +114,16 @@ export class LockTracker {
   #current(claim: ExternalClaim): ExternalClaim {
     const leftAt = claim.state === "lost" ? (this.#clients.get(claim.client)?.leftAt ?? null) : null;
     return leftAt === null ? claim : { ...claim, state: "finished", finishedAt: Math.max(leftAt, claim.goneAt ?? 0) };
+  }
+
+  /** A client that was killed has left, although its relay emits no event for its connections. */
+  #closeConnectionsOf(slot: ProcessId, at: Micros): void {
+    for (const connection of this.programs.connections) {
+      const client = this.#calls.clientAt(connection);
+      if (client === undefined || slotOf(client) !== slot) continue;
+      this.#closing.add(connection);
+      this.#onRelayEvent(slot, { type: "outside-closed", connection }, at);
+    }
   }
 
   #onInput({ client: slot, input }: CommandOf<"outside">): void {

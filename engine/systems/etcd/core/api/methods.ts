@@ -79,6 +79,11 @@ export function isMethod(name: string): name is AnyMethod {
   return Object.hasOwn(METHODS, name);
 }
 
+/** "Txn" for "KV/Txn". No two services have a method of the same name. */
+export function withoutService(method: string): string {
+  return method.slice(method.indexOf("/") + 1);
+}
+
 export function isStream(name: string): name is StreamMethod {
   return Object.hasOwn(STREAMS, name);
 }

@@ -11,6 +11,7 @@ import { type Bytes, toArray } from "../api/bytes.ts";
 import { CODES } from "../api/errors.ts";
 import { type AnyMethod, type ClientFrame, isMethod, isStream, METHODS, type ServerFrame } from "../api/methods.ts";
 import { decode } from "../api/proto.ts";
+import { CallFaults, type CallFaultsState } from "./call-faults.ts";
 
 export type RelayResponse = Exclude<ServerFrame, { readonly type: "pong" | "settings" }>;
 
@@ -21,6 +22,11 @@ export type RelayEvent = { readonly connection: number } & (
   | { readonly type: "outside-pong" | "outside-closed" }
   | { readonly type: "outside-asked"; readonly call: number; readonly method: AnyMethod; readonly body: object }
   | { readonly type: "outside-cancelled"; readonly call: number }
+  | {
+      readonly type: "outside-delayed" | "outside-delivered" | "outside-reply-dropped";
+      readonly call: number;
+      readonly method: AnyMethod;
+    }
   | { readonly type: "outside-heard"; readonly method: AnyMethod; readonly frame: RelayResponse }
 );
 
@@ -42,12 +48,17 @@ interface Call {
 interface Saved {
   readonly incarnation: number;
   readonly connections: readonly (readonly [number, readonly Call[]])[];
+  readonly faults: CallFaultsState;
 }
+
+/** gRPC libraries report this code when a connection breaks during a call. */
+const REPLY_LOST = { code: CODES.Unavailable, message: "the connection broke before the reply arrived" };
 
 export class Relay implements Process {
   readonly #env: Env;
   #incarnation = 0;
   readonly #connections = new Map<number, Map<number, Call>>();
+  #faults = new CallFaults();
 
   constructor(env: Env) {
     this.#env = env;
@@ -72,11 +83,13 @@ export class Relay implements Process {
         n,
         Array.from(calls.values(), (one) => ({ ...one })),
       ]),
+      faults: this.#faults.state(),
     };
   }
 
   restore(checkpoint: unknown): void {
-    const { incarnation, connections } = checkpoint as Saved;
+    const { incarnation, connections, faults } = checkpoint as Saved;
+    this.#faults = new CallFaults(faults);
     this.#incarnation = incarnation;
     for (const [n, calls] of connections) this.#connections.set(n, new Map(calls.map((one) => [one.call, { ...one }])));
   }
@@ -90,6 +103,9 @@ export class Relay implements Process {
     if (input.do === "ping") return this.#transmit(connection, { type: "ping" });
     if (input.do === "agent") return this.#emit({ type: "outside-agent", connection, agent: input.agent });
     if (!("call" in input)) return;
+    if (input.do === "delay") return this.#faults.delay(connection, input.call);
+    if (input.do === "deliver") return this.#deliver(connection, input.call);
+    if (input.do === "drop-reply") return this.#faults.dropReply(connection, input.call);
     const call = calls.get(input.call);
     if (call === undefined) return input.do === "call" ? this.#begin(calls, input) : undefined;
     if (input.do === "send") this.#send(call, input.bytes);
@@ -131,6 +147,8 @@ export class Relay implements Process {
       const body = decode(METHODS[method].request, toArray(bytes)) as object;
       of.asked += 1;
       this.#emit({ type: "outside-asked", connection, call, method, body });
+      if (this.#faults.onRequest(connection, call, method))
+        this.#emit({ type: "outside-delayed", connection, call, method });
       return body;
     } catch (error) {
       if (!(error instanceof MalformedBytes)) throw error;
@@ -139,6 +157,19 @@ export class Relay implements Process {
       if (isStream(method)) this.#transmit(connection, { type: "cancel", call });
       return null;
     }
+  }
+
+  #deliver(connection: number, call: number): void {
+    const { method = null, frames = [] } = this.#faults.takeDelayed(connection, call) ?? {};
+    if (method !== null) this.#emit({ type: "outside-delivered", connection, call, method });
+    for (const frame of frames) this.#env.out.transmit(this.#idOf(connection), frame);
+  }
+
+  /** The call fails for the client. A stream ends on the member too, as it would if its connection had broken. */
+  #dropReply({ connection, call, method }: Call): void {
+    this.#emit({ type: "outside-reply-dropped", connection, call, method });
+    this.#onFrame(connection, { type: "error", call, error: REPLY_LOST });
+    if (isStream(method)) this.#transmit(connection, { type: "cancel", call });
   }
 
   #cancel({ connection, call }: Call): void {
@@ -158,6 +189,7 @@ export class Relay implements Process {
     const calls = this.#connections.get(connection);
     const call = calls?.get(frame.call);
     if (call === undefined) return;
+    if (this.#faults.takeDrop(connection, frame.call)) return this.#dropReply(call);
     this.#emit({ type: "outside-heard", connection, method: call.method, frame });
     call.heard += 1;
     if (frame.type === "message") this.#endIfDone(call);
@@ -170,11 +202,12 @@ export class Relay implements Process {
   }
 
   #onClose(connection: number): void {
+    this.#faults.onClose(connection);
     if (this.#connections.delete(connection)) this.#emit({ type: "outside-closed", connection });
   }
 
   #transmit(connection: number, frame: ClientFrame): void {
-    this.#env.out.transmit(this.#idOf(connection), frame);
+    if (!this.#faults.holds(connection, frame)) this.#env.out.transmit(this.#idOf(connection), frame);
   }
 
   #emit(event: RelayEvent): void {

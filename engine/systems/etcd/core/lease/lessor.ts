@@ -194,6 +194,13 @@ export class Lessor implements LeaseBindings {
     return lease.ttl;
   }
 
+  /** Moves a lease's expiry to `now`. Returns false for an unknown lease, or if this member is not the leader. */
+  expire(id: LeaseId, now: Micros): boolean {
+    if (this.#expiresAt?.has(id) !== true) return false;
+    this.#expiresAt.set(id, now);
+    return true;
+  }
+
   /** Queues the expired leases and returns those to revoke now. `takeMore` returns the rest. */
   takeExpired(now: Micros, retryAfter: Micros): readonly LeaseId[] {
     const waiting = new Set(this.#expired);

@@ -111,6 +111,11 @@ export class LeaseService {
     if (this.#isLeader) this.#expireLeases(stamp);
   }
 
+  /** Ends the lease's TTL, and revokes it without waiting for the next check. */
+  expireNow(lease: LeaseId, stamp: Stamp): void {
+    if (this.#core.state.lessor.expire(lease, stamp.mono)) this.#expireLeases(stamp);
+  }
+
   onGrant(lease: LeaseId, stamp: Stamp): void {
     if (this.#isLeader) this.#emitExpiry(lease, "grant", stamp);
   }

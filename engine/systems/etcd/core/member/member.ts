@@ -20,13 +20,14 @@ import type { ConfState, NodeId } from "../../../../raft/types.ts";
 import type { LogCommand } from "../../../../replica/command.ts";
 import { Deduplicator } from "../../../../replica/deduplicator.ts";
 import type { AppliedEntry, Service, ServiceHost, ServiceTicket } from "../../../../replica/service.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { CommandOf, ProcessId } from "../../../../sim/command.ts";
 import { type ConnectionId, type Env, predates, type Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
 import type { EtcdError } from "../api/errors.ts";
-import { type MemberId, NO_MEMBER } from "../api/ids.ts";
+import { type LeaseId, type MemberId, NO_MEMBER } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
 import type { ClientFrame, GrpcMetadata, ServerFrame, UnaryMethod } from "../api/methods.ts";
+import { create } from "../api/proto.ts";
 import type { EtcdEvent } from "../events.ts";
 import { BATCH_LIMIT } from "../mvcc/mvcc.ts";
 import { EtcdState } from "../state.ts";
@@ -36,6 +37,7 @@ import {
   type Caller,
   isFailure,
   type MemberCore,
+  NO_METADATA,
   NOBODY,
   earlierTime,
   type TimerName,
@@ -350,6 +352,16 @@ export class EtcdMember implements Service, MemberCore {
       if (at === null || at > stamp.awake) continue;
       timers[name] = null;
       this.#onTimer(name, stamp);
+    }
+    this.#settle();
+  }
+
+  /** A compaction is the member's own proposal, as with etcd's automatic compaction, so it needs no credentials. */
+  onCommand(command: CommandOf<"expire-lease"> | CommandOf<"compact">, stamp: Stamp): void {
+    if (command.type === "expire-lease") this.#leases.expireNow(command.lease as LeaseId, stamp);
+    else {
+      const request = create(m.CompactionRequest, { revision: this.state.mvcc.revision });
+      this.#proposals.call(NOBODY, "KV/Compact", NO_METADATA, request, stamp);
     }
     this.#settle();
   }
