@@ -23,7 +23,10 @@ export interface CallPattern {
   readonly key?: string;
 }
 
-export function matchesCall({ client, lock, method, key }: CallPattern, call: ClientCall): boolean {
+export function matchesCall(
+  { client, lock, method, key }: CallPattern,
+  call: Pick<ClientCall, keyof CallPattern>,
+): boolean {
   return (
     method === call.method &&
     (lock === undefined || lock === call.lock) &&

@@ -1,8 +1,10 @@
 /** Writes the trigger that fires at one call of one client, such as "when alice calls Txn on /lock for the 2nd time". */
 
 export interface CallSelector {
-  /** `Call.client`. */
+  /** `Call.client`, or `*` for any client. */
   readonly client: string;
+  /** With `*` as the client, only the calls of a holder or of a waiter count. */
+  readonly lock?: "holds" | "waits" | undefined;
   readonly method: string;
   /** `*` matches any text. Default: any key, or none. */
   readonly key?: string | null | undefined;
@@ -10,15 +12,17 @@ export interface CallSelector {
   readonly nth: number;
 }
 
+const ROLES = { any: "a client", holds: "the holder", waits: "a waiter" } as const;
 /** Without quotes, these would be read as part of a phrase such as "a client" or "the holder". */
 const KEYWORDS = /^(?:an?|the|any|client|someone|somebody|anyone|holder|waiter|key|lock)$/i;
 const PLAIN = /^[\w/*](?:[\w/*.-]*[\w/*])?$/;
 /** A fault line cannot contain these, even in quotes. */
 const UNWRITABLE = /[\n\r\u2028\u2029\u200b-\u200d\u2060\ufeff]/gu;
 
-export function callTrigger({ client, method, key, nth }: CallSelector): string {
+export function callTrigger({ client, lock, method, key, nth }: CallSelector): string {
   const on = key === undefined || key === null ? "" : ` on ${quoted(key)}`;
-  return `when ${quoted(client)} calls ${method}${on}${nth === 1 ? "" : ` for the ${ordinal(nth)} time`}`;
+  const caller = client === "*" ? ROLES[lock ?? "any"] : quoted(client);
+  return `when ${caller} calls ${method}${on}${nth === 1 ? "" : ` for the ${ordinal(nth)} time`}`;
 }
 
 /** Prefers single quotes, because a fault line is usually in double quotes on a command line. */
