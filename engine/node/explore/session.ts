@@ -1,5 +1,6 @@
 /** A whole search: the clean run, the plan and its cases. It prints as it goes. */
 import { performance } from "node:perf_hooks";
+import { stopObstacles } from "../client-signals.ts";
 import { count } from "../log.ts";
 import { saveRun } from "../save.ts";
 import { type Case, CASES_MAX, casesOf, type CleanRun, defaultTimeout, isInShard, TTL_MAX } from "./cases.ts";
@@ -84,7 +85,9 @@ export class SearchSession {
     );
     print(callTable(sites).join("\n"));
 
-    const all = casesOf(clean, kinds);
+    const { pause: obstacle } = stopObstacles(true);
+    if (obstacle !== undefined) this.#warn(`no client is paused: ${obstacle}`);
+    const all = casesOf(clean, obstacle === undefined ? kinds : kinds.filter((kind) => kind !== "pause"));
     const own = shard === null ? all : all.filter((planned) => isInShard(planned, shard));
     if (own.length > CASES_MAX) this.#warn(`the ${own.length - CASES_MAX} least promising faults are left out`);
     if (clean.calls.ttls().some((ttl) => ttl > TTL_MAX))
