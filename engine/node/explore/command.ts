@@ -48,6 +48,7 @@ async function explore(settings: Settings): Promise<number> {
       findings.isInterrupted = true;
       session.stop(`The search was interrupted by ${signal}.`);
     });
+  process.on("uncaughtException", (error) => session.stop(`Lockstep failed: ${error.stack ?? error.message}`));
   await session.run();
   progress.erase();
 

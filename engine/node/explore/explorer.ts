@@ -75,6 +75,10 @@ export class Explorer {
     return { line: faultLine(planned, selector), selector };
   }
 
+  get #jobsHint(): string {
+    return this.#options.jobs > 1 ? " (with --jobs, runs must not share files or ports)" : "";
+  }
+
   async #try(planned: Case): Promise<Outcome | null> {
     const outcome = await this.#gate.together(() => this.#run(planned));
     if (outcome?.status !== "not-tested") return outcome;
@@ -82,7 +86,7 @@ export class Explorer {
       if (outcome.trial.calls.total > 0) this.#names.learn(outcome.trial.calls);
       return this.faultOf(planned).line === outcome.fault ? outcome : await this.#try(planned);
     }
-    this.#options.warn("the command failed in a run without a fault, so the test is flaky");
+    this.#options.warn(`the command failed before a fault was injected, so the test is flaky${this.#jobsHint}`);
     await this.#gate.alone(() => this.#passesWithoutFault());
     return outcome;
   }
@@ -94,7 +98,8 @@ export class Explorer {
       rerun = await this.#run(planned, "confirming: ");
       if (rerun === null) return null;
     }
-    if (rerun?.status === "passed") this.#doubts.set(planned, "it passed when it was rerun with the same fault");
+    if (rerun?.status === "passed")
+      this.#doubts.set(planned, `it passed when it was rerun with the same fault${this.#jobsHint}`);
     if (rerun?.status === "not-tested") this.#doubts.set(planned, `in the reruns, ${rerun.reason}`);
     const passes = await this.#passesWithoutFault();
     if (passes === false) this.#doubts.set(planned, "the command then failed without a fault too");

@@ -103,11 +103,14 @@ function recoverySentence({ kind }: Case, { client, method }: Caller, targets: s
 function notableEvents(events: readonly RunEvent[]): LockEvent[] {
   const all = events.filter((event) => "lock" in event);
   const [vacated, described] = [new Set<string>(), new Set<string>()];
-  const notable = all.filter((event) => {
-    if (event.type === "released") return false;
+  const notable = all.filter((event, i) => {
+    const before = all[i - 1];
+    // Deleting another client's key is a stale write too, and is described once.
+    const isRepeat = event.type === "stale-write" && before?.by === event.client && before.time === event.time;
+    if (event.type === "released" || isRepeat) return false;
     if (event.type === "acquired") return vacated.delete(event.lock);
     if (event.type !== "stale-write" && event.held) vacated.add(event.lock);
-    const id = `${event.type} ${event.client} ${event.lock}`;
+    const id = `${event.type} ${event.client} ${event.lock} ${event.held}`;
     return !described.has(id) && described.add(id);
   });
   return notable.length === 0 ? all.slice(0, ROUTINE_EVENTS_MAX) : notable.slice(0, LOCK_EVENTS_MAX);

@@ -36,6 +36,7 @@ const blindUnlock = narrate(pause, [
   lockEvent(5.2, "acquired", "bob"),
   faultEvent(6.5, "ended"),
   lockEvent(6.6, "deleted", "bob", { by: "alice" }),
+  lockEvent(6.6, "stale-write", "alice", { key: "/lock" }),
   lockEvent(6.7, "acquired", "carol"),
   lockEvent(7, "released", "carol"),
   lockEvent(7.1, "acquired", "alice"),
@@ -138,9 +139,15 @@ it.skipIf(process.platform === "win32")("a shell reads a quoted line back as the
 
 it("the output's tail is short and plain, and remembers a cached go test", () => {
   const tail = new OutputTail();
-  for (const chunk of ["ok  \tlock\t(cac", "hed)\n", "line\n".repeat(9_000), "\u001b[31mFAIL\u001b[0m\r\n\n"])
+  for (const chunk of [
+    "ok  \tlock\t(cac",
+    "hed)\n",
+    "line\n".repeat(9_000),
+    "\u001b[31mFAIL\u001b[0m\r\n\n",
+    "  at f\n".repeat(99),
+  ])
     tail.add(chunk);
-  expect([tail.hasCachedGoTest, tail.lines.length, tail.lines.at(-1)]).toEqual([true, 15, "FAIL"]);
+  expect([tail.hasCachedGoTest, tail.lines.length, tail.lines.at(-3)]).toEqual([true, 15, "FAIL"]);
 });
 
 it.each([

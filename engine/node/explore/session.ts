@@ -103,7 +103,9 @@ export class SearchSession {
     const { findings } = this;
     const chosen = cases.slice(0, maxRuns);
     const remaining = new Set(chosen);
-    const estimate = (): string => durationText(estimatedSeconds([...remaining], clean.seconds, jobs));
+    // The clean run may have included compiling, so a faster run improves the estimate.
+    let runSeconds = clean.seconds;
+    const estimate = (): string => durationText(estimatedSeconds([...remaining], runSeconds, jobs));
     const until = flags.all ? "" : "; the search stops at the first confirmed failure";
     if (chosen.length > 0)
       this.#printer.log(`${count(chosen.length, "fault", "faults")} to try, in about ${estimate()}${until}`);
@@ -124,6 +126,7 @@ export class SearchSession {
       },
       onResult: (result, failed) => {
         remaining.delete(result.planned);
+        if (result.status === "passed") runSeconds = Math.min(runSeconds, result.seconds);
         this.#reported = this.#reported.then(() => this.#report(result, failed));
       },
     });
@@ -150,8 +153,12 @@ export class SearchSession {
 
   async #report(outcome: Omit<Result, "failure">, failed: Trial | null): Promise<void> {
     const result = { ...outcome, failure: failed === null ? null : await this.#describe(outcome, failed) };
+    // The other jobs' failures must not bury the one that ended the search.
+    const isLate = this.#settings.flags.all !== true && this.findings.count("failed") > 0;
     this.findings.results.push(result);
-    if (result.failure !== null) this.#printer.print(`\n${failureText(result, result.failure)}\n`);
+    if (result.failure === null) return;
+    if (isLate) this.#printer.log(`also failed, but was not rerun: ${result.fault}`);
+    else this.#printer.print(`\n${failureText(result, result.failure)}\n`);
   }
 
   async #describe({ planned, fault, status }: Omit<Result, "failure">, trial: Trial): Promise<Failure> {

@@ -1,4 +1,5 @@
 /** Flags and help text of `lockstep explore`. The flags of the cluster and the run file are those of `lockstep etcd`. */
+import type { EtcdOptions } from "../../../bin/etcd.mjs";
 import { checkWritable, FLAGS as ETCD_FLAGS, optionsOf, readCommandLine } from "../flags.ts";
 import { checkOptions, numberIn } from "../options.ts";
 import { UsageError } from "../usage.ts";
@@ -57,7 +58,7 @@ export type ExploreLine = ReturnType<typeof readExploreLine>;
 export interface Settings {
   readonly command: readonly string[];
   readonly flags: ExploreLine["flags"];
-  readonly cluster: ReturnType<typeof checkOptions>;
+  readonly cluster: EtcdOptions;
   /** The arguments that give `lockstep etcd` the same cluster. */
   readonly clusterArgs: readonly string[];
   readonly kinds: readonly Kind[];
@@ -74,9 +75,10 @@ export function readExploreLine(args: readonly string[]) {
 
 export function settingsOf({ flags, command }: ExploreLine): Settings {
   for (const name of ["seed", "members", "release", "ports", "allow-host"] as const) checkClusterFlag(name, flags);
-  const cluster = checkOptions(optionsOf(flags));
+  const cluster = optionsOf(flags);
+  const { ports } = checkOptions(cluster);
   const jobs = flags.jobs === undefined ? 1 : countIn("--jobs", flags.jobs, JOBS_MAX);
-  if (jobs > 1 && cluster.ports.some((port) => port !== 0))
+  if (jobs > 1 && ports.some((port) => port !== 0))
     throw new UsageError(`--jobs ${jobs}: concurrent runs cannot share --ports ${flags.ports}.`);
   if (flags.junit !== undefined) checkWritable(flags.junit, "--junit");
   const limits = {

@@ -5,6 +5,7 @@ import { readFaults } from "../../gateway/faults/file.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
 import type { RunToShare } from "../../scenario/run-file.ts";
 import { HeadlessCluster } from "../cluster.ts";
+import { checkOptions } from "../options.ts";
 import { ProcessTree } from "../process-tree.ts";
 import { CallList, isSelected } from "./calls.ts";
 import type { Settings } from "./settings.ts";
@@ -30,7 +31,7 @@ export interface Trial extends TestResult {
 }
 
 export async function runTrial(
-  { command, cluster: options }: Pick<Settings, "command" | "cluster">,
+  settings: Pick<Settings, "command" | "cluster">,
   { fault, limit }: TrialRequest,
   signal: AbortSignal,
 ): Promise<Trial> {
@@ -52,11 +53,12 @@ export async function runTrial(
       faultedCalls.push(call);
   };
 
+  const options = checkOptions({ ...settings.cluster, onCall });
   const faults = readFaults(fault?.line ?? "", gatewaySpec(options.seed, options.ports).config);
   const tree = ProcessTree.forCommand();
-  const cluster = await HeadlessCluster.start({ ...options, onCall }, faults, tree);
+  const cluster = await HeadlessCluster.start(options, faults, tree);
   try {
-    const result = await runTest(command, { env: cluster.env, tree, limit, signal });
+    const result = await runTest(settings.command, { env: cluster.env, tree, limit, signal });
     const report = await cluster.stop();
     return { ...result, calls, faultedCalls, lastCalls: [...lastCalls.values()], report, record: cluster.record };
   } catch (error) {
