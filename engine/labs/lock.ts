@@ -86,6 +86,8 @@ export interface LockDefinition {
   readonly goal?: LabGoal;
   /** True if the servers do not replicate each other. */
   readonly independent?: boolean;
+  /** True if the programs or the servers' expiry read the wall clock. The fault search then tries clock jumps. */
+  readonly readsWallClock?: boolean;
   /** Statements that initialize the servers, in the system's own language, such as CREATE TABLE. */
   readonly initStatements?: readonly string[];
   /** The case that demonstrates the fix for an overlap, by the overlap's cause. Default: the fencing token case. */

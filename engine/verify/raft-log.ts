@@ -28,6 +28,12 @@ export class TracedLog {
     return this.#entries.at(index);
   }
 
+  copyFrom(other: TracedLog): void {
+    this.#replace(other.firstIndex - 1, other.entries());
+    this.#durable = other.#durable;
+    this.version += 1;
+  }
+
   add(event: AnyEvent): void {
     switch (event.type) {
       case "stable-advanced":

@@ -1,6 +1,7 @@
-/** Reduces a failing scenario by delta debugging (Zeller and Hildebrandt, 2002). */
+/** Reduces a failing scenario to the faults and the time that its failure needs. */
 import { SECOND } from "../base/units.ts";
 import type { Fault } from "./fault.ts";
+import { minimize } from "./minimize.ts";
 import { run, type RunOptions } from "./run.ts";
 import type { PropertyViolation, Scenario } from "./scenario.ts";
 
@@ -18,22 +19,10 @@ export function shrink(scenario: Scenario, rule: string, options: Pick<RunOption
     const violation = run({ ...scenario, ...changes }, options).verdicts[verdicts.indexOf(verdict)]?.violation;
     return violation?.rule === rule ? violation : null;
   };
-  const faults = minimize(scenario.faults, (fewer) => violationIn({ faults: fewer }) !== null);
+  const faults = minimize(scenario.faults, (fewer) => violationIn({ faults: fewer }) !== null, withoutRange);
   const at = (violationIn({ faults })?.at ?? 0) - (scenario.startsAt ?? 0);
   const endsAt = Math.min(scenario.endsAt, Math.ceil(at / SECOND) * SECOND);
   return violationIn({ faults, endsAt }) === null ? { ...scenario, faults } : { ...scenario, faults, endsAt };
-}
-
-function minimize(all: readonly Fault[], fails: (faults: readonly Fault[]) => boolean): readonly Fault[] {
-  let best = all;
-  for (let size = Math.max(1, all.length); ; size = Math.ceil(size / 2)) {
-    const before = best;
-    for (let end = best.length; end > 0; end -= size) {
-      const fewer = withoutRange(best, end - size, end);
-      if (fewer.length < best.length && fails(fewer)) best = fewer;
-    }
-    if (size === 1 && best === before) return best;
-  }
 }
 
 /** Also removes faults with a `previous` trigger on a removed fault, which would otherwise follow a different one. */

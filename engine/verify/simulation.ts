@@ -1,11 +1,12 @@
 /** Runs a simulator in this thread as fast as possible, injects faults, and records the resulting commands. */
+import { assert } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
+import type { Command, CommandRefusal, ProcessId, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
-import { Simulator, type SimulatorConfig } from "../sim/simulator.ts";
+import { Simulator, type SimulatorConfig, type SimulatorSnapshot } from "../sim/simulator.ts";
 import type { Fault } from "./fault.ts";
 import { type FaultHost, Injector } from "./injector.ts";
 import { type LockClients, State } from "./state.ts";
@@ -25,6 +26,13 @@ export interface Observers {
   readonly onRound?: () => void;
 }
 
+/** A moment before the first command, from which any number of simulations can continue. */
+export interface SimulationCheckpoint {
+  readonly sim: SimulatorSnapshot;
+  readonly processes: ReadonlyMap<ProcessId, unknown>;
+  readonly state: State;
+}
+
 export class Simulation implements FaultHost {
   readonly registry: SystemRegistry;
   readonly config: SimulatorConfig;
@@ -41,6 +49,7 @@ export class Simulation implements FaultHost {
     registry: SystemRegistry,
     { spec, startsAt = 0, faults }: Omit<Schedule, "startsAt"> & { readonly startsAt?: Micros | null },
     { listener, clients, onRound }: Observers = {},
+    from?: SimulationCheckpoint,
   ) {
     this.registry = registry;
     this.config = registry.sim(spec);
@@ -49,16 +58,34 @@ export class Simulation implements FaultHost {
     this.injector = new Injector(this, faults);
     this.#onRound = onRound;
     this.#host = new InlineHost(registry.build);
-    this.sim = new Simulator(this.config, (traced) => {
-      this.state.add(traced);
-      listener?.(traced, this.state);
-      this.injector.add(traced);
-    });
+    this.sim = new Simulator(
+      this.config,
+      (traced) => {
+        this.state.add(traced);
+        listener?.(traced, this.state);
+        this.injector.add(traced);
+      },
+      from?.sim,
+    );
+    if (from !== undefined) this.#restore(from);
     if (startsAt !== null) this.injector.start(startsAt);
   }
 
   get now(): Micros {
     return this.sim.now;
+  }
+
+  checkpoint(): SimulationCheckpoint {
+    assert(this.commands.length === 0, "a checkpoint cannot contain the injector's faults");
+    const state = new State(this.config);
+    state.copyFrom(this.state);
+    const processes = new Map(this.sim.living().map(({ id }) => [id, this.#host.get(id).checkpoint()]));
+    return { sim: this.sim.state(), processes, state };
+  }
+
+  #restore({ processes, state }: SimulationCheckpoint): void {
+    this.state.copyFrom(state);
+    for (const spec of this.sim.living()) this.#host.restore(spec, processes.get(spec.id), this.sim.outOf(spec.id));
   }
 
   command(command: Command): CommandRefusal | null {

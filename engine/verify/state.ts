@@ -89,6 +89,17 @@ export class State {
     return this.#keys.get(key);
   }
 
+  /** Takes over the state of another run of the same configuration. */
+  copyFrom(other: State): void {
+    for (const [id, process] of other.processes) this.#update(id, process);
+    for (const [id, log] of other.logs) this.logs.get(id)?.copyFrom(log);
+    for (const link of other.#cuts) this.#cuts.add(link);
+    for (const [key, value] of other.#keys) this.#keys.set(key, value);
+    this.lastElected = other.lastElected;
+    this.latestChanges = other.latestChanges;
+    this.#revision = other.#revision;
+  }
+
   add({ process, event }: TraceEvent): void {
     if (process !== null) this.logs.get(process)?.add(event);
     switch (event.type) {

@@ -13,10 +13,16 @@ export class ProgressChecker implements Checker {
   readonly #waitingSince = new Map<ProcessId, Micros>();
   /** The violation that occurs if nothing changes before its time. */
   #next: PropertyViolation | null = null;
+  #restartedAt: Micros = 0;
 
   constructor(injector: Injector, within: Micros) {
     this.#injector = injector;
     this.#within = within;
+  }
+
+  /** Counts every wait from `at` at the earliest, for a bound that applies to one turn instead of the whole queue. */
+  restartAt(at: Micros): void {
+    this.#restartedAt = at;
   }
 
   add({ at, process, event }: TraceEvent): void {
@@ -35,7 +41,12 @@ export class ProgressChecker implements Checker {
     this.#next =
       first === undefined || healedAt === null
         ? null
-        : { rule: "progress", process: first[0], at: Math.max(first[1], healedAt) + within, figures: { within } };
+        : {
+            rule: "progress",
+            process: first[0],
+            at: Math.max(first[1], healedAt, this.#restartedAt) + within,
+            figures: { within },
+          };
     return false;
   }
 

@@ -13,6 +13,7 @@ import { labRunConfig } from "../../scenario/labs.ts";
 import { pick } from "../../sim/commands/random-fault.ts";
 import { type Fault, mainCommand } from "../fault.ts";
 import type { Property, Scenario } from "../scenario.ts";
+import { RECOVERY } from "../search/lab-timing.ts";
 import { drawGenerator, generatorContext, GENERATORS } from "./generators.ts";
 
 export const FUZZED_PROGRAMS: readonly DeclaredProgram[] = DECLARED.filter(
@@ -22,8 +23,6 @@ export const FUZZED_PROGRAMS: readonly DeclaredProgram[] = DECLARED.filter(
 const LAB_GENERATORS = GENERATORS.filter(({ clusterOnly }) => !clusterOnly);
 const LAST_START = 25 * SECOND;
 const LONGEST_FAULT = 14 * SECOND;
-/** Time for an election, a request timeout and reconnection. */
-const RECOVERY = 20 * SECOND;
 
 /** @param program default: consecutive seeds take the programs in turn */
 export function lockScenario(seed: number, program?: string): Scenario {

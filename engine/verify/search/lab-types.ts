@@ -19,7 +19,13 @@ export interface LabSearchRequest {
 
 export interface LabFault {
   readonly kind: LabFaultKind;
+  /** The client whose step triggers the fault. */
   readonly client: ProcessId;
+  /**
+   * `leader` is the Raft leader, the primary, or the first of independent servers. It is the target of `leader-crash`,
+   * and can be that of a clock jump or a partition, which then cuts it off from the other servers but not from clients.
+   */
+  readonly target: "client" | "leader";
   /** The id of the client's program. */
   readonly program: string;
   readonly step: string;
@@ -29,6 +35,8 @@ export interface LabFault {
   readonly after: Micros;
   /** How long the fault lasts, or for a clock jump its signed size. Null for a client crash and a lost reply. */
   readonly duration: Micros | null;
+  /** For a lost reply or a delayed request, the request's name in its system. */
+  readonly request?: string;
 }
 
 /** One run of the search. */
@@ -49,7 +57,8 @@ export interface LabFailure {
   /**
    * - For `overlap`: the message key `Overlap.why`.
    * - For `stale-write`: `overwrite`, or `miscount` if an increment of a versioned row was lost or applied twice.
-   * - For `no-progress`: `waits`, or `threw` if the client's program ended with an exception.
+   * - For `no-progress`: `waits`; `threw` if the client's program ended with an exception; or `unlisted` if a running
+   *   service stays missing from its registry.
    */
   readonly cause: string;
 }
@@ -92,17 +101,20 @@ export interface LabPlan {
   readonly kinds: readonly LabFaultKind[];
   /** The failures that are checked. A service registry, for example, has no exclusion. */
   readonly checked: readonly FailureKind[];
-  /** The steps that the baseline reached. A reached step lacks a cell only if it sends no request or gets no reply. */
+  /**
+   * The steps that the baseline reached. A step has a cell for a delayed request only if it sends one, and for a lost
+   * reply only if it waits for a reply from the lock's servers.
+   */
   readonly reached: readonly { readonly program: string; readonly step: string }[];
   readonly cells: readonly LabCell[];
   readonly runs: number;
-  /** For pairs: how many exist, of which `runs` are tried. Otherwise equal to `runs`. */
+  /** For pairs: the number of pairs of single faults, of which `runs` are sampled. Otherwise equal to `runs`. */
   readonly possibleRuns: number;
-  /** The clients that get faults. With many clients, these are a few from the front and the back of the queue. */
+  /** The clients that get faults. With many clients, these are the first three and one of each program. */
   readonly victims: readonly ProcessId[];
   /** The durations of the timed faults, ascending. */
   readonly durations: readonly Micros[];
-  /** A client makes no progress if it waits longer than this after all faults have ended. */
+  /** A client makes no progress if, after all faults have ended, it waits this long while no client gets the lock. */
   readonly progressBound: Micros;
 }
 

@@ -13,9 +13,9 @@ export type FaultKind =
   | "clock-jump"
   | "lease-expiry";
 
-export interface PlannedCase<Site> {
+export interface PlannedCase<Site, Kind extends FaultKind = FaultKind> {
   readonly site: Site;
-  readonly kind: FaultKind;
+  readonly kind: Kind;
 }
 
 /**
@@ -23,11 +23,11 @@ export interface PlannedCase<Site> {
  *
  * @param priority higher runs earlier; null if the fault does not apply at the site
  */
-export function planCases<Site>(
+export function planCases<Site, Kind extends FaultKind = FaultKind>(
   sites: readonly Site[],
-  kinds: readonly FaultKind[],
-  priority: (site: Site, kind: FaultKind) => number | null,
-): PlannedCase<Site>[] {
+  kinds: readonly Kind[],
+  priority: (site: Site, kind: Kind) => number | null,
+): PlannedCase<Site, Kind>[] {
   const ranked = sites.flatMap((site) =>
     kinds.flatMap((kind) => {
       const rank = priority(site, kind);

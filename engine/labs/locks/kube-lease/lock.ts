@@ -8,6 +8,7 @@ const FUZZ_PARAMS = { retry: 500 * MS, options: { renewDeadline: 2 * SECOND } };
 export const LOCK = {
   id: "kube-lease",
   system: "kubernetes",
+  readsWallClock: true,
   goal: "lead",
   servers: 3,
   params: { lock: "leader", ttl: 15 * SECOND, retry: 2 * SECOND, work: 60 * SECOND },

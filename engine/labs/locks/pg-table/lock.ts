@@ -9,6 +9,7 @@ export const LOCK = {
   id: "pg-table",
   system: "postgres",
   rank: 93,
+  readsWallClock: true,
   servers: 1,
   initStatements: [
     "CREATE TABLE locks (name text PRIMARY KEY, owner text, until timestamptz NOT NULL, token bigint DEFAULT 1)",

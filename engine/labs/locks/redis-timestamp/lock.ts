@@ -6,6 +6,7 @@ export const LOCK = {
   id: "redis-timestamp",
   system: "redis",
   rank: 70,
+  readsWallClock: true,
   servers: 1,
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
   fields: ["ttl", "work", "retry", "limit", "ownDeadline", "twice"],

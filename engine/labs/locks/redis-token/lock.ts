@@ -6,6 +6,7 @@ export const LOCK = {
   id: "redis-token",
   system: "redis",
   rank: 80,
+  readsWallClock: true,
   servers: 1,
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS, beatEvery: 3 * SECOND },
   fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "replicas", "ownDeadline", "twice"],

@@ -18,6 +18,7 @@ export const LOCK = {
   id: "redisson",
   system: "redis",
   rank: 85,
+  readsWallClock: true,
   servers: 1,
   params: { lock: "lock", ttl: 30 * SECOND, work: 40 * SECOND },
   fields: ["ttl", "work", "limit"],

@@ -6,6 +6,7 @@ export const LOCK = {
   id: "redlock",
   system: "redis",
   rank: 90,
+  readsWallClock: true,
   independent: true,
   servers: 5,
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },

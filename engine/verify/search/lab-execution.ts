@@ -1,0 +1,147 @@
+/** One run of a lab search, from the start or from a checkpoint of the run without faults. */
+import { present } from "../../base/assert.ts";
+import { type Micros, SECOND } from "../../base/units.ts";
+import { type LabConfig, serverIds } from "../../labs/config.ts";
+import type { RunSpec } from "../../scenario/config.ts";
+import type { SystemRegistry } from "../../scenario/registry.ts";
+import { LINK_LIMITS } from "../../scenario/run-file.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import type { TraceListener } from "../../sim/simulator.ts";
+import type { Fault } from "../fault.ts";
+import { Simulation, type SimulationCheckpoint } from "../simulation.ts";
+import { faultOf } from "./lab-faults.ts";
+import { LabMonitor, type MonitorCheckpoint } from "./lab-monitor.ts";
+import type { InjectedLabFault, LabFault, LabTrialResult } from "./lab-types.ts";
+import { visitKey, VisitRecorder } from "./lab-visits.ts";
+
+/** Every run must fit into a link. */
+const EVENTS_MAX = LINK_LIMITS.events / 2;
+
+interface Arrival {
+  readonly nth: number;
+  readonly at: Micros;
+}
+
+export interface LabCheckpoint {
+  readonly simulation: SimulationCheckpoint;
+  readonly monitor: MonitorCheckpoint;
+  readonly arrivals: ReadonlyMap<string, Arrival>;
+}
+
+interface ExecutionOptions {
+  /** It must not be later than the arrival that triggers the first fault. */
+  readonly from?: LabCheckpoint | undefined;
+  readonly recordsVisits?: boolean;
+  readonly listener?: TraceListener;
+}
+
+export class LabExecution {
+  readonly simulation: Simulation;
+  readonly monitor: LabMonitor;
+  readonly recorder: VisitRecorder | null;
+  readonly #spec: RunSpec;
+  readonly #lab: LabConfig;
+  /** Each client's latest arrival at each step. */
+  readonly #arrivals: Map<string, Arrival>;
+  readonly #injected = new Map<Fault, LabFault>();
+
+  constructor(registry: SystemRegistry, spec: RunSpec, { from, recordsVisits, listener }: ExecutionOptions = {}) {
+    this.#spec = spec;
+    this.#lab = present(spec.config.lab, "a lock lab to search");
+    this.#arrivals = new Map(from?.arrivals);
+    const onStateChange = (): void => this.monitor.onStateChange(this.simulation.now);
+    const onEvent = (traced: TraceEvent): void => {
+      this.#add(traced);
+      listener?.(traced);
+    };
+    this.simulation = new Simulation(
+      registry,
+      { spec, faults: [] },
+      { listener: onEvent, onRound: onStateChange },
+      from?.simulation,
+    );
+    this.simulation.injector.listener = onStateChange;
+    this.monitor = new LabMonitor(this.#lab, this.simulation.injector, from?.monitor);
+    this.recorder = recordsVisits ? new VisitRecorder(this.simulation.callIn, this.#lab.stepTime) : null;
+  }
+
+  get injected(): InjectedLabFault[] {
+    const { events } = this.simulation.injector;
+    return events.flatMap(({ phase, at, fault, targets }) => {
+      const planned = this.#injected.get(fault);
+      if (phase !== "start" || planned === undefined) return [];
+      const until = events.find((other) => other.phase === "end" && other.fault === fault)?.at ?? null;
+      return { fault: planned, at, until, targets };
+    });
+  }
+
+  checkpoint(): LabCheckpoint {
+    const arrivals = new Map(this.#arrivals);
+    return { simulation: this.simulation.checkpoint(), monitor: this.monitor.checkpoint(), arrivals };
+  }
+
+  /** Runs to the end of the round in which the client reaches the step for the nth time, or to the end of the run. */
+  runTo({ client, step, nth }: Pick<LabFault, "client" | "step" | "nth">): Arrival | undefined {
+    const key = visitKey(client, step);
+    this.#runUntil(() => (this.#arrivals.get(key)?.nth ?? 0) >= nth);
+    return this.#arrivals.get(key);
+  }
+
+  /** Injects the faults in order, and runs to the end. */
+  run(faults: readonly LabFault[]): LabTrialResult {
+    const trial = { spec: this.#spec, faults };
+    const isReached = faults.every((fault) => this.#inject(fault));
+    this.#runUntil();
+    if (!isReached || this.injected.length < faults.length) return { trial, status: "not-tested", failures: [] };
+    const failures = this.monitor.failures(this.simulation.now);
+    return { trial, status: failures.length > 0 ? "failed" : "passed", failures };
+  }
+
+  #inject(planned: LabFault): boolean {
+    const arrival = this.runTo(planned);
+    if (arrival?.nth !== planned.nth) return false;
+    const { simulation } = this;
+    if (planned.after > 0) simulation.runUntil(Math.max(simulation.now, arrival.at + planned.after));
+    const fault = faultOf(planned, this.#lab, simulation.now, this.#leader());
+    this.#injected.set(fault, planned);
+    return simulation.injector.inject(fault) === null;
+  }
+
+  #leader(): ProcessId {
+    const { leader, lastElected } = this.simulation.state;
+    return leader ?? lastElected ?? this.monitor.primary ?? present(serverIds(this.#lab)[0], "a server");
+  }
+
+  /** The end is reconsidered at whole seconds, so that it does not depend on the checkpoint that the run started from. */
+  #runUntil(stop?: () => boolean): void {
+    const { simulation, monitor } = this;
+    while (stop?.() !== true) {
+      const isBoundary = simulation.now % SECOND === 0 && simulation.sim.nextAt > simulation.now;
+      if (isBoundary && (simulation.now >= monitor.endsAt || simulation.sim.n > EVENTS_MAX)) return;
+      simulation.runUntil(isBoundary ? simulation.now + SECOND : Math.ceil(simulation.now / SECOND) * SECOND, stop);
+    }
+  }
+
+  #add(traced: TraceEvent): void {
+    this.monitor.add(traced);
+    const { at, process: client, event } = traced;
+    if (event.type !== "program-step" || event.waits !== null || client === null) return this.recorder?.add(traced);
+    const { step, thread } = event;
+    if (step === null) return this.recorder?.onArrival(client, thread, at);
+    const key = visitKey(client, step);
+    const nth = (this.#arrivals.get(key)?.nth ?? 0) + 1;
+    this.#arrivals.set(key, { nth, at });
+    const believes = this.monitor.believes(client);
+    this.recorder?.onArrival(client, thread, at, {
+      client,
+      step,
+      nth,
+      at,
+      believes,
+      leftAt: null,
+      request: null,
+      awaitsReply: false,
+    });
+  }
+}

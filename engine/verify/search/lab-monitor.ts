@@ -1,0 +1,155 @@
+/** Follows a trial with the ordinary checkers, and decides when it is over and how it failed. */
+import { type Micros, SECOND } from "../../base/units.ts";
+import { declarationOf, goalOf, isLock } from "../../labs/catalog.ts";
+import { clientIds, type LabConfig, programOf } from "../../labs/config.ts";
+import { LabFold } from "../../labs/fold/fold.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import { NEVER } from "../../sim/sim-process.ts";
+import type { LabView } from "../../trace/lab-view.ts";
+import type { Checker } from "../checkers/checker.ts";
+import { counterChecker } from "../checkers/counter.ts";
+import { checkLock, exceptionChecker } from "../checkers/locks.ts";
+import { ProgressChecker } from "../checkers/progress.ts";
+import type { Injector } from "../injector.ts";
+import { timingOf } from "./lab-timing.ts";
+import type { FailureKind, LabFailure } from "./lab-types.ts";
+
+const WHOLE_HISTORY = { holds: Number.POSITIVE_INFINITY, writes: Number.POSITIVE_INFINITY };
+const FINAL_STATES: ReadonlySet<string> = new Set(["done", "gave-up", "failed"]);
+
+export interface MonitorCheckpoint {
+  readonly fold: unknown;
+  /** The few events that the checkers read. Replaying them restores the checkers. */
+  readonly events: readonly TraceEvent[];
+}
+
+/** The clients that use the lock, as opposed to observers and terminals. */
+export function contendersOf(lab: LabConfig): ProcessId[] {
+  return clientIds(lab).filter((_, i) => {
+    const declared = declarationOf(programOf(lab, i));
+    return declared !== undefined && declared.observes === undefined;
+  });
+}
+
+export function checkedIn({ system }: LabConfig): FailureKind[] {
+  if (isLock(system)) return ["overlap", "stale-write", "no-progress"];
+  return goalOf(system) === "version" ? ["stale-write", "no-progress"] : ["no-progress"];
+}
+
+export class LabMonitor {
+  readonly #lab: LabConfig;
+  readonly #injector: Injector;
+  readonly #fold: LabFold;
+  readonly #bound: Micros;
+  readonly #contenders: ReadonlySet<ProcessId>;
+  readonly #events: TraceEvent[] = [];
+  readonly #progress: ProgressChecker;
+  readonly #exception = exceptionChecker();
+  readonly #counter: Checker;
+  readonly #unfinished: Set<ProcessId>;
+  /** The last time that a client started, got the lock or finished. */
+  #turnAt: Micros;
+
+  constructor(lab: LabConfig, injector: Injector, from?: MonitorCheckpoint) {
+    this.#lab = lab;
+    this.#injector = injector;
+    this.#fold = new LabFold(lab, from?.fold, WHOLE_HISTORY);
+    this.#bound = timingOf(lab).progressBound;
+    this.#contenders = new Set(contendersOf(lab));
+    this.#unfinished = new Set(this.#contenders);
+    this.#progress = new ProgressChecker(injector, this.#bound);
+    this.#counter = counterChecker(() => this.#fold.view());
+    this.#turnAt = lab.warmUp + Math.max(...lab.clients.map(({ startAt }) => startAt));
+    for (const traced of from?.events ?? []) this.#check(traced);
+  }
+
+  checkpoint(): MonitorCheckpoint {
+    return { fold: this.#fold.state(), events: [...this.#events] };
+  }
+
+  add(traced: TraceEvent): void {
+    this.#fold.add(traced);
+    const { event } = traced;
+    const { type } = event;
+    if (type === "program-state" || type === "program-failed" || type === "crashed" || type === "panicked")
+      this.#check(traced);
+    else if (type === "program-knows" && event.name === "added") this.#check(traced);
+  }
+
+  onStateChange(now: Micros): void {
+    this.#progress.onStateChange(now);
+  }
+
+  /** When the run can end if nothing changes: all clients have finished, or none has had a turn for the whole bound. */
+  get endsAt(): Micros {
+    const { healedAt } = this.#injector;
+    if (healedAt === null) return this.#injector.nextAt === NEVER ? 0 : NEVER;
+    // A write that a fault held back is still in flight when the fault ends.
+    return Math.max(healedAt, this.#turnAt) + (this.#unfinished.size === 0 ? SECOND : this.#bound + 1);
+  }
+
+  get primary(): ProcessId | undefined {
+    return this.#fold.view().primaries.findLast(({ to }) => to === null)?.server;
+  }
+
+  believes(client: ProcessId): boolean {
+    return this.#fold.client(client)?.believes === true;
+  }
+
+  history(until: Micros): LabView {
+    this.#fold.settle(until);
+    return this.#fold.view();
+  }
+
+  failures(end: Micros): LabFailure[] {
+    const history = this.history(end);
+    const safety = isLock(this.#lab.system) ? [overlapIn(history), staleWriteIn(history)] : [this.#miscount(end)];
+    return [...safety, this.#stall(end)].filter((one) => one !== null).sort((a, b) => a.at - b.at);
+  }
+
+  #check(traced: TraceEvent): void {
+    const { at, process, event } = traced;
+    if (process === null || !this.#contenders.has(process)) return;
+    this.#events.push(traced);
+    for (const checker of [this.#progress, this.#exception, this.#counter]) checker.add?.(traced);
+    const isFinal = event.type === "program-state" ? FINAL_STATES.has(event.state) : event.type !== "program-knows";
+    if (isFinal) this.#unfinished.delete(process);
+    else this.#unfinished.add(process);
+    if (!isFinal && event.type === "program-state" && event.state !== "working") return;
+    this.#turnAt = Math.max(this.#turnAt, at);
+    this.#progress.restartAt(at);
+  }
+
+  #stall(end: Micros): LabFailure | null {
+    const results = { threw: this.#exception.result(end), waits: this.#progress.result(end) };
+    for (const [cause, result] of Object.entries(results))
+      if (typeof result === "object" && result.process)
+        return { kind: "no-progress", at: result.at, client: result.process, other: null, cause };
+    return null;
+  }
+
+  #miscount(end: Micros): LabFailure | null {
+    const last = this.#events.findLast(({ event }) => event.type === "program-knows");
+    if (typeof this.#counter.result(end) === "string" || !last?.process) return null;
+    return { kind: "stale-write", at: last.at, client: last.process, other: null, cause: "miscount" };
+  }
+}
+
+function overlapIn({ overlaps: [first] }: LabView): LabFailure | null {
+  if (first === undefined) return null;
+  return { kind: "overlap", at: first.from, client: first.first, other: first.second, cause: first.why };
+}
+
+function staleWriteIn(history: LabView): LabFailure | null {
+  const result = checkLock({ is: "lost-update" }, history);
+  if (typeof result === "string" || !result.process) return null;
+  const earlier = history.resource?.writes.findLast(({ taken, event }) => taken && event < (result.event ?? 0));
+  return {
+    kind: "stale-write",
+    at: result.at,
+    client: result.process,
+    other: earlier?.client ?? null,
+    cause: "overwrite",
+  };
+}
