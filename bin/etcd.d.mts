@@ -19,7 +19,7 @@ export interface EtcdOptions {
   readonly faults?: string | undefined;
   /** Called for each event as it happens. */
   readonly onEvent?: (event: RunEvent) => void;
-  /** Called for each request that a client sends. */
+  /** Called for each request that a client sends. Calls are not kept in the report. */
   readonly onCall?: (call: Call) => void;
   /** Called for each injected fault. `onEvent` receives these too. */
   onFault?: (injection: Injection) => void;
@@ -42,7 +42,7 @@ export interface Call extends Timed {
   readonly method: string;
   /** The first key or lock name in the request. */
   readonly key: string | null;
-  /** Whether the request can change a key or a lease. */
+  /** Whether the request can change a key, or grant or revoke a lease. A keep-alive is not a write. */
   readonly isWrite: boolean;
   /** For LeaseGrant, the requested TTL in seconds. */
   readonly ttl: number | null;
@@ -99,13 +99,18 @@ export interface Etcd {
   readonly env: Readonly<Record<string, string>>;
   /** The leader that has a quorum. */
   readonly leader: string | null;
-  /** Injects a fault such as "crash the leader for 2s" as soon as it is possible. Rejects after `withinMs` (30,000). */
+  /**
+   * Injects a fault such as "crash the leader for 2s" as soon as it is possible. A line with a "when" or "whenever"
+   * trigger, such as "when worker calls Txn, drop the reply", is armed before this returns, and resolves at its first
+   * injection. Rejects, and disarms the line, after `withinMs` (30,000), or at once if the client that it should pause or
+   * kill is not a descendant of this process.
+   */
   inject(fault: string, withinMs?: number): Promise<Injection>;
   /** Alias of `inject`. */
   strike(fault: string, withinMs?: number): Promise<Injection>;
   /** Waits for a condition such as "there is a leader". Rejects after `withinMs` (30,000). */
   until(condition: string, withinMs?: number): Promise<void>;
-  /** Closes the ports. */
+  /** Resumes every paused client, and closes the ports. */
   stop(): Promise<Report>;
 }
 

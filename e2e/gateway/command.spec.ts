@@ -56,6 +56,21 @@ for (const [receiver, sign] of [
     expect([printed.match(/SIGINT/g)?.length, existsSync(runFile())]).toEqual([2, true]);
   });
 
+test("Ctrl+C ends a command that a fault has paused, and the command can still clean up", async () => {
+  test.skip(process.platform === "win32", "Windows has no SIGSTOP");
+  const script = `const put = () => fetch(process.env.ETCD_URLS.split(",")[0] + "/v3/kv/put", { method: "POST", body: '{"key":"aw=="}' });
+    process.on("SIGINT", () => put().then(() => process.exit(5)));
+    put(); setInterval(() => {}, 1000)`;
+  const args = lockstepEtcd("--fault", "whenever a client calls Put, pause the caller", ...node(script));
+  const child = spawn(process.execPath, args, { detached: true });
+  const closed = once(child, "close");
+  let printed = "";
+  child.stderr.on("data", (chunk: Buffer) => (printed += chunk.toString()));
+  await expect.poll(() => printed, { timeout: 30_000 }).toContain("injected: whenever");
+  process.kill(-(child.pid as number), "SIGINT");
+  expect([(await closed)[0], existsSync(runFile())]).toEqual([5, true]);
+});
+
 test("etcdctl works with --endpoints, and a new process is not cut off with the old holder", async ({ start }) => {
   const PATH = [dirname(installed("etcdctl")), process.env["PATH"]].join(delimiter);
   const script = `mkfifo "$0"; etcdctl lock --ttl 2 /l > "$0" & read -r key < "$0"; etcdctl put held 1; kill -9 $!; wait

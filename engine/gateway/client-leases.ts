@@ -6,8 +6,6 @@ import type { LeaseId } from "../systems/etcd/core/api/ids.ts";
 export class ClientLeases {
   /** The slot of the client that was last granted the lease or renewed it, or null before the first response. */
   readonly #users = new Map<LeaseId, ProcessId | null>();
-  /** The process that last connected through each slot. */
-  readonly #instances = new Map<ProcessId, number | undefined>();
   /** Every member applies every entry. Only the first to do so counts. */
   #appliedIndex = 0;
 
@@ -24,13 +22,11 @@ export class ClientLeases {
       if (event.method !== "Lease/LeaseGrant" && event.method !== "Lease/LeaseKeepAlive") return;
       const { id } = event.frame.body as { readonly id: LeaseId };
       if (this.#users.has(id)) this.#users.set(id, process);
-    } else if (event.type === "command" && event.command.type === "outside" && event.command.input.do === "open")
-      this.#onOpen(event.command.client, event.command.input.instance);
+    }
   }
 
   /** A new process does not inherit the leases of the slot's previous one. */
-  #onOpen(slot: ProcessId, instance: number | undefined): void {
-    if (this.#instances.get(slot) !== instance) for (const lease of this.of(slot)) this.#users.set(lease, null);
-    this.#instances.set(slot, instance);
+  forget(slot: ProcessId): void {
+    for (const lease of this.of(slot)) this.#users.set(lease, null);
   }
 }

@@ -1,5 +1,5 @@
 /** Tracks external clients and their locks, for fault conditions and for the run's report. */
-import type { ProcessId } from "../sim/command.ts";
+import type { CommandOf, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { NO_LEASE } from "../systems/etcd/core/api/ids.ts";
 import { slotOf } from "../systems/etcd/external/calls.ts";
@@ -16,6 +16,7 @@ export class ExternalClients implements LockClients {
   readonly names = new Set<string>();
   readonly canStop: NonNullable<LockClients["canStop"]>;
   readonly #leases = new ClientLeases();
+  readonly #instances = new Map<ProcessId, number | undefined>();
   readonly #tracker = new LockTracker((event) => this.#onLockEvent(event));
   readonly #listener: (notice: Omit<LockNotice, "time">) => void;
   /** Cached, because predicates read the claims after every round. Null after a change. */
@@ -36,6 +37,7 @@ export class ExternalClients implements LockClients {
   add(traced: TraceEvent): void {
     this.#tracker.add(traced);
     this.#leases.add(traced);
+    if (traced.event.type === "command" && traced.event.command.type === "outside") this.#onInput(traced.event.command);
     if (traced.event.type === "outside-opened" && traced.process !== null)
       for (const name of this.namesAt(traced.process)) this.names.add(name);
   }
@@ -60,6 +62,10 @@ export class ExternalClients implements LockClients {
     return this.#claims;
   }
 
+  instanceOf(slot: ProcessId): number | undefined {
+    return this.#instances.get(slot);
+  }
+
   leasesOf(slot: ProcessId): readonly string[] {
     const locks = this.claims().flatMap(({ client, state, lease }) =>
       client === slot && state !== "lost" ? (lease ?? []) : [],
@@ -71,6 +77,12 @@ export class ExternalClients implements LockClients {
   lockStateOf(slot: ProcessId): LockClaim["state"] | null {
     const own = this.claims().filter(({ client }) => client === slot);
     return (["holds", "lost", "waits"] as const).find((state) => own.some((claim) => claim.state === state)) ?? null;
+  }
+
+  #onInput({ client: slot, input }: CommandOf<"outside">): void {
+    if (input.do !== "open" || input.instance === this.#instances.get(slot)) return;
+    this.#instances.set(slot, input.instance);
+    this.#leases.forget(slot);
   }
 
   #onLockEvent({ type, claim: { name, lock, heldAt }, by, key }: LockEvent): void {

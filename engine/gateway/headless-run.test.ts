@@ -57,11 +57,18 @@ it("injects every kind of fault, and the record replays", async () => {
     form
       .replace(/MEMBER|TARGET/, "n3")
       .replace("TARGET", "every client")
+      .replace("CLIENT", "client B")
       .replace("TIME", "5ms")
       .replace("PERCENT", "9%");
-  const lines = vocabulary(SPEC.config)["FAULT"]?.flatMap((form, i) => [`at ${i + 1}s, ${fill(form)}`]) ?? [];
-  const test = await headless([...lines, "every 1500ms, heal"].join("\n"));
-  await test.pass(16_000);
+  const triggerOf = (form: string, i: number): string =>
+    /request|reply|lease/.test(form) ? "when A calls Put" : `at ${i + 1}s`;
+  const lines = vocabulary(SPEC.config)["FAULT"]?.map((form, i) => `${triggerOf(form, i)}, ${fill(form)}`) ?? [];
+  const test = await headless(
+    [...lines, "every 1500ms, heal", "whenever n3 is down for 1500ms, restart n3"].join("\n"),
+  );
+  await test.lock(2, 60);
+  await test.ask(1, "KV/Put", { key: "k" });
+  await test.pass((lines.length + 5) * 1_000);
   expect([lines.length > 10, test.run.injector.untriggered]).toEqual([true, []]);
   expect(replayed(test.run.record).hash).toBe(test.run.record.hash);
 });

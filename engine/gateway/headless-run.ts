@@ -176,7 +176,13 @@ export class HeadlessRun implements SessionRun {
     const request = onCall !== undefined || this.injector.awaitsCalls ? this.#requests.read(input) : null;
     if (request === null) return simulation.command(command);
     const [client = ""] = this.clients.namesAt(slot);
-    const call = { ...request, process: slot, client, lock: this.clients.lockStateOf(slot) };
+    const call = {
+      ...request,
+      process: slot,
+      instance: this.clients.instanceOf(slot),
+      client,
+      lock: this.clients.lockStateOf(slot),
+    };
     let refusal: CommandRefusal | null = null;
     onCall?.(call);
     this.injector.onCall(call, (flush) => {

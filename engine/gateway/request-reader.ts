@@ -38,6 +38,13 @@ const WRITES: ReadonlySet<AnyMethod> = new Set([
   "Election/Resign",
 ] as const);
 
+/** Whether requests of this method, given without its service, name a key or a lock. */
+export function hasKey(method: string): boolean {
+  return /^(?:Range|RangeStream|Put|DeleteRange|Txn|Watch|Lock|Unlock|Campaign|Proclaim|Leader|Observe|Resign)$/.test(
+    method,
+  );
+}
+
 export class RequestReader {
   /** The method of each open stream, by connection and call, because a stream's messages do not repeat it. */
   readonly #streams = new Map<number, Map<number, string>>();
@@ -87,10 +94,10 @@ function bodyOf(method: AnyMethod, bytes: Bytes): object | null {
   }
 }
 
-/** Returns "" if the request has no key. The `name` of an Auth request is a user or a role. */
+/** Returns "" if the request has no key. */
 function keyOf(method: AnyMethod, body: Partial<m.LeaderKey & m.WatchRequest & RequestOf<"Election/Resign">>): Bytes {
   if (method === "KV/Txn") return firstKeyOf(body as m.TxnRequest);
-  if (method.startsWith("Auth/")) return "";
+  if (!hasKey(withoutService(method))) return "";
   return body.key ?? body.name ?? body.createRequest?.key ?? body.leader?.name ?? "";
 }
 

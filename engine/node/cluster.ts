@@ -120,9 +120,12 @@ export class HeadlessCluster implements Etcd {
     const { injector } = this.#run;
     const withdraw = fault.trigger.on === "time" ? null : injector.schedule(fault);
     const stop = clientStopOf(fault.action);
-    const refusalsBefore = this.#signals.refusals;
+    let refusalsBefore = this.#signals.refusals;
     const attempt = (canInject: boolean): Injection | Error | null => {
-      if (canInject && withdraw === null) injector.inject(fault);
+      if (withdraw === null) {
+        refusalsBefore = this.#signals.refusals;
+        if (canInject) injector.inject(fault);
+      }
       const injection = this.#injections.get(fault);
       if (injection !== undefined) return injection;
       if (stop === null || this.#signals.refusals === refusalsBefore) return null;

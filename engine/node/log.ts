@@ -57,6 +57,9 @@ export function findings({ clients, untriggered, stuck, isFull, lag, violation, 
   const checked = `none of the ${invariants.length} Raft invariants was violated (this checks the simulated cluster, not your program)`;
   return [
     ...untriggered.map((line) => `never triggered: ${line}`),
+    ...(clients.length > 0 && untriggered.some((line) => /\bcalls\b/i.test(line))
+      ? [`the clients were named ${clients.join(", ")}`]
+      : []),
     ...stuck.map(({ client, lock }) => `still stuck without a lease: ${lock}, of ${client}`),
     ...(isFull ? ["the recording hit its size limit, so the run file lacks the end of the run"] : []),
     ...(lag >= 0.5 ? [`the cluster's clock fell ${lag.toFixed(1)} s behind the wall clock`] : []),

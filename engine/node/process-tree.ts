@@ -16,6 +16,8 @@ import { SIGNALS } from "./signals.ts";
 
 /** A process can start another while it is being killed, so `killAll` repeats, at most this often. */
 const KILL_PASSES_MAX = 10;
+/** Init adopts orphans even where it is not an ancestor of this process, as under `docker exec`. */
+const INIT_PID = 1;
 
 export class ProcessTree {
   /** Add this to the command's environment. It identifies the descendants whose parent has exited. */
@@ -131,7 +133,7 @@ export class ProcessTree {
   /** Follows the process's parents up to a known member, and returns its entry if there is one. */
   #find(pid: number, read = readerOfProcesses()): ProcessEntry | null {
     const line = lineageOf(pid, read);
-    const own = new Set(lineageOf(process.pid, read).map((entry) => entry.pid));
+    const own = new Set([INIT_PID, ...lineageOf(process.pid, read).map((entry) => entry.pid)]);
     const top = line.findIndex((entry) => own.has(entry.pid));
     const below = top < 0 ? line : line.slice(0, top);
     const [entry, eldest] = [below[0], below.at(-1)];

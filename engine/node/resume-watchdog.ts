@@ -17,19 +17,20 @@ while read -r line; do stopped=$line; done
 for one in $stopped; do [ "$(started "\${one%%=*}")" = "\${one#*=}" ] && kill -CONT "\${one%%=*}"; done`;
 
 export class ResumeWatchdog {
-  readonly #pipe: Socket;
+  /** Missing if the shell could not be started. */
+  readonly #pipe: Socket | undefined;
 
   constructor() {
     const shell = spawn("/bin/sh", ["-c", SCRIPT], { stdio: ["pipe", "ignore", "ignore"], detached: true });
     shell.on("error", () => undefined).unref();
-    this.#pipe = (shell.stdin as Socket).on("error", () => undefined).unref();
+    this.#pipe = (shell.stdin as Socket | null)?.on("error", () => undefined).unref();
   }
 
   update(stopped: Iterable<ProcessEntry>): void {
-    this.#pipe.write(`${Array.from(stopped, ({ pid, started }) => `${pid}=${started}`).join(" ")}\n`);
+    this.#pipe?.write(`${Array.from(stopped, ({ pid, started }) => `${pid}=${started}`).join(" ")}\n`);
   }
 
   close(): void {
-    this.#pipe.end();
+    this.#pipe?.end();
   }
 }

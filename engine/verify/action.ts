@@ -25,7 +25,8 @@ export function resolveAction(
     if (call === undefined) return { targets: [], commands: [] };
     return { targets: [call.process], commands: [callCommand(action.do === "drop-reply" ? action.do : "delay", call)] };
   }
-  const caller = call?.process;
+  // A fault that comes later than its call must not hit another process that has taken over the slot.
+  const caller = call && state.clients.instanceOf?.(call.process) === call.instance ? call.process : undefined;
   const isResume = action.do === "each" && action.command.type === "resume";
   const targets = isResume
     ? resolveStopped(action.target, state, "paused", caller)

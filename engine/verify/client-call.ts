@@ -5,6 +5,8 @@ import type { LockClaim } from "./state.ts";
 export interface ClientCall {
   /** The client's slot. */
   readonly process: ProcessId;
+  /** Tells apart the operating system processes that use the slot one after another. */
+  readonly instance: number | undefined;
   /** The client's name. */
   readonly client: string;
   readonly connection: number;

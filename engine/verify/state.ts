@@ -38,6 +38,8 @@ export interface LockClients {
   readonly ids: readonly ProcessId[];
   named(name: string): readonly ProcessId[];
   claims(): readonly LockClaim[];
+  /** The number of the operating system process that last connected as this external client. */
+  instanceOf?(client: ProcessId): number | undefined;
   /** The live leases that an external client was granted, renews or holds a lock with. */
   leasesOf?(client: ProcessId): readonly string[];
   /** Whether the real process behind an external client can be paused or killed. Default: true. */

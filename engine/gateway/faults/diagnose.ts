@@ -14,10 +14,10 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
     'Only a member can be stopped. Write "pause CLIENT" or "kill CLIENT"',
   ],
   [
-    /\b(?:drop|lose|delay|duplicate|reorder) (?:\S+ ){0,3}(?:repl(?:y|ies)|responses?|requests?|keep-?alives?|watch)\b(?<!(?:drop|lose) (?:the )?reply|delay (?:the )?request)/,
+    /\b(?:drop|lose|delay|duplicate|reorder) (?:\S+ ){0,3}(?:repl(?:y|ies)|responses?|requests?|keep-?alives?|watch)\b(?<!(?:drop|lose) (?:the )?(?:reply|response)|delay (?:the )?request)/,
     'The faults on one call are "when CALL, delay the request by TIME" and "when CALL, drop the reply"',
   ],
-  [/\brevoke (?:\S+ ){0,2}leases?\b/, 'Write "expire the lease of CLIENT"'],
+  [/\brevoke (?:\S+ ){0,2}leases?\b|\bexpire (?:the )?leases?$/, 'Write "expire the lease of CLIENT"'],
   [/\bdefrag/, "Defragmentation is not supported as a fault. Run it with etcdctl"],
   [
     /\b(?:explore|fuzz|random(?:ly)?)\b/,

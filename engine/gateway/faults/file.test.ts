@@ -1,7 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
+import type { ProcessId } from "../../sim/command.ts";
 import { gatewaySpec } from "../spec.ts";
+import { matchesCall } from "../../verify/client-call.ts";
+import { callTrigger } from "./call-trigger.ts";
 import { hasNoFaults, readFaults } from "./file.ts";
 import { vocabulary } from "./grammar.ts";
 import { unreachableFaults } from "./unreachable.ts";
@@ -125,6 +128,22 @@ describe("lines as people type them", () => {
     ],
     'when key "a" is "the", crash n3': ["when key a is the, crash n3", "when key a = the crash n3"],
     "when key k is missing, crash n3": ["when key k does not exist, crash n3", "when key k doesn’t exist kill n3"],
+    "when a client calls Range, drop the reply": [
+      "when someone calls get, lose the response",
+      "drop the reply when any client calls RANGE for the first time",
+    ],
+    "when alice calls Txn on /jobs/* for the 2nd time, delay the request by 3s": [
+      "when client alice calls txn on key '/jobs/*' for the second time: hold the request for 3 seconds",
+    ],
+    "whenever the holder calls LeaseKeepAlive, pause the caller for 1s": [
+      "every time the lock holder calls keepalive, freeze caller for 1s",
+    ],
+    "kill a waiter": ["crash the waiter", "kill -9 one of the waiters"],
+    "expire the lease of the holder": ["expire the holder’s lease", "expire leases of the lock owner"],
+    "stop the leader gracefully for 2s": ["shut down the leader for 2s", "gracefully stop leader for 2s"],
+    "partition n1 from n2 one way": ["block messages from n1 to n2", "one-way partition from n1 to n2"],
+    "partition the other members from n1 one way": ["drop packets from the other members to n1"],
+    compact: ["compact the history"],
     "when there is no majority, heal": ["when there is no quorum, heal", "when quorum is lost heal"],
     "when n1 leads and n2 runs, crash n1": ["when n1 is the leader and n2 is up, kill n1"],
   };
@@ -178,12 +197,29 @@ it.each([
   ["at 1s, lose 101% of messages", "more than 100%"],
   ["1s later, heal", "no fault comes before it"],
   ["crash n1 when there is a leader for 2s", "could belong to the fault or to the condition"],
-  ["pause the holder for 5s", "client is not supported"],
-  ["at 1s, crash client worker", "client is not supported"],
-  ["cut off the waiter", "waiter is not supported"],
-  ["drop the next reply", "replies are not supported"],
-  ["expire the lease", "lease directly is not supported"],
-  ["compact", "not supported"],
+  ["when alice cals Txn, drop teh reply", 'Did you mean "when alice calls Txn, drop the reply"?'],
+  ["when alice calls Tnx, pause the calller", 'Did you mean "when alice calls txn, pause the caller"?'],
+  ["stop n1 gracefuly", 'Did you mean "stop n1 gracefully"?'],
+  ["when alice calls Frobnicate, heal", 'at "Frobnicate": expected a method'],
+  ["when alice calls Txn", "at its end: expected a fault"],
+  ["when alice calls Txn for the 0th time, heal", "counted from the 1st"],
+  ["when alice calls Txn for 2s, heal", 'expected a count such as "the 2nd time"'],
+  ["whenever alice calls Txn for the 2nd time, heal", 'Use "when" for one of them'],
+  ["pause the caller", "does not say which caller"],
+  ["partition n1 from the caller", "does not say which caller"],
+  ["at 1s, crash n1\n1s later, kill the caller", 'line 2: "1s later, kill the caller" does not say which caller'],
+  ["when a client holds the lock, drop the reply", "does not say which reply"],
+  ["when a client calls Put, heal\n1s later, delay the request by 1s", "does not say which request"],
+  ["when a client calls Put, drop the reply for 1s", "A dropped reply has no duration"],
+  ["when a client calls Put, delay the reply by 1s", "The faults on one call are"],
+  ["drop the next reply", "The faults on one call are"],
+  ["kill the holder for 5s", "cannot start a killed client again"],
+  ["restart the holder", "cannot start a client"],
+  ["stop the holder", 'Write "pause CLIENT" or "kill CLIENT"'],
+  ["expire the lease", 'Write "expire the lease of CLIENT"'],
+  ["expire the lease of n1", 'at "n1": expected a client'],
+  ["compact for 1s", "A compaction has no duration"],
+  ["defragment n1", "not supported"],
   ["explore", "not supported"],
 ])("%j is rejected with %j", (file, message) => expect(() => read(file)).toThrow(message));
 
@@ -197,6 +233,56 @@ it.each([
 ])("a name that looks like an article stays a name: %s", (line) => {
   const parsed = (name: string) => JSON.stringify(readFaults(line.replace("NAME", name), CONFIG));
   for (const name of ["A", "an"]) expect(parsed(name)).toBe(parsed("zed").replaceAll("zed", name));
+});
+
+describe("a call trigger", () => {
+  const matches = (trigger: string, client: string, key: string | null): boolean => {
+    const parsed = read(`${trigger}, drop the reply`)[0]?.trigger;
+    const call = { process: "p1" as ProcessId, instance: 1, connection: 1, call: 1, lock: null };
+    return parsed?.on === "call" && matchesCall(parsed.call, { ...call, client, method: "Put", key });
+  };
+  const TEXTS = [
+    "a",
+    "the",
+    "client",
+    "holder",
+    "node 2",
+    "#1",
+    "x.",
+    "a,b",
+    "it's",
+    `'" \``,
+    "“q”",
+    "锁\u200b",
+    "for",
+  ];
+
+  it.each(TEXTS)("that callTrigger wrote for %j selects that client and key only", (text) => {
+    const trigger = callTrigger({ client: text, method: "Put", key: text, nth: 2 });
+    expect([matches(trigger, text, text), matches(trigger, "z", text), matches(trigger, text, "z")]).toEqual([
+      true,
+      false,
+      false,
+    ]);
+  });
+
+  it.each([1, 2, 3, 11, 22, 113, 100_000])("keeps the count %i", (nth) => {
+    expect(read(`${callTrigger({ client: "alice", method: "Txn", nth })}, heal`)[0]?.trigger).toEqual({
+      on: "call",
+      call: { client: "alice", method: "Txn" },
+      nth,
+    });
+  });
+
+  it.each([
+    ["/a/*", "/a/", true],
+    ["/a/*/c*e", "/a/b/b/cde", true],
+    ["/a", "/ab", false],
+    ["ab*ba", "aba", false],
+    ["*", null, false],
+  ])("on %s, for the key %s: %s", (pattern, key, isMatch) => {
+    expect(matches(`when a client calls Put on ${pattern}`, "alice", key)).toBe(isMatch);
+  });
 });
 
 it("a long list that fails at its end is refused without trying every split", () => {
@@ -225,6 +311,10 @@ describe("faults that can never trigger", () => {
     ["transfer leadership to the leader", "already leads"],
     ["partition n1 from n1", "to itself"],
     ["partition the holder from every client", "no links"],
+    ["pause n1\nresume the holder", "no other fault pauses that client"],
+    ["when a client calls LeaseGrant on /a, crash n1", "has no key"],
+    ["kill the holder\nwhen there is no quorum, crash n1", "quorum"],
+    ["when there is no leader, expire the lease of the holder", "needs a leader"],
   ])("%j", (file, reason) => expect(problems(file)).toEqual([expect.stringContaining(reason)]));
 
   it.each(["crash a follower", "partition n1 from the followers", "transfer leadership to n1", "drop 5% of messages"])(
@@ -238,6 +328,9 @@ describe("faults that can never trigger", () => {
     "when n1 is down, restart n1\ncrash a follower",
     "pause the leader\n1s later, resume the leader",
     "isolate the holder\n1s later, heal",
+    "pause the holder\nwhen nobody holds the lock, resume the holder",
+    "when a client calls Put, pause the caller\n1s later, compact\n1s later, resume the caller",
+    "stop n1 gracefully\nwhen n1 is down, restart n1",
     "when key a exists and key a is 1 and key b is 2, restart the leader",
     "crash the followers\nwhen there is no quorum, restart every member",
   ])("exclude %j", (file) => expect(problems(file)).toEqual([]));

@@ -1,9 +1,10 @@
 /** Finds the faults that can never trigger, whatever the clients do with their keys and locks. */
 import { isEqual } from "../../base/share.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
-import { type Action, clientStopOf, mainCommand } from "../../verify/fault.ts";
+import { type Action, clientStopOf, mainCommand, type Trigger } from "../../verify/fault.ts";
 import { not, type Predicate } from "../../verify/predicate.ts";
 import { type FaultTarget, isClient, partsOf } from "../../verify/target.ts";
+import { hasKey } from "../request-reader.ts";
 import { atomsOf } from "./conditions.ts";
 import type { ParsedFault } from "./file.ts";
 
@@ -37,6 +38,7 @@ export function unreachableFaults(
     const stop = "target" in action && isClient(action.target) ? clientStopOf(action) : null;
     return (
       (stop === null ? undefined : obstacles[stop]) ??
+      keylessCallError(trigger) ??
       contradiction(atoms, members) ??
       missingTargetError(action, members) ??
       conflict(atoms, action) ??
@@ -52,6 +54,11 @@ export function unreachableFaults(
   return faults.flatMap((fault, index) =>
     reachable.has(fault) ? [] : [`${fault.place}: "${fault.label}" can never trigger: ${reasonOf(fault, index)}.`],
   );
+}
+
+function keylessCallError(trigger: Trigger): string | null {
+  if (trigger.on !== "call" || trigger.call.key === undefined || hasKey(trigger.call.method)) return null;
+  return `a ${trigger.call.method} request has no key, so leave out "on …"`;
 }
 
 /** Returns the atomic predicates and everything that they imply. */
@@ -113,7 +120,7 @@ function conflict(atoms: readonly Predicate[], action: Action): string | null {
     type === "expire-lease" ||
     ((target === "leader" || isFollower(target)) && type !== "restart" && type !== "resume");
   if (needsLeader && implies(not(LEADER))) return "it needs a leader, and its condition says that there is none";
-  if (target === "holder" && implies(not({ is: "lock", state: "holds" })))
+  if (target === "holder" && type !== "resume" && implies(not({ is: "lock", state: "holds" })))
     return "its condition says that there is no holder";
   const process = processOf(target);
   if (process === null) return null;
@@ -127,9 +134,12 @@ function conflict(atoms: readonly Predicate[], action: Action): string | null {
 
 /** The fault waits for a state that only another fault can cause. */
 function missingCauseError(atoms: readonly Predicate[], action: Action, others: readonly Action[]): string | null {
-  const does = (types: readonly Command["type"][], target: FaultTarget = "members"): boolean =>
+  const does = (types: readonly Command["type"][], target?: FaultTarget): boolean =>
     others.some(
-      (other) => types.includes(mainCommand(other).type) && "target" in other && mayOverlap(other.target, target),
+      (other) =>
+        types.includes(mainCommand(other).type) &&
+        "target" in other &&
+        mayOverlap(other.target, target ?? other.target),
     );
   for (const atom of atoms) {
     if (isEqual(atom, not(QUORUM)) && others.every(isHarmlessToQuorum))
