@@ -125,6 +125,14 @@ export class TcpConnections {
     }
   }
 
+  /** Resets this segment's connection from the network, as a proxy or a NAT can. Each end receives a reset. */
+  resetAt(part: Pending): void {
+    const connection = this.#connections.get((part.body as TcpSegment).connection);
+    if (connection === undefined) return;
+    for (const half of [connection.toServer, connection.toClient])
+      if (half.open) this.#send(half, connection.id, { part: "reset" });
+  }
+
   onArrival(event: Pending): void {
     const segment = event.body as TcpSegment;
     const connection = this.#connections.get(segment.connection);
@@ -166,7 +174,8 @@ export class TcpConnections {
       case "refuse":
       case "reset":
       case "close":
-        this.#connections.delete(segment.connection);
+        half.open = false;
+        if (!connection.toServer.open && !connection.toClient.open) this.#connections.delete(segment.connection);
         return this.#transport.deliver(
           half.to,
           { type: "closed", connection: segment.connection, reset: segment.part !== "close" },

@@ -45,7 +45,8 @@ export type Action =
 
 /** These wait for the next matching message after the trigger. */
 export type MessageAction =
-  | { readonly do: "drop-message"; readonly message: MessageMatch }
+  /** With `reset`, the message's connection breaks. Otherwise neither end notices the loss. */
+  | { readonly do: "drop-message"; readonly message: MessageMatch; readonly reset?: true }
   | { readonly do: "hold-message"; readonly message: MessageMatch; readonly until: Micros };
 
 export interface Fault {

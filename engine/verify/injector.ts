@@ -345,7 +345,12 @@ export class Injector {
       const targets = [action.message.from];
       const why =
         action.do === "drop-message"
-          ? this.#apply(fault, targets, [{ type: "drop", message, swallow: true }], NEVER)
+          ? this.#apply(
+              fault,
+              targets,
+              [{ type: "drop", message, ...(action.reset ? { reset: true } : { swallow: true }) }],
+              NEVER,
+            )
           : this.#apply(fault, targets, [{ type: "hold", message }], (this.#origin ?? 0) + action.until);
       if (why !== null) this.#skip(fault, why);
     }

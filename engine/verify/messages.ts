@@ -30,7 +30,7 @@ export class SentMessages {
     const call = `${connection}#${number}`;
     this.#round.push({ message: event.message, from, to: event.to, name, call });
     // A connection is named after the process that opened it.
-    if (number !== null && connection.startsWith(`${from}/`)) this.#requests.set(call, name);
+    if (connection.startsWith(`${from}/`)) this.#requests.set(call, name);
   }
 
   /** Each message is returned at most once, so two equal faults affect two messages. */

@@ -12,9 +12,9 @@ declare module "../command.ts" {
     release: { message: MessageId };
     /**
      * A dropped segment is retransmitted, unless `swallow` is set. That models a proxy that acknowledges the segment
-     * and discards it.
+     * and discards it. With `reset`, the segment is lost because its connection breaks, and both ends are told.
      */
-    drop: { message: MessageId; swallow?: true };
+    drop: { message: MessageId; swallow?: true; reset?: true };
     duplicate: { message: MessageId };
   }
 }
@@ -44,7 +44,11 @@ export const MESSAGES = {
   },
   drop: {
     check: ({ message }, sim) => interceptable(message, sim),
-    execute: ({ message, swallow }, { traffic }) => traffic.drop(message, swallow === true),
+    execute({ message, swallow, reset }, { traffic }) {
+      const event = traffic.message(message);
+      traffic.drop(message, swallow === true || reset === true);
+      if (reset && event.kind === "segment") traffic.connections.resetAt(event);
+    },
   },
   duplicate: {
     check: ({ message }, sim) =>

@@ -1,9 +1,10 @@
 /** Checks that a shared counter contains each acknowledged increment exactly once. */
+import { type LabConfig, paramsOf } from "../../labs/config.ts";
 import type { LabView } from "../../trace/lab-view.ts";
 import type { Checker } from "./checker.ts";
 
-/** Programs report each completed increment under the name `added`. */
-export function counterChecker(history: () => LabView): Checker {
+/** A program reports each completed increment under the name `added`. If none does, only finished programs count. */
+export function counterChecker(history: () => LabView, lab: LabConfig): Checker {
   let added = 0;
   /** Programs that started and did not finish, crashed ones included. Each may have one increment in flight. */
   let unfinished = 0;
@@ -14,10 +15,14 @@ export function counterChecker(history: () => LabView): Checker {
       if (event.type === "program-knows" && event.name === "added") added += 1;
     },
     result(at) {
-      const { row } = history();
-      if (row === undefined || added === 0) return "undecided";
+      const { row, clients } = history();
+      const roundsIn = (states: readonly string[]): number =>
+        clients.reduce((sum, { state }, i) => sum + (states.includes(state) ? paramsOf(lab, i).rounds : 0), 0);
+      const [least, most] =
+        added > 0 ? [added, added + unfinished] : [roundsIn(["done"]), roundsIn(["done", "acquiring"])];
+      if (row === undefined || least === 0) return "undecided";
       const value = Number(row.value);
-      return value >= added && value <= added + unfinished ? "holds" : { rule: "count", at, figures: { value, added } };
+      return value >= least && value <= most ? "holds" : { rule: "count", at, figures: { value, added: least } };
     },
   };
 }

@@ -55,7 +55,7 @@ export function createChecker(
     case "progress":
       return new ProgressChecker(injector, property.within);
     case "count":
-      return counterChecker(() => lab.history(simulation.now));
+      return counterChecker(() => lab.history(simulation.now), present(spec.config.lab, "the lab"));
     case "outcome":
       return {
         result(at) {

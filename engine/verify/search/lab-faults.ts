@@ -24,7 +24,8 @@ export function faultOf(planned: LabFault, lab: LabConfig, now: Micros, leader: 
       return lasting({ do: "cut", target, from });
     }
     case "lost-reply":
-      return once({ do: "drop-message", message: { from: client, request, answer: true } });
+      // TCP loses data only when the connection breaks.
+      return once({ do: "drop-message", message: { from: client, request, answer: true }, reset: true });
     case "delayed-request":
       return once({ do: "hold-message", message: { from: client, request }, until: now + (duration ?? 0) });
     case "clock-jump":

@@ -9,6 +9,7 @@ import { NEVER } from "../../sim/sim-process.ts";
 import type { LabView } from "../../trace/lab-view.ts";
 import type { Checker } from "../checkers/checker.ts";
 import { counterChecker } from "../checkers/counter.ts";
+import { listingChecker } from "../checkers/listing.ts";
 import { checkLock, exceptionChecker } from "../checkers/locks.ts";
 import { ProgressChecker } from "../checkers/progress.ts";
 import type { Injector } from "../injector.ts";
@@ -47,6 +48,7 @@ export class LabMonitor {
   readonly #progress: ProgressChecker;
   readonly #exception = exceptionChecker();
   readonly #counter: Checker;
+  readonly #listings: Checker | null;
   readonly #unfinished: Set<ProcessId>;
   /** The last time that a client started, got the lock or finished. */
   #turnAt: Micros;
@@ -55,11 +57,14 @@ export class LabMonitor {
     this.#lab = lab;
     this.#injector = injector;
     this.#fold = new LabFold(lab, from?.fold, WHOLE_HISTORY);
-    this.#bound = timingOf(lab).progressBound;
+    const { progressBound, turnBound } = timingOf(lab);
+    this.#bound = turnBound;
     this.#contenders = new Set(contendersOf(lab));
     this.#unfinished = new Set(this.#contenders);
-    this.#progress = new ProgressChecker(injector, this.#bound);
-    this.#counter = counterChecker(() => this.#fold.view());
+    this.#progress = new ProgressChecker(injector, progressBound);
+    this.#listings =
+      goalOf(lab.system) === "listing" ? listingChecker(() => this.#fold.view(), injector, progressBound) : null;
+    this.#counter = counterChecker(() => this.#fold.view(), lab);
     this.#turnAt = lab.warmUp + Math.max(...lab.clients.map(({ startAt }) => startAt));
     for (const traced of from?.events ?? []) this.#check(traced);
   }
@@ -79,6 +84,7 @@ export class LabMonitor {
 
   onStateChange(now: Micros): void {
     this.#progress.onStateChange(now);
+    this.#listings?.onStateChange?.(now);
   }
 
   /** When the run can end if nothing changes: all clients have finished, or none has had a turn for the whole bound. */
@@ -111,7 +117,8 @@ export class LabMonitor {
   #check(traced: TraceEvent): void {
     const { at, process, event } = traced;
     if (process === null || !this.#contenders.has(process)) return;
-    this.#events.push(traced);
+    // The simulator reuses the object that it passes to listeners.
+    this.#events.push({ ...traced });
     for (const checker of [this.#progress, this.#exception, this.#counter]) checker.add?.(traced);
     const isFinal = event.type === "program-state" ? FINAL_STATES.has(event.state) : event.type !== "program-knows";
     if (isFinal) this.#unfinished.delete(process);
@@ -122,7 +129,11 @@ export class LabMonitor {
   }
 
   #stall(end: Micros): LabFailure | null {
-    const results = { threw: this.#exception.result(end), waits: this.#progress.result(end) };
+    const results = {
+      threw: this.#exception.result(end),
+      waits: this.#progress.result(end),
+      unlisted: this.#listings?.result(end),
+    };
     for (const [cause, result] of Object.entries(results))
       if (typeof result === "object" && result.process)
         return { kind: "no-progress", at: result.at, client: result.process, other: null, cause };
@@ -130,7 +141,9 @@ export class LabMonitor {
   }
 
   #miscount(end: Micros): LabFailure | null {
-    const last = this.#events.findLast(({ event }) => event.type === "program-knows");
+    const last = this.#events.findLast(
+      ({ event }) => event.type === "program-knows" || ("state" in event && event.state === "done"),
+    );
     if (typeof this.#counter.result(end) === "string" || !last?.process) return null;
     return { kind: "stale-write", at: last.at, client: last.process, other: null, cause: "miscount" };
   }

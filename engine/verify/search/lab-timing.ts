@@ -1,5 +1,6 @@
 /** The times of a fault search. They derive from the lab's TTL and work, so that any settings are searched alike. */
 import { HOUR, type Micros, MS, SECOND } from "../../base/units.ts";
+import { goalOf } from "../../labs/catalog.ts";
 import { type LabConfig, paramsOf } from "../../labs/config.ts";
 
 /** Time for an election or a failover, a request timeout and a reconnection. */
@@ -17,20 +18,24 @@ export interface LabTiming {
   /** The size of a clock jump, which the simulator limits to an hour. */
   readonly jump: Micros;
   /** One turn, the leases that dead clients left, and recovery. */
+  readonly turnBound: Micros;
+  /** A service has no turns. It should notice a lost registration at its next renewal. */
   readonly progressBound: Micros;
 }
 
 export function timingOf(lab: LabConfig): LabTiming {
-  const largest = (name: "ttl" | "work" | "retry"): Micros =>
+  const largest = (name: "ttl" | "work" | "retry" | "beatEvery"): Micros =>
     Math.max(...lab.clients.map((_, i) => paramsOf(lab, i)[name]));
   const [ttl, work, retry] = [largest("ttl"), largest("work"), largest("retry")];
   const medium = roundUp(ttl + Math.min(EXPIRY_LAG, ttl / 2));
+  const turnBound = roundUp(RECOVERY + work + 2 * ttl + retry);
   return {
     short: roundUp(ttl / 3),
     medium,
     long: roundUp(Math.max(2 * ttl, medium + retry + work)),
     jump: Math.min(HOUR, medium),
-    progressBound: roundUp(RECOVERY + work + 2 * ttl + retry),
+    turnBound,
+    progressBound: goalOf(lab.system) === "listing" ? Math.max(RECOVERY, 2 * largest("beatEvery")) : turnBound,
   };
 }
 

@@ -103,7 +103,7 @@ export interface LabPlan {
   readonly checked: readonly FailureKind[];
   /**
    * The steps that the baseline reached. A step has a cell for a delayed request only if it sends one, and for a lost
-   * reply only if it waits for a reply from the lock's servers.
+   * reply only if it waits for one.
    */
   readonly reached: readonly { readonly program: string; readonly step: string }[];
   readonly cells: readonly LabCell[];

@@ -16,7 +16,6 @@ export interface Visit {
   /** Whether the client believed that it held the lock. */
   readonly believes: boolean;
   request: string | null;
-  /** Whether the step waits for a reply from the lock's servers. */
   awaitsReply: boolean;
 }
 
@@ -57,9 +56,9 @@ export class VisitRecorder {
         [...threads.values()].flat().filter((one) => one !== undefined),
         at,
       );
-      if (visit === undefined) return;
-      visit.request = this.#callIn(event.segment.data).name;
-      if (event.to === RESOURCE) visit.awaitsReply = false;
+      const { name, number } = this.#callIn(event.segment.data);
+      // A message to a server without a call number is part of a handshake.
+      if (visit !== undefined && (number !== null || event.to === RESOURCE)) visit.request = name;
     }
   }
 

@@ -24,7 +24,7 @@ export const MESSAGES_METADATA = {
     strings: { "command.release": ["Release a message", "放行消息"] },
   },
   drop: {
-    range: { message: integer(1), swallow: v.exactOptional(v.literal(true)) },
+    range: { message: integer(1), swallow: v.exactOptional(v.literal(true)), reset: v.exactOptional(v.literal(true)) },
     generators: {
       drop: {
         weight: 2,
