@@ -38,6 +38,8 @@ export interface LockClients {
   readonly ids: readonly ProcessId[];
   named(name: string): readonly ProcessId[];
   claims(): readonly LockClaim[];
+  /** The number of the operating system process that last connected as this external client. */
+  instanceOf?(client: ProcessId): number | undefined;
   /** The live leases that an external client was granted, renews or holds a lock with. */
   leasesOf?(client: ProcessId): readonly string[];
   /** Whether the real process behind an external client can be paused or killed. Default: true. */
@@ -93,6 +95,17 @@ export class State {
   /** The value at the highest revision that any etcd member has applied. */
   value(key: Bytes): Bytes | undefined {
     return this.#keys.get(key);
+  }
+
+  /** Takes over the state of another run of the same configuration. */
+  copyFrom(other: State): void {
+    for (const [id, process] of other.processes) this.#update(id, process);
+    for (const [id, log] of other.logs) this.logs.get(id)?.copyFrom(log);
+    for (const link of other.#cuts) this.#cuts.add(link);
+    for (const [key, value] of other.#keys) this.#keys.set(key, value);
+    this.lastElected = other.lastElected;
+    this.latestChanges = other.latestChanges;
+    this.#revision = other.#revision;
   }
 
   add({ process, event }: TraceEvent): void {
