@@ -162,12 +162,12 @@ describe.skipIf(process.platform === "win32")("a real client", () => {
 
   it("in the cluster's own process is not paused", async () => {
     const etcd = await cluster();
-    const refused = expect(etcd.inject("when a client calls Put, pause the caller")).rejects.toThrow("same process");
+    const refused = etcd.inject("when a client calls Put, pause the caller").catch(String);
     const response = await fetch(`http://${etcd.endpoints[0]}/v3/kv/put`, {
       method: "POST",
       body: JSON.stringify(KEY),
     });
-    await refused;
+    expect(await refused).toContain("same process");
     expect(response.status).toBe(200);
   });
 });

@@ -4,13 +4,17 @@ import type { LockEvent, Report, RunEvent } from "../../bin/etcd.mjs";
 /** The maximum number of lines for each event type that a busy client produces in bulk. */
 const ROUTINE_LINES_MAX = 20;
 const ROUTINE: readonly RunEvent["type"][] = ["acquired", "released", "stale-write"];
+/** The same for each fault line, which "whenever" can fire at every call. */
+const FAULT_LINES_MAX = 100;
 
 export function eventLogger(log: (line: string) => void): (event: RunEvent) => void {
   const counts = new Map<string, number>();
   return (event) => {
-    const seen = (counts.get(event.type) ?? 0) + 1;
-    const over = ROUTINE.includes(event.type) ? seen - ROUTINE_LINES_MAX : -1;
-    counts.set(event.type, seen);
+    const kind = "fault" in event ? `${event.type} ${event.fault}` : event.type;
+    const seen = (counts.get(kind) ?? 0) + 1;
+    const max = "fault" in event ? FAULT_LINES_MAX : ROUTINE.includes(event.type) ? ROUTINE_LINES_MAX : Infinity;
+    const over = seen - max;
+    counts.set(kind, seen);
     if (over <= 0)
       log(`${event.time.toFixed(3)} s: ${describeEvent(event)}${over === 0 ? " (--json lists further ones)" : ""}`);
   };

@@ -73,6 +73,6 @@ export class ArmedTrigger {
     this.dueAt = NEVER;
     this.#notBefore = now + REPEAT_GAP;
     if (trigger.on === "interval") this.dueAt = now + Math.max(REPEAT_GAP, trigger.every);
-    else this.isSpent = !("repeats" in trigger && trigger.repeats === true);
+    else this.isSpent = !("repeats" in trigger && trigger.repeats);
   }
 }
