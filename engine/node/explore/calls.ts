@@ -13,13 +13,13 @@ export interface Site extends Pick<Call, "client" | "method" | "key" | "isWrite"
   /** The first call's position among the calls of its method, counted with and without its client and its key. */
   readonly nth: Readonly<Record<"exact" | "anyKey" | "anyClient" | "any", number>>;
   /**
-   * The trigger says "the holder", "a waiter" or "a client" instead of a name. It then fires for whichever client comes
-   * first, even if the clients race for the lock.
+   * No other client made this call earlier. The trigger then says "the holder", "a waiter" or "a client" instead of a
+   * name, so that it still fires if another client wins the race for the lock.
    */
-  readonly isByRole: boolean;
+  readonly isFirst: boolean;
 }
 
-type Group = Omit<Site, "count" | "isByRole"> & { count: number };
+type Group = Omit<Site, "count" | "isFirst"> & { count: number };
 type Matchable = Pick<Call, "client" | "method" | "key" | "lock">;
 
 /** The parts of a site that are different in every run, and that its trigger must therefore leave out. */
@@ -39,14 +39,12 @@ export class CallList {
 
   /** In the order of their first calls. */
   get sites(): Site[] {
-    const groups = [...this.#groups.values()];
-    const sharers = new Map<string, Group[]>();
-    const sharersOf = ({ method, key, lock, isWrite }: Group): Group[] =>
-      entryOf(sharers, JSON.stringify([method, key, lock, isWrite]), () => []);
-    for (const group of groups) sharersOf(group).push(group);
-    return groups.map((group) => {
-      const [first, second] = sharersOf(group);
-      return { ...group, isByRole: group === first && (second !== undefined || roleOf(group) !== undefined) };
+    const seen = new Set<string>();
+    return Array.from(this.#groups.values(), (group) => {
+      const id = JSON.stringify([group.method, group.key, group.lock, group.isWrite]);
+      const isFirst = !seen.has(id);
+      seen.add(id);
+      return { ...group, isFirst };
     });
   }
 
@@ -96,8 +94,9 @@ export class CallList {
   }
 }
 
+/** Without a key and a role, only the name tells the call apart from those of other clients. */
 export function selectorOf(site: Site, { key, ...varying }: Varying): CallSelector {
-  const client = varying.client || site.isByRole || site.client === "*";
+  const client = varying.client || (site.isFirst && (!key || roleOf(site) !== undefined)) || site.client === "*";
   const { exact, anyKey, anyClient, any } = site.nth;
   return { ...patternOf(site, { client, key }), nth: client ? (key ? any : anyClient) : key ? anyKey : exact };
 }

@@ -45,9 +45,9 @@ describe("distinct calls", () => {
     ]);
     expect(list.sites.map(({ count }) => count)).toEqual([2, 1, 1, 1, 1]);
     expect(triggersOf(list)).toEqual([
-      "when alice calls Put on /jobs/*",
-      "when alice calls Put on /jobs/*/done",
-      "when alice calls Put on /jobs/* for the 4th time",
+      "when a client calls Put on /jobs/*",
+      "when a client calls Put on /jobs/*/done",
+      "when a client calls Put on /jobs/* for the 4th time",
       "when the holder calls Put on /jobs/*",
       "when bob calls Put on /jobs/*",
     ]);
@@ -75,7 +75,7 @@ describe("distinct calls", () => {
     names.learn(listOf([call("app", "Put", "/fixed")]));
     expect(triggers()).toEqual(triggersOf(clean));
     names.learn(run("app", "/tmp/pWnvt"));
-    expect(triggers()).toEqual(["when app calls Put on /fixed", "when app calls Put for the 2nd time"]);
+    expect(triggers()).toEqual(["when a client calls Put on /fixed", "when app calls Put for the 2nd time"]);
     names.learn(run("other", "/tmp/pWnvt"));
     expect(triggers()).toEqual(["when a client calls Put on /fixed", "when a client calls Put for the 2nd time"]);
   });
@@ -98,7 +98,7 @@ describe("the plan", () => {
       "when the holder calls LeaseKeepAlive, pause the caller for 6s",
       "when the holder calls Range on /data, pause the caller for 6s",
       "when a client calls Txn on /lock, pause the caller for 6s",
-      "when bob calls Watch on /lock, delay the request by 6s",
+      "when a client calls Watch on /lock, delay the request by 6s",
       "when the holder calls Put on /data, drop the reply",
       "when the holder calls Put on /data, delay the request by 6s",
       "when a client calls Txn on /lock, drop the reply",
@@ -108,7 +108,7 @@ describe("the plan", () => {
   it("delays a watch past the release that it waits for", () => {
     const slow = { ...clean, events: [lockEvent(0, "acquired", "alice"), lockEvent(19.5, "released", "alice")] };
     expect(casesOf(slow, DEFAULT_KINDS).map(lineOf)).toContain(
-      "when bob calls Watch on /lock, delay the request by 21s",
+      "when a client calls Watch on /lock, delay the request by 21s",
     );
   });
 
