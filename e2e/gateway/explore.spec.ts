@@ -37,7 +37,7 @@ function explore({ lockstep }: Installed, ...args: readonly string[]) {
 
 /** The process's state as `ps` shows it, or "" if it has ended. A zombie has ended too. */
 function stateOf(pid: string): string {
-  return spawnSync("ps", ["-o", "state=", "-p", pid], { encoding: "utf8" }).stdout.trim().replace(/^Z.*/, "");
+  return spawnSync("ps", ["-o", "state=", "-p", pid], { encoding: "utf8" }).stdout.trim().charAt(0).replace("Z", "");
 }
 
 test("finds the example's bug, and writes a story that the page accepts", async ({ installed }) => {

@@ -76,11 +76,13 @@ describe("the story", () => {
     "is in a file that the page accepts, despite long and simultaneous events (mask: %s)",
     async (masked) => {
       const moments = [...blindUnlock.moments, { time: 6.7, sentence: `"commands":[] ${"k".repeat(999)}` }];
-      const story = storyOf({ ...blindUnlock, moments }, faultEvent(0.5, "injected"), run.record, ["x".repeat(999)]);
+      const story = storyOf("pause", { ...blindUnlock, moments }, faultEvent(0.5, "injected"), run.record, [
+        "x".repeat(999),
+      ]);
       const decoded = await decodeFile(new Blob([...runFilePieces({ ...run.record, story }, masked)]));
       expect(decoded).toMatchObject({ ok: true, value: { story } });
       expect(story).toMatchObject({
-        title: "The test fails when alice calls Put: drop the reply",
+        title: "The test fails after a pause",
         origin: 1,
         start: 0.2,
         captions: [0.5, 5.2, 5.201, 6.5, 6.6, 6.7, 6.701, 8].map((at) => ({ at })),
@@ -89,7 +91,7 @@ describe("the story", () => {
   );
 
   it("is left out if the recording was full before the fault", () => {
-    expect(storyOf(blindUnlock, faultEvent(20, "injected"), run.record, [])).toBeUndefined();
+    expect(storyOf("pause", blindUnlock, faultEvent(20, "injected"), run.record, [])).toBeUndefined();
   });
 });
 

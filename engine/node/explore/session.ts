@@ -166,7 +166,7 @@ export class SearchSession {
     const { exitCode, output, record } = trial;
     const [narrative, [injection]] = [narrativeOf(planned, trial), trial.report.injected];
     // The command's output may contain the values that --mask hides.
-    const story = injection && storyOf(narrative, injection, record, flags.mask ? [] : output);
+    const story = injection && storyOf(planned.kind, narrative, injection, record, flags.mask ? [] : output);
     const out = status === "failed" && this.findings.count("failed") === 0 ? flags.out : undefined;
     const saved = await saveRun({ ...record, story }, { ...flags, out }, (problem) => this.#warn(problem));
     const reproduce = lockstepLine("etcd", "--fault", fault, ...clusterArgs, "--", ...command);

@@ -4,11 +4,20 @@ import { SECOND } from "../../base/units.ts";
 import type { RunToShare } from "../../scenario/run-file.ts";
 import type { Narrative } from "./narrative.ts";
 import { shortened } from "./output-tail.ts";
+import type { Kind } from "./priority.ts";
 
 const [HEADING_MAX, TEXT_MAX] = [100, 400];
 /** In milliseconds, like all times here. */
 const [LEAD_IN, LEAD_OUT] = [300, 100];
 const OUTPUT_LINES = 4;
+const FAULT_NAMES: Record<Kind, string> = {
+  pause: "a pause",
+  "delayed-request": "a delayed request",
+  "lost-reply": "a lost reply",
+  "leader-crash": "a leader crash",
+  crash: "a client crash",
+  "lease-expiry": "an early lease expiry",
+};
 
 /**
  * The story's clock is that of the fault lines and of the report.
@@ -17,8 +26,9 @@ const OUTPUT_LINES = 4;
  * @returns undefined if the recording was full before the fault
  */
 export function storyOf(
+  kind: Kind,
   { moments, ending }: Narrative,
-  fault: Pick<Injection, "time" | "seconds" | "fault">,
+  fault: Pick<Injection, "time" | "seconds">,
   record: Pick<RunToShare, "at">,
   output: readonly string[],
 ): object | undefined {
@@ -37,7 +47,7 @@ export function storyOf(
     return { at: previous / 1_000, ...caption };
   });
   return {
-    title: shortened(`The test fails ${fault.fault.replace(/, (?!.*, )/, ": ")}`, HEADING_MAX),
+    title: `The test fails after ${FAULT_NAMES[kind]}`,
     origin,
     start: Math.max(0, Math.floor(fault.time * 1_000) - LEAD_IN) / 1_000,
     end: (previous + LEAD_OUT) / 1_000,
