@@ -370,6 +370,15 @@ describe("a connection", () => {
     expect(ends().server).toEqual(["accepted", "a", "c"]);
   });
 
+  it("tells both ends when a drop resets the connection, and delivers nothing afterwards", () => {
+    opened();
+    say("a", "b");
+    order({ type: "drop", message: carrying("b"), reset: true });
+    say("c");
+    run(500);
+    expect(ends()).toEqual({ client: ["connected", "reset"], server: ["accepted", "a", "reset"] });
+  });
+
   it("retransmits a held segment that was dropped during a cut once the link heals", () => {
     opened();
     say("a", "b");

@@ -44,6 +44,7 @@ export const STAGES = [
   fuzzing("raft", { quick: 50, full: 300, long: 10_000 }),
   fuzzing("etcd", { quick: 10, full: 60, long: 1_000 }, "--system", "etcd"),
   fuzzing("lock labs", { quick: 10, full: 60, long: 1_000 }, "--labs"),
+  { name: "fault search", full: vitestWith({ SEARCH_CASES: "all" }, "engine/verify/search/cases") },
   { name: "narration", full: vitestWith({ NARRATION: "all" }, "e2e/narration") },
   { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
   { name: "tooling", alias: "unit and world tests", full: vitest("--project=tooling") },

@@ -1,0 +1,88 @@
+/** The search gets each case's settings without its fault, and must find the case's failures with a fault of that kind. */
+import { expect, it } from "vitest";
+import { LAB_STORIES } from "../../labs/all-stories.ts";
+import { goalOf, isLock } from "../../labs/catalog.ts";
+import type { LabStory, StoryAction } from "../../labs/story-data.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { scenarioOf } from "../lab-story.ts";
+import { run } from "../run.ts";
+import { LabExecution } from "./lab-execution.ts";
+import { contendersOf } from "./lab-monitor.ts";
+import { faultsAt } from "./lab-plan.ts";
+import { timingOf } from "./lab-timing.ts";
+
+const REPAIRS = ["resume", "restart", "heal", "mend"];
+
+function kindOf(action: StoryAction) {
+  if (action.do === "delay") return "delayed-request";
+  if (action.do === "drop") return action.message.answer ? "lost-reply" : "other";
+  if (action.do === "to-leader") return action.type === "crash" ? "leader-crash" : "other";
+  if (action.do === "leader-clock") return action.driftPpm === 0 ? "clock-jump" : "other";
+  const { command } = action;
+  if (REPAIRS.includes(command.type)) return [];
+  if (command.type === "partition" || command.type === "cut") return "partition";
+  if (command.type === "clock") return command.driftPpm === 0 ? "clock-jump" : "other";
+  if (command.type === "pause") return command.process.startsWith("c") ? "pause" : "other";
+  if (command.type === "crash") return command.process.startsWith("c") ? "crash" : "leader-crash";
+  return "other";
+}
+
+/** Runs the case with its own fault, for long enough to tell whether a client waits for ever. */
+function failuresOf(story: LabStory) {
+  const { lab } = story;
+  const scenario = scenarioOf(story);
+  const within = timingOf(lab).turnBound * lab.clients.length;
+  const isWaiting = run({ ...scenario, properties: [] }).lab?.clients.some(
+    ({ state, liveness }) => liveness === "running" && ["waiting", "acquiring"].includes(state),
+  );
+  const { verdicts } = run({
+    ...scenario,
+    endsAt: scenario.endsAt + (isWaiting ? within : 0),
+    properties: [
+      ...(isLock(lab.system) ? ([{ is: "exclusion" }, { is: "lost-update" }] as const) : []),
+      ...(goalOf(lab.system) === "version" ? ([{ is: "count" }] as const) : []),
+      { is: "progress", within },
+      { is: "no-exception" },
+    ],
+  });
+  const names = { exclusion: "overlap", "lost-update": "stale-write", count: "stale-write" };
+  const violated = verdicts.filter(
+    ({ violation }) => violation && contendersOf(lab).includes(violation.process ?? "c1"),
+  );
+  return [...new Set(violated.map(({ property }) => names[property.is] ?? "no-progress"))];
+}
+
+/** @param kind undefined for a case that has no fault */
+function missedIn(story: LabStory, kind: string | undefined, failures: readonly string[]) {
+  const missing = new Set(failures);
+  const { spec } = scenarioOf(story);
+  const survey = new LabExecution(ALL_SYSTEMS, spec, { recordsVisits: true });
+  for (const failure of survey.run([]).failures) missing.delete(failure.kind);
+  for (const fault of faultsAt(story.lab, survey.recorder?.visits ?? [], survey.simulation.now)) {
+    if (missing.size === 0 || fault.kind !== kind) continue;
+    for (const failure of new LabExecution(ALL_SYSTEMS, spec).run([fault]).failures) missing.delete(failure.kind);
+  }
+  return [...missing].map((failure) => `${story.id}: ${failure}`);
+}
+
+/** One case for each kind of fault. The full tier sets SEARCH_CASES=all. */
+const SAMPLE = [
+  "pause-open-write",
+  "waiter-dies-published",
+  "cut-off-published",
+  "pg-version-lost-reply",
+  "missed-delete-published",
+  "pg-row-failover",
+  "fast-client-clock",
+];
+
+it("finds the failures of every case that has at most one fault of the searched kinds", { timeout: 600_000 }, () => {
+  const isAll = process.env["SEARCH_CASES"] === "all";
+  const failing = LAB_STORIES.filter(({ id }) => isAll || SAMPLE.includes(id))
+    .map((story) => ({ story, kinds: story.steps.flatMap(({ action }) => kindOf(action)) }))
+    .filter(({ kinds }) => kinds.length <= 1 && kinds[0] !== "other")
+    .map(({ story, kinds }) => ({ story, kind: kinds[0], failures: failuresOf(story) }))
+    .filter(({ failures }) => failures.length > 0);
+  expect(failing.map(({ story }) => story.id)).toEqual(expect.arrayContaining(SAMPLE));
+  expect(failing.flatMap(({ story, kind, failures }) => missedIn(story, kind, failures))).toEqual([]);
+});
