@@ -4,13 +4,17 @@ import type { LockEvent, Report, RunEvent } from "../../bin/etcd.mjs";
 /** The maximum number of lines for each event type that a busy client produces in bulk. */
 const ROUTINE_LINES_MAX = 20;
 const ROUTINE: readonly RunEvent["type"][] = ["acquired", "released", "stale-write"];
+/** The same for each fault line, which "whenever" can fire at every call. */
+const FAULT_LINES_MAX = 100;
 
 export function eventLogger(log: (line: string) => void): (event: RunEvent) => void {
   const counts = new Map<string, number>();
   return (event) => {
-    const seen = (counts.get(event.type) ?? 0) + 1;
-    const over = ROUTINE.includes(event.type) ? seen - ROUTINE_LINES_MAX : -1;
-    counts.set(event.type, seen);
+    const kind = "fault" in event ? `${event.type} ${event.fault}` : event.type;
+    const seen = (counts.get(kind) ?? 0) + 1;
+    const max = "fault" in event ? FAULT_LINES_MAX : ROUTINE.includes(event.type) ? ROUTINE_LINES_MAX : Infinity;
+    const over = seen - max;
+    counts.set(kind, seen);
     if (over <= 0)
       log(`${event.time.toFixed(3)} s: ${describeEvent(event)}${over === 0 ? " (--json lists further ones)" : ""}`);
   };
@@ -23,7 +27,7 @@ function describeEvent(event: RunEvent): string {
   return `${event.type}: ${event.fault}${targets}`;
 }
 
-function describeLockEvent({ type, client, lock, held, by, key }: LockEvent): string {
+export function describeLockEvent({ type, client, lock, held, by, key }: LockEvent): string {
   const other = by === client ? `another ${client} process` : by;
   const lost = `${client} lost ${held ? lock : `its place in the queue for ${lock}`}`;
   switch (type) {
@@ -67,13 +71,16 @@ export function findings({ clients, untriggered, stuck, isFull, lag, violation, 
   ];
 }
 
+export function count(n: number, one: string, many: string): string {
+  return `${n} ${n === 1 ? one : many}`;
+}
+
 export function lastLine(report: Report): string {
   const why = whyUntested(report);
   if (why === "no client connected")
     return `this run tested nothing: ${why} (does the command read ETCD_ENDPOINTS, and was its result cached?)`;
   if (why !== null) return `this run tested nothing: ${why}`;
   const { injected, untriggered, lost, staleWrites, stuck } = report;
-  const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`;
   return [
     `${count(injected.length, "fault", "faults")} injected`,
     ...(untriggered.length > 0 ? [`${untriggered.length} never triggered`] : []),
