@@ -8,12 +8,14 @@ import { runExport } from "./export.mjs";
 import { readFlags } from "./flags.mjs";
 import { GATEWAY_HELP } from "./gateway.mjs";
 import { checkNode } from "./node-version.mjs";
+import { OPEN_HELP, readRunFile } from "./open.mjs";
 import { serve } from "./serve.mjs";
 import { DEFAULT_PORT } from "./server.mjs";
 
 const HELP = `Usage: lockstep [--port N] [--no-open] [--gateway]
        lockstep etcd [flags] -- COMMAND …     run tests against a simulated cluster; see lockstep etcd --help
        lockstep explore [flags] -- COMMAND …  find a fault that fails a test; see lockstep explore --help
+       lockstep open FILE                     watch a run file from its first fault
        lockstep export SOURCE OUT             write a story as HTML, an image or a kit; see lockstep export --help
 
 Serves Lockstep's page on 127.0.0.1, and opens it in your browser.
@@ -35,7 +37,15 @@ async function main(args) {
   if (args[0] === "explore") process.exit(await (await loadEngine()).exploreCommand(args.slice(1), version));
   if (args[0] === "export")
     return void (process.exitCode = await runExport(args.slice(1), { command: "lockstep export" }));
+  if (args[0] === "open") return await openCommand(args.slice(1));
   const flags = readFlags(args, HELP, { version: { type: "boolean", short: "v" } });
   if (flags.more["version"] !== true) return await serve(await findArtifacts(), flags);
   console.log(version);
+}
+
+/** @param {string[]} args */
+async function openCommand(args) {
+  const flags = readFlags(args, OPEN_HELP, {}, "FILE");
+  const runFile = readRunFile(flags.positionals[0] ?? "");
+  await serve(await findArtifacts(), flags, runFile);
 }

@@ -1,4 +1,5 @@
 /** Engine entry point for turning a recorded run into a story. It includes no simulator code. */
 export * from "./story/annotation.ts";
+export { fromFirstFault } from "./story/first-fault.ts";
 export { notableEvents } from "./story/notable.ts";
 export { ownStory } from "./story/own-story.ts";

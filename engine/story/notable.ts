@@ -3,6 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { clientName, processName } from "../labs/names.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { ProcessLiveness } from "../trace/liveness.ts";
+import { describeIncident } from "./client-incidents.ts";
 import { eventsOfLock, eventsOfRequests } from "./consequences.ts";
 import { activeLeader, hasFile, hostsAt, primaryAt, programInstants, programsAt } from "./facts.ts";
 import { type Replay, spansOf, type TimeSpan, type Track } from "./replay.ts";
@@ -22,7 +23,7 @@ const RANK = { violation: 0, fault: 1, change: 2, routine: 3 } as const;
 
 /** The events in the span in order of time, at most one per instant. */
 export function notableEvents(replay: Replay, { from, to }: TimeSpan, limit: number): NotableEvent[] {
-  const ranked = [violations, overlaps, livenessChanges, partitions, leaderChanges, lockEvents, requests]
+  const ranked = [violations, overlaps, livenessChanges, partitions, leaderChanges, lockEvents, incidents, requests]
     .flatMap((events) => events(replay))
     .filter(({ at }) => from < at && at <= to)
     .toSorted((a, b) => a.rank - b.rank || a.at - b.at);
@@ -135,7 +136,16 @@ function lockEvents(replay: Replay): NotableEvent[] {
   return [...writes, ...eventsOfLock(replay).map((aside) => eventOf(aside, RANK.change, "lock"))];
 }
 
+function incidents({ realClients }: Replay): NotableEvent[] {
+  return (realClients?.incidents ?? []).flatMap((incident) => {
+    const described = describeIncident(incident);
+    return described === null ? [] : { at: incident.at, heading: described[1], rank: RANK[described[0]] };
+  });
+}
+
+/** Where real clients use a lock, its events tell the story better than the keys that they write. */
 function requests(replay: Replay): NotableEvent[] {
+  if (replay.realClients?.claims.some(({ heldAt }) => heldAt !== null) === true) return [];
   return eventsOfRequests(replay).map((aside) => eventOf(aside, RANK.routine));
 }
 

@@ -11,7 +11,7 @@ import type { ConfView, FlightKind, LogCell, MemberRole, WriteView } from "../tr
 import type { SkippedFault } from "../verify/injector.ts";
 import type { State } from "../verify/state.ts";
 import type { LabReplay, ProgramReplay } from "./lab-replay.ts";
-import type { StoreReplay } from "./store-replay.ts";
+import type { RealClientsReplay, StoreReplay } from "./store-replay.ts";
 import type { TimeSpan, Track } from "./track.ts";
 
 export * from "./track.ts";
@@ -106,6 +106,7 @@ export interface Replay {
   readonly calls?: readonly RegisterCall[];
   readonly lab?: LabReplay;
   readonly store?: StoreReplay;
+  readonly realClients?: RealClientsReplay;
   /** The run's first invariant violation. */
   readonly broken?: { readonly at: Micros; readonly rule: string };
   readonly userActions: readonly RecordedAction[];

@@ -1,5 +1,7 @@
 /** The part of a replay that holds etcd's key-value store and the etcdctl console. */
 import type { Micros } from "../base/units.ts";
+import type { ClaimView } from "../systems/etcd/external/view.ts";
+import type { Note } from "../trace/view.ts";
 import type { ConsoleLine, Delivered, KeyChange, LeaseView, RequestStep, WatchView } from "../systems/etcd/view.ts";
 
 type Timed<Value> = readonly (Value & { readonly at: Micros })[];
@@ -24,6 +26,12 @@ interface StoreChange extends Owned, Pick<KeyChange, "type" | "revision" | "valu
   readonly full?: { readonly key: string; readonly value: string };
 }
 
+/** Something that happened to a real client, as the fold noted it. */
+export interface ClientIncident extends Pick<Note, "at" | "what"> {
+  /** The client's `name`, and `lock`, `by`, `key` or `method` where they apply. */
+  readonly figures: Note["figures"];
+}
+
 /** Each list is in order of time. */
 export interface StoreReplay {
   readonly lines: Timed<StoreLine>;
@@ -37,4 +45,11 @@ export interface StoreReplay {
   readonly delivered: Timed<Pick<Delivered, "key" | "revision"> & { readonly watch?: string }>;
   /** In a user's own run: one item each time a watch is created or cancelled. */
   readonly watches: Timed<StoreWatch>;
+}
+
+export interface RealClientsReplay {
+  /** Each claim on a lock, as it was last seen. */
+  readonly claims: readonly ClaimView[];
+  /** The clients' faults and lock events, in order of time. */
+  readonly incidents: readonly ClientIncident[];
 }

@@ -7,6 +7,7 @@ import { decodeFile, encodeFile } from "../../shared/link/run-file.ts";
 import { replaceUrl } from "../../shared/url/location.ts";
 import type { SharedRecording } from "../../playback/link.ts";
 import { navigate } from "../navigate.ts";
+import { servedRun, servedToken } from "./served-run.ts";
 
 export type OwnPage = "play" | "annotate" | "present";
 
@@ -29,6 +30,7 @@ async function fragmentFor(run: SharedRecording): Promise<string> {
 /** @returns null if the URL names a file that the browser no longer has */
 export async function runInUrl(): Promise<LinkResult<SharedRun> | null> {
   if (!location.hash.startsWith(STORY_FILE)) return decodeLink(location.hash);
+  if (servedToken() !== undefined) return await servedRun();
   const file = await takeFile();
   return file && (await runInFile(file));
 }

@@ -4,6 +4,7 @@ import { useLang, useMessages } from "../../i18n/store.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { FileButton } from "../../shared/ui/file-button.tsx";
 import { describeFileProblem } from "../../views/file-problem.ts";
+import { servedToken } from "../handoff/served-run.ts";
 import { isLink } from "../../shared/link/fragment.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import css from "./opening.module.css";
@@ -13,6 +14,8 @@ const MESSAGES = defineMessages({
     opening: "Simulating the story’s run…",
     failed: "This story cannot be opened",
     gone: "This browser does not keep the run: it may contain passwords, or storage is blocked. Open its file again. Any draft of your captions is kept.",
+    notServed:
+      "This URL is from an earlier lockstep open. Use the URL that the command printed last, or open the file here.",
     open: "Open a file…",
     home: "Go to Lockstep",
   },
@@ -20,6 +23,7 @@ const MESSAGES = defineMessages({
     opening: "正在模拟这个场景的运行…",
     failed: "无法打开这个场景",
     gone: "浏览器没有保存这次运行：它可能包含密码，或者存储被禁用。请重新打开它的文件。字幕草稿仍然保留。",
+    notServed: "这个网址来自之前的一次 lockstep open。请使用该命令最近打印的网址，或在这里打开文件。",
     open: "打开文件…",
     home: "前往 Lockstep",
   },
@@ -45,7 +49,9 @@ export function NotOpened({ problem, onFile }: Props) {
     <main className={css["message"]}>
       <h1>{messages.failed}</h1>
       <p role="alert">
-        {problem === null ? messages.gone : describeFileProblem(lang, problem, isLink(location.hash) ? "link" : "file")}
+        {problem === null
+          ? messages[servedToken() === undefined ? "gone" : "notServed"]
+          : describeFileProblem(lang, problem, isLink(location.hash) ? "link" : "file")}
       </p>
       <p>
         <FileButton label={messages.open} onFile={onFile} /> <a href={siteUrl("")}>{messages.home}</a>

@@ -1,49 +1,9 @@
-/** A timeline lane for each external client, with the locks that it waited for, held or lost. */
-import type { ClaimView, Micros } from "../../../engine/index.ts";
-import { drainingFill } from "../store/lanes.ts";
-import type { TimelineBand } from "../stage/timeline/lane.ts";
+/** The lanes of a live run's external clients. */
+import { claimLanes } from "../stage/timeline/claim-lanes.ts";
+import { ENDING_LABELS } from "../stage/timeline/ending-labels.ts";
 import { faultBands, type LaneSource } from "../timeline/live-lanes.ts";
-import { EXTERNAL_MESSAGES, type ExternalStrings } from "./messages.ts";
 
-/** Only the clients that asked for a lock most recently have a lane. */
-const LANES_MAX = 4;
-
-export const lockLanes: LaneSource = (run, end, language) => {
-  const claims = [...(run.etcd?.claims?.values() ?? [])];
-  const names = [...new Set(claims.map(({ name }) => name).reverse())].slice(0, LANES_MAX).sort();
-  return names.map((name, i) => {
-    const own = claims.filter((claim) => claim.name === name);
-    // A client's waits come first, so that its holds are drawn over them.
-    const bands = own
-      .flatMap((claim) => claimBands(claim, end, EXTERNAL_MESSAGES[language.lang]))
-      .sort((a, b) => Number(b.kind === "waits") - Number(a.kind === "waits"));
-    const faults = [...new Set(own.map(({ client }) => client))].flatMap((id) => faultBands(run, id, end, language));
-    const isAmbiguous = names.some((other) => other !== name && abbreviate(other) === abbreviate(name));
-    return {
-      name: isAmbiguous ? `${name.slice(0, 3)}…#${i + 1}` : abbreviate(name),
-      bands: [...bands, ...faults],
-      main: false,
-    };
-  });
-};
-
-/** The timeline's margin fits about seven characters. The end of a name tells its copies apart. */
-function abbreviate(name: string): string {
-  return name.length > 7 ? `${name.slice(0, 4)}…${name.slice(-2).trim()}` : name;
-}
-
-function claimBands(claim: ClaimView, end: Micros, { endings }: ExternalStrings): TimelineBand[] {
-  const { lock, askedAt, heldAt, goneAt, finishedAt, ending, counts, isStuck } = claim;
-  const to = goneAt ?? end;
-  const waits: TimelineBand = { kind: "waits", from: askedAt, to: heldAt ?? to, label: "" };
-  if (heldAt === null) return [waits];
-  const holds: TimelineBand = {
-    kind: "holds",
-    from: heldAt,
-    to,
-    label: lock,
-    fill: drainingFill(isStuck ? [] : counts),
-  };
-  if (goneAt === null || goneAt === finishedAt) return [waits, holds];
-  return [waits, holds, { kind: "wrong", from: goneAt, to: finishedAt ?? end, label: endings[ending ?? "expired"] }];
-}
+export const lockLanes: LaneSource = (run, end, language) =>
+  claimLanes([...(run.etcd?.claims?.values() ?? [])], end, ENDING_LABELS[language.lang], (own) =>
+    [...new Set(own.map(({ client }) => client))].flatMap((id) => faultBands(run, id, end, language)),
+  );

@@ -1,5 +1,6 @@
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
+import { ENDING_LABELS } from "../stage/timeline/ending-labels.ts";
 
 type Three = readonly [title: string, text: string, confirm: string];
 
@@ -37,14 +38,7 @@ const EN = {
   atLeast: (time: string) => `for at least ${time}`,
   uncounted: "no leader to expire its lease",
   stuck: "no lease: it never expires",
-  endings: {
-    released: "Released",
-    expired: "Expired",
-    revoked: "Revoked",
-    deleted: "Deleted",
-    overwritten: "Overwritten",
-    forgotten: "Not restored",
-  },
+  endings: ENDING_LABELS.en,
   notLetGo: (ending: string) => `${ending}. Not released yet.`,
   inLine: (count: number) => `${count} more waiting`,
   left: "not connected",
@@ -126,14 +120,7 @@ const ZH: typeof EN = {
   atLeast: (time) => `至少还有 ${time}`,
   uncounted: "租约暂时无人计时",
   stuck: "没有租约，永不过期",
-  endings: {
-    released: "已释放",
-    expired: "已过期",
-    revoked: "被撤销",
-    deleted: "被删除",
-    overwritten: "被覆盖",
-    forgotten: "未恢复",
-  },
+  endings: ENDING_LABELS["zh-CN"],
   notLetGo: (ending) => `${ending}，它还没释放。`,
   inLine: (count) => `另有 ${count} 个在排队`,
   left: "未连接",

@@ -1,21 +1,10 @@
 /** The etcd sandbox's timeline: a lane for each client with its leases and faults, and then the cluster. */
 import type { LeaseSpan, Micros } from "../../../engine/index.ts";
-import type { Fill } from "../../shared/draw/lanes.ts";
+import { drainingFill } from "../stage/timeline/draining-fill.ts";
 import type { TimelineBand, TimelineLane } from "../stage/timeline/lane.ts";
 import { faultBands, type LaneSource } from "../timeline/live-lanes.ts";
 import { clientLabel } from "../panels/etcd/client-label.ts";
 import { STORE_MESSAGES, type StoreStrings } from "./messages.ts";
-
-/** A lease's remaining time, as a fraction. It stays full while no leader counts it down. */
-export function drainingFill(countdowns: LeaseSpan["countdowns"]): Fill {
-  return {
-    levelAt: (at) => {
-      const countdown = countdowns.findLast((each) => each.at <= at);
-      return countdown?.left ? Math.max(0, 1 - (at - countdown.at) / countdown.left) : 1;
-    },
-    breaks: countdowns.flatMap(({ at, left }) => [at, at + (left ?? 0)]),
-  };
-}
 
 /** External clients are left out, because their lanes show their locks. */
 export const clientLanes: LaneSource = (run, end, language) => {

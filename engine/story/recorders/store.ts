@@ -8,11 +8,12 @@ import { leaseHex, NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { MvccChange } from "../../systems/etcd/core/mvcc/history.ts";
 import { ConsoleScreen, emptyConsole } from "../../systems/etcd/fold/screen.ts";
 import { keyText, shortText, textOf } from "../../systems/etcd/key-text.ts";
-import { type ProgramView, VALUE_SHOWN } from "../../systems/etcd/view.ts";
+import { VALUE_SHOWN } from "../../systems/etcd/view.ts";
 import type { Delta } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
 import type { Replay } from "../replay.ts";
 import type { StoreReplay } from "../store-replay.ts";
+import { RealClientRecorder } from "./real-clients.ts";
 import { type ClientLine, UserRequests } from "./user-requests.ts";
 
 type Lists = { [Name in Exclude<keyof StoreReplay, "lines">]: StoreReplay[Name][number][] };
@@ -29,7 +30,7 @@ export class StoreRecorder {
   readonly #seen = new Set<string>();
   /** Null in a built-in story. */
   readonly #user: UserRequests | null;
-  readonly #clientNames = new Map<string, string>();
+  readonly #realClients = new RealClientRecorder();
   #screen: ConsoleScreen | null = null;
   #recorded: readonly MvccChange[] = [];
   #firstRequest: string | undefined;
@@ -77,8 +78,7 @@ export class StoreRecorder {
     for (const { stage, process } of requests.find(({ id }) => id === this.#firstRequest)?.steps ?? [])
       this.#recordOnce("way", [stage, process], { at, stage, process });
     if (user === null) return;
-    const { programs } = tables as { readonly programs?: { readonly changed: readonly ProgramView[] } };
-    for (const { id, name } of programs?.changed ?? []) this.#clientNames.set(id, name);
+    this.#realClients.sample(frame, at);
     for (const watch of tables.watches?.changed ?? []) {
       const { id, target, firstRevision, client } = watch;
       const isCancelled = watch.state === "cancelled";
@@ -88,11 +88,11 @@ export class StoreRecorder {
     }
   }
 
-  replay(): Pick<Replay, "store"> {
+  replay(): Pick<Replay, "store" | "realClients"> {
     const lines = Array.from(this.#lines.values(), (line) =>
-      line.client === undefined ? line : { ...line, client: this.#clientNames.get(line.client) ?? line.client },
+      line.client === undefined ? line : { ...line, client: this.#realClients.nameOf(line.client) },
     );
-    return this.#hasStore ? { store: { lines, ...this.#lists } } : {};
+    return this.#hasStore ? { store: { lines, ...this.#lists }, ...this.#realClients.replay() } : {};
   }
 
   #addClientLine(line: ClientLine | null | undefined, at: Micros): void {

@@ -3,6 +3,7 @@ import type { Replay } from "../../../../engine/replay.ts";
 import type { TimelineBand, TimelineLane } from "../../stage/timeline/lane.ts";
 import type { StoryStrings } from "../messages.ts";
 import { CLUSTER_MESSAGES } from "../stage/cluster/messages.ts";
+import { realClientLanes } from "./client-lanes.ts";
 import { labLanes } from "./lab-bands.ts";
 import { clusterBands, serverLanes } from "./server-bands.ts";
 import { storeLanes } from "./store-lanes.ts";
@@ -45,5 +46,7 @@ function raftLane(replay: Replay, strings: StoryStrings): TimelineLane {
 function allLanes(replay: Replay, strings: StoryStrings): TimelineLane[] {
   if (replay.programs.length > 0) return labLanes(replay, strings);
   if (replay.store === undefined) return serverLanes(replay, strings);
-  return [...storeLanes(replay, replay.store, CLUSTER_MESSAGES[strings.lang]), raftLane(replay, strings)];
+  const clients = realClientLanes(replay, strings);
+  const subject = clients.length > 0 ? clients : storeLanes(replay, replay.store, CLUSTER_MESSAGES[strings.lang]);
+  return [...subject, raftLane(replay, strings)];
 }

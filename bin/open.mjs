@@ -1,0 +1,57 @@
+/** `lockstep open FILE`: serves the site, and the run file at a URL that only the opened page knows. */
+import { randomBytes } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { UserError } from "./errors.mjs";
+import { fileAt, respond, siteHandler } from "./server.mjs";
+
+export const OPEN_HELP = `Usage: lockstep open FILE [--port N] [--no-open]
+
+Serves Lockstep's page on 127.0.0.1, and plays a run file there from just before its first fault.
+FILE comes from lockstep explore, lockstep etcd or the page's Share dialog.
+
+  -p, --port N    port to listen on; 0 picks a free port
+      --no-open   print the URL without opening a browser
+  -h, --help      print this help`;
+
+/** @type {Readonly<Record<string, string>>} */
+const REASONS = { ENOENT: "does not exist", EISDIR: "is a folder", EACCES: "is not readable" };
+
+/**
+ * Reads the file as text. The page validates the run, and names any field that is wrong.
+ *
+ * @param {string} path
+ */
+export function readRunFile(path) {
+  let text;
+  try {
+    const bytes = readFileSync(path);
+    text = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+  } catch (error) {
+    const { code = "", message } = /** @type {NodeJS.ErrnoException} */ (error);
+    throw new UserError(`${path} ${REASONS[code] ?? `cannot be read (${message})`}. Give the path of a run file.`);
+  }
+  if (/"lockstep"\s*:\s*"?\d/.test(text)) return text;
+  throw new UserError(
+    `${path} is not a Lockstep run file. lockstep explore and lockstep etcd print the path of theirs.`,
+  );
+}
+
+/**
+ * @param {import("./server.mjs").Site} site
+ * @param {string} text the run file, which may contain passwords
+ * @returns {{ handler: import("node:http").RequestListener, path: string }}
+ */
+export function runFileHandler(site, text) {
+  const token = randomBytes(16).toString("hex");
+  const module = Buffer.from(`export default ${JSON.stringify(text)};`);
+  const serveSite = siteHandler(site);
+  return {
+    path: `/?play#story-file=${token}`,
+    handler(request, response) {
+      const { url = "/" } = request;
+      if (fileAt(url) === `/run-${token}.js`)
+        respond(() => module, url, response.setHeader("cache-control", "no-store"));
+      else serveSite(request, response);
+    },
+  };
+}

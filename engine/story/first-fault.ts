@@ -1,0 +1,29 @@
+/** Decides where `lockstep open` starts a run. */
+import { type Micros, MS, SECOND } from "../base/units.ts";
+import type { Command } from "../sim/command.ts";
+import { type AnnotatedRun, type Annotation, withTimes } from "./annotation.ts";
+
+/** Enough to see the state that the fault interrupts. */
+const LEAD_IN: Micros = 300 * MS;
+/** The gateway takes snapshots by itself, to free memory. */
+const ROUTINE: ReadonlySet<Command["type"]> = new Set([
+  "write",
+  "read",
+  "console",
+  "outside",
+  "snapshot",
+  "fence",
+  "hold-back",
+  "step-client",
+]);
+
+function isFault(command: Command): boolean {
+  return command.type === "outside" ? ["delay", "drop-reply"].includes(command.input.do) : !ROUTINE.has(command.type);
+}
+
+/** The run's own annotation, or else one that starts just before its first fault. */
+export function fromFirstFault(run: AnnotatedRun): Annotation {
+  const fault = run.commands.find(({ at, command }) => at <= run.at && isFault(command));
+  if (run.story !== undefined || fault === undefined) return run.story ?? {};
+  return { start: Math.max(0, (fault.at - LEAD_IN) / SECOND - withTimes(run).origin) };
+}
