@@ -1,4 +1,4 @@
-/** The worker bundle with all systems. The page loads it when a run needs more than the register. */
+/** The worker bundle of embeds, talks and standalone files. It is `program-site.ts` without the fault search. */
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createExtendedApi } from "./extended-api.ts";

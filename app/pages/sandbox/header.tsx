@@ -29,11 +29,13 @@ type Dialog = "share" | "embed" | null;
 const useOpen = create<{ dialog: Dialog }>(() => ({ dialog: null }));
 const setDialog = (dialog: Dialog): void => useOpen.setState({ dialog });
 
-interface Props {
-  readonly onHelp: () => void;
-}
+/** With `onReturn`, another view covers the sandbox, so the header omits the controls of its run. */
+type Props =
+  | { readonly onHelp: () => void; readonly onReturn?: undefined }
+  | { readonly onHelp?: undefined; readonly onReturn: () => void };
 
-export function Header({ onHelp }: Props) {
+export function Header({ onHelp, onReturn }: Props) {
+  const showsRun = onReturn === undefined;
   const { text, find, lang } = useLanguage();
   const messages = useMessages(FRAME_MESSAGES);
   const story = useRunState(writtenStory);
@@ -44,6 +46,8 @@ export function Header({ onHelp }: Props) {
   const roomy = useMedia("(min-width: 64rem)");
   const { dialog } = useOpen();
   const [isMenuOpen, setMenuOpen] = useState(false);
+  const runName =
+    story === undefined ? text("app.run") : (find(`labstory.${story}`) ?? find(`story.${story}`) ?? title);
   const openFile = (file: File): void => {
     setDialog(null);
     void openInSandbox(player, file);
@@ -57,13 +61,15 @@ export function Header({ onHelp }: Props) {
   return (
     <header className={css["page"]}>
       <div className="head">
-        <button
-          type="button"
-          className={css["skip"]}
-          onClick={() => document.querySelector<SVGElement>("[data-member]")?.focus()}
-        >
-          {text("app.skip")}
-        </button>
+        {showsRun ? (
+          <button
+            type="button"
+            className={css["skip"]}
+            onClick={() => document.querySelector<SVGElement>("[data-member]")?.focus()}
+          >
+            {text("app.skip")}
+          </button>
+        ) : null}
         <h1>
           <SiteLink to="./" className="brand">
             <Brand />
@@ -76,15 +82,13 @@ export function Header({ onHelp }: Props) {
               key={id}
               type="button"
               aria-current={id === subject ? "page" : undefined}
-              onClick={() => void session.switchTo(id)}
+              onClick={() => (id === subject ? onReturn?.() : void session.switchTo(id))}
             >
               {text(`app.subject.${id}`)}
             </button>
           ))}
         </nav>
-        <p className={css["story"]}>
-          {story === undefined ? text("app.run") : (find(`labstory.${story}`) ?? find(`story.${story}`) ?? title)}
-        </p>
+        <p className={css["story"]}>{showsRun ? runName : null}</p>
         <button
           type="button"
           className={css["menu"]}
@@ -96,38 +100,44 @@ export function Header({ onHelp }: Props) {
         </button>
         <div className={css["actions"]}>
           <SiteLink to="stories/">{text("app.stories")}</SiteLink>
-          {(["details", "settings"] as const).map((name) => (
-            <button
-              key={name}
-              type="button"
-              data-drawer={name}
-              aria-expanded={drawer === name}
-              onClick={() => toggleDrawer(name)}
-            >
-              {messages[name]}
-            </button>
-          ))}
-          <button type="button" onClick={() => void session.reset()}>
-            {messages.reset}
-          </button>
-          {isConnected ? null : (
-            <button type="button" onClick={annotate}>
-              {messages.annotate}
-            </button>
-          )}
-          <button type="button" onClick={() => setDialog("share")}>
-            {text("share.button")}
-          </button>
-          {roomy ? (
-            <button type="button" onClick={() => setDialog("embed")}>
-              {text("embed.button")}
-            </button>
+          {showsRun ? (
+            <>
+              {(["details", "settings"] as const).map((name) => (
+                <button
+                  key={name}
+                  type="button"
+                  data-drawer={name}
+                  aria-expanded={drawer === name}
+                  onClick={() => toggleDrawer(name)}
+                >
+                  {messages[name]}
+                </button>
+              ))}
+              <button type="button" onClick={() => void session.reset()}>
+                {messages.reset}
+              </button>
+              {isConnected ? null : (
+                <button type="button" onClick={annotate}>
+                  {messages.annotate}
+                </button>
+              )}
+              <button type="button" onClick={() => setDialog("share")}>
+                {text("share.button")}
+              </button>
+              {roomy ? (
+                <button type="button" onClick={() => setDialog("embed")}>
+                  {text("embed.button")}
+                </button>
+              ) : null}
+            </>
           ) : null}
           {roomy ? <LargeTypeButton /> : null}
           <ThemeButton />
-          <button type="button" aria-label={text("app.keys.label")} aria-keyshortcuts="?" onClick={onHelp}>
-            ?
-          </button>
+          {showsRun ? (
+            <button type="button" aria-label={text("app.keys.label")} aria-keyshortcuts="?" onClick={onHelp}>
+              ?
+            </button>
+          ) : null}
           <button
             type="button"
             lang={other}

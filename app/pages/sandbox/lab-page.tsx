@@ -1,8 +1,10 @@
 /** The lock sandbox: a debugger beside the queue, the clients and the resource. */
 import { consoleOf } from "../../../engine/index.ts";
+import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { LockHeadline } from "../../views/lock/headline.tsx";
 import { Debugger } from "../../views/debugger/debugger.tsx";
@@ -12,7 +14,9 @@ import { LockPicker } from "../../views/lock/picker.tsx";
 import { LockStage } from "../../views/lock/stage.tsx";
 import { Frame } from "./frame.tsx";
 import css from "./frame.module.css";
+import { Header } from "./header.tsx";
 import type { Panel } from "./panel-state.ts";
+import { useSearchRoute } from "./use-search-route.ts";
 
 const HistoryPanel = lazyPanel(() => import("../../views/panels/lock/history-panel.tsx"));
 const TerminalsPanel = lazyPanel(() => import("../../views/panels/lab/terminals-panel.tsx"));
@@ -20,7 +24,30 @@ const SetupPanel = lazyPanel(() => import("../../views/panels/lab/setup-panel.ts
 const ComparePanel = lazyPanel(() => import("../../views/panels/lab/compare-panel.tsx"));
 const StoriesPanel = lazyPanel(() => import("../../views/panels/lab/stories-panel.tsx"));
 
+const SearchPage = lazyPanel(() => import("../search/page.tsx"));
+
+const PAGE_MESSAGES = defineMessages({
+  en: { find: "Find a failure", about: "Tries each kind of fault at each line of the program." },
+  zh: { find: "查找故障", about: "在程序的每一行逐一尝试各类故障。" },
+});
+
 export default function LabPage() {
+  const route = useSearchRoute();
+  if (route.visit === null) return <LabSandbox onFind={route.open} />;
+  return (
+    <div className={css["page"]}>
+      <Header onReturn={route.close} />
+      <SearchPage key={route.visit} onBack={route.close} onDebug={route.debug} />
+    </div>
+  );
+}
+
+/** A failure to load is reported when the search opens. */
+const prepareSearch = (): void =>
+  void import("../search/page.tsx").then(({ prepareWorker }) => prepareWorker()).catch(() => null);
+
+function LabSandbox({ onFind }: { readonly onFind: () => void }) {
+  const { find, about } = useMessages(PAGE_MESSAGES);
   const text = useText();
   const messages = useMessages(LOCK_MESSAGES);
   const { lab } = useRunState((state) => state.spec).config;
@@ -43,5 +70,10 @@ export default function LabPage() {
       <Debugger />
     </>
   );
-  return <Frame controls={controls} subject={<LockStage />} lanes={lockLanes} panels={panels} />;
+  const button = (
+    <Button look="solid" title={about} onPointerEnter={prepareSearch} onFocus={prepareSearch} onClick={onFind}>
+      {find}
+    </Button>
+  );
+  return <Frame controls={controls} subject={<LockStage action={button} />} lanes={lockLanes} panels={panels} />;
 }

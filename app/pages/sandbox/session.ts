@@ -74,6 +74,12 @@ export class Session {
     if (this.#state.spec === spec && this.#player.latestRequest === request) history.back();
   }
 
+  /** Opens the run that a URL of this page names, in a new history entry. */
+  async open(url: string): Promise<void> {
+    pushUrl(url);
+    await this.#openUrl();
+  }
+
   /** Replaces the run with the sandbox's first one. */
   async reset(): Promise<void> {
     replaceUrl(runUrl({ sandbox: URL_NAMES[subjectOf(this.#state)] }));

@@ -36,16 +36,21 @@ export function pushUrl(url: string): void {
   shownDepth = 0;
 }
 
+/** Adds an entry for a full-screen view. It shares its run with the entry before it. @returns its depth */
+export function pushDeeper(url?: string): number {
+  shownDepth = (currentEntry().depth ?? 0) + 1;
+  history.pushState({ ...currentEntry(), depth: shownDepth }, "", url);
+  return shownDepth;
+}
+
 /**
  * Adds an entry for a full-screen view, so that Back closes it. A frame shares its host's history, so it adds none.
  * @returns a function that removes the entry, for when the view is closed in another way
  */
 export function pushView(close: () => void): () => void {
   if (window.top !== window) return () => undefined;
-  const depth = (currentEntry().depth ?? 0) + 1;
+  const depth = pushDeeper();
   const onMove = (): void => void ((currentEntry().depth ?? 0) < depth && close());
-  history.pushState({ ...currentEntry(), depth }, "");
-  shownDepth = depth;
   addEventListener("popstate", onMove);
   return () => {
     removeEventListener("popstate", onMove);

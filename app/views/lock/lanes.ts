@@ -4,14 +4,23 @@ import { levelAt } from "../../playback/store/lock-facts.ts";
 import type { Fill } from "../../shared/draw/lanes.ts";
 import type { TimelineBand, TimelineLane } from "../stage/timeline/lane.ts";
 import { clusterLane, faultBands, type LaneSource, networkLanes } from "../timeline/live-lanes.ts";
-import { LOCK_MESSAGES } from "./messages.ts";
+import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
 
 /** With more clients than this, they share one lane for holders and one for stale holders. */
 const LANES_MAX = 5;
 
 export const lockLanes: LaneSource = (run, end, language) => {
-  const [{ lab }, messages] = [run, LOCK_MESSAGES[language.lang]];
-  if (lab === null) return [];
+  if (run.lab === null) return [];
+  const clients = clientLanes(run.lab, end, LOCK_MESSAGES[language.lang], (id) => faultBands(run, id, end, language));
+  return [...clients, clusterLane(run, end, language), ...networkLanes(run, end, language)];
+};
+
+export function clientLanes(
+  lab: LabView,
+  end: Micros,
+  messages: LockMessages,
+  faultsOf: (client: ProcessId) => readonly TimelineBand[],
+): readonly TimelineLane[] {
   const isCrowd = lab.clients.length > LANES_MAX;
   const holds = [
     ...lab.held.map((hold) => ({ client: hold.client, band: heldBand(hold, end) })),
@@ -54,16 +63,13 @@ export const lockLanes: LaneSource = (run, end, language) => {
     bands: [...bands.filter(keep).map(({ band }) => band), ...under],
     main: true,
   });
-  const clients = isCrowd
+  return isCrowd
     ? [
         lane(messages.holder, ({ band }) => band.kind !== "wrong"),
         lane(messages.staleLane, ({ band }) => band.kind === "wrong"),
       ]
-    : lab.clients.map(({ id }) =>
-        lane(clientName(id), ({ client }) => client === id, faultBands(run, id, end, language)),
-      );
-  return [...clients, clusterLane(run, end, language), ...networkLanes(run, end, language)];
-};
+    : lab.clients.map(({ id }) => lane(clientName(id), ({ client }) => client === id, faultsOf(id)));
+}
 
 /** The servers' side of a hold has no outline. Its fill is the lease that remains. */
 function heldBand(hold: Hold, end: Micros): TimelineBand {

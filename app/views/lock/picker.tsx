@@ -1,7 +1,7 @@
 /** Chooses the lock and its client program. A choice starts a new run with that program's defaults. */
 import { DropdownMenu as Menu } from "radix-ui";
 import { useState } from "react";
-import { DECLARED, labRunConfig, withProgram } from "../../../engine/lab-stories.ts";
+import { DECLARED, type LabConfig, labRunConfig, withProgram } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
@@ -28,23 +28,24 @@ function defaultProgramOf(id: string): DeclaredProgram | undefined {
 }
 
 export function LockPicker() {
-  const language = useLanguage();
-  const messages = useMessages(LOCK_MESSAGES);
   const player = usePlayer();
   const { seed, config } = useRunState((state) => state.spec);
-  // Opening renders this again, because the menu's container does not exist yet during the first render.
-  const [isOpen, setOpen] = useState(false);
-  const { lab } = config;
-  if (lab === undefined) return null;
-  const start = async (program: DeclaredProgram | undefined): Promise<void> => {
-    if (program === undefined) return;
-    const next = withProgram(lab, program);
+  const start = async (next: LabConfig): Promise<void> => {
     player.setSpeed(1);
     if (!(await player.restart({ seed, config: labRunConfig(next) }))) return;
     // No client moves during the servers' warm-up.
     await player.runTo(next.warmUp);
     player.play();
   };
+  return config.lab === undefined ? null : <LockMenu lab={config.lab} onChange={(next) => void start(next)} />;
+}
+
+export function LockMenu({ lab, onChange }: { readonly lab: LabConfig; readonly onChange: (lab: LabConfig) => void }) {
+  const language = useLanguage();
+  const messages = useMessages(LOCK_MESSAGES);
+  // Opening renders this again, because the menu's container does not exist yet during the first render.
+  const [isOpen, setOpen] = useState(false);
+  const choose = (program: DeclaredProgram | undefined): void => program && onChange(withProgram(lab, program));
   const { find } = language;
   const locks = LOCKS.map(({ id, system, excludes }) => ({
     id,
@@ -75,7 +76,7 @@ export function LockPicker() {
                 title={group}
                 entries={locks.filter((lock) => groupOf(lock) === group)}
                 value={lab.system}
-                onChange={(id) => void start(defaultProgramOf(id))}
+                onChange={(id) => choose(defaultProgramOf(id))}
               />
             ))}
           </div>
@@ -86,7 +87,7 @@ export function LockPicker() {
               name: variantName(language, lab.system, variant),
             }))}
             value={lab.variant}
-            onChange={(variant) => void start(programsOf(lab.system).find((one) => one.variant === variant))}
+            onChange={(variant) => choose(programsOf(lab.system).find((one) => one.variant === variant))}
           />
         </Menu.Content>
       </Menu.Portal>

@@ -1,5 +1,5 @@
 /** The file that the lock protects, its fencing switch, and the invariant about its writes. */
-import { use } from "react";
+import { type ReactNode, use } from "react";
 import { clientName, type LabView, type ResourceView } from "../../../engine/index.ts";
 import type { LabConfig } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
@@ -45,9 +45,10 @@ interface InvariantProps {
   readonly lab: LabView;
   readonly config: LabConfig;
   readonly resource: ResourceView;
+  readonly children: ReactNode;
 }
 
-export function Invariant({ lab, config, resource }: InvariantProps) {
+export function Invariant({ lab, config, resource, children }: InvariantProps) {
   const messages = useMessages(LOCK_MESSAGES);
   const show = use(ShowPanel);
   const hasDrawers = use(HasDrawers);
@@ -57,6 +58,7 @@ export function Invariant({ lab, config, resource }: InvariantProps) {
   const verdict = lostUpdates > 0 ? messages.violated(lostUpdates) : messages.holds;
   return (
     <div className={css["footer"]}>
+      {children}
       {step && <Suggestion step={step} resource={resource} />}
       <button
         type="button"

@@ -1,5 +1,5 @@
 /** The lock sandbox's subject, from top to bottom: the servers' state, the clients, and the resource that they write. */
-import { Fragment } from "react";
+import { Fragment, type ReactNode } from "react";
 import { clientName, type LabView, serversLabel } from "../../../engine/index.ts";
 import { backingSystemOf, type LabConfig } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
@@ -24,7 +24,8 @@ const COLUMN = 205;
 const STACKED_BELOW = 430;
 const COLUMNS_MAX = 4;
 
-export function LockStage() {
+/** @param action a control that starts the last row */
+export function LockStage({ action }: { readonly action?: ReactNode }) {
   const lab = useThrottled(useView((view) => view.lab));
   const config = useRunState(({ spec }) => spec.config.lab);
   const [measure, size] = useSize();
@@ -36,6 +37,7 @@ export function LockStage() {
         <Layers
           lab={lab}
           config={config}
+          action={action}
           isStacked={width < STACKED_BELOW}
           room={width < STACKED_BELOW ? 3 : Math.min(COLUMNS_MAX, Math.max(3, Math.floor(width / COLUMN)))}
         />
@@ -47,13 +49,14 @@ export function LockStage() {
 interface LayersProps {
   readonly lab: LabView;
   readonly config: LabConfig;
+  readonly action: ReactNode;
   /** How many entries or cards fit side by side. */
   readonly room: number;
   /** Each client and its entry are one row of the queue. */
   readonly isStacked: boolean;
 }
 
-function Layers({ lab, config, room, isStacked }: LayersProps) {
+function Layers({ lab, config, action, room, isStacked }: LayersProps) {
   const { find } = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const selected = useSelectedClient();
@@ -106,11 +109,15 @@ function Layers({ lab, config, room, isStacked }: LayersProps) {
       </Card>
       <Wires wires={wires} columns={columns} />
       {isStacked ? null : clientList}
-      {lab.resource === null || (!hasLock(lab) && lab.resource.writes.length === 0) ? null : (
+      {lab.resource === null || (!hasLock(lab) && lab.resource.writes.length === 0) ? (
+        action && <div className={css["footer"]}>{action}</div>
+      ) : (
         <>
           <Wires wires={writers} columns={columns} />
           <Resource resource={lab.resource} />
-          <Invariant lab={lab} config={config} resource={lab.resource} />
+          <Invariant lab={lab} config={config} resource={lab.resource}>
+            {action}
+          </Invariant>
         </>
       )}
     </>

@@ -5,6 +5,7 @@ import { type Benchmark, type Measurement, median, quantile, spread } from "./be
 import { privateMb, type BrowserFixture, taskSeconds, withBrowserFixture } from "./browser.ts";
 import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
+import { measureSearch } from "./find-failure.ts";
 import { linkTo } from "./link.ts";
 import { measureCatalogue } from "./list.ts";
 import type { RecordedRun } from "./recordings.ts";
@@ -52,6 +53,14 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     [{ name: "frame-time-keys", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfKeys],
     [{ name: "frame-time-diagram", unit: "ms, p95", budget: 16.8, better: "lower" }, diagramFrames],
     [{ name: "why", unit: "ms, p95", budget: 50, better: "lower" }, diagramAnswers],
+    [
+      { name: "search-counterexample", unit: "ms", budget: 2_000, better: "lower" },
+      (fixture) => measureSearch(fixture, "counterexample"),
+    ],
+    [
+      { name: "search-matrix", unit: "ms", budget: 15_000, better: "lower" },
+      (fixture) => measureSearch(fixture, "matrix"),
+    ],
     [{ name: "main-thread-idle", unit: "% busy", budget: 10, better: "lower" }, mainThread],
     [{ name: "worker-steps", unit: "steps/s", budget: 7_000, better: "higher" }, measureWorkerSteps],
     [

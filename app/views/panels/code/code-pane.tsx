@@ -139,20 +139,7 @@ const Line = memo(function Line({ index, line, tokens, here, showsNotes, isBreak
         ))}
         {markers.length > shown.length ? `+${markers.length - shown.length}` : null}
       </span>
-      <code>
-        {tokens.map(({ text: part, kind }, i) => (
-          // oxlint-disable-next-line react/no-array-index-key
-          <span key={i} data-kind={kind ?? undefined}>
-            {part.split(BREAKS).map((piece, n) => (
-              // oxlint-disable-next-line react/no-array-index-key
-              <Fragment key={n}>
-                {n === 0 ? null : <wbr />}
-                {piece}
-              </Fragment>
-            ))}
-          </span>
-        ))}
-      </code>
+      <Code tokens={tokens} />
       {names === "" ? null : <span className="sr-only">{messages.here(names)}</span>}
       {showsNotes
         ? line.notes.map((note) => (
@@ -164,3 +151,22 @@ const Line = memo(function Line({ index, line, tokens, here, showsNotes, isBreak
     </li>
   );
 });
+
+export function Code({ tokens }: { readonly tokens: readonly CodeToken[] }) {
+  return (
+    <code className={css["tokens"]}>
+      {tokens.map(({ text: part, kind }, i) => (
+        // oxlint-disable-next-line react/no-array-index-key
+        <span key={i} data-kind={kind ?? undefined}>
+          {part.split(BREAKS).map((piece, n) => (
+            // oxlint-disable-next-line react/no-array-index-key
+            <Fragment key={n}>
+              {n === 0 ? null : <wbr />}
+              {piece}
+            </Fragment>
+          ))}
+        </span>
+      ))}
+    </code>
+  );
+}

@@ -1,0 +1,46 @@
+/** Switches between the lock sandbox and its search for a failure, which is open while the URL has `find`. */
+import { useEffect, useState } from "react";
+import { currentEntry, pushDeeper } from "../../shared/url/history.ts";
+import { queryParam, replaceUrl, runUrl } from "../../shared/url/location.ts";
+import { usePanelState } from "./panel-state.ts";
+import { useSession } from "./session.ts";
+
+interface SearchRoute {
+  /** Changes with each move to a search. Null while the sandbox is shown. */
+  readonly visit: number | null;
+  readonly open: () => void;
+  readonly close: () => void;
+  /** Replaces the sandbox's run with that of a link's fragment, and shows it. */
+  readonly debug: (fragment: string) => Promise<void>;
+}
+
+const nextVisit = (last: number | null): number | null => (queryParam("find") === null ? null : (last ?? 0) + 1);
+
+export function useSearchRoute(): SearchRoute {
+  const session = useSession();
+  const [visit, setVisit] = useState(() => nextVisit(null));
+  const follow = (): void => setVisit(nextVisit);
+  useEffect(() => {
+    const onMove = (): void => setVisit(nextVisit);
+    addEventListener("popstate", onMove);
+    return () => removeEventListener("popstate", onMove);
+  }, []);
+  return {
+    visit,
+    open() {
+      pushDeeper(runUrl({ sandbox: "locks", find: "" }).replace("find=", "find"));
+      follow();
+    },
+    close() {
+      if (currentEntry().depth !== undefined) return history.back();
+      // The search was opened from a link, so the entry before it is not this sandbox.
+      replaceUrl(runUrl({ sandbox: "locks" }));
+      follow();
+    },
+    async debug(fragment) {
+      usePanelState.setState({ drawer: null });
+      await session.open(`${runUrl({ sandbox: "locks" })}#${fragment}`);
+      follow();
+    },
+  };
+}

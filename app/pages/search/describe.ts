@@ -1,0 +1,131 @@
+/** Describes a run of the search in sentences. Each clause rests on the run's faults, failures or history. */
+import {
+  clientName,
+  type Hold,
+  type LabView,
+  type Micros,
+  present,
+  type ProcessId,
+  SECOND,
+} from "../../../engine/index.ts";
+import {
+  backingSystemOf,
+  type InjectedLabFault,
+  type LabFailure,
+  type LabFault,
+  type LabTrialRun,
+} from "../../../engine/lab-stories.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
+import { serverRoleOf } from "./lab-terms.ts";
+import { lineOf } from "./matrix-model.ts";
+import { RUN_MESSAGES } from "./run-messages.ts";
+
+/** Whole seconds have no decimals, and a short time keeps enough digits not to read as zero. */
+export function secondsText(time: Micros): string {
+  return `${Number((time / SECOND).toFixed(Math.abs(time) < SECOND ? 3 : 1))} s`;
+}
+
+export const labOf = ({ trial }: LabTrialRun) => present(trial.spec.config.lab, "the lab of a trial");
+
+export const systemOf = (run: LabTrialRun) => backingSystemOf(labOf(run).system);
+
+export function placeText(fault: LabFault, lang: Lang): string {
+  const [messages, line] = [RUN_MESSAGES[lang], lineOf(fault)];
+  if (line === null) return messages.atStep(fault.step);
+  return fault.after > 0 ? messages.during(line) : messages.at(line);
+}
+
+export function faultClause(run: LabTrialRun, { fault, targets }: InjectedLabFault, lang: Lang): string {
+  const messages = RUN_MESSAGES[lang];
+  return messages.faults[fault.kind]({
+    who: clientName(fault.client),
+    where: placeText(fault, lang),
+    duration: fault.duration === null ? "" : secondsText(Math.abs(fault.duration)),
+    system: LOCK_MESSAGES[lang].systems[systemOf(run)].name,
+    servers: targets.filter((id) => id !== fault.client).join(", "),
+    role: messages.roles[serverRoleOf(labOf(run))],
+    isBackward: (fault.duration ?? 0) < 0,
+  });
+}
+
+export const covers = ({ from, to }: Hold, at: Micros): boolean => from <= at && (to === null || at < to);
+
+export const holdsAt = ({ held }: LabView, client: ProcessId | null, at: Micros): boolean =>
+  held.some((hold) => hold.client === client && covers(hold, at));
+
+export interface Loss {
+  readonly client: ProcessId;
+  readonly at: Micros;
+  readonly isExpiry: boolean;
+}
+
+/** The end of a hold, if it expired or the servers ended it before its client had begun to release it. */
+export function lossOf({ believed }: LabView, { client, to, expired = false }: Hold): Loss | null {
+  if (client === null || to === null) return null;
+  const isUnnoticed = believed.some((belief) => belief.client === client && covers(belief, to));
+  return expired || isUnnoticed ? { client, at: to, isExpiry: expired } : null;
+}
+
+/** How the stale client of an overlap or a stale write lost the lock. Null if it had not, or had released it. */
+function lossBehind({ history }: LabTrialRun, { kind, client, at }: LabFailure): Loss | null {
+  const last = history.held.findLast((hold) => hold.client === client && hold.from <= at);
+  const loss = kind === "no-progress" || last === undefined ? null : lossOf(history, last);
+  return loss !== null && loss.at <= at ? loss : null;
+}
+
+export function lossClause(run: LabTrialRun, { client, isExpiry }: Loss, lang: Lang): string {
+  const messages = RUN_MESSAGES[lang];
+  const who = clientName(client);
+  return isExpiry ? messages.expires(who, messages.leases[systemOf(run)]) : messages.loses(who);
+}
+
+export function failureClause({ history }: LabTrialRun, failure: LabFailure, lang: Lang): string {
+  const messages = RUN_MESSAGES[lang];
+  const { kind, at, client, other, cause } = failure;
+  const [who, second] = [clientName(client), clientName(other ?? "")];
+  if (kind === "overlap") {
+    if (holdsAt(history, other, at)) return messages.takesOver(second, who);
+    const signal = messages.signals[cause];
+    return signal === undefined ? messages.bothBelieve(second, who) : messages.mistakes(second, signal, who);
+  }
+  if (kind === "stale-write") {
+    if (cause === "miscount") return messages.miscounts;
+    return other === null || other === client ? messages.writesStale(who) : messages.overwrites(who, second);
+  }
+  if (cause === "threw") return messages.threw(who);
+  const isWaiting = history.waited.some((wait) => wait.client === client && wait.from <= at && (wait.to ?? at) >= at);
+  const wantsLock = isWaiting && history.row === undefined;
+  return (wantsLock ? messages.stillWaits : messages.unfinished)(who, secondsText(at - history.startsAt));
+}
+
+/** Two sentences: the faults, and the failure. A fault that is injected after the failure did not cause it. */
+export function describeFailure(run: LabTrialRun, failure: LabFailure, lang: Lang): readonly [string, string] {
+  const messages = RUN_MESSAGES[lang];
+  const faults = run.injected.filter(({ at }) => at <= failure.at).map((fault) => faultClause(run, fault, lang));
+  const loss = lossBehind(run, failure);
+  const losses = loss === null ? [] : [lossClause(run, loss, lang)];
+  const cause = faults.length > 0 ? [...faults, ...losses] : [losses.map(messages.withoutFault)[0] ?? messages.noFault];
+  return [messages.sentence(cause), messages.sentence([failureClause(run, failure, lang)])];
+}
+
+/** As `describeFailure`, for a run that may have passed. */
+export function describeRun(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang): readonly string[] {
+  if (failure !== undefined) return describeFailure(run, failure, lang);
+  const { sentence, passed } = RUN_MESSAGES[lang];
+  return [sentence(run.injected.map((fault) => faultClause(run, fault, lang))), sentence([passed])];
+}
+
+/** The end of the part of a run that is worth showing: a little after its failure, or after its last event. */
+export function shownUntil({ history, injected }: LabTrialRun, failure: LabFailure | undefined): Micros {
+  const { startsAt, believed, held, resource } = history;
+  const last =
+    failure?.at ??
+    Math.max(
+      startsAt,
+      ...[...believed, ...held].map(({ from, to }) => to ?? from),
+      ...injected.map(({ at, until }) => until ?? at),
+      ...(resource?.writes ?? []).map(({ at }) => at),
+    );
+  return last + Math.max(SECOND, Math.round((last - startsAt) / 6));
+}

@@ -1,0 +1,21 @@
+/** The links of a search and of its runs. They are ordinary links to a run. */
+import { recordedPlot } from "../../../engine/annotate.ts";
+import type { Micros, RecordedStory } from "../../../engine/index.ts";
+import type { Playback } from "../../playback/playback.ts";
+import type { SharedRecording } from "../../playback/link.ts";
+import { encodeLink } from "../../shared/link/link.ts";
+
+export async function fragmentOf(run: SharedRecording): Promise<string> {
+  const link = await encodeLink(run);
+  if (!link.ok) throw new Error(`A link cannot hold this run (${link.problem.why}).`);
+  return link.value;
+}
+
+/** The fragment that opens a run in the sandbox, stopped after the events at simulation time `at`. */
+export async function fragmentAt(playback: Playback, run: RecordedStory, at: Micros): Promise<string> {
+  const plot = recordedPlot(run, { origin: 0, start: 0, end: 0 });
+  return await fragmentOf({
+    ...(await playback.compute((engine) => engine.recordingAt(plot, [], at))),
+    view: { speed: 1 },
+  });
+}

@@ -1,0 +1,34 @@
+import { useMessages } from "../../i18n/store.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { SEARCH_MESSAGES } from "./messages.ts";
+import css from "./page.module.css";
+import type { Results } from "./results.ts";
+import { NoWorker } from "./worker.ts";
+
+interface Props {
+  readonly results: Results;
+  readonly onCancel: () => void;
+  readonly onRestart: () => void;
+}
+
+/** The state of a search that has not finished. One button is Cancel and then Start again, so it keeps the focus. */
+export function Progress({ results: { status, plan, trials, error }, onCancel, onRestart }: Props) {
+  const messages = useMessages(SEARCH_MESSAGES);
+  if (status === "done") return null;
+  const isRunning = status === "running";
+  const count = plan === null ? "" : messages.progress(trials.length, plan.runs);
+  const detail = error instanceof Error ? error.message : String(error);
+  return (
+    <div className={css["progress"]}>
+      {isRunning ? (
+        <progress aria-label={messages.progressLabel} max={plan?.runs} value={plan ? trials.length : undefined} />
+      ) : null}
+      {status === "failed" ? (
+        <p role="alert">{error instanceof NoWorker ? messages.noWorker : messages.threw(detail)}</p>
+      ) : (
+        <p>{isRunning ? count : `${messages.cancelled} ${count}`}</p>
+      )}
+      <Button onClick={isRunning ? onCancel : onRestart}>{isRunning ? messages.cancel : messages.again}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,94 @@
+/** The ways to take a run of the search further: watch it as a story, debug it, or share it. */
+import { createContext, use, useCallback, useState } from "react";
+import type { LabFailure, LabTrialRun } from "../../../engine/lab-stories.ts";
+import { CopyField } from "../../features/share/copy-field.tsx";
+import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
+import { useLang, useMessages } from "../../i18n/store.ts";
+import { messageOf } from "../../playback/engine/engine.ts";
+import type { Playback } from "../../playback/playback.ts";
+import { usePlayback } from "../../playback/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { Dialog } from "../../shared/ui/dialog.tsx";
+import { Icon } from "../../shared/ui/icon.tsx";
+import { useAsync } from "../../shared/ui/use-async.ts";
+import { isLocal, siteUrl } from "../../shared/url/site.ts";
+import { useSelectedClient } from "../../views/debugger/selection.ts";
+import { goTo } from "../handoff/source.ts";
+import { fragmentAt, fragmentOf } from "./links.ts";
+import { SEARCH_MESSAGES } from "./messages.ts";
+import css from "./page.module.css";
+import { storyOf } from "./story.ts";
+
+/** Opens a link's fragment in the sandbox. */
+export const OpenInSandbox = createContext<(fragment: string) => Promise<void>>(async () => undefined);
+
+interface RunProps {
+  readonly run: LabTrialRun;
+  readonly failure: LabFailure | undefined;
+  /** The title of the run's story. */
+  readonly title: string;
+}
+
+/** A run without faults stops at its failure instead. */
+function debuggerFragment(playback: Playback, { run, failure }: Omit<RunProps, "title">): Promise<string> {
+  return fragmentAt(playback, run.recording, run.injected[0]?.at ?? failure?.at ?? run.history.startsAt);
+}
+
+export function RunActions({ run, failure, title, isPrimary }: RunProps & { readonly isPrimary: boolean }) {
+  const [messages, lang, playback] = [useMessages(SEARCH_MESSAGES), useLang(), usePlayback()];
+  const openInSandbox = use(OpenInSandbox);
+  // The dialog keeps its run, even if the search finds a smaller one meanwhile.
+  const [shared, setShared] = useState<RunProps | null>(null);
+  const [problem, setProblem] = useState<string | null>(null);
+  const attempt = (action: () => Promise<void>) => () =>
+    void action().catch((error: unknown) => setProblem(messageOf(error)));
+  const watch = async (): Promise<void> => await goTo("play", storyOf(run, failure, title, lang));
+  const debug = async (): Promise<void> => {
+    await openInSandbox(await debuggerFragment(playback, { run, failure }));
+    useSelectedClient.setState(run.injected[0]?.fault.client ?? failure?.client ?? null, true);
+  };
+  return (
+    <div className={css["actions"]} data-primary={isPrimary ? "" : undefined}>
+      <Button {...(isPrimary && { look: "solid" })} onClick={attempt(watch)}>
+        <Icon name="play" /> {isPrimary ? messages.watch : messages.watchRun}
+      </Button>
+      <button type="button" className={css["link"]} onClick={attempt(debug)}>
+        {messages.debug}
+      </button>
+      <button type="button" className={css["link"]} onClick={() => setShared({ run, failure, title })}>
+        {messages.share}
+      </button>
+      {problem === null ? null : <p role="alert">{messages.notOpened(problem)}</p>}
+      {shared && <ShareRun {...shared} onClose={() => setShared(null)} />}
+    </div>
+  );
+}
+
+function ShareRun({ run, failure, title, onClose }: RunProps & { readonly onClose: () => void }) {
+  const [messages, share] = [useMessages(SEARCH_MESSAGES), useMessages(SHARE_MESSAGES)];
+  const [lang, playback] = [useLang(), usePlayback()];
+  const fragments = useAsync(
+    useCallback(
+      async () =>
+        await Promise.all([
+          fragmentOf(storyOf(run, failure, title, lang)),
+          debuggerFragment(playback, { run, failure }),
+        ]),
+      [run, failure, title, lang, playback],
+    ),
+  );
+  const base = siteUrl("");
+  return (
+    <Dialog title={messages.shareTitle} close={share.close} onClose={onClose}>
+      {fragments === undefined ? <p role="status">{share.preparing}</p> : null}
+      {fragments instanceof Error ? <p role="alert">{messages.notOpened(fragments.message)}</p> : null}
+      {Array.isArray(fragments) ? (
+        <>
+          <CopyField label={messages.storyLink} content={`${base}#${fragments[0]}`} isSelected />
+          <CopyField label={messages.debuggerLink} content={`${base}#${fragments[1]}`} />
+          {isLocal(base) ? <p>{share.local}</p> : null}
+        </>
+      ) : null}
+    </Dialog>
+  );
+}

@@ -1,0 +1,154 @@
+/** The phrases that describe one run of a search. A clause has no capital letter and no full stop. */
+import type { LabFaultKind } from "../../../engine/lab-stories.ts";
+import { defineMessages } from "../../i18n/messages.ts";
+import { capitalized } from "./lab-terms.ts";
+
+export interface FaultParts {
+  /** The client whose position triggers the fault. */
+  readonly who: string;
+  /** A result of `at`, `during` or `atStep`. */
+  readonly where: string;
+  /** Empty for a fault without a duration. */
+  readonly duration: string;
+  readonly system: string;
+  /** The servers that the fault hits. Empty if it hits the client. */
+  readonly servers: string;
+  readonly role: string;
+  readonly isBackward: boolean;
+}
+
+const EN = {
+  sentence: (clauses: readonly string[]): string => {
+    const text = clauses.length < 2 ? clauses.join("") : `${clauses.slice(0, -1).join(", ")}, and ${clauses.at(-1)}`;
+    return `${capitalized(text)}.`;
+  },
+  at: (line: number) => `at line ${line}`,
+  during: (line: number) => `partway through line ${line}`,
+  atStep: (step: string) => `at its “${step}” step`,
+  roles: { leader: "the leader", primary: "the primary", server: "server" },
+  faults: {
+    pause: ({ who, duration, where }) => `client ${who} pauses for ${duration} ${where}`,
+    crash: ({ who, where }) => `client ${who} crashes ${where}`,
+    partition: ({ who, system, duration, where }) => `client ${who} is cut off from ${system} for ${duration} ${where}`,
+    "lost-reply": ({ who, where }) => `the reply to client ${who}’s request ${where} is lost`,
+    "delayed-request": ({ who, where, duration }) => `client ${who}’s request ${where} is delayed by ${duration}`,
+    "leader-crash": ({ role, servers, who, where }) => `${role} ${servers} crashes while client ${who} is ${where}`,
+    "clock-jump": ({ who, servers, duration, isBackward, where }) => {
+      const jumps = `jumps ${isBackward ? "back" : "forward"} by ${duration}`;
+      return servers === ""
+        ? `client ${who}’s clock ${jumps} ${where}`
+        : `the clock of ${servers} ${jumps} while client ${who} is ${where}`;
+    },
+  } as Readonly<Record<LabFaultKind, (parts: FaultParts) => string>>,
+  noFault: "no fault is needed with these settings",
+  withoutFault: (clause: string) => `without any fault, ${clause}`,
+  /** What expires in each system. */
+  leases: { etcd: "lease", zookeeper: "session", redis: "key", postgres: "lock", kubernetes: "lease" },
+  expires: (who: string, lease: string) => `${who}’s ${lease} expires`,
+  loses: (who: string) => `${who} loses the lock`,
+  takesOver: (second: string, first: string) =>
+    `${second} takes the lock while ${first} still believes that it holds it`,
+  bothBelieve: (second: string, first: string) => `${second} believes that it holds the lock while ${first} does too`,
+  mistakes: (second: string, signal: string, first: string) =>
+    `${second} mistakes ${signal} for its turn, and acts as the holder at the same time as ${first}`,
+  /** By `Overlap.why`. */
+  signals: {
+    "not-first": "another waiter’s exit",
+    connection: "a connection event",
+    "watch-over": "the end of its watch",
+    "timed-out": "a timeout",
+    changed: "an update of another key",
+  } as Readonly<Record<string, string>>,
+  overwrites: (who: string, other: string) => `${other} writes, and ${who} then overwrites that update with stale data`,
+  writesStale: (who: string) => `${who} overwrites newer data without holding the lock`,
+  miscounts: "an increment is lost or applied twice, so the counter is wrong",
+  stillWaits: (who: string, time: string) => `${who} is still waiting for the lock at ${time}`,
+  unfinished: (who: string, time: string) => `${who} has still not finished at ${time}`,
+  threw: (who: string) => `${who}’s program ends with an exception`,
+  starts: "the run starts",
+  setup: (clients: number, system: string) =>
+    `${clients === 1 ? "One client runs" : `${clients} clients run`} against ${system}.`,
+  takes: (who: string) => `${who} takes the lock`,
+  believes: (who: string) => `${who} believes that it holds the lock`,
+  writes: (who: string) => `${who} writes to the file`,
+  refused: (who: string) => `the file rejects ${who}’s write`,
+  resumes: (who: string) => `${who} resumes`,
+  reconnects: (who: string) => `${who}’s partition heals`,
+  unaware: (who: string) => `${who} still believes that it holds the lock.`,
+  passed: "no invariant is violated in this run",
+  fault: "fault",
+  file: "file",
+  wrote: (who: string) => `${who} writes`,
+  bands: {
+    pause: (duration) => `paused for ${duration}`,
+    crash: () => "crashed",
+    partition: (duration) => `cut off for ${duration}`,
+    "lost-reply": () => "reply lost",
+    "delayed-request": (duration) => `request delayed by ${duration}`,
+    "leader-crash": () => "crashed",
+    "clock-jump": (duration) => `clock jumps by ${duration}`,
+  } as Readonly<Record<LabFaultKind, (duration: string) => string>>,
+};
+
+const ZH: typeof EN = {
+  sentence: (clauses) => `${clauses.join("，")}。`,
+  at: (line) => `执行到第 ${line} 行时`,
+  during: (line) => `执行第 ${line} 行期间`,
+  atStep: (step) => `执行到“${step}”步骤时`,
+  roles: { leader: "领导者", primary: "主节点", server: "服务器" },
+  faults: {
+    pause: ({ who, duration, where }) => `客户端 ${who} ${where}停顿 ${duration}`,
+    crash: ({ who, where }) => `客户端 ${who} ${where}宕机`,
+    partition: ({ who, system, duration, where }) => `客户端 ${who} ${where}与 ${system} 断开 ${duration}`,
+    "lost-reply": ({ who, where }) => `客户端 ${who} ${where}发出的请求丢失了响应`,
+    "delayed-request": ({ who, where, duration }) => `客户端 ${who} ${where}发出的请求被延迟 ${duration}`,
+    "leader-crash": ({ role, servers, who, where }) => `客户端 ${who} ${where}，${role} ${servers} 宕机`,
+    "clock-jump": ({ who, servers, duration, isBackward, where }) =>
+      `客户端 ${who} ${where}，${servers || who} 的时钟${isBackward ? "回拨" : "快进"} ${duration}`,
+  },
+  noFault: "在当前设置下，不需要注入任何故障",
+  withoutFault: (clause) => `没有注入任何故障，${clause}`,
+  leases: { etcd: "租约", zookeeper: "会话", redis: "键", postgres: "锁", kubernetes: "租约" },
+  expires: (who, lease) => `${who} 的${lease}过期`,
+  loses: (who) => `${who} 失去了锁`,
+  takesOver: (second, first) => `${second} 拿到锁时，${first} 仍以为自己持有锁`,
+  bothBelieve: (second, first) => `${second} 和 ${first} 同时认为自己持有锁`,
+  mistakes: (second, signal, first) => `${second} 把${signal}误当成轮到自己，与 ${first} 同时以持有者身份工作`,
+  signals: {
+    "not-first": "另一个等待者的退出",
+    connection: "连接事件",
+    "watch-over": "监听的结束",
+    "timed-out": "超时",
+    changed: "另一个键的更新",
+  },
+  overwrites: (who, other) => `${other} 写入之后，${who} 用过期数据覆盖了这次更新`,
+  writesStale: (who) => `${who} 在不持有锁时覆盖了更新的数据`,
+  miscounts: "一次自增丢失或被重复执行，计数器的值因此出错",
+  stillWaits: (who, time) => `到 ${time} 时，${who} 仍在等待锁`,
+  unfinished: (who, time) => `到 ${time} 时，${who} 仍未完成`,
+  threw: (who) => `${who} 的程序因异常而结束`,
+  starts: "运行开始",
+  setup: (clients, system) => `${clients} 个客户端使用 ${system}。`,
+  takes: (who) => `${who} 拿到锁`,
+  believes: (who) => `${who} 认为自己持有锁`,
+  writes: (who) => `${who} 写入文件`,
+  refused: (who) => `文件拒绝了 ${who} 的写入`,
+  resumes: (who) => `${who} 恢复运行`,
+  reconnects: (who) => `${who} 的分区恢复`,
+  unaware: (who) => `${who} 仍以为自己持有锁。`,
+  passed: "这次运行没有违反任何不变式",
+  fault: "故障",
+  file: "文件",
+  wrote: (who) => `${who} 写入`,
+  bands: {
+    pause: (duration) => `停顿 ${duration}`,
+    crash: () => "宕机",
+    partition: (duration) => `断开 ${duration}`,
+    "lost-reply": () => "响应丢失",
+    "delayed-request": (duration) => `请求延迟 ${duration}`,
+    "leader-crash": () => "宕机",
+    "clock-jump": (duration) => `时钟跳变 ${duration}`,
+  },
+};
+
+export const RUN_MESSAGES = defineMessages({ en: EN, zh: ZH });

@@ -1,0 +1,109 @@
+/** Turns a run of the search into a story, with captions that lead from the fault to the failure. */
+import { ANNOTATION_LIMITS, type Annotation, type Caption } from "../../../engine/annotate.ts";
+import { clientName, type Micros, MS, type ProcessId, SECOND } from "../../../engine/index.ts";
+import type { LabFailure, LabTrialRun } from "../../../engine/lab-stories.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import type { SharedRecording } from "../../playback/link.ts";
+import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
+import {
+  covers,
+  describeRun,
+  faultClause,
+  holdsAt,
+  labOf,
+  lossClause,
+  lossOf,
+  shownUntil,
+  systemOf,
+} from "./describe.ts";
+import { faultTitle, invariantOf } from "./lab-terms.ts";
+import { SEARCH_MESSAGES } from "./messages.ts";
+import { RUN_MESSAGES } from "./run-messages.ts";
+
+interface Moment extends Omit<Caption, "at"> {
+  readonly at: Micros;
+}
+
+/** The most captions that are neither the start, a fault nor the outcome. The latest ones are kept. */
+const STEPS_MAX = 6;
+/** A replay has about 3,000 frames, so a caption waits for this fraction of the story until a frame shows its event. */
+const FRAME = 1 / 2_500;
+
+export function storyOf(run: LabTrialRun, failure: LabFailure | undefined, title: string, lang: Lang): SharedRecording {
+  const { startsAt } = run.history;
+  const end = shownUntil(run, failure) - startsAt;
+  const frame = Math.ceil((end * FRAME) / MS) * MS;
+  let before = -1;
+  const captions = momentsOf(run, failure, lang).map(({ at, ...caption }): Caption => {
+    before = Math.max(before + 1, at - startsAt + frame);
+    return { ...caption, at: before / SECOND };
+  });
+  const story: Annotation = { title, origin: startsAt / SECOND, end: end / SECOND, captions };
+  return { ...run.recording, view: {}, story };
+}
+
+function momentsOf(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang): readonly Moment[] {
+  const { sentence, starts, setup, passed } = RUN_MESSAGES[lang];
+  const { history, injected } = run;
+  const endsAt = failure?.at ?? shownUntil(run, failure) - SECOND;
+  const system = LOCK_MESSAGES[lang].systems[systemOf(run)].name;
+  const [search, lab] = [SEARCH_MESSAGES[lang], labOf(run)];
+  const faults = injected
+    .filter(({ at }) => at <= endsAt)
+    .map(
+      (one): Moment => ({
+        at: one.at,
+        heading: sentence([faultTitle(search, lab, one.fault.kind)]),
+        text: sentence([faultClause(run, one, lang)]),
+        highlight: clientName(one.fault.client),
+      }),
+    );
+  const clients = failure === undefined ? history.clients.map(({ id }) => id) : [failure.client, failure.other];
+  const steps = stepsOf(run, [...clients, ...injected.map(({ fault }) => fault.client)], lang)
+    .filter(({ at }) => at < endsAt)
+    .toSorted((a, b) => a.at - b.at)
+    .slice(-STEPS_MAX);
+  const outcome: Moment = {
+    at: endsAt,
+    heading: sentence([failure === undefined ? passed : invariantOf(search, lab, failure.kind).outcome]),
+    ...(failure && {
+      text: describeRun(run, failure, lang).join(LOCK_MESSAGES[lang].space).slice(0, ANNOTATION_LIMITS.text),
+      highlight: failure.cause === "overwrite" ? "file" : clientName(failure.client),
+    }),
+  };
+  return [
+    { at: history.startsAt, heading: sentence([starts]), text: setup(history.clients.length, system) },
+    ...[...steps, ...faults].toSorted((a, b) => a.at - b.at),
+    outcome,
+  ];
+}
+
+/** What happened to the lock and the file, as far as it concerns these clients. */
+function stepsOf(run: LabTrialRun, clients: readonly (ProcessId | null)[], lang: Lang): readonly Moment[] {
+  const messages = RUN_MESSAGES[lang];
+  const { history, injected } = run;
+  const step = (client: ProcessId | null, at: Micros, clause: (who: string) => string, text?: string): Moment[] =>
+    client !== null && clients.includes(client)
+      ? [{ at, heading: messages.sentence([clause(clientName(client))]), text, highlight: clientName(client) }]
+      : [];
+  return [
+    ...history.believed.flatMap(({ client, from }) =>
+      step(client, from, holdsAt(history, client, from) ? messages.takes : messages.believes),
+    ),
+    ...history.held
+      .flatMap((hold) => lossOf(history, hold) ?? [])
+      .flatMap((loss) => {
+        const believes = history.believed.some((belief) => belief.client === loss.client && covers(belief, loss.at));
+        const text = believes ? messages.unaware(clientName(loss.client)) : undefined;
+        return step(loss.client, loss.at, () => lossClause(run, loss, lang), text);
+      }),
+    ...(history.resource?.writes ?? [])
+      .filter((write, i, all) => all[i - 1]?.client !== write.client || all[i - 1]?.taken !== write.taken)
+      .flatMap(({ client, at, taken }) => step(client, at, taken ? messages.writes : messages.refused)),
+    ...injected.flatMap(({ fault: { kind, client }, until }) =>
+      until === null || (kind !== "pause" && kind !== "partition")
+        ? []
+        : step(client, until, kind === "pause" ? messages.resumes : messages.reconnects),
+    ),
+  ];
+}
