@@ -30,7 +30,7 @@ test("the search finds a stale write in the fair lock, and its links replay it",
   test.slow();
   await page.goto("/?sandbox=locks");
   await button(page, "Find a failure").click();
-  await expect(counterexample(page)).toContainText(/lease expires\.. writes, and . then overwrites/);
+  await expect(counterexample(page)).toContainText(/lease expires\.. takes the lock and writes, and . then overwrites/);
   await expect(page.getByRole("heading", { name: /^One .* breaks this lock\.$/ })).toBeVisible();
   await expect(page.getByText("It is not a proof.")).toBeVisible();
   const [story, debug] = await sharedLinks(page);

@@ -46,4 +46,3 @@ export { declarationOf } from "./labs/catalog.ts";
 export { sampleOf } from "./story/recorders/program-sample.ts";
 export { STEP_SPAN } from "./scenario/debug-request.ts";
 export type * from "./verify/search/lab-types.ts";
-export { processName } from "./labs/names.ts";

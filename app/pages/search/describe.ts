@@ -43,7 +43,7 @@ export function faultClause(run: LabTrialRun, { fault, targets }: InjectedLabFau
     where: placeText(fault, lang),
     duration: fault.duration === null ? "" : secondsText(Math.abs(fault.duration)),
     system: LOCK_MESSAGES[lang].systems[systemOf(run)].name,
-    servers: targets.filter((id) => id !== fault.client).join(", "),
+    servers: fault.target === "leader" ? targets.join(", ") : "",
     role: messages.roles[serverRoleOf(labOf(run))],
     isBackward: (fault.duration ?? 0) < 0,
   });
@@ -68,8 +68,9 @@ export function lossOf({ believed }: LabView, { client, to, expired = false }: H
 }
 
 /** How the stale client of an overlap or a stale write lost the lock. Null if it had not, or had released it. */
-function lossBehind({ history }: LabTrialRun, { kind, client, at }: LabFailure): Loss | null {
-  const last = history.held.findLast((hold) => hold.client === client && hold.from <= at);
+function lossBehind({ history }: LabTrialRun, { kind, client, other, at }: LabFailure): Loss | null {
+  const stale = kind === "overlap" && holdsAt(history, client, at) ? other : client;
+  const last = history.held.findLast((hold) => hold.client === stale && hold.from <= at);
   const loss = kind === "no-progress" || last === undefined ? null : lossOf(history, last);
   return loss !== null && loss.at <= at ? loss : null;
 }
@@ -80,7 +81,7 @@ export function lossClause(run: LabTrialRun, { client, isExpiry }: Loss, lang: L
   return isExpiry ? messages.expires(who, messages.leases[systemOf(run)]) : messages.loses(who);
 }
 
-export function failureClause({ history }: LabTrialRun, failure: LabFailure, lang: Lang): string {
+function failureClause({ history, injected }: LabTrialRun, failure: LabFailure, lang: Lang): string {
   const messages = RUN_MESSAGES[lang];
   const { kind, at, client, other, cause } = failure;
   const [who, second] = [clientName(client), clientName(other ?? "")];
@@ -91,20 +92,36 @@ export function failureClause({ history }: LabTrialRun, failure: LabFailure, lan
   }
   if (kind === "stale-write") {
     if (cause === "miscount") return messages.miscounts;
-    return other === null || other === client ? messages.writesStale(who) : messages.overwrites(who, second);
+    if (other === null || other === client) return messages.writesStale(who);
+    const since = injected[0]?.at ?? history.startsAt;
+    const hasTakenLock = history.held.some((hold) => hold.client === other && since <= hold.from && hold.from <= at);
+    return (hasTakenLock ? messages.isOvertaken : messages.overwrites)(who, second);
   }
   if (cause === "threw") return messages.threw(who);
+  if (cause === "unlisted") return messages.unlisted(who);
   const isWaiting = history.waited.some((wait) => wait.client === client && wait.from <= at && (wait.to ?? at) >= at);
   const wantsLock = isWaiting && history.row === undefined;
   return (wantsLock ? messages.stillWaits : messages.unfinished)(who, secondsText(at - history.startsAt));
 }
+
+/** Whether the client is the subject of the fault's clause, so that "its" can refer to it. */
+const isAbout = ({ kind, target, client }: LabFault, id: ProcessId | undefined): boolean =>
+  client === id && target === "client" && (kind === "pause" || kind === "partition" || kind === "crash");
 
 /** Two sentences: the faults, and the failure. A fault that is injected after the failure did not cause it. */
 export function describeFailure(run: LabTrialRun, failure: LabFailure, lang: Lang): readonly [string, string] {
   const messages = RUN_MESSAGES[lang];
   const faults = run.injected.filter(({ at }) => at <= failure.at).map((fault) => faultClause(run, fault, lang));
   const loss = lossBehind(run, failure);
-  const losses = loss === null ? [] : [lossClause(run, loss, lang)];
+  const isSubject = faults.length === 1 && run.injected.every(({ fault }) => isAbout(fault, loss?.client));
+  const losses =
+    loss === null
+      ? []
+      : [
+          loss.isExpiry && isSubject
+            ? messages.ownExpires(messages.leases[systemOf(run)])
+            : lossClause(run, loss, lang),
+        ];
   const cause = faults.length > 0 ? [...faults, ...losses] : [losses.map(messages.withoutFault)[0] ?? messages.noFault];
   return [messages.sentence(cause), messages.sentence([failureClause(run, failure, lang)])];
 }

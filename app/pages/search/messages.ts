@@ -56,7 +56,7 @@ const EN = {
       failure: "Lack of progress",
       name: "Progress:",
       statement: (bound) =>
-        `no running client ends with an exception, or is stuck for more than ${bound} after the faults end.`,
+        `no client ends with an exception, or is stuck for ${bound} after the faults end while no other client has a turn.`,
       outcome: "a client makes no progress",
     },
   } as Readonly<Record<FailureKind, InvariantStrings>>,
@@ -87,7 +87,7 @@ const EN = {
     safe: "safe",
     violated: "violated",
     "not-tested": "not tested",
-    "no-request": "no request or reply on this line",
+    "no-request": "no request or server reply on this line",
     "not-reached": "line not reached",
     "no-step": "runs with the previous step",
   } as Readonly<Record<CellState, string>>,
@@ -132,7 +132,7 @@ const EN = {
   runsFact: (done: number, runs: number, cases: number, untested: number) =>
     `${done < runs ? `${done.toLocaleString("en")} of ` : ""}${runs.toLocaleString("en")} in ${count(cases, "case")}` +
     (untested > 0 ? `; in ${untested} the fault could not be injected` : ""),
-  faultsFact: (victims: string, durations: string) => `one per run, at ${victims}; timed ones last ${durations}`,
+  faultsFact: (victims: string, durations: string) => `one per run, at a line of ${victims}; most last ${durations}`,
   or: (items: readonly string[]) => new Intl.ListFormat("en-GB", { type: "disjunction" }).format(items),
   pairsFact: (tried: number, possible: number) =>
     `${tried.toLocaleString("en")} of ${count(possible, "possible pair")} tried`,
@@ -179,7 +179,7 @@ const ZH: typeof EN = {
     "no-progress": {
       failure: "没有进展",
       name: "进展：",
-      statement: (bound) => `运行中的客户端不会因异常而结束，也不会在故障结束后卡住超过 ${bound}。`,
+      statement: (bound) => `客户端不会因异常而结束，也不会在故障结束后、无人取得进展的情况下卡住 ${bound}。`,
       outcome: "有客户端没有进展",
     },
   },
@@ -208,7 +208,7 @@ const ZH: typeof EN = {
     safe: "安全",
     violated: "违反",
     "not-tested": "未测试",
-    "no-request": "这一行没有请求或响应",
+    "no-request": "这一行没有请求或服务器响应",
     "not-reached": "未执行到这一行",
     "no-step": "随上一步一起执行",
   },
@@ -252,7 +252,7 @@ const ZH: typeof EN = {
   facts: { runs: "运行", faults: "故障", pairs: "故障对", setup: "设置", notTried: "未尝试" },
   runsFact: (done, runs, cases, untested) =>
     `${cases} 种情形，共 ${done < runs ? `${done} / ` : ""}${runs} 次${untested > 0 ? `；其中 ${untested} 次未能注入故障` : ""}`,
-  faultsFact: (victims, durations) => `每次一个，针对 ${victims}；有时长的持续 ${durations}`,
+  faultsFact: (victims, durations) => `每次一个，由 ${victims} 触发；多数持续 ${durations}`,
   or: (items) => items.join(" 或 "),
   pairsFact: (tried, possible) => `${possible} 种可能的组合中尝试了 ${tried} 种`,
   setupFact: (clients, servers, seed, isFenced) =>

@@ -1,6 +1,6 @@
 /** The timeline of one run of the search: its faults, the sandbox's client lanes, and the file. */
 import { clientName, type Micros } from "../../../engine/index.ts";
-import { type LabFaultKind, type LabTrialRun, processName } from "../../../engine/lab-stories.ts";
+import type { LabFaultKind, LabTrialRun } from "../../../engine/lab-stories.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { clientLanes } from "../../views/lock/lanes.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
@@ -20,9 +20,10 @@ const BAND_KINDS: Readonly<Record<LabFaultKind, TimelineBand["kind"]>> = {
 
 export function runLanes({ history, injected }: LabTrialRun, end: Micros, lang: Lang): readonly TimelineLane[] {
   const [messages, lock] = [RUN_MESSAGES[lang], LOCK_MESSAGES[lang]];
-  const faultLanes = injected.map(({ fault: { kind, duration }, targets, at, until }): TimelineLane => {
-    const label = `${targets.map(processName).join(", ")}: ${messages.bands[kind](secondsText(duration ?? 0))}`;
-    const to = kind === "clock-jump" ? end : Math.max(at + 1, until ?? end);
+  const faultLanes = injected.map(({ fault: { kind, target, client, duration }, targets, at }): TimelineLane => {
+    const who = target === "leader" ? targets.join(", ") : clientName(client);
+    const label = `${who}: ${messages.bands[kind](secondsText(duration ?? 0))}`;
+    const to = duration === null || kind === "clock-jump" ? end : at + duration;
     return { name: messages.fault, main: false, bands: [{ kind: BAND_KINDS[kind], from: at, to, label }] };
   });
   const writes = (history.resource?.writes ?? []).map(({ client, at, taken, lostUpdate }, i, all): TimelineBand => {

@@ -29,7 +29,10 @@ const EN = {
   faults: {
     pause: ({ who, duration, where }) => `client ${who} pauses for ${duration} ${where}`,
     crash: ({ who, where }) => `client ${who} crashes ${where}`,
-    partition: ({ who, system, duration, where }) => `client ${who} is cut off from ${system} for ${duration} ${where}`,
+    partition: ({ who, system, servers, role, duration, where }) =>
+      servers === ""
+        ? `client ${who} is cut off from ${system} for ${duration} ${where}`
+        : `${role} ${servers} is cut off from the other servers for ${duration} while client ${who} is ${where}`,
     "lost-reply": ({ who, where }) => `the reply to client ${who}’s request ${where} is lost`,
     "delayed-request": ({ who, where, duration }) => `client ${who}’s request ${where} is delayed by ${duration}`,
     "leader-crash": ({ role, servers, who, where }) => `${role} ${servers} crashes while client ${who} is ${where}`,
@@ -45,6 +48,7 @@ const EN = {
   /** What expires in each system. */
   leases: { etcd: "lease", zookeeper: "session", redis: "key", postgres: "lock", kubernetes: "lease" },
   expires: (who: string, lease: string) => `${who}’s ${lease} expires`,
+  ownExpires: (lease: string) => `its ${lease} expires`,
   loses: (who: string) => `${who} loses the lock`,
   takesOver: (second: string, first: string) =>
     `${second} takes the lock while ${first} still believes that it holds it`,
@@ -59,11 +63,14 @@ const EN = {
     "timed-out": "a timeout",
     changed: "an update of another key",
   } as Readonly<Record<string, string>>,
-  overwrites: (who: string, other: string) => `${other} writes, and ${who} then overwrites that update with stale data`,
+  isOvertaken: (who: string, other: string) =>
+    `${other} takes the lock and writes, and ${who} then overwrites ${other}’s update with stale data`,
+  overwrites: (who: string, other: string) => `${who} overwrites ${other}’s update without holding the lock`,
   writesStale: (who: string) => `${who} overwrites newer data without holding the lock`,
   miscounts: "an increment is lost or applied twice, so the counter is wrong",
   stillWaits: (who: string, time: string) => `${who} is still waiting for the lock at ${time}`,
   unfinished: (who: string, time: string) => `${who} has still not finished at ${time}`,
+  unlisted: (who: string) => `${who} keeps running, but stays missing from the registry`,
   threw: (who: string) => `${who}’s program ends with an exception`,
   starts: "the run starts",
   setup: (clients: number, system: string) =>
@@ -73,7 +80,7 @@ const EN = {
   writes: (who: string) => `${who} writes to the file`,
   refused: (who: string) => `the file rejects ${who}’s write`,
   resumes: (who: string) => `${who} resumes`,
-  reconnects: (who: string) => `${who}’s partition heals`,
+  heals: "the partition heals",
   unaware: (who: string) => `${who} still believes that it holds the lock.`,
   passed: "no invariant is violated in this run",
   fault: "fault",
@@ -99,7 +106,10 @@ const ZH: typeof EN = {
   faults: {
     pause: ({ who, duration, where }) => `客户端 ${who} ${where}停顿 ${duration}`,
     crash: ({ who, where }) => `客户端 ${who} ${where}宕机`,
-    partition: ({ who, system, duration, where }) => `客户端 ${who} ${where}与 ${system} 断开 ${duration}`,
+    partition: ({ who, system, servers, role, duration, where }) =>
+      servers === ""
+        ? `客户端 ${who} ${where}与 ${system} 断开 ${duration}`
+        : `客户端 ${who} ${where}，${role} ${servers} 与其他服务器断开 ${duration}`,
     "lost-reply": ({ who, where }) => `客户端 ${who} ${where}发出的请求丢失了响应`,
     "delayed-request": ({ who, where, duration }) => `客户端 ${who} ${where}发出的请求被延迟 ${duration}`,
     "leader-crash": ({ role, servers, who, where }) => `客户端 ${who} ${where}，${role} ${servers} 宕机`,
@@ -110,6 +120,7 @@ const ZH: typeof EN = {
   withoutFault: (clause) => `没有注入任何故障，${clause}`,
   leases: { etcd: "租约", zookeeper: "会话", redis: "键", postgres: "锁", kubernetes: "租约" },
   expires: (who, lease) => `${who} 的${lease}过期`,
+  ownExpires: (lease) => `它的${lease}过期`,
   loses: (who) => `${who} 失去了锁`,
   takesOver: (second, first) => `${second} 拿到锁时，${first} 仍以为自己持有锁`,
   bothBelieve: (second, first) => `${second} 和 ${first} 同时认为自己持有锁`,
@@ -121,11 +132,13 @@ const ZH: typeof EN = {
     "timed-out": "超时",
     changed: "另一个键的更新",
   },
-  overwrites: (who, other) => `${other} 写入之后，${who} 用过期数据覆盖了这次更新`,
+  isOvertaken: (who, other) => `${other} 拿到锁并写入之后，${who} 用过期数据覆盖了这次更新`,
+  overwrites: (who, other) => `${who} 在不持有锁时覆盖了 ${other} 的更新`,
   writesStale: (who) => `${who} 在不持有锁时覆盖了更新的数据`,
   miscounts: "一次自增丢失或被重复执行，计数器的值因此出错",
   stillWaits: (who, time) => `到 ${time} 时，${who} 仍在等待锁`,
   unfinished: (who, time) => `到 ${time} 时，${who} 仍未完成`,
+  unlisted: (who) => `${who} 仍在运行，却一直不在注册表中`,
   threw: (who) => `${who} 的程序因异常而结束`,
   starts: "运行开始",
   setup: (clients, system) => `${clients} 个客户端使用 ${system}。`,
@@ -134,7 +147,7 @@ const ZH: typeof EN = {
   writes: (who) => `${who} 写入文件`,
   refused: (who) => `文件拒绝了 ${who} 的写入`,
   resumes: (who) => `${who} 恢复运行`,
-  reconnects: (who) => `${who} 的分区恢复`,
+  heals: "分区恢复",
   unaware: (who) => `${who} 仍以为自己持有锁。`,
   passed: "这次运行没有违反任何不变式",
   fault: "故障",

@@ -26,6 +26,9 @@ export function TrialView({ trial, kind }: { readonly trial: LabTrial; readonly 
   return <RunView run={run} kind={kind} isDescribed />;
 }
 
+/** On a small screen, the run of a cell is far below it. */
+const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "nearest" });
+
 interface Props {
   readonly run: LabTrialRun;
   /** The failure to show. A run without it shows another failure, if it has one. */
@@ -44,11 +47,11 @@ export function RunView({ run, kind, isDescribed }: Props) {
       messages.faultAt(faultTitle(messages, labOf(run), fault.kind), placeText(fault, lang)),
     ),
   );
-  const [from, to] = [run.history.startsAt, shownUntil(run, failure)];
+  const [from, to] = [run.history.startsAt, Math.min(run.recording.at, shownUntil(run, failure))];
   const axis = linearAxis({ from, to }, 0, 100);
   const lanes = runLanes(run, to, lang);
   return (
-    <section className={css["run"]} aria-label={messages.selectedRun}>
+    <section ref={isDescribed ? reveal : undefined} className={css["run"]} aria-label={messages.selectedRun}>
       <header>
         <h3>{title}</h3>
         {isDescribed ? <RunActions {...{ run, failure, title }} isPrimary={false} /> : null}

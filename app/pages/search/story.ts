@@ -55,7 +55,7 @@ function momentsOf(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang
         at: one.at,
         heading: sentence([faultTitle(search, lab, one.fault.kind)]),
         text: sentence([faultClause(run, one, lang)]),
-        highlight: clientName(one.fault.client),
+        highlight: one.fault.target === "leader" ? one.targets[0] : clientName(one.fault.client),
       }),
     );
   const clients = failure === undefined ? history.clients.map(({ id }) => id) : [failure.client, failure.other];
@@ -103,7 +103,7 @@ function stepsOf(run: LabTrialRun, clients: readonly (ProcessId | null)[], lang:
     ...injected.flatMap(({ fault: { kind, client }, until }) =>
       until === null || (kind !== "pause" && kind !== "partition")
         ? []
-        : step(client, until, kind === "pause" ? messages.resumes : messages.reconnects),
+        : step(client, until, kind === "pause" ? messages.resumes : () => messages.heals),
     ),
   ];
 }
