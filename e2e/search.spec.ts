@@ -30,8 +30,9 @@ test("the search finds a stale write in the fair lock, and its links replay it",
   test.slow();
   await page.goto("/?sandbox=locks");
   await button(page, "Find a failure").click();
+  await counterexample(page).getByText("overwrites").waitFor();
   await expect(counterexample(page)).toContainText(/lease expires\.. takes the lock and writes, and . then overwrites/);
-  await expect(page.getByRole("heading", { name: /^One .* breaks this lock\.$/ })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^One .* can break this lock\.$/ })).toBeVisible();
   await expect(page.getByText("It is not a proof.")).toBeVisible();
   const [story, debug] = await sharedLinks(page);
 
@@ -44,8 +45,8 @@ test("the search finds a stale write in the fair lock, and its links replay it",
 
   await page.goto("about:blank");
   await page.goto(story);
-  await expect(page.getByRole("heading", { name: /^One .* breaks this lock\.$/ })).toBeVisible();
-  await expect(page.getByText(/^.’s lease expires\.$/).first()).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^One .* can break this lock\.$/ })).toBeVisible();
+  await expect(page.getByText(/[A-Z]’s lease expires\./).first()).toBeVisible();
   await expect(page.getByText("A stale write gets through.").first()).toBeVisible();
 });
 
@@ -107,6 +108,8 @@ test("fencing fixes the fair lock's stale writes but not its overlaps", { tag: "
   const comparison = page.getByRole("region", { name: "What fencing tokens change" });
   await expect(comparison).toContainText(/Stale writes\s*fixed/, { timeout: 0 });
   await expect(comparison).toContainText(/Overlapping holders\s*not fixed/);
+  await expect(page.getByRole("heading", { name: "Fencing stopped every stale write." })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Client pause, line \d+: fixed/ }).first()).toBeVisible();
   await button(page, "Widen the search").click();
   await expect(page.getByText(/^[1-9][\d,]* of [\d,]+ possible pairs tried$/)).toBeVisible();
 });

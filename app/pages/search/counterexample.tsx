@@ -1,19 +1,25 @@
 import type { FailureKind, LabTrialRun } from "../../../engine/lab-stories.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { describeFailure, labOf } from "./describe.ts";
-import { isLock, serverRoleOf } from "./lab-terms.ts";
+import { serverRoleOf } from "./lab-terms.ts";
 import { SEARCH_MESSAGES, type SearchMessages } from "./messages.ts";
 import css from "./page.module.css";
 import { failureIn } from "./results.ts";
 import { RunActions } from "./run-actions.tsx";
 
+function effectOf(run: LabTrialRun, kind: FailureKind): keyof SearchMessages["effects"] {
+  const cause = failureIn(run, kind)?.cause;
+  if (kind === "overlap") return "overlaps";
+  if (kind === "no-progress") return cause === "threw" ? "throws" : "stalls";
+  return cause === "miscount" ? "miscounts" : "breaks";
+}
+
 export function headlineOf(messages: SearchMessages, run: LabTrialRun, kind: FailureKind): string {
   const [first, second] = run.injected;
-  const lab = labOf(run);
-  const [subject, stalls] = [messages.subject(isLock(lab)), failureIn(run, kind)?.cause === "waits"];
-  if (first === undefined) return messages.breaksAlone(subject);
-  if (second !== undefined) return messages.breaksWithTwo(subject, stalls);
-  return messages.breaksWithOne(messages.faultName(first.fault.kind, serverRoleOf(lab)), subject, stalls);
+  const effect = messages.effects[effectOf(run, kind)];
+  if (first === undefined) return messages.withNone(effect);
+  if (second !== undefined) return messages.withTwo(effect);
+  return messages.withOne(messages.faultName(first.fault.kind, serverRoleOf(labOf(run))), effect);
 }
 
 interface Props {

@@ -24,11 +24,17 @@ const EN = {
     cancelled: "The search was cancelled.",
     failed: "The search could not run.",
   },
-  subject: (isLock: boolean): string => (isLock ? "this lock" : "this program"),
-  breaksAlone: (subject: string) => `It takes no fault to break ${subject}.`,
-  breaksWithOne: (fault: string, subject: string, stalls: boolean) =>
-    `One ${fault} ${stalls ? "stalls" : "breaks"} ${subject}.`,
-  breaksWithTwo: (subject: string, stalls: boolean) => `Two faults together ${stalls ? "stall" : "break"} ${subject}.`,
+  effects: {
+    breaks: "break this lock",
+    overlaps: "let two clients claim the lock",
+    stalls: "stall a client",
+    miscounts: "corrupt the count",
+    throws: "make a client throw",
+  },
+  withNone: (effect: string) => `It takes no fault to ${effect}.`,
+  withOne: (fault: string, effect: string) => `One ${fault} can ${effect}.`,
+  withTwo: (effect: string) => `Two faults together can ${effect}.`,
+  fencingHelps: "Fencing stopped every stale write.",
   faultName: (kind: LabFaultKind, role: ServerRole): string =>
     ({
       pause: "client pause",
@@ -69,8 +75,8 @@ const EN = {
   } as InvariantStrings,
   invariantsLabel: "Kind of failure",
   casesOf: (violated: number, cases: number) => `${violated} of ${count(cases, "case")}`,
-  violate: (violated: number, isComplete: boolean) =>
-    ` ${violated === 1 ? "violates" : "violate"} the invariant${isComplete ? "" : " so far"}`,
+  violate: (violated: number, isFenced: boolean, isComplete: boolean) =>
+    ` ${violated === 1 ? "violates" : "violate"} the invariant${isFenced ? " with fencing" : ""}${isComplete ? "" : " so far"}`,
   baselineFails: "The run without faults already violates it.",
   planning: "Running the program once without faults…",
   progress: (done: number, runs: number) => `${done.toLocaleString("en")} of ${count(runs, "run")}`,
@@ -149,10 +155,17 @@ const EN = {
 const ZH: typeof EN = {
   title: "查找故障",
   headlines: { running: "正在查找故障…", done: "没有发现故障。", cancelled: "搜索已取消。", failed: "搜索无法进行。" },
-  subject: (isLock) => (isLock ? "这把锁" : "这个程序"),
-  breaksAlone: (subject) => `不注入故障，${subject}也会出错。`,
-  breaksWithOne: (fault, subject, stalls) => `一次${fault}就能让${subject}${stalls ? "卡住" : "失效"}。`,
-  breaksWithTwo: (subject, stalls) => `两个故障叠加会让${subject}${stalls ? "卡住" : "失效"}。`,
+  effects: {
+    breaks: "让这把锁失效",
+    overlaps: "让两个客户端都声称持有锁",
+    stalls: "让客户端卡住",
+    miscounts: "让计数出错",
+    throws: "让客户端抛出异常",
+  },
+  withNone: (effect) => `不注入故障也能${effect}。`,
+  withOne: (fault, effect) => `一次${fault}就能${effect}。`,
+  withTwo: (effect) => `两个故障叠加就能${effect}。`,
+  fencingHelps: "fencing token 挡住了每一次过期写入。",
   faultName: (kind, role) =>
     ({
       pause: "客户端停顿",
@@ -191,7 +204,8 @@ const ZH: typeof EN = {
   },
   invariantsLabel: "问题类型",
   casesOf: (violated, cases) => `${cases} 种情形中有 ${violated} 种`,
-  violate: (_violated, isComplete) => `违反不变式${isComplete ? "" : "（截至目前）"}`,
+  violate: (_violated, isFenced, isComplete) =>
+    `${isFenced ? "在开启 fencing 时" : ""}违反不变式${isComplete ? "" : "（截至目前）"}`,
   baselineFails: "没有故障的运行就已经违反了它。",
   planning: "正在不注入故障地运行一次程序…",
   progress: (done, runs) => `已运行 ${done} / ${runs} 次`,
@@ -235,7 +249,7 @@ const ZH: typeof EN = {
   loadingRun: "正在重现这次运行…",
   selectedRun: "选中的运行",
   runTitle: (faults) => faults.join("；") || "没有故障",
-  faultAt: (fault, place) => `${place}${fault}`,
+  faultAt: (fault, place) => `${place}：${fault}`,
   withFencing: "开启 fencing token 再搜索",
   withoutFencing: "关闭 fencing token 再搜索",
   showFenced: "显示开启 fencing token 的结果",
@@ -253,7 +267,7 @@ const ZH: typeof EN = {
   runsFact: (done, runs, cases, untested) =>
     `${cases} 种情形，共 ${done < runs ? `${done} / ` : ""}${runs} 次${untested > 0 ? `；其中 ${untested} 次未能注入故障` : ""}`,
   faultsFact: (victims, durations) => `每次一个，由 ${victims} 触发；多数持续 ${durations}`,
-  or: (items) => items.join(" 或 "),
+  or: (items) => new Intl.ListFormat("zh-CN", { type: "disjunction" }).format(items).replace("或", " 或 "),
   pairsFact: (tried, possible) => `${possible} 种可能的组合中尝试了 ${tried} 种`,
   setupFact: (clients, servers, seed, isFenced) =>
     `${clients} 个客户端，${servers} 台服务器，种子 ${seed}，fencing ${isFenced ? "开" : "关"}`,

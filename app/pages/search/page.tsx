@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { type LabConfig, labRunConfig } from "../../../engine/lab-stories.ts";
 import { present } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { usePlayer, useRunState } from "../../playback/live/use.ts";
+import { usePlayer } from "../../playback/live/use.ts";
 import { readRunState, type RunState } from "../../playback/store/run-state.ts";
 import { decodeLink } from "../../shared/link/link.ts";
 import { focusOnMount } from "../../shared/ui/focus.ts";
@@ -32,15 +32,32 @@ function initialSpec({ spec, view }: RunState): LabSpec {
   return withLab(spec, { ...lab, fenced: view.lab?.resource?.fenced ?? lab.fenced });
 }
 
+/** Keeps the sandbox's run paused. If it was playing, it continues afterwards, unless another run has replaced it. */
+function usePausedRun(): void {
+  const player = usePlayer();
+  useEffect(() => {
+    let paused: RunState["spec"] | null = null;
+    const pause = (): void => {
+      const { playing, spec } = readRunState(player.runId);
+      if (!playing || spec.config.lab === undefined) return;
+      paused = spec;
+      player.pause();
+    };
+    pause();
+    const unsubscribe = player.subscribe(pause);
+    return () => {
+      unsubscribe();
+      if (paused === readRunState(player.runId).spec) player.play();
+    };
+  }, [player]);
+}
+
 export default function SearchPage({ onBack, onDebug }: Props) {
   const messages = useMessages(SEARCH_MESSAGES);
   const player = usePlayer();
   const [searches, setSearches] = useState(() => new Searches(initialSpec(readRunState(player.runId))));
   const [spec, setSpec] = useState(searches.spec);
-  const isPlaying = useRunState(({ playing }) => playing);
-  useEffect(() => {
-    if (isPlaying) player.pause();
-  }, [isPlaying, player]);
+  usePausedRun();
   useEffect(() => {
     searches.start(searches.spec.config.lab.fenced, "singles");
     return () => searches.cancel();

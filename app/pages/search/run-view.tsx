@@ -6,6 +6,7 @@ import { linearAxis } from "../../shared/draw/lanes.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
+import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
 import { LaneRows } from "../../views/stage/timeline/lane-rows.tsx";
 import { ticksFor } from "../../views/timeline/scale.ts";
 import { describeRun, labOf, placeText, secondsText, shownUntil } from "./describe.ts";
@@ -56,10 +57,10 @@ export function RunView({ run, kind, isDescribed }: Props) {
         <h3>{title}</h3>
         {isDescribed ? <RunActions {...{ run, failure, title }} isPrimary={false} /> : null}
       </header>
-      {isDescribed ? <p role="status">{describeRun(run, failure, lang).join(" ")}</p> : null}
+      {isDescribed ? <p role="status">{describeRun(run, failure, lang).join(LOCK_MESSAGES[lang].space)}</p> : null}
       <div ref={measure} className={css["plot"]} style={{ "--lanes": lanes.length }} aria-hidden>
-        <LaneRows lanes={lanes} axis={axis} />
         {failure && <span className={css["failure"]} style={{ left: `${axis.xOf(failure.at)}%` }} />}
+        <LaneRows lanes={lanes} axis={axis} />
         {ticksFor(to - from, size?.width ?? 0, 90 * scale).map((tick) => (
           <span key={tick} className={css["tick"]} style={{ left: `${axis.xOf(from + tick)}%` }}>
             {secondsText(tick)}

@@ -27,9 +27,9 @@ interface Props {
   readonly onBack: () => void;
 }
 
-/** What the user has chosen. It applies only while `spec` is shown. */
+/** What the user has chosen. It applies only while these searches are shown. */
 interface Choice {
-  readonly spec: LabSpec;
+  readonly searches: Searches;
   readonly kind: FailureKind;
   readonly cell?: { readonly id: string; readonly trial: LabTrial } | undefined;
 }
@@ -39,7 +39,7 @@ export function SearchView({ searches, spec, picker, onFencing, onBack }: Props)
   const { lab } = spec.config;
   const sides = useStore(searches.store);
   const [lastChoice, setChoice] = useState<Choice | null>(null);
-  const choice = lastChoice?.spec === spec ? lastChoice : null;
+  const choice = lastChoice?.searches === searches ? lastChoice : null;
   const findings: Findings = sides[sideOf(lab.fenced)] ?? { singles: NO_RESULTS };
   const { singles, pairs } = findings;
   const { plan } = singles;
@@ -49,13 +49,17 @@ export function SearchView({ searches, spec, picker, onFencing, onBack }: Props)
   const worst = checkedBy(plan).find((each) => counterexampleOf(findings, each) !== undefined);
   const kind = choice?.kind ?? worst ?? checkedBy(plan)[0] ?? "stale-write";
   const counterexample = counterexampleOf(findings, kind);
-  const headlineKind = counterexample === undefined ? worst : kind;
-  const headlineRun = headlineKind && counterexampleOf(findings, headlineKind);
-  const headline = headlineRun ? headlineOf(messages, headlineRun, headlineKind) : messages.headlines[current.status];
+  const before = lab.fenced ? sides.unfenced : undefined;
+  const headline = (): string => {
+    if (counterexample !== undefined) return headlineOf(messages, counterexample, kind);
+    const isFixed = singles.status === "done" && before?.singles.counterexamples[kind] !== undefined;
+    if (isFixed && kind === "stale-write") return messages.fencingHelps;
+    const run = worst && counterexampleOf(findings, worst);
+    return run ? headlineOf(messages, run, worst) : messages.headlines[current.status];
+  };
 
   const matrices = new Map(checkedBy(plan).flatMap((each) => (plan ? [[each, matrixOf(findings, plan, each)]] : [])));
   const tallies = new Map([...matrices].map(([each, matrix]) => [each, tallyOf(matrix)]));
-  const before = lab.fenced ? sides.unfenced : undefined;
   const cellsBefore = before?.singles.plan
     ? cellsOf(matrixOf({ singles: before.singles }, before.singles.plan, kind))
     : [];
@@ -63,6 +67,7 @@ export function SearchView({ searches, spec, picker, onFencing, onBack }: Props)
 
   const switchFencing = (): void => {
     if (sides[sideOf(!lab.fenced)] === undefined) searches.start(!lab.fenced, "singles");
+    setChoice({ searches, kind: "stale-write" });
     onFencing(!lab.fenced);
   };
   return (
@@ -70,10 +75,16 @@ export function SearchView({ searches, spec, picker, onFencing, onBack }: Props)
       <div className={css["side"]}>
         <div className={css["conclusion"]}>
           <div role="status">
-            <Headline title={headline} />
+            <Headline title={headline()} />
           </div>
           {picker}
-          {plan && <Counterexample run={counterexample} kind={kind} isFinal={current.status === "done"} />}
+          {plan && (
+            <Counterexample
+              run={counterexample}
+              kind={kind}
+              isFinal={(singles.counterexamples[kind] ? singles : current).status === "done"}
+            />
+          )}
           {isLock(lab) && matrices.has("stale-write") ? (
             <Fencing
               lab={lab}
@@ -109,7 +120,7 @@ export function SearchView({ searches, spec, picker, onFencing, onBack }: Props)
               <Summary
                 {...{ lab, plan, tallies, kind }}
                 isComplete={current.status === "done"}
-                onKind={(next) => setChoice({ spec, kind: next })}
+                onKind={(next) => setChoice({ searches, kind: next })}
               />
             )}
             {plan === null && singles.status === "running" ? <h3>{messages.planning}</h3> : null}
@@ -126,7 +137,9 @@ export function SearchView({ searches, spec, picker, onFencing, onBack }: Props)
               matrix={matrices.get(kind) ?? []}
               violatedBefore={new Set(cellsBefore.flatMap(({ id, state }) => (state === "violated" ? id : [])))}
               selected={choice?.cell?.id ?? (firstFault && cellIdOf(firstFault))}
-              onSelect={({ id, example }) => setChoice({ spec, kind, cell: example && { id, trial: example.trial } })}
+              onSelect={({ id, example }) =>
+                setChoice({ searches, kind, cell: example && { id, trial: example.trial } })
+              }
             />
           )}
         </section>

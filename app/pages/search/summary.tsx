@@ -25,7 +25,7 @@ export function Summary({ lab, plan, tallies, kind, isComplete, onKind }: Props)
     <>
       <h3>
         <span data-violated={violated > 0 ? "" : undefined}>{messages.casesOf(violated, cases)}</span>
-        {messages.violate(violated, isComplete)}
+        {messages.violate(violated, lab.fenced, isComplete)}
       </h3>
       <div className={css["tabs"]} role="group" aria-label={messages.invariantsLabel}>
         {[...tallies].map(([each, tally]) => (
