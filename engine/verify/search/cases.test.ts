@@ -45,9 +45,9 @@ function failuresOf(story: LabStory) {
       { is: "no-exception" },
     ],
   });
-  const names = { exclusion: "overlap", "lost-update": "stale-write", count: "stale-write" };
+  const names: Record<string, string> = { exclusion: "overlap", "lost-update": "stale-write", count: "stale-write" };
   const violated = verdicts.filter(
-    ({ violation }) => violation && contendersOf(lab).includes(violation.process ?? "c1"),
+    ({ violation }) => violation && (!violation.process || contendersOf(lab).includes(violation.process)),
   );
   return [...new Set(violated.map(({ property }) => names[property.is] ?? "no-progress"))];
 }

@@ -3,22 +3,27 @@ import { SECOND } from "../../base/units.ts";
 import { declarationOf } from "../../labs/catalog.ts";
 import { withClients, withProgram } from "../../labs/form.ts";
 import { labOf } from "../../labs/stories/parts.ts";
-import { DEFAULT_CONFIG } from "../../scenario/config.ts";
+import { DEFAULT_CONFIG, type RunSpec } from "../../scenario/config.ts";
 import { RunExecution } from "../../scenario/execution.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { searchLab } from "./lab-search.ts";
 import { runTrial } from "./lab-trial.ts";
+import type { FailureKind, LabPlan, LabTrialResult, LabTrialRun } from "./lab-types.ts";
 
 function specOf(program: string, clients = 2, changes = {}) {
-  const lab = withProgram(withClients(labOf("etcd-fair", "mended", []), clients), declarationOf(program));
+  const lab = withProgram(withClients(labOf("etcd-fair", "mended", []), clients), declarationOf(program)!);
   return { seed: 1, config: labRunConfig({ ...lab, ...changes }) };
 }
 
 const STOP = new Error("The test has seen enough results.");
 
-async function search(spec, { pairs = false, runs = Number.POSITIVE_INFINITY } = {}) {
-  const found = { plan: null, results: [], smallest: {} };
+async function search(spec: RunSpec, { pairs = false, runs = Number.POSITIVE_INFINITY } = {}) {
+  const found = {
+    plan: {} as LabPlan,
+    results: [] as LabTrialResult[],
+    smallest: {} as Record<FailureKind, LabTrialRun>,
+  };
   await searchLab(ALL_SYSTEMS, { spec, pairs }, (update) => {
     if (update.is === "plan") found.plan = update.plan;
     else if (update.is === "counterexample") found.smallest[update.failure] = update.run;
@@ -28,7 +33,8 @@ async function search(spec, { pairs = false, runs = Number.POSITIVE_INFINITY } =
   return found;
 }
 
-const kindsIn = (results) => [...new Set(results.flatMap(({ failures }) => failures.map(({ kind }) => kind)))].sort();
+const kindsIn = (results: LabTrialResult[]) =>
+  [...new Set(results.flatMap(({ failures }) => failures.map(({ kind }) => kind)))].sort();
 
 describe("the search of a lock lab", () => {
   it("finds that a pause before the write breaks the fair lock, and needs only two of three clients", async () => {
@@ -59,8 +65,8 @@ describe("the search of a lock lab", () => {
   it("records runs of every kind of fault that replay with the same hash and the same overlaps", async () => {
     const { plan, results } = await search(specOf("redis-timestamp-published"));
     for (const kind of plan.kinds) {
-      const ofKind = results.filter(({ trial, status }) => trial.faults[0].kind === kind && status !== "not-tested");
-      const { trial } = ofKind.find(({ status }) => status === "failed") ?? ofKind[0];
+      const ofKind = results.filter(({ trial, status }) => trial.faults[0]?.kind === kind && status !== "not-tested");
+      const { trial } = ofKind.find(({ status }) => status === "failed") ?? ofKind[0]!;
       const { recording, history } = runTrial(ALL_SYSTEMS, trial);
       const { spec, commands, n, at, hash } = JSON.parse(JSON.stringify(recording));
       const replay = new RunExecution(spec, null, ALL_SYSTEMS);
@@ -68,9 +74,9 @@ describe("the search of a lock lab", () => {
       const believers = new Set();
       replay.listener = ({ process, event }) => {
         if (event.type !== "lock-believes" && event.type !== "crashed") return;
-        if (event.holds) overlaps += believers.size;
-        if (event.holds) believers.add(process);
-        else believers.delete(process);
+        if (event.type === "crashed" || !event.holds) return void believers.delete(process);
+        overlaps += believers.size;
+        believers.add(process);
       };
       while (replay.replayOne(commands, { n, at, commands: commands.length }));
       expect([kind, replay.hash.digits(), overlaps]).toEqual([kind, hash, history.overlaps.length]);
@@ -90,7 +96,7 @@ describe("the search of a lock lab", () => {
     ["optimistic-published", "stale-write", "miscount", 100],
     ["etcd-uses-published", "no-progress", "unlisted", 20],
     ["etcd-txn-published", "no-progress", "threw", 5],
-  ])("reports the failure of %s as %s", async (program, kind, cause, runs) => {
+  ] as const)("reports the failure of %s as %s", async (program, kind, cause, runs) => {
     const { smallest } = await search(specOf(program), { runs });
     expect(smallest[kind].failures).toContainEqual(expect.objectContaining({ kind, cause }));
   });
@@ -113,7 +119,7 @@ describe("the search of a lock lab", () => {
     expect(tested.length).toBeGreaterThan(50);
     for (const { trial } of tested.slice(0, 10)) {
       const [first, second] = runTrial(ALL_SYSTEMS, trial).injected;
-      expect(second.at).toBeGreaterThan(first.at);
+      expect(second!.at).toBeGreaterThan(first!.at);
     }
     expect(smallest["overlap"].trial.faults).toHaveLength(1);
   });

@@ -1,12 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { planCases } from "./plan.ts";
-import { runSearch } from "./search.ts";
+import { type RunOutcome, runSearch } from "./search.ts";
 
 /** Each case is the list of its runs' statuses. */
-async function statusesOf(cases, options = {}) {
-  const statuses = [];
+async function statusesOf(cases: (string | null)[][], options = {}) {
+  const statuses: string[] = [];
   await runSearch(cases, {
-    run: async (runs, isRerun) => (runs[Number(isRerun)] === null ? null : { status: runs[Number(isRerun)] }),
+    run: async (runs, isRerun) =>
+      runs[Number(isRerun)] === null ? null : ({ status: runs[Number(isRerun)] } as RunOutcome),
     onResult: ({ status }) => statuses.push(status),
     ...options,
   });
@@ -15,8 +16,8 @@ async function statusesOf(cases, options = {}) {
 
 describe("a search", () => {
   it("plans by priority, keeps the order of ties, and leaves out faults that do not apply", () => {
-    const ranks = { "a pause": 1, "a crash": null, "b pause": 1, "b crash": 2 };
-    const planned = planCases(["a", "b"], ["pause", "crash"], (site, kind) => ranks[`${site} ${kind}`]);
+    const ranks: Record<string, number | null> = { "a pause": 1, "a crash": null, "b pause": 1, "b crash": 2 };
+    const planned = planCases(["a", "b"], ["pause", "crash"], (site, kind) => ranks[`${site} ${kind}`] ?? null);
     expect(planned.map(({ site, kind }) => `${site} ${kind}`)).toEqual(["b crash", "a pause", "b pause"]);
   });
 
