@@ -163,3 +163,16 @@ for (const [theme, lang] of [
       expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
     });
   });
+
+test("a lab of terminals has nothing to search", { tag: "@long" }, async ({ page }) => {
+  await page.goto("/?sandbox&story=pg-row-deadlock&find");
+  await expect(page.getByRole("heading", { name: "There is nothing to search." })).toBeVisible();
+});
+
+test("settings that fail without a fault give a counterexample without one", { tag: "@long" }, async ({ page }) => {
+  await page.goto("/?sandbox&story=late-release-published&find");
+  await expect(counterexample(page)).toContainText("Without any fault, A’s key expires.");
+  await expect(page.getByText("The run without faults already violates it.")).toBeVisible();
+  await button(page, "Open in the debugger").click();
+  await expect(page.getByRole("heading", { name: "A and B both think they hold the lock" })).toBeVisible();
+});

@@ -93,7 +93,8 @@ export function exitCodeOf(commandExitCode: number, report: Report, isStrict: bo
 async function save(report: Report, record: RunToShare, flags: Flags): Promise<Saved> {
   const saved = await saveRun(record, flags, log);
   if (saved.link !== null) log(`replay: ${saved.link}`);
-  if (saved.runFile !== null) log(`to replay the run, use lockstep open or drop this file on the page: ${saved.runFile}`);
+  if (saved.runFile !== null)
+    log(`to replay the run, use lockstep open or drop this file on the page: ${saved.runFile}`);
   if (saved.link === null && saved.runFile === null) return saved;
   const [first] = report.events.filter(({ time }) => time > 0);
   if (first !== undefined)

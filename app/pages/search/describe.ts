@@ -67,11 +67,11 @@ export function lossOf({ believed }: LabView, { client, to, expired = false }: H
   return expired || isUnnoticed ? { client, at: to, isExpiry: expired } : null;
 }
 
-/** How the stale client of an overlap or a stale write lost the lock. Null if it had not, or had released it. */
-function lossBehind({ history }: LabTrialRun, { kind, client, other, at }: LabFailure): Loss | null {
+/** How the client at fault lost the lock before the failure. Null if it had not, or had released it. */
+function lossBehind({ history }: LabTrialRun, { kind, client, other, at, cause }: LabFailure): Loss | null {
   const stale = kind === "overlap" && holdsAt(history, client, at) ? other : client;
   const last = history.held.findLast((hold) => hold.client === stale && hold.from <= at);
-  const loss = kind === "no-progress" || last === undefined ? null : lossOf(history, last);
+  const loss = cause === "waits" || last === undefined ? null : lossOf(history, last);
   return loss !== null && loss.at <= at ? loss : null;
 }
 

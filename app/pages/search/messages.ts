@@ -23,6 +23,7 @@ const EN = {
     done: "No failure was found.",
     cancelled: "The search was cancelled.",
     failed: "The search could not run.",
+    empty: "There is nothing to search.",
   },
   effects: {
     breaks: "break this lock",
@@ -85,6 +86,7 @@ const EN = {
   cancelled: "Cancelled.",
   again: "Start again",
   threw: (detail: string) => `The search stopped with an error: ${detail}`,
+  nothingToSearch: "No client of this lab runs a lock program, so there is no line to test. Choose a lock.",
   noWorker: "The search needs Web Workers, which this browser blocks.",
   matrix: "Results by line and fault",
   corner: "The fault is injected as a client reaches…",
@@ -93,7 +95,7 @@ const EN = {
     safe: "safe",
     violated: "violated",
     "not-tested": "not tested",
-    "no-request": "no request or server reply on this line",
+    "no-request": "no request or reply on this line",
     "not-reached": "line not reached",
     "no-step": "runs with the previous step",
   } as Readonly<Record<CellState, string>>,
@@ -154,7 +156,13 @@ const EN = {
 
 const ZH: typeof EN = {
   title: "查找故障",
-  headlines: { running: "正在查找故障…", done: "没有发现故障。", cancelled: "搜索已取消。", failed: "搜索无法进行。" },
+  headlines: {
+    running: "正在查找故障…",
+    done: "没有发现故障。",
+    cancelled: "搜索已取消。",
+    failed: "搜索无法进行。",
+    empty: "没有可搜索的内容。",
+  },
   effects: {
     breaks: "让这把锁失效",
     overlaps: "让两个客户端都声称持有锁",
@@ -214,6 +222,7 @@ const ZH: typeof EN = {
   cancelled: "已取消。",
   again: "重新开始",
   threw: (detail) => `搜索因错误而停止：${detail}`,
+  nothingToSearch: "这个实验里没有客户端运行锁程序，因此没有可测试的代码行。请选择一把锁。",
   noWorker: "搜索需要 Web Worker，但这个浏览器禁用了它。",
   matrix: "按代码行和故障列出的结果",
   corner: "客户端执行到这一行时注入故障",
@@ -222,7 +231,7 @@ const ZH: typeof EN = {
     safe: "安全",
     violated: "违反",
     "not-tested": "未测试",
-    "no-request": "这一行没有请求或服务器响应",
+    "no-request": "这一行没有请求或响应",
     "not-reached": "未执行到这一行",
     "no-step": "随上一步一起执行",
   },

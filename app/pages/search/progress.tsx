@@ -15,6 +15,7 @@ interface Props {
 export function Progress({ results: { status, plan, trials, error }, onCancel, onRestart }: Props) {
   const messages = useMessages(SEARCH_MESSAGES);
   if (status === "done") return null;
+  if (status === "empty") return <p>{messages.nothingToSearch}</p>;
   const isRunning = status === "running";
   const count = plan === null ? "" : messages.progress(trials.length, plan.runs);
   const detail = error instanceof Error ? error.message : String(error);

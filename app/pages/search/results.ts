@@ -8,7 +8,8 @@ import type {
 } from "../../../engine/lab-stories.ts";
 
 export interface Results {
-  readonly status: "running" | "done" | "cancelled" | "failed";
+  /** `empty`: no client runs a program that could get a fault. */
+  readonly status: "running" | "done" | "cancelled" | "failed" | "empty";
   readonly error?: unknown;
   readonly plan: LabPlan | null;
   readonly trials: readonly LabTrialResult[];
@@ -46,3 +47,10 @@ export const failureIn = ({ failures }: LabTrialResult, kind: FailureKind) =>
 
 export const checkedBy = (plan: LabPlan | null): readonly FailureKind[] =>
   FAILURE_KINDS.filter((kind) => plan?.checked.includes(kind));
+
+/** Of the failures that need the fewest faults, the most serious. */
+export function worstFailureOf(findings: Findings): FailureKind | undefined {
+  const faultsFor = (kind: FailureKind): number => counterexampleOf(findings, kind)?.trial.faults.length ?? 0;
+  const found = FAILURE_KINDS.filter((kind) => counterexampleOf(findings, kind) !== undefined);
+  return found.toSorted((a, b) => faultsFor(a) - faultsFor(b))[0];
+}

@@ -12,7 +12,7 @@ import { cellIdOf, cellsOf, matrixOf, tallyOf } from "./matrix-model.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
 import { Progress } from "./progress.tsx";
-import { checkedBy, counterexampleOf, type Findings, NO_RESULTS } from "./results.ts";
+import { checkedBy, counterexampleOf, type Findings, NO_RESULTS, worstFailureOf } from "./results.ts";
 import { RunView, TrialView } from "./run-view.tsx";
 import { Scope } from "./scope.tsx";
 import { type LabSpec, type Searches, sideOf } from "./searches.ts";
@@ -46,7 +46,7 @@ export function SearchView({ searches, spec, picker, onFencing, onBack }: Props)
   const part = singles.status === "done" && pairs !== undefined ? "pairs" : "singles";
   const current = findings[part] ?? singles;
 
-  const worst = checkedBy(plan).find((each) => counterexampleOf(findings, each) !== undefined);
+  const worst = worstFailureOf(findings);
   const kind = choice?.kind ?? worst ?? checkedBy(plan)[0] ?? "stale-write";
   const counterexample = counterexampleOf(findings, kind);
   const before = lab.fenced ? sides.unfenced : undefined;

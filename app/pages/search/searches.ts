@@ -37,7 +37,7 @@ export class Searches {
     signal.addEventListener("abort", () => show({ ...results, status: "cancelled" }));
     const request = { spec: withFencing(this.spec, fenced), pairs: part === "pairs" };
     searchInWorker(request, (updates) => show(withUpdates(results, updates)), signal).then(
-      () => show({ ...results, status: "done" }),
+      () => show(results.plan?.runs === 0 ? { ...NO_RESULTS, status: "empty" } : { ...results, status: "done" }),
       (error: unknown) => show({ ...results, status: "failed", error }),
     );
   }
