@@ -1,5 +1,5 @@
 /** Decides where `lockstep open` starts a run. */
-import { type Micros, MS, SECOND } from "../base/units.ts";
+import { inMicros, type Micros, MS, SECOND } from "../base/units.ts";
 import type { Command } from "../sim/command.ts";
 import { type AnnotatedRun, type Annotation, withTimes } from "./annotation.ts";
 
@@ -25,5 +25,6 @@ function isFault(command: Command): boolean {
 export function fromFirstFault(run: AnnotatedRun): Annotation {
   const fault = run.commands.find(({ at, command }) => at <= run.at && isFault(command));
   if (run.story !== undefined || fault === undefined) return run.story ?? {};
-  return { start: Math.max(0, (fault.at - LEAD_IN) / SECOND - withTimes(run).origin) };
+  const onClock = (at: Micros): number => Math.max(0, (at - inMicros(withTimes(run).origin)) / SECOND);
+  return { start: onClock(fault.at - LEAD_IN), poster: onClock(fault.at) };
 }

@@ -38,7 +38,8 @@ function abbreviate(name: string): string {
 
 function claimBands(claim: ClaimView, end: Micros, endings: EndingLabels): TimelineBand[] {
   const { lock, askedAt, heldAt, goneAt, finishedAt, ending, counts, isStuck } = claim;
-  const to = goneAt ?? end;
+  // A waiter that only polls or watches has no key that could be gone.
+  const to = goneAt ?? finishedAt ?? end;
   const waits: TimelineBand = { kind: "waits", from: askedAt, to: heldAt ?? to, label: "" };
   if (heldAt === null) return [waits];
   const holds: TimelineBand = {

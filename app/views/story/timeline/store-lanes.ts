@@ -22,7 +22,7 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
       ),
     }));
   const shown = new Set(
-    rankedKeys(changes)
+    rankedKeys(changes, replay)
       .slice(0, KEYS_MAX)
       .map(({ key }) => key),
   );

@@ -33,10 +33,14 @@ export function isSinglePut({ changes, leases, lines }: StoreReplay): boolean {
   return changes.length <= 1 && leases.length === 0 && /\bput /.test(lines[0]?.text ?? "");
 }
 
-/** The latest change of each key, by importance: the user's keys, then existing keys, then recent changes. */
-export function rankedKeys(changes: readonly Change[]): Change[] {
+/** The latest change of each key, by importance: real clients' locks, the user's keys, existing keys, recent changes. */
+export function rankedKeys(changes: readonly Change[], { realClients }: Replay): Change[] {
+  const locks = [...new Set(realClients?.claims.map(({ lock }) => lock))];
+  const isLock = ({ key, type }: Change): boolean =>
+    locks.some((lock) => key === lock || (type === "put" && key.startsWith(`${lock}/`)));
   const own = new Set(changes.filter(({ isBackground }) => !isBackground).map(({ key }) => key));
-  const rank = ({ key, type }: Change): number => 2 * Number(own.has(key)) + Number(type === "put");
+  const rank = (change: Change): number =>
+    4 * Number(isLock(change)) + 2 * Number(own.has(change.key)) + Number(change.type === "put");
   return [...new Map(changes.map((change) => [change.key, change])).values()].toSorted(
     (a, b) => rank(b) - rank(a) || b.revision - a.revision,
   );
@@ -81,7 +85,9 @@ export function storeModel(replay: Replay, at: Micros, lang: Lang, rows: number)
     watches,
     hasCards,
     isWindowed: !fits,
-    hiddenKeys: fits ? 0 : rankedKeys(changes).filter(({ key, type }) => type === "put" && !ids.includes(key)).length,
+    hiddenKeys: fits
+      ? 0
+      : rankedKeys(changes, replay).filter(({ key, type }) => type === "put" && !ids.includes(key)).length,
     isAboutLease: fits && leaseIds.size === 1 && ids.length + watches.length <= 1,
   };
 }
@@ -115,7 +121,7 @@ function fixedGroups(replay: Replay, at: Micros, lang: Lang, changes: readonly C
 }
 
 function windowedGroups(replay: Replay, at: Micros, lang: Lang, changes: readonly Change[], rows: number): KeyGroup[] {
-  const ranked = rankedKeys(changes);
+  const ranked = rankedKeys(changes, replay);
   const leases = new Map(storeAt(replay, "leases", at).map((lease) => [lease.id, lease]));
   const unused = [...leases.values()].findLast(
     ({ id, isBackground, state }) => !isBackground && state === "alive" && ranked.every(({ lease }) => lease !== id),
