@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { UserError } from "../../bin/errors.mjs";
-import { aptInstall } from "./apt.mjs";
+import { aptInstall, optionalProgram } from "./apt.mjs";
 import { causeIn, log } from "./log.mjs";
 import { run, runPackage, TOOLS, which } from "./process.mjs";
 
@@ -19,6 +19,13 @@ export async function ensureChromium() {
   if (downloaded !== null) return downloaded;
   const problem = code === 0 ? "was downloaded but does not start" : `could not be downloaded (${causeIn(output)})`;
   throw new UserError(`Chromium ${problem}. Install Chrome, Chromium or Edge, or set CHROMIUM_PATH to its executable.`);
+}
+
+/** Debian's headless shell runs the same engine without a browser window for each test, which halves the CPU time. */
+export async function ensureTestChromium() {
+  const chromium = await ensureChromium();
+  if (process.env["CHROMIUM_PATH"]) return chromium;
+  return (await optionalProgram("chromium-headless-shell", "chromium-headless-shell")) ?? chromium;
 }
 
 /** @returns {Promise<string | null>} */

@@ -5,7 +5,7 @@ import { Builder } from "../build/builder.mjs";
 import { DIST, writeCommands, writeSite } from "../build/dist.mjs";
 import { availableReleases } from "../build/released-engines.mjs";
 import { optionalProgram } from "../lib/apt.mjs";
-import { ensureChromium } from "../lib/browsers.mjs";
+import { ensureTestChromium } from "../lib/browsers.mjs";
 import { listFiles, readText, ROOT } from "../lib/files.mjs";
 import { result } from "./results.mjs";
 import { playwright } from "./runners.mjs";
@@ -21,7 +21,7 @@ const buildEverything = () =>
 
 /** @type {Runner} The quick tier downloads nothing, so its site is incomplete and stays out of `dist/`. */
 export const journeys = async (context) => {
-  const env = { CHROMIUM_PATH: await ensureChromium(), E2E_SITE: join(ROOT, ".tmp/quick-site") };
+  const env = { CHROMIUM_PATH: await ensureTestChromium(), E2E_SITE: join(ROOT, ".tmp/quick-site") };
   const builder = await quietBuilder();
   await Promise.all([
     writeSite(builder, { folder: env.E2E_SITE, downloads: false }),
@@ -39,7 +39,7 @@ export const endToEnd = (tier) => async (context) => {
   // A sandboxed `firefox`, such as the snap, cannot read the test's profile.
   const FIREFOX_PATH =
     process.env["FIREFOX_PATH"] ?? (await optionalProgram("firefox-esr", "firefox-esr")) ?? undefined;
-  const env = { CHROMIUM_PATH: await ensureChromium(), FIREFOX_PATH, E2E_LONG: tier === "long" ? "1" : undefined };
+  const env = { CHROMIUM_PATH: await ensureTestChromium(), FIREFOX_PATH, E2E_LONG: tier === "long" ? "1" : undefined };
   return await playwright(["--grep-invert", "@quick"], env)(context);
 };
 
