@@ -114,9 +114,9 @@ export class LabExecution {
   }
 
   /** The end is reconsidered at whole seconds, so that it does not depend on the checkpoint that the run started from. */
-  #runUntil(stop?: () => boolean): void {
+  #runUntil(stop: () => boolean = () => false): void {
     const { simulation, monitor } = this;
-    while (stop?.() !== true) {
+    while (!stop()) {
       const isBoundary = simulation.now % SECOND === 0 && simulation.sim.nextAt > simulation.now;
       if (isBoundary && (simulation.now >= monitor.endsAt || simulation.sim.n > EVENTS_MAX)) return;
       simulation.runUntil(isBoundary ? simulation.now + SECOND : Math.ceil(simulation.now / SECOND) * SECOND, stop);
