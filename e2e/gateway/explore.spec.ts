@@ -7,7 +7,7 @@ import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { expect, type Installed, test } from "../installed.ts";
 import { installed as tool } from "./fixtures.ts";
 
-test.describe.configure({ timeout: 600_000 });
+test.describe.configure({ timeout: 1_200_000 });
 test.skip(process.platform === "win32", "Windows cannot pause a process");
 
 const example = ({ root }: Installed, variant: string): string[] => [

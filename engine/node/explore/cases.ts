@@ -44,10 +44,10 @@ export function casesOf(clean: CleanRun, kinds: readonly Kind[]): Case[] {
   const locks = new Set(clean.events.flatMap((event) => (event.type === "acquired" ? [keyPattern(event.lock)] : [])));
   const usable = kinds.filter((kind) => kind !== "lease-expiry" || clean.calls.ttls().length > 0);
   const ranked = rankSites(clean.calls.sites, [...locks]);
-  return planCases(ranked, usable, (site, kind) => priorityOf(site, kind as Kind)).map(({ site, kind }) => ({
+  return planCases(ranked, usable, priorityOf).map(({ site, kind }) => ({
     site: site.site,
-    kind: kind as Kind,
-    seconds: durationOf(site, kind as Kind, clean),
+    kind,
+    seconds: durationOf(site, kind, clean),
   }));
 }
 
