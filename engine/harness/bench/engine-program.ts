@@ -5,6 +5,7 @@
  * and prints JSON. It imports no Node modules, so that it is bundled like the product.
  */
 import type { Measurement } from "./benchmark.ts";
+import { measureCore } from "./core.ts";
 import { measureEtcdPuts, measurePutCost, measurePutMemory, measurePuts } from "./puts.ts";
 import { measureLabStories } from "./lab-stories.ts";
 import { makeRecording } from "./recordings.ts";
@@ -35,6 +36,7 @@ const BENCHMARKS: Readonly<Record<string, () => Measurement | Promise<Measuremen
   "recorded-writes-10k-entries": () =>
     measureSimulation({ timing: "etcd", writesPerS: 10, entries: 10_000, recorded: true }),
   "recorded-idle-paper-timing": () => measureSimulation({ timing: "paper", writesPerS: 0, entries: 0, recorded: true }),
+  core: measureCore,
   puts: measurePuts,
   "etcd-puts": measureEtcdPuts,
   "puts-at-1m-entries": measurePutCost,

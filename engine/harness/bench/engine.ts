@@ -90,6 +90,7 @@ const TIMED: readonly Row[] = [
   ["recorded-idle-10k-entries", SIM, 2_000, "higher"],
   ["recorded-writes-10k-entries", SIM, 2_000, "higher"],
   ["recorded-idle-paper-timing", SIM, null, "higher"],
+  ["core", "puts/s", null, "higher"],
   ["puts", "puts/s", 100_000, "higher"],
   ["etcd-puts", "puts/s", 100_000, "higher"],
   ["puts-at-1m-entries", "times the cost at 1,000", 1.5, "lower"],

@@ -23,12 +23,12 @@ import { PutRequest } from "../../systems/etcd/core/api/messages.ts";
 import { create } from "../../systems/etcd/core/api/proto.ts";
 import { EtcdMember } from "../../systems/etcd/core/member/member.ts";
 import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
+import { measurePutRate, PUT_WORKLOAD } from "./put-workload.ts";
 
 const IDS = ["n1", "n2", "n3"] as readonly string[] as readonly ProcessId[];
 const CLIENT = "c1" as ProcessId;
 const CONNECTION = "c1/1/1";
-const BATCH = 256;
-const VALUE_BYTES = 64;
+const { batch: BATCH, valueBytes: VALUE_BYTES } = PUT_WORKLOAD;
 
 /** The workload, and the state machine that it is applied to. */
 interface Load {
@@ -41,7 +41,7 @@ interface Load {
 const REGISTER: Load = {
   service: () => new Register(),
   request: (n, value) => ({ type: "request", request: n, body: { type: "write", value } }),
-  snapshotEntries: 10_000,
+  snapshotEntries: PUT_WORKLOAD.snapshotEntries,
 };
 
 const ETCD_KEYS = 1_000;
@@ -97,7 +97,7 @@ class Member {
       voters: IDS.map((one) => one as string as NodeId),
       ...TIMINGS.etcd,
       snapshotEntries,
-      catchUpEntries: 5_000,
+      catchUpEntries: PUT_WORKLOAD.catchUpEntries,
     };
     this.replica = new Replica(config, service(), { id, rng: rngFor(1, id), out });
   }
@@ -187,14 +187,12 @@ function cost(cluster: PutCluster, count: number): number {
 
 /** Runs two other clusters first, to warm up the JIT compiler. */
 function warmCluster(load: Load = REGISTER): PutCluster {
-  for (let i = 0; i < 2; i += 1) new PutCluster(load).put(30_000);
+  for (let i = 0; i < 2; i += 1) new PutCluster(load).put(PUT_WORKLOAD.warmUpPuts);
   return new PutCluster(load);
 }
 
 export function measurePuts(): Measurement {
-  const cluster = warmCluster();
-  const rates = Array.from({ length: 9 }, () => 1_000_000 / cost(cluster, 20_000));
-  return { value: median(rates), note: `batches of ${BATCH}, ${cluster.puts} puts; ${spread(rates)}` };
+  return measurePutRate(() => new PutCluster());
 }
 
 /** Puts that are committed and applied to the stores of three etcd members. */
