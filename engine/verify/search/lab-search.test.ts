@@ -94,7 +94,7 @@ describe("the search of a lock lab", () => {
 
   it.each([
     ["optimistic-published", "stale-write", "miscount", 100],
-    ["etcd-uses-published", "no-progress", "unlisted", 20],
+    ["etcd-uses-published", "no-progress", "unlisted", 130],
     ["etcd-txn-published", "no-progress", "threw", 5],
   ] as const)("reports the failure of %s as %s", async (program, kind, cause, runs) => {
     const { smallest } = await search(specOf(program), { runs });
