@@ -19,11 +19,15 @@ export interface Envelope extends Origin {
 /** A scratch buffer, empty between calls. */
 const out = new ByteWriter();
 
-export function encodeEnvelope({ origin, incarnation, serial }: Origin, command: Uint8Array): Uint8Array {
-  out.text(origin);
-  out.varint(incarnation);
-  out.varint(serial);
-  out.raw(command);
+export function writeEnvelope(to: ByteWriter, { origin, incarnation, serial }: Origin, command: Uint8Array): void {
+  to.text(origin);
+  to.varint(incarnation);
+  to.varint(serial);
+  to.raw(command);
+}
+
+export function encodeEnvelope(origin: Origin, command: Uint8Array): Uint8Array {
+  writeEnvelope(out, origin, command);
   return out.take();
 }
 
@@ -32,7 +36,7 @@ export function decodeEnvelope(data: Uint8Array): Envelope {
   const origin = reader.text() as NodeId;
   const incarnation = reader.varint();
   const serial = reader.varint();
-  return { origin, incarnation, serial, command: new LogCommand(reader.raw(reader.left)) };
+  return { origin, incarnation, serial, command: new LogCommand(data, reader.at) };
 }
 
 interface CacheEntry {

@@ -2,13 +2,23 @@
  * Batches a service's proposals. Each gets a ticket, stored in its envelope, by which the member recognizes it when it
  * is applied.
  */
+import { ByteWriter } from "../base/bytes.ts";
+import { SPLICE_MIN } from "../base/spliced-bytes.ts";
 import { type ConfChange, confChangeProposal } from "../raft/conf-change.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { LogEntry, NodeId, Proposal } from "../raft/types.ts";
 import type { Stamp } from "../sim/process.ts";
-import { encodeEnvelope, type Envelope, type Origin, requestKey } from "./envelope.ts";
+import { encodeEnvelope, type Envelope, type Origin, requestKey, writeEnvelope } from "./envelope.ts";
 import type { RequestKey } from "./events.ts";
 import type { AppliedEntry, Service, ServiceTicket } from "./service.ts";
+
+interface Batched {
+  readonly ticket: ServiceTicket;
+  /** Null if its data is in the shared buffer, from `from` to `to`. */
+  readonly proposal: Proposal | null;
+  readonly from: number;
+  readonly to: number;
+}
 
 export class ProposalBatcher {
   /** The member's incarnation. */
@@ -16,7 +26,9 @@ export class ProposalBatcher {
   /** The last ticket issued. */
   tickets: ServiceTicket = 0;
   readonly #id: NodeId;
-  #batch: { readonly ticket: ServiceTicket; readonly proposal: Proposal }[] = [];
+  #batch: Batched[] = [];
+  /** A batch's small commands share one buffer, because allocating a buffer costs more than encoding a command. */
+  readonly #shared = new ByteWriter();
 
   constructor(id: NodeId) {
     this.#id = id;
@@ -33,14 +45,24 @@ export class ProposalBatcher {
 
   add(command: Uint8Array): ServiceTicket {
     const ticket = this.nextTicket();
-    this.#batch.push({ ticket, proposal: { type: "normal", data: encodeEnvelope(this.#originOf(ticket), command) } });
+    const origin = this.#originOf(ticket);
+    // Disks keep a large entry by reference, which must not keep its neighbours alive.
+    if (command.length >= SPLICE_MIN)
+      return this.#addOwn(ticket, { type: "normal", data: encodeEnvelope(origin, command) });
+    const from = this.#shared.length;
+    writeEnvelope(this.#shared, origin, command);
+    this.#batch.push({ ticket, proposal: null, from, to: this.#shared.length });
     return ticket;
   }
 
   addConfChange(change: ConfChange): ServiceTicket {
     const ticket = this.nextTicket();
     const context = encodeEnvelope(this.#originOf(ticket), change.context);
-    this.#batch.push({ ticket, proposal: confChangeProposal({ ...change, context }) });
+    return this.#addOwn(ticket, confChangeProposal({ ...change, context }));
+  }
+
+  #addOwn(ticket: ServiceTicket, proposal: Proposal): ServiceTicket {
+    this.#batch.push({ ticket, proposal, from: 0, to: 0 });
     return ticket;
   }
 
@@ -49,7 +71,12 @@ export class ProposalBatcher {
     const batch = this.#batch;
     if (batch.length === 0) return;
     this.#batch = [];
-    const problem = peer.step({ type: "propose", proposals: batch.map(({ proposal }) => proposal) });
+    const shared = this.#shared.take();
+    const proposals = batch.map(
+      ({ proposal, from, to }): Proposal =>
+        proposal ?? { type: "normal", data: batch.length === 1 ? shared : shared.subarray(from, to) },
+    );
+    const problem = peer.step({ type: "propose", proposals });
     if (problem === undefined) return;
     for (const { ticket } of batch) service.onDropped(ticket, problem.why, stamp);
   }

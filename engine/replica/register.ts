@@ -6,7 +6,7 @@ import { ByteReader, ByteWriter, utf8Decode, utf8Encode } from "../base/bytes.ts
 import type { Reason } from "../raft/events.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { ConnectionId } from "../sim/process.ts";
-import type { LogCommand } from "./command.ts";
+import { LogCommand } from "./command.ts";
 import type { RegisterMessage, Response } from "./protocol.ts";
 import type { AppliedEntry, Service, ServiceHost, ServiceTicket } from "./service.ts";
 
@@ -29,6 +29,8 @@ interface RequestRef {
 /** An unanswered request and the ticket of its proposal or read. */
 interface Waiting extends RequestRef {
   readonly ticket: ServiceTicket;
+  /** The value that it writes, or null for a read. */
+  readonly value: string | null;
 }
 
 interface RegisterCheckpoint {
@@ -42,7 +44,8 @@ const out = new ByteWriter();
 
 export class Register implements Service {
   #host: ServiceHost | null = null;
-  #value: string | null = null;
+  /** The last write stays encoded until something reads it, which on a follower may be never. */
+  #stored: LogCommand | string | null = null;
   /** Usually has at most one item. An array beats a map here, because an emptied map frees its memory. */
   #waiting: Waiting[] = [];
   readonly #clients = new Map<ConnectionId, ProcessId>();
@@ -62,7 +65,7 @@ export class Register implements Service {
     if (asked.serializable) return this.#answerRead({ connection, request }, "serializable");
     const ticket = this.#requireHost().readIndex();
     if (ticket === null) return this.#refuse({ connection, request }, { rule: "no-leader" });
-    this.#waiting.push({ ticket, connection, request });
+    this.#waiting.push({ ticket, connection, request, value: null });
   }
 
   onClose(connection: ConnectionId): void {
@@ -75,17 +78,17 @@ export class Register implements Service {
   onMessage(): void {}
 
   apply(command: LogCommand, { entry, ticket }: AppliedEntry): void {
-    this.#value = command.as(valueOf);
+    this.#stored = command;
     const waiting = ticket === null ? undefined : this.#take(ticket);
     if (waiting === undefined) return;
-    const { connection, request } = waiting;
+    const { connection, request, value } = waiting;
     this.#requireHost().emit?.({
       type: "request-answered",
       client: this.#clientOf(connection),
       request,
       index: entry.index,
     });
-    this.#respond(connection, { type: "answer", request, answer: { value: this.#value } });
+    this.#respond(connection, { type: "answer", request, answer: { value } });
   }
 
   onConfApplied(): void {}
@@ -117,7 +120,7 @@ export class Register implements Service {
   }
 
   restore(snapshot: Uint8Array): void {
-    this.#value = snapshot.length === 0 ? null : utf8Decode(snapshot);
+    this.#stored = snapshot.length === 0 ? null : utf8Decode(snapshot);
   }
 
   checkpoint(): RegisterCheckpoint {
@@ -126,9 +129,13 @@ export class Register implements Service {
 
   resume(checkpoint: unknown): void {
     const { value, waiting, clients } = checkpoint as RegisterCheckpoint;
-    this.#value = value;
+    this.#stored = value;
     this.#waiting = [...waiting];
     for (const [connection, client] of clients) this.#clients.set(connection, client);
+  }
+
+  get #value(): string | null {
+    return this.#stored instanceof LogCommand ? this.#stored.as(valueOf) : this.#stored;
   }
 
   #requireHost(): ServiceHost {
@@ -139,7 +146,8 @@ export class Register implements Service {
     const host = this.#requireHost();
     out.text(value);
     const ticket = host.propose(out.takeView());
-    this.#waiting.push({ ticket, connection, request });
+    // The encoding replaces a lone surrogate, and the answer has the value as it is stored.
+    this.#waiting.push({ ticket, connection, request, value: value.toWellFormed() });
     const client = this.#clientOf(connection);
     host.emit?.({ type: "request-received", client, request, key: host.keyOf(ticket), label: value });
   }
