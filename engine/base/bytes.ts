@@ -24,6 +24,8 @@ export function copyInto(to: Uint8Array, at: number, from: Uint8Array): void {
 /** Creating a subarray costs about as much as copying this many bytes. */
 const VIEW_COST_BYTES = 24;
 
+const VARINT_BYTES_MAX = 8;
+
 /** Subarrays are cached for lengths below this. */
 const VIEWS_MAX = 256;
 
@@ -98,12 +100,10 @@ export class ByteWriter {
   varint(value: number): void {
     if (value >= 0 && value < 128 && value === (value | 0)) return this.u8(value);
     assert(Number.isSafeInteger(value) && value >= 0, "a varint must be a non-negative safe integer");
+    this.#reserve(VARINT_BYTES_MAX);
     let rest = value;
-    while (rest >= 128) {
-      this.u8((rest % 128) | 128);
-      rest = Math.floor(rest / 128);
-    }
-    this.u8(rest);
+    for (; rest >= 128; rest = Math.floor(rest / 128)) this.#bytes[this.#length++] = (rest & 127) | 128;
+    this.#bytes[this.#length++] = rest;
   }
 
   bytes(value: Uint8Array): void {
@@ -133,8 +133,14 @@ export class ByteWriter {
   }
 
   text(value: string): void {
-    if (!isAsciiText(value)) return this.bytes(utf8Encode(value));
-    this.byteString(value);
+    if (value.length >= SPLICE_MIN) return isAsciiText(value) ? this.byteString(value) : this.bytes(utf8Encode(value));
+    // Most text is ASCII, so it is copied as such, and written again if it was not.
+    const start = this.#length;
+    this.varint(value.length);
+    this.#reserve(value.length);
+    const isAscii = copyText(this.#bytes, this.#length, value) < 0x80;
+    this.#length = isAscii ? this.#length + value.length : start;
+    if (!isAscii) this.bytes(utf8Encode(value));
   }
 
   /** Writes a length-prefixed string that has one character per byte (U+0000 to U+00FF). */
@@ -366,27 +372,35 @@ export function utf8Decode(bytes: Uint8Array): string {
   return text;
 }
 
-/** Lookup tables for the slicing-by-4 algorithm, which processes four bytes per step. */
-const CRC_TABLES: readonly [Int32Array, Int32Array, Int32Array, Int32Array] = (() => {
-  const tables = [new Int32Array(256), new Int32Array(256), new Int32Array(256), new Int32Array(256)] as const;
-  for (let n = 0; n < 256; n += 1) {
-    let c = n;
-    for (let k = 0; k < 8; k += 1) c = c & 1 ? (c >>> 1) ^ 0x82f63b78 : c >>> 1;
-    tables[0][n] = c;
-  }
-  for (let behind = 1; behind < 4; behind += 1)
-    for (let n = 0; n < 256; n += 1) {
-      const c = tables[behind - 1]?.[n] as number;
-      (tables[behind] as Int32Array)[n] = (tables[0][c & 255] as number) ^ (c >>> 8);
-    }
-  return [...tables];
-})();
+/** Eight lookup tables for the slicing-by-8 algorithm. Table k, at 256 k, is for a byte that k more bytes follow. */
+const CRC_TABLE = new Int32Array(8 * 256);
+for (let n = 0; n < 256; n += 1) {
+  let c = n;
+  for (let k = 0; k < 8; k += 1) c = c & 1 ? (c >>> 1) ^ 0x82f63b78 : c >>> 1;
+  CRC_TABLE[n] = c;
+}
+for (let n = 256; n < CRC_TABLE.length; n += 1) {
+  const c = CRC_TABLE[n - 256] as number;
+  CRC_TABLE[n] = (CRC_TABLE[c & 255] as number) ^ (c >>> 8);
+}
+
+/** The contribution of four bytes, given the offset of the table for the last one. */
+function crcOfWord(word: number, table: number): number {
+  return (
+    (CRC_TABLE[table + 768 + (word & 255)] as number) ^
+    (CRC_TABLE[table + 512 + ((word >>> 8) & 255)] as number) ^
+    (CRC_TABLE[table + 256 + ((word >>> 16) & 255)] as number) ^
+    (CRC_TABLE[table + (word >>> 24)] as number)
+  );
+}
+
+/** A writer checksums many records of one buffer, so its view is kept. */
+let crcInput: { readonly bytes: Uint8Array; readonly view: DataView } | null = null;
 
 function crcOfChunk(chunk: Chunk, previous: number): number {
   if (typeof chunk !== "string") return crc32c(chunk, 0, chunk.length, previous);
-  const [table] = CRC_TABLES;
   let c = ~previous;
-  for (let i = 0; i < chunk.length; i += 1) c = (table[(c ^ chunk.charCodeAt(i)) & 255] as number) ^ (c >>> 8);
+  for (let i = 0; i < chunk.length; i += 1) c = (CRC_TABLE[(c ^ chunk.charCodeAt(i)) & 255] as number) ^ (c >>> 8);
   return ~c >>> 0;
 }
 
@@ -396,21 +410,12 @@ function crcOfChunk(chunk: Chunk, previous: number): number {
  * @param previous the checksum of the bytes that precede them
  */
 export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length, previous = 0): number {
-  const [t0, t1, t2, t3] = CRC_TABLES;
+  if (crcInput?.bytes !== bytes) crcInput = { bytes, view: new DataView(bytes.buffer, bytes.byteOffset, bytes.length) };
+  const { view } = crcInput;
   let c = ~previous;
   let i = from;
-  for (; i + 4 <= to; i += 4) {
-    c ^=
-      (bytes[i] as number) |
-      ((bytes[i + 1] as number) << 8) |
-      ((bytes[i + 2] as number) << 16) |
-      ((bytes[i + 3] as number) << 24);
-    c =
-      (t3[c & 255] as number) ^
-      (t2[(c >>> 8) & 255] as number) ^
-      (t1[(c >>> 16) & 255] as number) ^
-      (t0[c >>> 24] as number);
-  }
-  for (; i < to; i += 1) c = (t0[(c ^ (bytes[i] as number)) & 255] as number) ^ (c >>> 8);
+  for (; i + 8 <= to; i += 8)
+    c = crcOfWord(c ^ view.getInt32(i, true), 1_024) ^ crcOfWord(view.getInt32(i + 4, true), 0);
+  for (; i < to; i += 1) c = (CRC_TABLE[(c ^ (bytes[i] as number)) & 255] as number) ^ (c >>> 8);
   return ~c >>> 0;
 }

@@ -30,9 +30,19 @@ export function isSpliced(bytes: ByteSequence): bytes is SplicedBytes {
   return "splices" in bytes;
 }
 
-/** Writes a string with one character per byte into `to`, which must have room for it. */
-export function copyText(to: Uint8Array, at: number, text: string): void {
-  for (let i = 0; i < text.length; i += 1) to[at + i] = text.charCodeAt(i);
+/**
+ * Writes a string with one character per byte into `to`, which must have room for it.
+ *
+ * @returns the bitwise OR of its code units
+ */
+export function copyText(to: Uint8Array, at: number, text: string): number {
+  let bits = 0;
+  for (let i = 0; i < text.length; i += 1) {
+    const code = text.charCodeAt(i);
+    to[at + i] = code;
+    bits |= code;
+  }
+  return bits;
 }
 
 /** The splices within `length`. If the sequence ends inside a chunk, that chunk is cut. */
