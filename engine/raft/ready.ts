@@ -85,8 +85,10 @@ export function advance(peer: PeerState, done: Completion): void {
   if (done.type === "applied") {
     const last = done.entries.at(-1);
     if (last === undefined) return;
-    appliedTo(peer, last.index, entriesBytes(done.entries));
-    peer.uncommittedBytes = Math.max(0, peer.uncommittedBytes - payloadBytes(done.entries));
+    // Sizes are summed only for the counters that are in use, because each sum is a pass over the entries.
+    appliedTo(peer, last.index, peer.log.applyingBytes > 0 ? entriesBytes(done.entries) : 0);
+    if (peer.uncommittedBytes > 0)
+      peer.uncommittedBytes = Math.max(0, peer.uncommittedBytes - payloadBytes(done.entries));
     return;
   }
   for (const ack of done.then) if (ack.to === peer.id) receive(peer, ack);
