@@ -59,10 +59,14 @@ export class TraceHash {
 
   /** Sixteen hexadecimal digits. */
   digits(): string {
-    const hex = (word: number): string => (word >>> 0).toString(16).padStart(8, "0");
-    return Array.from(this.#words.subarray(0, 2), hex).join("");
+    return hexOf(this.#words[0] as number) + hexOf(this.#words[1] as number);
   }
 }
+
+/** A run reads its hash at every command, and `toString(16)` is slow for numbers beyond V8's small integers. */
+const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
+const hexOf = (word: number): string =>
+  `${HEX[word >>> 24]}${HEX[(word >>> 16) & 255]}${HEX[(word >>> 8) & 255]}${HEX[word & 255]}`;
 
 /**
  * Mixes in one 32-bit word. Over a long chain, a multiply (which spreads bits upward) and a rotate (which brings the
