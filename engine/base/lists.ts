@@ -18,3 +18,12 @@ export function removeAt(list: unknown[], at: number): void {
 export function removeAll(list: unknown[]): void {
   while (list.length > 0) list.pop();
 }
+
+/** Every JavaScript engine accepts this many arguments. */
+const SPREAD_MAX = 4_096;
+
+/** One `push` grows the list once, which is faster than a `push` for each item. */
+export function pushAll<T>(list: T[], items: readonly T[]): void {
+  if (items.length <= SPREAD_MAX) list.push(...items);
+  else for (const item of items) list.push(item);
+}

@@ -15,6 +15,7 @@
  * amortized cost of an operation does not grow with the log.
  */
 import { appendOnly, copyOf } from "../base/append-only.ts";
+import { pushAll } from "../base/lists.ts";
 import { type Emit, RaftPanic } from "./events.ts";
 import { entriesBytes, entryBytes } from "./size.ts";
 import type { EntryId, LogEntry, LogIndex, Snapshot, Term } from "./types.ts";
@@ -156,7 +157,7 @@ export class RaftLog {
     if (first.index <= this.commit || first.index > this.lastIndex + 1)
       throw new RaftPanic(`append at ${first.index} outside (commit ${this.commit}, last ${this.lastIndex}]`);
     if (first.index <= this.lastIndex) this.truncate(first.index);
-    for (const entry of entries) this.entries.push(entry);
+    pushAll(this.entries, entries);
     this.lastIndex += entries.length;
     this.newest = entries;
     if (this.emit !== null) this.emit({ type: "entries-appended", entries });
