@@ -77,8 +77,10 @@ interface Saved {
   readonly oracle: unknown;
 }
 
-/** How much history the page keeps. Checkers keep all of it. */
-const SHOWN = { holds: HOLDS_SHOWN, writes: WRITES_SHOWN };
+/** How much history the page keeps. */
+const SHOWN = { holds: HOLDS_SHOWN, writes: WRITES_SHOWN, hasListings: true };
+/** Checkers keep all history, but not the queue as each client listed it, which only the debugger shows. */
+export const CHECKED = { holds: Number.POSITIVE_INFINITY, writes: Number.POSITIVE_INFINITY, hasListings: false };
 const MAIN = "main";
 /** The overlap cause if a client mistakes this watch event for the lock. Any other event maps to "changed". */
 const CAUSE_BY_EVENT: Readonly<Record<string, string>> = {
@@ -161,7 +163,8 @@ export class LabFold implements PartFold<LabView> {
     if (event.type !== "sent") return labNote(traced);
     if (client === undefined ? !this.#isToClient(process, event.to) : !this.#servers.has(event.to)) return null;
     this.#countMessage();
-    if (client === undefined && event.segment?.part === "data") this.#noteListing(event.to, event.segment.data);
+    if (this.#historyLimits.hasListings && client === undefined && event.segment?.part === "data")
+      this.#noteListing(event.to, event.segment.data);
     return null;
   }
 

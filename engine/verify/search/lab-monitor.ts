@@ -2,7 +2,7 @@
 import { type Micros, SECOND } from "../../base/units.ts";
 import { declarationOf, goalOf, isLock } from "../../labs/catalog.ts";
 import { clientIds, type LabConfig, programOf } from "../../labs/config.ts";
-import { LabFold } from "../../labs/fold/fold.ts";
+import { CHECKED, LabFold } from "../../labs/fold/fold.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { NEVER } from "../../sim/sim-process.ts";
@@ -16,7 +16,6 @@ import type { Injector } from "../injector.ts";
 import { timingOf } from "./lab-timing.ts";
 import type { FailureKind, LabFailure } from "./lab-types.ts";
 
-const WHOLE_HISTORY = { holds: Number.POSITIVE_INFINITY, writes: Number.POSITIVE_INFINITY };
 const FINAL_STATES: ReadonlySet<string> = new Set(["done", "gave-up", "failed"]);
 
 export interface MonitorCheckpoint {
@@ -56,7 +55,7 @@ export class LabMonitor {
   constructor(lab: LabConfig, injector: Injector, from?: MonitorCheckpoint) {
     this.#lab = lab;
     this.#injector = injector;
-    this.#fold = new LabFold(lab, from?.fold, WHOLE_HISTORY);
+    this.#fold = new LabFold(lab, from?.fold, CHECKED);
     const { progressBound, turnBound } = timingOf(lab);
     this.#bound = turnBound;
     this.#contenders = new Set(contendersOf(lab));
