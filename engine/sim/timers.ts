@@ -41,15 +41,22 @@ export class TimerCauses {
    * @param paused total paused time, which converts `awake` times to monotonic ones
    */
   run(nearest: Micros | null, all: readonly Micros[] | undefined, paused: Micros, cause: number): void {
-    const others = all?.map((awake) => ({ endsAt: awake + paused, cause: this.#causeOf(awake + paused) ?? cause }));
+    const others = all === undefined ? NONE : this.#withCauses(all, paused, cause);
     const endsAt = (nearest ?? NO_END) + paused;
     this.#cause = this.#causeOf(endsAt) ?? cause;
     this.#endsAt = endsAt;
-    this.#others = others ?? NONE;
+    this.#others = others;
   }
 
   state(): TimerCausesState {
     return { endsAt: this.#endsAt, cause: this.#cause, others: this.#others };
+  }
+
+  /** A process lists its timers after every input, and they have usually not changed. */
+  #withCauses(all: readonly Micros[], paused: Micros, cause: number): readonly Timer[] {
+    const known = this.#others;
+    if (all.length === known.length && all.every((awake, i) => awake + paused === known[i]?.endsAt)) return known;
+    return all.map((awake) => ({ endsAt: awake + paused, cause: this.#causeOf(awake + paused) ?? cause }));
   }
 
   #causeOf(endsAt: Micros): number | undefined {
