@@ -9,6 +9,7 @@ import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 import { startStory } from "../story/start.tsx";
 import { Byline, PresentOffer } from "./offers.tsx";
 import { NotOpened, Opening } from "./opening.tsx";
+import { servedToken } from "../handoff/served-run.ts";
 import { runInFile, runInUrl } from "../handoff/source.ts";
 
 export async function startOwn(
@@ -37,7 +38,8 @@ export async function startOwn(
   }
   if (queryParam("annotate") !== null)
     return (await import("../annotate/start.tsx")).startEditor(root, run.value, bundle.value);
-  removeEventListener("hashchange", reload);
+  // The URLs of two `lockstep open` commands on one port differ only in their fragments.
+  if (servedToken() === undefined) removeEventListener("hashchange", reload);
   if (queryParam("present") !== null) await (await import("../talk/start.tsx")).startTalk(root, [bundle.value]);
   else startStory(root, bundle.value, { byline: <Byline />, offer: <PresentOffer /> });
 }
