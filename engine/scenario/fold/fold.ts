@@ -102,6 +102,15 @@ export class Fold {
     return { messages: this.#messages, roles: this.#members.roles };
   }
 
+  get parts(): Parts["folds"] {
+    return this.#parts.folds;
+  }
+
+  /** The notes since the last call, for a reader that takes no deltas. */
+  takeNotes(): NotesState["notes"] {
+    return this.#notes.takeFresh().notes;
+  }
+
   /** Sets the position that the reducer has reached and the current invariant violation. */
   settle(at: Micros, n: number, violation: ViolationView | null): void {
     this.#at = at;
