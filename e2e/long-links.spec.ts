@@ -1,7 +1,7 @@
-/** Links of runs so long that their replay takes a while: the page shows the run on its way, and can be left there. */
+/** Links of runs so long that their replay takes a while: the first moments are usable while the rest loads. */
 import { SUBJECT_SPECS } from "../app/playback/live/subjects.ts";
 import { encodeLink } from "../app/shared/link/link.ts";
-import { type RunRecording, SECOND } from "../engine/index.ts";
+import { runFileOf, type RunRecording, SECOND } from "../engine/index.ts";
 import { Run } from "../engine/scenario/run.ts";
 import { hashIn, leader, shareLink, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
@@ -9,22 +9,38 @@ import { expect, test } from "./harness.ts";
 async function addressOf(recording: RunRecording): Promise<string> {
   const link = await encodeLink(recording);
   if (!link.ok) throw new Error(link.problem.why);
-  return `/#${link.value}`;
+  return `/?sandbox=raft#${link.value}`;
 }
 
-test("a long run shows progress towards its link's position and can be stopped there; another link then loads fully", async ({
+test("a long run can be used and cancelled while it loads, from its story's page on; another link then loads fully", async ({
   page,
 }) => {
-  // Nobody waits until it is there, so nobody needs to know how it ends.
-  const far = { n: 2_000_000, at: 30_000 * SECOND, hash: "0".repeat(16) };
-  await page.goto(await addressOf({ spec: SUBJECT_SPECS.etcd, commands: [], ...far }));
-  const progress = page.getByRole("progressbar", { name: "Replaying to 30,000 s" });
-  await expect(progress).toBeVisible();
+  // This run takes minutes to load, so its last event and its hash are never checked.
+  const far = { n: 50_000_000, at: 86_000 * SECOND, hash: "0".repeat(16) };
+  const buffer = Buffer.from(runFileOf({ spec: SUBJECT_SPECS.raft, commands: [], ...far }));
+  const cancel = page.getByRole("button", { name: "Cancel" });
+  await page.goto("/?play#story-file");
+  await page
+    .locator("input[type=file]")
+    .setInputFiles({ name: "far.lockstep.json", mimeType: "application/json", buffer });
+  await expect(page.getByText(/^[1-9][\d,.]* s of 86,000 s$/)).toBeVisible();
+  await cancel.click();
+  await expect(page.getByRole("alert")).toContainText(/stopped at [1-9][\d,.]* s of 86,000 s/);
+  await page.getByRole("button", { name: "Open in the sandbox" }).click();
+
+  const progress = page.getByRole("progressbar", { name: "Loading up to 86,000 s" });
+  const loaded = async (): Promise<number> => Number(await progress.getAttribute("value"));
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await expect.poll(() => virtualTime(page)).toBeGreaterThan(0);
+  await page.getByRole("slider").press("End");
   await expect(leader(page)).toHaveCount(1);
-  await page.getByRole("button", { name: "Stop here" }).click();
+  await page.getByRole("button", { name: "Step forward: event" }).click();
+  await expect.poll(loaded).toBeGreaterThan(await loaded());
+  await cancel.click();
   await expect(progress).toHaveCount(0);
-  await expect(page.getByRole("button", { name: "Step forward: event" })).toBeEnabled();
-  expect(await virtualTime(page)).toBeLessThan(30_000);
+  await expect(page.getByText(/^Loading stopped at [1-9][\d,.]* s of 86,000.0 s/)).toBeVisible();
+  await page.getByRole("slider").press("Home");
+  await expect.poll(() => virtualTime(page)).toBe(0);
 
   const run = new Run(SUBJECT_SPECS.raft);
   await run.advance(2_000 * SECOND);

@@ -401,6 +401,8 @@ export const enRest = {
   "problem.no-workers": "Web Workers are unavailable here, so all members run on the page's main thread.",
   "problem.nothing-to-step-to":
     "There is no next {step} within a minute of virtual time, so the position is unchanged.",
+  "problem.partly-loaded":
+    "Loading stopped at {loaded} of {of}, so the run’s hash was not checked. You can play and change the part that is loaded.",
   "problem.diverged":
     "This run differs from the one that was shared: the link has hash {expected}, this run has {actual} at event {n}.",
   "problem.no-story": "There is no story called “{value}”, so the default run is shown.",
@@ -425,8 +427,8 @@ export const enRest = {
   "link.limit.events": "{limit} events",
   "link.limit.seconds": "{limit} seconds of virtual time",
   "problem.link.not-replayable": "The link could not be replayed: {detail}.",
-  "replay.to": "Replaying to {time}",
-  "replay.stay": "Stop here",
+  "replay.to": "Loading up to {time}",
+  "replay.cancel": "Cancel",
   "problem.unknown": "Something went wrong: {detail}",
 
   "app.close": "Close",

@@ -580,6 +580,7 @@ const zhRaft = {
   "problem.saved-run.too-large": "上一次运行太大，无法保存，已开始新的运行。可以通过“分享”把大的运行存为文件。",
   "problem.no-workers": "Worker 在这里无法启动，所有成员都在页面自己的线程中运行。",
   "problem.nothing-to-step-to": "虚拟时间一分钟之内没有下一个{step}。什么都没有移动。",
+  "problem.partly-loaded": "加载停在 {loaded}（共 {of}），因此没有校验这次运行的哈希。已加载的部分可以播放和修改。",
   "problem.diverged": "这次运行与分享的不同：链接的哈希是 {expected}，本次在事件 {n} 处是 {actual}。",
   "problem.no-story": "没有名为“{value}”的场景，现在显示的是一次普通的运行。",
   "problem.no-language": "本页没有“{value}”语言的版本，只有英文和简体中文。",
@@ -603,8 +604,8 @@ const zhRaft = {
   "link.limit.events": "{limit} 个事件",
   "link.limit.seconds": "{limit} 秒虚拟时间",
   "problem.link.not-replayable": "地址中的链接无法重放：{detail}。",
-  "replay.to": "正在重放到 {time}",
-  "replay.stay": "停在这里",
+  "replay.to": "正在加载到 {time}",
+  "replay.cancel": "取消",
   "problem.unknown": "出现问题：{detail}",
 
   "entry.missing": "空",

@@ -1,6 +1,6 @@
 /** Makes a playable story from a link, a run file or a playback. Loaded on demand. */
 import { highlightsOf, ownStory, recordedPlot, withTimes } from "../../engine/annotate.ts";
-import { FILE_LIMITS, replaysExactly, type RunRecording } from "../../engine/index.ts";
+import { FILE_LIMITS, type Micros, replaysExactly, type RunRecording } from "../../engine/index.ts";
 import { plotOf } from "../../engine/replay.ts";
 import { decodeLink, type LinkResult, refuse, type SharedRun } from "../shared/link/link.ts";
 import { decodeFile } from "../shared/link/run-file.ts";
@@ -18,14 +18,22 @@ export async function openOwnStory(source: string | Blob, compute: Compute): Pro
   return run.ok ? await bundleOfRun(run.value, compute) : run;
 }
 
-/** A run without an annotation plays from its start to its shared moment, with its notable events as scenes. */
-export async function bundleOfRun(given: StorySource, compute: Compute): Promise<LinkResult<StoryBundle>> {
+/**
+ * A run without an annotation plays from its start to its shared moment, with its notable events as scenes.
+ *
+ * @param onProgress receives the story time simulated so far. To reach a worker, it must be a Comlink proxy.
+ */
+export async function bundleOfRun(
+  given: StorySource,
+  compute: Compute,
+  onProgress?: (at: Micros) => void,
+): Promise<LinkResult<StoryBundle>> {
   const story = withTimes(given);
   if (story.end <= story.start) return refuse({ why: "not-valid", path: "at", expected: "> 0" });
   try {
     const run = given.version === undefined || replaysExactly(given.version) ? given : await rerun(given, compute);
     const plot = recordedPlot(run, story);
-    const replay = await compute((engine) => engine.recordReplay(plot, []));
+    const replay = await compute((engine) => engine.recordReplay(plot, [], onProgress));
     const allowed = highlightsOf(replay);
     const wrong = story.captions?.findIndex(({ highlight }) => highlight !== undefined && !allowed.includes(highlight));
     if (wrong !== undefined && wrong >= 0)

@@ -18,6 +18,7 @@ import type { Localized, Replay, ScriptedStory, ShownScene, TimeScale, TimeSpan 
 import type { SharedView } from "../shared/link/link-body.ts";
 import type { Speed } from "../shared/speed.ts";
 import type { Branching } from "./branching.ts";
+import type { Engine } from "./engine/engine.ts";
 
 export interface Playback extends Branching {
   position(): PlaybackPosition;
@@ -28,6 +29,11 @@ export interface Playback extends Branching {
   /** What is most worth asking "why?" about at the current position. */
   topic(): Topic | null;
   info(): RunInfo;
+  /**
+   * The worker that simulates this run, if there is one. The browser has already optimised its code, so it replays the
+   * run faster than a new worker. Calls must not occupy it for longer than a frame.
+   */
+  ownEngine?(): Engine | null;
   subscribe(listener: () => void): () => void;
   play(): void;
   pause(): void;

@@ -2,7 +2,7 @@
  * Errors and warnings from outside the simulation, such as an engine failure or an invalid URL. The dictionaries have a
  * message for each `kind` and each `link.why`.
  */
-import type { SkippedCommand, SkippedFault, StepKind } from "../../engine/index.ts";
+import type { Micros, SkippedCommand, SkippedFault, StepKind } from "../../engine/index.ts";
 
 export type LinkProblem =
   | { readonly why: "not-a-link" }
@@ -34,6 +34,8 @@ export type Problem =
       readonly expected: string;
       readonly actual: string;
     }
+  /** The user cancelled a link's loading, or changed the run, so its hash was not checked. Times are as displayed. */
+  | { readonly kind: "partly-loaded"; readonly loaded: Micros; readonly of: Micros }
   /** A link from another engine version was rerun by command times, not replayed exactly. `leftOut` could not run. */
   | { readonly kind: "retold"; readonly by: "older" | "newer"; readonly leftOut: readonly SkippedCommand[] }
   /** The user's actions made these faults of the story impossible. */

@@ -336,11 +336,16 @@ describe("a recording", () => {
     const again = new Run(run.spec, run.commands, 100);
     let parts = 0;
     const seen: number[] = [];
-    while (!again.replay(run.position.n, run.position.at, () => (parts += 1) % 100 === 0)) {
-      const delta = again.delta();
-      expect(delta).toMatchObject({ whole: true, n: again.position.n });
-      seen.push(delta.n);
+    const expired = (): boolean => (parts += 1) % 100 === 0;
+    expect(again.replay(run.position.n, run.position.at, expired)).toBe(false);
+    let hash: string | null = null;
+    while (hash === null) {
+      hash = again.load(expired);
+      expect(again.position.n).toBe(0);
+      seen.push(again.furthest().n);
     }
+    expect(hash).toBe(run.hash);
+    again.seek(run.position.at);
     expect(seen.length).toBeGreaterThan(2);
     expect(seen).toStrictEqual(seen.toSorted((a, b) => a - b));
     expect({ hash: again.hash, position: again.position }).toEqual({ hash: run.hash, position: run.position });

@@ -57,6 +57,8 @@ export class Run implements DebugTarget {
   /** Where the processes are; null when they are in this thread. */
   #remote: RemoteHost | null = null;
   #commands: Recorded[];
+  /** A second execution that moves the head towards a link's position, wherever the run itself is. */
+  #loader: { readonly execution: RunExecution; readonly target: RunPosition } | null = null;
   #head: RunPosition = { n: 0, at: 0, commands: 0 };
   readonly #checkpoints: Checkpoints;
   readonly #entries = new EntryPool();
@@ -185,6 +187,7 @@ export class Run implements DebugTarget {
     const { position: before, hash } = this;
     const refusal = this.#live.sim.command(command, this.#remote ?? this.#live.inline);
     if (refusal !== null) return refusal;
+    this.stopLoading();
     const isRecorded = this.guard?.admit(command, { ...before, hash }) ?? true;
     const recorded = isRecorded ? [{ n: before.n, at: before.at, command }] : [];
     const hasLaterCommands = before.commands < this.#commands.length;
@@ -238,11 +241,10 @@ export class Run implements DebugTarget {
     }
   }
 
-  #advanceHead(): void {
-    const { position } = this;
+  #advanceHead({ position, hash }: RunExecution = this.#live): void {
     if (comparePositions(position, this.#head) <= 0) return;
     this.#head = position;
-    this.guard?.onAdvance({ ...position, hash: this.hash });
+    this.guard?.onAdvance({ ...position, hash: hash.digits() });
   }
 
   /** Moves the head back to the end of the record. Returns false if the whole run is recorded. */
@@ -266,6 +268,52 @@ export class Run implements DebugTarget {
     this.#head = head;
   }
 
+  // ── loading ──
+
+  /**
+   * Replays to the position in a link: `n` events, at time `at`. Later commands stay scheduled. The processes must be
+   * in this thread.
+   *
+   * @returns true on arrival. If `expired` interrupts the replay, the run stays at its start and `load` continues.
+   */
+  replay(n: number, at: Micros, expired: () => boolean = never): boolean {
+    assert(this.#remote === null, "the processes must be in this thread");
+    this.#loader = { execution: this.#live, target: positionOf({ commands: this.#commands, n, at }) };
+    const there = this.load(expired) !== null;
+    this.#adopt(there ? this.#live : new RunExecution(this.spec, null, this.#registry));
+    return there;
+  }
+
+  /** The position that is still being loaded. A command or a switch of branches ends the loading. */
+  get loadingTo(): RunPosition | null {
+    return this.#loader?.target ?? null;
+  }
+
+  /**
+   * Continues an interrupted `replay`. This moves the head and adds checkpoints, but does not move the run.
+   *
+   * @returns the hash at the link's position, if this call reached it
+   */
+  load(expired: () => boolean): string | null {
+    if (this.#loader === null) return null;
+    const { execution, target } = this.#loader;
+    const there = this.#replayTo(target, execution, expired);
+    this.#advanceHead(execution);
+    if (!there) return null;
+    this.stopLoading();
+    const { position } = execution;
+    if (comparePositions(position, target) !== 0) {
+      throw new Diverged(
+        `event ${target.n} at ${target.at} µs was not reached: the simulation is at event ${position.n}, at ${position.at} µs`,
+      );
+    }
+    return execution.hash.digits();
+  }
+
+  stopLoading(): void {
+    this.#loader = null;
+  }
+
   // ── seeking ──
 
   /** Moves to time `at`, but not past the head. This brings the processes into this thread. */
@@ -276,26 +324,6 @@ export class Run implements DebugTarget {
     if (at >= this.#head.at) return this.#goTo(this.#head);
     const later = this.#commands.findIndex((recorded) => recorded.at > at);
     this.#goTo({ n: NO_LIMIT, at, commands: later < 0 ? this.#commands.length : later });
-  }
-
-  /**
-   * Replays to the position in a link: `n` events, at time `at`. Later commands stay scheduled. The processes must be
-   * in this thread.
-   *
-   * @returns true on arrival, false if `expired` interrupted the replay
-   */
-  replay(n: number, at: Micros, expired: () => boolean = never): boolean {
-    assert(this.#remote === null, "the processes must be in this thread");
-    const target = positionOf({ commands: this.#commands, n, at });
-    const there = this.#replayTo(target, this.#live, expired);
-    this.#adopt(this.#live);
-    if (there && comparePositions(this.position, target) !== 0) {
-      const { position } = this;
-      throw new Diverged(
-        `event ${n} at ${at} µs was not reached: the simulation is at event ${position.n}, at ${position.at} µs`,
-      );
-    }
-    return there;
   }
 
   /** Moves back to a position that this branch has passed. */
@@ -327,6 +355,7 @@ export class Run implements DebugTarget {
     const chosen = this.branches[branch];
     assert(chosen !== undefined, "the branch does not exist");
     this.#dropUnrecorded();
+    this.stopLoading();
     const head = positionOf(chosen);
     const divergence = divergenceOf(this.#commands, chosen.commands) ?? head;
     this.branches = this.branches.with(branch, this.#currentBranch);
@@ -341,9 +370,14 @@ export class Run implements DebugTarget {
 
   /** The view at the head. The current position does not change. */
   furthest(): Delta {
-    const { fold, sim, checks } = this.#liveAt(this.#head);
+    const { fold, sim, checks } = this.#executionAtHead();
     fold.settle(sim.now, sim.n, checks.violation);
     return fold.keyframe();
+  }
+
+  #executionAtHead(): RunExecution {
+    const loaded = this.#loader?.execution;
+    return loaded && comparePositions(loaded.position, this.#head) === 0 ? loaded : this.#liveAt(this.#head);
   }
 
   #liveAt(target: RunPosition): RunExecution {

@@ -16,8 +16,16 @@ import type { RecordedAction, Replay } from "./replay.ts";
 import type { Plot } from "./story-data.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
+/** The number of trace events between two reports of progress, which take about 0.1 s. */
+const PROGRESS_EVENTS = 50_000;
 
-export function recordReplay(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[] = []): Replay {
+/** @param onProgress receives the story time that the simulation has reached */
+export function recordReplay(
+  registry: SystemRegistry,
+  plot: Plot,
+  actions: readonly RecordedAction[] = [],
+  onProgress?: (at: Micros) => unknown,
+): Replay {
   const { config, engine } = plot.spec;
   const fold = new Fold(config, registry.parts(config, null, engine));
   const checks = new Checks(null, registry.machineCheck);
@@ -31,6 +39,7 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
       fold.add(event);
       checks.add(event);
       recorder.add(event, state);
+      if (event.id % PROGRESS_EVENTS === 0) onProgress?.(Math.max(0, event.at - plot.startsAt));
     },
     afterInstant(at, simulation) {
       const { sim, state } = simulation;

@@ -3,6 +3,7 @@ import { SECOND } from "../base/units.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
 import { REGISTER_ONLY } from "../scenario/registry.ts";
 import { Run } from "../scenario/run.ts";
+import type { ProcessId } from "../sim/command.ts";
 import { createCoordinator } from "./coordinator.ts";
 
 const SPEC: RunSpec = { seed: 5, config: DEFAULT_CONFIG };
@@ -17,20 +18,31 @@ async function onItsWay() {
   return { coordinator, opened, hash: run.hash, goal: { n, at } };
 }
 
-it("a link is replayed within the page's time budget per call, up to its position and hash", async () => {
+it("a link loads within the page's time budget per call, up to its position and hash", async () => {
   const { coordinator, opened, hash, goal } = await onItsWay();
-  expect(opened).toMatchObject({ goal, delta: { whole: true } });
-  const next = await coordinator.replay("w", 0);
-  expect(next.delta.n).toBeGreaterThan(opened.delta.n);
-  expect(next.goal).toStrictEqual(goal);
-  expect(await coordinator.replay("w", Number.POSITIVE_INFINITY)).toMatchObject({ goal: null, hash, delta: goal });
+  expect(opened).toMatchObject({ goal, delta: { whole: true, n: 0 } });
+  expect(await coordinator.load("w", 0)).toBeNull();
+  const next = await coordinator.loaded("w");
+  expect(next.headN).toBeGreaterThan(opened.headN);
+  expect(next).toMatchObject({ goal, delta: { n: 0 }, furthest: { n: next.headN } });
+  expect(await coordinator.load("w", Number.POSITIVE_INFINITY)).toBe(hash);
+  expect(await coordinator.seek("w", goal.at)).toMatchObject({ goal: null, hash, delta: goal });
 });
 
-it("moving a run cancels its replay to a link's position", async () => {
-  const { coordinator, opened, goal } = await onItsWay();
-  expect(await coordinator.recording("w")).toMatchObject({ n: opened.delta.n });
-  expect(await coordinator.replay("w", 0)).toMatchObject({ goal });
-  const { update } = await coordinator.step("w", "event");
-  expect(update.goal).toBeNull();
-  expect(await coordinator.replay("w", Number.POSITIVE_INFINITY)).toMatchObject({ delta: { n: update.delta.n } });
+it("a link goes on loading while its run steps, plays past the loaded part, and seeks", async () => {
+  const { coordinator, hash, goal } = await onItsWay();
+  await coordinator.step("w", "event");
+  await coordinator.advance("w", SECOND, Number.POSITIVE_INFINITY);
+  expect(await coordinator.seek("w", 10)).toMatchObject({ goal });
+  expect(await coordinator.load("w", Number.POSITIVE_INFINITY)).toBe(hash);
+  expect(await coordinator.loaded("w")).toMatchObject({ goal: null, headAt: SECOND, delta: { at: 10 } });
+});
+
+it("a command ends the loading, and a refused one does not", async () => {
+  const { coordinator, goal } = await onItsWay();
+  await coordinator.advance("w", 10, Number.POSITIVE_INFINITY);
+  const process = "n1" as ProcessId;
+  expect((await coordinator.dispatch("w", { type: "restart", process })).update).toMatchObject({ goal });
+  expect((await coordinator.dispatch("w", { type: "crash", process })).update).toMatchObject({ goal: null });
+  expect(await coordinator.load("w", Number.POSITIVE_INFINITY)).toBeNull();
 });

@@ -22,6 +22,7 @@ import type {
   Stepped,
   RunId,
 } from "./protocol.ts";
+import { deadlineIn, SLICE_MS, yieldToEventLoop } from "./time-slices.ts";
 import { WorkerHost } from "./worker-host.ts";
 
 interface OpenRun {
@@ -31,8 +32,6 @@ interface OpenRun {
   /** The member workers: starting, ready, unavailable or disabled. Unless they are ready, members run inline. */
   threads: "coming" | "up" | "none" | "forgone";
   readonly host: WorkerHost | null;
-  /** The link position that the run is still replaying to. */
-  goal: Goal | null;
   /** The current or last call. */
   busy: Promise<unknown>;
 }
@@ -57,9 +56,9 @@ export function createCoordinator(
   lend?.(enqueue);
 
   /** Members run inline until their workers are ready, so the page does not wait. */
-  function openWith(run: Run, wanted: Placement, host: WorkerHost | null, goal: Goal | null): OpenRun {
+  function openWith(run: Run, wanted: Placement, host: WorkerHost | null): OpenRun {
     const threads = workersDisabled ? "forgone" : host === null ? "none" : "coming";
-    const opened: OpenRun = { run, wanted, threads, host, goal, busy: Promise.resolve() };
+    const opened: OpenRun = { run, wanted, threads, host, busy: Promise.resolve() };
     void host?.warm(run.spec.config.members).then((up) => {
       opened.threads = up ? "up" : "none";
     });
@@ -74,15 +73,8 @@ export function createCoordinator(
     return turn;
   }
 
-  /** Queues a call that moves the run, which cancels any pending replay to a link's position. */
-  function enqueueMove<T>(runId: RunId, call: (opened: OpenRun) => T | Promise<T>): Promise<T> {
-    return enqueue(runId, (opened) => {
-      opened.goal = null;
-      return call(opened);
-    });
-  }
-
-  function updateOf({ run, threads, goal }: OpenRun): RunUpdate {
+  function updateOf({ run, threads }: OpenRun): RunUpdate {
+    const goal = run.loadingTo;
     return {
       delta: run.delta(),
       hash: run.hash,
@@ -93,17 +85,21 @@ export function createCoordinator(
       workers: threads !== "none",
       branches: run.branches.length,
       breakpointHit: run.breakpointHit,
-      goal,
+      goal: goal && { n: goal.n, at: goal.at },
     };
+  }
+
+  function updateWithHead(opened: OpenRun): RunUpdate {
+    return { ...updateOf(opened), furthest: opened.run.furthest() };
   }
 
   /** Going back drops an unrecorded part, and then the page's view of the head is out of date. */
   function goBack(runId: RunId, move: (run: Run) => void): Promise<RunUpdate> {
-    return enqueueMove(runId, (opened) => {
+    return enqueue(runId, (opened) => {
       const { run } = opened;
       const { head } = run;
       move(run);
-      return run.head === head ? updateOf(opened) : { ...updateOf(opened), furthest: run.furthest() };
+      return run.head === head ? updateOf(opened) : updateWithHead(opened);
     });
   }
 
@@ -129,36 +125,49 @@ export function createCoordinator(
       budgetMs = Number.POSITIVE_INFINITY,
     ): Promise<RunUpdate> {
       const run = new Run(spec, commands, undefined, registry);
-      const there = goal === null || run.replay(goal.n, goal.at, deadlineIn(budgetMs));
+      if (goal !== null) run.replay(goal.n, goal.at, deadlineIn(budgetMs));
       const before = runs.get(runId);
       await before?.busy;
       before?.host?.clear();
       const host =
         before?.host ?? (makeWorker === null || workersDisabled ? null : new WorkerHost(makeWorker, registry.build));
-      const opened = openWith(run, before?.wanted ?? "workers", host, there ? null : goal);
+      const opened = openWith(run, before?.wanted ?? "workers", host);
       runs.set(runId, opened);
-      return updateOf(opened);
+      return run.loadingTo === null ? updateOf(opened) : updateWithHead(opened);
     },
 
-    replay: (runId, budgetMs) =>
-      enqueue(runId, async (opened) => {
-        const { run, goal } = opened;
-        // Yield to the event loop, in case this is the page's main thread.
-        await new Promise((resolve) => setTimeout(resolve));
-        await run.moveHere();
-        if (goal !== null && run.replay(goal.n, goal.at, deadlineIn(budgetMs))) opened.goal = null;
-        return updateOf(opened);
+    async load(runId, budgetMs) {
+      const { run } = present(runs.get(runId), `run ${runId}`);
+      const expired = deadlineIn(budgetMs);
+      do {
+        // oxlint-disable-next-line no-await-in-loop
+        await yieldToEventLoop();
+        if (run.loadingTo === null) break;
+        // oxlint-disable-next-line no-await-in-loop
+        const hash = await enqueue(runId, () => run.load(deadlineIn(Math.min(budgetMs, SLICE_MS))));
+        if (hash !== null) return hash;
+      } while (!expired());
+      return null;
+    },
+
+    loaded: (runId) => enqueue(runId, updateWithHead),
+
+    stopLoading: (runId) =>
+      enqueue(runId, (opened) => {
+        const update = updateWithHead(opened);
+        opened.run.stopLoading();
+        return { ...update, goal: null };
       }),
 
     advance: (runId, to, budgetMs) =>
-      enqueueMove(runId, async (opened) => {
+      enqueue(runId, async (opened) => {
         await applyPlacement(opened);
         await opened.run.advance(to, deadlineIn(budgetMs));
         return updateOf(opened);
       }),
 
     dispatch: (runId, command: Command, plot): Promise<Dispatched> =>
-      enqueueMove(runId, async (opened) => {
+      enqueue(runId, async (opened) => {
         const { run } = opened;
         const refused = run.command(command);
         if (refused !== null) return { refused, update: updateOf(opened) };
@@ -170,7 +179,7 @@ export function createCoordinator(
       }),
 
     step: (runId, kind: StepKind): Promise<Stepped> =>
-      enqueueMove(runId, async (opened) => {
+      enqueue(runId, async (opened) => {
         await applyPlacement(opened);
         const found = await opened.run.step(kind);
         return { found, update: updateOf(opened) };
@@ -185,7 +194,7 @@ export function createCoordinator(
       }),
 
     debug: (runId, request, plot) =>
-      enqueueMove(runId, async (opened) => {
+      enqueue(runId, async (opened) => {
         const { run } = opened;
         let leftOut: Dispatched["leftOut"];
         const result = await present(registry.debug, "the lock debugger")(run, request, () => {
@@ -215,9 +224,9 @@ export function createCoordinator(
       }),
 
     switchBranch: (runId, branch) =>
-      enqueueMove(runId, (opened) => {
+      enqueue(runId, (opened) => {
         opened.run.switchTo(branch);
-        return { ...updateOf(opened), furthest: opened.run.furthest() };
+        return updateWithHead(opened);
       }),
 
     commandsOf: async (plot) => runPlot(registry, plot, []).commands,
@@ -233,14 +242,9 @@ export function createCoordinator(
 
     close: (runId) =>
       enqueue(runId, (opened) => {
+        opened.run.stopLoading();
         opened.host?.end();
         runs.delete(runId);
       }),
   };
-}
-
-/** Returns a predicate that becomes true after `budgetMs` of real time. */
-function deadlineIn(budgetMs: number): () => boolean {
-  const until = performance.now() + budgetMs;
-  return () => performance.now() >= until;
 }

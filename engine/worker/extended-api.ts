@@ -17,7 +17,11 @@ export function createExtendedApi(registry: SystemRegistry): ExtendedApi {
     rerunCommands: async (request) => rerunCommands(registry, request),
     recordExcerpt: async (run, excerpt) => replayOf(registry, run, excerpt),
     compare: async (runs, origin, until) => compareBranches(registry, runs, origin, until),
-    recordReplay: async (plot, userActions) => recordReplay(registry, plot, userActions),
+    async recordReplay(plot, userActions, onProgress) {
+      // Firefox holds back the messages of a transferred port until the worker has yielded to its event loop.
+      await onProgress?.(0);
+      return recordReplay(registry, plot, userActions, onProgress);
+    },
     recordingAt: async (plot, userActions, at) => recordingAt(registry, plot, userActions, at),
   };
 }

@@ -71,7 +71,7 @@ export interface RunUpdate {
   readonly branches: number;
   /** The breakpoint at which time stopped in this call; null when it did not. */
   readonly breakpointHit: BreakpointHit | null;
-  /** The link position still being replayed to; null after arrival or any other move. */
+  /** The link position that is still being loaded; null once it is reached, or after a command. */
   readonly goal: Goal | null;
 }
 
@@ -103,8 +103,12 @@ export interface ExtendedApi {
   mask(run: RunRecording): Promise<RunRecording>;
   /** Reruns commands by time and returns an exact command log, or null if that takes too many events. */
   rerunCommands(request: RerunRequest): Promise<RerunResult | null>;
-  /** Records a replay of a whole story, including the user's actions. */
-  recordReplay(plot: Plot, userActions: readonly RecordedAction[]): Promise<Replay>;
+  /** Records a replay of a whole story, including the user's actions. `onProgress` gets the story time reached. */
+  recordReplay(
+    plot: Plot,
+    userActions: readonly RecordedAction[],
+    onProgress?: (at: Micros) => unknown,
+  ): Promise<Replay>;
   /** Returns a story with the user's actions as a shareable run, positioned at story time `at`. */
   recordingAt(plot: Plot, userActions: readonly RecordedAction[], at: Micros): Promise<RunRecording>;
   /** Records a replay of one time span of a run. */
@@ -114,7 +118,10 @@ export interface ExtendedApi {
 }
 
 export interface Coordinator extends Partial<ExtendedApi> {
-  /** Opens a simulation and returns a keyframe. With a `goal`, replays towards it for about `budgetMs` of real time. */
+  /**
+   * Opens a simulation and returns a keyframe. With a `goal`, replays towards it for about `budgetMs` of real time. If
+   * that is not enough, the run opens at its start, and `load` continues the replay.
+   */
   open(
     runId: RunId,
     spec: RunSpec,
@@ -124,8 +131,16 @@ export interface Coordinator extends Partial<ExtendedApi> {
   ): Promise<RunUpdate>;
   /** Runs opened after this call keep their members inline, to save memory in an iframe. */
   disableWorkers?(): Promise<void>;
-  /** Continues the replay to the link's position for about `budgetMs`. Any other call that moves the run cancels it. */
-  replay(runId: RunId, budgetMs: number): Promise<RunUpdate>;
+  /**
+   * Moves the head towards the link's position for about `budgetMs`. Other calls are answered meanwhile.
+   *
+   * @returns the hash at the link's position, if this call reached it
+   */
+  load(runId: RunId, budgetMs: number): Promise<string | null>;
+  /** Returns the state of the run with the view at its head, which `load` has moved. */
+  loaded(runId: RunId): Promise<RunUpdate>;
+  /** Ends the loading. The part that is loaded stays. */
+  stopLoading(runId: RunId): Promise<RunUpdate>;
   /** Runs to virtual time `to`, but returns early after about `budgetMs` of real time. */
   advance(runId: RunId, to: Micros, budgetMs: number): Promise<RunUpdate>;
   /**

@@ -17,6 +17,11 @@ export async function goTo(page: OwnPage, run: SharedRecording): Promise<void> {
   navigate(`?${page}${await fragmentFor(run)}`);
 }
 
+export async function goToSandbox(run: SharedRecording): Promise<void> {
+  const fragment = await fragmentFor(run);
+  navigate(`?sandbox=raft${fragment === STORY_FILE ? "#file" : fragment}`);
+}
+
 /** If storage is blocked, the next page asks for the file. */
 async function fragmentFor(run: SharedRecording): Promise<string> {
   const link = isPrivate(run) ? null : await encodeLink(run);

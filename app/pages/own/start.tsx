@@ -1,6 +1,7 @@
 /** Opens a user's own story from the URL: to watch it, to present it (`?present`) or to edit it (`?annotate`). */
-import { computeOnWorker } from "../../playback/engine/loader.ts";
-import { bundleOfRun } from "../../playback/own-story.ts";
+import { createStore } from "zustand/vanilla";
+import { withTimes } from "../../../engine/annotate.ts";
+import { SECOND } from "../../../engine/index.ts";
 import type { LinkResult, SharedRun } from "../../shared/link/link.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { queryParam } from "../../shared/url/location.ts";
@@ -8,30 +9,39 @@ import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 import { startStory } from "../story/start.tsx";
 import { Byline, PresentOffer } from "./offers.tsx";
-import { NotOpened, Opening } from "./opening.tsx";
+import { Cancelled, NotOpened, Opening, type Progress } from "./opening.tsx";
+import { simulateStory } from "./simulate.ts";
 import { runInFile, runInUrl } from "../handoff/source.ts";
+
+const reload = (): void => location.reload();
 
 export async function startOwn(
   root: HTMLElement,
   source: Promise<LinkResult<SharedRun> | null> = runInUrl(),
 ): Promise<void> {
   currentTheme();
-  const waiting = renderRoot(root, <Opening />);
-  const reload = (): void => location.reload();
+  const progress = createStore<Progress>(() => ({ loaded: 0, of: null }));
+  const cancel = new AbortController();
+  const waiting = renderRoot(root, <Opening progress={progress} onCancel={() => cancel.abort()} />);
   addEventListener("hashchange", reload);
   const [run] = await Promise.all([source, loadExtraViews()]);
-  const bundle = run?.ok === true ? await bundleOfRun(run.value, computeOnWorker) : run;
+  if (run?.ok === true) progress.setState({ of: withTimes(run.value).end });
+  const onProgress = (at: number): void => progress.setState({ loaded: at / SECOND });
+  const bundle = run?.ok === true ? await simulateStory(run.value, onProgress, cancel.signal) : run;
   waiting.unmount();
   if (run?.ok !== true || bundle?.ok !== true) {
-    const failed = renderRoot(
+    const open = (next: typeof source): void => {
+      message.unmount();
+      void startOwn(root, next);
+    };
+    const onFile = (file: File): void => open(runInFile(file));
+    const message = renderRoot(
       root,
-      <NotOpened
-        problem={bundle?.ok === false ? bundle.problem : null}
-        onFile={(file) => {
-          failed.unmount();
-          void startOwn(root, runInFile(file));
-        }}
-      />,
+      run?.ok === true && bundle === null ? (
+        <Cancelled run={run.value} progress={progress.getState()} onRetry={() => open(source)} onFile={onFile} />
+      ) : (
+        <NotOpened problem={bundle?.ok === false ? bundle.problem : null} onFile={onFile} />
+      ),
     );
     return;
   }

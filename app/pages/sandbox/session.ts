@@ -124,7 +124,7 @@ export class Session {
   #save(): void {
     const [state, run] = [this.#state, this.#recording];
     const { view, hash, playing, revision, goal } = state;
-    // While a link is replaying, the saved run is further on than the one on screen.
+    // While a link is loading, the position on screen must not replace the link's own.
     if (run?.revision !== revision || goal !== null) return;
     const file = runFileOf({ ...run, at: view.at, n: view.n, hash, view: this.#player.info().view });
     saveRun(subjectOf(state), { key: this.#key, file, playing }, run.hasPasswords);

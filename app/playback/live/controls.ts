@@ -28,6 +28,8 @@ export interface LivePlayback extends Playback {
   openStory(id: string, branch?: string): Promise<boolean>;
   /** Opens a URL, fragment or run file. A problem is also put in the store, and leaves the current run untouched. */
   loadLink(link: string | Blob, plays?: boolean): Promise<LinkProblem | null>;
+  /** Ends the loading of a long link or run file, and keeps the part that is loaded. */
+  stopLoading(): Promise<void>;
   /** Like `seek`, but simulates further if the run has not reached that time yet. */
   runTo(at: Micros): Promise<void>;
   /** Moves all members into the coordinator's thread, until a change of speed moves them again. */

@@ -1,5 +1,5 @@
 /** The parts of the live player that the lazily loaded code for links and stories may use. */
-import type { Goal, Recorded, RunSpec, RunUpdate } from "../../../engine/index.ts";
+import type { Goal, Recorded, RunId, RunSpec, RunUpdate } from "../../../engine/index.ts";
 import type { SharedView } from "../../shared/link/link-body.ts";
 import type { LoadedStory } from "../store/run-state.ts";
 import type { ActiveRun, EngineCall, EngineConnection } from "./connection.ts";
@@ -7,6 +7,7 @@ import type { LivePlayback } from "./controls.ts";
 
 /** The first state of a newly opened run, and the run that it replaced. */
 export interface OpenedRun {
+  readonly key: RunId;
   readonly update: RunUpdate;
   readonly before: ActiveRun;
 }

@@ -43,6 +43,8 @@ class Scripted implements Coordinator {
   placement: "workers" | "inline" = "workers";
   /** The moments of links that are not yet reached. */
   readonly goals = new Map<string, Goal>();
+  /** How far those links have loaded. */
+  readonly heads = new Map<string, number>();
   /** What a record does not fit with, once the run has come to it. */
   misfitAt = Number.POSITIVE_INFINITY;
 
@@ -66,8 +68,8 @@ class Scripted implements Coordinator {
     return {
       delta,
       hash: this.hash,
-      headAt: at,
-      headN: at,
+      headAt: Math.max(at, this.heads.get(runId) ?? 0),
+      headN: Math.max(at, this.heads.get(runId) ?? 0),
       placement: this.placement,
       workers: true,
       branches: 0,
@@ -75,12 +77,14 @@ class Scripted implements Coordinator {
       goal: this.goals.get(runId) ?? null,
     };
   }
-  #towards(runId: string, goal: Goal): RunUpdate {
-    const at = Math.min(goal.at, this.#now(runId) + this.reach);
+  /** @returns whether the head has reached the goal */
+  #towards(runId: string, goal: Goal): boolean {
+    const at = Math.min(goal.at, (this.heads.get(runId) ?? 0) + this.reach);
     if (at >= this.misfitAt) throw new Error("a command does not fit");
+    this.heads.set(runId, at);
     if (at < goal.at) this.goals.set(runId, goal);
     else this.goals.delete(runId);
-    return this.#update(runId, at);
+    return at === goal.at;
   }
   async nextHighlight() {
     return null;
@@ -96,12 +100,20 @@ class Scripted implements Coordinator {
   }
   async open(runId: string, _spec: RunSpec, _commands: unknown, goal: Goal | null) {
     this.asked.push(`open ${runId}`);
-    return goal === null ? this.#update(runId, 0) : this.#towards(runId, goal);
+    return this.#update(runId, goal !== null && this.#towards(runId, goal) ? goal.at : 0);
   }
-  async replay(runId: string) {
-    this.asked.push(`replay ${runId}`);
+  async load(runId: string) {
+    this.asked.push(`load ${runId}`);
+    await settle();
     const goal = this.goals.get(runId);
-    return goal === undefined ? this.#update(runId, this.#now(runId)) : this.#towards(runId, goal);
+    return goal !== undefined && this.#towards(runId, goal) ? this.hash : null;
+  }
+  async loaded(runId: string) {
+    return this.#update(runId, this.#now(runId));
+  }
+  async stopLoading(runId: string) {
+    this.goals.delete(runId);
+    return this.#update(runId, this.#now(runId));
   }
   async advance(runId: string, to: number) {
     const from = this.#now(runId);
@@ -127,7 +139,6 @@ class Scripted implements Coordinator {
   }
   async seek(runId: string, at: number) {
     this.asked.push(`seek ${at}`);
-    this.goals.delete(runId);
     return this.#update(runId, at);
   }
   async place(runId: string, placement: "workers" | "inline") {
@@ -584,28 +595,46 @@ describe("a link to a long run", () => {
     coordinator.reach = 20;
     const seen: (readonly [number, number | undefined])[] = [];
     const off = runsStore.subscribe(() => {
-      const { view, goal } = readRunState("long");
-      seen.push([view.at, goal?.at]);
+      const { headAt, goal } = readRunState("long");
+      seen.push([headAt, goal?.at]);
     });
     expect(await player.loadLink(await link(), true)).toBeNull();
     off();
     expect(seen).toContainEqual([20, 50]);
     expect(seen).toContainEqual([40, 50]);
     expect(readRunState("long")).toMatchObject({ goal: null, playing: true, view: { at: 50 }, problems: [] });
-    expect(coordinator.asked).toStrictEqual(["open long.1", "replay long.1", "replay long.1"]);
+    expect(coordinator.asked).toStrictEqual(["open long.1", "load long.1", "load long.1", "seek 50"]);
   });
 
-  it("stays paused at a position chosen while loading, and reports no hash mismatch", async () => {
+  it("stays at a position chosen while loading, and still checks the hash", async () => {
     const { player, coordinator } = setup("long-left");
     coordinator.reach = 1;
     coordinator.hash = "1111111111111111";
     const opening = player.loadLink(await link(), true);
     await onItsWay("long-left");
-    player.toggle();
+    await settle();
+    await player.step("event");
     expect(await opening).toBeNull();
-    const runId = readRunState("long-left");
-    expect(runId).toMatchObject({ goal: null, playing: false, problems: [] });
-    expect(runId.view.at).toBeLessThan(50);
+    expect(readRunState("long-left")).toMatchObject({
+      goal: null,
+      playing: false,
+      headAt: 50,
+      view: { at: 1 },
+      problems: [{ kind: "diverged" }],
+    });
+  });
+
+  it("says how much was loaded if it is cancelled", async () => {
+    const { player, coordinator } = setup("long-cancelled");
+    coordinator.reach = 1;
+    const opening = player.loadLink(await link(), true);
+    await onItsWay("long-cancelled");
+    await player.stopLoading();
+    expect(await opening).toBeNull();
+    const { headAt, playing, problems } = readRunState("long-cancelled");
+    expect(playing).toBe(false);
+    expect(problems).toStrictEqual([{ kind: "partly-loaded", loaded: headAt, of: 50 }]);
+    expect(headAt).toBeLessThan(50);
   });
 
   it("restores the previous run if the link does not match its record", async () => {

@@ -26,7 +26,7 @@ import {
 import type { Replay, TimeSpan } from "../../../engine/replay.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { isFastSpeed, type Speed } from "../../shared/speed.ts";
-import { type Connect, messageOf, programFor, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
+import { type Connect, type Engine, messageOf, programFor, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
 import type { Alternative, ComparedRuns } from "../branching.ts";
 import type { PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
@@ -190,9 +190,7 @@ export class LivePlayer implements PlayerInternals {
   }
 
   toggle(): void {
-    const { playing, goal, view } = readRunState(this.runId);
-    if (goal !== null) void this.seek(view.at);
-    else if (playing) this.pause();
+    if (readRunState(this.runId).playing) this.pause();
     else this.play();
   }
 
@@ -357,6 +355,11 @@ export class LivePlayer implements PlayerInternals {
     return result;
   }
 
+  ownEngine(): Engine | null {
+    const { engine } = this.connection;
+    return engine?.inPageBecause === null ? engine : null;
+  }
+
   async disks(): Promise<readonly DiskView[]> {
     return (await this.connection.call((coordinator, key) => coordinator.disks(key))) ?? [];
   }
@@ -382,6 +385,10 @@ export class LivePlayer implements PlayerInternals {
     this.#latestRequest += 1;
     const requestId = this.#latestRequest;
     return await (await import("./open-link.ts")).openLink(this, requestId, link, plays);
+  }
+
+  async stopLoading(): Promise<void> {
+    await this.#move((coordinator, key) => coordinator.stopLoading(key));
   }
 
   onFrame(listener: FrameListener): () => void {
@@ -431,7 +438,7 @@ export class LivePlayer implements PlayerInternals {
           view: EMPTY_MIRROR,
           refused: null,
           // Notices about the previous run no longer apply.
-          problems: problems.filter(({ kind }) => kind !== "retold" && kind !== "diverged"),
+          problems: problems.filter(({ kind }) => kind !== "retold" && kind !== "diverged" && kind !== "partly-loaded"),
         },
       });
       this.#reportSkipped([]);
@@ -440,7 +447,7 @@ export class LivePlayer implements PlayerInternals {
       this.#autoSpeed.forget();
       this.#frames.setClock();
       if (isFastSpeed(readRunState(this.runId).speed)) void this.#placeForSpeed();
-      return { update, before };
+      return { key, update, before };
     });
   }
 

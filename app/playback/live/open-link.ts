@@ -1,24 +1,24 @@
 /**
- * Opens a link or run file. Its run is replayed from the start, which may take many seconds. Progress is shown
- * meanwhile, and a seek ends the replay early. Loaded on first use.
+ * Opens a link or run file. Its run is replayed from the start, which may take many seconds. A long run is shown at its
+ * start meanwhile, and the user can play and seek in the part that is loaded. This module is loaded on first use.
  */
 import {
-  type Coordinator,
   ENGINE_VERSION,
+  type Goal,
   HASH_RECIPE,
   LINK_LIMITS,
   present,
   replaysExactly,
-  type RunUpdate,
-  type SkippedCommand,
   type RunId,
+  type SkippedCommand,
 } from "../../../engine/index.ts";
 import { decodeLink, type LinkResult, type SharedRun } from "../../shared/link/link.ts";
 import { decodeFile } from "../../shared/link/run-file.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
-import { EngineFailure, messageOf, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
+import { EngineFailure, messageOf, PROGRESS_INTERVAL_MS, withTimeout } from "../engine/engine.ts";
 import { type LoadedStory, patchRunState, readRunState } from "../store/run-state.ts";
 import type { PlayerInternals } from "./host.ts";
+import { earliestOf } from "./lab-run.ts";
 
 /** A shared run whose commands this engine version can replay. */
 interface Playable extends SharedRun {
@@ -28,6 +28,13 @@ interface Playable extends SharedRun {
   readonly currentPlot?: LoadedStory["plot"];
   /** The commands that were skipped. Only set for a run from another engine version. */
   readonly leftOut?: readonly SkippedCommand[];
+}
+
+interface Arrival {
+  /** The hash at the link's position. */
+  readonly hash: string;
+  /** False if the user took over while the run loaded. */
+  readonly isShown: boolean;
 }
 
 /** @param requestId the player's `latestRequest` when this link was requested */
@@ -98,7 +105,10 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
   patchRunState(player.runId, { linkTab: { id: view.tab } });
   if (leftOut !== undefined)
     player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });
-  const there = await replay(player, { ...opened.update, branches: readRunState(player.runId).branches });
+  const there =
+    opened.update.goal === null
+      ? { hash: opened.update.hash, isShown: true }
+      : await load(player, opened.key, { n, at });
   if (there instanceof Error) {
     // Restore the previous run, which was kept open for this case.
     connection.retire(connection.swap(opened.before));
@@ -107,32 +117,65 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
   }
   // If the engine failed, both runs are already gone.
   if (connection.key !== null) connection.retire(opened.before);
-  if (there?.delta.n !== n) return null;
+  if (there === null) return null;
   const comparable = replaysExactly(version) && recipe === HASH_RECIPE;
   if (comparable && there.hash !== hash) player.report({ kind: "diverged", n, expected: hash, actual: there.hash });
+  if (!there.isShown) return null;
   if (view.compared !== undefined && view.compared < readRunState(player.runId).branches) player.compare(view.compared);
   else if (plays) player.play();
   return null;
 }
 
-/** Replays in steps until the run reaches its goal or is moved. Returns null if another run replaces it. */
-async function replay(player: PlayerInternals, opened: RunUpdate): Promise<RunUpdate | Error | null> {
-  const { key } = player.connection;
-  const advanceReplay = async (coordinator: Coordinator, shown: RunId): Promise<RunUpdate | Error | null> =>
-    shown === key ? await coordinator.replay(key, PROGRESS_INTERVAL_MS).catch((error: Error) => error) : null;
-  let update = opened;
-  while (update.goal !== null) {
-    const asking = player.connection.call(advanceReplay);
-    // The engine continues while the page draws its progress. Other calls can run between the steps.
-    player.show(update);
+/** Loads the rest of a run, and moves to the link's position unless the user has played, stepped or sought. */
+async function load(player: PlayerInternals, key: RunId, goal: Goal): Promise<Arrival | Error | null> {
+  const state = () => readRunState(player.runId);
+  if (earliestOf(state()) > 0) await player.seek(0);
+  const start = state().view;
+  let isShown = true;
+  const unsubscribe = player.subscribe(() => {
+    const { playing, view } = state();
+    if (playing || view.n !== start.n || view.at !== start.at) isShown = false;
+  });
+  const hash = await loadInSteps(player, key, goal);
+  unsubscribe();
+  if (typeof hash !== "string") return hash;
+  if (isShown) await player.seek(goal.at);
+  return { hash, isShown };
+}
+
+/** @returns the hash at the link's position, or null if the loading was stopped or another run replaced this one */
+async function loadInSteps(player: PlayerInternals, key: RunId, goal: Goal): Promise<string | Error | null> {
+  const { connection } = player;
+  // This call bypasses the connection's queue, where it would hold up playback.
+  const step = async (): Promise<string | Error | null> => {
+    const { engine } = connection;
+    if (engine === null || connection.key !== key) return null;
+    return await withTimeout(engine.coordinator.load(key, PROGRESS_INTERVAL_MS), engine.lastError).catch(
+      (error: Error) => error,
+    );
+  };
+  let loadedAt = 0;
+  for (let stepping = step(); ; ) {
     // oxlint-disable-next-line no-await-in-loop
-    const next = await asking;
-    if (next === null) return null;
-    if (next instanceof Error) return next;
-    update = next;
+    const hash = await stepping;
+    if (connection.key !== key) return null;
+    if (hash instanceof Error) return hash;
+    const isStopped = hash === null && readRunState(player.runId).goal === null;
+    // The engine continues while the page draws the progress.
+    if (hash === null && !isStopped) stepping = step();
+    // oxlint-disable-next-line no-await-in-loop
+    const update = await connection.call((coordinator, shown) => coordinator.loaded(shown));
+    if (update !== null) player.show(update);
+    if (connection.key !== key) return null;
+    if (hash !== null) return hash;
+    // After a command, the head is that of the new branch.
+    const { origin, end } = player.position();
+    loadedAt = Math.max(loadedAt, end);
+    if (isStopped) {
+      player.report({ kind: "partly-loaded", loaded: Math.max(0, loadedAt - origin), of: goal.at - origin });
+      return null;
+    }
   }
-  player.show(update);
-  return update;
 }
 
 function notReplayable({ connection }: PlayerInternals, error: Error): LinkProblem {

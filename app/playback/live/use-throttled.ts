@@ -23,6 +23,7 @@ function onRefresh(listener: () => void): () => void {
   };
 }
 
+/** For a value that the component computes. To throttle a part of the view, use `useThrottledPart`. */
 export function useThrottled<T>(value: T): T {
   const playing = useRunState((state) => state.playing);
   const [shown, setShown] = useState(value);
@@ -32,6 +33,25 @@ export function useThrottled<T>(value: T): T {
   });
   useLayoutEffect(() => (playing ? onRefresh(() => setShown(() => latest.current)) : undefined), [playing]);
   return playing ? shown : value;
+}
+
+const PLAYING = Symbol("playing");
+
+/** Like `useView`, but during playback the component renders only at a refresh. */
+export function useThrottledPart<T>(selector: (view: Mirror) => T): T {
+  const runId = useRunId();
+  const paused = useRunState(({ playing, view }) => (playing ? PLAYING : selector(view)));
+  const [shown, setShown] = useState(() => selector(readRunState(runId).view));
+  const latest = useRef(selector);
+  useLayoutEffect(() => {
+    latest.current = selector;
+  });
+  const playing = paused === PLAYING;
+  useLayoutEffect(
+    () => (playing ? onRefresh(() => setShown(latest.current(readRunState(runId).view))) : undefined),
+    [playing, runId],
+  );
+  return paused === PLAYING ? shown : paused;
 }
 
 /**

@@ -66,7 +66,7 @@ export interface RunState {
   readonly compared?: number | undefined;
   /** The breakpoint at which the run paused, if any. */
   readonly breakpointHit: BreakpointHit | null;
-  /** The position that a link is replaying to. Null once it is reached or cancelled. */
+  /** The position up to which a link is loading. Null once the head has reached it, or the loading was stopped. */
   readonly goal: Goal | null;
   readonly playing: boolean;
   readonly speed: Speed;

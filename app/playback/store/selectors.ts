@@ -69,9 +69,7 @@ export const leaderId = (view: Mirror): ProcessId | null => {
   return leader?.id ?? null;
 };
 
-/** Whether the run is playing, or replaying to a link's position. */
-export const playingOf = (state: RunState): boolean => state.playing || state.goal !== null;
-/** The last refused command, or else the position that a link is replaying to. Any command ends such a replay. */
+/** The last refused command, or else the position that a link is loading up to. */
 export const refusalOrGoalOf = (state: RunState): RunState["refused"] | RunState["goal"] => state.refused ?? state.goal;
 /** Whether the playhead is before the furthest point simulated. */
 export const inPast = (state: RunState): boolean => state.view.n < state.headN || state.view.at < state.headAt;

@@ -1,8 +1,8 @@
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { originOf, playingOf } from "../../playback/store/selectors.ts";
+import { originOf } from "../../playback/store/selectors.ts";
 import { useView, useRunState } from "../../playback/live/use.ts";
-import { useThrottled } from "../../playback/live/use-throttled.ts";
+import { useThrottledPart } from "../../playback/live/use-throttled.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
 import { latestNotes, NoteLine } from "./note-line.tsx";
@@ -15,8 +15,8 @@ const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
 export default function LatestEvents() {
   const { text, number } = useLanguage();
   const origin = useRunState(originOf);
-  const notes = useThrottled(useView((view) => view.notes));
-  const playing = useRunState(playingOf);
+  const notes = useThrottledPart((view) => view.notes);
+  const playing = useRunState((state) => state.playing);
   const violation = useView((view) => view.violation);
   // During playback the line shows new events instead. The invariants indicator stays red.
   const shown = playing ? null : violation;

@@ -24,7 +24,7 @@ const MISSING: Readonly<Record<string, "problem.no-story" | "problem.no-language
 /** The site's other pages cannot be linked from a local file or a frame. */
 const HAS_SITE = location.protocol.startsWith("http") && window.top === window;
 
-/** Shows a refused command, the progress of a link's replay, or a list of problems. */
+/** Shows a refused command, the progress of a link's loading, or a list of problems. */
 export default function NoticeList({ shown }: { readonly shown: RefusedCommand | Goal | readonly Problem[] }) {
   if ("why" in shown) return <RefusalNotice key={shown.serial} refused={shown} />;
   return "n" in shown ? <ReplayNotice goal={shown} /> : <ProblemNotices problems={shown} />;
@@ -35,13 +35,13 @@ function ReplayNotice({ goal }: { readonly goal: Goal }) {
   const { text, seconds } = useLanguage();
   const origin = useRunState(originOf);
   const player = usePlayer();
-  const { n, at } = useView((view) => view);
+  const n = useRunState((state) => state.headN);
   const message = text("replay.to", { time: seconds(goal.at - origin, 0) });
   return (
     <p className={css["notice"]} data-late="">
       <span>{message}</span>
       <progress aria-label={message} max={goal.n} value={n} />
-      <Button onClick={() => void player.seek(at)}>{text("replay.stay")}</Button>
+      <Button onClick={() => void player.stopLoading()}>{text("replay.cancel")}</Button>
     </p>
   );
 }
@@ -77,7 +77,7 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
       );
     const message = describeProblem(language, problem);
     return (
-      <Notice key={message} danger onClose={() => player.dismissProblem(problem)}>
+      <Notice key={message} danger={problem.kind !== "partly-loaded"} onClose={() => player.dismissProblem(problem)}>
         {message}{" "}
         {HAS_SITE && problem.kind === "parameter" && problem.name in MISSING ? (
           <SiteLink to="stories/">{language.text("app.stories")}</SiteLink>
@@ -106,7 +106,7 @@ function Notice({ danger = false, onClose, children }: NoticeProps) {
 }
 
 function describeProblem(
-  { lang, text, number }: Language,
+  { lang, text, number, seconds }: Language,
   problem: Exclude<Problem, { kind: "retold" | "left-out" }>,
 ): string {
   switch (problem.kind) {
@@ -121,6 +121,8 @@ function describeProblem(
       return text("problem.nothing-to-step-to", { step: text(`transport.step.${stepKey(problem.step)}`) });
     case "diverged":
       return text("problem.diverged", { expected: problem.expected, actual: problem.actual, n: problem.n });
+    case "partly-loaded":
+      return text("problem.partly-loaded", { loaded: seconds(problem.loaded, 1), of: seconds(problem.of, 1) });
     case "parameter":
       return text(MISSING[problem.name] ?? "problem.parameter", problem);
     case "link":

@@ -3,7 +3,7 @@ import { SECOND, type StepKind } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { stepBy } from "../../playback/live/line-steps.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
-import { inPast, originOf, playingOf, stepKey } from "../../playback/store/selectors.ts";
+import { inPast, originOf, stepKey } from "../../playback/store/selectors.ts";
 import { type Speed, SPEEDS } from "../../shared/speed.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
@@ -21,7 +21,7 @@ const FRACTIONS: Readonly<Record<string, string>> = { 0.001: "1/1000", 0.01: "1/
 export function Transport() {
   const { text } = useLanguage();
   const player = usePlayer();
-  const playing = useRunState(playingOf);
+  const playing = useRunState((state) => state.playing);
   const speed = useRunState((state) => state.speed);
   const open = useRunState((state) => state.status === "open");
   const speedChange = useRunState((state) => (state.playing ? state.speedChange : null));

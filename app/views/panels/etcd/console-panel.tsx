@@ -14,7 +14,7 @@ import {
 import { CONSOLE_TEXT_MAX } from "../../../../engine/index.ts";
 import { useLanguage, useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
-import { memberIds, playingOf } from "../../../playback/store/selectors.ts";
+import { memberIds } from "../../../playback/store/selectors.ts";
 import { isFastSpeed, type Speed } from "../../../shared/speed.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
@@ -214,7 +214,7 @@ function Endpoint({ console }: { readonly console: ConsoleControls }) {
 
 function PausedNotice() {
   const text = useText();
-  return useRunState(playingOf) ? null : <p className={css["still"]}>{text("console.still")}</p>;
+  return useRunState((state) => state.playing) ? null : <p className={css["still"]}>{text("console.still")}</p>;
 }
 
 function commonPrefix(words: readonly string[]): string {
