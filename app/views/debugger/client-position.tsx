@@ -1,14 +1,13 @@
 import type { ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { useView } from "../../playback/live/use.ts";
 import { DEBUGGER_MESSAGES } from "./messages.ts";
 import { usePositionOf } from "./use-clients.ts";
-import { useThrottled } from "../../playback/live/use-throttled.ts";
+import { useThrottledPart } from "../../playback/live/use-throttled.ts";
 
 /** Where a client's program stands, as inline text for its card. */
 export function ClientPosition({ id }: { readonly id: ProcessId }) {
   const words = useMessages(DEBUGGER_MESSAGES);
-  const client = useThrottled(useView(({ lab }) => lab?.clients.find((one) => one.id === id)));
+  const client = useThrottledPart(({ lab }) => lab?.clients.find((one) => one.id === id));
   const positionOf = usePositionOf();
   if (client === undefined) return null;
   const { line, status } = positionOf(client);

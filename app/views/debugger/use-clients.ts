@@ -1,11 +1,11 @@
 import type { LabClientView } from "../../../engine/index.ts";
-import { useRunState, useView } from "../../playback/live/use.ts";
-import { useThrottled } from "../../playback/live/use-throttled.ts";
+import { useRunState } from "../../playback/live/use.ts";
+import { useThrottledPart } from "../../playback/live/use-throttled.ts";
 import { type Position, positionOf, type Question, questionOf } from "./position.ts";
 import { useSession } from "./session.ts";
 
 export function useClients(): readonly LabClientView[] | undefined {
-  return useThrottled(useView((view) => view.lab?.clients));
+  return useThrottledPart((view) => view.lab?.clients);
 }
 
 export function usePositionOf(): (client: LabClientView) => Position {

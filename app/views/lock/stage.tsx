@@ -4,9 +4,9 @@ import { clientName, type LabView, serversLabel } from "../../../engine/index.ts
 import { backingSystemOf, type LabConfig } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { useRunState, useView } from "../../playback/live/use.ts";
+import { useRunState } from "../../playback/live/use.ts";
 import { rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
-import { useThrottled } from "../../playback/live/use-throttled.ts";
+import { useThrottledPart } from "../../playback/live/use-throttled.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
@@ -26,7 +26,7 @@ const COLUMNS_MAX = 4;
 
 /** @param action a control that starts the last row */
 export function LockStage({ action }: { readonly action?: ReactNode }) {
-  const lab = useThrottled(useView((view) => view.lab));
+  const lab = useThrottledPart((view) => view.lab);
   const config = useRunState(({ spec }) => spec.config.lab);
   const [measure, size] = useSize();
   const { scale } = usePalette();

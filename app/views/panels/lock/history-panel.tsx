@@ -2,15 +2,15 @@
 import { memo } from "react";
 import type { LabView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { useView, useRunState } from "../../../playback/live/use.ts";
+import { useRunState } from "../../../playback/live/use.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { writtenStory } from "../../../playback/store/selectors.ts";
-import { useThrottled } from "../../../playback/live/use-throttled.ts";
+import { useThrottledPart } from "../../../playback/live/use-throttled.ts";
 import css from "./lock.module.css";
 import { Writes } from "./writes.tsx";
 
 export default function HistoryPanel() {
-  const lab = useThrottled(useView((view) => view.lab));
+  const lab = useThrottledPart((view) => view.lab);
   if (lab === null) return null;
   return (
     <div className={css["panel"]}>
