@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { TraceEvent } from "../sim/events.ts";
+import { ALL_CHARTS } from "./all-systems.ts";
 import { ChartBuilder } from "./builder.ts";
 import { covers, isFault, OPEN } from "./chart.ts";
 import { DetailBuilder } from "./detail.ts";
@@ -25,7 +26,7 @@ describe("a chart", () => {
   });
 
   it("is the same if building was interrupted while the run advanced", () => {
-    const builder = new ChartBuilder();
+    const builder = new ChartBuilder(ALL_CHARTS);
     expect(builder.chart(RUN, () => true)).toBeTypeOf("number");
     chartOf({ ...RUN, until: 12 * SECOND }, builder);
     expect(chartOf(RUN, builder)).toEqual(WHOLE);
@@ -47,7 +48,7 @@ describe("a chart", () => {
   });
 
   it("is rebuilt when earlier commands change", () => {
-    const builder = new ChartBuilder();
+    const builder = new ChartBuilder(ALL_CHARTS);
     chartOf({ ...RUN, commands: [] }, builder);
     expect(chartOf(RUN, builder).bands).toEqual(WHOLE.bands);
     expect(chartOf({ ...RUN, commands: [] }, builder).notes.filter(isFault)).toEqual([]);
@@ -58,7 +59,7 @@ describe("a chart", () => {
     (around) => {
       const { detail, events, first, bands, grants, writes, notes } = chartOf(
         { ...RUN, around },
-        new ChartBuilder(500),
+        new ChartBuilder(ALL_CHARTS, 500),
       );
       expect(covers(detail, around)).toBe(true);
       expect(events.size).toBeLessThan(550);

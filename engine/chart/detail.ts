@@ -7,7 +7,7 @@ import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
 import type { Described, DescribeData } from "../systems/contract/describe.ts";
 import { type Chart, COLUMNS, OPEN, type Tables } from "./chart.ts";
 import type { LaneIndex } from "./lanes.ts";
-import { cell, firstRow, TableBuilder, StringPool } from "./table.ts";
+import { cell, TableBuilder, StringPool } from "./table.ts";
 
 type Sent = SimulatorEvent & { readonly type: "sent" };
 
@@ -48,7 +48,12 @@ export class DetailBuilder {
   add(traced: TraceEvent, lane: number): void {
     const { id, at, cause, event } = traced;
     this.first ||= id;
-    this.#events.add({ at, cause, lane, type: this.#texts.numberOf(event.type) });
+    const row = this.#events.addRow();
+    const { columns } = this.#events;
+    columns.at[row] = at;
+    columns.cause[row] = cause;
+    columns.lane[row] = lane;
+    columns.type[row] = this.#texts.numberOf(event.type);
     this.#addMessage(traced, lane);
     this.#addTimerOrSync(traced, lane);
     this.#addLog(traced, lane);
@@ -67,52 +72,70 @@ export class DetailBuilder {
   }
 
   #addMessage({ id, at, event }: TraceEvent, lane: number): void {
-    const { ended, leftAt, endsAt, lost } = this.#messages.columns;
     switch (event.type) {
       case "sent":
         return this.#onSent(id, at, lane, event);
       case "held":
       case "stalled":
-        return this.#updateMessage(event.message, (row) => (leftAt[row] = endsAt[row] = OPEN));
+        return this.#setFlight(event.message, OPEN, OPEN);
       case "released":
-        return this.#updateMessage(event.message, (row) => ([leftAt[row], endsAt[row]] = [at, event.arrivesAt]));
+        return this.#setFlight(event.message, at, event.arrivesAt);
       case "buffered":
       case "delivered":
+        return this.#onArrival(event.message, id, at, null);
       case "lost":
-        return this.#updateMessage(event.message, (row) => {
-          // A message buffered for a paused process keeps its first arrival time.
-          if (ended[row] === 0) [leftAt[row], endsAt[row]] = [Math.min(cell(leftAt, row), at), at];
-          if (event.type === "lost") lost[row] = this.#texts.numberOf(event.why);
-          ended[row] = id;
-        });
+        return this.#onArrival(event.message, id, at, event.why);
       default:
     }
   }
 
-  #updateMessage(message: number, change: (row: number) => unknown): void {
-    const { size, columns } = this.#messages;
-    const row = firstRow(size, (one) => cell(columns.id, one) >= message);
-    if (columns.id[row] === message) change(row);
+  #setFlight(message: number, leftAt: Micros, endsAt: Micros): void {
+    const row = this.#rowOf(message);
+    if (row === null) return;
+    this.#messages.columns.leftAt[row] = leftAt;
+    this.#messages.columns.endsAt[row] = endsAt;
+  }
+
+  #onArrival(message: number, id: number, at: Micros, whyLost: string | null): void {
+    const row = this.#rowOf(message);
+    if (row === null) return;
+    const { ended, leftAt, endsAt, lost } = this.#messages.columns;
+    // A message buffered for a paused process keeps its first arrival time.
+    if (ended[row] === 0) {
+      leftAt[row] = Math.min(cell(leftAt, row), at);
+      endsAt[row] = at;
+    }
+    if (whyLost !== null) lost[row] = this.#texts.numberOf(whyLost);
+    ended[row] = id;
+  }
+
+  /** Message ids are consecutive. Returns null for a message that was sent before the detail window. */
+  #rowOf(message: number): number | null {
+    const { id } = this.#messages.columns;
+    const row = message - cell(id, 0);
+    return id[row] === message ? row : null;
   }
 
   #onSent(sent: number, sentAt: Micros, from: number, event: Sent): void {
     const { kind, figures, entryTerms } = describeSent(event, this.#describe);
-    const carried = entryTerms.map((term, i) => this.#labels.get(`${term}/${Number(figures["prevIndex"]) + 1 + i}`));
-    const label = figures["error"] ?? figures["value"] ?? carried.filter(Boolean).join(", ");
-    this.#messages.add({
-      id: event.message,
-      sent,
-      ended: 0,
-      from,
-      to: this.#lanes.of(event.to),
-      sentAt,
-      leftAt: event.arrivesAt === null ? OPEN : sentAt,
-      endsAt: event.arrivesAt ?? OPEN,
-      kind: this.#texts.numberOf(kind),
-      label: this.#texts.numberOf(String(label)),
-      term: entryTerms.at(carried.findLastIndex(Boolean)) ?? 0,
-      lost: this.#texts.numberOf(event.lost ?? ""),
-    });
+    const row = this.#messages.addRow();
+    const { columns } = this.#messages;
+    let label = figures["error"] ?? figures["value"];
+    if (entryTerms.length > 0) {
+      const carried = entryTerms.map((term, i) => this.#labels.get(`${term}/${Number(figures["prevIndex"]) + 1 + i}`));
+      label ??= carried.filter(Boolean).join(", ");
+      columns.term[row] = entryTerms.at(carried.findLastIndex(Boolean)) ?? 0;
+    }
+    columns.id[row] = event.message;
+    columns.sent[row] = sent;
+    columns.from[row] = from;
+    columns.to[row] = this.#lanes.of(event.to);
+    columns.sentAt[row] = sentAt;
+    columns.leftAt[row] = event.arrivesAt === null ? OPEN : sentAt;
+    columns.endsAt[row] = event.arrivesAt ?? OPEN;
+    columns.kind[row] = this.#texts.numberOf(kind);
+    columns.label[row] = this.#texts.numberOf(String(label ?? ""));
+    columns.lost[row] = this.#texts.numberOf(event.lost ?? "");
   }
 
   #addTimerOrSync({ id, at, event }: TraceEvent, lane: number): void {
@@ -145,11 +168,17 @@ export class DetailBuilder {
 
   #setTimer(lane: number, from: Micros, firesAt: Micros): void {
     this.#stopTimer(lane, from);
-    this.#timerOf.set(lane, this.#timers.add({ lane, from, to: firesAt, firesAt }));
+    const row = this.#timers.addRow();
+    const { columns } = this.#timers;
+    columns.lane[row] = lane;
+    columns.from[row] = from;
+    columns.to[row] = columns.firesAt[row] = firesAt;
+    this.#timerOf.set(lane, row);
   }
 
   #stopTimer(lane: number, at: Micros): void {
-    const [row, { to }] = [this.#timerOf.get(lane), this.#timers.columns];
+    const row = this.#timerOf.get(lane);
+    const { to } = this.#timers.columns;
     if (row !== undefined) to[row] = Math.min(cell(to, row), at);
   }
 

@@ -1,21 +1,17 @@
 /** One replay of a recorded run that collects its chart. The pass can be interrupted, and resumed as the run grows. */
 import type { Micros } from "../base/units.ts";
-import { isLock } from "../labs/catalog.ts";
-import { systemOf } from "../labs/systems.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import { RunExecution } from "../scenario/execution.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { CLUSTER_SYSTEMS } from "../systems/all/running.ts";
-import type { ClusterSystem } from "../systems/contract/system.ts";
 import type { Note } from "../trace/view.ts";
 import { Bands } from "./bands.ts";
 import { type Chart, type ChartBand, type ChartInterval, covers, isFault, OPEN } from "./chart.ts";
 import { DetailBuilder } from "./detail.ts";
 import { Grants } from "./grants.ts";
 import { LaneIndex } from "./lanes.ts";
+import type { ChartSystems, ChartTraits } from "./systems.ts";
 
 /** The fold keeps only its latest notes, holds and writes, so it is read often enough that none is dropped. */
 const FOLD_EVERY = 80;
@@ -31,24 +27,21 @@ export class ChartPass {
   readonly #grants: Grants;
   readonly #notes: Note[] = [];
   readonly #commands: number[] = [];
-  /** Null in a lab, which supplies its own locks and client names. */
-  readonly #system: ClusterSystem | null;
-  readonly #hasOracle: boolean;
+  readonly #traits: ChartTraits;
   #unfolded = 0;
 
   /** @param maxEvents the maximum number of events kept in detail, starting at time `from` */
-  constructor(spec: RunSpec, from: Micros, maxEvents: number) {
-    const { lab, system = "register" } = spec.config;
-    const { clients, describe } = ALL_SYSTEMS.parts(spec.config, null);
+  constructor({ registry, traitsOf }: ChartSystems, spec: RunSpec, from: Micros, maxEvents: number) {
+    const { lab } = spec.config;
+    const { clients, describe } = registry.parts(spec.config, null);
     this.detailed = { from, to: OPEN };
     this.#maxEvents = maxEvents;
-    this.#system = lab === undefined ? CLUSTER_SYSTEMS[system] : null;
-    this.#hasOracle = lab !== undefined && isLock(lab.system);
-    this.#lanes = new LaneIndex(ALL_SYSTEMS.sim(spec).processes, lab === undefined ? null : clients);
+    this.#traits = traitsOf(spec.config);
+    this.#lanes = new LaneIndex(registry.sim(spec).processes, lab === undefined ? null : clients);
     this.#detail = new DetailBuilder(this.#lanes, describe);
-    this.#bands = new Bands(this.#lanes, lab && systemOf(lab).roleIn);
+    this.#bands = new Bands(this.#lanes, this.#traits.roleIn);
     this.#grants = new Grants(this.#lanes);
-    this.live = new RunExecution(spec, null, ALL_SYSTEMS);
+    this.live = new RunExecution(spec, null, registry);
     this.live.listener = (traced) => this.#add(traced);
   }
 
@@ -68,7 +61,7 @@ export class ChartPass {
   chart(): Chart {
     const { all, writes, overlaps, unjudged } = this.#grants;
     const isUnjudged = ({ kind, began }: ChartBand): boolean =>
-      kind === "believes" && (!this.#hasOracle || unjudged.has(began));
+      kind === "believes" && (this.#traits.hasOracle !== true || unjudged.has(began));
     return {
       ...this.#detail.tables(),
       endsAt: this.live.sim.now,
@@ -91,10 +84,10 @@ export class ChartPass {
     this.#unfolded += 1;
     if (event.type === "command") this.#commands.push(traced.id);
     if (event.type === "sent" || event.type === "spawned") this.#lanes.use(lane);
-    const name = this.#system?.nameIn?.(event);
+    const name = this.#traits.nameIn?.(event);
     if (name) this.#lanes.use(lane, name);
     this.#bands.add(traced, lane);
-    const lease = this.#system?.leaseIn?.(event);
+    const lease = this.#traits.leaseIn?.(event);
     if (lease) this.#grants.addLease(traced, lease);
     if (!covers(this.detailed, at)) return;
     this.#detail.add(traced, lane);
@@ -104,9 +97,9 @@ export class ChartPass {
   #fold(): void {
     const { fold, sim } = this.live;
     fold.settle(sim.now, sim.n, null);
-    const { notes = [], parts } = fold.delta();
-    for (const note of notes) if (isFault(note) || covers(this.detailed, note.at)) this.#notes.push(note);
-    if (parts?.lab !== undefined) this.#grants.addLab(parts.lab.fields);
+    for (const note of fold.takeNotes()) if (isFault(note) || covers(this.detailed, note.at)) this.#notes.push(note);
+    const lab = fold.parts.lab?.delta();
+    if (lab) this.#grants.addLab(lab.fields);
     this.#unfolded = 0;
   }
 }

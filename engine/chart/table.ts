@@ -12,11 +12,20 @@ export class TableBuilder<Name extends string> {
     this.columns = this.#mapColumns(() => new Float64Array(this.#capacity));
   }
 
-  /** @returns the row's index */
-  add(row: Readonly<Record<Name, number>>): number {
+  /**
+   * Appends a row of zeros and returns its index. The caller fills it through `columns`, which is several times faster
+   * than copying an object's fields by name. A column may be replaced by this call, so read it afterwards.
+   */
+  addRow(): number {
     if (this.size === this.#capacity) this.#grow();
-    for (const name of this.#names) this.columns[name][this.size] = row[name];
     return this.size++;
+  }
+
+  /** For tables with few rows. @returns the row's index */
+  add(values: Readonly<Record<Name, number>>): number {
+    const row = this.addRow();
+    for (const name of this.#names) this.columns[name][row] = values[name];
+    return row;
   }
 
   table(): ColumnTable<Name> {
@@ -59,8 +68,8 @@ export class StringPool {
   readonly #numbers = new Map([["", 0]]);
 
   numberOf(text: string): number {
-    const number = this.#numbers.get(text) ?? this.all.push(text) - 1;
-    this.#numbers.set(text, number);
+    let number = this.#numbers.get(text);
+    if (number === undefined) this.#numbers.set(text, (number = this.all.push(text) - 1));
     return number;
   }
 }

@@ -1,29 +1,21 @@
 /** The worker API for the space-time diagram. Only the worker bundle with all systems provides it. */
-import type { Micros } from "../base/units.ts";
-import { ChartBuilder } from "../chart/builder.ts";
-import type { Chart, ChartRequest } from "../chart/chart.ts";
+import { ALL_CHARTS } from "../chart/all-systems.ts";
+import type { Chart } from "../chart/chart.ts";
 import { traceText } from "../chart/trace-text.ts";
 import { chartWithout } from "../chart/without.ts";
+import { type ChartApi, createChartApi } from "./chart-api.ts";
+import { yieldToEventLoop } from "./time-slices.ts";
 
-export interface Charting {
-  /** After about `budgetMs` of real time it returns the virtual time reached instead. Call again to continue. */
-  chart(wanted: ChartRequest, budgetMs: number): Promise<Chart | Micros>;
+export interface Charting extends ChartApi {
   without(...wanted: Parameters<typeof chartWithout>): Promise<Chart | null>;
   trace(...wanted: Parameters<typeof traceText>): Promise<Blob>;
 }
 
-/** Yields to the event loop, because without a worker this code runs on the page's main thread. */
-const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
-
 export function createCharting(): Charting {
-  const builder = new ChartBuilder();
   return {
-    async chart(wanted, budgetMs) {
-      await yieldToEventLoop();
-      const until = performance.now() + budgetMs;
-      return builder.chart(wanted, () => performance.now() >= until);
-    },
+    ...createChartApi(ALL_CHARTS),
     async without(...wanted) {
+      // Without a worker, this code runs on the page's main thread.
       await yieldToEventLoop();
       return chartWithout(...wanted);
     },

@@ -7,15 +7,20 @@
  */
 import { expose } from "comlink";
 import type { SystemRegistry } from "../scenario/registry.ts";
+import type { ChartApi } from "./chart-api.ts";
 import { createCoordinator } from "./coordinator.ts";
 import { runProcessThread } from "./process-thread.ts";
 import type { ExtendedApi } from "./protocol.ts";
 
 declare const self: DedicatedWorkerGlobalScope & { readonly lockstepProgram?: string };
 
-export function runProgram(registry: SystemRegistry, extendedApi?: ExtendedApi, create = createCoordinator): void {
+export function runProgram(
+  registry: SystemRegistry,
+  api: ChartApi & Partial<ExtendedApi>,
+  create = createCoordinator,
+): void {
   if (self.name === "process") return runProcessThread(self, registry.build);
   const program = self.lockstepProgram;
   const url = program === undefined ? null : URL.createObjectURL(new Blob([program], { type: "text/javascript" }));
-  expose({ ...create(registry, url === null ? null : () => new Worker(url, { name: "process" })), ...extendedApi });
+  expose({ ...create(registry, url === null ? null : () => new Worker(url, { name: "process" })), ...api });
 }

@@ -1,5 +1,6 @@
 /** From a run to the sentences that a reader gets, and to the drawing. */
 import { beforeAll, describe, expect, it } from "vitest";
+import { ALL_CHARTS } from "../../../engine/chart/all-systems.ts";
 import { ChartBuilder } from "../../../engine/chart/builder.ts";
 import { chartOf, runOf, traceOf } from "../../../engine/chart/testing.ts";
 import { chartWithout } from "../../../engine/chart/without.ts";
@@ -24,7 +25,7 @@ function answerLines(run: ChartRequest, question: Question): string[] {
   );
 }
 
-async function inquiryInto(run: ChartRequest, builder = new ChartBuilder()): Promise<DiagramModel> {
+async function inquiryInto(run: ChartRequest, builder = new ChartBuilder(ALL_CHARTS)): Promise<DiagramModel> {
   const position = { at: 0, end: run.until, origin: 0, playing: false, isOver: false, event: null };
   const source = {
     recording: async () => ({ ...run, n: 0, at: 0, hash: "" }),
@@ -213,7 +214,7 @@ describe("the diagram", () => {
 
   it("fetches the detail that a question needs when the run is too long", async () => {
     const run = runOf("pause-open-write");
-    const model = await inquiryInto(run, new ChartBuilder(2_000));
+    const model = await inquiryInto(run, new ChartBuilder(ALL_CHARTS, 2_000));
     await model.ask({ about: "lost-write", at: run.until });
     expect(model.state.charted?.reader.chart.detail.from).toBeGreaterThan(0);
     expect(model.state.answer?.steps).toHaveLength(4);

@@ -1,7 +1,10 @@
-/** Builds charts in a separate worker, so a long replay never blocks the run and its memory is freed on close. */
+/**
+ * Builds charts in a worker. The run's own worker is the fastest, and charts in slices so that the run can still move.
+ * Work that cannot be sliced gets a separate worker, which starts on first use and ends on close.
+ */
 import type { Chart, ChartInterval, ChartRequest, TraceFormat } from "../../../engine/explain.ts";
 import type { Charting } from "../../../engine/worker/charting.ts";
-import { withTimeout } from "../../playback/engine/engine.ts";
+import { type Engine, withTimeout } from "../../playback/engine/engine.ts";
 import { startEngine } from "../../playback/engine/loader.ts";
 
 export type RunRecord = Pick<ChartRequest, "spec" | "commands">;
@@ -9,11 +12,17 @@ export type RunRecord = Pick<ChartRequest, "spec" | "commands">;
 const PROGRESS_MS = 200;
 
 export class Charts {
-  readonly #engine = startEngine();
+  readonly #own: Engine | null;
+  #separate: Promise<Engine> | null = null;
   #isClosed = false;
 
+  /** @param own the worker that simulates the run, if it may be used */
+  constructor(own: Engine | null = null) {
+    this.#own = own;
+  }
+
   async chart(wanted: ChartRequest, onProgress?: (part: number) => void): Promise<Chart> {
-    const made = await this.#callWorker((charting) => charting.chart(wanted, PROGRESS_MS));
+    const made = await this.#callWorker((charting) => charting.chart(wanted, PROGRESS_MS), this.#own);
     if (typeof made !== "number") return made;
     onProgress?.(made / wanted.until);
     return await this.chart(wanted, onProgress);
@@ -29,15 +38,20 @@ export class Charts {
 
   close(): void {
     this.#isClosed = true;
-    this.#engine.then(
+    if (this.#own !== null) void chartingOf(this.#own).forgetChart();
+    this.#separate?.then(
       (engine) => engine.dispose(),
       () => null,
     );
   }
 
-  async #callWorker<Answer>(ask: (charting: Charting) => Promise<Answer>): Promise<Answer> {
-    const { coordinator, lastError } = await this.#engine;
-    if (this.#isClosed) throw new Error("the diagram is closed");
-    return await withTimeout(ask(coordinator as typeof coordinator & Charting), lastError);
+  async #callWorker<Answer>(ask: (charting: Charting) => Promise<Answer>, own: Engine | null = null): Promise<Answer> {
+    const engine = this.#isClosed ? null : (own ?? (await (this.#separate ??= startEngine())));
+    if (engine === null || this.#isClosed) throw new Error("the diagram is closed");
+    return await withTimeout(ask(chartingOf(engine)), engine.lastError);
   }
+}
+
+function chartingOf({ coordinator }: Engine): Charting {
+  return coordinator as typeof coordinator & Charting;
 }

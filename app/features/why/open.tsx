@@ -19,7 +19,9 @@ export async function openDiagram(playback: Playback, keepsRunning: boolean, que
   await loadLang(lang);
   if (isOpen) return;
   isOpen = true;
-  const [strings, charts, leaving] = [MESSAGES[lang], new Charts(), new AbortController()];
+  // Real clients would notice if their run's worker did other work.
+  const charts = new Charts(keepsRunning ? null : playback.ownEngine?.());
+  const [strings, leaving] = [MESSAGES[lang], new AbortController()];
   const source = keepsRunning ? detachedPlayhead(playback) : playback;
   const model = new DiagramModel(source, charts, languageOf(lang));
   const dialog = Object.assign(document.createElement("dialog"), {
