@@ -99,7 +99,7 @@ test("a story file, a plain link and a case are reveal.js slides with one fragme
     await page.keyboard.press("PageDown");
   }
   await expect(slideOf(1)).toHaveAttribute("data-stands", "1");
-  await expect(slideOf(1)).not.toContainText(/follower|votes|leader|Replaying/);
+  await expect(slideOf(1)).not.toContainText(/follower|votes|leader|Loading up to/);
 });
 
 // The browser reports the failed requests, so this page is not watched.
