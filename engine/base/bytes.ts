@@ -108,6 +108,11 @@ export class ByteWriter {
 
   bytes(value: Uint8Array): void {
     this.varint(value.length);
+    this.chunk(value);
+  }
+
+  /** Like `raw`, for bytes that never change, which a splicing writer may keep. A field must not start with them. */
+  chunk(value: Uint8Array): void {
     if (!this.#trySplice(value)) this.raw(value);
   }
 
