@@ -42,8 +42,8 @@ export const STORE_MUTANTS: readonly StoreMutant[] = [
   {
     name: "a deleted key can still be read",
     file: "systems/etcd/core/mvcc/key-index.ts",
-    find: "return change === undefined || change.tombstone ? null : change;",
-    replace: "return change ?? null;",
+    find: "change.main > at || change.tombstone ? null : change;",
+    replace: "change.main > at ? null : change;",
     meant: "generations",
   },
   {
@@ -85,8 +85,8 @@ export const STORE_MUTANTS: readonly StoreMutant[] = [
   {
     name: "a range holds its end",
     file: "systems/etcd/core/mvcc/key-index.ts",
-    find: "this.#ordered.forRange(key, rangeEnd, false, visit);",
-    replace: "this.#ordered.forRange(key, rangeEnd, true, visit);",
+    find: "this.#keys.forRange(key, rangeEnd, false, visit);",
+    replace: "this.#keys.forRange(key, rangeEnd, true, visit);",
     meant: "reads",
   },
   {
@@ -142,8 +142,8 @@ export const STORE_MUTANTS: readonly StoreMutant[] = [
   {
     name: "compaction eats the revision behind its own",
     file: "systems/etcd/core/mvcc/mvcc.ts",
-    find: "this.#history.firstAt(at + 1)",
-    replace: "this.#history.firstAt(at + 2)",
+    find: "(change) => !dropped.has(change)",
+    replace: "(change) => !dropped.has(change) && change.main !== at + 1",
     meant: "compaction",
   },
   {
@@ -171,7 +171,7 @@ export const STORE_MUTANTS: readonly StoreMutant[] = [
   {
     name: "the hash counts what is compacted and replaced",
     file: "systems/etcd/core/mvcc/hash.ts",
-    find: "(someLive && newest.get(kv.key) !== change)",
+    find: "(someLive && superseded.has(change))",
     replace: "false",
     meant: "hash",
   },

@@ -7,20 +7,25 @@ import { NestedWriter } from "../../../../base/nested-writer.ts";
 import { KeyValue } from "../api/messages.ts";
 import { create, encodeFields } from "../api/proto.ts";
 import type { MvccChange } from "./history.ts";
+import { KeyIndex } from "./key-index.ts";
 
-export function hashOf(changes: readonly MvccChange[], upTo: number, compacted: number): number {
+/** @param index the index of `changes`, if the caller has one */
+export function hashOf(
+  changes: readonly MvccChange[],
+  upTo: number,
+  compacted: number,
+  index = indexOf(changes),
+): number {
   const out = new NestedWriter(4_096, { splicing: true });
   out.raw(Uint8Array.of(0x6b, 0x65, 0x79));
   let crc = out.crc(0);
-  const newest = new Map<string, MvccChange>();
-  for (const change of changes) if (change.main <= upTo) newest.set(change.kv.key, change);
   // etcd filters out superseded changes only if at least one key is live. Otherwise it hashes them too.
-  const someLive = [...newest.values()].some(({ tombstone }) => !tombstone);
+  const { superseded, someLive } = index.supersededAt(upTo);
   for (const change of changes) {
     const { main, sub, tombstone, kv } = change;
     if (main > upTo) break;
     // At or below the compacted revision, only a key's newest change as of `upTo` counts, and tombstones never do.
-    if (main <= compacted && (tombstone || (someLive && newest.get(kv.key) !== change))) continue;
+    if (main <= compacted && (tombstone || (someLive && superseded.has(change)))) continue;
     // Every compaction hashes the whole store, so the changes are encoded one at a time.
     out.clear();
     bigEndian(out, main);
@@ -31,6 +36,12 @@ export function hashOf(changes: readonly MvccChange[], upTo: number, compacted: 
     crc = out.crc(0, crc);
   }
   return crc;
+}
+
+function indexOf(changes: readonly MvccChange[]): KeyIndex {
+  const index = new KeyIndex();
+  for (const change of changes) index.add(change);
+  return index;
 }
 
 /** Writes an eight-byte big-endian integer. */

@@ -9,11 +9,8 @@ import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 import type { MvccChange } from "./history.ts";
 import type { MvccKeyRange } from "./span.ts";
 
-/** A key's changes, oldest first. */
-export interface KeyEntry {
-  readonly key: Bytes;
-  changes: MvccChange[];
-}
+/** A key's changes, oldest first. Most keys have only one, which is stored without an array to save memory. */
+type KeyChanges = MvccChange | MvccChange[];
 
 /** The package is CommonJS: Node imports the whole exports object, whereas bundlers import the default export. */
 const BTree = (SortedBTree as typeof SortedBTree & { readonly default?: typeof SortedBTree }).default ?? SortedBTree;
@@ -22,30 +19,24 @@ const BTree = (SortedBTree as typeof SortedBTree & { readonly default?: typeof S
 const inOrder = (a: Bytes, b: Bytes): number => (a < b ? -1 : a > b ? 1 : 0);
 
 export class KeyIndex {
-  readonly #byKey = new Map<Bytes, KeyEntry>();
-  readonly #ordered = new BTree<Bytes, KeyEntry>(undefined, inOrder);
+  readonly #keys = new BTree<Bytes, KeyChanges>(undefined, inOrder);
 
   /** The number of indexed keys, including deleted keys that have not been compacted. */
   get size(): number {
-    return this.#byKey.size;
+    return this.#keys.size;
   }
 
   add(change: MvccChange): void {
     const { key } = change.kv;
-    const known = this.#byKey.get(key);
-    if (known !== undefined) {
-      known.changes.push(change);
-      return;
-    }
-    const entry = { key, changes: [change] };
-    this.#byKey.set(key, entry);
-    this.#ordered.set(key, entry);
+    const known = this.#keys.get(key);
+    if (Array.isArray(known)) known.push(change);
+    else this.#keys.set(key, known === undefined ? change : [known, change]);
   }
 
   /** The live change of a key as of a main revision; null when there is none. */
   get(key: Bytes, at: number): MvccChange | null {
-    const entry = this.#byKey.get(key);
-    return entry === undefined ? null : liveAt(entry, at);
+    const changes = this.#keys.get(key);
+    return changes === undefined ? null : liveAt(changes, at);
   }
 
   /** Calls `found` for each key in the range that is live at a main revision, in key order. */
@@ -56,52 +47,60 @@ export class KeyIndex {
       if (one !== null) found(one);
       return;
     }
-    const visit = (_key: Bytes, entry: KeyEntry): void => {
-      const change = liveAt(entry, at);
+    const visit = (_key: Bytes, changes: KeyChanges): void => {
+      const change = liveAt(changes, at);
       if (change !== null) found(change);
     };
     if (rangeEnd === FROM_KEY) {
-      const last = this.#ordered.maxKey();
-      if (last !== undefined) this.#ordered.forRange(key, last, true, visit);
+      const last = this.#keys.maxKey();
+      if (last !== undefined) this.#keys.forRange(key, last, true, visit);
     } else if (key < rangeEnd) {
-      this.#ordered.forRange(key, rangeEnd, false, visit);
+      this.#keys.forRange(key, rangeEnd, false, visit);
     }
+  }
+
+  /** The changes that a later one of the same key has replaced as of a main revision, and whether any key is live. */
+  supersededAt(at: number): { readonly superseded: ReadonlySet<MvccChange>; readonly someLive: boolean } {
+    const superseded = new Set<MvccChange>();
+    let someLive = false;
+    this.#keys.forEachPair((_key, changes) => {
+      someLive ||= liveAt(changes, at) !== null;
+      if (Array.isArray(changes))
+        for (let i = countUpTo(changes, at) - 2; i >= 0; i -= 1) superseded.add(changes[i] as MvccChange);
+    });
+    return { superseded, someLive };
   }
 
   /**
    * Drops the changes that no read at revision `at` or later needs.
    *
    * @param keepTombstoneAt whether to keep a tombstone at exactly `at`, as etcd does since 3.5.16
-   * @returns the retained changes up to `at`
+   * @returns the dropped changes
    */
   compact(at: number, keepTombstoneAt: boolean): ReadonlySet<MvccChange> {
-    const kept = new Set<MvccChange>();
-    const gone: Bytes[] = [];
-    for (const entry of this.#byKey.values()) {
-      const first = firstKept(entry.changes, at, keepTombstoneAt);
-      if (first > 0) entry.changes = entry.changes.slice(first);
-      if (entry.changes.length === 0) gone.push(entry.key);
-      for (const change of entry.changes) {
-        if (change.main > at) break;
-        kept.add(change);
-      }
+    const dropped = new Set<MvccChange>();
+    const shortened: (readonly [Bytes, MvccChange[]])[] = [];
+    this.#keys.forEachPair((key, known) => {
+      const changes = Array.isArray(known) ? known : [known];
+      const first = firstKept(changes, at, keepTombstoneAt);
+      for (let i = 0; i < first; i += 1) dropped.add(changes[i] as MvccChange);
+      if (first > 0) shortened.push([key, changes.slice(first)]);
+    });
+    for (const [key, changes] of shortened) {
+      if (changes.length === 0) this.#keys.delete(key);
+      else this.#keys.set(key, changes);
     }
-    for (const key of gone) {
-      this.#byKey.delete(key);
-      this.#ordered.delete(key);
-    }
-    return kept;
+    return dropped;
   }
 
   clear(): void {
-    this.#byKey.clear();
-    this.#ordered.clear();
+    this.#keys.clear();
   }
 }
 
-function liveAt({ changes }: KeyEntry, at: number): MvccChange | null {
-  const change = changes[countUpTo(changes, at) - 1];
-  return change === undefined || change.tombstone ? null : change;
+function liveAt(changes: KeyChanges, at: number): MvccChange | null {
+  const change = Array.isArray(changes) ? changes[countUpTo(changes, at) - 1] : changes;
+  return change === undefined || change.main > at || change.tombstone ? null : change;
 }
 
 /** Counts the changes with a main revision of at most `at`. Usually that is all of them, so this is checked first. */

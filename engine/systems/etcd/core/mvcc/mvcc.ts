@@ -6,19 +6,21 @@
  */
 import { type AppendOnly, copyOf } from "../../../../base/append-only.ts";
 import { assert } from "../../../../base/assert.ts";
-import { ByteReader } from "../../../../base/bytes.ts";
+import type { ByteReader } from "../../../../base/bytes.ts";
 import type { NestedWriter } from "../../../../base/nested-writer.ts";
 import type { Bytes } from "../api/bytes.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
 import { KeyValue, type RangeRequest, type RangeResponse } from "../api/messages.ts";
-import { create, decodeFrom, encodeInto } from "../api/proto.ts";
+import { create } from "../api/proto.ts";
 import type { EtcdRules } from "../releases.ts";
+import { readChanges, writeChanges } from "./change-encoding.ts";
 import { type GoShifts, SHIFTS_GO_1_19, SHIFTS_GO_1_21 } from "./go-sort.ts";
 import { hashOf } from "./hash.ts";
 import { type MvccChange, RevisionHistory } from "./history.ts";
 import { KeyIndex } from "./key-index.ts";
 import { select } from "./select.ts";
+import { sharedChange } from "./shared-changes.ts";
 import type { MvccKeyRange } from "./span.ts";
 
 /** The keys attached to each lease. This is replicated state, which the store updates with each change. */
@@ -175,7 +177,7 @@ export class Mvcc {
     const compacted = this.#compactRevision;
     if (asked > 0 && (at < compacted || (!this.rules.hashAtCompacted && at === compacted)))
       return etcdError("Compacted");
-    return { hash: hashOf(this.#history.all, at, compacted), compactRevision: compacted, revision: at };
+    return { hash: hashOf(this.#history.all, at, compacted, this.#index), compactRevision: compacted, revision: at };
   }
 
   // ── changing ──
@@ -209,7 +211,7 @@ export class Mvcc {
     };
     if (before !== null && before.lease !== NO_LEASE) this.#leases.detach(before.lease, key);
     if (lease !== NO_LEASE) this.#leases.attach(lease, key);
-    this.#add({ main, sub: this.#openChanges().length, tombstone: false, kv });
+    this.#add(sharedChange({ main, sub: this.#openChanges().length, tombstone: false, kv }));
   }
 
   /** Deletes the live keys in a range, in key order, and returns their previous values. */
@@ -234,13 +236,9 @@ export class Mvcc {
     if (at > this.#revision) return etcdError("FutureRev");
     if (this.rules.hashOfCompactionKept) this.#keepHash(at);
     this.#compactRevision = at;
-    const { all } = this.#history;
-    const behind = this.#history.firstAt(at + 1);
-    const staying = this.#index.compact(at, this.rules.tombstoneAtCompactedKept);
-    const kept = all.slice(0, behind).filter((change) => staying.has(change));
-    for (let i = behind; i < all.length; i += 1) kept.push(all[i] as MvccChange);
-    this.#history.replace(kept);
-    this.#bytes = kept.reduce((sum, change) => sum + bytesOf(change), 0);
+    const dropped = this.#index.compact(at, this.rules.tombstoneAtCompactedKept);
+    if (dropped.size > 0) this.#history.replace(this.#history.all.filter((change) => !dropped.has(change)));
+    for (const change of dropped) this.#bytes -= bytesOf(change);
     this.commit();
     return null;
   }
@@ -274,25 +272,13 @@ export class Mvcc {
   snapshot(out: NestedWriter): void {
     out.varint(this.#revision);
     out.varint(this.#compactRevision + 1);
-    out.varint(this.#history.length);
-    for (const { main, sub, tombstone, kv } of this.#history.all) {
-      out.varint(main);
-      out.varint(sub);
-      out.u8(tombstone ? 1 : 0);
-      encodeInto(KeyValue, kv, out);
-    }
+    writeChanges(this.#history.all, out);
   }
 
   restore(reader: ByteReader): void {
     const revision = reader.varint();
     const compactRevision = reader.varint() - 1;
-    const changes: MvccChange[] = [];
-    for (let left = reader.varint(); left > 0; left -= 1) {
-      const main = reader.varint();
-      const sub = reader.varint();
-      const tombstone = reader.u8() === 1;
-      changes.push({ main, sub, tombstone, kv: decodeFrom(KeyValue, reader) });
-    }
+    const changes = readChanges(reader);
     this.#load(revision, compactRevision, changes);
     this.#pages = this.#usedPages();
     this.commit();
@@ -333,7 +319,7 @@ export class Mvcc {
   /** Records the hash just before a compaction at `at`. */
   #keepHash(at: number): void {
     const compactRevision = this.#compactRevision;
-    const hash = hashOf(this.#history.all, at, compactRevision);
+    const hash = hashOf(this.#history.all, at, compactRevision, this.#index);
     this.#hashes = [...this.#hashes, { hash, compactRevision, revision: at }].slice(-HASHES_KEPT);
   }
 
