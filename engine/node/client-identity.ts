@@ -3,10 +3,10 @@
  * Windows.
  */
 import { execFile } from "node:child_process";
-import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { basename } from "node:path";
 import { promisify } from "node:util";
 import { NAME_LENGTH_MAX } from "../sim/commands/outside.ts";
+import { socketOwner } from "./socket-owners.ts";
 
 export interface ClientProcess {
   readonly pid: number;
@@ -23,15 +23,13 @@ const INTERPRETERS = /^(?:node|nodejs|bun|deno|java|dotnet|ruby|perl|php|python)
 const FLAGS_WITH_VALUE =
   /^(?:-cp|-classpath|--class-path|--module-path|--add-opens|--source|-r|--require|--import|--loader)$/;
 
-let lastPid = process.pid;
-
 /**
  * @param from the client's port
  * @param to the member's port
  */
 export async function clientProcessAt(from: number, to: number): Promise<ClientProcess> {
   try {
-    if (process.platform === "linux") return findViaProc(from, to);
+    if (process.platform === "linux") return await findViaProc(from, to);
     return await (process.platform === "win32" ? findViaNetstat(from, to) : findViaLsof(from));
   } catch {
     return UNKNOWN;
@@ -57,33 +55,9 @@ export function nameOf([path = "", ...args]: readonly string[]): string {
   return (name || own || UNKNOWN.name).slice(0, NAME_LENGTH_MAX);
 }
 
-function findViaProc(from: number, to: number): ClientProcess {
-  const hex = (port: number): string => port.toString(16).toUpperCase().padStart(4, "0");
-  const row = new RegExp(`:${hex(from)} \\w+:${hex(to)} 01(?: +\\S+){5} +(\\d+)`);
-  const inTable = (table: string) => row.exec(readFileSync(`/proc/net/${table}`, "latin1"))?.[1];
-  const inode = inTable("tcp") ?? inTable("tcp6");
-  if (inode === undefined) return UNKNOWN;
-  const newestFirst = readdirSync("/proc")
-    .map(Number)
-    .filter(Boolean)
-    .sort((a, b) => b - a);
-  const pid = [lastPid, ...newestFirst].find((one) => hasOpen(one, `socket:[${inode}]`));
-  if (pid === undefined) return UNKNOWN;
-  lastPid = pid;
-  return { pid, name: nameOf(readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0")) };
-}
-
-/** Ignores errors: processes and descriptors disappear during the scan, and other users' are unreadable. */
-function hasOpen(pid: number, target: string): boolean {
-  const unlessGone = <T>(read: () => T): T | undefined => {
-    try {
-      return read();
-    } catch {
-      return undefined;
-    }
-  };
-  const files = unlessGone(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
-  return files.some((file) => unlessGone(() => readlinkSync(`/proc/${pid}/fd/${file}`)) === target);
+async function findViaProc(from: number, to: number): Promise<ClientProcess> {
+  const owner = await socketOwner(from, to);
+  return owner === null ? UNKNOWN : { pid: owner.pid, name: nameOf(owner.argv) };
 }
 
 async function findViaLsof(from: number): Promise<ClientProcess> {

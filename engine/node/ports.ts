@@ -27,7 +27,7 @@ export class Ports {
   #tls: SecureContext | undefined;
   #allowedHosts: readonly string[] = [];
   readonly #servers: Server[] = [];
-  /** Sockets not yet passed to the manager, oldest first. */
+  /** Sockets whose protocol is not known yet, oldest first. */
   readonly #unidentified = new Set<Socket>();
 
   /**
@@ -95,8 +95,9 @@ export class Ports {
   }
 
   async #handOver(socket: Socket, member: ProcessId, isHttp2: boolean): Promise<void> {
-    const program = await clientProcessAt(socket.remotePort ?? 0, socket.localPort ?? 0);
+    // A burst of real clients must not evict each other while their processes are looked up.
     this.#unidentified.delete(socket);
+    const program = await clientProcessAt(socket.remotePort ?? 0, socket.localPort ?? 0);
     if (this.manager === null || socket.destroyed) return void socket.destroy();
     const options = { allowedHosts: this.#allowedHosts, clock: WALL_CLOCK };
     this.manager.connect(socket, member, program, (connection) =>
