@@ -38,11 +38,14 @@ export class RequestTracker {
   readonly #followed: Map<RequestKey, TrackedRequest>;
   /** The calls in flight to a member, by message id. */
   readonly #inFlight: Map<MessageId, CallId>;
+  /** The entries in each member's log that it has yet to sync or to commit, so that those events visit no others. */
+  readonly #awaited = new Map<ProcessId, Readonly<Record<"durable" | "committed", Set<RequestKey>>>>();
 
   constructor({ requests, followed, inFlight }: RequestsState) {
     this.kept = new TrackedMap(requests);
     this.#followed = new Map(followed.map((each) => [each.key, each]));
     this.#inFlight = new Map(inFlight);
+    for (const { key, heldBy } of followed) for (const process of heldBy) this.#await(process, key);
   }
 
   /** The client whose request created an entry. Null if there is none or it is no longer tracked. */
@@ -150,6 +153,7 @@ export class RequestTracker {
       const followed = key === null ? undefined : this.#followed.get(key);
       if (followed === undefined || followed.heldBy.includes(process)) continue;
       this.#followed.set(followed.key, { ...followed, heldBy: [...followed.heldBy, process] });
+      this.#await(process, followed.key);
       const request = this.kept.get(followed.call);
       if (request !== undefined && request.entry === null)
         this.#step(traced, request, "proposed", { entry: { term, index } });
@@ -206,11 +210,22 @@ export class RequestTracker {
   #recordStageUpTo(traced: TraceEvent, to: number, stage: "durable" | "committed"): void {
     const { process } = traced;
     if (process === null) return;
-    for (const followed of this.#followed.values()) {
-      const index = this.kept.get(followed.call)?.entry?.index;
-      if (index === undefined || index > to || !followed.heldBy.includes(process)) continue;
-      this.#recordStageOnce(traced, followed, stage);
-    }
+    const awaited = this.#awaited.get(process)?.[stage];
+    awaited?.forEach((key) => {
+      const followed = this.#followed.get(key);
+      if (followed?.heldBy.includes(process) === true) {
+        if ((this.kept.get(followed.call)?.entry?.index ?? 0) > to) return;
+        this.#recordStageOnce(traced, followed, stage);
+      }
+      awaited.delete(key);
+    });
+  }
+
+  #await(process: ProcessId, key: RequestKey): void {
+    const awaited = this.#awaited.get(process) ?? { durable: new Set(), committed: new Set() };
+    this.#awaited.set(process, awaited);
+    awaited.durable.add(key);
+    awaited.committed.add(key);
   }
 
   /** Records a stage once per member, except `committed`, which is recorded once per request. */
@@ -237,8 +252,9 @@ export class RequestTracker {
   }
 
   #limit(): void {
-    if (this.kept.size <= REQUESTS_SHOWN) return;
     this.kept.limit(REQUESTS_SHOWN);
+    // The leftovers of evicted requests have no effect, so they are removed in batches.
+    if (Math.max(this.#followed.size, this.#inFlight.size) <= 2 * REQUESTS_SHOWN) return;
     for (const [key, { call }] of this.#followed) if (this.kept.get(call) === undefined) this.#followed.delete(key);
     for (const [message, call] of this.#inFlight) if (this.kept.get(call) === undefined) this.#inFlight.delete(message);
   }
