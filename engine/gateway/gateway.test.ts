@@ -6,6 +6,7 @@ import { headless, replayed, SPEC, TestSession } from "../harness/gateway/test-s
 import type { RunToShare } from "../scenario/run-file.ts";
 import { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import type { ProcessId } from "../sim/command.ts";
 import { fromArray, toArray } from "../systems/etcd/core/api/bytes.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { type AnyMethod, METHODS } from "../systems/etcd/core/api/methods.ts";
@@ -43,6 +44,32 @@ describe("time", () => {
     expect(bench.run.position.at - before).toBe(3 * SECOND);
     expect(bench.session.skipped).toBe(3_599 * SECOND);
     expect(bench.received.at(-1)).toMatchObject({ is: "end", error: null });
+  });
+
+  it("is busy only while clients send hundreds of requests a second", async () => {
+    const bench = await Bench.start();
+    const ping = { type: "outside", client: "p1" as ProcessId, input: { do: "ping", connection: 1 } } as const;
+    const isBusyAt = async (perSecond: number): Promise<boolean> => {
+      for (let turn = 0; turn < 60; turn += 1) {
+        bench.session.receive(Array.from({ length: perSecond / 50 }, () => ping));
+        await bench.pass(20);
+      }
+      return bench.session.status.isBusy;
+    };
+    expect([await isBusyAt(50), await isBusyAt(500), await isBusyAt(0)]).toEqual([false, true, false]);
+  });
+
+  it("asks for no timer while a request is in flight, and does not poll for heartbeats", async () => {
+    const bench = await Bench.start();
+    const input = { do: "ping", connection: 1 } as const;
+    bench.session.receive([{ type: "outside", client: "p1" as ProcessId, input }]);
+    await bench.session.turn();
+    expect(bench.session.idleMs).toBe(0);
+    await bench.pass(40);
+    for (const end = bench.ms + 200; bench.ms < end; bench.ms += 0.25) {
+      await bench.session.turn();
+      expect(bench.session.idleMs).toBeGreaterThanOrEqual(1);
+    }
   });
 
   it("seeking back disconnects and refuses clients; resuming accepts them on a new branch", async () => {

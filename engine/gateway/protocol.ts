@@ -32,6 +32,8 @@ export interface GatewayStatus {
   readonly state: "open" | "past" | "opening" | "replaced" | "ended";
   /** The slots whose process inherited a fault that was injected before it connected. */
   readonly inherited: readonly ProcessId[];
+  /** Whether the clients send too many requests for anyone to follow them on screen. */
+  readonly isBusy: boolean;
 }
 
 /** The WebSocket close code sent to a page that a newer page has replaced. */

@@ -25,6 +25,12 @@ import { impairedSlots } from "./slot-faults.ts";
 /** Caps a gap in real time, so that leases do not expire while the machine, and so the clients, were suspended. */
 const GAP_MS_MAX = 1_000;
 const TURN_MS_MAX = 50;
+/** The resolution of timers. A request takes about eight simulated steps, each much shorter than this. */
+const TIMER_MS = 1;
+/** For this long after a client's input, the owner polls for steps that are too close for a timer. */
+const POLLING_MS = 5;
+/** The session is busy while this many inputs arrive in each period. */
+const BUSY = { inputs: 100, periodMs: 500 };
 /** Limit on response bytes per turn. A connection that exceeds it is closed. */
 const RESPONSE_BYTES_MAX = 80 * 1024 * 1024;
 /** A log is compacted when it reaches this fraction of the record's size limit (8 MiB by default). */
@@ -56,6 +62,9 @@ export class GatewaySession {
   #inherited: readonly ProcessId[] = [];
   #speed = 1;
   #lastTurnMs: number;
+  #pollsUntilMs = 0;
+  #period = { endsMs: 0, inputs: 0 };
+  #isBusy = false;
   /** Virtual time that the run must still advance to catch up with the wall clock. */
   #backlog: Micros = 0;
   #skipped: Micros = 0;
@@ -87,7 +96,7 @@ export class GatewaySession {
 
   get status(): GatewayStatus {
     const state = this.#speed === 0 && this.#isInPast ? "past" : "open";
-    return { connections: this.#connections.size, state, inherited: this.#inherited };
+    return { connections: this.#connections.size, state, inherited: this.#inherited, isBusy: this.#isBusy };
   }
 
   /** Time by which the run has permanently fallen behind the wall clock. */
@@ -95,11 +104,13 @@ export class GatewaySession {
     return this.#skipped;
   }
 
-  /** Milliseconds until the next turn is due. */
+  /** Milliseconds until the next turn is due. At 0, the owner should only yield to I/O, because a timer would be late. */
   get idleMs(): number {
     if (this.#inbox.length > 0) return 0;
-    const ahead = (this.#run.nextAt - this.#run.position.at - this.#backlog) / MS;
-    return this.#speed === 0 ? TURN_MS_MAX : Math.max(0, Math.min(TURN_MS_MAX, ahead / this.#speed));
+    if (this.#speed === 0) return TURN_MS_MAX;
+    const aheadMs = (this.#run.nextAt - this.#run.position.at - this.#backlog) / MS / this.#speed;
+    if (aheadMs < TIMER_MS && this.#lastTurnMs < this.#pollsUntilMs) return 0;
+    return Math.max(TIMER_MS, Math.min(TURN_MS_MAX, aheadMs));
   }
 
   receive(message: readonly GatewayInput[]): void {
@@ -113,10 +124,14 @@ export class GatewaySession {
     await this.#keepTime();
     if (!this.#isInPast) this.#clearSlots();
     const inbox = this.#inbox.splice(0);
+    this.#measureLoad(inbox.length);
     if (inbox.some(({ input }) => input.do === "open")) this.#updateFaulted();
     for (const message of inbox) this.#applyInput(message);
-    if (inbox.length > 0) this.#outbox.push({ is: "taken", count: inbox.length });
-    if (inbox.length > 0 && !this.#isInPast) await run.advance(run.position.at);
+    if (inbox.length > 0) {
+      this.#outbox.push({ is: "taken", count: inbox.length });
+      this.#pollsUntilMs = this.#lastTurnMs + POLLING_MS;
+      if (!this.#isInPast) await run.advance(run.position.at);
+    }
     this.#updateFaulted();
     this.#responseBytes = 0;
     return this.#outbox.splice(0);
@@ -143,6 +158,13 @@ export class GatewaySession {
     const from = this.#run.position.at;
     await this.#run.advance(from + Math.floor(this.#backlog), () => this.#nowMs() > nowMs + TURN_MS_MAX);
     this.#backlog -= this.#run.position.at - from;
+  }
+
+  #measureLoad(inputs: number): void {
+    this.#period.inputs += inputs;
+    if (this.#lastTurnMs < this.#period.endsMs) return;
+    this.#isBusy = this.#period.inputs >= BUSY.inputs;
+    this.#period = { endsMs: this.#lastTurnMs + BUSY.periodMs, inputs: 0 };
   }
 
   #clearSlots(): void {

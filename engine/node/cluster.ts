@@ -1,6 +1,6 @@
 /** The gateway without a page: the simulation runs in this thread, paced by Node's timers. */
 import { performance } from "node:perf_hooks";
-import { clearTimeout, setTimeout } from "node:timers";
+import { clearTimeout, setImmediate, setTimeout } from "node:timers";
 import type { Call, Etcd, EtcdOptions, Injection, Report } from "../../bin/etcd.mjs";
 import { SECOND } from "../base/units.ts";
 import { type ParsedFault, readCondition, readFaults, readInjection } from "../gateway/faults/file.ts";
@@ -213,10 +213,12 @@ export class HeadlessCluster implements Etcd {
       this.#ports.manager?.receive(outputs);
       if (hadClient) this.#checkLag(this.#session.skipped - skipped);
       this.#deliver();
+      const { idleMs } = this.#session;
       let timer: NodeJS.Timeout | undefined;
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
-        timer = setTimeout(resolve, this.#session.idleMs);
+        if (idleMs === 0) setImmediate(resolve);
+        else timer = setTimeout(resolve, idleMs);
       });
       clearTimeout(timer);
     }

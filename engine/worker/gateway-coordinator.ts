@@ -102,21 +102,27 @@ class GatewaySocket {
     turn: () => Promise<readonly GatewayOutput[]>,
     onStatus: (status: GatewayStatus) => unknown,
   ): Promise<void> {
+    // A message yields to the socket without a timer's delay, which browsers raise to 4 ms in a loop.
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => this.#wake();
     let lastStatusKey = "";
     while (!this.#isClosed) {
       this.#send(await turn());
-      const { connections, state, inherited } = this.session.status;
+      const { connections, state, inherited, isBusy } = this.session.status;
       const second = Math.floor(performance.now() / STATUS_INTERVAL_MS);
-      const statusKey = `${connections > 0} ${this.#lost ?? state} ${inherited.join()} ${second}`;
-      if (statusKey !== lastStatusKey) onStatus({ connections, state: this.#lost ?? state, inherited });
+      const statusKey = `${connections > 0} ${this.#lost ?? state} ${inherited.join()} ${isBusy} ${second}`;
+      if (statusKey !== lastStatusKey) onStatus({ connections, state: this.#lost ?? state, inherited, isBusy });
       lastStatusKey = statusKey;
+      const { idleMs } = this.session;
       let timer: ReturnType<typeof setTimeout> | undefined;
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
-        timer = setTimeout(resolve, Math.ceil(this.session.idleMs));
+        if (idleMs === 0) port2.postMessage(null);
+        else timer = setTimeout(resolve, Math.ceil(idleMs));
       });
       clearTimeout(timer);
     }
+    port1.close();
   }
 
   /** Large responses are sent one by one, because a batch could exceed the maximum string length. */

@@ -7,6 +7,7 @@ import type { GatewayCoordinator } from "../../../engine/worker/gateway-coordina
 import { type Environment, LivePlayer } from "../../playback/live/live-player.ts";
 import type { RunInfo } from "../../playback/playback.ts";
 import { readRunState, runsStore } from "../../playback/store/run-state.ts";
+import { READABLE_MS } from "../../shared/ui/throttle.ts";
 import { gatewayStore } from "../../views/external/gateway-status.ts";
 
 export class GatewayPlayer extends LivePlayer {
@@ -16,7 +17,10 @@ export class GatewayPlayer extends LivePlayer {
 
   /** @param url the gateway's WebSocket URL, or null if the token is missing */
   constructor(runId: RunId, environment: Environment, ports: readonly number[], url: string | null) {
-    super(runId, environment);
+    // Under heavy load no single message can be seen, and every frame takes time from the clients.
+    const requestFrame: Environment["requestFrame"] = (callback, delayMs) =>
+      environment.requestFrame(callback, gatewayStore.getState().isBusy ? Math.max(delayMs, READABLE_MS) : delayMs);
+    super(runId, { ...environment, requestFrame });
     this.#ports = ports;
     this.#url = url;
     runsStore.subscribe(() => this.#pace());
@@ -42,7 +46,7 @@ export class GatewayPlayer extends LivePlayer {
     if (!(await super.restart(spec))) return false;
     const notify = proxy((status: GatewayStatus) => this.#onStatus(spec, status));
     const isShown = (): boolean => readRunState(this.runId).spec === spec;
-    gatewayStore.setState({ spec, state: url === null ? "ended" : "opening", connections: 0, inherited: [] });
+    gatewayStore.setState({ ...gatewayStore.getInitialState(), spec, state: url === null ? "ended" : "opening" });
     if (url !== null)
       await this.connection.call(
         async (coordinator, key) => isShown() && (await (coordinator as GatewayCoordinator).attach(key, url, notify)),

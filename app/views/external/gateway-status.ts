@@ -14,6 +14,7 @@ export const gatewayStore = create<GatewayState>(() => ({
   state: "opening",
   connections: 0,
   inherited: [],
+  isBusy: false,
 }));
 
 /** Null if the current run is not attached to the gateway. */
