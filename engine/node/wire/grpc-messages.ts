@@ -20,6 +20,11 @@ export function tooLarge(length: number): EtcdError {
   return { code: CODES.ResourceExhausted, message };
 }
 
+function isOnePlainMessage(bytes: Buffer): boolean {
+  const length = bytes.length - HEAD_BYTES;
+  return length >= 0 && length <= MESSAGE_BYTES_MAX && bytes[0] === 0 && bytes.readUInt32BE(1) === length;
+}
+
 export class MessageReader {
   readonly #encoding: string;
   #unread: Bytes = "";
@@ -36,6 +41,8 @@ export class MessageReader {
 
   /** Yields complete messages. The caller must stop reading after an error. */
   *read(bytes: Buffer): Generator<Bytes | EtcdError> {
+    // The usual frame is one whole message. It gets a string of its own, which takes less room in the record than a slice.
+    if (this.#unread === "" && isOnePlainMessage(bytes)) return yield bytes.toString("latin1", HEAD_BYTES);
     this.#unread += bytes.toString("latin1");
     while (this.#unread.length >= this.#needed) {
       const head = Buffer.from(this.#unread.slice(0, HEAD_BYTES), "latin1");
