@@ -1,103 +1,131 @@
 /**
- * `npm run bench`: runs the benchmarks and compares each result with its performance budget.
+ * `npm run bench`: runs the benchmarks, alone or beside a peer or an earlier commit, and checks their budgets.
  *
- * A missed budget is reported in the table and is not a failure. The exit code is 1 only if a benchmark could not run.
+ * A missed budget is reported in the table and is not a failure. The exit code is 1 only if a measurement failed.
  * Progress goes to stderr.
  */
-import { type Benchmark, type Measurement, type BenchmarkResult, resultOf, rounded } from "./bench/benchmark.ts";
+import { rounded } from "./bench/benchmark.ts";
+import { Build, WORKING_TREE } from "./bench/build.ts";
+import { checkOut } from "./bench/commit.ts";
+import type { Benchmark, Measure } from "./bench/definition.ts";
 import { engineBenchmarks } from "./bench/engine.ts";
 import { exploreBenchmarks } from "./bench/explore.ts";
 import { gatewayBenchmarks } from "./bench/gateway.ts";
+import { COMPARISON_ROUNDS, readOptions, select, USAGE } from "./bench/options.ts";
 import { pageBenchmarks } from "./bench/page.ts";
-import { UsageError } from "../node/usage.ts";
+import { table } from "./bench/report.ts";
+import { type BenchmarkResult, type OtherSide, resultOf } from "./bench/result.ts";
+import { alternate, type Side } from "./bench/rounds.ts";
+import { scalingBenchmarks } from "./bench/scaling.ts";
 
-interface Options {
-  readonly json: boolean;
-  /** Runs for the full hour that a budget covers, instead of extrapolating from a shorter run. */
-  readonly long: boolean;
-  readonly only: readonly string[];
+/** A peer or an earlier commit: how to measure it, or why it cannot be measured. */
+interface Rival {
+  readonly role: "peer" | "against";
+  readonly name: string;
+  readonly side: Side | string;
 }
 
 export async function bench(args: readonly string[]): Promise<number> {
-  const { json, long, only } = readOptions(args);
-  const all = [...pageBenchmarks(long), ...engineBenchmarks(), ...gatewayBenchmarks(), ...exploreBenchmarks()];
-  const unknown = only.filter((name) => all.every((benchmark) => benchmark.name !== name));
-  if (unknown.length > 0)
-    throw new UsageError(
-      `Unknown benchmark: ${unknown.join(", ")}. Choose from: ${all.map((benchmark) => benchmark.name).join(", ")}`,
-    );
-  const chosen = only.length === 0 ? all : all.filter(({ name }) => only.includes(name));
+  const options = readOptions(args);
+  if (options.help) {
+    process.stdout.write(`${USAGE}\n`);
+    return 0;
+  }
+  const groups = [
+    pageBenchmarks(options.long),
+    engineBenchmarks(),
+    gatewayBenchmarks(),
+    exploreBenchmarks(),
+    scalingBenchmarks(),
+  ];
+  const chosen = select(groups.flat(), options);
+  const build = new Build(WORKING_TREE, null, log);
+  const earlier = options.against === null ? null : await checkOut(options.against, WORKING_TREE, log);
+  // Peers are prepared first, so that a missing one is reported before minutes of measuring.
+  const plans = chosen.map((benchmark) => ({
+    benchmark,
+    rivals: [
+      ...(options.peers ? peerOf(benchmark, build) : []),
+      ...(earlier === null ? [] : [commitOf(benchmark, earlier)]),
+    ],
+  }));
+  for (const { benchmark, rivals } of plans)
+    for (const { name, side } of rivals)
+      if (typeof side === "string") log(`${benchmark.name} runs without ${name}: ${side}`);
+
   const results: BenchmarkResult[] = [];
-  const rows: Row[] = [];
-  let failed = 0;
-  for (const benchmark of chosen) {
-    // Concurrent benchmarks would distort each other's results.
-    // oxlint-disable-next-line no-await-in-loop
-    const measured = await run(benchmark);
-    if (measured === null) {
-      failed += 1;
-      continue;
+  let failed = false;
+  for (const { benchmark, rivals } of plans) {
+    log(`${benchmark.name} …`);
+    const measured = rivals.flatMap(({ side }) => (typeof side === "string" ? [] : [side]));
+    const sides = [sideOf(build.label, benchmark.unit, benchmark.measure, build), ...measured];
+    const all = await alternate(sides, options.rounds ?? (measured.length > 0 ? COMPARISON_ROUNDS : 1));
+    failed ||= all.some((samples) => samples instanceof Error);
+    const [ours] = all;
+    if (ours === undefined || ours instanceof Error) continue;
+    const others = rivals.map(({ role, name, side }): [string, OtherSide] => {
+      const samples = typeof side === "string" ? side : (all[sides.indexOf(side)] ?? []);
+      return [
+        role,
+        { name, samples: samples instanceof Error ? `failed: ${samples.message.split("\n", 1)[0]}` : samples },
+      ];
+    });
+    results.push(resultOf(benchmark, ours, Object.fromEntries(others)));
+  }
+  const method = describeMethod(options.peers ? chosen : [], earlier);
+  if (options.json) process.stderr.write(method);
+  process.stdout.write(options.json ? `${JSON.stringify(results)}\n` : table(results) + method);
+  return failed ? 1 : 0;
+}
+
+function peerOf({ peer, unit }: Benchmark, build: Build): readonly Rival[] {
+  if (peer === undefined) return [];
+  const measure = peer.prepare(log);
+  const side = typeof measure === "string" ? measure : sideOf(peer.name, unit, measure, build);
+  return [{ role: "peer", name: peer.name, side }];
+}
+
+function commitOf({ name, unit, measure, requires = name }: Benchmark, earlier: Build): Rival {
+  const rival = { role: "against", name: earlier.label } as const;
+  if (requires === null) return { ...rival, side: "this benchmark can only measure the working tree" };
+  if (!earlier.hasBenchmark(requires)) return { ...rival, side: "that commit predates this benchmark" };
+  return { ...rival, side: sideOf(earlier.label, unit, measure, earlier) };
+}
+
+function sideOf(name: string, unit: string, measure: Measure, build: Build): Side {
+  return async (round) => {
+    try {
+      const measured = await measure({ build, round, log: (line) => log(`  ${line}`) });
+      log(`  round ${round + 1}, ${name}: ${rounded(measured.value)} ${unit} (${measured.note})`);
+      return measured;
+    } catch (error) {
+      log(`  ${name} FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+      throw error;
     }
-    results.push(resultOf(benchmark, measured));
-    rows.push({ ...resultOf(benchmark, measured), note: measured.note });
-  }
-  process.stdout.write(json ? `${JSON.stringify(results)}\n` : table(rows));
-  return failed === 0 ? 0 : 1;
+  };
 }
 
-function readOptions(args: readonly string[]): Options {
-  const only: string[] = [];
-  let json = false;
-  let long = false;
-  for (let i = 0; i < args.length; i += 1) {
-    const arg = args[i];
-    const name = args[i + 1];
-    if (arg === "--json") json = true;
-    else if (arg === "--long") long = true;
-    else if (arg === "--only" && name !== undefined) {
-      only.push(name);
-      i += 1;
-    } else throw new UsageError("usage: bench [--json] [--only NAME]… [--long]");
-  }
-  return { json, long, only };
-}
-
-async function run(benchmark: Benchmark): Promise<Measurement | null> {
-  const { name, unit } = benchmark;
-  log(`${name} …`);
-  try {
-    const measured = await benchmark.measure((line) => log(`  ${line}`));
-    log(`  ${rounded(measured.value)} ${unit} (${measured.note})`);
-    return measured;
-  } catch (error) {
-    log(`  FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
-    return null;
-  }
+/** Says what each side of the comparisons does. */
+function describeMethod(withPeers: readonly Benchmark[], earlier: Build | null): string {
+  const paragraphs = [...new Set(withPeers.flatMap(({ peer }) => (peer === undefined ? [] : [peer.method])))].map(
+    (method) => {
+      const users = withPeers.filter(({ peer }) => peer?.method === method);
+      return [`${users.map(({ name }) => name).join(", ")}, beside ${users[0]?.peer?.name}:`, ...method];
+    },
+  );
+  if (earlier !== null)
+    paragraphs.push([
+      `Against ${earlier.label}:`,
+      "Its site and its gateway are built by its own scripts, and driven by today's benchmarks.",
+      "The engine's benchmarks are its own, including its list of lock stories. Both sides use the same Chromium and Node.",
+    ]);
+  if (paragraphs.length > 0)
+    paragraphs.unshift([
+      "A ratio is Lockstep's value divided by the other side's in the same round: the median, and the range.",
+    ]);
+  return paragraphs.map((lines) => `\n${lines.join("\n  ")}\n`).join("");
 }
 
 function log(line: string): void {
   process.stderr.write(`${line}\n`);
-}
-
-interface Row extends BenchmarkResult {
-  readonly note: string;
-}
-
-function table(rows: readonly Row[]): string {
-  const cells = rows.map(({ name, value, unit, budget, better, ok, note }) => [
-    name,
-    value.toLocaleString("en-US", { maximumFractionDigits: 3 }),
-    unit,
-    budget === null ? "" : `${better === "lower" ? "≤" : "≥"} ${budget.toLocaleString("en-US")}`,
-    budget === null ? "" : ok ? "ok" : "MISSED",
-    note,
-  ]);
-  const head = ["benchmark", "value", "unit", "budget", "", "measured"];
-  const widths = head.map((title, i) => Math.max(...[head, ...cells].map((row) => row[i]?.length ?? 0), title.length));
-  const line = (row: readonly string[]): string =>
-    row
-      .map((cell, i) => (i === 1 || i === 3 ? cell.padStart(widths[i] ?? 0) : cell.padEnd(widths[i] ?? 0)))
-      .join("  ")
-      .trimEnd();
-  return `${[head, ...cells].map(line).join("\n")}\n`;
 }

@@ -1,33 +1,9 @@
-/** The types of a benchmark and its result, and shared timing and statistics helpers. */
+/** The result of one measurement, and shared timing and statistics helpers. */
 
 /** A measured value, with a note on the conditions under which it was measured. */
 export interface Measurement {
   readonly value: number;
   readonly note: string;
-}
-
-export interface Benchmark {
-  readonly name: string;
-  readonly unit: string;
-  /** Null if the value is only reported. */
-  readonly budget: number | null;
-  readonly better: "lower" | "higher";
-  readonly measure: (log: (line: string) => void) => Promise<Measurement>;
-}
-
-/** One line of the report, as `--json` prints it. */
-export interface BenchmarkResult {
-  readonly name: string;
-  readonly value: number;
-  readonly unit: string;
-  readonly budget: number | null;
-  readonly better: "lower" | "higher";
-  readonly ok: boolean;
-}
-
-export function resultOf({ name, unit, budget, better }: Benchmark, { value }: Measurement): BenchmarkResult {
-  const ok = budget === null || (better === "lower" ? value <= budget : value >= budget);
-  return { name, value: rounded(value), unit, budget, better, ok };
 }
 
 /** Rounds to four significant digits, because measurements are not repeatable beyond that. */

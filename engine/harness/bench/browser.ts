@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { env } from "node:process";
 import { type Browser, type BrowserContext, type CDPSession, chromium, type Page } from "@playwright/test";
+import type { Build } from "./build.ts";
 import { openSite, type BenchmarkSite } from "./site.ts";
 
 export interface OpenedPage {
@@ -12,6 +13,7 @@ export interface OpenedPage {
 
 /** The site and the browser that one benchmark uses. */
 export interface BrowserFixture {
+  readonly build: Build;
   readonly site: BenchmarkSite;
   readonly browser: Browser;
   /** Opens a blank page in a new browser context with an empty cache. */
@@ -21,13 +23,10 @@ export interface BrowserFixture {
 /** The fallback if `scripts/cli.mjs` has not chosen a browser. If this one is missing too, Playwright's is used. */
 const DEBIAN_CHROMIUM = "/usr/bin/chromium";
 
-export async function withBrowserFixture<T>(
-  log: (line: string) => void,
-  work: (fixture: BrowserFixture) => Promise<T>,
-): Promise<T> {
-  const site = await openSite(log);
+export async function withBrowserFixture<T>(build: Build, work: (fixture: BrowserFixture) => Promise<T>): Promise<T> {
+  const site = await openSite(await build.site());
   try {
-    return await withBrowser((browser) => work({ site, browser, newPage: () => newPage(browser) }));
+    return await withBrowser((browser) => work({ build, site, browser, newPage: () => newPage(browser) }));
   } finally {
     site.close();
   }

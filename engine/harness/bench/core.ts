@@ -8,9 +8,9 @@ import { NO_CONF } from "../../raft/configuration.ts";
 import { createPeer, type Peer, type Ready } from "../../raft/peer.ts";
 import { type Message, type NodeId, nodeId, type Proposal } from "../../raft/types.ts";
 import type { Measurement } from "./benchmark.ts";
-import { measurePutRate, PUT_WORKLOAD } from "./put-workload.ts";
+import { CORE_WORKLOAD, measurePutRate } from "./put-workload.ts";
 
-const { members, batch, valueBytes, snapshotEntries, catchUpEntries } = PUT_WORKLOAD;
+const { members, batch, valueBytes, snapshotEntries, catchUpEntries } = CORE_WORKLOAD;
 const IDS = Array.from({ length: members }, (_, i) => nodeId(`n${i + 1}`));
 const VALUE = new Uint8Array(valueBytes);
 
@@ -94,5 +94,5 @@ class CoreCluster {
 }
 
 export function measureCore(): Measurement {
-  return measurePutRate(() => new CoreCluster());
+  return measurePutRate(CORE_WORKLOAD, () => new CoreCluster());
 }

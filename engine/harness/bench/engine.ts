@@ -1,32 +1,26 @@
 /**
- * Benchmarks of the engine alone. They use a production bundle, because the development loader wraps functions and that
- * overhead would be measured.
+ * Benchmarks of the engine alone, from a production bundle.
  *
  * Timings run in a Web Worker, as they do for users, each in a fresh browser. Memory measurements run in Node, which
  * reports heap sizes.
  */
 import { execFile } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { readFileSync } from "node:fs";
 import { promisify } from "node:util";
-import { build } from "vite";
-import type { Benchmark, Measurement } from "./benchmark.ts";
+import type { Measurement } from "./benchmark.ts";
 import { withBrowser } from "./browser.ts";
+import type { Build } from "./build.ts";
+import { type Benchmark, SAME_RATE, SAME_TIME, timesBaseline, timesPeer } from "./definition.ts";
+import { GO_CORE, GO_PUTS } from "./go-raft.ts";
 import type { RecordedRun } from "./recordings.ts";
 
-const ENTRY = fileURLToPath(new URL("engine-program.ts", import.meta.url));
-const FOLDER = fileURLToPath(new URL("../../../.tmp/bench/", import.meta.url));
 const NODE_FLAGS = ["--expose-gc", "--max-old-space-size=3000"];
 /** The young generation must hold a whole batch, so that the batch's allocations can be read from the heap size. */
 const LARGE_YOUNG_GENERATION = "--max-semi-space-size=64";
 
-let program: Promise<string> | null = null;
-
 /** Runs one task of `engine-program.ts` in a Web Worker and returns its result. */
-async function runInBrowser(name: string): Promise<unknown> {
-  program ??= bundle();
-  const code = readFileSync(await program, "utf8");
+async function runInBrowser(build: Build, name: string): Promise<unknown> {
+  const code = readFileSync(await build.program("engine-program"), "utf8");
   return await withBrowser(async (browser) => {
     const page = await browser.newPage();
     return await page.evaluate(
@@ -43,86 +37,80 @@ async function runInBrowser(name: string): Promise<unknown> {
   });
 }
 
-/** Runs one task of `engine-program.ts` in Node and returns its output. */
-async function runInNode(args: readonly string[], flags: readonly string[] = []): Promise<unknown> {
-  program ??= bundle();
-  const path = await program;
-  const { stdout } = await promisify(execFile)(process.execPath, [...NODE_FLAGS, ...flags, path, ...args], {
+/** Runs a bundled program in Node and returns the JSON that it prints. */
+export async function runInNode(
+  program: string,
+  args: readonly string[],
+  flags: readonly string[] = [],
+): Promise<unknown> {
+  const { stdout } = await promisify(execFile)(process.execPath, [...NODE_FLAGS, ...flags, program, ...args], {
     maxBuffer: 64_000_000,
   });
   return JSON.parse(stdout) as unknown;
 }
 
-async function bundle(): Promise<string> {
-  const built = await build({
-    configFile: false,
-    logLevel: "warn",
-    build: {
-      write: false,
-      target: "es2022",
-      rolldownOptions: { input: ENTRY, output: { format: "iife", codeSplitting: false } },
-      modulePreload: false,
-    },
-  });
-  if (!("output" in built)) throw new Error("the engine's benchmark bundle was not built");
-  mkdirSync(FOLDER, { recursive: true });
-  const path = join(FOLDER, "engine.cjs");
-  writeFileSync(path, built.output[0].code);
-  return path;
-}
-
 /** Records a run for a page benchmark to open. */
-export async function recordingOf(name: "crowded" | "busy" | "contending" | "keys"): Promise<RecordedRun> {
-  return (await runInNode(["recording", name])) as RecordedRun;
+export async function recordingOf(
+  build: Build,
+  name: "crowded" | "busy" | "contending" | "keys",
+): Promise<RecordedRun> {
+  return (await runInNode(await build.program("engine-program"), ["recording", name])) as RecordedRun;
 }
 
-type Row = readonly [name: string, unit: string, budget: number | null, better: Benchmark["better"]];
+type Row = Omit<Benchmark, "measure">;
 
 const SIM = "simulated s/s";
 
 const TIMED: readonly Row[] = [
-  ["engine-idle", SIM, 10_000, "higher"],
-  ["engine-writes", SIM, 5_000, "higher"],
-  ["engine-idle-10k-entries", SIM, 10_000, "higher"],
-  ["engine-writes-10k-entries", SIM, 5_000, "higher"],
-  ["recorded-idle", SIM, 2_000, "higher"],
-  ["recorded-writes", SIM, 2_000, "higher"],
-  ["recorded-idle-10k-entries", SIM, 2_000, "higher"],
-  ["recorded-writes-10k-entries", SIM, 2_000, "higher"],
-  ["recorded-idle-paper-timing", SIM, null, "higher"],
-  ["core", "puts/s", null, "higher"],
-  ["puts", "puts/s", 100_000, "higher"],
-  ["etcd-puts", "puts/s", 100_000, "higher"],
-  ["puts-at-1m-entries", "times the cost at 1,000", 1.5, "lower"],
-  ["store-puts", "puts/s", 200_000, "higher"],
-  ["store-reads", "reads/s", 500_000, "higher"],
-  ["store-range", "ms", 1, "lower"],
-  ["store-watchers", "times the cost with 10", 2, "lower"],
-  ["store-checkpoint", "ms", null, "lower"],
-  ["proposal-coding", "requests/s", null, "higher"],
-  ["redis", "commands/s", null, "higher"],
-  ["seek", "ms", 50, "lower"],
-  ["lab-stories", "ms", 50, "lower"],
-  ["lab-stories-worst", "ms", 50, "lower"],
-  ["lab-stories-first", "ms", 50, "lower"],
+  { name: "engine-idle", unit: SIM, better: "higher", budget: SAME_RATE, target: 10_000 },
+  { name: "engine-writes", unit: SIM, better: "higher", budget: SAME_RATE, target: 5_000 },
+  { name: "engine-idle-10k-entries", unit: SIM, better: "higher", budget: SAME_RATE, target: 10_000 },
+  { name: "engine-writes-10k-entries", unit: SIM, better: "higher", budget: SAME_RATE, target: 5_000 },
+  { name: "recorded-idle", unit: SIM, better: "higher", budget: SAME_RATE, target: 2_000 },
+  { name: "recorded-writes", unit: SIM, better: "higher", budget: timesBaseline(2), target: 2_000, headline: true },
+  { name: "recorded-idle-10k-entries", unit: SIM, better: "higher", budget: SAME_RATE, target: 2_000 },
+  { name: "recorded-writes-10k-entries", unit: SIM, better: "higher", budget: SAME_RATE, target: 2_000 },
+  { name: "recorded-idle-paper-timing", unit: SIM, better: "higher", budget: null },
+  { name: "core", unit: "puts/s", better: "higher", budget: timesPeer(1.5), peer: GO_CORE, headline: true },
+  {
+    name: "puts",
+    unit: "puts/s",
+    better: "higher",
+    budget: timesPeer(0.6),
+    target: 100_000,
+    peer: GO_PUTS,
+    headline: true,
+  },
+  { name: "etcd-puts", unit: "puts/s", better: "higher", budget: SAME_RATE, target: 100_000 },
+  { name: "puts-at-1m-entries", unit: "times the cost at 1,000", better: "lower", budget: 1.5 },
+  { name: "store-puts", unit: "puts/s", better: "higher", budget: SAME_RATE, target: 200_000 },
+  { name: "store-reads", unit: "reads/s", better: "higher", budget: SAME_RATE, target: 500_000 },
+  { name: "store-range", unit: "ms", better: "lower", budget: SAME_TIME, target: 1 },
+  { name: "store-watchers", unit: "times the cost with 10", better: "lower", budget: 2 },
+  { name: "store-checkpoint", unit: "ms", better: "lower", budget: null },
+  { name: "proposal-coding", unit: "requests/s", better: "higher", budget: null },
+  { name: "redis", unit: "commands/s", better: "higher", budget: null },
+  { name: "seek", unit: "ms", better: "lower", budget: SAME_TIME, target: 50 },
+  { name: "lab-stories", unit: "ms", better: "lower", budget: SAME_TIME, target: 50 },
+  { name: "lab-stories-worst", unit: "ms", better: "lower", budget: timesBaseline(0.5), target: 50, headline: true },
+  { name: "lab-stories-first", unit: "ms", better: "lower", budget: SAME_TIME, target: 50 },
 ];
 
 const COUNTED: readonly Row[] = [
-  ["put-wal-bytes", "bytes/put/member", null, "lower"],
-  ["put-allocated", "bytes/put", null, "lower"],
-  ["put-allocations", "objects/put", null, "lower"],
-  ["put-retained", "bytes/put", null, "lower"],
-  ["store-memory", "bytes/change", null, "lower"],
+  { name: "put-wal-bytes", unit: "bytes/put/member", better: "lower", budget: null },
+  { name: "put-allocated", unit: "bytes/put", better: "lower", budget: null },
+  { name: "put-allocations", unit: "objects/put", better: "lower", budget: null },
+  { name: "put-retained", unit: "bytes/put", better: "lower", budget: null },
+  { name: "store-memory", unit: "bytes/change", better: "lower", budget: null },
 ];
 
 export function engineBenchmarks(): readonly Benchmark[] {
-  const of = (rows: readonly Row[], run: (name: string) => Promise<unknown>): Benchmark[] =>
-    rows.map(([name, unit, budget, better]) => ({
-      name,
-      unit,
-      budget,
-      better,
-      measure: async () => (await run(name)) as Measurement,
-    }));
-  return [...of(TIMED, runInBrowser), ...of(COUNTED, (name) => runInNode([name], [LARGE_YOUNG_GENERATION]))];
+  const of = (rows: readonly Row[], run: (build: Build, name: string) => Promise<unknown>): Benchmark[] =>
+    rows.map((row) => ({ ...row, measure: async ({ build }) => (await run(build, row.name)) as Measurement }));
+  return [
+    ...of(TIMED, runInBrowser),
+    ...of(COUNTED, async (build, name) =>
+      runInNode(await build.program("engine-program"), [name], [LARGE_YOUNG_GENERATION]),
+    ),
+  ];
 }

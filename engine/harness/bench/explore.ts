@@ -10,8 +10,9 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { LOCKSTEP } from "../gateway/launch.ts";
-import { type Benchmark, type Measurement, stopwatch } from "./benchmark.ts";
+import { type Measurement, stopwatch } from "./benchmark.ts";
+import type { Log } from "./build.ts";
+import type { Benchmark, Measure, Trial } from "./definition.ts";
 
 const EXAMPLES = fileURLToPath(new URL("../../../examples", import.meta.url));
 const COMPLETE_SEARCHES = 3;
@@ -19,7 +20,6 @@ const COMPLETE_SEARCHES = 3;
 const JOBS = "4";
 const OVERHEAD_RUNS = "10";
 
-type Log = (line: string) => void;
 type Programs = ReadonlyMap<string, readonly string[]>;
 
 interface Search {
@@ -32,7 +32,8 @@ interface Search {
 
 export function exploreBenchmarks(): readonly Benchmark[] {
   return [
-    { name: "explore-overhead", unit: "ms", budget: 300, better: "lower", measure: overhead },
+    // The baseline has no `explore` to compare with.
+    { name: "explore-overhead", unit: "ms", budget: null, target: 300, better: "lower", measure: overhead },
     { name: "explore-runs-to-bug", unit: "runs", budget: 30, better: "lower", measure: withPrograms(runsToBug) },
     { name: "explore-false-alarms", unit: "failures", budget: 0, better: "lower", measure: withPrograms(falseAlarms) },
   ];
@@ -42,8 +43,8 @@ function nodeExample(variant: string): string[] {
   return [process.execPath, join(EXAMPLES, "javascript/guest-list/test.mjs"), variant];
 }
 
-function search(flags: readonly string[], command: readonly string[]): Search {
-  const args = [LOCKSTEP, "explore", "--json", ...flags, "--", ...command];
+function search(lockstep: string, flags: readonly string[], command: readonly string[]): Search {
+  const args = [lockstep, "explore", "--json", ...flags, "--", ...command];
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
   const report = stdout === "" ? null : (JSON.parse(stdout) as Search);
   if (report === null || report.error !== null) throw new Error(`the search could not run: ${stderr}`);
@@ -51,19 +52,18 @@ function search(flags: readonly string[], command: readonly string[]): Search {
 }
 
 /** Everything but the command's own time, including Lockstep's start-up. */
-async function overhead(): Promise<Measurement> {
-  // A checkout builds the command on its first use.
-  spawnSync(process.execPath, [LOCKSTEP, "explore", "--version"]);
+async function overhead({ build }: Trial): Promise<Measurement> {
+  const lockstep = await build.command();
   const elapsed = stopwatch();
-  const { runs, commandSeconds } = search(["--max-runs", OVERHEAD_RUNS], nodeExample("fixed"));
+  const { runs, commandSeconds } = search(lockstep, ["--max-runs", OVERHEAD_RUNS], nodeExample("fixed"));
   return { value: (elapsed() - 1_000 * commandSeconds) / runs, note: `mean of ${runs} runs` };
 }
 
-function runsToBug(programs: Programs, log: Log): Measurement {
+function runsToBug(lockstep: string, programs: Programs, log: Log): Measurement {
   const counts = [...programs]
     .filter(([name]) => !isCorrect(name))
     .map(([name, command]) => {
-      const { exitCode, runs } = search([], command);
+      const { exitCode, runs } = search(lockstep, [], command);
       if (exitCode !== 1) throw new Error(`the search did not find the bug in ${name}`);
       log(`${name}: ${runs} runs`);
       return runs;
@@ -71,11 +71,11 @@ function runsToBug(programs: Programs, log: Log): Measurement {
   return { value: Math.max(...counts), note: `the worst of ${counts.length} bugs, with the clean run and the reruns` };
 }
 
-function falseAlarms(programs: Programs, log: Log): Measurement {
+function falseAlarms(lockstep: string, programs: Programs, log: Log): Measurement {
   const correct = [...programs].filter(([name]) => isCorrect(name));
   const statuses = correct.flatMap(([name, command]) =>
     Array.from({ length: COMPLETE_SEARCHES }, () => {
-      const { results } = search(["--all", "--jobs", JOBS], command);
+      const { results } = search(lockstep, ["--all", "--jobs", JOBS], command);
       log(`${name}: ${results.filter(({ status }) => status === "passed").length} of ${results.length} passed`);
       return results.map(({ status }) => status);
     }).flat(),
@@ -90,12 +90,13 @@ function isCorrect(name: string): boolean {
   return /\b(?:correct|fixed)$/.test(name);
 }
 
-function withPrograms(measure: (programs: Programs, log: Log) => Measurement): Benchmark["measure"] {
-  return async (log) => {
+function withPrograms(measure: (lockstep: string, programs: Programs, log: Log) => Measurement): Measure {
+  return async ({ build, log }) => {
+    const lockstep = await build.command();
     const folder = mkdtempSync(join(tmpdir(), "lockstep-bench-"));
     try {
       const node = ["buggy", "fixed"].map((variant) => [`Node, ${variant}`, nodeExample(variant)] as const);
-      return measure(new Map([...node, ...goExamples(folder, log), ...plantedBugs(folder, log)]), log);
+      return measure(lockstep, new Map([...node, ...goExamples(folder, log), ...plantedBugs(folder, log)]), log);
     } finally {
       await rm(folder, { recursive: true });
     }

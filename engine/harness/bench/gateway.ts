@@ -1,6 +1,8 @@
 /** Benchmarks the gateway over real connections, with and without its page, and a single real etcd for comparison. */
+import { readFileSync } from "node:fs";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
+import { present } from "../../base/assert.ts";
 import { GatewaySession } from "../../gateway/session.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
 import { Run } from "../../scenario/run.ts";
@@ -9,70 +11,115 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { OutsideInput } from "../../sim/commands/outside.ts";
 import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
 import { NEWEST } from "../../systems/etcd/core/releases.ts";
-import { findEtcd } from "../conformance/etcd/installed.ts";
+import { findEtcd, type InstalledEtcd } from "../conformance/etcd/installed.ts";
 import { RealEtcd } from "../conformance/etcd/real-server.ts";
 import { bytesOf, TestGrpcClient } from "../gateway/client.ts";
 import { launch, WITH_PAGE } from "../gateway/launch.ts";
-import { type Benchmark, type Measurement, median, stopwatch } from "./benchmark.ts";
+import { type Measurement, median, stopwatch } from "./benchmark.ts";
 import { withBrowser } from "./browser.ts";
+import {
+  type Benchmark,
+  type Measure,
+  type PeerImplementation,
+  SAME_TIME,
+  shared,
+  timesBaseline,
+  type Trial,
+} from "./definition.ts";
 
 const CONNECTIONS = 16;
-const [WARM_MS, MEASURED_MS] = [3_000, 8_000];
+const [WARM_MS, MEASURED_MS] = [3_000, 5_000];
+const VALUE_BYTES = 100;
+const KEYS = 100_000;
 
 interface Load {
   readonly perSecond: number;
   readonly medianMs: number;
 }
 
+const METHOD = [
+  `Both: ${CONNECTIONS} gRPC connections from one Node process, each putting ${VALUE_BYTES}-byte values one at a time, for ${MEASURED_MS / 1_000} s after a warm-up.`,
+  "Lockstep: three members on one thread, with simulated latency and fsync, every invariant checked and the run recorded. " +
+    "The page adds a WebSocket to Chromium, and draws the run.",
+  `etcd: release ${NEWEST} with one member, so without replication. It can use every core, and its fsync is real, in the temporary folder.`,
+];
+
 export function gatewayBenchmarks(): readonly Benchmark[] {
-  const [node, page, real] = [once(inNode), once(inPage), once(onRealEtcd)];
-  const beside = (ours: () => Promise<Load>, metric: keyof Load) => async (): Promise<Measurement> => {
-    const [value, theirs] = [(await ours())[metric], (await real())?.[metric]];
-    return {
-      value,
-      note:
-        theirs === undefined
-          ? "no real etcd is here"
-          : `${(value / theirs).toFixed(2)} times real etcd's ${theirs.toFixed(1)}`,
-    };
-  };
+  const [node, page] = [beside(inNode), beside(inPage)];
+  const rate = { unit: "/s", better: "higher", budget: timesBaseline(1.5), headline: true } as const;
+  const latency = { unit: "ms", better: "lower", budget: SAME_TIME, headline: true } as const;
+  const memory = { unit: "MB", better: "lower" } as const;
   return [
-    { name: "gateway-puts", unit: "/s", budget: 500, better: "higher", measure: beside(node, "perSecond") },
-    { name: "gateway-put", unit: "ms", budget: 20, better: "lower", measure: beside(node, "medianMs") },
-    { name: "gateway-page-puts", unit: "/s", budget: 200, better: "higher", measure: beside(page, "perSecond") },
-    { name: "gateway-page-put", unit: "ms", budget: 60, better: "lower", measure: beside(page, "medianMs") },
-    { name: "gateway-memory", unit: "MB", budget: 5, better: "lower", measure: hourOfRenewals },
+    { name: "gateway-puts", ...rate, target: 500, ...node("perSecond") },
+    { name: "gateway-put", ...latency, target: 20, ...node("medianMs") },
+    { name: "gateway-page-puts", ...rate, target: 200, ...page("perSecond") },
+    { name: "gateway-page-put", ...latency, target: 60, ...page("medianMs") },
+    { name: "gateway-memory", ...memory, budget: 5, requires: null, measure: hourOfRenewals },
+    {
+      name: "gateway-keys-memory",
+      ...memory,
+      budget: 250,
+      headline: true,
+      requires: "gateway-puts",
+      measure: manyKeys,
+    },
   ];
 }
 
-function once<T>(measure: () => Promise<T>): () => Promise<T> {
-  let measured: Promise<T> | undefined;
-  return () => (measured ??= measure());
+/** Throughput and latency come from the same load, on our side and on the real etcd that alternates with it. */
+function beside(
+  gateway: (trial: Trial) => Promise<Load>,
+): (metric: keyof Load) => { measure: Measure; peer: PeerImplementation } {
+  let installed: InstalledEtcd | null = null;
+  const [ours, theirs] = [shared(gateway), shared(() => onRealEtcd(present(installed, "etcd")))];
+  return (metric) => {
+    const read =
+      (side: typeof ours): Measure =>
+      async (trial) => ({ value: (await side(trial))[metric], note: `${CONNECTIONS} connections` });
+    const prepare = (): Measure | string => {
+      let problem = "";
+      installed ??= findEtcd(NEWEST, (reason) => (problem = reason));
+      return installed === null ? problem : read(theirs);
+    };
+    return { measure: read(ours), peer: { name: "etcd", method: METHOD, prepare } };
+  };
 }
 
-/** Each connection puts 100-byte values sequentially. */
+/** Runs `work` on each connection. The connections are spread over the endpoints. */
+async function onConnections(
+  endpoints: readonly string[],
+  work: (client: TestGrpcClient, i: number) => Promise<void>,
+): Promise<void> {
+  const clients = Array.from(
+    { length: CONNECTIONS },
+    (_, i) => new TestGrpcClient(endpoints[i % endpoints.length] ?? ""),
+  );
+  try {
+    await Promise.all(clients.map(work));
+  } finally {
+    for (const { session } of clients) session.destroy();
+  }
+}
+
 async function load(endpoints: readonly string[]): Promise<Load> {
   const took: number[] = [];
   const elapsed = stopwatch();
-  const puts = async (i: number): Promise<void> => {
-    const client = new TestGrpcClient(endpoints[i % endpoints.length] ?? "");
+  await onConnections(endpoints, async (client, i) => {
     for (let from = 0; from < WARM_MS + MEASURED_MS; from = elapsed()) {
-      await client.call("KV/Put", { key: `key-${i}`, value: "x".repeat(100) });
+      await client.call("KV/Put", { key: `key-${i}`, value: "x".repeat(VALUE_BYTES) });
       if (from > WARM_MS) took.push(elapsed() - from);
     }
-    client.session.destroy();
-  };
-  await Promise.all(Array.from({ length: CONNECTIONS }, (_, i) => puts(i)));
+  });
   return { perSecond: (1_000 * took.length) / MEASURED_MS, medianMs: median(took) };
 }
 
-async function inNode(): Promise<Load> {
-  const { child, endpoints } = await launch(["etcd"]);
+async function inNode({ build }: Trial): Promise<Load> {
+  const { child, endpoints } = await launch(["etcd"], await build.command());
   return await load(endpoints).finally(() => child.kill("SIGKILL"));
 }
 
-async function inPage(): Promise<Load> {
-  const { child, endpoints, address } = await launch(WITH_PAGE);
+async function inPage({ build }: Trial): Promise<Load> {
+  const { child, endpoints, address } = await launch(WITH_PAGE, await build.commandWithPage());
   return await withBrowser(async (browser) => {
     const page = await browser.newPage({ viewport: { width: 1_280, height: 800 }, locale: "en-US" });
     await page.goto(address);
@@ -81,14 +128,30 @@ async function inPage(): Promise<Load> {
   }).finally(() => child.kill());
 }
 
-async function onRealEtcd(): Promise<Load | null> {
-  const installed = findEtcd(NEWEST);
-  if (installed === null) return null;
+async function onRealEtcd(installed: InstalledEtcd): Promise<Load> {
   const etcd = await RealEtcd.start(installed);
   try {
     return await load([new URL(etcd.url).host]);
   } finally {
     await etcd.destroy();
+  }
+}
+
+/** The peak resident memory of `lockstep etcd`, as Linux reports it, while it receives distinct keys and values. */
+async function manyKeys({ build }: Trial): Promise<Measurement> {
+  const { child, endpoints } = await launch(["etcd"], await build.command());
+  const peakMb = (): number =>
+    (1_024 * Number(/^VmHWM:\s+(\d+)/m.exec(readFileSync(`/proc/${child.pid}/status`, "utf8"))?.[1])) / 1e6;
+  try {
+    const [idle, elapsed] = [peakMb(), stopwatch()];
+    await onConnections(endpoints, async (client, first) => {
+      for (let n = first; n < KEYS; n += CONNECTIONS)
+        await client.call("KV/Put", { key: `key-${n}`, value: String(n).padStart(VALUE_BYTES, "x") });
+    });
+    const note = `${KEYS} keys of ${VALUE_BYTES} bytes in ${(elapsed() / 1_000).toFixed(0)} s; ${idle.toFixed(0)} MB before the first`;
+    return { value: peakMb(), note };
+  } finally {
+    child.kill("SIGKILL");
   }
 }
 

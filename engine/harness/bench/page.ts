@@ -1,77 +1,105 @@
 /** Benchmarks of the built page in Chromium: frame times, main-thread load and memory. */
 import type { Page } from "@playwright/test";
 import { SECOND } from "../../base/units.ts";
-import { type Benchmark, type Measurement, median, quantile, spread } from "./benchmark.ts";
+import { type Measurement, median, quantile, spread } from "./benchmark.ts";
 import { privateMb, type BrowserFixture, taskSeconds, withBrowserFixture } from "./browser.ts";
+import type { Log } from "./build.ts";
+import { type Benchmark, type Measure, SAME_RATE, SAME_TIME, shared, timesBaseline, type Trial } from "./definition.ts";
 import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
 import { measureSearch } from "./find-failure.ts";
 import { linkTo } from "./link.ts";
 import { measureCatalogue } from "./list.ts";
 import type { RecordedRun } from "./recordings.ts";
-import { diagramAnswers, diagramFrames } from "./space-time.ts";
+import { diagramAnswers, diagramFrames, diagramOpening } from "./space-time.ts";
 import { firstView, initialScripts, SLOW_4G } from "./story.ts";
 import { measureWorkerSteps } from "./worker-steps.ts";
 
-type Log = (line: string) => void;
+type MeasurePage<T = Measurement> = (fixture: BrowserFixture, log: Log) => Promise<T>;
+
+function inPage<T>(measure: MeasurePage<T>): (trial: Trial) => Promise<T> {
+  return ({ build, log }) => withBrowserFixture(build, (fixture) => measure(fixture, log));
+}
+
+/** A time that users wait, with its target in milliseconds. */
+function wait(name: string, target: number, measure: MeasurePage): Benchmark {
+  return { name, unit: "ms", better: "lower", budget: SAME_TIME, target, measure: inPage(measure) };
+}
+
+function atMost(name: string, budget: number, unit: string, measure: Measure): Benchmark {
+  return { name, unit, better: "lower", budget, measure };
+}
+
+function frameTime(name: string, measure: Measure): Benchmark {
+  return atMost(name, 16.8, "ms, p95", measure);
+}
 
 export function pageBenchmarks(long: boolean): readonly Benchmark[] {
-  const rows: readonly (readonly [
-    Omit<Benchmark, "measure">,
-    (fixture: BrowserFixture, log: Log) => Promise<Measurement>,
-  ])[] = [
-    [
-      { name: "first-view", unit: "ms", budget: 1_000, better: "lower" },
-      (fixture) => firstView(fixture, "picture", null),
-    ],
-    [
-      { name: "first-view-slow-4g", unit: "ms", budget: 1_500, better: "lower" },
-      (fixture) => firstView(fixture, "picture", SLOW_4G),
-    ],
-    [
-      { name: "first-click-slow-4g", unit: "ms", budget: 3_000, better: "lower" },
-      (fixture) => firstView(fixture, "answer", SLOW_4G),
-    ],
-    [
-      { name: "list-slow-4g", unit: "ms", budget: 1_000, better: "lower" },
-      (fixture) => measureCatalogue(fixture, "list"),
-    ],
-    [
-      { name: "story-from-list", unit: "ms", budget: 1_000, better: "lower" },
-      (fixture) => measureCatalogue(fixture, "story"),
-    ],
-    [{ name: "initial-scripts", unit: "gzip bytes", budget: 120_000, better: "lower" }, initialScripts],
-    [{ name: "embed-click", unit: "ms", budget: 1_000, better: "lower" }, (fixture) => article(fixture, "wait")],
-    [
-      { name: "embed-processor", unit: "ms", budget: 1_000, better: "lower" },
-      (fixture) => article(fixture, "processor"),
-    ],
-    [{ name: "embed-memory", unit: "MB", budget: 100, better: "lower" }, (fixture) => article(fixture, "memory")],
-    [{ name: "frame-time-story", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfStory],
-    [{ name: "frame-time", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTime],
-    [{ name: "frame-time-locks", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfLocks],
-    [{ name: "frame-time-keys", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfKeys],
-    [{ name: "frame-time-diagram", unit: "ms, p95", budget: 16.8, better: "lower" }, diagramFrames],
-    [{ name: "why", unit: "ms, p95", budget: 50, better: "lower" }, diagramAnswers],
-    [
-      { name: "search-counterexample", unit: "ms", budget: 2_000, better: "lower" },
-      (fixture) => measureSearch(fixture, "counterexample"),
-    ],
-    [
-      { name: "search-matrix", unit: "ms", budget: 15_000, better: "lower" },
-      (fixture) => measureSearch(fixture, "matrix"),
-    ],
-    [{ name: "main-thread-idle", unit: "% busy", budget: 10, better: "lower" }, mainThread],
-    [{ name: "worker-steps", unit: "steps/s", budget: 7_000, better: "higher" }, measureWorkerSteps],
-    [
-      { name: "memory", unit: "MB", budget: 300, better: "lower" },
-      (fixture, log) => memory(fixture, log, long ? 3_600 : SCALED_S),
-    ],
+  const playing = (recording: Recording, speed: number) =>
+    inPage((fixture, log) => frames(fixture, log, recording, speed));
+  // The lock view (queue, believed and actual holders, resource), with the stage of all clients and the timeline.
+  const locks = shared(playing("contending", 1));
+  const lateFrames: Measure = async (trial) => {
+    const { latePercent, note } = await locks(trial);
+    return { value: latePercent, note };
+  };
+  return [
+    wait("first-view", 1_000, (fixture) => firstView(fixture, "picture", null)),
+    wait("first-view-slow-4g", 1_500, (fixture) => firstView(fixture, "picture", SLOW_4G)),
+    wait("first-click-slow-4g", 3_000, (fixture) => firstView(fixture, "answer", SLOW_4G)),
+    wait("list-slow-4g", 1_000, (fixture) => measureCatalogue(fixture, "list")),
+    wait("story-from-list", 1_000, (fixture) => measureCatalogue(fixture, "story")),
+    atMost("initial-scripts", 120_000, "gzip bytes", inPage(initialScripts)),
+    wait("embed-click", 1_000, (fixture) => article(fixture, "wait")),
+    wait("embed-processor", 1_000, (fixture) => article(fixture, "processor")),
+    atMost(
+      "embed-memory",
+      100,
+      "MB",
+      inPage((fixture) => article(fixture, "memory")),
+    ),
+    frameTime("frame-time-story", inPage(frameTimeOfStory)),
+    frameTime("frame-time", playing("crowded", 0.1)),
+    frameTime("frame-time-locks", locks),
+    { ...atMost("late-frames-locks", 1, "% over 20 ms", lateFrames), headline: true, requires: "frame-time-locks" },
+    frameTime("frame-time-keys", playing("keys", 1)),
+    frameTime("frame-time-diagram", inPage(diagramFrames)),
+    {
+      name: "diagram-open",
+      unit: "ms",
+      better: "lower",
+      budget: timesBaseline(0.333),
+      headline: true,
+      requires: "frame-time-diagram",
+      measure: inPage(diagramOpening),
+    },
+    { ...wait("why", 50, diagramAnswers), unit: "ms, p95" },
+    // The baseline has no search to compare with.
+    { ...wait("search-counterexample", 2_000, (fixture) => measureSearch(fixture, "counterexample")), budget: null },
+    { ...wait("search-matrix", 15_000, (fixture) => measureSearch(fixture, "matrix")), budget: null },
+    {
+      name: "main-thread-idle",
+      unit: "% busy",
+      better: "lower",
+      budget: SAME_TIME,
+      target: 10,
+      measure: inPage(mainThread),
+    },
+    {
+      name: "worker-steps",
+      unit: "steps/s",
+      better: "higher",
+      budget: SAME_RATE,
+      target: 7_000,
+      measure: inPage(measureWorkerSteps),
+    },
+    atMost(
+      "memory",
+      300,
+      "MB",
+      inPage((fixture, log) => memory(fixture, log, long ? 3_600 : SCALED_S)),
+    ),
   ];
-  return rows.map(([row, measure]) => ({
-    ...row,
-    measure: (log) => withBrowserFixture(log, (fixture) => measure(fixture, log)),
-  }));
 }
 
 // ── frames ──
@@ -79,42 +107,37 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
 const FRAMES_MS = 12_000;
 const STORY_MS = 30_000;
 
-const frameTime = (fixture: BrowserFixture, log: Log): Promise<Measurement> =>
-  frames(fixture, log, { recording: "crowded", speed: 0.1 });
+type Recording = "crowded" | "contending" | "keys";
 
-/** The lock view (queue, believed and actual holders, resource), with the stage of all clients and the timeline. */
-const frameTimeOfLocks = (fixture: BrowserFixture, log: Log): Promise<Measurement> =>
-  frames(fixture, log, { recording: "contending", speed: 1 });
-
-const frameTimeOfKeys = (fixture: BrowserFixture, log: Log): Promise<Measurement> =>
-  frames(fixture, log, { recording: "keys", speed: 1 });
-
-interface PlayingPage {
-  readonly recording: "crowded" | "contending" | "keys";
-  readonly speed: number;
+/** The value is the 95th percentile of the frame times. */
+interface Frames extends Measurement {
+  readonly latePercent: number;
 }
 
-async function frames(
-  { site, newPage }: BrowserFixture,
-  log: Log,
-  { recording, speed }: PlayingPage,
-): Promise<Measurement> {
+async function frames(fixture: BrowserFixture, log: Log, recording: Recording, speed: number): Promise<Frames> {
+  const { build, newPage } = fixture;
   log("recording the run …");
-  const run = await recordingOf(recording);
+  const run = await recordingOf(build, recording);
   log(run.note);
   const { page, cdp } = await newPage();
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
-  await play(page, site, speed, run);
+  await play(page, fixture, speed, run);
   await page.waitForTimeout(2_000);
   const before = await taskSeconds(cdp);
   const intervals = await frameIntervals(page, FRAMES_MS);
   const busy = (await taskSeconds(cdp)) - before;
-  await page.locator("[data-drawer=details]").click();
+  // The baseline has a tab in place of the drawer.
+  await page
+    .locator("[data-drawer=details]")
+    .or(page.getByRole("tab", { name: "State" }))
+    .first()
+    .click();
   const flights = await page.getByRole("button", { name: /^Messages/ }).innerText();
   const alerts = await page.getByRole("alert").allInnerTexts();
   const late = intervals.filter((ms) => ms > 20).length;
   return {
     value: quantile(intervals, 0.95),
+    latePercent: (100 * late) / intervals.length,
     note:
       `${run.note}; ${flights.replace(/\D+/g, "")} in flight at the end, page alerts: ${alerts.join(" ") || "none"}; ` +
       `median ${median(intervals).toFixed(1)} ms, ${late} of ${intervals.length} frames over 20 ms, ` +
@@ -188,11 +211,12 @@ const SPEED = 10;
  * Most of that memory is uncollected garbage, so growth is measured between two forced collections and extrapolated to
  * an hour.
  */
-async function memory({ site, browser, newPage }: BrowserFixture, log: Log, spanS: number): Promise<Measurement> {
-  const run = await recordingOf("busy");
+async function memory(fixture: BrowserFixture, log: Log, spanS: number): Promise<Measurement> {
+  const { build, browser, newPage } = fixture;
+  const run = await recordingOf(build, "busy");
   log(run.note);
   const { page } = await newPage();
-  await play(page, site, SPEED, run);
+  await play(page, fixture, SPEED, run);
   const cdp = await browser.newBrowserCDPSession();
   const { processInfo } = await cdp.send("SystemInfo.getProcessInfo");
   const pids = processInfo.filter(({ type }) => type === "renderer").map(({ id }) => id);
@@ -237,8 +261,8 @@ function leader(page: Page) {
 /**
  * Opens a recorded run and waits until it plays from its position. A long run is also displayed while it catches up.
  */
-async function play(page: Page, site: BrowserFixture["site"], speed: number, run: RecordedRun): Promise<void> {
-  await page.goto(`${site.address}?autoplay=1&speed=${speed}${linkTo(run)}`);
+async function play(page: Page, { build, site }: BrowserFixture, speed: number, run: RecordedRun): Promise<void> {
+  await page.goto(`${site.address}?autoplay=1&speed=${speed}${await linkTo(build, run)}`);
   await page.waitForFunction(
     (seconds) => Number(document.querySelector("output[aria-label]")?.textContent?.replaceAll(",", "")) > seconds,
     run.at / SECOND,

@@ -192,7 +192,7 @@ function warmCluster(load: Load = REGISTER): PutCluster {
 }
 
 export function measurePuts(): Measurement {
-  return measurePutRate(() => new PutCluster());
+  return measurePutRate(PUT_WORKLOAD, () => new PutCluster());
 }
 
 /** Puts that are committed and applied to the stores of three etcd members. */

@@ -1,15 +1,10 @@
-/** Builds the site and serves it compressed from memory, like a static host. */
-import { execFile } from "node:child_process";
+/** Serves the built site compressed from memory, like a static host. */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 import { gzipSync } from "node:zlib";
 
-const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
-const DIST = join(ROOT, "dist");
 const TYPES: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
@@ -29,17 +24,23 @@ export interface BenchmarkSite {
   readonly close: () => void;
 }
 
-export async function openSite(log: (line: string) => void): Promise<BenchmarkSite> {
-  log("building the site …");
-  // An exceeded size budget is a result of the benchmark, not a reason to stop it.
-  await promisify(execFile)(process.execPath, [join(ROOT, "scripts/run.mjs"), "build", "--any-size"]);
+/** The files of each site, because compressing them takes seconds. */
+const sites = new Map<string, ReadonlyMap<string, File>>();
+
+function compress(folder: string): ReadonlyMap<string, File> {
   const files = new Map<string, File>();
-  for (const name of readdirSync(DIST, { recursive: true, encoding: "utf8" })) {
-    const path = join(DIST, name);
+  for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+    const path = join(folder, name);
     const type = TYPES[extname(name)];
     if (type === undefined || !statSync(path).isFile()) continue;
     files.set(`/${name.replaceAll("\\", "/")}`, { type, packed: gzipSync(readFileSync(path), { level: 9 }) });
   }
+  return files;
+}
+
+export async function openSite(folder: string): Promise<BenchmarkSite> {
+  const files = sites.get(folder) ?? compress(folder);
+  sites.set(folder, files);
   const server = createServer(({ url = "/" }, response) => {
     const { pathname } = new URL(url, "http://localhost");
     const file = files.get(pathname.replace(/\/$/, "/index.html"));

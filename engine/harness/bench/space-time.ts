@@ -1,19 +1,23 @@
-/** Benchmarks the space-time diagram of a long run in the built page: frame times, and the latency of "Why?". */
+/** Benchmarks the space-time diagram of a long run in the built page: opening it, frame times, and the latency of "Why?". */
 import type { Page } from "@playwright/test";
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
-import { DEFAULT_CONFIG } from "../../scenario/config.ts";
-import { Run } from "../../scenario/run.ts";
-import { clientIds, memberIds } from "../../systems/contract/cluster.ts";
 import { type Measurement, median, quantile } from "./benchmark.ts";
 import { type OpenedPage, type BrowserFixture, taskSeconds } from "./browser.ts";
+import type { Build } from "./build.ts";
 import { linkTo } from "./link.ts";
 import type { RecordedRun } from "./recordings.ts";
 
 const EVENTS = 100_000;
 
 /** Ten writes per second. Every ten seconds, the next member goes down for one second. */
-async function longRun(): Promise<RecordedRun> {
+async function longRun(build: Build): Promise<RecordedRun> {
+  // A page can only open a run that its own engine, or an older one, recorded.
+  const { DEFAULT_CONFIG } = await build.import<typeof import("../../scenario/config.ts")>("engine/scenario/config.ts");
+  const { Run } = await build.import<typeof import("../../scenario/run.ts")>("engine/scenario/run.ts");
+  const { clientIds, memberIds } = await build.import<typeof import("../../systems/contract/cluster.ts")>(
+    "engine/systems/contract/cluster.ts",
+  );
   const run = new Run({ seed: 7, config: DEFAULT_CONFIG });
   const [client, members] = [present(clientIds(DEFAULT_CONFIG)[0], "a client"), memberIds(DEFAULT_CONFIG)];
   for (let i = 0; run.position.n < EVENTS; i += 1) {
@@ -25,20 +29,50 @@ async function longRun(): Promise<RecordedRun> {
   return { ...run.position, spec: run.spec, commands: run.commands, hash: run.hash, note: `${run.position.n} events` };
 }
 
-async function openDiagram({ site, newPage }: BrowserFixture): Promise<OpenedPage & { readonly note: string }> {
-  const [run, tab] = [await longRun(), await newPage()];
+interface OpenedDiagram extends OpenedPage {
+  /** Milliseconds from the click until the diagram shows the whole run. */
+  readonly openedMs: number;
+  readonly note: string;
+}
+
+async function openDiagram({ build, site, newPage }: BrowserFixture): Promise<OpenedDiagram> {
+  const [run, tab] = [await longRun(build), await newPage()];
   const { page, cdp } = tab;
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
-  await page.goto(`${site.address}${linkTo(run)}`);
+  await page.goto(`${site.address}${await linkTo(build, run)}`);
   await page.waitForFunction(
     (seconds) => Number(document.querySelector("output")?.textContent) >= seconds,
     run.at / SECOND,
     { timeout: 180_000 },
   );
-  const began = performance.now();
-  await page.getByRole("button", { name: "Space-time" }).click();
-  await diagram(page).waitFor();
-  return { ...tab, note: `${run.note}, opened in ${Math.round(performance.now() - began)} ms` };
+  // The page takes the times, because Playwright's waits poll only twice a second after the first one.
+  const { firstMs, openedMs } = await page
+    .getByRole("button", { name: "Space-time" })
+    .evaluate(async (button: HTMLElement) => {
+      const began = performance.now();
+      const until = async (isDone: () => boolean): Promise<number> => {
+        while (!isDone()) {
+          if (performance.now() - began > 60_000) throw new Error("the space-time view did not open within a minute");
+          await new Promise(requestAnimationFrame);
+        }
+        await new Promise(requestAnimationFrame);
+        return performance.now() - began;
+      };
+      button.click();
+      return {
+        firstMs: await until(() => document.querySelector("dialog [role=application]") !== null),
+        openedMs: await until(
+          () => document.querySelector("dialog :is(progress, [role=progressbar], [aria-busy=true])") === null,
+        ),
+      };
+    });
+  const note = `${run.note}, first drawn after ${Math.round(firstMs)} ms, complete after ${Math.round(openedMs)} ms`;
+  return { ...tab, openedMs, note };
+}
+
+export async function diagramOpening(fixture: BrowserFixture): Promise<Measurement> {
+  const { openedMs, note } = await openDiagram(fixture);
+  return { value: openedMs, note };
 }
 
 const diagram = (page: Page) => page.getByRole("application", { name: "Space-time" });

@@ -4,7 +4,6 @@
  * It starts a second coordinator from the page's own worker script, and calls it with Comlink messages. Nearly every
  * simulation event is one step, which is awaited before the next.
  */
-import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { type Measurement, median, spread } from "./benchmark.ts";
 import type { BrowserFixture } from "./browser.ts";
 
@@ -25,7 +24,8 @@ interface Moment {
   readonly delta: { readonly n: number; readonly at: number };
 }
 
-export async function measureWorkerSteps({ site, newPage }: BrowserFixture): Promise<Measurement> {
+export async function measureWorkerSteps({ build, site, newPage }: BrowserFixture): Promise<Measurement> {
+  const { DEFAULT_CONFIG } = await build.import<typeof import("../../scenario/config.ts")>("engine/scenario/config.ts");
   const { page } = await newPage();
   await page.addInitScript(CAPTURE_WORKER_SCRIPT);
   await page.goto(`${site.address}?autoplay=0`);

@@ -124,7 +124,7 @@ func (c *cluster) handle(m *member, ready raft.Ready) {
 func (c *cluster) compact(m *member) {
 	m.snapshot = m.applied
 	if m.wal != nil {
-		snapshot, err := m.storage.CreateSnapshot(m.applied, c.conf, []byte(m.register.value))
+		snapshot, err := m.storage.CreateSnapshot(m.applied, c.conf, m.register.value)
 		must(err)
 		m.wal.release(snapshot)
 	}

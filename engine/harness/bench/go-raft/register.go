@@ -10,7 +10,7 @@ import (
 // ticket, so that this member can answer its client.
 type register struct {
 	id, tickets, answered uint64
-	value                 string
+	value                 []byte
 	// The request number of each unanswered ticket.
 	waiting map[uint64]uint64
 }
@@ -36,7 +36,7 @@ func (r *register) write(request uint64, value string) []byte {
 func (r *register) apply(command []byte) {
 	proposer, n := binary.Uvarint(command)
 	ticket, m := binary.Uvarint(command[n:])
-	r.value = string(command[n+m:])
+	r.value = command[n+m:]
 	if proposer != r.id {
 		return
 	}

@@ -24,11 +24,11 @@ const EXE = process.platform === "win32" ? ".exe" : "";
 
 /**
  * Uses the etcd that `ETCD` names or that is on the PATH, or else the newest release that Lockstep simulates. If there
- * is none, prints the reason and returns null.
+ * is none, reports the reason and returns null.
  *
  * @param release requires exactly this release
  */
-export function findEtcd(release?: string): InstalledEtcd | null {
+export function findEtcd(release?: string, report: (reason: string) => void = printSkipped): InstalledEtcd | null {
   if (release !== undefined && !/^3\.\d+\.\d+(?:-[\w.]+)?$/u.test(release))
     throw new UsageError(`--release takes a release of etcd, such as ${NEWEST}`);
   const named = process.env["ETCD"];
@@ -42,9 +42,12 @@ export function findEtcd(release?: string): InstalledEtcd | null {
   const server = join(folder, `etcd${EXE}`);
   const problem = existsSync(server) ? null : build(wanted, folder);
   const kept = problem === null ? installedAt(server) : null;
-  if (kept === null)
-    process.stdout.write(`skipped: etcd ${wanted} is not installed, and ${problem ?? `${server} does not run`}\n`);
+  if (kept === null) report(`etcd ${wanted} is not installed, and ${problem ?? `${server} does not run`}`);
   return kept;
+}
+
+function printSkipped(reason: string): void {
+  process.stdout.write(`skipped: ${reason}\n`);
 }
 
 function installedAt(etcd: string): InstalledEtcd | null {
