@@ -1,20 +1,16 @@
 /** The entry point that `scaling.ts` bundles. It measures the workload that its argument names, and prints JSON. */
 import { present } from "../../base/assert.ts";
 import { type Measurement, median } from "./benchmark.ts";
-import { type Workload, type WorkloadName, WORKLOADS } from "./scaling-workloads.ts";
+import { type Work, type Workload, type WorkloadName, WORKLOADS } from "./scaling-workloads.ts";
 
 export interface Scaling {
   readonly time: Measurement;
   readonly memory: Measurement;
 }
 
-/** Per unit of work: microseconds of CPU time, and bytes that survive a collection. */
-type Cost = Readonly<Record<keyof Scaling, number>>;
-
 const FACTOR = 10;
-const WARM_UPS = 3;
-/** Runs of the usual size, before and again after the large one. */
-const SMALL_RUNS = 2;
+/** Runs of the usual size that are timed together, before and again after the large run. */
+const SMALL_RUNS = 3;
 
 declare const gc: (() => void) | undefined;
 
@@ -25,40 +21,53 @@ function liveBytes(): number {
   return heapUsed + arrayBuffers;
 }
 
-/** Keeps the run reachable while its memory is read. */
+/** Keeps a run reachable while its memory is read. */
 const running = new Set<unknown>();
 
-async function costAt({ prepare }: Workload, size: number): Promise<Cost> {
-  const work = await prepare(size);
-  running.add(work);
-  const [before, start] = [liveBytes(), process.cpuUsage()];
+/** The number of units of work, and the microseconds of CPU time for each. */
+async function timed(work: Work): Promise<{ readonly units: number; readonly time: number }> {
+  const start = process.cpuUsage();
   const units = await work();
   const { user, system } = process.cpuUsage(start);
-  const memory = (liveBytes() - before) / units;
-  running.delete(work);
-  return { time: (user + system) / units, memory };
+  return { units, time: (user + system) / units };
 }
 
-async function costsAt(workload: Workload, size: number, runs: number): Promise<readonly Cost[]> {
-  const costs: Cost[] = [];
-  for (let i = 0; i < runs; i += 1) costs.push(await costAt(workload, size));
-  return costs;
+/** Per unit of work: the CPU time, and the bytes that survive a collection. */
+async function costOf(work: Work): Promise<Record<keyof Scaling, number>> {
+  running.add(work);
+  const before = liveBytes();
+  const { units, time } = await timed(work);
+  const memory = (liveBytes() - before) / units;
+  running.delete(work);
+  return { time, memory };
+}
+
+/** Forces no collection, which would discard optimised code and make a short run look expensive. */
+async function usualTimes({ prepare, size }: Workload): Promise<readonly number[]> {
+  const times: number[] = [];
+  for (let i = 0; i < SMALL_RUNS; i += 1) times.push((await timed(await prepare(size))).time);
+  return times;
 }
 
 async function measure(workload: Workload): Promise<Scaling> {
-  const { size, of, unit } = workload;
-  await costsAt(workload, size, WARM_UPS);
-  const before = await costsAt(workload, size, SMALL_RUNS);
-  const large = await costAt(workload, FACTOR * size);
-  const small = [...before, ...(await costsAt(workload, size, SMALL_RUNS))];
-  const ratio = (cost: keyof Cost, symbol: string): Measurement => {
-    const usual = median(small.map((one) => one[cost]));
-    return {
-      value: large[cost] / usual,
-      note: `${usual.toFixed(1)} ${symbol} per ${unit} with ${size} ${of}, ${large[cost].toFixed(1)} with ${FACTOR * size}`,
-    };
-  };
+  const { prepare, size, of, unit } = workload;
+  await usualTimes(workload); // Warms up the JIT compiler.
+  const before = await usualTimes(workload);
+  const large = await costOf(await prepare(FACTOR * size));
+  const time = median([...before, ...(await usualTimes(workload))]);
+  const usual = { time, memory: (await costOf(await prepare(size))).memory };
+  const ratio = (cost: keyof Scaling, symbol: string): Measurement => ({
+    value: large[cost] / usual[cost],
+    note: `${usual[cost].toFixed(1)} ${symbol} per ${unit} with ${size} ${of}, ${large[cost].toFixed(1)} with ${FACTOR * size}`,
+  });
   return { time: ratio("time", "µs"), memory: ratio("memory", "bytes") };
 }
 
-void measure(WORKLOADS[process.argv[2] as WorkloadName]).then((result) => process.stdout.write(JSON.stringify(result)));
+measure(WORKLOADS[process.argv[2] as WorkloadName]).then(
+  (result) => process.stdout.write(JSON.stringify(result)),
+  (error: unknown) => {
+    // Node's own report would quote the failing line, which is the whole minified bundle.
+    console.error(error);
+    process.exitCode = 1;
+  },
+);

@@ -18,7 +18,7 @@ import { create } from "../../systems/etcd/core/api/proto.ts";
 import { bytesOf } from "../gateway/client.ts";
 
 /** Does the measured work, and returns the number of units. */
-type Work = () => Promise<number>;
+export type Work = () => Promise<number>;
 
 export interface Workload {
   /** The usual size. */
@@ -34,7 +34,6 @@ type Host = "node" | "page";
 const FRAME_MS = 16;
 const CONNECTIONS = 16;
 const PUTS_PER_CLIENT = 100;
-const ACQUISITIONS_PER_CLIENT = 10;
 /** Few enough that no watch fills its flow-control window. */
 const WATCHED_PUTS = 50;
 
@@ -65,23 +64,26 @@ async function writes(events: number): Promise<Work> {
   };
 }
 
-/** All clients contend for etcd's fair lock in the sandbox, until each has held it several times. */
+/** All clients contend for etcd's fair lock in the sandbox, until each has held it. */
 async function lockClients(count: number): Promise<Work> {
   const { lab, seed } = present(
     LAB_STORIES.find(({ id }) => id === "fifty-fair"),
     "the story of fifty clients",
   );
-  const client = { startAt: 0, params: { work: 10 * MS, rounds: ACQUISITIONS_PER_CLIENT } };
+  const client = { startAt: 0, params: { work: 10 * MS } };
   const config = labRunConfig({ ...lab, clients: Array.from({ length: count }, () => client) });
   const run = new Run({ seed, config }, [], undefined, ALL_SYSTEMS);
   await run.advance(lab.warmUp);
   return async () => {
-    for (let finished = 0; finished < count; ) {
+    const finished = new Set<ProcessId>();
+    while (finished.size < count) {
       assert(run.position.at < 600 * SECOND, "every client gets the lock");
       await run.advance(run.position.at + FRAME_MS * MS);
-      finished = run.delta().parts?.lab?.fields.clients?.filter(({ state }) => state === "done").length ?? finished;
+      const changed = run.delta().parts?.lab;
+      for (const { id, state } of changed?.fields.clients ?? changed?.rows?.clients ?? [])
+        if (state === "done") finished.add(id);
     }
-    return count * ACQUISITIONS_PER_CLIENT;
+    return count;
   };
 }
 
