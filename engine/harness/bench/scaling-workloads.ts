@@ -34,6 +34,7 @@ type Host = "node" | "page";
 const FRAME_MS = 16;
 const CONNECTIONS = 16;
 const PUTS_PER_CLIENT = 100;
+const REPETITIONS = 8;
 /** Few enough that no watch fills its flow-control window. */
 const WATCHED_PUTS = 50;
 
@@ -43,12 +44,24 @@ export const WORKLOADS = {
   "page-keys": keys("page"),
   clients: clients("node"),
   "page-clients": clients("page"),
-  "lock-clients": { size: 5, of: "clients", unit: "acquisition", prepare: lockClients },
+  "lock-clients": { size: 5, of: "clients", unit: "acquisition", prepare: repeated(lockClients) },
   watchers: watchers("node"),
   "page-watchers": watchers("page"),
 } as const satisfies Record<string, Workload>;
 
 export type WorkloadName = keyof typeof WORKLOADS;
+
+/** For a workload whose single run retains too little memory to be told from the heap's noise. */
+function repeated(prepare: Workload["prepare"]): Workload["prepare"] {
+  return async (size) => {
+    const runs = await Promise.all(Array.from({ length: REPETITIONS }, () => prepare(size)));
+    return async () => {
+      let units = 0;
+      for (const work of runs) units += await work();
+      return units;
+    };
+  };
+}
 
 /** Five members and ten writes a second, recorded and checked. */
 async function writes(events: number): Promise<Work> {
