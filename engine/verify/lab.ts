@@ -1,7 +1,7 @@
 /** Follows a lock lab for the checkers, with its complete history. */
 import type { Micros } from "../base/units.ts";
 import { assertLab, clientIds, type LabConfig } from "../labs/config.ts";
-import { CHECKED, LabFold } from "../labs/fold/fold.ts";
+import { LabFold, WHOLE_HISTORY } from "../labs/fold/fold.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { isDown } from "../sim/sim-process.ts";
@@ -18,7 +18,7 @@ export class LabObserver implements LockClients {
     assertLab(lab);
     this.ids = clientIds(lab);
     this.facts = new StoryFacts(lab);
-    this.#fold = new LabFold(lab, null, CHECKED);
+    this.#fold = new LabFold(lab, null, WHOLE_HISTORY);
   }
 
   add(traced: TraceEvent): void {

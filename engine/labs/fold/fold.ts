@@ -77,10 +77,9 @@ interface Saved {
   readonly oracle: unknown;
 }
 
-/** How much history the page keeps. */
+/** How much history the page keeps. `hasListings`: the queue as each client last listed it, which the debugger shows. */
 const SHOWN = { holds: HOLDS_SHOWN, writes: WRITES_SHOWN, hasListings: true };
-/** Checkers keep all history, but not the queue as each client listed it, which only the debugger shows. */
-export const CHECKED = { holds: Number.POSITIVE_INFINITY, writes: Number.POSITIVE_INFINITY, hasListings: false };
+export const WHOLE_HISTORY = { ...SHOWN, holds: Number.POSITIVE_INFINITY, writes: Number.POSITIVE_INFINITY };
 const MAIN = "main";
 /** The overlap cause if a client mistakes this watch event for the lock. Any other event maps to "changed". */
 const CAUSE_BY_EVENT: Readonly<Record<string, string>> = {

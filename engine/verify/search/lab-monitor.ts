@@ -2,7 +2,7 @@
 import { type Micros, SECOND } from "../../base/units.ts";
 import { declarationOf, goalOf, isLock } from "../../labs/catalog.ts";
 import { clientIds, type LabConfig, programOf } from "../../labs/config.ts";
-import { CHECKED, LabFold } from "../../labs/fold/fold.ts";
+import { LabFold, WHOLE_HISTORY } from "../../labs/fold/fold.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { NEVER } from "../../sim/sim-process.ts";
@@ -55,7 +55,7 @@ export class LabMonitor {
   constructor(lab: LabConfig, injector: Injector, from?: MonitorCheckpoint) {
     this.#lab = lab;
     this.#injector = injector;
-    this.#fold = new LabFold(lab, from?.fold, CHECKED);
+    this.#fold = new LabFold(lab, from?.fold, { ...WHOLE_HISTORY, hasListings: false });
     const { progressBound, turnBound } = timingOf(lab);
     this.#bound = turnBound;
     this.#contenders = new Set(contendersOf(lab));
