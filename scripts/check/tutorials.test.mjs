@@ -208,7 +208,11 @@ beforeAll(async () => {
   writeFileSync(join(copy, "tell.ts"), RUN_STORIES_SCRIPT);
   const config = {
     extends: "./tsconfig.base.json",
-    compilerOptions: { types: ["node", "vite/client"], lib: ["ES2023", "DOM", "DOM.Iterable"], jsx: "react-jsx" },
+    compilerOptions: {
+      types: ["node", "vite/client"],
+      lib: ["ES2023", "ES2024.String", "DOM", "DOM.Iterable"],
+      jsx: "react-jsx",
+    },
     files: ["tell.ts", "inject.ts", "play.ts", "nudge.ts", "app/scene/member-menu.tsx", "engine/worker/virtual.d.ts"],
   };
   writeFileSync(join(copy, "tsconfig.json"), JSON.stringify(config));
