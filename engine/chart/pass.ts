@@ -41,7 +41,7 @@ export class ChartPass {
     this.#detail = new DetailBuilder(this.#lanes, describe);
     this.#bands = new Bands(this.#lanes, this.#traits.roleIn);
     this.#grants = new Grants(this.#lanes);
-    this.live = new RunExecution(spec, null, registry);
+    this.live = new RunExecution(spec, null, registry, { hashes: false });
     this.live.listener = (traced) => this.#add(traced);
   }
 

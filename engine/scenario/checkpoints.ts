@@ -6,19 +6,25 @@ import { comparePositions, isAtOrBefore, NO_LIMIT } from "./position.ts";
 
 /** Replaying this many events takes about 15 ms. A checkpoint costs as much as 300 events. */
 const CHECKPOINT_EVENTS = 8_000;
+/**
+ * A checkpoint copies every connection, watch and pending event. Large ones are spaced further apart, or their total
+ * cost would be the product of the run's length and its number of clients.
+ */
+const EVENTS_PER_COPIED_ITEM = 30;
 const CHECKPOINTS_MAX = 64;
 /** Checkpoints this close to the last one added are not evicted, because users tend to seek nearby. */
 const CHECKPOINTS_NEAR = 4;
 
 export class Checkpoints {
-  readonly #every: number;
+  readonly #every: number | undefined;
   /** In order of position. */
   #checkpoints: Checkpoint[] = [];
   /** Caches an event range in which no checkpoint is due, because `isDue` is called after every round. */
   #notDueFrom = 0;
   #notDueUntil = 0;
 
-  constructor(every = CHECKPOINT_EVENTS) {
+  /** @param every a fixed interval in events, for tests */
+  constructor(every?: number) {
     this.#every = every;
   }
 
@@ -30,7 +36,8 @@ export class Checkpoints {
     if (n >= this.#notDueFrom && n < this.#notDueUntil) return false;
     const before = this.#checkpoints.findLast((checkpoint) => checkpoint.position.n <= n);
     this.#notDueFrom = before?.position.n ?? 0;
-    this.#notDueUntil = this.#notDueFrom + this.#every;
+    const interval = this.#every ?? Math.max(CHECKPOINT_EVENTS, EVENTS_PER_COPIED_ITEM * (before?.copiedItems ?? 0));
+    this.#notDueUntil = this.#notDueFrom + interval;
     return n >= this.#notDueUntil;
   }
 

@@ -1,4 +1,5 @@
 /** One execution of a command log, from the start or from a checkpoint. */
+import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import { Checks, type ChecksState } from "../check/checks.ts";
 import type { Command, ProcessId, Recorded } from "../sim/command.ts";
@@ -23,6 +24,8 @@ export interface Checkpoint {
   readonly fold: FoldState;
   readonly hash: TraceHashState;
   readonly checks: ChecksState;
+  /** The number of connections, watches and pending events, as an estimate of the checkpoint's size. */
+  readonly copiedItems: number;
 }
 
 /** Thrown when a replay does not match its recording, which is damaged or comes from another engine version. */
@@ -34,27 +37,29 @@ export class Diverged extends Error {
 export class RunExecution {
   readonly sim: Simulator;
   readonly fold: Fold;
-  readonly hash: TraceHash;
   readonly checks: Checks;
   readonly labSteps: LabSteps | null;
   readonly inline: InlineHost;
   /** Number of recorded commands executed. */
   done: number;
   listener: TraceListener | null = null;
+  readonly #hash: TraceHash | null;
 
-  constructor(spec: RunSpec, from: Checkpoint | null, registry: SystemRegistry) {
+  /** @param hashes false saves a tenth of the time, in an execution that is neither compared nor checkpointed */
+  constructor(spec: RunSpec, from: Checkpoint | null, registry: SystemRegistry, { hashes = true } = {}) {
     this.inline = new InlineHost(registry.build);
     const parts = registry.parts(spec.config, from?.fold.parts ?? null, spec.engine);
     this.fold = new Fold(spec.config, parts, from?.fold);
-    this.hash = new TraceHash(from?.hash);
+    this.#hash = hashes ? new TraceHash(from?.hash) : null;
     this.checks = new Checks(from?.checks, registry.machineCheck);
     this.done = from?.position.commands ?? 0;
     this.labSteps = registry.labSteps(parts);
-    const { fold, hash, checks, labSteps } = this;
+    const { fold, checks, labSteps } = this;
+    const hash = this.#hash;
     this.sim = new Simulator(
       registry.sim(spec),
       (event) => {
-        hash.add(event);
+        hash?.add(event);
         fold.add(event);
         checks.add(event);
         labSteps?.add(event);
@@ -67,6 +72,10 @@ export class RunExecution {
     for (const living of this.sim.living()) {
       this.inline.restore(living, states.get(living.id), this.sim.outOf(living.id));
     }
+  }
+
+  get hash(): TraceHash {
+    return present(this.#hash, "the hash of an execution that computes one");
   }
 
   get position(): RunPosition {
@@ -124,13 +133,15 @@ export function checkpointHere(live: RunExecution): Checkpoint {
 export function makeCheckpoint(live: RunExecution, processes: Checkpoint["processes"]): Checkpoint {
   const { sim, fold, hash, checks, position } = live;
   fold.settle(sim.now, sim.n, checks.violation);
+  const snapshot = sim.state();
   return {
     position,
-    sim: sim.state(),
+    sim: snapshot,
     processes,
     fold: fold.state(),
     hash: hash.state(),
     checks: checks.state(),
+    copiedItems: snapshot.queue.length + snapshot.connections.connections.length + fold.watchCount,
   };
 }
 

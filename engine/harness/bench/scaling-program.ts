@@ -1,7 +1,7 @@
 /** The entry point that `scaling.ts` bundles. It measures the workload that its argument names, and prints JSON. */
 import { present } from "../../base/assert.ts";
 import { type Measurement, median } from "./benchmark.ts";
-import { type Work, type Workload, type WorkloadName, WORKLOADS } from "./scaling-workloads.ts";
+import { repeated, type Work, type Workload, type WorkloadName, WORKLOADS } from "./scaling-workloads.ts";
 
 export interface Scaling {
   readonly time: Measurement;
@@ -55,7 +55,8 @@ async function measure(workload: Workload): Promise<Scaling> {
   const before = await usualTimes(workload);
   const large = await costOf(await prepare(FACTOR * size));
   const time = median([...before, ...(await usualTimes(workload))]);
-  const usual = { time, memory: (await costOf(await prepare(size))).memory };
+  // Both sizes do the same amount of work, so the heap's noise weighs the same on each.
+  const usual = { time, memory: (await costOf(await repeated(prepare, FACTOR)(size))).memory };
   const ratio = (cost: keyof Scaling, symbol: string): Measurement => ({
     value: large[cost] / usual[cost],
     note: `${usual[cost].toFixed(1)} ${symbol} per ${unit} with ${size} ${of}, ${large[cost].toFixed(1)} with ${FACTOR * size}`,

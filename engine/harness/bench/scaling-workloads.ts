@@ -44,17 +44,17 @@ export const WORKLOADS = {
   "page-keys": keys("page"),
   clients: clients("node"),
   "page-clients": clients("page"),
-  "lock-clients": { size: 5, of: "clients", unit: "acquisition", prepare: repeated(lockClients) },
+  "lock-clients": { size: 5, of: "clients", unit: "acquisition", prepare: repeated(lockClients, REPETITIONS) },
   watchers: watchers("node"),
   "page-watchers": watchers("page"),
 } as const satisfies Record<string, Workload>;
 
 export type WorkloadName = keyof typeof WORKLOADS;
 
-/** For a workload whose single run retains too little memory to be told from the heap's noise. */
-function repeated(prepare: Workload["prepare"]): Workload["prepare"] {
+/** Several runs as one, which retains all of them. A single run may retain too little to tell from the heap's noise. */
+export function repeated(prepare: Workload["prepare"], times: number): Workload["prepare"] {
   return async (size) => {
-    const runs = await Promise.all(Array.from({ length: REPETITIONS }, () => prepare(size)));
+    const runs = await Promise.all(Array.from({ length: times }, () => prepare(size)));
     return async () => {
       let units = 0;
       for (const work of runs) units += await work();

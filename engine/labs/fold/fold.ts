@@ -55,7 +55,7 @@ interface State {
   /** The signal that each client last interpreted as acquiring the lock. */
   readonly acquireSignals: Map<ProcessId, string>;
   /** The listing of the queue that is on its way to each client. */
-  listings: Readonly<Record<ProcessId, QueueListing | null>>;
+  readonly listings: Map<ProcessId, QueueListing>;
   waited: readonly Wait[];
   believed: readonly Hold[];
   held: readonly Hold[];
@@ -121,6 +121,7 @@ export class LabFold implements PartFold<LabView> {
         watches: new Map(state.watches),
         woken: new Map(state.woken),
         acquireSignals: new Map(state.acquireSignals),
+        listings: new Map(state.listings),
       };
       this.#oracle.restore(oracle);
       return;
@@ -133,7 +134,7 @@ export class LabFold implements PartFold<LabView> {
       watches: new Map(),
       woken: new Map(),
       acquireSignals: new Map(),
-      listings: {},
+      listings: new Map(),
       waited: [],
       believed: [],
       held: [],
@@ -189,8 +190,13 @@ export class LabFold implements PartFold<LabView> {
   }
 
   state(): unknown {
-    const { clients, watches, woken, acquireSignals } = this.#state;
-    const copies = { watches: new Map(watches), woken: new Map(woken), acquireSignals: new Map(acquireSignals) };
+    const { clients, watches, woken, acquireSignals, listings } = this.#state;
+    const copies = {
+      watches: new Map(watches),
+      woken: new Map(woken),
+      acquireSignals: new Map(acquireSignals),
+      listings: new Map(listings),
+    };
     const state = { ...this.#state, ...copies, clients: Array.from(clients.values(), clientViewOf) };
     return { state, oracle: this.#oracle.state() } satisfies Saved;
   }
@@ -373,16 +379,17 @@ export class LabFold implements PartFold<LabView> {
       return this.#clientOf({ identity, owner });
     });
     const step = mainThreadOf(this.client(to))?.step ?? null;
-    this.#state.listings = { ...this.#state.listings, [to]: { step, first, length: identities.length } };
+    this.#state.listings.set(to, { step, first, length: identities.length });
   }
 
   /** A client has seen a listing once its main thread leaves the step that asked for it. */
   #receiveListing({ id, now }: TrackedClient, event: number): void {
-    const listed = this.#state.listings[id] ?? null;
-    const main = listed === null ? undefined : mainThreadOf(now);
-    if (listed === null || main?.arrival !== event) return;
+    const listed = this.#state.listings.get(id);
+    if (listed === undefined) return;
+    const main = mainThreadOf(now);
+    if (main?.arrival !== event) return;
     if (main.previous === listed.step) now.listed = listed;
-    this.#state.listings = { ...this.#state.listings, [id]: null };
+    this.#state.listings.delete(id);
   }
 
   /** Caches the last look-up, because consecutive events often come from one process and this is faster than a map. */

@@ -102,6 +102,10 @@ export class Fold {
     return { messages: this.#messages, roles: this.#members.roles };
   }
 
+  get watchCount(): number {
+    return this.#folds.reduce((sum, fold) => sum + (fold.watchCount ?? 0), 0);
+  }
+
   get parts(): Parts["folds"] {
     return this.#parts.folds;
   }

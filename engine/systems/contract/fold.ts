@@ -8,6 +8,8 @@ import type { PartChange, PartId, PartViews } from "../../trace/part.ts";
 import type { Note, NoteContent } from "../../trace/view.ts";
 
 export interface PartFold<Shown> {
+  /** The number of watches that the servers keep, including those that the view omits. */
+  readonly watchCount?: number;
   /** @returns a note for the event log, or null */
   add(traced: TraceEvent): NoteContent | null;
   /** Registers a listener for the key events of the run. Used for the run's main part only. */

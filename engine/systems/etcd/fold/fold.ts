@@ -79,6 +79,10 @@ export class EtcdFold implements PartFold<EtcdView> {
     this.#screen = console === null ? null : new ConsoleScreen(screen ?? emptyConsole(console));
   }
 
+  get watchCount(): number {
+    return this.#members.all().reduce((sum, { watchers }) => sum + watchers, 0);
+  }
+
   /** Reports only the user's requests at the console. Other clients are background load. */
   setSceneListener(listener: (scene: Note) => void): void {
     const reader = this.#screen?.view.id;
