@@ -55,8 +55,12 @@ export class TimerCauses {
   /** A process lists its timers after every input, and they have usually not changed. */
   #withCauses(all: readonly Micros[], paused: Micros, cause: number): readonly Timer[] {
     const known = this.#others;
-    if (all.length === known.length && all.every((awake, i) => awake + paused === known[i]?.endsAt)) return known;
-    return all.map((awake) => ({ endsAt: awake + paused, cause: this.#causeOf(awake + paused) ?? cause }));
+    let same = 0;
+    while (same < all.length && (all[same] as Micros) + paused === known[same]?.endsAt) same += 1;
+    if (same === all.length && same === known.length) return known;
+    const timers: Timer[] = [];
+    for (const awake of all) timers.push({ endsAt: awake + paused, cause: this.#causeOf(awake + paused) ?? cause });
+    return timers;
   }
 
   #causeOf(endsAt: Micros): number | undefined {
@@ -68,10 +72,17 @@ export class TimerCauses {
 
 /** Filters out timers that are not set. */
 export function running(timers: readonly (Micros | null)[]): Micros[] {
-  return timers.filter((at): at is Micros => at !== null && at !== NO_END);
+  const set: Micros[] = [];
+  for (let i = 0; i < timers.length; i += 1) {
+    const at = timers[i] as Micros | null;
+    if (at !== null && at !== NO_END) set.push(at);
+  }
+  return set;
 }
 
 /** The earliest deadline, or null if there is none. */
 export function nearest(timers: readonly Micros[]): Micros | null {
-  return timers.length === 0 ? null : timers.reduce((least, at) => Math.min(least, at));
+  let least = NO_END;
+  for (let i = 0; i < timers.length; i += 1) least = Math.min(least, timers[i] as Micros);
+  return timers.length === 0 ? null : least;
 }
