@@ -106,14 +106,20 @@ class GatewaySocket {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => this.#wake();
     let lastStatusKey = "";
+    let unsent: readonly GatewayOutput[] = [];
     while (!this.#isClosed) {
-      this.#send(await turn());
+      unsent = unsent.concat(await turn());
+      const { idleMs } = this.session;
+      // Each WebSocket message wakes three processes, so an acknowledgement waits for a response that is about to follow.
+      if (idleMs > 0 || unsent.some(({ is }) => is !== "taken")) {
+        this.#send(unsent);
+        unsent = [];
+      }
       const { connections, state, inherited, isBusy } = this.session.status;
       const second = Math.floor(performance.now() / STATUS_INTERVAL_MS);
       const statusKey = `${connections > 0} ${this.#lost ?? state} ${inherited.join()} ${isBusy} ${second}`;
       if (statusKey !== lastStatusKey) onStatus({ connections, state: this.#lost ?? state, inherited, isBusy });
       lastStatusKey = statusKey;
-      const { idleMs } = this.session;
       let timer: ReturnType<typeof setTimeout> | undefined;
       await new Promise<void>((resolve) => {
         this.#wake = resolve;

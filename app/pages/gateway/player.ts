@@ -7,8 +7,9 @@ import type { GatewayCoordinator } from "../../../engine/worker/gateway-coordina
 import { type Environment, LivePlayer } from "../../playback/live/live-player.ts";
 import type { RunInfo } from "../../playback/playback.ts";
 import { readRunState, runsStore } from "../../playback/store/run-state.ts";
-import { READABLE_MS } from "../../shared/ui/throttle.ts";
 import { gatewayStore } from "../../views/external/gateway-status.ts";
+
+const BUSY_FRAME_MS = 500;
 
 export class GatewayPlayer extends LivePlayer {
   readonly #ports: readonly number[];
@@ -19,7 +20,7 @@ export class GatewayPlayer extends LivePlayer {
   constructor(runId: RunId, environment: Environment, ports: readonly number[], url: string | null) {
     // Under heavy load no single message can be seen, and every frame takes time from the clients.
     const requestFrame: Environment["requestFrame"] = (callback, delayMs) =>
-      environment.requestFrame(callback, gatewayStore.getState().isBusy ? Math.max(delayMs, READABLE_MS) : delayMs);
+      environment.requestFrame(callback, gatewayStore.getState().isBusy ? Math.max(delayMs, BUSY_FRAME_MS) : delayMs);
     super(runId, { ...environment, requestFrame });
     this.#ports = ports;
     this.#url = url;
