@@ -371,15 +371,15 @@ export class LabFold implements PartFold<LabView> {
   }
 
   #noteListing(to: ProcessId, body: unknown): void {
-    const identities = this.#oracle.listedIn?.(body) ?? null;
-    if (identities === null) return;
+    const listed = this.#oracle.listedIn?.(body, LISTED_SHOWN) ?? null;
+    if (listed === null) return;
     const queue = this.#oracle.queue(this.#state.at);
-    const first = identities.slice(0, LISTED_SHOWN).map((identity) => {
+    const first = listed.first.map((identity) => {
       const owner = queue.find((entry) => entry.identity === identity)?.owner ?? null;
       return this.#clientOf({ identity, owner });
     });
     const step = mainThreadOf(this.client(to))?.step ?? null;
-    this.#state.listings.set(to, { step, first, length: identities.length });
+    this.#state.listings.set(to, { step, first, length: listed.length });
   }
 
   /** A client has seen a listing once its main thread leaves the step that asked for it. */

@@ -29,6 +29,11 @@ export type LockLossReason =
   | "session-ended"
   | "same-session";
 
+export interface Listed {
+  readonly first: readonly string[];
+  readonly length: number;
+}
+
 export interface Oracle {
   /** @returns whether the queue may have changed */
   add(traced: TraceEvent): boolean;
@@ -47,8 +52,8 @@ export interface Oracle {
   row?(): VersionedRow;
   /** For session-held locks: the sessions, which a connection pool may pass between clients. */
   sessions?(): readonly SessionView[];
-  /** For locks whose clients read the queue: the identities that a message to a client lists, in order, or null. */
-  listedIn?(body: unknown): readonly string[] | null;
+  /** For locks whose clients read the queue: the first identities that a message lists, and their total. Else null. */
+  listedIn?(body: unknown, shown: number): Listed | null;
   state(): unknown;
   restore(state: unknown): void;
 }

@@ -4,7 +4,14 @@ import type { LeaseId } from "./core/api/ids.ts";
 import type { ResponseOf, ServerFrame } from "./core/api/methods.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Countdown, type LockLossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
+import {
+  clientOf,
+  type Countdown,
+  type Listed,
+  type LockLossReason,
+  type QueueEntry,
+  type Oracle,
+} from "../contract/oracle.ts";
 import { byCreation, type OwnedKey, Ownership, type OwnershipScope, type OwnershipState } from "./ownership.ts";
 
 type EtcdKey = OwnedKey<ProcessId>;
@@ -67,10 +74,11 @@ export class EtcdOracle implements Oracle {
     return this.#queue;
   }
 
-  listedIn(body: unknown): readonly string[] | null {
+  listedIn(body: unknown, shown: number): Listed | null {
     const frame = body as ServerFrame | null;
     if (this.#mode === "key" || frame?.type !== "answer" || !("kvs" in frame.body)) return null;
-    return (frame.body as ResponseOf<"KV/Range">).kvs.map(({ key }) => key);
+    const { kvs } = frame.body as ResponseOf<"KV/Range">;
+    return { first: kvs.slice(0, shown).map(({ key }) => key), length: kvs.length };
   }
 
   /** The key that has exactly the lock's name. */

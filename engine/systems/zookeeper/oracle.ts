@@ -3,7 +3,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { SessionId, ToClient } from "./core/api.ts";
 import { lockQueue } from "./core/recipes.ts";
-import type { Countdown, LockLossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
+import type { Countdown, Listed, LockLossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
 
 interface ZkNode {
   readonly number: number;
@@ -82,12 +82,12 @@ export class ZooKeeperOracle implements Oracle {
     return this.#queue;
   }
 
-  listedIn(body: unknown): readonly string[] | null {
+  listedIn(body: unknown, shown: number): Listed | null {
     const message = body as ToClient | null;
     const children = message?.type === "reply" && message.answer.err === "OK" && message.answer.result.children;
-    return children
-      ? lockQueue(children, this.#lock, this.#clientOrder).map(({ name }) => `${this.#root}/${name}`)
-      : null;
+    if (!children) return null;
+    const nodes = lockQueue(children, this.#lock, this.#clientOrder);
+    return { first: nodes.slice(0, shown).map(({ name }) => `${this.#root}/${name}`), length: nodes.length };
   }
 
   endsAt(): null {
