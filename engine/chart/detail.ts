@@ -141,7 +141,7 @@ export class DetailBuilder {
   #addTimerOrSync({ id, at, event }: TraceEvent, lane: number): void {
     switch (event.type) {
       case "sync-began":
-        return void this.#syncs.add({ lane, from: at, to: event.endsAt, began: id });
+        return this.#addSync(lane, id, at, event.endsAt);
       case "timer-set":
         if (event.timer === "heartbeat") return this.#onLeaderTimer(lane, at);
         if (this.#leaders.has(lane)) return void this.#leaders.set(lane, at + event.firesIn);
@@ -159,6 +159,15 @@ export class DetailBuilder {
         return this.#stopTimer(lane, at);
       default:
     }
+  }
+
+  #addSync(lane: number, began: number, from: Micros, to: Micros): void {
+    const row = this.#syncs.addRow();
+    const { columns } = this.#syncs;
+    columns.lane[row] = lane;
+    columns.from[row] = from;
+    columns.to[row] = to;
+    columns.began[row] = began;
   }
 
   #onLeaderTimer(lane: number, at: Micros): void {
@@ -214,8 +223,16 @@ export class DetailBuilder {
     const log = (this.#logs[lane] ??= []);
     for (const { index, term, label } of entries) {
       this.#labels.set(`${term}/${index}`, label);
-      const text = this.#texts.numberOf(label);
-      log.push(this.#entries.add({ lane, from: at, to: OPEN, began: id, ended: 0, index, term, label: text }));
+      const row = this.#entries.addRow();
+      const { columns } = this.#entries;
+      columns.lane[row] = lane;
+      columns.from[row] = at;
+      columns.to[row] = OPEN;
+      columns.began[row] = id;
+      columns.index[row] = index;
+      columns.term[row] = term;
+      columns.label[row] = this.#texts.numberOf(label);
+      log.push(row);
     }
   }
 

@@ -21,13 +21,6 @@ export class TableBuilder<Name extends string> {
     return this.size++;
   }
 
-  /** For tables with few rows. @returns the row's index */
-  add(values: Readonly<Record<Name, number>>): number {
-    const row = this.addRow();
-    for (const name of this.#names) this.columns[name][row] = values[name];
-    return row;
-  }
-
   table(): ColumnTable<Name> {
     return { ...this.#mapColumns((name) => this.columns[name].slice(0, this.size)), size: this.size };
   }
