@@ -1,5 +1,5 @@
 /** The story page's branch buttons and comparison. Both load on demand. */
-import { type ComponentType, lazy, useEffect } from "react";
+import { type ComponentType, lazy, Suspense, useEffect } from "react";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 
 /** If they cannot be loaded, the buttons are left out. */
@@ -22,5 +22,6 @@ function LoadFailed() {
 
 export function BranchButtons() {
   const isDue = usePlaybackValue((playback) => playback.position().isOver || playback.info().isEdited);
-  return isDue ? <WhatIfButtons /> : null;
+  // Without a boundary here, the result of the user's action would wait for the buttons to load.
+  return <Suspense>{isDue && <WhatIfButtons />}</Suspense>;
 }

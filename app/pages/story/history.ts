@@ -1,7 +1,6 @@
 /** Keeps the scene in the URL and the reader's actions in the history entry, so that reload and Back return to them. */
 import * as v from "valibot";
 import { CommandSchema, integer } from "../../../engine/index.ts";
-import { linkFragment } from "../../playback/link.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
 import { currentEntry, updateEntry } from "../../shared/url/history.ts";
@@ -45,7 +44,7 @@ function savePlace(player: ReplayPlayback): void {
 /** Continues the story from the current moment in the sandbox. */
 export async function takeOver(player: ReplayPlayback): Promise<void> {
   player.pause();
-  const link = await linkFragment(player);
+  const link = await (await import("../../playback/link.ts")).linkFragment(player);
   if (!link.ok) throw new Error(link.problem.why);
   savePlace(player);
   // The query makes this a navigation even from the site's first page, so that Back returns to the story.

@@ -1,4 +1,5 @@
 import { flushSync } from "react-dom";
+import { loadProgram } from "../../playback/engine/program.ts";
 import { type Compute, crashLeader, type StoryBundle } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { createReplayPlayback } from "../../playback/replay/create.ts";
@@ -28,11 +29,16 @@ export function startStory(root: HTMLElement, bundle: StoryBundle, own?: OwnPart
   listenForKeys(playback);
   onDroppedFile((file) => void import("../open-file.ts").then(({ openFile }) => openFile(file)));
   addEventListener("hashchange", () => void followLink());
-  void import("./history.ts").then(
-    ({ keepPlace }) => keepPlace(playback),
-    () => null,
+  // The first click waits for this download, so it must not queue behind the many small files of the history.
+  void loadProgram().catch(() => null);
+  setTimeout(
+    () =>
+      void import("./history.ts").then(
+        ({ keepPlace }) => keepPlace(playback),
+        () => null,
+      ),
   );
-  // Prefetch the engine after the first paint. If that fails, its first real use tries again.
+  // Start the engine after the first paint. If that fails, its first real use tries again.
   requestAnimationFrame(() => setTimeout(() => void playback.compute(async () => null).catch(() => null)));
 }
 
