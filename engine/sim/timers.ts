@@ -3,6 +3,8 @@
  *
  * A process requests one wake, for its earliest timer, and lists its other deadlines. A timer is identified by its
  * deadline on the monotonic clock, which a pause does not move. Its cause is the event that first listed it.
+ *
+ * The lists mix integers, doubles and nulls, on which plain loops are faster than array methods.
  */
 import type { Micros } from "../base/units.ts";
 
