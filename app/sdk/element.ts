@@ -58,6 +58,8 @@ export function define(): void {
 
     connectedCallback(): void {
       this.#shadow.adoptedStyleSheets = [this.#sheet];
+      // Until it is a block, the element has no width to choose its poster by.
+      this.#sheet.replaceSync(STYLE);
       const fit = (): void => this.#fit();
       const changes = new MutationObserver(fit);
       const listening = new AbortController();

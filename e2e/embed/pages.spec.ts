@@ -13,6 +13,8 @@ async function playFirst(page: Page) {
 
 test("the article shows ten posters, also in print, and loads a frame only on a click", async ({ page, hosts }) => {
   await page.goto(`${hosts.examples}article/`);
+  await expect(page.locator("button img")).toHaveCount(10);
+  expect(hosts.fetched.filter((path) => path.endsWith(".narrow.svg"))).toEqual([]);
   await page.emulateMedia({ media: "print" });
   await expect(page.locator("button img:visible")).toHaveCount(10);
   await page.emulateMedia({ media: "screen" });
