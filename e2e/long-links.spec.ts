@@ -36,6 +36,10 @@ test("a long run can be used and cancelled while it loads, from its story's page
   await expect(leader(page)).toHaveCount(1);
   await page.getByRole("button", { name: "Step forward: event" }).click();
   await expect.poll(loaded).toBeGreaterThan(await loaded());
+  // On a phone the stage is taller than the screen.
+  await page.setViewportSize({ width: 360, height: 640 });
+  await expect(progress).toBeInViewport({ ratio: 1 });
+  await expect(cancel).toBeInViewport({ ratio: 1 });
   await cancel.click();
   await expect(progress).toHaveCount(0);
   await expect(page.getByText(/^Loading stopped at [1-9][\d,.]* s of 86,000.0 s/)).toBeVisible();

@@ -72,11 +72,9 @@ export function Frame({ controls, subject, lanes, panels: own }: Props) {
               {needsRecovery ? <Problems onTab={show} /> : null}
               {started ? <Branches /> : null}
             </div>
-            <div className={css["subject"]}>
-              {showsLog ? <RaftSubject /> : subject}
-              <Notices />
-            </div>
+            <div className={css["subject"]}>{showsLog ? <RaftSubject /> : subject}</div>
             <div className={css["time"]}>
+              <Notices />
               <div className={css["transport"]}>
                 <Transport />
                 {started ? <WhySuggestion /> : null}
