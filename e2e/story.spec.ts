@@ -22,6 +22,8 @@ test("a story plays before the engine has loaded, and a click on the leader wait
   const late = new Promise<void>((resolve) => {
     arrive = resolve;
   });
+  const imported: string[] = [];
+  page.on("request", (request) => /\/assets\/(?!index|rolldown)/.test(request.url()) && imported.push(request.url()));
   await page.route(/worker-program/, (route) => late.then(() => route.continue()));
   await page.goto("/", { waitUntil: "commit" });
   await expect(page.locator("[aria-live]")).toContainText("Scene 1: A gets the lock.");
@@ -31,6 +33,8 @@ test("a story plays before the engine has loaded, and a click on the leader wait
   arrive();
   await expect(scene(page)).toContainText("You crashed n1.");
   await expect(page.getByText("Replicated log")).toBeVisible();
+  // On a slow network the engine must not queue behind other files that are loaded on demand.
+  expect(imported[0]).toMatch(/worker-program/);
 });
 
 test("two clients claim the lock, an update is lost, fencing prevents that, and the lock survives the leader", {

@@ -1,9 +1,9 @@
 /**
  * The entry point of every worker. The worker's name selects its role: coordinator or simulated process.
  *
- * The coordinator starts the process workers from its own source text, which the page prepends as a string
- * (`start.ts`). The bundle is therefore downloaded once, and nested workers also work from file:// and in sandboxed
- * frames, which allow only a blob that the worker created itself.
+ * The coordinator starts the process workers from its own source, which is the page's first message (`start.ts`). The
+ * bundle is therefore downloaded once, and nested workers also work from file:// and in sandboxed frames, which allow
+ * only a blob URL that the worker created itself.
  */
 import { expose } from "comlink";
 import type { SystemRegistry } from "../scenario/registry.ts";
@@ -12,7 +12,7 @@ import { createCoordinator } from "./coordinator.ts";
 import { runProcessThread } from "./process-thread.ts";
 import type { ExtendedApi } from "./protocol.ts";
 
-declare const self: DedicatedWorkerGlobalScope & { readonly lockstepProgram?: string };
+declare const self: DedicatedWorkerGlobalScope;
 
 export function runProgram(
   registry: SystemRegistry,
@@ -20,7 +20,9 @@ export function runProgram(
   create = createCoordinator,
 ): void {
   if (self.name === "process") return runProcessThread(self, registry.build);
-  const program = self.lockstepProgram;
-  const url = program === undefined ? null : URL.createObjectURL(new Blob([program], { type: "text/javascript" }));
-  expose({ ...create(registry, url === null ? null : () => new Worker(url, { name: "process" })), ...api });
+  const start = ({ data: source }: MessageEvent<Blob>): void => {
+    const url = URL.createObjectURL(source);
+    expose({ ...create(registry, () => new Worker(url, { name: "process" })), ...api });
+  };
+  self.addEventListener("message", start, { once: true });
 }

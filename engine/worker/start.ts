@@ -2,9 +2,10 @@
 
 /** A classic worker from a blob: the only kind that every browser allows from file:// and in a sandboxed frame. */
 export function startCoordinatorWorker(program: string): Worker {
-  const parts = [`self.lockstepProgram=${JSON.stringify(program)};`, program];
-  const url = URL.createObjectURL(new Blob(parts, { type: "text/javascript" }));
+  const source = new Blob([program], { type: "text/javascript" });
+  const url = URL.createObjectURL(source);
   const worker = new Worker(url, { name: "coordinator" });
+  worker.postMessage(source);
   worker.addEventListener("message", () => URL.revokeObjectURL(url), { once: true });
   return worker;
 }

@@ -51,5 +51,5 @@ export async function startOwn(
   // The URLs of two `lockstep open` commands on one port differ only in their fragments.
   if (servedToken() === undefined) removeEventListener("hashchange", reload);
   if (queryParam("present") !== null) await (await import("../talk/start.tsx")).startTalk(root, [bundle.value]);
-  else startStory(root, bundle.value, { byline: <Byline />, offer: <PresentOffer /> });
+  else await startStory(root, bundle.value, { byline: <Byline />, offer: <PresentOffer /> });
 }

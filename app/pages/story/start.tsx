@@ -13,7 +13,10 @@ import { type OwnParts, StoryPage } from "./story-page.tsx";
 
 const compute: Compute = async (task) => await (await import("../../playback/engine/loader.ts")).computeOnWorker(task);
 
-export function startStory(root: HTMLElement, bundle: StoryBundle, own?: OwnParts): void {
+export async function startStory(root: HTMLElement, bundle: StoryBundle, own?: OwnParts): Promise<void> {
+  // The first click waits for this download, so it overlaps the first render. An import starts in the next microtask.
+  void loadProgram().catch(() => null);
+  await Promise.resolve();
   currentTheme();
   document.documentElement.dataset["view"] = "story";
   const playback = createReplayPlayback(bundle, compute);
@@ -29,8 +32,6 @@ export function startStory(root: HTMLElement, bundle: StoryBundle, own?: OwnPart
   listenForKeys(playback);
   onDroppedFile((file) => void import("../open-file.ts").then(({ openFile }) => openFile(file)));
   addEventListener("hashchange", () => void followLink());
-  // The first click waits for this download, so it must not queue behind the many small files of the history.
-  void loadProgram().catch(() => null);
   setTimeout(
     () =>
       void import("./history.ts").then(
