@@ -41,7 +41,7 @@ export function replayOf(
   for (let at = from; ; ) {
     while (live.replayOne(commands, { n: NO_LIMIT, at: origin + at, commands: NO_LIMIT }));
     live.fold.settle(origin + at, live.sim.n, live.checks.violation);
-    recorder.sample(live.fold.keyframe(), state);
+    recorder.sample(live.fold.sample(), state);
     if (at >= to) return { ...recorder.replay(), endsAt: to, userActions: [], leftOut: [] };
     const next = Math.min(live.sim.nextAt, commands[live.done]?.at ?? NO_LIMIT) - origin;
     at = Math.min(to, Math.ceil(Math.max(next, at + 1) / grain) * grain);

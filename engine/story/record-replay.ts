@@ -46,7 +46,7 @@ export function recordReplay(
       const due = nextSampleAt(at, simulation);
       if (due > at) return due;
       fold.settle(at, sim.n, checks.violation);
-      const frame = fold.keyframe();
+      const frame = fold.sample();
       recorder.sample(frame, state);
       // A key in Redis expires without an event.
       const { queue = [] } = (frame.parts?.lab?.fields ?? {}) as Partial<LabView>;

@@ -3,11 +3,12 @@
  * and client calls, come from the simulation state and the trace, because claims are checked against the replay.
  */
 import type { Micros } from "../base/units.ts";
+import type { ViewSample } from "../scenario/fold/fold.ts";
 import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import { newestConf } from "../trace/newest-conf.ts";
-import type { Delta, Flight, MemberView } from "../trace/view.ts";
+import type { Flight, MemberView } from "../trace/view.ts";
 import type { TracedLog } from "../verify/raft-log.ts";
 import type { State } from "../verify/state.ts";
 import { CallsRecorder } from "./recorders/calls.ts";
@@ -60,8 +61,8 @@ export class ReplayRecorder {
     this.#store.add(traced, at, state);
   }
 
-  sample(frame: Delta, { leader, hasQuorum, logs }: State): void {
-    const { members = [], flights = [], notes = [], cuts = [] } = frame;
+  sample(frame: ViewSample, { leader, hasQuorum, logs }: State): void {
+    const { members, flights, notes, cuts } = frame;
     const lab = frame.parts?.lab?.fields as LabView | undefined;
     this.#now = frame.at - this.#startsAt;
     this.#file = lab?.resource?.id;

@@ -202,30 +202,30 @@ export class LabFold implements PartFold<LabView> {
   }
 
   view(): LabView {
-    const { clients, believed, held, ...rest } = this.#state;
+    const state = this.#state;
     return {
       lab: this.#config.system,
       variant: this.#config.variant,
       startsAt: this.#config.warmUp,
       lock: this.#config.lock,
-      servers: rest.servers,
+      servers: state.servers,
       independent: lockNamed(this.#config.system).independent ?? false,
-      primaries: rest.primaries,
-      clients: Array.from(clients.values(), clientViewOf),
+      primaries: state.primaries,
+      clients: Array.from(state.clients.values(), clientViewOf),
       queue: this.#queue(),
       ...(this.#oracle.copies && { copies: share(this.#lastView?.copies, this.#oracle.copies()) }),
       ...(this.#oracle.sessions && { sessions: share(this.#lastView?.sessions, this.#oracle.sessions()) }),
-      ...(consoleOf(this.#config) && { terminals: rest.terminals }),
+      ...(consoleOf(this.#config) && { terminals: state.terminals }),
       ...(this.#oracle.row && { row: share(this.#lastView?.row, this.#oracle.row()) }),
-      believed,
-      held,
-      waited: rest.waited,
-      overlaps: rest.overlaps,
-      resource: rest.resource,
-      notifications: rest.notifications,
-      messages: rest.messages,
-      withoutHolder: rest.withoutHolder,
-      outOfTurn: rest.outOfTurn,
+      believed: state.believed,
+      held: state.held,
+      waited: state.waited,
+      overlaps: state.overlaps,
+      resource: state.resource,
+      notifications: state.notifications,
+      messages: state.messages,
+      withoutHolder: state.withoutHolder,
+      outOfTurn: state.outOfTurn,
     };
   }
 
@@ -235,10 +235,11 @@ export class LabFold implements PartFold<LabView> {
   #advanceTo(to: Micros): void {
     const { at } = this.#state;
     if (to <= at) return;
-    const end = this.#waitsForDelete ? null : this.#oracle.endsAt(at);
+    const end = this.#oracle.endsAt(at);
     if (end !== null && end <= to) {
+      this.#changed = true;
       this.#accumulateTime(end);
-      this.#settleHolder(0);
+      if (!this.#waitsForDelete) this.#settleHolder(0);
     }
     this.#accumulateTime(to);
   }

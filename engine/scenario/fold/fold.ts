@@ -16,10 +16,12 @@ import type { ProcessLiveness } from "../../trace/liveness.ts";
 import {
   type Candidacy,
   type Delta,
+  type Flight,
   type LeadershipInterval,
   type LogCell,
   type MemberView,
   newMember,
+  type Note,
   type NoteContent,
   type ViolationView,
 } from "../../trace/view.ts";
@@ -59,6 +61,19 @@ export interface FoldState {
   readonly parts: PartStates;
 }
 
+/** The part of the view that a replay is recorded from. */
+export interface ViewSample {
+  readonly at: Micros;
+  readonly members: readonly MemberView[];
+  /** Only the messages, notes and faults that are new or have changed since the last sample. */
+  readonly flights: readonly Flight[];
+  readonly notes: readonly Note[];
+  readonly faults: readonly Note[];
+  readonly cuts: ConditionsView["cuts"];
+  /** The run's main part, in full. It is the same object until it changes. */
+  readonly parts: PartChanges | undefined;
+}
+
 export class Fold {
   #at: Micros = 0;
   #n = 0;
@@ -77,9 +92,12 @@ export class Fold {
   readonly #flights: Flights;
   readonly #parts: Parts;
   readonly #folds: readonly PartFold<unknown>[];
+  readonly #main: readonly [id: string, fold: PartFold<unknown>] | undefined;
+  #sampledPart: PartChanges | undefined;
 
   constructor(config: RunConfig, parts: Parts, state: FoldState = startState(config, parts)) {
     this.#folds = Object.values<PartFold<unknown>>(parts.folds);
+    this.#main = Object.entries<PartFold<unknown>>(parts.folds).at(-1);
     this.#parts = parts;
     this.#violation = state.violation;
     this.#published = { ...state.conditions, violation: state.violation };
@@ -224,6 +242,23 @@ export class Fold {
       ...this.#notes.state(),
       scenes: this.#sceneDetector.state().scenes,
       parts: fromEach(this.#parts, (fold) => fold.keyframe()),
+    };
+  }
+
+  /** Much cheaper than a keyframe, for a reader that looks after every instant and takes no deltas. */
+  sample(): ViewSample {
+    const { notes, faults } = this.#notes.takeFresh();
+    const [id, main] = this.#main ?? [];
+    if (id !== undefined && main !== undefined && (main.delta() !== null || this.#sampledPart === undefined))
+      this.#sampledPart = { [id]: main.keyframe() };
+    return {
+      at: this.#at,
+      members: this.#members.all(),
+      flights: this.#flights.takeChanges(this.#at).flights,
+      notes,
+      faults,
+      cuts: this.#conditions.view.cuts,
+      parts: this.#sampledPart,
     };
   }
 

@@ -1,11 +1,12 @@
 /** Records the lock-lab part of a replay: the client programs, the lock queue and the writes to the shared file. */
 import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
+import type { ViewSample } from "../../scenario/fold/fold.ts";
 import { backingSystemOf, declarationOf, goalOf, type LabSystem } from "../../labs/catalog.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
 import { SYSTEM_INFO } from "../../systems/all/about.ts";
 import type { LabClientView, LabView, ResourceWrite, VersionedRow } from "../../trace/lab-view.ts";
-import type { Delta, Flight } from "../../trace/view.ts";
+import type { Flight } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
 import type { ClientServerMessage, HostSample, ProgramSample } from "../lab-replay.ts";
 import type { QueueChange, Replay } from "../replay.ts";
@@ -32,7 +33,7 @@ export class ProgramsRecorder {
   readonly #hosts: TrackWriter<readonly HostSample[]> = [];
   readonly #row: TrackWriter<VersionedRow | null> = [];
   readonly #queueChanges: QueueChange[] = [];
-  #lock: LabSystem | null = null;
+  #lab: LabView | undefined;
   #seen: unknown = null;
   #now: Micros = 0;
 
@@ -40,33 +41,36 @@ export class ProgramsRecorder {
     this.#startsAt = startsAt;
   }
 
-  sample(frame: Delta, logs: State["logs"]): void {
+  sample(frame: ViewSample, logs: State["logs"]): void {
     const lab = frame.parts?.lab?.fields as LabView | undefined;
     this.#now = frame.at - this.#startsAt;
     appendIfChanged(this.#fenced, this.#now, lab?.resource?.fenced ?? false);
     if (lab === undefined) return;
-    this.#lock = lab.lab as LabSystem;
+    if (lab !== this.#lab) this.#recordLab(lab, frame, logs);
+    if (isCrowded(lab)) return;
+    for (const flight of frame.flights)
+      if (flight.from !== lab.resource?.id && flight.to !== lab.resource?.id) this.#recordMessage(flight);
+  }
+
+  #recordLab(lab: LabView, frame: ViewSample, logs: State["logs"]): void {
+    this.#lab = lab;
     appendIfChanged(this.#hosts, this.#now, hostsOf(lab));
     appendIfChanged(this.#row, this.#now, lab.row ?? null);
-    // Most instants are heartbeats between servers.
     const seen = [lab.clients, lab.queue, lab.row];
     if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#recordProgram(client, lab, frame, logs);
     this.#seen = seen;
     for (const write of lab.resource?.writes ?? [])
       this.#writes.set(write.event, { ...write, at: write.at - this.#startsAt });
-    if (isCrowded(lab)) return;
-    for (const flight of frame.flights ?? [])
-      if (flight.from !== lab.resource?.id && flight.to !== lab.resource?.id) this.#recordMessage(flight);
   }
 
   replay(): Pick<Replay, "programs" | "writes" | "fenced" | "queueChanges" | "lab"> {
-    const lock = this.#lock;
+    const lock = this.#lab?.lab as LabSystem | undefined;
     return {
       programs: Array.from(this.#programs.values(), (tracks) => ({ ...tracks, wire: [...tracks.wire.values()] })),
       writes: [...this.#writes.values()],
       fenced: this.#fenced,
       queueChanges: this.#queueChanges,
-      ...(lock !== null && {
+      ...(lock !== undefined && {
         lab: {
           goal: goalOf(lock),
           system: SYSTEM_INFO[backingSystemOf(lock)].name,
@@ -77,7 +81,7 @@ export class ProgramsRecorder {
     };
   }
 
-  #recordProgram(client: LabClientView, lab: LabView, frame: Delta, logs: State["logs"]): void {
+  #recordProgram(client: LabClientView, lab: LabView, frame: ViewSample, logs: State["logs"]): void {
     const { id, samples, variables, notifiedAt } = this.#programs.get(client.id) ?? this.#load(client);
     const before = samples.at(-1)?.[1];
     const sample = sampleOf(client, lab, this.#startsAt);
@@ -111,7 +115,7 @@ export class ProgramsRecorder {
   /**
    * The queue is read from the server with the highest applied index, so that server's last entry caused the change.
    */
-  #onQueueChange(who: ProcessId, what: QueueChange["what"], { members = [] }: Delta, logs: State["logs"]): void {
+  #onQueueChange(who: ProcessId, what: QueueChange["what"], { members }: ViewSample, logs: State["logs"]): void {
     const { id, applied: index } = members.reduce((most, member) => (member.applied > most.applied ? member : most));
     const term = logs.get(id)?.at(index)?.term ?? 0;
     this.#queueChanges.push({ at: this.#now, index, term, who, what });

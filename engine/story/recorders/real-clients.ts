@@ -1,7 +1,7 @@
 /** Records the locks and faults of real clients, from the same view that the sandbox shows. */
 import type { Micros } from "../../base/units.ts";
+import type { ViewSample } from "../../scenario/fold/fold.ts";
 import { type ClaimView, type ProgramView, SLOTS } from "../../systems/etcd/external/view.ts";
-import type { Delta } from "../../trace/view.ts";
 import type { Replay } from "../replay.ts";
 import type { ClientIncident } from "../store-replay.ts";
 
@@ -24,13 +24,13 @@ export class RealClientRecorder {
   }
 
   /** @param at the frame's time on the story's clock */
-  sample(frame: Delta, at: Micros): void {
+  sample(frame: ViewSample, at: Micros): void {
     const { programs, claims } = (frame.parts?.etcd?.tables ?? {}) as Tables;
     this.#origin = frame.at - at;
     for (const { id, name } of programs?.changed ?? []) this.#names.set(id, name);
     if (this.#names.size === 0) return;
     for (const claim of claims?.changed ?? []) this.#claims.set(claim.id, claim);
-    for (const { event, what, at: notedAt, process, figures } of [...(frame.faults ?? []), ...(frame.notes ?? [])]) {
+    for (const { event, what, at: notedAt, process, figures } of [...frame.faults, ...frame.notes]) {
       const isLiveness = process !== null && SLOTS.includes(process) && LIVENESS_NOTES.has(what);
       const key = `${event} ${what}`;
       if ((!isLiveness && !what.startsWith("outside-")) || this.#incidents.has(key)) continue;

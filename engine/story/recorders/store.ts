@@ -3,13 +3,13 @@
  * events from the trace, because the view drops and shortens all three.
  */
 import type { Micros } from "../../base/units.ts";
+import type { ViewSample } from "../../scenario/fold/fold.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { leaseHex, NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { MvccChange } from "../../systems/etcd/core/mvcc/history.ts";
 import { ConsoleScreen, emptyConsole } from "../../systems/etcd/fold/screen.ts";
 import { keyText, shortText, textOf } from "../../systems/etcd/key-text.ts";
 import { VALUE_SHOWN } from "../../systems/etcd/view.ts";
-import type { Delta } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
 import type { Replay } from "../replay.ts";
 import type { StoreReplay } from "../store-replay.ts";
@@ -33,6 +33,7 @@ export class StoreRecorder {
   readonly #realClients = new RealClientRecorder();
   #screen: ConsoleScreen | null = null;
   #recorded: readonly MvccChange[] = [];
+  #sampled: ViewSample["parts"];
   #firstRequest: string | undefined;
   #hasStore = false;
 
@@ -60,9 +61,12 @@ export class StoreRecorder {
   }
 
   /** @param at the frame's time on the story's clock */
-  sample(frame: Delta, at: Micros): void {
-    const { fields, tables = {} } = frame.parts?.etcd ?? {};
+  sample(frame: ViewSample, at: Micros): void {
     const user = this.#user;
+    if (user !== null) this.#realClients.sample(frame, at);
+    if (frame.parts === this.#sampled) return;
+    this.#sampled = frame.parts;
+    const { fields, tables = {} } = frame.parts?.etcd ?? {};
     if (fields === undefined || (user === null && !fields.console)) return;
     this.#hasStore = user !== null || this.#lines.size > 0;
     const { compactRevision = -1 } = fields;
@@ -78,7 +82,6 @@ export class StoreRecorder {
     for (const { stage, process } of requests.find(({ id }) => id === this.#firstRequest)?.steps ?? [])
       this.#recordOnce("way", [stage, process], { at, stage, process });
     if (user === null) return;
-    this.#realClients.sample(frame, at);
     for (const watch of tables.watches?.changed ?? []) {
       const { id, target, firstRevision, client } = watch;
       const isCancelled = watch.state === "cancelled";
