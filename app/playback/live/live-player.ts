@@ -186,7 +186,10 @@ export class LivePlayer implements PlayerInternals {
   }
 
   pause(): void {
-    if (readRunState(this.runId).playing) patchRunState(this.runId, { playing: false });
+    if (!readRunState(this.runId).playing) return;
+    patchRunState(this.runId, { playing: false });
+    // Listeners that skip frames during playback catch up.
+    this.invalidate();
   }
 
   toggle(): void {
@@ -492,7 +495,6 @@ export class LivePlayer implements PlayerInternals {
   /** Pauses at an invariant violation. */
   #stopAt({ at, violation }: Mirror): void {
     this.pause();
-    this.invalidate();
     // Going back would drop the unrecorded part, and the violation with it.
     if (readRunState(this.runId).recordEndsAt !== undefined) return;
     if (violation !== null && at - violation.at > OVERSHOT_MAX) void this.seek(violation.at);

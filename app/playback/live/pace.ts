@@ -9,8 +9,8 @@ import type { Speed } from "../../shared/speed.ts";
 const SLOW = 0.1;
 /** 30 frames per second on a 60 Hz screen. */
 const ROUTINE_REST_MS = 28;
-/** About 15 frames per second, when no message is in flight and only timers move. */
-const STILL_REST_MS = 60;
+/** About 12 frames per second, when no message is in flight and only timers move. */
+const STILL_REST_MS = 75;
 
 const ROUTINE: ReadonlySet<FlightKind> = new Set<FlightKind>(["heartbeat", "heartbeat-ok"]);
 

@@ -2,6 +2,7 @@
 import { type KeyboardEvent, memo, type MouseEvent, useEffect, useRef } from "react";
 import { isDown, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
+import { onSlowFrame } from "../../playback/live/slow-frames.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { confPlaceOf, leaderOrPrimary, livenessOf, roleOf } from "../../playback/store/selectors.ts";
 import { MemberButton } from "../stage/cluster/member.tsx";
@@ -93,19 +94,12 @@ function useMemberModel(id: ProcessId): MemberModel {
   };
 }
 
-/** During playback all timers are redrawn together at this interval, because each frame with a change costs a paint. */
-const REDRAW_MS = 100;
-
 /** Draws the member's election timer outside React. */
 function useTimer(id: ProcessId) {
   const player = usePlayer();
   const arc = useRef<SVGCircleElement>(null);
   useEffect(() => {
-    let drawnAt = -1;
-    return player.onFrame(({ members }, now) => {
-      const interval = Math.floor(Number(document.timeline.currentTime) / REDRAW_MS);
-      if (interval === drawnAt && player.position().playing) return;
-      drawnAt = interval;
+    return onSlowFrame(player, ({ members }, now) => {
       const timer = members.get(id)?.timer ?? null;
       const dashes = `${timer === null || timer.kind === "heartbeat" ? 0 : timerLeft(timer, now).toFixed(2)} 1`;
       if (arc.current?.getAttribute("stroke-dasharray") !== dashes)

@@ -21,7 +21,7 @@ import { SceneNumber } from "../stage/timeline/scene-number.tsx";
 /** Open bands are drawn this fraction of the span ahead, so that they need not be redrawn on every frame. */
 const AHEAD = 1 / 25;
 /** During playback, the playhead moves in steps of this many CSS pixels. */
-const HEAD_STEP = 2;
+const HEAD_STEP = 3;
 /** How often the slider's value is updated for screen readers. */
 const ANNOUNCE_MS = 400;
 /** A lane that is lower than this, in pixels at a 16 px root font, has no labels. */

@@ -2,13 +2,13 @@ import { useEffect, useRef, useState } from "react";
 import { SECOND, type StepKind } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { stepBy } from "../../playback/live/line-steps.ts";
+import { onSlowFrame } from "../../playback/live/slow-frames.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { inPast, originOf, stepKey } from "../../playback/store/selectors.ts";
 import { type Speed, SPEEDS } from "../../shared/speed.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { throttle } from "../../shared/ui/throttle.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
 import css from "./transport.module.css";
 
@@ -102,29 +102,15 @@ function PresentButton() {
   );
 }
 
-/** Faster updates are unreadable, and each one costs a layout. */
-const READABLE_MS = 110;
-
 function Clock() {
   const language = useLanguage();
   const origin = useRunState(originOf);
   const player = usePlayer();
   const shown = useRef<HTMLOutputElement>(null);
   useEffect(() => {
-    const write = throttle(READABLE_MS, (now: number) => {
+    return onSlowFrame(player, (_view, now) => {
       if (shown.current !== null) writeText(shown.current, language.number((now - origin) / SECOND, 3));
     });
-    let asked = -1;
-    const off = player.onFrame((_view, now) => {
-      // Skip an unchanged time, so that the throttle does not delay the next change.
-      if (now === asked) return;
-      asked = now;
-      write.call(now);
-    });
-    return () => {
-      off();
-      write.cancel();
-    };
   }, [player, language, origin]);
   return (
     <span className={css["clock"]}>
