@@ -46,11 +46,28 @@ export interface HeadlessOptions {
 /** Returns true when it is done. `canInject` is false in the middle of a round. */
 export type Observer = (canInject: boolean) => boolean;
 
+/** Transport, disk and replication events, which are most of a put's. Only the hash and the checks read them. */
+const INTERNAL_EVENTS: ReadonlySet<TraceEvent["event"]["type"]> = new Set([
+  "sent",
+  "delivered",
+  "timer-set",
+  "persist-begun",
+  "sync-began",
+  "synced",
+  "entries-shown",
+  "stable-advanced",
+  "match-advanced",
+  "commit-advanced",
+  "applied",
+  "command-applied",
+] as const);
+
 export class HeadlessRun implements SessionRun {
   readonly spec: RunSpec;
   readonly clients: ExternalClients;
   readonly guard: BoundedRecord;
   readonly observers = new Set<Observer>();
+  /** Does not receive the `INTERNAL_EVENTS`. */
   listener: TraceListener | null = null;
   readonly #simulation: Simulation;
   readonly #options: HeadlessOptions;
@@ -155,7 +172,8 @@ export class HeadlessRun implements SessionRun {
   }
 
   get #hashedPosition(): HashedPosition {
-    return { ...this.position, hash: this.#hash.digits() };
+    const { n, at, commands } = this.position;
+    return { n, at, commands, hash: this.#hash.digits() };
   }
 
   #statusOf(slot: ProcessId): ProcessState["status"] | undefined {
@@ -220,6 +238,7 @@ export class HeadlessRun implements SessionRun {
     if (event.type === "outside-opened" && this.injector.origin === null) this.injector.start(at);
     if (this.guard.end === null) this.#hash.add(traced);
     this.#checks.add(traced);
+    if (INTERNAL_EVENTS.has(event.type)) return;
     this.clients.add(traced);
     this.#requests.add(event);
     if (
