@@ -144,10 +144,12 @@ export class Register implements Service {
 
   #write(connection: ConnectionId, request: number, value: string): void {
     const host = this.#requireHost();
-    out.text(value);
+    // The encoding replaces a lone surrogate, and the answer has the value as it is stored. This call also
+    // flattens a concatenated string, which is then much faster to encode.
+    const stored = value.toWellFormed();
+    out.text(stored);
     const ticket = host.propose(out.takeView());
-    // The encoding replaces a lone surrogate, and the answer has the value as it is stored.
-    this.#waiting.push({ ticket, connection, request, value: value.toWellFormed() });
+    this.#waiting.push({ ticket, connection, request, value: stored });
     const client = this.#clientOf(connection);
     host.emit?.({ type: "request-received", client, request, key: host.keyOf(ticket), label: value });
   }

@@ -149,3 +149,16 @@ describe("spliced chunks", () => {
     expect(CHUNK).toEqual(bytes(10, 11, 12, 13));
   });
 });
+
+it("a large write is copied, so that the writer can reuse its buffer, and can be cut anywhere", () => {
+  const disk = new Disk();
+  const large = Uint8Array.from({ length: 10_000 }, (_, i) => i);
+  const expected = [1, ...large, ...large.subarray(0, 5_000), 2];
+  disk.append("a", bytes(1));
+  disk.append("a", large);
+  disk.append("a", large);
+  large.fill(0);
+  disk.truncate("a", 15_001);
+  disk.append("a", bytes(2));
+  expect(contents(disk)).toEqual({ a: expected });
+});

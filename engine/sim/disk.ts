@@ -58,6 +58,9 @@ export interface DiskState {
 
 const BUFFER_MIN = 1_024;
 const SPARE_FOR_ONE_WRITE = 65_536;
+/** A larger write becomes a chunk of its own, which is not copied again when the file grows. */
+const CHUNK_MIN = 4_096;
+const NO_BYTES = new Uint8Array();
 
 export class Disk {
   readonly #files = new Map<string, File>();
@@ -90,7 +93,7 @@ export class Disk {
     const file = this.#newest?.name === name ? this.#newest : this.#files.get(name);
     const before = file?.now ?? null;
     this.#undo.push({ file: name, before });
-    const now = withAppended(before, bytes);
+    const now = withAppended(before, isSpliced(bytes) || bytes.length < CHUNK_MIN ? bytes : asChunk(bytes));
     if (file === undefined) return this.#put(name, now);
     file.now = now;
     this.#newest = file;
@@ -195,6 +198,10 @@ export function sequenceOf({ buffer: { inline, splices }, length }: FileState): 
 function contents(file: FileState): Uint8Array {
   const flat = flatten(sequenceOf(file));
   return file.buffer.splices.length === 0 ? flat.slice() : flat;
+}
+
+function asChunk(bytes: Uint8Array): SplicedBytes {
+  return { length: bytes.length, inline: NO_BYTES, splices: [{ at: 0, chunk: bytes.slice() }] };
 }
 
 function withAppended(file: FileState | null, bytes: ByteSequence): FileState {
