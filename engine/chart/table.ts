@@ -26,7 +26,8 @@ export class TableBuilder<Name extends string> {
   }
 
   #grow(): void {
-    this.#capacity *= 2;
+    // Capacity that is never written costs no memory pages, but each copy does.
+    this.#capacity *= 4;
     for (const name of this.#names) {
       const column = new Float64Array(this.#capacity);
       column.set(this.columns[name]);
