@@ -1,10 +1,11 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
 import { REGISTER_ONLY } from "../scenario/registry.ts";
 import { Run } from "../scenario/run.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { createCoordinator } from "./coordinator.ts";
+import { WorkerHost } from "./worker-host.ts";
 
 const SPEC: RunSpec = { seed: 5, config: DEFAULT_CONFIG };
 
@@ -45,4 +46,18 @@ it("a command ends the loading, and a refused one does not", async () => {
   expect((await coordinator.dispatch("w", { type: "restart", process })).update).toMatchObject({ goal });
   expect((await coordinator.dispatch("w", { type: "crash", process })).update).toMatchObject({ goal: null });
   expect(await coordinator.load("w", Number.POSITIVE_INFINITY)).toBeNull();
+});
+
+it("the members' workers start once, when playback does, and a failure to start them is reported", async () => {
+  const warm = vi.spyOn(WorkerHost.prototype, "warm").mockResolvedValue(false);
+  onTestFinished(() => warm.mockRestore());
+  const coordinator = createCoordinator(REGISTER_ONLY, vi.fn<() => Worker>());
+  await coordinator.open("w", SPEC, [], null);
+  await coordinator.place("w", "workers");
+  await coordinator.step("w", "event");
+  expect(warm).not.toHaveBeenCalled();
+  await coordinator.advance("w", SECOND, 0);
+  expect(await coordinator.advance("w", SECOND, 0)).toMatchObject({ workers: false, placement: "inline" });
+  expect(warm).toHaveBeenCalledOnce();
+  await coordinator.close("w");
 });

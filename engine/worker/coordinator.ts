@@ -29,8 +29,8 @@ interface OpenRun {
   readonly run: Run;
   /** Where the members should run during playback. */
   wanted: Placement;
-  /** The member workers: starting, ready, unavailable or disabled. Unless they are ready, members run inline. */
-  threads: "coming" | "up" | "none" | "forgone";
+  /** The member workers: not yet needed, starting, ready, unavailable or disabled. Unless ready, members run inline. */
+  threads: "unneeded" | "coming" | "up" | "none" | "forgone";
   readonly host: WorkerHost | null;
   /** The current or last call. */
   busy: Promise<unknown>;
@@ -55,14 +55,9 @@ export function createCoordinator(
   let workersDisabled = false;
   lend?.(enqueue);
 
-  /** Members run inline until their workers are ready, so the page does not wait. */
   function openWith(run: Run, wanted: Placement, host: WorkerHost | null): OpenRun {
-    const threads = workersDisabled ? "forgone" : host === null ? "none" : "coming";
-    const opened: OpenRun = { run, wanted, threads, host, busy: Promise.resolve() };
-    void host?.warm(run.spec.config.members).then((up) => {
-      opened.threads = up ? "up" : "none";
-    });
-    return opened;
+    const threads = workersDisabled ? "forgone" : host === null ? "none" : "unneeded";
+    return { run, wanted, threads, host, busy: Promise.resolve() };
   }
 
   /** Queues a call on one simulation. A failed call does not block the next. */
@@ -101,6 +96,16 @@ export function createCoordinator(
       move(run);
       return run.head === head ? updateOf(opened) : updateWithHead(opened);
     });
+  }
+
+  /**
+   * Each worker parses the whole engine, so they start only when playback does, and not while a link loads. Members run
+   * inline until they are ready.
+   */
+  function startWorkers(opened: OpenRun): void {
+    if (opened.wanted !== "workers" || opened.threads !== "unneeded") return;
+    opened.threads = "coming";
+    void opened.host?.warm(opened.run.spec.config.members).then((up) => (opened.threads = up ? "up" : "none"));
   }
 
   /** Moves the members to the requested placement before time advances. */
@@ -161,6 +166,7 @@ export function createCoordinator(
 
     advance: (runId, to, budgetMs) =>
       enqueue(runId, async (opened) => {
+        startWorkers(opened);
         await applyPlacement(opened);
         await opened.run.advance(to, deadlineIn(budgetMs));
         return updateOf(opened);
