@@ -34,6 +34,8 @@ export async function measureWorkerSteps({ build, site, newPage }: BrowserFixtur
     async ({ spec, count, ms }) => {
       const program = (globalThis as { workerProgram?: Blob }).workerProgram as Blob;
       const worker = new Worker(URL.createObjectURL(program), { name: "coordinator" });
+      // A coordinator's first message is its own source. The baseline ignores it.
+      worker.postMessage(program);
       let calls = 0;
       const call = (name: string, ...values: unknown[]): Promise<Moment> =>
         new Promise((resolve, reject) => {
