@@ -46,7 +46,7 @@ export interface HeadlessOptions {
 /** Returns true when it is done. `canInject` is false in the middle of a round. */
 export type Observer = (canInject: boolean) => boolean;
 
-/** Transport, disk and replication events, which are most of a put's. Only the hash and the checks read them. */
+/** Transport, disk and replication events. A put emits dozens, and the client trackers and the session need none. */
 const INTERNAL_EVENTS: ReadonlySet<TraceEvent["event"]["type"]> = new Set([
   "sent",
   "delivered",
