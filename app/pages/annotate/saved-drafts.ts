@@ -6,6 +6,7 @@ import type { SharedRun } from "../../shared/link/link.ts";
 
 const NAME = "lockstep-drafts";
 const DRAFTS_MAX = 20;
+const FIRST_ENGINE_WITH_DRAFTS = 9;
 
 const SavedSchema = v.object({ key: v.string(), setup: v.string(), story: AnnotationSchema });
 type Saved = v.InferOutput<typeof SavedSchema>;
@@ -17,7 +18,10 @@ export class SavedDrafts {
   readonly #setup: string;
 
   constructor(run: SharedRun) {
-    const { spec, commands, story: { title, captions } = {} } = run;
+    const { commands, story: { title, captions } = {} } = run;
+    // A run's spec names its engine only once a newer one exists, and that must not change the key of its draft.
+    const { engine, ...unversioned } = run.spec;
+    const spec = engine === undefined || engine >= FIRST_ENGINE_WITH_DRAFTS ? unversioned : run.spec;
     this.#run = run;
     this.#key = fingerprint([spec, commands.map(({ at, command }) => [at, command]), title, captions]);
     this.#setup = fingerprint(spec);

@@ -20,11 +20,11 @@ describe.each(SUITES)("golden runs of engine %i: %s", (engine, kind) => {
   });
 });
 
-// Engine 8 recorded these under faults and at the terminals, where engine 9 has other rules.
-describe("the rules that engine 9 changed", () => {
-  const hashes = goldenHashes("changed-rules", 8);
+// Each older engine recorded these where its successor has other rules.
+describe.each(ENGINES.slice(0, -1))("the rules that changed after engine %i", (engine) => {
+  const hashes = goldenHashes("changed-rules", engine);
 
-  it.each(goldenRuns("changed-rules", 8))(
+  it.each(goldenRuns("changed-rules", engine))(
     "still apply to $name, and only because of its engine number",
     async (run) => {
       expect(await replay(run)).toEqual({ facts: run.facts, hash: hashes[run.name] });

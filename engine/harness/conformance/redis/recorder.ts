@@ -1,5 +1,6 @@
 /** Sends a trace's commands to a real Redis, and returns the trace with that server's replies. */
 import { present } from "../../../base/assert.ts";
+import type { RedisReply } from "../../../systems/redis/core/reply.ts";
 import { pause, until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
@@ -8,6 +9,8 @@ import { ask, RealRedisConnection, startServer } from "./real-server.ts";
 import { ClientIds, matches, readable, readablePush, type RedisLine, toBytes } from "./trace.ts";
 
 const PUSH_WITHIN_MS = 3_000;
+/** A blocked client gets no sign that the server has read its command. */
+const SETTLE_MS = 100;
 const SYNC_WITHIN_MS = 20_000;
 
 export async function recordTrace(installed: Installed, program: readonly TraceLine[]): Promise<readonly TraceLine[]> {
@@ -27,6 +30,8 @@ class Recorder {
   readonly #installed: Installed;
   readonly #servers = new Map<string, ServerProcess>();
   readonly #connections = new Map<string, RealRedisConnection>();
+  /** The replies to `send` lines that no `replies` line has taken yet. */
+  #replies: { readonly conn: string; readonly reply: RedisReply }[] = [];
   readonly #ids = new ClientIds();
   #options: readonly string[] = [];
 
@@ -37,6 +42,7 @@ class Recorder {
   async runStep(line: RedisLine): Promise<readonly TraceLine[]> {
     if (line.op === "cmd") return [await this.#command(line)];
     if (line.op === "push" || line.op === "nopush") return this.#pushes(line.op, line.conn);
+    if (line.op === "replies") return [await this.#takeReplies(line.conn)];
     await this.#runControlStep(line);
     return [line];
   }
@@ -71,6 +77,11 @@ class Recorder {
         );
       case "close":
         return this.#connection(line.conn).command(["QUIT"]);
+      case "send":
+        void this.#connection(line.conn)
+          .command(line.args.map(toBytes))
+          .then((reply) => reply && this.#replies.push({ conn: line.conn, reply }));
+        return pause(SETTLE_MS);
       case "sleep":
         return pause(line.ms);
       case "note":
@@ -88,6 +99,13 @@ class Recorder {
     return line.reply !== undefined && matches(line.reply, readable(reply))
       ? line
       : { ...line, reply: readable(reply) };
+  }
+
+  async #takeReplies(conn: string): Promise<TraceLine> {
+    await pause(SETTLE_MS);
+    const replies = this.#replies.filter((one) => one.conn === conn).map(({ reply }) => readable(reply));
+    this.#replies = this.#replies.filter((one) => one.conn !== conn);
+    return { op: "replies", conn, replies };
   }
 
   /** `push` waits for one message, and `nopush` records all that have arrived. */

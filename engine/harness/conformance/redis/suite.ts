@@ -51,6 +51,14 @@ function replayLine(testbed: TraceTestbed, ids: ClientIds, line: RedisLine): str
       if (got !== null && matches(line.reply, got)) return null;
       return `${line.conn}> ${line.args.join(" ")}\n  expected ${JSON.stringify(line.reply)}\n  got      ${got === null ? "a closed connection" : JSON.stringify(got)}`;
     }
+    case "send":
+      testbed.send(line.conn, line.args.map(toBytes));
+      return null;
+    case "replies": {
+      const got = testbed.takeReplies(line.conn).map(readable);
+      if (matches({ type: "array", items: line.replies }, { type: "array", items: got })) return null;
+      return `${line.conn} has received\n  expected ${JSON.stringify(line.replies)}\n  got      ${JSON.stringify(got)}`;
+    }
     case "sleep":
       testbed.sleep(line.ms);
       return null;

@@ -38,7 +38,7 @@ interface Connection {
   open: boolean;
   closed: boolean;
   sent: number;
-  reply: RedisReply | null;
+  readonly replies: RedisReply[];
 }
 
 /** The process that owns the trace's connections. It sends queued commands and collects the replies. */
@@ -60,7 +60,7 @@ class ClientProcess implements Process {
     else {
       const message = input.data as RedisServerMessage;
       if (message.type === "push") connection.pushes.push(message.message);
-      else if (message.n === connection.sent) connection.reply = message.reply;
+      else connection.replies.push(message.reply);
     }
   }
   flush(): void {}
@@ -159,7 +159,7 @@ export class TraceTestbed {
     this.#count += 1;
     const id = `client/1/${this.#count}`;
     this.#names.set(name, id);
-    const connection: Connection = { id, pushes: [], open: false, closed: false, sent: 0, reply: null };
+    const connection: Connection = { id, pushes: [], open: false, closed: false, sent: 0, replies: [] };
     this.#connections.set(id, connection);
     this.#sim.outOf(CLIENT).open(id, node as ProcessId);
     this.#until(() => connection.open || connection.closed);
@@ -167,13 +167,28 @@ export class TraceTestbed {
 
   /** Sends one command and advances time until its reply. Null if the connection closes first. */
   command(name: string, args: readonly string[]): RedisReply | null {
+    const connection = this.#transmit(name, args);
+    this.#until(() => connection.replies.length > 0 || connection.closed);
+    return connection.replies.shift() ?? null;
+  }
+
+  /** Sends a command that may block. `takeReplies` returns its reply. */
+  send(name: string, args: readonly string[]): void {
+    this.#transmit(name, args);
+    this.#settle();
+  }
+
+  takeReplies(name: string): RedisReply[] {
+    this.#settle();
+    return this.#connection(name).replies.splice(0);
+  }
+
+  #transmit(name: string, args: readonly string[]): Connection {
     const connection = this.#connection(name);
     connection.sent += 1;
-    connection.reply = null;
     const message: ClientCommand = { type: "cmd", n: connection.sent, args };
     this.#sim.outOf(CLIENT).transmit(connection.id, message);
-    this.#until(() => connection.reply !== null || connection.closed);
-    return connection.reply;
+    return connection;
   }
 
   /** The next message published to this connection, waiting up to `within`. */

@@ -9,6 +9,8 @@ export type RedisLine = { readonly i: number } & (
   | { readonly op: "case"; readonly server?: string; readonly conf?: readonly string[] }
   | { readonly op: "open"; readonly conn: string; readonly node?: string }
   | { readonly op: "cmd"; readonly conn: string; readonly args: readonly string[]; readonly reply: WantedReply }
+  | { readonly op: "send"; readonly conn: string; readonly args: readonly string[] }
+  | { readonly op: "replies"; readonly conn: string; readonly replies: readonly RedisReply[] }
   | { readonly op: "sleep"; readonly ms: number }
   | { readonly op: "push"; readonly conn: string; readonly message: Push }
   | { readonly op: "nopush"; readonly conn: string }

@@ -9,6 +9,7 @@ import type { Keyspace } from "./keyspace.ts";
 import { formatDouble, toDouble } from "./numbers.ts";
 import type { RedisRules } from "./releases.ts";
 import { bulk, bulks, RedisCommandError, type RedisReply } from "./reply.ts";
+import type { BlockedPop, RedisSession } from "./session.ts";
 
 /** Parses the timeout, in seconds. 0 means no timeout. */
 export function blockingTimeout(args: readonly string[], rules: RedisRules): number {
@@ -18,6 +19,28 @@ export function blockingTimeout(args: readonly string[], rules: RedisRules): num
   // A timeout that overflows 64 bits of milliseconds becomes negative in Redis.
   if (seconds < 0 || seconds * 1_000 >= 2 ** 63) throw new RedisCommandError("ERR timeout is negative");
   return seconds;
+}
+
+/** The keys that a pop waits for, and the type of value that wakes it. */
+export function awaitedBy(args: readonly string[]): {
+  readonly keys: readonly string[];
+  readonly type: "list" | "zset";
+} {
+  const name = lower(args[0] ?? "");
+  const isMove = name === "blmove" || name === "brpoplpush";
+  return { keys: args.slice(1, isMove ? 2 : -1), type: name.startsWith("bz") ? "zset" : "list" };
+}
+
+/** The same pop, with `key` as its only source. */
+export function popOnly(key: string, args: readonly string[]): readonly string[] {
+  return [args[0] ?? "", key, ...args.slice(1 + awaitedBy(args).keys.length)];
+}
+
+/** The clients that are blocked in a pop, longest waiting first. */
+export function blockedPops(sessions: Iterable<RedisSession>): (readonly [RedisSession, BlockedPop])[] {
+  return [...sessions]
+    .flatMap((session) => (session.blocked?.type === "list" ? [[session, session.blocked] as const] : []))
+    .sort(([, a], [, b]) => a.place - b.place);
 }
 
 export interface PopResult {

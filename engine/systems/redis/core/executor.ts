@@ -8,7 +8,7 @@ import { present } from "../../../base/assert.ts";
 import type { Rng } from "../../../base/rng.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ConnectionId } from "../../../sim/process.ts";
-import { blockingTimeout, popFrom } from "./blocking.ts";
+import { awaitedBy, blockedPops, blockingTimeout, popFrom, popOnly } from "./blocking.ts";
 import { lower } from "./bytes.ts";
 import type { RedisCommandSpec } from "./call.ts";
 import { Channels } from "./channels.ts";
@@ -45,6 +45,8 @@ import { endCaching, type Readers, Tracking } from "./tracking.ts";
 /** The services that the server provides to the executor. */
 export interface ExecutorHost {
   readonly release: string;
+  /** Engine versions up to 9 serve blocked pops in the order in which their clients connected. */
+  readonly isEngine9: boolean;
   rng(): Rng;
   readonly options: RedisOptions;
   readonly emit: ((event: RedisEvent) => void) | null;
@@ -95,6 +97,8 @@ export class Executor {
   /** The keys that the current command changed, for trace events. */
   readonly #changed = new Map<string, { readonly db: number; readonly key: string }>();
   readonly #expired = new Set<string>();
+  /** The changed keys whose blocked pops have not been served yet, in the order of their changes. */
+  readonly #ready = new Map<string, { readonly db: number; readonly key: string }>();
 
   constructor(host: ExecutorHost) {
     this.#host = host;
@@ -192,6 +196,10 @@ export class Executor {
     if (blocked === null) return;
     session.blocked = null;
     this.#host.answer(session, blocked.n, reply);
+    this.#takePending(session);
+  }
+
+  #takePending(session: RedisSession): void {
     const { pending } = session;
     session.pending = [];
     for (const { n, args } of pending) this.take(session, n, args);
@@ -227,6 +235,8 @@ export class Executor {
   expireAll(): void {
     this.keys.expireAll();
     this.#propagateEffects(null);
+    // A removal wakes nobody, and ready keys are not part of a checkpoint.
+    this.#ready.clear();
   }
 
   /** Applies commands from the primary or the AOF, without checks or propagation. */
@@ -463,6 +473,7 @@ export class Executor {
       // The key had already expired at WATCH, so its removal is not a change.
       else session.watched = session.watched.map((one) => (one === found ? { ...one, wasExpired: false } : one));
     }
+    if (!this.#host.isEngine9) this.#ready.set(`${db} ${key}`, { db, key });
     if (this.#host.emit !== null) this.#changed.set(`${db} ${key}`, { db, key });
   }
 
@@ -475,7 +486,8 @@ export class Executor {
     const name = lower(args[0] ?? "");
     if (!mayBlock) return name === "blmove" || name === "brpoplpush" ? { type: "nil" } : NIL_ARRAY;
     const until = seconds === 0 ? null : this.#host.now() + Math.ceil(seconds * 1_000_000);
-    session.blocked = { type: "list", n, args, until } satisfies Blocked;
+    const place = (blockedPops(this.#sessions.values()).at(-1)?.[1].place ?? 0) + 1;
+    session.blocked = { type: "list", n, args, until, place } satisfies Blocked;
     return null;
   }
 
@@ -487,9 +499,42 @@ export class Executor {
     return popped?.reply ?? null;
   }
 
-  /** Serves blocked pops, in the order in which their clients connected. */
+  /**
+   * Serves each ready key's clients in the order in which they blocked, as Redis's handleClientsBlockedOnKeys does. A
+   * served BLMOVE makes another key ready. The commands that those clients sent meanwhile run after all the pops.
+   */
   #serveBlocked(): void {
-    if (this.#host.isReplica()) return;
+    if (this.#host.isReplica()) return this.#ready.clear();
+    if (this.#host.isEngine9) return this.#serveInConnectionOrder();
+    const served: RedisSession[] = [];
+    for (const [id, { db, key }] of this.#ready) {
+      this.#ready.delete(id);
+      for (const [session, { n, args }] of blockedPops(this.#sessions.values())) {
+        const reply = session.db === db ? this.#popWhenReady(db, key, args) : null;
+        if (reply === null) continue;
+        this.#propagateEffects(session);
+        session.blocked = null;
+        this.#host.answer(session, n, reply);
+        served.push(session);
+      }
+    }
+    for (const session of served) this.#takePending(session);
+  }
+
+  /** Null if the pop does not wait for this key, or the key has nothing for it. */
+  #popWhenReady(db: number, key: string, args: readonly string[]): RedisReply | null {
+    const awaited = awaitedBy(args);
+    this.keys.selected = db;
+    if (!awaited.keys.includes(key) || this.keys.peek(key)?.type !== awaited.type) return null;
+    try {
+      return this.#pop(this.keys.rules.blockedPopsRerun ? args : popOnly(key, args));
+    } catch (failure) {
+      if (!(failure instanceof RedisCommandError)) throw failure;
+      return error(failure.message);
+    }
+  }
+
+  #serveInConnectionOrder(): void {
     for (const session of this.#sessions.values()) {
       if (session.blocked?.type !== "list") continue;
       this.keys.selected = session.db;

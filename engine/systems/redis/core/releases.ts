@@ -17,6 +17,8 @@ const INTRODUCED_IN = {
    * WAITAOF waits for local and replica fsyncs. To support it, the replication offset advances even without replicas.
    */
   waitAof: ["7.2.0"],
+  /** A blocked pop runs again when a key is ready, so it tries its keys in order instead of taking the ready one. */
+  blockedPopsRerun: ["7.2.0"],
   /** MSETEX sets several keys with a shared expiry and condition. */
   msetex: ["8.4.0"],
   /** HGETDEL returns and deletes hash fields. */

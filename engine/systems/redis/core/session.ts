@@ -20,7 +20,16 @@ export type Blocked =
       readonly local: boolean | null;
       readonly until: Micros | null;
     }
-  | { readonly type: "list"; readonly n: number; readonly args: readonly string[]; readonly until: Micros | null };
+  | BlockedPop;
+
+export interface BlockedPop {
+  readonly type: "list";
+  readonly n: number;
+  readonly args: readonly string[];
+  readonly until: Micros | null;
+  /** Greater for a client that blocked later. */
+  readonly place: number;
+}
 
 /** The tracking flags, with the names and order of CLIENT TRACKINGINFO. */
 export const TRACKING_FLAGS = [
