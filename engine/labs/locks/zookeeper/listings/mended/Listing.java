@@ -38,6 +38,7 @@ abstract class Listing {
     String guid = UUID.randomUUID().toString(); //@ begin
     String path = "/locks/" + guid + "-" + lock + "_lock_"; //@ !guid
     zk.register(event -> { //@ session-listen
+      if (event.getState() == KeeperState.SaslAuthenticated) return; // still connected
       disconnected = event.getState() != KeeperState.SyncConnected; //@ !stop-on-disconnect
       if (event.getState() == KeeperState.Expired) expired(); //@ session-await
     });

@@ -29,7 +29,7 @@ var (
 	sessionTimeout time.Duration // as the server granted it
 )
 
-var disconnected atomic.Bool
+var disconnected, closed atomic.Bool
 var deadline atomic.Pointer[time.Time]
 
 func run() error {
@@ -42,6 +42,7 @@ func run() error {
 			disconnected.Store(e.State != zk.StateHasSession) //@ !stop-on-disconnect
 			if e.State == zk.StateExpired { expired() }
 		}
+		closed.Store(true) // Close ends the events
 	}()
 	if keepsDeadline { go keepDeadline() } //@ session-renewed
 	conn.Create("/locks", nil, 0, acl) // zk.ErrNodeExists is fine //@ root
@@ -85,12 +86,13 @@ func isPastDeadline() bool {
 }
 
 // keepDeadline sends pings of its own, because the library does not report its pings.
-// An answer extends the session from its request.
+// An answer extends the session from its request. No error tells a closed handle from a lost connection:
+// both are ErrConnectionClosed.
 func keepDeadline() {
-	for {
+	for !closed.Load() {
 		end := time.Now().Add(sessionTimeout)
 		_, _, err := conn.Exists("/")
-		if err == zk.ErrClosing || err == zk.ErrSessionExpired { return }
+		if err == zk.ErrSessionExpired { return }
 		if err == nil { deadline.Store(&end) }
 		time.Sleep(sessionTimeout / 3)
 	}
