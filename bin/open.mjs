@@ -1,6 +1,6 @@
 /** `lockstep open FILE`: serves the site, and the run file at a URL that only the opened page knows. */
 import { randomBytes } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { createReadStream } from "node:fs";
 import { UserError } from "./errors.mjs";
 import { fileAt, respond, siteHandler } from "./server.mjs";
 
@@ -13,6 +13,9 @@ FILE comes from lockstep explore, lockstep etcd or the page's Share dialog.
       --no-open   print the URL without opening a browser
   -h, --help      print this help`;
 
+/** The page's limit for a run file. */
+const BYTES_MAX = 256 * 2 ** 20;
+
 /** @type {Readonly<Record<string, string>>} */
 const REASONS = { ENOENT: "does not exist", EISDIR: "is a folder", EACCES: "is not readable" };
 
@@ -21,10 +24,12 @@ const REASONS = { ENOENT: "does not exist", EISDIR: "is a folder", EACCES: "is n
  *
  * @param {string} path
  */
-export function readRunFile(path) {
+export async function readRunFile(path) {
   let text;
   try {
-    const bytes = readFileSync(path);
+    // A pipe or a device has no size to check first, and may never end.
+    const bytes = Buffer.concat(await createReadStream(path, { end: BYTES_MAX, highWaterMark: 2 ** 20 }).toArray());
+    if (bytes.length > BYTES_MAX) throw new Error("it is larger than 256 MiB");
     text = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
   } catch (error) {
     const { code = "", message } = /** @type {NodeJS.ErrnoException} */ (error);

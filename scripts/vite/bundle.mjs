@@ -23,6 +23,7 @@ export async function bundle(entry, platform, { shipped = true } = {}) {
     ssr: { noExternal: true, external: shipped ? [] : ["react", "react-dom"] },
     build: {
       write: false,
+      ...(!shipped && { minify: false }),
       ssr: platform === "node",
       target: "es2022",
       cssTarget: BROWSERS,

@@ -47,7 +47,7 @@ export function circle(cx: number, cy: number, r: number, fill: string, more: At
 
 export function path(d: string, more: Attributes): string {
   return tag("path", {
-    d: d.replaceAll(/-?\d+\.\d+(?:e-\d+)?/g, (long) => String(round1(Number(long)))),
+    d: d.replaceAll(/-?(?<!\d)\d+\.\d+(?:e-\d+)?/g, (long) => String(round1(Number(long)))),
     fill: "none",
     ...more,
   });

@@ -9,7 +9,7 @@ const ID_LENGTH = 9;
 
 /** Keys and ids differ at their ends, so they lose their beginning. The style sheet cuts other values at the end. */
 function shorten(value: string): string {
-  return value.length > ID_LENGTH && /^[^\s,]*\d[^\s,]*$/u.test(value) ? `…${value.slice(1 - ID_LENGTH)}` : value;
+  return value.length > ID_LENGTH && /^[^\s,\d]*\d[^\s,]*$/u.test(value) ? `…${value.slice(1 - ID_LENGTH)}` : value;
 }
 
 interface Props {

@@ -5,7 +5,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import { gatewaySpec } from "../spec.ts";
 import { matchesCall } from "../../verify/client-call.ts";
 import { callTrigger } from "./call-trigger.ts";
-import { hasNoFaults, readFaults } from "./file.ts";
+import { FAULTS_MAX, hasNoFaults, readFaults } from "./file.ts";
 import { vocabulary } from "./grammar.ts";
 import { unreachableFaults } from "./unreachable.ts";
 
@@ -343,4 +343,11 @@ it("every standard form is in the docs", () => {
       .flat()
       .filter((form) => !docs.includes(`\`${form}\``)),
   ).toEqual([]);
+});
+
+it("too many faults are refused before any is parsed, and comments do not count", () => {
+  expect(() => readFaults("nonsense\n".repeat(FAULTS_MAX + 1), CONFIG)).toThrow(
+    "line 50001: a run can have at most 50000 faults",
+  );
+  expect(readFaults(`${"# a comment\n\n".repeat(FAULTS_MAX)}at 1s, crash n1`, CONFIG)).toHaveLength(1);
 });

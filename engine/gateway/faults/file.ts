@@ -1,6 +1,6 @@
 /** Parses fault files and single fault lines into the scenario layer's `Fault`. */
 import type { RunConfig } from "../../scenario/config.ts";
-import { type Fault, targetsOf } from "../../verify/fault.ts";
+import { type Fault, targetsOf, type Trigger } from "../../verify/fault.ts";
 import type { Predicate } from "../../verify/predicate.ts";
 import { diagnose } from "./diagnose.ts";
 import { grammarOf } from "./grammar.ts";
@@ -21,21 +21,28 @@ export interface ParsedFault extends Fault {
 }
 
 const LINE_LENGTH_MAX = 1_000;
+export const FAULTS_MAX = 50_000;
 
 /** @throws FaultProblem that names the line */
 export function readFaults(sources: string | readonly FaultFile[], config: RunConfig): ParsedFault[] {
   const { LINE } = grammarOf(config);
   const faults: ParsedFault[] = [];
   const all = typeof sources === "string" ? [{ text: sources, place: (line: number) => `line ${line}` }] : sources;
-  for (const { text: file, place } of all)
-    for (const [i, line] of linesOf(file).entries()) {
+  const files = all.map(({ text, place }) => ({ place, lines: linesOf(text) }));
+  requireFewFaults(files);
+  /** The trigger that the "TIME later" lines count from. */
+  let origin: Trigger | undefined;
+  for (const { lines, place } of files)
+    for (const [i, line] of lines.entries()) {
       try {
-        const label = textOf(line);
+        const tokenized = tokensOf(line);
+        const label = tokenized.text;
         if (label === "") continue;
-        const fault = parse(LINE, line);
+        const fault = parse(LINE, tokenized);
         if (faults.length === 0 && fault.trigger.on === "previous")
           throw new FaultProblem(`"${label}" can never trigger: no fault comes before it. Use "at TIME".`);
-        requireCall(fault, label, faults);
+        if (fault.trigger.on !== "previous") origin = fault.trigger;
+        requireCall(fault, label, origin);
         faults.push({ ...fault, label, place: place(i + 1) });
       } catch (error) {
         throw error instanceof FaultProblem ? new FaultProblem(`${place(i + 1)}: ${error.message}`) : error;
@@ -44,30 +51,39 @@ export function readFaults(sources: string | readonly FaultFile[], config: RunCo
   return faults;
 }
 
+/** This comes before any parsing, so that the refusal is immediate. */
+function requireFewFaults(files: readonly (Pick<FaultFile, "place"> & { readonly lines: readonly string[] })[]): void {
+  let count = 0;
+  for (const { lines, place } of files)
+    for (const [i, line] of lines.entries())
+      if (/^\s*(?!#|\/\/)\S/.test(line) && (count += 1) > FAULTS_MAX)
+        throw new FaultProblem(
+          `${place(i + 1)}: a run can have at most ${FAULTS_MAX} faults. To repeat a fault, write "every TIME, FAULT".`,
+        );
+}
+
 export function hasNoFaults(file: string): boolean {
-  return linesOf(file).every((line) => textOf(line) === "");
+  return linesOf(file).every((line) => tokensOf(line).text === "");
 }
 
 /** A fault for `inject`: one without a trigger, such as "crash the leader for 2s", or with "when" or "whenever". */
 export function readInjection(text: string, config: RunConfig): Fault {
-  const fault = parse(grammarOf(config).LINE, text);
+  const fault = parse(grammarOf(config).LINE, tokensOf(text));
   const { trigger } = fault;
   if (trigger.on === "time" ? trigger.at > 0 : trigger.on !== "state" && trigger.on !== "call")
     throw new FaultProblem(`Cannot inject "${text}". A timed trigger belongs in the option "faults".`);
-  requireCall(fault, text, []);
+  requireCall(fault, text, trigger);
   return { ...fault, label: text };
 }
 
 export function readCondition(text: string, config: RunConfig): Predicate {
-  return parse(grammarOf(config).CONDITION, text);
+  return parse(grammarOf(config).CONDITION, tokensOf(text));
 }
 
 /** "The caller" carries over to the "TIME later" lines that follow. The request and its reply are gone by then. */
-function requireCall({ trigger, action }: Fault, label: string, before: readonly Fault[]): void {
+function requireCall({ trigger, action }: Fault, label: string, origin: Trigger | undefined): void {
   if (trigger.on === "call") return;
-  const followsCall =
-    trigger.on === "previous" && before.findLast((fault) => fault.trigger.on !== "previous")?.trigger.on === "call";
-  const needsCaller = targetsOf(action).includes("caller") && !followsCall;
+  const needsCaller = targetsOf(action).includes("caller") && origin?.on !== "call";
   if (!needsCaller && action.do !== "delay-request" && action.do !== "drop-reply") return;
   const what = needsCaller ? "caller" : action.do === "drop-reply" ? "reply" : "request";
   throw new FaultProblem(
@@ -79,14 +95,13 @@ function linesOf(file: string): string[] {
   return file.split(/\r\n|[\n\r\u2028\u2029]/u);
 }
 
-function textOf(line: string): string {
+function tokensOf(line: string): ReturnType<typeof tokenize> {
   if (line.length > LINE_LENGTH_MAX) throw new FaultProblem(`The line is longer than ${LINE_LENGTH_MAX} characters.`);
-  return tokenize(line).text;
+  return tokenize(line);
 }
 
-function parse<Value>(rule: GrammarRule<Value>, line: string): Value {
-  const text = textOf(line);
-  const input = new ParserInput(tokenize(line).tokens);
+function parse<Value>(rule: GrammarRule<Value>, { text, tokens }: ReturnType<typeof tokenize>): Value {
+  const input = new ParserInput(tokens);
   const value = parseAll(rule, input);
   if (value === undefined) throw diagnose(rule, text, input);
   return value;

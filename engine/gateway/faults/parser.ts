@@ -47,43 +47,62 @@ export class ParserInput {
   }
 }
 
+interface FormPart {
+  readonly name: string;
+  /** The keywords to choose from, or null if the part names a rule. */
+  readonly words: readonly string[] | null;
+  readonly isOptional: boolean;
+  readonly isFreeText: boolean;
+}
+
+function partsOf(form: string): FormPart[] {
+  return form
+    .split(" ")
+    .filter((part) => !ARTICLES.has(part))
+    .map((part) => {
+      const isOptional = part.startsWith("[");
+      const name = isOptional ? part.slice(1, -1) : part;
+      const words = /^[A-Z]+$/.test(name) ? null : name.split("/");
+      return { name, words, isOptional, isFreeText: FREE_TEXT.includes(name) };
+    });
+}
+
 export function oneOf<Value>(
   forms: Forms<Value>,
   ruleNamed: (name: string) => GrammarRule<unknown>,
 ): GrammarRule<Value> {
   const all = Object.entries(forms).flatMap(([aliases, build]) =>
-    aliases.split(" | ").map((form) => ({ parts: form.split(" ").filter((part) => !ARTICLES.has(part)), build })),
+    aliases.split(" | ").map((form) => ({ parts: partsOf(form), build })),
   );
-  function* sequence(
+  /** Calls `found` for each way in which the parts from `index` on match the tokens from `at` on. */
+  const sequence = (
     input: ParserInput,
-    parts: readonly string[],
-    at: number,
-  ): Generator<ParseMatch<readonly unknown[]>> {
-    const [part, ...rest] = parts;
-    if (part === undefined) return yield [[], at];
-    for (const [values, next] of matchPart(input, part, at))
-      for (const [more, end] of sequence(input, rest, next)) yield [[...values, ...more], end];
-  }
-  function* matchPart(input: ParserInput, part: string, at: number): Generator<ParseMatch<readonly unknown[]>> {
-    const isOptional = part.startsWith("[");
-    const name = isOptional ? part.slice(1, -1) : part;
-    const isName = FREE_TEXT.includes(name) || BEFORE_NAME.has(input.tokens[at - 1]?.word);
-    const skipsArticle = ARTICLES.has(input.tokens[at]?.word) && !isName;
-    for (const from of skipsArticle ? [at, at + 1] : [at]) {
-      if (/^[A-Z]+$/.test(name)) {
+    parts: readonly FormPart[],
+    [index, at, values]: readonly [index: number, at: number, values: readonly unknown[]],
+    found: (values: readonly unknown[], end: number) => void,
+  ): void => {
+    const part = parts[index];
+    if (part === undefined) return found(values, at);
+    const { name, words, isOptional, isFreeText } = part;
+    const skipsArticle =
+      ARTICLES.has(input.tokens[at]?.word) && !isFreeText && !BEFORE_NAME.has(input.tokens[at - 1]?.word);
+    for (let from = at; from <= at + Number(skipsArticle); from += 1) {
+      if (words === null) {
         if (input.reach(from)) input.rules.add(name);
-        for (const [value, end] of ruleNamed(name)(input, from)) yield [[value], end];
-      } else if (input.accepts(from, name.split("/"))) yield [[], from + 1];
+        for (const [value, end] of ruleNamed(name)(input, from))
+          sequence(input, parts, [index + 1, end, [...values, value]], found);
+      } else if (input.accepts(from, words)) sequence(input, parts, [index + 1, from + 1, values], found);
     }
-    if (isOptional) yield [[], at];
-  }
+    if (isOptional) sequence(input, parts, [index + 1, at, values], found);
+  };
   // Memoizing one parse per end position prevents exponential time on long lists.
   const memos = new WeakMap<ParserInput, Map<number, ParseMatch<Value>[]>>();
   const matchAll = (input: ParserInput, at: number): ParseMatch<Value>[] => {
     const byEnd = new Map<number, ParseMatch<Value>>();
     for (const { parts, build } of all)
-      for (const [values, end] of sequence(input, parts, at))
+      sequence(input, parts, [0, at, []], (values, end) => {
         if (!byEnd.has(end)) byEnd.set(end, [build(...(values as never[])), end]);
+      });
     return [...byEnd.values()];
   };
   return (input, at) => {

@@ -29,12 +29,13 @@ export function unreachableFaults(
   obstacles: StopObstacles = {},
 ): string[] {
   const reachable = new Set<ParsedFault>();
+  /** One reachable action of each kind. The others could cause nothing more, and a file may have thousands. */
+  const causes = new Map<string, Action>();
   const reasonOf = (fault: ParsedFault, index: number): string | null => {
     const { trigger, action } = fault;
     const atoms = trigger.on === "state" ? atomsOf(trigger.predicate) : [];
     if (trigger.on === "previous" && !reachable.has(faults[index - 1] as ParsedFault))
       return "the fault before it never does";
-    const others = Array.from(reachable, (other) => other.action);
     const stop = "target" in action && isClient(action.target) ? clientStopOf(action) : null;
     return (
       (stop === null ? undefined : obstacles[stop]) ??
@@ -42,18 +43,32 @@ export function unreachableFaults(
       contradiction(atoms, members) ??
       missingTargetError(action, members) ??
       conflict(atoms, action) ??
-      missingCauseError(atoms, action, others)
+      missingCauseError(atoms, action, [...causes.values()])
     );
   };
   // A fault may depend on one further down, so this repeats until nothing is added.
   for (let size = -1; size < reachable.size; ) {
     size = reachable.size;
-    for (const [index, fault] of faults.entries())
-      if (!reachable.has(fault) && reasonOf(fault, index) === null) reachable.add(fault);
+    for (const [index, fault] of faults.entries()) {
+      if (reachable.has(fault) || reasonOf(fault, index) !== null) continue;
+      reachable.add(fault);
+      for (const cause of causesIn(fault.action)) causes.set(kindOf(cause), cause);
+    }
   }
   return faults.flatMap((fault, index) =>
     reachable.has(fault) ? [] : [`${fault.place}: "${fault.label}" can never trigger: ${reasonOf(fault, index)}.`],
   );
+}
+
+/** The action once for each part of its target. */
+function causesIn(action: Action): Action[] {
+  return "target" in action ? partsOf(action.target).map((target) => ({ ...action, target })) : [action];
+}
+
+/** Any two clients may be the same one, so their names do not count. */
+function kindOf(action: Action): string {
+  const target = "target" in action && (isClient(action.target) ? "client" : action.target);
+  return JSON.stringify([action.do, mainCommand(action).type, target]);
 }
 
 function keylessCallError(trigger: Trigger): string | null {

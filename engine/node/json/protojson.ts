@@ -109,9 +109,9 @@ function integerOf(given: JsonValue, signed: boolean): bigint {
   const [, minus, whole, fraction = "", exponent = "0"] =
     /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/u.exec(literalOf(given)?.digits ?? "") ?? [];
   if (whole === undefined) throw new JsonProblem("a whole number is needed");
-  const places = Number(exponent) - fraction.replace(/0+$/u, "").length;
-  const significand = whole + fraction.replace(/0+$/u, "");
-  const zeros = /0*$/u.exec(significand)?.[0].length ?? 0;
+  const places = Number(exponent) - fraction.replace(/(?<!0)0+$/u, "").length;
+  const significand = whole + fraction.replace(/(?<!0)0+$/u, "");
+  const zeros = /(?<!0)0*$/u.exec(significand)?.[0].length ?? 0;
   if (Math.abs(places) > 1_000 || (places < -zeros && !/^0*$/u.test(significand)))
     throw new JsonProblem("a whole number is needed");
   const size = places >= 0 ? BigInt(significand) * 10n ** BigInt(places) : BigInt(significand.slice(0, places) || "0");

@@ -21,7 +21,7 @@ const REQUEST_TYPES: ReadonlySet<PgMessage["type"]> = new Set([
 /** A label for a query's last statement: its advisory lock function, its locking clause, or else its verb. */
 function summarizeSql(sql: string): string {
   const last = sql.split(";").findLast((part) => part.trim() !== "") ?? "";
-  return (/pg_\w*advisory\w+|FOR UPDATE/i.exec(last) ?? /\w+/.exec(last))?.[0] ?? "";
+  return (/pg_\w{0,60}advisory\w+|FOR UPDATE/i.exec(last) ?? /\w+/.exec(last))?.[0] ?? "";
 }
 
 export function describePostgres(data: unknown): Described {

@@ -100,7 +100,7 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
     const found = busy || typed.trim() === "" ? [] : completions(typed, release);
     const common = commonPrefix(found);
     if (common === "") return false;
-    const done = typed.slice(0, typed.search(/\S*$/)) + common;
+    const done = typed.slice(0, typed.search(/(?<!\S)\S*$/)) + common;
     change(found.length === 1 && !common.endsWith("=") ? `${done} ` : done);
     if (found.length > 1) setHints(found);
     return true;

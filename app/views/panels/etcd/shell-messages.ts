@@ -39,6 +39,7 @@ const SHELL_EN: Readonly<Partial<Record<ShellRule, string>>> = {
   open: "{sign} is not closed, so the command continues on the next line. Press Ctrl-C to cancel it.",
   look: "{sign} has no special meaning in a shell, so it was used literally. Did you mean {meant}?",
   "too-many": "Cannot paste {lines} lines. The limit is {most}.",
+  "too-much-text": "These commands produce more than {most} characters at once, which is the console’s limit.",
   "no-tls": "{address}: TLS is not supported. Use http:// instead.",
 };
 
@@ -77,6 +78,7 @@ const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   open: "{sign} 还没有闭合：后面的行都属于它。按 Ctrl-C 放弃。",
   look: "在 shell 看来，{sign} 只是普通字符，已按原样处理。如果想用它的功能，请输入 {meant}。",
   "too-many": "{lines} 行太长了：一次最多粘贴 {most} 行。",
+  "too-much-text": "这些命令一次产生的文本超过了控制台的上限（{most} 个字符）。",
   "no-machine": "这里没有地址为 {address} 的机器。成员的地址是 {known}。",
   "lease-replaced": "粘贴内容中的租约 {pasted} 在这里是 {granted}，这条命令改用这个 id。",
   "lease-unknown": "租约 {pasted} 不是在这个控制台创建的。最近创建的租约是 {granted}。",

@@ -47,7 +47,7 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
 
 /** A key's last segment, with more of the key if that segment is only a number. */
 function laneName(key: string): string {
-  const segment = key.replace(/.*\/(?=.)/, "");
+  const segment = key.replace(/^.*\/(?=.)/, "");
   if (!/^\d+$/.test(segment)) return shorten(segment, NAME_LENGTH_MAX);
   return key.length <= NAME_LENGTH_MAX ? key : `…${key.slice(2 - NAME_LENGTH_MAX)}`;
 }

@@ -74,7 +74,7 @@ export function settingFrom(name: keyof PgSettings, text: string): string | numb
 function parseNumericSetting(name: NumericSetting, text: string): number {
   const own = UNITS[name];
   if (!isEngine8() && /^\s*[-+]?(0[\dx]|[\d.]+e[-+]?\d)/i.test(text)) unsupported(`the number "${text}" in this form`);
-  const [, digits, unit = ""] = /^([-+]?(?:\d+\.?\d*|\.\d+))\s*([^]*)$/.exec(text.trim()) ?? invalid(name, text);
+  const [, digits, unit = ""] = /^([-+]?(?:\d+(?:\.\d*)?|\.\d+))\s*([^]*)$/.exec(text.trim()) ?? invalid(name, text);
   if (unit !== "" && own === "") invalid(name, text);
   if (unit !== "" && !IN_MS.has(unit))
     invalid(name, text, 'Valid units for this parameter are "us", "ms", "s", "min", "h", and "d".');

@@ -16,8 +16,8 @@ const DECIMAL_EXPONENT_MAX = 4_932;
 
 /** Parses a decimal number. Returns `"inf"` for infinity, and null if the text is not a number. */
 function parse(text: string): LongDouble | "inf" | null {
-  const match = /^([+-]?)(\d*)\.?(\d*)(?:[eE]([+-]?\d{1,6}))?$/.exec(text);
-  if (match === null || `${match[2]}${match[3]}` === "") return /^[+-]?inf(inity)?$/i.test(text) ? "inf" : null;
+  const match = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d{1,6}))?$/.exec(text);
+  if (match === null || `${match[2]}${match[3] ?? ""}` === "") return /^[+-]?inf(inity)?$/i.test(text) ? "inf" : null;
   const [, sign = "", whole = "", part = "", power = "0"] = match;
   const digits = BigInt(`${whole}${part}`);
   const tens = Number(power) - part.length;

@@ -23,7 +23,7 @@ export function integer(text: string, message = NOT_AN_INTEGER): number {
   return Number(int64(text, message));
 }
 
-const DECIMAL = /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/;
+const DECIMAL = /^[+-]?(\d+(?:\.\d*)?|\.\d+)([eE][+-]?\d+)?$/;
 const HEX = /^([+-]?)0[xX]([0-9a-fA-F]+)$/;
 
 /** Parses a double. Returns null for NaN, or if strtod would not consume the whole text. */

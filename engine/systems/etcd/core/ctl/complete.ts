@@ -33,7 +33,12 @@ export function releaseHint(tool: string, args: readonly string[], release: Etcd
   const isOld = tool === "etcdctl" ? API_2.includes(verb) : verb === "set" && /^[^-+=][^=]*$/.test(operand);
   if (isOld) return { rule: "api-2", figures: { name: verb } };
   if (tool !== "etcdctl" || resolve(etcdctlOf(release), args).type === "run") return null;
-  const command = /\bsnapshot (?:restore|status)\b|\bdefrag(?=.* --data-dir)/.exec(args.join(" "))?.[0];
+  const line = args.join(" ");
+  const dataDirAt = line.lastIndexOf(" --data-dir");
+  const [command] =
+    [...line.matchAll(/\bsnapshot (?:restore|status)\b|\bdefrag/g)].find(
+      ({ 0: name, index }) => name !== "defrag" || index < dataDirAt,
+    ) ?? [];
   if (rules.filesLeftToEtcdutl && command !== undefined) return { rule: "moved", figures: { release, command } };
   return resolve(etcdctlOf(NEWEST), args).type === "run"
     ? { rule: "later", figures: { release, newest: NEWEST } }

@@ -9,8 +9,9 @@ export function typedIntoTxn(
   args: readonly string[],
   text: string,
 ): { readonly typed: string; readonly length: number } | null {
+  if (!args.includes("txn")) return null;
   const before = /^\s*/.exec(text)?.[0].length ?? 0;
-  if (!args.includes("txn") || !HEADINGS[0]?.test(text.slice(before))) return null;
+  if (!HEADINGS[0]?.test(text.slice(before))) return null;
   let at = before;
   let typed = "";
   let part = 0;

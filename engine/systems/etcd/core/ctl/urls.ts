@@ -21,7 +21,7 @@ function urlProblem(url: string, { socketPaths }: ToolRules): string | null {
     return `parse ${quote(url)}: first path segment in URL cannot contain colon`;
   if (!["http", "https", "unix", "unixs"].includes(scheme))
     return `URL scheme must be http, https, unix, or unixs: ${url}`;
-  const rest = (found?.[2] ?? "").replace(/[?#].*$/, "");
+  const rest = (found?.[2] ?? "").replace(/[?#].*/s, "");
   const parts = /^\/\/([^/]*)(.*)$/.exec(rest);
   const host = (parts?.[1] ?? "").replace(/^.*@/, "");
   const port = /:([^:\]]*)$/.exec(host);

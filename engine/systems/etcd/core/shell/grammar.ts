@@ -262,7 +262,8 @@ class Reader {
         flush();
         this.at += 1;
         // An empty quoted string is still a word.
-        parts.push({ type: "text", text: "", quoted: true }, ...this.#expandable('"'));
+        parts.push({ type: "text", text: "", quoted: true });
+        for (const part of this.#expandable('"')) parts.push(part);
       } else if (letter === "\\") {
         if (this.#skipContinuation()) {
           this.at -= 1;

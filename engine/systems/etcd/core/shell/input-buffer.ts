@@ -5,6 +5,7 @@
 import { plainLines } from "./pasted-characters.ts";
 
 export const END = "\u0004";
+const LINE_END = new RegExp(`[\n${END}]`);
 
 /** Text that was typed or pasted in one piece. */
 export interface InputChunk {
@@ -64,10 +65,9 @@ export class InputBuffer {
   take(): { readonly text: string; readonly ended: boolean } | null {
     while (this.first?.text === "" && this.#entries.length > 1) this.drop();
     const text = this.first?.text ?? "";
-    const [newline, end] = [text.indexOf("\n"), text.indexOf(END)];
-    if (newline < 0 && end < 0) return null;
-    const ended = end >= 0 && (newline < 0 || end < newline);
-    const at = ended ? end : newline;
+    const at = text.search(LINE_END);
+    if (at < 0) return null;
+    const ended = text[at] === END;
     this.keep({ text: text.slice(at + 1) });
     return { text: text.slice(0, ended ? at : at + 1), ended };
   }

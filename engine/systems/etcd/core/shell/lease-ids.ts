@@ -65,7 +65,8 @@ export class LeaseIds {
 /** The index of the lease ID among the arguments; -1 if there is none. */
 function positionOfId(args: readonly string[]): number {
   const verb = args.findIndex((arg, i) => args[i - 1] === "lease" && /^(revoke|timetolive|keep-alive)$/.test(arg));
-  const isFlags = (i: number): boolean => !args.slice(0, i).includes("--");
+  const flagsEnd = args.indexOf("--");
+  const isFlags = (i: number): boolean => flagsEnd < 0 || i <= flagsEnd;
   return args.findIndex(
     (arg, i) =>
       (isFlags(i) && (arg.startsWith("--lease=") || args[i - 1] === "--lease")) ||

@@ -31,6 +31,7 @@ export const CONSOLE_MESSAGES = {
   open: "{sign} is still open: the next lines belong to it. Ctrl-C drops them.",
   look: "{sign} is a letter like any other to a shell, and was taken as it stands. Type {meant} if you mean that.",
   "too-many": "A text of {lines} lines is too long: {most} can be pasted at once.",
+  "too-much-text": "These commands make more than {most} characters at once, which is more than the console can hold.",
   "no-machine": "No machine here has the address {address}. The members have {known}.",
   "lease-replaced": "The pasted text's lease {pasted} was granted as {granted} here, so this command uses that id.",
   "lease-unknown": "This console did not grant the lease {pasted}. Its latest lease is {granted}.",

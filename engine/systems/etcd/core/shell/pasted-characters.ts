@@ -47,19 +47,36 @@ export function findLookalike(bare: string, isFirst: boolean): Lookalike | null 
   return wide === undefined ? null : { sign: wide, meant: narrow(wide) };
 }
 
-const QUOTED = /("(?:[^"\\]|\\.)*"|'[^']*')/;
+/** Splits a line so that the parts at odd indexes are quoted strings. A quote that is not closed is a plain character. */
+function splitAtQuotes(line: string): string[] {
+  const parts: string[] = [];
+  // If one quote is not closed, no later one of its kind is.
+  const closable = new Set(['"', "'"]);
+  let from = 0;
+  for (let at = 0; at < line.length; at += 1) {
+    const quote = line.charAt(at);
+    if (!closable.has(quote)) continue;
+    let end = at + 1;
+    while (end < line.length && line[end] !== quote) end += quote === '"' && line[end] === "\\" ? 2 : 1;
+    if (end >= line.length) closable.delete(quote);
+    else {
+      parts.push(line.slice(from, at), line.slice(at, end + 1));
+      [from, at] = [end + 1, end];
+    }
+  }
+  return [...parts, line.slice(from)];
+}
 
 /** Outside quotes, replaces Unicode spaces with ASCII spaces and removes invisible characters. */
 export function plainSpaces(line: string): string {
   const plain = (letter: string) => (isSpace(letter) ? " " : isInvisible(letter) ? "" : letter);
-  return line
-    .split(QUOTED)
+  return splitAtQuotes(line)
     .map((part, at) => (at % 2 === 1 ? part : part.replace(/[^ -~]/g, plain)))
     .join("");
 }
 
 /** Finds the first lookalike in a line that the shell has not parsed. */
 export function findLookalikeInLine(line: string): Lookalike | null {
-  const words = line.split(QUOTED).flatMap((part, at) => (at % 2 === 1 ? [] : part.split(/[ ()]/)));
+  const words = splitAtQuotes(line).flatMap((part, at) => (at % 2 === 1 ? [] : part.split(/[ ()]/)));
   return words.map((word, at) => findLookalike(word, at === 0)).find((found) => found !== null) ?? null;
 }

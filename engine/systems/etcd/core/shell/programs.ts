@@ -10,6 +10,17 @@ export interface ProgramResult {
   readonly error: string | null;
 }
 
+/**
+ * The most characters that variables and programs may produce before the console next waits. Without a limit, forty
+ * repetitions of `a=$a$a` would ask for a terabyte.
+ */
+export const MADE_TEXT_MAX = 64_000_000;
+
+const tooLong = (name: string): ProgramResult => ({
+  stdout: "",
+  error: `${name}: the output is longer than ${MADE_TEXT_MAX} characters`,
+});
+
 const PROGRAMS = ["echo", "printf", "cat", "mkdir", "env", "printenv", "true", "false"];
 const plainName = (name: string) => name.replace(/^(\/usr)?\/bin\//, "");
 
@@ -24,13 +35,13 @@ export interface Readable {
 /** @param args the program name, followed by its arguments */
 export function runProgram(
   args: readonly string[],
-  env: Readonly<Record<string, string>>,
+  env: () => Readonly<Record<string, string>>,
   from?: Readable,
 ): ProgramResult {
   const [name = "", ...rest] = args;
   switch (plainName(name)) {
     case "printf":
-      return { stdout: fromText(printf(rest)), error: null };
+      return printf(rest);
     case "cat":
       return cat(rest, from);
     case "mkdir":
@@ -41,7 +52,7 @@ export function runProgram(
       return { stdout: fromText(echo(rest)), error: null };
     case "printenv":
     case "env":
-      return printenv(rest, env);
+      return printenv(rest, env());
     case "true":
       return { stdout: "", error: null };
     case "false":
@@ -76,20 +87,15 @@ const unescaped = (text: string): string =>
   text.replace(/\\([nt\\])/g, (_, c: string) => ({ n: "\n", t: "\t", "\\": "\\" })[c] ?? "");
 
 /** Supports `%s`, `%d` and `%%`. The format is reused while arguments remain. */
-function printf([format = "", ...words]: readonly string[]): string {
-  let text = "";
-  let left = words;
-  do {
-    const before = left.length;
-    text += unescaped(format).replace(/%([sdi%])/g, (_, kind: string) => {
-      if (kind === "%") return "%";
-      const [word = kind === "s" ? "" : "0", ...others] = left;
-      left = others;
-      return word;
-    });
-    if (left.length === before) return text;
-  } while (left.length > 0);
-  return text;
+function printf([format = "", ...words]: readonly string[]): ProgramResult {
+  let [text, used] = ["", 0];
+  for (;;) {
+    text += unescaped(format).replace(/%([sdi%])/g, (_, kind: string) =>
+      kind === "%" ? "%" : (words[(used += 1) - 1] ?? (kind === "s" ? "" : "0")),
+    );
+    if (text.length > MADE_TEXT_MAX) return tooLong("printf");
+    if (used === 0 || used >= words.length) return { stdout: fromText(text), error: null };
+  }
 }
 
 function cat(names: readonly string[], from: Readable | undefined): ProgramResult {
@@ -98,6 +104,7 @@ function cat(names: readonly string[], from: Readable | undefined): ProgramResul
     const content = name === "-" ? (from?.stdin ?? "") : (from?.files.read(name) ?? null);
     if (content === null) return { stdout, error: `cat: ${name}: No such file or directory` };
     stdout += content;
+    if (stdout.length > MADE_TEXT_MAX) return tooLong("cat");
   }
   return { stdout, error: null };
 }
@@ -105,6 +112,7 @@ function cat(names: readonly string[], from: Readable | undefined): ProgramResul
 function printenv(names: readonly string[], env: Readonly<Record<string, string>>): ProgramResult {
   const lines = names.length === 0 ? Object.entries(env).map(([name, value]) => `${name}=${value}`) : [];
   for (const name of names) if (env[name] !== undefined) lines.push(env[name]);
+  if (lines.reduce((sum, { length }) => sum + length, 0) > MADE_TEXT_MAX) return tooLong("printenv");
   const missing = names.some((name) => env[name] === undefined);
   return { stdout: fromText(lines.map((line) => `${line}\n`).join("")), error: missing ? "exit status 1" : null };
 }
@@ -115,7 +123,7 @@ const UNITS: Readonly<Record<string, Micros>> = { "": SECOND, s: SECOND, m: 60 *
 export function sleepSpan(words: readonly string[]): Micros | null {
   let span = 0;
   for (const word of words) {
-    const [, count, unit = ""] = /^(\d*\.?\d+)([smhd]?)$/.exec(word) ?? [];
+    const [, count, unit = ""] = /^(\d+|\d*\.\d+)([smhd]?)$/.exec(word) ?? [];
     if (count === undefined) return null;
     span += Math.round(Number(count) * (UNITS[unit] as Micros));
   }

@@ -351,3 +351,32 @@ describe("lookalikes of shell characters are taken literally, with a hint", () =
     expect(pasted(`put k 你好，世界！ it’s 3–4 '“quoted”'`).said).toEqual([]);
   });
 });
+
+describe("input that asks for too much work", () => {
+  const enter = (text: string): ShellFixture => {
+    const fixture = new ShellFixture();
+    fixture.shell.enter(`${text}\n`);
+    fixture.shell.runQueued();
+    return fixture;
+  };
+
+  it("a line of percentages is not a row of prompts, but a hundred prompts before a command are", () => {
+    const percentages = Array.from({ length: 100 }, (_, i) => `${i + 1}%`).join(" ");
+    expect(enter(`${percentages} complete`).figures).toEqual([{ name: "1%" }]);
+    expect(enter(`${"> ".repeat(100)}put a b`).ran).toEqual([["put", "a", "b"]]);
+  });
+
+  it("doubling a variable or a file is stopped, and the shell goes on working", () => {
+    expect(enter(`a=x\n${"a=$a$a;".repeat(40)}`).said).toEqual(["too-much-text"]);
+    const fixture = enter(`echo x > f\n${"cat f >> f;".repeat(40)}`);
+    expect(fixture.said).toEqual(["too-much-text"]);
+    fixture.shell.enter("echo $constructor\n");
+    fixture.shell.enter("echo done\n");
+    fixture.shell.runQueued();
+    expect([fixture.said.at(-1), fixture.out]).toEqual(["unset", "done\n"]);
+  });
+
+  it("printf stops at the limit", () => {
+    expect(enter(`printf ${"x".repeat(100_000)}%s${" a".repeat(10_000)}`).out).toMatch(/^printf: the output is longer/);
+  });
+});

@@ -22,7 +22,7 @@ import { END, InputBuffer, type InputChunk, type PasteFormat } from "./input-buf
 import { LeaseIds, type LeaseIdsState } from "./lease-ids.ts";
 import type { ConsoleMessage, MessageParams, Rule } from "./messages.ts";
 import { findLookalike } from "./pasted-characters.ts";
-import { isProgram, runProgram, sleepSpan } from "./programs.ts";
+import { isProgram, MADE_TEXT_MAX, runProgram, sleepSpan } from "./programs.ts";
 import { Stdin } from "./stdin.ts";
 import { commandAt, type CommandRecognizer, pasteFormatOf, stripFences } from "./transcript.ts";
 
@@ -58,8 +58,9 @@ export interface ShellOutput {
 }
 
 interface Job {
-  /** The remaining pipelines; the first is running. */
   readonly steps: readonly ShellPipeline[];
+  /** The index of the running pipeline. */
+  readonly step: number;
   /** The index of the running command in its pipeline. */
   readonly stage: number;
   /** The output of the previous command in the pipeline. */
@@ -94,7 +95,9 @@ export class Shell {
   #typed = new InputBuffer();
   /** The lines of an incomplete command. */
   #open = "";
-  #variables: Variables = {};
+  #variables = new Map<string, string>();
+  /** The characters that variables and programs have produced in this call of `runQueued`. */
+  #made = 0;
   #job: Job | null = null;
   /** The running program's output, buffered for a pipe or a file. */
   #printed: Bytes = "";
@@ -109,7 +112,7 @@ export class Shell {
   }
 
   get variables(): Variables {
-    return this.#variables;
+    return Object.fromEntries(this.#variables);
   }
 
   /** The number of complete unread lines, and whether a command is incomplete. */
@@ -121,7 +124,7 @@ export class Shell {
     const saved: Saved = {
       typed: this.#typed.checkpoint(),
       open: this.#open,
-      variables: this.#variables,
+      variables: this.variables,
       job: this.#job,
       printed: this.#printed,
       isRunning: this.#isRunning,
@@ -135,7 +138,7 @@ export class Shell {
     const saved = checkpoint as Saved;
     this.#typed = new InputBuffer(saved.typed);
     this.#open = saved.open;
-    this.#variables = saved.variables;
+    this.#variables = new Map(Object.entries(saved.variables));
     this.#job = saved.job;
     this.#printed = saved.printed;
     this.#isRunning = saved.isRunning;
@@ -160,7 +163,7 @@ export class Shell {
   interrupt(): void {
     this.#typed.clear();
     this.#open = "";
-    if (this.#job !== null) this.#job = { ...this.#job, steps: this.#job.steps.slice(0, 1) };
+    if (this.#job !== null) this.#job = { ...this.#job, steps: this.#job.steps.slice(0, this.#job.step + 1) };
   }
 
   keyboard = (): ReturnType<InputBuffer["take"]> => {
@@ -173,12 +176,13 @@ export class Shell {
 
   /** Runs queued commands until one blocks or none is left. */
   runQueued(): void {
+    this.#made = 0;
     while (!this.#isRunning) {
       try {
         if (this.#job === null) {
           const steps = this.#read();
           if (steps === null) return;
-          this.#job = { steps, stage: 0, piped: null, nested: 0 };
+          this.#job = { steps, step: 0, stage: 0, piped: null, nested: 0 };
         } else this.#runNextStep(this.#job);
       } catch (thrown) {
         const refused = thrown instanceof UnsetVariable ? new Refused("unset", { name: thrown.name }) : thrown;
@@ -211,9 +215,9 @@ export class Shell {
     if (hint !== null) this.#screen.say(hint);
     if (wasWrong) return this.#discardPaste();
     if (job === null) return;
-    const isLast = job.stage + 1 >= (job.steps[0]?.pipe.length ?? 0);
+    const isLast = job.stage + 1 >= (job.steps[job.step]?.pipe.length ?? 0);
     this.#job = isLast
-      ? { ...job, steps: job.steps.slice(1), stage: 0, piped: null }
+      ? { ...job, step: job.step + 1, stage: 0, piped: null }
       : { ...job, stage: job.stage + 1, piped: this.#printed };
     this.#printed = "";
   }
@@ -223,7 +227,7 @@ export class Shell {
     readonly stage: number;
     readonly redirections: readonly Redirection[];
   } {
-    const { pipe = [] } = this.#job?.steps[0] ?? {};
+    const { pipe = [] } = this.#job?.steps[this.#job.step] ?? {};
     const stage = this.#job?.stage ?? 0;
     return { pipe, stage, redirections: pipe[stage]?.redirections ?? [] };
   }
@@ -233,7 +237,8 @@ export class Shell {
       this.#printed += text;
       return;
     }
-    const name = this.#expandWord(into.name);
+    // A tool prints outside `runQueued`, where nothing would catch a refusal. This name was counted when it started.
+    const name = textOf(into.name, this.#lookUp);
     if (name !== "/dev/null") this.#files.write(name, (this.#files.read(name) ?? "") + text);
   }
 
@@ -342,24 +347,32 @@ export class Shell {
 
   // ── running ──
 
+  #lookUp = (name: string): string | null =>
+    name === "?" ? String(this.#code) : (this.#variables.get(name) ?? this.#tools.preset(name));
+
   #valueOf = (name: string): string | null => {
-    if (name === "?") return String(this.#code);
-    return this.#variables[name] ?? this.#tools.preset(name);
+    const value = this.#lookUp(name);
+    this.#countText(value ?? "");
+    return value;
   };
+
+  #countText({ length }: string): void {
+    if ((this.#made += length) > MADE_TEXT_MAX) throw new Refused("too-much-text", { most: MADE_TEXT_MAX });
+  }
 
   #expandWord(word: Word): string {
     return textOf(word, this.#valueOf);
   }
 
   #runNextStep(job: Job): void {
-    const [step] = job.steps;
+    const step = job.steps[job.step];
     if (step === undefined) {
       this.#job = null;
       return;
     }
     const isWanted = step.after === ";" || (step.after === "&&") === (this.#code === 0);
     const simple = step.pipe[job.stage];
-    if (!isWanted || simple === undefined) this.#job = { ...job, steps: job.steps.slice(1), stage: 0, piped: null };
+    if (!isWanted || simple === undefined) this.#job = { ...job, step: job.step + 1, stage: 0, piped: null };
     else this.#run(job, step, simple);
   }
 
@@ -371,11 +384,11 @@ export class Shell {
       if ("append" in into && !into.append) this.#files.write(this.#expandWord(into.name), "");
     const stdin = this.#stdin(simple, job.piped);
     if (words.length === 0) {
-      this.#variables = { ...this.#variables, ...assigned };
+      for (const [variable, value] of Object.entries(assigned)) this.#variables.set(variable, value);
       return this.onExit(0, false);
     }
     const { name, args, env } = stripWrappers(words, this.#tools.has);
-    const all = { ...this.#variables, ...assigned, ...env };
+    const all = (): Variables => ({ ...this.variables, ...assigned, ...env });
     const own = this.#tools.has(name) ? null : this.#tools.toolFor(name, true);
     if (SHELLS.test(name) && args.includes("-c")) return this.#expandSubshell(job, args[args.indexOf("-c") + 1] ?? "");
     const hint = this.#tools.has(name) ? null : this.#tools.releaseHint(name, args);
@@ -387,13 +400,14 @@ export class Shell {
     if (name === "sleep") return this.#sleep(args);
     if (isProgram(name)) {
       const { stdout, error } = runProgram([name, ...args], all, { stdin: stdin ?? "", files: this.#files });
+      this.#countText(stdout);
       this.print("stdout", stdout);
       if (error?.startsWith(name) === true) this.print("stderr", fromText(`${error}\n`));
       return this.onExit(error === null ? 0 : 1, false);
     }
     if (this.#tools.has(name) || own !== null) {
       const given = own === null ? args : [name, ...args];
-      return this.#startTool(own ?? name, given, stdin, all);
+      return this.#startTool(own ?? name, given, stdin, all());
     }
     throw new Refused("not-found", { name });
   }
@@ -442,19 +456,24 @@ export class Shell {
       const read = readCommand(left);
       if (read.type === "refused") throw new Refused(read.why, { sign: read.sign });
       if (read.type === "open" || job.nested >= NESTED_MAX) throw new Refused("sign", { sign: "sh -c" });
-      steps.push(...read.steps);
+      for (const step of read.steps) steps.push(step);
       left = left.slice(read.length);
     }
-    this.#job = { steps: [...steps, ...job.steps.slice(1)], stage: 0, piped: null, nested: job.nested + 1 };
+    this.#job = {
+      steps: [...steps, ...job.steps.slice(job.step + 1)],
+      step: 0,
+      stage: 0,
+      piped: null,
+      nested: job.nested + 1,
+    };
   }
 
   #builtin(name: string, args: readonly string[]): void {
     for (const word of args) {
       const [, variable = "", value = ""] = /^([A-Za-z_]\w*)=(.*)$/s.exec(word) ?? [];
-      if (variable !== "") this.#variables = { ...this.#variables, [variable]: value };
+      if (variable !== "") this.#variables.set(variable, value);
     }
-    if (name === "unset")
-      this.#variables = Object.fromEntries(Object.entries(this.#variables).filter(([key]) => !args.includes(key)));
+    if (name === "unset") for (const variable of args) this.#variables.delete(variable);
   }
 }
 

@@ -52,15 +52,39 @@ interface LinePrefix {
   readonly isPrompt: boolean;
 }
 
+/**
+ * Each look for a further prompt may read the rest of the line, and may read this much between them. That is enough for
+ * 32 looks in any line, and for a hundred prompts before a short command.
+ */
+const readLimit = (line: string): number => 32 * line.length + 20_000;
+
 /** Finds the prefix before a line's command. `root`: whether `#` counts as a prompt. */
 function linePrefix(line: string, reader: CommandRecognizer, root: boolean): LinePrefix {
+  // Several patterns can match one prefix, so without this table the time would double with each prefix.
+  const known = new Map<string, LinePrefix>();
+  let left = readLimit(line);
+  const prefixOf = (text: string, isRoot: boolean): LinePrefix => {
+    const key = `${text.length} ${isRoot}`;
+    const isNew = !known.has(key) && (left -= text.length) >= 0;
+    if (isNew) known.set(key, firstPrefix(text, reader, isRoot, prefixOf));
+    return known.get(key) ?? { length: 0, isPrompt: false };
+  };
+  return prefixOf(line, root);
+}
+
+/** @param prefixOf finds the prefixes that follow the first */
+function firstPrefix(
+  line: string,
+  reader: CommandRecognizer,
+  root: boolean,
+  prefixOf: (text: string, root: boolean) => LinePrefix,
+): LinePrefix {
   const start = /^[\s\u200b\ufeff]*/.exec(line)?.[0].length ?? 0;
   const rest = line.slice(start);
   if (isCommand(rest, reader)) return { length: start, isPrompt: false };
   for (const prompt of PROMPTS) {
     const found = prompt.exec(rest)?.[0].length ?? 0;
-    if (found > 0)
-      return { length: start + found + linePrefix(rest.slice(found), reader, false).length, isPrompt: true };
+    if (found > 0) return { length: start + found + prefixOf(rest.slice(found), false).length, isPrompt: true };
   }
   for (const [sign, isPrompt] of [
     ...AMBIGUOUS_PREFIXES,
@@ -70,19 +94,22 @@ function linePrefix(line: string, reader: CommandRecognizer, root: boolean): Lin
     const found = sign.exec(rest)?.[0].length ?? 0;
     if (found === 0) continue;
     const after = rest.slice(found);
-    const inner = linePrefix(after, reader, root);
+    const inner = prefixOf(after, root);
     if (isCommand(after.slice(inner.length), reader))
       return { length: start + found + inner.length, isPrompt: isPrompt || inner.isPrompt };
   }
   return { length: start, isPrompt: false };
 }
 
+/** The second alternative steps over blank lines, which would otherwise be read again from each of their starts. */
+const FENCE = /^\s*(?:```|~~~)[\w ]*$|^(\s+)/gm;
+
 /** Strips code fences and backticks around commands, and converts PowerShell variables and paths to POSIX form. */
 export function stripFences(text: string): string {
   return text
-    .replace(/^\s*(?:```|~~~)[\w ]*$/gm, "")
-    .replace(/^(\s*)`([^`\n]+)`[ \t]*$/gm, "$1$2")
-    .replace(/^(\s*(?:PS [^>\n]*>\s*)?)\$env:(\w+)\s*=\s*/gm, "$1$2=")
+    .replace(FENCE, "$1")
+    .replace(/^([^\S\n]*)`([^`\n]+)`[ \t]*$/gm, "$1$2")
+    .replace(/^([^\S\n]*(?:PS [^>\n]*>\s*)?)\$env:(\w+)\s*=\s*/gm, "$1$2=")
     .replace(/(^|[\s>])\.\\(?=\w)/gm, "$1./");
 }
 

@@ -15,7 +15,7 @@ const TOKENS_MAX = 1_000;
 const LENGTH_MAX = 100_000;
 const NAME_BYTES_MAX = 63;
 
-const VALUES = String.raw`(?<word>[a-z_\u0080-\uffff][\w$\u0080-\uffff]*)|(?<number>\d+\.?\d*|\.\d+)|'(?<string>(?:[^']|'')*)'(?!')|"(?<name>(?:[^"]|"")*)"(?!")`;
+const VALUES = String.raw`(?<word>[a-z_\u0080-\uffff][\w$\u0080-\uffff]*)|(?<number>\d+(?:\.\d*)?|\.\d+)|'(?<string>(?:[^']|'')*)'(?!')|"(?<name>(?:[^"]|"")*)"(?!")`;
 /**
  * An operator stops at the start of a comment. A multi-character operator may end in + or - only if it also contains a
  * character from the lookahead class in `OPERATOR`.
@@ -24,7 +24,9 @@ const PART = String.raw`(?:(?!--|/\*)[-+*/<>=~!@#%^&|?\x60])`;
 const OPERATOR = String.raw`(?=${PART}*[~!@#%^&|?\x60])${PART}+|${PART}+(?<![-+])`;
 const tokenPattern = (signs: string): RegExp =>
   new RegExp(String.raw`\s+|--.*|/\*[^]*?\*/|${VALUES}|(?<sign>/\*|::|${signs}|\$\d+|[^])`, "giy");
-const TOKEN = tokenPattern(OPERATOR);
+/** What is left of an operator is a token for each sign. Matching them one by one would read the rest again each time. */
+const UNARY_SIGNS = "(?<unary>(?:(?!--)[-+])+)";
+const TOKEN = tokenPattern(`${OPERATOR}|${UNARY_SIGNS}`);
 const ENGINE_8_TOKEN = tokenPattern(String.raw`[<>!=]=|=>|<>|\|\|`);
 
 const UNTERMINATED = new Map([
@@ -55,7 +57,8 @@ export function tokensOf(sql: string): SqlToken[] {
     const text = kind === "word" ? lowerCase(inner) : inner.replaceAll(quote + quote, quote);
     if ((kind === "word" || kind === "name") && !isEngine8() && utf8Length(text) > NAME_BYTES_MAX)
       unsupported(`names of more than ${NAME_BYTES_MAX} bytes`);
-    tokens.push({ kind: kind as SqlToken["kind"], typed, text });
+    if (groups["unary"] === undefined) tokens.push({ kind: kind as SqlToken["kind"], typed, text });
+    else for (const sign of typed) tokens.push({ kind: "sign", typed: sign, text: sign });
     if (tokens.length > TOKENS_MAX) unsupported(`queries of more than ${TOKENS_MAX} tokens`);
   }
   return tokens;

@@ -170,7 +170,7 @@ class Reader {
   }
 
   #number(at: number): Token {
-    const number = /[+-]?(?:0x[0-9a-f]+|inf(?:inity)?|nan|(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)/iy;
+    const number = /[+-]?(?:0x[0-9a-f]+|inf(?:inity)?|nan|(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?)/iy;
     number.lastIndex = at;
     const text = number.exec(this.#text)?.[0];
     if (text === undefined) return { type: "T_ERROR", why: "invalid number", at };

@@ -124,7 +124,7 @@ export class Lexer {
     const candidate = /[\d.]+(?:[eE][+-]?)?\w*/y;
     candidate.lastIndex = this.#at;
     const text = candidate.exec(this.#source)?.[0] ?? "";
-    if (!/^(0[xX][0-9a-fA-F]+|(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?)$/.test(text)) this.fail("malformed number", text);
+    if (!/^(0[xX][0-9a-fA-F]+|(\d+(?:\.\d*)?|\.\d+)([eE][+-]?\d+)?)$/.test(text)) this.fail("malformed number", text);
     this.#at += text.length;
     return { type: "number", text, number: Number(text), line: this.line, near: text };
   }

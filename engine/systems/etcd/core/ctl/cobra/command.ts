@@ -197,6 +197,7 @@ function unknownCommand(path: Path, word: string): string {
 
 function resembles(name: string, word: string): boolean {
   const typed = word.toLowerCase();
+  if (typed.length > name.length + 2) return false;
   return name.toLowerCase().startsWith(typed) || editDistance(name.toLowerCase(), typed) <= 2;
 }
 

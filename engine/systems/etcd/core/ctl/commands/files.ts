@@ -56,7 +56,7 @@ export const defrag = command<never>({
   needs: "none",
   start: (ctl) => {
     const folder = ctl.text("data-dir");
-    const path = `${folder.replace(/\/+$/, "")}/member/snap/db`;
+    const path = `${folder.replace(/(?<!\/)\/+$/, "")}/member/snap/db`;
     if (ctl.files.read(path) !== null) return ctl.exit();
     if (ctl.tool === "etcdutl")
       return ctl.fail(EXIT.error, `Failed to defragment etcd data[${folder}] (${missing(path)})`);

@@ -84,7 +84,7 @@ function readLockKey(ctl: Ctl, state: State, { key }: AcquiredLock): State {
 
 function run(ctl: Ctl, state: State, { key, ownRevision, task }: AcquiredLock): State {
   const env = { ...ctl.env, ETCD_LOCK_KEY: key, ETCD_LOCK_REV: String(ownRevision) };
-  const ran = runProgram(ctl.words.slice(1), env);
+  const ran = runProgram(ctl.words.slice(1), () => env);
   ctl.print(ran.stdout);
   return { ...state, pc: "release", error: ran.error, task: ctl.concurrency.unlock(task) };
 }

@@ -43,7 +43,7 @@ export const migrate = command<never>({
     if (transformer !== "") return failUnsupported(ctl);
     ctl.print(fromText("using default transformer\n"));
     const folder = ctl.text("data-dir");
-    const path = `${folder === "" ? "" : `${folder.replace(/\/+$/, "")}/`}member/snap`;
+    const path = `${folder === "" ? "" : `${folder.replace(/(?<!\/)\/+$/, "")}/`}member/snap`;
     if (ctl.files.hasFolder(path))
       return ctl.fail(EXIT.error, "no store of API 2 is in a folder that was restored here");
     return ctl.fail(EXIT.error, `open ${path}: no such file or directory`);

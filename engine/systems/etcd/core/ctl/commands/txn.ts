@@ -48,7 +48,11 @@ function read(ctl: Ctl, from: State): State {
   while (state.part < 3 && !state.stuck && !ctl.isAsleep) {
     const line = ctl.commandLine();
     if (line === null) return ctl.stdin.ended ? failAtEof(ctl) : state;
-    state = consumeLine(ctl, state, line.replaceAll("\r", "").replace(/^[\t\n\v\f\r ]+|[\t\n\v\f\r ]+$/g, ""));
+    state = consumeLine(
+      ctl,
+      state,
+      line.replaceAll("\r", "").replace(/^[\t\n\v\f\r ]+|(?<![\t\n\v\f\r ])[\t\n\v\f\r ]+$/g, ""),
+    );
   }
   return state;
 }

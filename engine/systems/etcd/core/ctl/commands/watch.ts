@@ -171,13 +171,13 @@ function printEvents(
   ctl.show({ type: "watch", response: create(WatchResponse, { header, events }) });
   if (program.length === 0) return;
   for (const { type, kv } of events) {
-    const ran = runProgram(program, {
+    const ran = runProgram(program, () => ({
       ...ctl.env,
       ETCD_WATCH_REVISION: String(header?.revision ?? 0),
       ETCD_WATCH_EVENT_TYPE: quote(type),
       ETCD_WATCH_KEY: quoteBytes(kv?.key ?? ""),
       ETCD_WATCH_VALUE: quoteBytes(kv?.value ?? ""),
-    });
+    }));
     ctl.print(ran.stdout);
     if (ran.error === null) continue;
     ctl.printError(fromText(`command [${program.map(quote).join(" ")}] error (${ran.error})\n`));

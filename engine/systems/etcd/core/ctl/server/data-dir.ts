@@ -114,5 +114,5 @@ function membersOf({ initialCluster, token }: Restore): readonly ClusterMember[]
 }
 
 function within(folder: string, file: string): string {
-  return folder.replace(/\/+$/u, "") + file;
+  return folder.replace(/(?<!\/)\/+$/u, "") + file;
 }

@@ -1,0 +1,123 @@
+/** Input that tends to make a parser slow: a few pieces of its own syntax, repeated until the text has a given size. */
+import { deflateRawSync } from "node:zlib";
+import fc from "fast-check";
+import { DEFAULT_CONFIG } from "../../../engine/scenario/config.ts";
+import type { Parsers } from "./parsers.ts";
+
+/** Parts at odd indexes are repeated. `§` stands for the number of the repetition. */
+export type Recipe = readonly string[];
+
+export interface Syntax {
+  readonly parser: keyof Parsers;
+  readonly pieces: readonly string[];
+  /** Text before and after the pieces, which leads the parser deeper. */
+  readonly frames: readonly (readonly [before: string, after: string])[];
+  readonly encode?: (text: string) => string;
+}
+
+/** `␣` stands for a space, and `¶` for a line break. */
+const words = (text: string): string[] =>
+  text
+    .trim()
+    .split(/\s+/)
+    .map((word) => word.replaceAll("␣", " ").replaceAll("¶", "\n"));
+const frames = (text: string): Syntax["frames"] => words(text).map((frame) => frame.split("…") as [string, string]);
+
+const COMMON = words(String.raw`␣ ␣ ¶ ¶ a a§ 1 § 0 " ' \ . , - = ( ) [ ] { } é`);
+const SHELL = words(
+  String.raw`
+  §%␣ $␣ >␣ > # #␣ ! §.␣ -␣ step␣§: a@b:~$␣ [a] PS␣ C:\ ~/ ➜␣␣a␣ λ␣ @ / : ; && || | < <<E¶ E¶ <<< \¶ ^¶ ~~~ ` +
+    "` ```" +
+    String.raw`
+  $a $ a= a§=b␣ $env:a= sudo␣ env␣ export␣ unset␣ sh␣-c␣ docker␣exec␣ echo␣ printf␣ %s cat␣ mkdir␣ sleep␣ true
+  >f§␣ >>f␣ etcdctl␣ etcdctl put␣a␣b¶ get␣ lease␣ revoke␣ txn¶ txn␣-i¶ compares:¶ success␣requests␣ failure␣requests:¶
+  value("a")␣=␣"b"¶ --a --prefix␣ -w␣ --lease= --endpoints= a:1, “ —`,
+).concat("\u001b[", "\u001b]", "\u0004", "\u200b", "\t");
+const SHELL_FRAMES = frames(`… … …¶x a=x¶… etcdctl␣… put␣… put␣a␣"…" echo␣… printf␣… cat␣<<E¶…¶E lease␣revoke␣… txn¶…¶¶¶
+  txn␣-i¶compares:¶… get␣a␣--endpoints=… get␣a␣--dial-timeout=… get␣a␣--rev=… watch␣-i¶… sleep␣… etcd␣… member␣add␣a␣--peer-urls=…`);
+
+const RUN = `"v":9,"recipe":2,"seed":1,"config":${JSON.stringify(DEFAULT_CONFIG)},"at":9000000000,"n":900000,"hash":"0123456789abcdef"`;
+const CRASH = `{"n":§,"at":§,"command":{"type":"crash","process":"n1"}}`;
+const BODY = [
+  ...COMMON,
+  ...words(String.raw`: \" \u0041 "a": "a§":1, "story" "lockstep" user [], {}, "n§", ["n1"], {"at":§,"heading":"a"},`),
+  `${CRASH},`,
+  `{"name":"a","after":0,"commands":[],"n":1,"at":1},`,
+];
+const bodyFrames = (start: string): Syntax["frames"] =>
+  frames(String.raw`
+    … "commands":[…${CRASH.replaceAll("§", "899999")}] "commands":[],"futures":[…1] "commands":[],"name":"…" "commands":[],…"view":{}
+    "commands":[],"story":{"title":"…"} "commands":[],"story":{"captions":[…{"at":8000,"heading":"z"}]}
+    "commands":[{"n":1,"at":1,"command":{"type":"console","client":"c1","input":{"do":"line","text":"…"}}}]
+    "commands":[{"n":1,"at":1,"command":{"type":"partition","groups":[…["n2"]]}}]
+  `).map(([before, after]) => [`{${start}${RUN},${before}`, `${after}}`]);
+
+export const SYNTAXES = {
+  "console lines": { parser: "console", pieces: [...COMMON, ...SHELL], frames: SHELL_FRAMES },
+  "pasted transcripts": { parser: "transcript", pieces: [...COMMON, ...SHELL], frames: SHELL_FRAMES },
+  "fault files": {
+    parser: "faults",
+    pieces: [
+      ...COMMON,
+      ...words(`at␣§ms,␣crash␣the␣leader␣for␣1s¶ 1s␣later,␣heal¶ 1s␣later,␣resume␣n1¶ heal¶ when␣n1␣is␣down,␣pause␣n2¶
+        when␣n2␣is␣paused,␣resume␣n2¶ 1s␣later,␣pause␣the␣caller¶ and␣ key␣a§␣exists␣ and␣n1␣leads␣ n1,␣ n1␣and␣ the␣ not␣
+        for␣1s␣ 1s crsh␣ calls␣ drop␣ whenever␣ client␣ * # “ ‘`),
+    ],
+    frames: frames(
+      "… at␣1s,␣heal¶… when␣a␣calls␣Txn,␣heal¶… when␣n1␣runs␣…,␣heal at␣1s,␣crash␣…n2 at␣…,␣heal cut␣…n1␣from␣n2",
+    ),
+  },
+  SQL: {
+    parser: "sql",
+    pieces: [
+      ...COMMON,
+      ...words(`select␣ (select␣ from␣ where␣ not␣ and␣ or␣ in␣( case␣when␣ then␣ end␣ ::int + * || < ; /* */ -- $$ $a$ $§ E' ''
+        a, 1, f( join␣t␣on␣ with␣a␣as␣( union␣ values␣(1), array[ interval␣ between␣ like␣ is␣null␣ e @`),
+    ],
+    frames: frames(
+      "… select␣… select␣…1 select␣*␣from␣… insert␣into␣t␣… update␣t␣set␣a=… create␣table␣t␣(…) select␣'…'",
+    ),
+  },
+  Lua: {
+    parser: "lua",
+    pieces: [
+      ...COMMON,
+      ...words(`local␣a§␣ local␣ function()␣ end␣ if␣a␣then␣ elseif␣a␣then␣ do␣ return␣ not␣ and␣ .. + ^ # -- --[[ [[ ]] [= ]=
+        a=1; a, a. f() :a() 1, 0x e ; while␣a␣do␣ for␣i=1,2␣do␣`),
+    ],
+    frames: frames(`… return␣… return␣…1 return␣{…} return␣"…" f(…1) a…=1 if␣a␣then␣…end`),
+  },
+  "text around links": {
+    parser: "link",
+    pieces: [...COMMON, ...words("s= s=1. #s= & &amp; &#x41; % %41 %25 3D s 。 AAAA _ >␣"), "\u0301", "\u200b"],
+    frames: frames("… #s=1.… #s…=1. https://a.example/…#s=1.q1bKU7Iy1lEqAFKGtQA"),
+  },
+  links: {
+    parser: "link",
+    pieces: BODY,
+    frames: bodyFrames(""),
+    encode: (body) => `#s=1.${deflateRawSync(body).toString("base64url")}`,
+  },
+  "story files": { parser: "file", pieces: BODY, frames: bodyFrames('"lockstep":1,') },
+} satisfies Record<string, Syntax>;
+
+export function recipesOf(syntax: Syntax): fc.Arbitrary<Recipe> {
+  const some = (minLength: number, maxLength: number): fc.Arbitrary<string> =>
+    fc.array(fc.constantFrom(...syntax.pieces), { minLength, maxLength }).map((pieces) => pieces.join(""));
+  return fc
+    .tuple(fc.constantFrom(...syntax.frames), some(0, 1), some(1, 3), some(0, 1), some(0, 1), some(0, 1))
+    .map(([[before, after], head, first, middle, second, tail]) => [
+      before + head,
+      first,
+      middle,
+      second,
+      tail + after,
+    ]);
+}
+
+export function textOf(recipe: Recipe, size: number): string {
+  const times = Math.ceil(size / recipe.reduce((sum, part, i) => sum + (i % 2) * part.length, 0));
+  const repeated = (part: string): string =>
+    Array.from({ length: times }, (_, i) => part.replaceAll("§", String(i + 1))).join("");
+  return recipe.map((part, i) => (i % 2 === 0 ? part.replaceAll("§", "1") : repeated(part))).join("");
+}

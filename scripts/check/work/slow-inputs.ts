@@ -1,0 +1,31 @@
+/** Input that is slow for the obvious implementation, by the name of its syntax. Add what the random test finds. */
+import type { Recipe } from "./inputs.ts";
+
+export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
+  "console lines": [
+    ["", "§% ", "complete"],
+    ["watch -i\n", "\na", ""],
+    ["lease revoke ", "--prefix ", ""],
+    ["txn\na", " ", "b\n\n\n"],
+    ["txn\n\nput a ", String.raw`\"`, "\n\n"],
+    ["snapshot restore a --data-dir ", "/", "b"],
+    ["etcdctl ", "defrag ", ""],
+  ],
+  "pasted transcripts": [
+    ["", "§% ", "\nput a b"],
+    ["", "$", " ", " ", "x"],
+    ["", "PS a ", ""],
+    ["a", "\n", "b"],
+    ["", "true;", ""],
+    ["", "a§=b;", ""],
+    ["printf %s ", "a ", ""],
+    ["sleep ", "1", "x"],
+  ],
+  "fault files": [
+    ["", "at §ms, crash n1\n", ""],
+    ["", "at 1s, resume client c§\n", "", "at 1s, crash client c§\n", ""],
+    ["when a calls Txn, heal\n", "1s later, pause the caller\n", ""],
+  ],
+  SQL: [["select ", "+", "1"]],
+  Lua: [["return ", "0", "x"]],
+};
