@@ -6,7 +6,7 @@ import { findArtifacts } from "./artifacts.mjs";
  * Runs the bundled export command.
  *
  * @param {string[]} args
- * @param {Pick<import("../scripts/export/command.ts").ExportHost, "command" | "encodeVideo">} host
+ * @param {Pick<import("../scripts/export/command.ts").ExportHost, "command" | "encodeVideo">} [host]
  * @returns {Promise<number>} the exit code
  */
 export async function runExport(args, host) {

@@ -13,12 +13,12 @@ import { serve } from "./serve.mjs";
 import { DEFAULT_PORT } from "./server.mjs";
 
 const HELP = `Usage: lockstep [--port N] [--no-open] [--gateway]
-       lockstep etcd [flags] -- COMMAND …     run tests against a simulated cluster; see lockstep etcd --help
-       lockstep explore [flags] -- COMMAND …  find a fault that fails a test; see lockstep explore --help
+       lockstep etcd [flags] -- COMMAND …     run tests against a simulated cluster
+       lockstep explore [flags] -- COMMAND …  find a fault that fails a test
        lockstep open FILE                     watch a run file from its first fault
-       lockstep export SOURCE OUT             write a story as HTML, an image or a kit; see lockstep export --help
+       lockstep export SOURCE OUT             write a story as HTML, an image or a kit
 
-Serves Lockstep's page on 127.0.0.1, and opens it in your browser.
+Serves Lockstep's page on 127.0.0.1, and opens it in your browser. Each subcommand has its own --help.
 
   -p, --port N    port to listen on; 0 picks a free port (default: ${DEFAULT_PORT}, or a free one if that is taken)
       --no-open   print the URL without opening a browser
@@ -35,8 +35,7 @@ async function main(args) {
   const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
   if (args[0] === "etcd") process.exit(await (await loadEngine()).etcdCommand(args.slice(1), version));
   if (args[0] === "explore") process.exit(await (await loadEngine()).exploreCommand(args.slice(1), version));
-  if (args[0] === "export")
-    return void (process.exitCode = await runExport(args.slice(1), { command: "lockstep export" }));
+  if (args[0] === "export") return void (process.exitCode = await runExport(args.slice(1)));
   if (args[0] === "open") return await openCommand(args.slice(1));
   const flags = readFlags(args, HELP, { version: { type: "boolean", short: "v" } });
   if (flags.more["version"] !== true) return await serve(await findArtifacts(), flags);
@@ -46,6 +45,6 @@ async function main(args) {
 /** @param {string[]} args */
 async function openCommand(args) {
   const flags = readFlags(args, OPEN_HELP, {}, "FILE");
-  const runFile = readRunFile(flags.positionals[0] ?? "");
+  const runFile = await readRunFile(flags.positionals[0] ?? "");
   await serve(await findArtifacts(), flags, runFile);
 }

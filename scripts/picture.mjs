@@ -9,7 +9,10 @@ import { bundleScript } from "./vite/bundle.mjs";
 
 /** @param {string[]} args */
 export async function main(args) {
-  process.exitCode = await runExport(args, { command: "npm run picture --", encodeVideo });
+  process.exitCode = await runExport(args, {
+    command: `${process.platform === "win32" ? "npm.cmd" : "npm"} run picture --`,
+    encodeVideo,
+  });
 }
 
 /** @type {import("./picture/render.ts").VideoEncoder} */

@@ -41,14 +41,18 @@ async function writeStory(page: Page, { program, folder }: Installed, saveAs: Re
   }
 }
 
-test("a writer's story plays in a MkDocs page", async ({ page, installed }) => {
+test("a writer's story plays in a MkDocs page of a project site", async ({ page, installed }) => {
   test.slow();
   await writeStory(page, installed, /^Save story file/);
   mkdirSync(join(installed.folder, "docs"));
   writeFileSync(join(installed.folder, "docs/index.md"), `# Postmortem\n\n${block("html")}\n`);
   const [, args = ""] = block("sh").split(" lockstep ");
-  expect(installed.lockstep(...args.split(" "))).toMatchObject({ status: 0, stderr: "" });
-  await page.goto(await serveMkDocs(installed.folder));
+  const beforeBuild = (): void => {
+    const { status, stdout, stderr } = installed.lockstep(...args.split(" "));
+    expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+    for (const line of block("html").split("\n")) expect(stdout).toContain(line);
+  };
+  await page.goto(await serveMkDocs(installed.folder, { prefix: "repo/", beforeBuild }));
   const story = page.frameLocator("lockstep-story iframe");
   await expect(story.getByRole("heading", { name: "Outage" })).toBeVisible();
   await story.getByRole("button", { name: /^Play/ }).click();

@@ -27,7 +27,7 @@ test("the Embed dialog offers a run from its start, for the folder that the user
   expect(unpack(`#s=${/ s="([^"]+)"/.exec(await code.inputValue())?.[1]}`)).toHaveProperty("story");
   await folder.fill("https://docs.example/assets/sim");
   await expect(code).toHaveValue(/src="https:\/\/docs\.example\/assets\/sim\/lockstep\.js"/);
-  await expect(command).toHaveValue(/^lockstep export "http.*#s=1\.[\w-]+" assets\/sim\/$/);
+  await expect(command).toHaveValue(/^npx --no-install lockstep export "http.*#s=1\.[\w-]+" assets\/sim\/$/);
   await expect(preview.getByRole("button", { name: /^Play: / })).toBeVisible();
   await folder.fill("my files");
   await expect(dialog.getByRole("alert")).toContainText("Enter a path such as /lockstep/");
@@ -57,6 +57,10 @@ test("the Embed dialog saves a captioned story as the file that its snippet name
   ]);
   const name = download.suggestedFilename();
   expect(JSON.parse(readFileSync(await download.path(), "utf8"))).toMatchObject({ story: OUTAGE });
-  await expect(command).toHaveValue(`lockstep export ${name} docs/sim/`);
+  await expect(command).toHaveValue(`npx --no-install lockstep export ${name} docs/sim/`);
   expect(await code.inputValue()).toContain(`<lockstep-story src="/sim/${name}">`);
+  await folder.fill("/handbook/sim/");
+  await expect(command).toHaveValue(/ docs\/sim\/ --url \/handbook\/sim\/$/);
+  await dialog.getByRole("radio", { name: "/", exact: true }).check();
+  await expect(command).toHaveValue(/ docs\/handbook\/sim\/$/);
 });

@@ -23,9 +23,14 @@ theme:
  * Skips the current test if MkDocs cannot be installed.
  *
  * @param project a folder that contains `docs/`. This adds `mkdocs.yml` and `site/`.
+ * @param prefix the path below which the site is served, such as `repo/`
+ * @param beforeBuild runs once `mkdocs.yml` exists
  * @returns the URL of the built site, with a trailing slash
  */
-export async function serveMkDocs(project: string, { instant = false } = {}): Promise<string> {
+export async function serveMkDocs(
+  project: string,
+  { instant = false, prefix = "", beforeBuild = (): void => undefined } = {},
+): Promise<string> {
   const tools = await installTool("MkDocs", "requirements.txt", async (folder) => {
     await succeed(folder, IS_WINDOWS ? "python" : "python3", "-m", "venv", "venv");
     await succeed(
@@ -41,8 +46,9 @@ export async function serveMkDocs(project: string, { instant = false } = {}): Pr
     );
   });
   // Instant navigation works only at the URL that the site was built for, so the server starts first.
-  const url = await serveFolder(join(project, "site"));
+  const url = (await serveFolder(join(project, "site"))) + prefix;
   write(join(project, "mkdocs.yml"), configFor(url, instant));
-  await succeed(project, join(tools, PYTHON), "-m", "mkdocs", "build", "--strict");
+  beforeBuild();
+  await succeed(project, join(tools, PYTHON), "-m", "mkdocs", "build", "--strict", "--site-dir", `site/${prefix}`);
   return url;
 }

@@ -21,7 +21,7 @@ async function project({ program }: Installed, kind: SnippetKind, site: string) 
   const folder = test.info().outputPath("project");
   mkdirSync(folder, { recursive: true });
   write(join(folder, FILE), storyFile("e8-raft-futures", OUTAGE));
-  const [, ...args] = exportCommand(kind, FILE, site).split(" ");
+  const args = exportCommand(kind, FILE, site).replace("npx --no-install lockstep ", "").split(" ");
   await succeed(folder, process.execPath, program, ...args.toSpliced(1, 0, STORY));
   const options = { site, isExported: true, lang: "en", title: "Our *outage* {1}_a_" } as const;
   return {
@@ -33,7 +33,7 @@ async function project({ program }: Installed, kind: SnippetKind, site: string) 
 
 for (const instant of [false, true])
   test(`MkDocs Material ${instant ? "with" : "without"} instant navigation plays embeds on nested pages, in its palette`, {
-    tag: instant ? [] : ["@long"],
+    tag: "@long",
   }, async ({ page, installed }) => {
     const { folder, builtIn, own } = await project(installed, "MkDocs", "/lockstep/");
     write(join(folder, "docs/index.md"), "# Home\n\n[The postmortem](ops/2026/outage.md)\n");

@@ -46,7 +46,9 @@ test("finds the example's bug, and writes a story that the page accepts", async 
   expect(found).toMatchObject({ status: 1, error: null });
   expect(failure).toMatchObject({ status: "failed", reproduce: expect.stringContaining(`--fault "${failure.fault}"`) });
   expect(failure.summary).toContain("alice changed /guests/list after losing /guests/lock.");
-  expect(found.stderr).toContain(`lockstep open ${failure.runFile}`);
+  expect(found.stderr).toContain(`lockstep.mjs open ${failure.runFile}`);
+  const again = spawnSync("sh", ["-c", failure.reproduce], { cwd: installed.folder, encoding: "utf8" });
+  expect([again.status, again.stdout]).toEqual([1, expect.stringContaining("FAIL: expected alice and bob")]);
   expect(readFileSync(join(installed.folder, "junit.xml"), "utf8")).toContain('failures="1"');
   expect(await decodeFile(new Blob([readFileSync(failure.runFile)]))).toMatchObject({
     ok: true,
@@ -105,10 +107,14 @@ test("a hang is a failure, also at a key that is random in each run", { tag: "@l
   ]);
 });
 
-test("the printed line reproduces the failure", { tag: "@long" }, ({ installed }) => {
-  const { results } = explore(installed, "--members", "5", "--", ...example(installed, "buggy"));
-  const line = results.at(-1).reproduce.replace(/^.*?lockstep /, '"$0" "$1" ');
-  const again = spawnSync("sh", ["-c", line, process.execPath, installed.program], { encoding: "utf8" });
+test("in a project with the package, the printed line uses npx and reproduces the failure", { tag: "@long" }, ({
+  installed,
+}) => {
+  const { project, program: script } = installed;
+  const args = [script, "explore", "--json", "--members", "5", "--", ...example(installed, "buggy")];
+  const { results } = JSON.parse(spawnSync(process.execPath, args, { cwd: project, encoding: "utf8" }).stdout);
+  const again = spawnSync("sh", ["-c", results.at(-1).reproduce], { cwd: project, encoding: "utf8" });
+  expect(results.at(-1).reproduce).toMatch(/^npx --no-install lockstep etcd /);
   expect([again.status, again.stdout]).toEqual([1, expect.stringContaining("FAIL: expected alice and bob")]);
 });
 

@@ -32,7 +32,7 @@ export async function runChild(
     stdio: ["inherit", keepsStdoutFree ? 2 : "inherit", "inherit"],
     env: childEnv.env,
   });
-  tree.adopt(child.pid);
+  tree.adopt(child);
   // No fault may pause the command while it handles a signal.
   for (const signal of SIGNALS) process.on(signal, tree.close);
   const relay = new SignalRelay(child, () => {

@@ -3,7 +3,8 @@
  * Windows.
  */
 import { execFile } from "node:child_process";
-import { basename } from "node:path";
+import { existsSync } from "node:fs";
+import { basename, resolve } from "node:path";
 import { promisify } from "node:util";
 import { NAME_LENGTH_MAX } from "../sim/commands/outside.ts";
 import { socketOwner } from "./socket-owners.ts";
@@ -19,6 +20,9 @@ export const UNKNOWN: ClientProcess = { pid: 0, name: "client" };
  * than confusing two clients.
  */
 const LOOKUP_MS = 5_000;
+/** The script comes early, and each further word costs several file lookups. */
+const WORDS_MAX = 200;
+const SPACES_IN_NAME_MAX = 8;
 const INTERPRETERS = /^(?:node|nodejs|bun|deno|java|dotnet|ruby|perl|php|python)[\d.]*$/i;
 const FLAGS_WITH_VALUE =
   /^(?:-cp|-classpath|--class-path|--module-path|--add-opens|--source|-r|--require|--import|--loader)$/;
@@ -63,7 +67,38 @@ async function findViaProc(from: number, to: number): Promise<ClientProcess> {
 async function findViaLsof(from: number): Promise<ClientProcess> {
   const pids = (await commandOutput("lsof", "-nPt", `-iTCP:${from}`)).split(/\s+/).map(Number);
   const pid = pids.find((one) => one !== process.pid) ?? process.pid;
-  return { pid, name: nameOf((await commandOutput("ps", "-o", "args=", "-p", String(pid))).split(/\s+/)) };
+  const [line, files] = await Promise.all([
+    commandOutput("ps", "-ww", "-o", "args=", "-p", String(pid)),
+    commandOutput("lsof", "-a", "-p", String(pid), "-d", "cwd", "-Fn").catch(() => ""),
+  ]);
+  return { pid, name: nameOf(argumentsInPs(line, /^n(.+)/m.exec(files)?.[1] ?? process.cwd())) };
+}
+
+/** `ps` joins the arguments with spaces and no quotes. A space is part of an argument if it is in a file's name. */
+export function argumentsInPs(line: string, cwd: string): string[] {
+  const [first = "", ...rest] = line.split(" ").slice(0, WORDS_MAX);
+  const args = [first];
+  while (rest.length > 0) {
+    const last = args.pop() ?? "";
+    // A class path and a flag such as -Dhome=DIR have paths inside them.
+    const path = last.split(/[:=]/).at(-1);
+    const continuesName = (_: string, i: number): boolean =>
+      existsSync(
+        resolve(
+          cwd,
+          `${path} ${
+            rest
+              .slice(0, i + 1)
+              .join(" ")
+              .split(/[/:]/, 1)[0]
+          }`,
+        ),
+      );
+    const count = rest.slice(0, SPACES_IN_NAME_MAX).findIndex(continuesName) + 1;
+    if (count > 0) args.push([last, ...rest.splice(0, count)].join(" "));
+    else args.push(last, ...rest.splice(0, 1));
+  }
+  return args;
 }
 
 async function findViaNetstat(from: number, to: number): Promise<ClientProcess> {

@@ -12,11 +12,13 @@ import { UsageError } from "./usage.ts";
 import { runChild } from "./child.ts";
 import { stopObstacles } from "./client-signals.ts";
 import { HeadlessCluster } from "./cluster.ts";
-import { type CommandLine, faultSources, type Flags, HELP, optionsOf, readCommandLine } from "./flags.ts";
+import { type CommandLine, faultSources, type Flags, helpText, optionsOf, readCommandLine } from "./flags.ts";
+import { lockstepLines } from "./launcher.ts";
 import { eventLogger, findings, lastLine, whyUntested } from "./log.ts";
 import { checkOptions } from "./options.ts";
 import { ProcessTree } from "./process-tree.ts";
 import { type Saved, saveRun } from "./save.ts";
+import { labelled } from "./shell.ts";
 
 const EXIT = { violation: 1, usage: 2, strict: 3 } as const;
 
@@ -32,7 +34,7 @@ export async function etcdCommand(args: readonly string[], version: string): Pro
     const line = readCommandLine(args);
     const { help, "list-faults": lists } = line.flags;
     if (!help && !lists && !line.flags.version) return await run(line);
-    await write(process.stdout, help ? HELP : lists ? listOfFaults() : version);
+    await write(process.stdout, help ? helpText() : lists ? listOfFaults() : version);
     return 0;
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof FaultProblem)) throw error;
@@ -93,8 +95,10 @@ export function exitCodeOf(commandExitCode: number, report: Report, isStrict: bo
 async function save(report: Report, record: RunToShare, flags: Flags): Promise<Saved> {
   const saved = await saveRun(record, flags, log);
   if (saved.link !== null) log(`replay: ${saved.link}`);
-  if (saved.runFile !== null)
-    log(`to replay the run, use lockstep open or drop this file on the page: ${saved.runFile}`);
+  if (saved.runFile !== null) {
+    log(`to replay the run, drop this file on the page: ${saved.runFile}`);
+    for (const line of labelled("or open it with", lockstepLines("open", saved.runFile))) log(line);
+  }
   if (saved.link === null && saved.runFile === null) return saved;
   const [first] = report.events.filter(({ time }) => time > 0);
   if (first !== undefined)

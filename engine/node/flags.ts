@@ -7,12 +7,15 @@ import { RELEASES } from "../systems/etcd/core/releases.ts";
 import { editDistance } from "../gateway/faults/diagnose.ts";
 import type { FaultFile } from "../gateway/faults/file.ts";
 import { UsageError } from "./usage.ts";
+import { lockstepLine } from "./launcher.ts";
 import { numberIn, portOptions } from "./options.ts";
 import { readTextFile, reasonOf } from "./text-file.ts";
 
-export const HELP = `Usage: lockstep etcd [flags] [-- COMMAND …]
+const EXAMPLE_FAULT = "when a client holds the lock, crash the leader";
 
-  lockstep etcd --strict --fault "when a client holds the lock, crash the leader" -- go test -count=1 ./...
+export const helpText = (): string => `Usage: lockstep etcd [flags] [-- COMMAND …]
+
+  ${lockstepLine("etcd", "--strict", "--fault", EXAMPLE_FAULT, "--", "go", "test", "-count=1", "./...")}
 
 Starts a simulated etcd cluster, runs the command against it, and exits with the command's exit code.
 Without a command it serves until Ctrl+C. The command finds the members in ETCDCTL_ENDPOINTS and

@@ -13,6 +13,11 @@ export interface ProcessEntry {
 const WINDOWS_QUERY =
   "Get-CimInstance Win32_Process | ForEach-Object { ($_.ProcessId, $_.ParentProcessId, $_.CreationDate.Ticks) -join ' ' }";
 
+/** `ps` on macOS prints start times in the user's language. They are compared as text, so every reader uses this. */
+export function plainLocale(): NodeJS.ProcessEnv {
+  return { ...process.env, LC_ALL: "C" };
+}
+
 /** The living processes by pid. The table is empty if it cannot be read. */
 export function readProcessTable(): Map<number, ProcessEntry> {
   return new Map(listProcesses().map((entry) => [entry.pid, entry]));
@@ -29,14 +34,21 @@ export function readProcess(pid: number): ProcessEntry | null {
   return started === undefined || state === "Z" ? null : { pid, parent: Number(parent), started };
 }
 
-/** Whether the process was started with this environment variable. Windows does not tell. */
-export function hasVariable(pid: number, name: string): boolean {
-  if (process.platform === "win32") return false;
-  const environment =
-    process.platform === "linux"
-      ? unlessGone(() => readFileSync(`/proc/${pid}/environ`, "latin1"))
-      : output("ps", "-Eww", "-o", "command=", "-p", String(pid));
-  return environment.includes(`${name}=`);
+/**
+ * Returns a test for whether a process was started with this environment variable. Windows does not tell. On macOS the
+ * first test reads every process's environment, because a `ps` for each would block the cluster for seconds.
+ */
+export function variableTest(name: string): (pid: number) => boolean {
+  if (process.platform === "win32") return () => false;
+  if (process.platform === "linux")
+    return (pid) => unlessGone(() => readFileSync(`/proc/${pid}/environ`, "latin1")).includes(`${name}=`);
+  let rows: readonly string[] | undefined;
+  return (pid) => {
+    rows ??= output("ps", "-A", "-Eww", "-o", "pid=", "-o", "command=")
+      .split("\n")
+      .filter((row) => row.includes(`${name}=`));
+    return rows.some((row) => Number.parseInt(row, 10) === pid);
+  };
 }
 
 /** Parses the output of `ps -o pid=,ppid=,state=,lstart=`. */
@@ -74,6 +86,7 @@ function output(program: string, ...args: string[]): string {
   return unlessGone(() =>
     execFileSync(program, args, {
       encoding: "latin1",
+      env: plainLocale(),
       stdio: ["ignore", "pipe", "ignore"],
       timeout: 10_000,
       maxBuffer: 64 * 1024 * 1024,

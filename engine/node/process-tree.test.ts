@@ -22,7 +22,7 @@ async function printedPid({ stdout }: ChildProcessWithoutNullStreams): Promise<n
 function treeOf(script: string): { tree: ProcessTree; shell: ReturnType<typeof start> } {
   const tree = ProcessTree.forCommand();
   const shell = start("sh", ["-c", script], tree.env);
-  tree.adopt(shell.pid);
+  tree.adopt(shell);
   onTestFinished(() => {
     tree.killAll();
     tree.close();
@@ -85,7 +85,7 @@ describe.skipIf(process.platform === "win32")("a process tree", () => {
     const { pid } = start("sleep", ["300"]);
     const script = `import { ProcessTree } from ${JSON.stringify(new URL("process-tree.ts", import.meta.url).href)};
       const tree = ProcessTree.forCommand();
-      tree.adopt(${pid});
+      tree.adopt({ pid: ${pid}, exitCode: null, signalCode: null });
       tree.pause(${pid});
       process.stdin.on("data", (how) => { if (String(how) === "throw") throw new Error(); process.exit(0); });`;
     const owner = start(process.execPath, ["--import", "tsx", "--input-type=module", "-e", script]);

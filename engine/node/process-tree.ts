@@ -2,15 +2,16 @@
  * The processes that Lockstep may signal: a command that it started, and that command's descendants.
  *
  *     const tree = ProcessTree.forCommand();
- *     tree.adopt(spawn(program, args, { env: { ...process.env, ...tree.env } }).pid);
+ *     tree.adopt(spawn(program, args, { env: { ...process.env, ...tree.env } }));
  *     // … tree.pause(pid), tree.resume(pid), tree.kill(pid) …
  *     tree.killAll(); // optional
  *     tree.close();
  *
  * A paused process is resumed by `close`, when this process exits or is interrupted, and by a watchdog if it is killed.
  */
+import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { hasVariable, type ProcessEntry, readProcess, readProcessTable } from "./process-table.ts";
+import { type ProcessEntry, readProcess, readProcessTable, variableTest } from "./process-table.ts";
 import { ResumeWatchdog } from "./resume-watchdog.ts";
 import { SIGNALS } from "./signals.ts";
 
@@ -18,6 +19,8 @@ import { SIGNALS } from "./signals.ts";
 const KILL_PASSES_MAX = 10;
 /** Init adopts orphans even where it is not an ancestor of this process, as under `docker exec`. */
 const INIT_PID = 1;
+
+type Command = Pick<ChildProcess, "pid" | "exitCode" | "signalCode">;
 
 export class ProcessTree {
   /** Add this to the command's environment. It identifies the descendants whose parent has exited. */
@@ -27,6 +30,7 @@ export class ProcessTree {
   readonly #marker: string | null;
   /** The start times of the known members, by pid. A member stays one when its parent exits. */
   readonly #members = new Map<number, string>();
+  #command: Command | null = null;
   readonly #paused = new Map<number, ProcessEntry>();
   #watchdog: ResumeWatchdog | null = null;
   #isClosed = false;
@@ -52,10 +56,13 @@ export class ProcessTree {
     return this.#isClosed;
   }
 
-  /** Call this in the tick that spawned the command. `pid` is undefined if the command could not be started. */
-  adopt(pid: number | undefined): void {
-    const entry = pid === undefined ? null : readProcess(pid);
-    if (entry !== null) this.#members.set(entry.pid, entry.started);
+  adopt(command: Command): void {
+    this.#command = command;
+  }
+
+  /** The pid of a child cannot be reused until Node has reported its exit, so it needs no start time. */
+  get #commandPid(): number | undefined {
+    return this.#command?.exitCode === null && this.#command.signalCode === null ? this.#command.pid : undefined;
   }
 
   has(pid: number): boolean {
@@ -64,8 +71,11 @@ export class ProcessTree {
 
   /** The living members. */
   pids(): number[] {
-    const table = readProcessTable();
-    return [...table.keys()].filter((pid) => this.#find(pid, (one) => table.get(one) ?? null) !== null);
+    // Windows shows no environments, so without a known member its slow query would find nothing.
+    const isTraceable = this.#marker === null || this.#commandPid !== undefined || this.#members.size > 0;
+    if (process.platform === "win32" && !isTraceable) return [];
+    const [table, isMarked] = [readProcessTable(), this.#markerTest()];
+    return [...table.keys()].filter((pid) => this.#find(pid, (one) => table.get(one) ?? null, isMarked) !== null);
   }
 
   /** Sends SIGSTOP, which Windows does not have. Returns whether the process is a member and was signalled. */
@@ -130,8 +140,12 @@ export class ProcessTree {
     return this.#watchdog;
   }
 
+  #markerTest(): ((pid: number) => boolean) | null {
+    return this.#marker === null ? null : variableTest(this.#marker);
+  }
+
   /** Follows the process's parents up to a known member, and returns its entry if there is one. */
-  #find(pid: number, read = readerOfProcesses()): ProcessEntry | null {
+  #find(pid: number, read = readerOfProcesses(), isMarked = this.#markerTest()): ProcessEntry | null {
     const line = lineageOf(pid, read);
     const own = new Set([INIT_PID, ...lineageOf(process.pid, read).map((entry) => entry.pid)]);
     const top = line.findIndex((entry) => own.has(entry.pid));
@@ -141,8 +155,8 @@ export class ProcessTree {
     // An orphan is adopted by init or by another ancestor of this process. A daemon that was only handed the command's
     // environment does not have the marker itself, so the processes that it starts are not members.
     const isMember =
-      below.some((one) => this.#members.get(one.pid) === one.started) ||
-      (this.#marker === null ? eldest.parent === process.pid : hasVariable(eldest.pid, this.#marker));
+      below.some((one) => one.pid === this.#commandPid || this.#members.get(one.pid) === one.started) ||
+      (isMarked === null ? eldest.parent === process.pid : isMarked(eldest.pid));
     if (isMember) this.#members.set(pid, entry.started);
     return isMember ? entry : null;
   }

@@ -4,15 +4,15 @@
  */
 import { spawn } from "node:child_process";
 import type { Socket } from "node:net";
-import type { ProcessEntry } from "./process-table.ts";
+import { plainLocale, type ProcessEntry } from "./process-table.ts";
 
 /** Prints the start time of process `$1` as `ProcessEntry.started` has it. */
-const STARTED =
+const printStart = (): string =>
   process.platform === "linux"
     ? 'read -r stat < "/proc/$1/stat" && set -- ${stat##*) } && echo "${20}"'
     : 'ps -o lstart= -p "$1" | tr -d " "';
 
-const SCRIPT = `started() { ${STARTED}; }
+const script = (): string => `started() { ${printStart()}; }
 while read -r line; do stopped=$line; done
 for one in $stopped; do [ "$(started "\${one%%=*}")" = "\${one#*=}" ] && kill -CONT "\${one%%=*}"; done`;
 
@@ -21,7 +21,11 @@ export class ResumeWatchdog {
   readonly #pipe: Socket | undefined;
 
   constructor() {
-    const shell = spawn("/bin/sh", ["-c", SCRIPT], { stdio: ["pipe", "ignore", "ignore"], detached: true });
+    const shell = spawn("/bin/sh", ["-c", script()], {
+      stdio: ["pipe", "ignore", "ignore"],
+      detached: true,
+      env: plainLocale(),
+    });
     shell.on("error", () => undefined).unref();
     this.#pipe = (shell.stdin as Socket | null)?.on("error", () => undefined).unref();
   }

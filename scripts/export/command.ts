@@ -1,6 +1,7 @@
 /** `lockstep export` and `npm run picture`. The build bundles this file, so the installed command needs only Node. */
 import { standalonePage } from "../../app/features/export/standalone-page.ts";
 import { parsePlayerFile } from "../../app/shared/player/files.ts";
+import { lockstepLine } from "../../engine/node/launcher.ts";
 import { renderImage, type VideoEncoder } from "../picture/render.ts";
 import { helpOf, parseRequest, type Request } from "./arguments.ts";
 import { type ReadSite, writeKit } from "./kit.ts";
@@ -8,8 +9,8 @@ import { writeOutput } from "./output.ts";
 import { bundleOf, readSource } from "./source.ts";
 
 export interface ExportHost {
-  /** The command as the user types it. */
-  readonly command: string;
+  /** The command as the user types it. Default: this installation's `lockstep export` */
+  readonly command?: string;
   /** The folder with the rasterizer and its fonts. */
   readonly assets: string;
   readonly readSite: ReadSite;
@@ -20,8 +21,9 @@ export interface ExportHost {
 /** @returns the exit code */
 export async function exportCommand(args: string[], host: ExportHost): Promise<number> {
   try {
-    const request = parseRequest(args, host.command);
-    process.stdout.write(`${request === null ? helpOf(host.command) : await carryOut(request, host)}\n`);
+    const { command = lockstepLine("export") } = host;
+    const request = parseRequest(args, command);
+    process.stdout.write(`${request === null ? helpOf(command) : await carryOut(request, host)}\n`);
     return 0;
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);

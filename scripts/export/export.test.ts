@@ -3,8 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { listFiles, remove } from "../lib/files.mjs";
+import { tempFolder } from "../test/temp.mjs";
 import { parseRequest } from "./arguments.ts";
 import { readRecord, updateFolder } from "./kit-folder.ts";
+import { likelyUrl } from "./kit-url.ts";
 import { readSource } from "./source.ts";
 
 const parse = (line: string) => parseRequest(line.split(" "), "lockstep export");
@@ -77,4 +79,10 @@ describe("a kit's folder", () => {
     await expect(update({ "a.js": "1", "b.js": "1" })).rejects.toThrow(/b\.js is a folder/);
     expect(listFiles(folder)).toEqual([]);
   });
+});
+
+it("a kit's snippet has the prefix of the MkDocs site that contains the kit", () => {
+  const project = tempFolder({ "mkdocs.yml": "site_name: A\r\nsite_url: 'https://me.github.io/repo/' # Pages\r\n" });
+  expect(likelyUrl(join(project, "docs/assets/lockstep"))).toBe("/repo/assets/lockstep");
+  expect(likelyUrl("docs/lockstep/")).toBe("/lockstep");
 });

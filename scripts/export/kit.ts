@@ -1,6 +1,6 @@
 /** A kit: the embed scripts and `player.html`, with only the stories and systems that its sources need. */
 import { readFileSync } from "node:fs";
-import { basename, join, relative, resolve, sep } from "node:path";
+import { basename, join } from "node:path";
 import { escapeXml } from "../../app/shared/draw/svg.ts";
 import { unpackFragment } from "../../app/shared/link/fragment.ts";
 import { blockPath, MANIFEST_PATH, parsePlayerFile } from "../../app/shared/player/files.ts";
@@ -10,6 +10,7 @@ import { RUN_FILE_FORM } from "../../engine/index.ts";
 import { systemsOfStory } from "../../engine/outcomes.ts";
 import type { KitRequest } from "./arguments.ts";
 import { digestAt, digestOf, readRecord, updateFolder } from "./kit-folder.ts";
+import { likelyUrl } from "./kit-url.ts";
 import { bundleOf, readSource, type RunSource, type Source } from "./source.ts";
 
 /** Reads a file of the built site, by its path from the site's root. */
@@ -57,13 +58,6 @@ export async function writeKit(request: KitRequest, readSite: ReadSite): Promise
       (attribute) => `\n<lockstep-story ${attribute}></lockstep-story>`,
     ),
   ].join("\n");
-}
-
-/** MkDocs, Vite and Docusaurus copy these folders to the root of their site. */
-function likelyUrl(folder: string): string {
-  const [top = "", ...rest] = relative(".", folder).split(sep);
-  const path = ["docs", "public", "static"].includes(top) || top === "" ? rest : [basename(resolve(folder))];
-  return `/${path.map(encodeURIComponent).join("/")}`;
 }
 
 function partsOf(source: Source): string[] {

@@ -32,7 +32,7 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
         <p>
           <Bilingual render={({ ownHow }) => ownHow} />
         </p>
-        <code>npm start -- --gateway</code>
+        <code>npx --no-install lockstep --gateway</code>
       </section>
       <ul hidden>
         {stories.map((story) => (

@@ -53,5 +53,7 @@ export function replayCommand(seed: number, { labs, program, system, seconds }: 
     program !== undefined && `--program ${program}`,
     seconds !== DEFAULT_SECONDS && `--seconds ${seconds}`,
   ];
-  return ["npm run sim --", ...flags.filter((flag) => flag !== false), `--seeds ${seed}..${seed} --trace`].join(" ");
+  // PowerShell can drop the `--` unless npm is called as npm.cmd.
+  const npm = process.platform === "win32" ? "npm.cmd" : "npm";
+  return [`${npm} run sim --`, ...flags.filter((flag) => flag !== false), `--seeds ${seed}..${seed} --trace`].join(" ");
 }

@@ -9,7 +9,7 @@ import { junitReport } from "./junit.ts";
 import { Progress } from "./progress.ts";
 import { EXIT } from "./results.ts";
 import { SearchSession } from "./session.ts";
-import { HELP, readExploreLine, type Settings, settingsOf } from "./settings.ts";
+import { helpText, readExploreLine, type Settings, settingsOf } from "./settings.ts";
 import { outputBlock, summaryLines } from "./text.ts";
 
 /** @returns the exit code */
@@ -17,7 +17,7 @@ export async function exploreCommand(args: readonly string[], version: string): 
   try {
     const line = readExploreLine(args);
     if (!line.flags.help && !line.flags.version) return await explore(settingsOf(line));
-    await write(process.stdout, line.flags.help ? HELP : version);
+    await write(process.stdout, line.flags.help ? helpText() : version);
     return 0;
   } catch (error) {
     // Node's exit code for an uncaught error is 1, which would mean a confirmed failure.

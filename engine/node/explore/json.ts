@@ -20,7 +20,7 @@ export function jsonReport(findings: Findings, seconds: number): string {
 
 function resultFields({ planned: { kind }, failure, ...result }: Result): object {
   if (failure === null) return { ...result, kind };
-  const { narrative, exitCode, ...rest } = failure;
+  const { narrative, exitCode, reproduce, ...rest } = failure;
   const summary = [...narrative.moments.map(({ sentence }) => sentence), ...narrative.ending];
-  return { ...result, kind, summary, commandExitCode: exitCode, ...rest };
+  return { ...result, kind, summary, commandExitCode: exitCode, reproduce: reproduce[0].line, ...rest };
 }

@@ -11,6 +11,8 @@ export function junitReport(findings: Findings, seconds: number): string {
     ...results.map((result) => testCase(result.fault, result.seconds, verdictOf(result))),
     ...untried.map((fault) => testCase(fault, 0, '<skipped message="not tried"/>')),
   ];
+  // Jenkins fails a build whose report has no test case.
+  if (cases.length === 0) cases.push(testCase("the search", 0, '<skipped message="this shard has no faults"/>'));
   const [failures, errors] = [findings.count("failed"), error === null ? 0 : 1];
   const skipped = cases.length - failures - errors - findings.count("passed");
   const totals = `tests="${cases.length}" failures="${failures}" errors="${errors}" skipped="${skipped}"`;

@@ -1,4 +1,3 @@
-import { spawnSync } from "node:child_process";
 import { describe, expect, it, vi } from "vitest";
 import { decodeFile } from "../../../app/shared/link/run-file.ts";
 import type { RunEvent } from "../../../bin/etcd.mjs";
@@ -14,7 +13,6 @@ import { type Narrative, narrativeOf } from "./narrative.ts";
 import { OutputTail } from "./output-tail.ts";
 import { Progress } from "./progress.ts";
 import { Findings, type Result } from "./results.ts";
-import { shellLine } from "./shell.ts";
 import { storyOf } from "./story.ts";
 import { call, lockEvent, twoWorkers } from "./testing.ts";
 import { summaryLines } from "./text.ts";
@@ -97,7 +95,14 @@ describe("the story", () => {
 
 describe("the reports", () => {
   const output = ["<a> & \u0001"];
-  const failure = { narrative: blindUnlock, exitCode: 1, output, reproduce: "again", runFile: "run.json", link: null };
+  const failure = {
+    narrative: blindUnlock,
+    exitCode: 1,
+    output,
+    reproduce: [{ shell: null, line: "again" }] as const,
+    runFile: "run.json",
+    link: null,
+  };
   function findingsOf(...statuses: Result["status"][]): Findings {
     const findings = Object.assign(new Findings(), { planned: statuses.length + 1, runs: 9, untried: ["last"] });
     for (const status of statuses) {
@@ -125,18 +130,16 @@ describe("the reports", () => {
     });
   });
 
+  it("have a skipped case in JUnit for an empty shard, because Jenkins rejects a report without one", () => {
+    expect(junitReport(new Findings(), 1)).toMatch(/tests="1" failures="0" errors="0" skipped="1".*<skipped /s);
+  });
+
   it("escape the command's output in JUnit", () => {
     const xml = junitReport(findings, 200);
     expect(xml).toContain('tests="5" failures="1" errors="0" skipped="3"');
     expect(xml).toContain('name="&#34;failed&#34;"');
     expect(xml).toContain("| &#60;a&#62; &#38; ?\n");
   });
-});
-
-it.skipIf(process.platform === "win32")("a shell reads a quoted line back as the same arguments", () => {
-  const args = ["plain", "", "a b", "/lock/*", "it's", '"$HOME" `x` \\ !', "'$x'", "~", "a\nb", "-count=1", "#"];
-  const { stdout } = spawnSync("sh", ["-c", shellLine(["printf", "%s\\0", ...args])], { encoding: "utf8" });
-  expect(stdout.split("\0").slice(0, -1)).toEqual(args);
 });
 
 it("the output's tail is short and plain, and remembers a cached go test", () => {

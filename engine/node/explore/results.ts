@@ -1,5 +1,6 @@
 /** What a search found. The text, JSON and JUnit reports are views of this. */
 import type { Saved } from "../save.ts";
+import type { ShellLine } from "../shell.ts";
 import type { CaseResult } from "../../verify/search/search.ts";
 import type { Site } from "./calls.ts";
 import type { Case } from "./cases.ts";
@@ -12,8 +13,8 @@ export interface Failure extends Saved {
   /** Null if the command hung. */
   readonly exitCode: number | null;
   readonly output: readonly string[];
-  /** The command line that injects the same fault. */
-  readonly reproduce: string;
+  /** The command that injects the same fault, for each shell that needs its own line. */
+  readonly reproduce: readonly [ShellLine, ...ShellLine[]];
 }
 
 export interface Result {

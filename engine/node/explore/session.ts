@@ -1,15 +1,16 @@
 /** A whole search: the clean run, the plan and its cases. It prints as it goes. */
 import { performance } from "node:perf_hooks";
 import { stopObstacles } from "../client-signals.ts";
+import { lockstepLines } from "../launcher.ts";
 import { count } from "../log.ts";
 import { saveRun } from "../save.ts";
+import { shellLine } from "../shell.ts";
 import { type Case, CASES_MAX, casesOf, type CleanRun, defaultTimeout, isInShard, TTL_MAX } from "./cases.ts";
 import { CACHED, Explorer } from "./explorer.ts";
 import { endingOf, narrativeOf } from "./narrative.ts";
 import type { Progress } from "./progress.ts";
 import { type Failure, Findings, type Result } from "./results.ts";
 import type { Settings } from "./settings.ts";
-import { lockstepLine, shellLine } from "./shell.ts";
 import { storyOf } from "./story.ts";
 import { callTable, durationText, estimatedSeconds, failureText } from "./text.ts";
 import { runTrial, type Trial, type TrialRequest } from "./trial.ts";
@@ -169,7 +170,8 @@ export class SearchSession {
     const story = injection && storyOf(planned.kind, narrative, injection, record, flags.mask ? [] : output);
     const out = status === "failed" && this.findings.count("failed") === 0 ? flags.out : undefined;
     const saved = await saveRun({ ...record, story }, { ...flags, out }, (problem) => this.#warn(problem));
-    const reproduce = lockstepLine("etcd", "--fault", fault, ...clusterArgs, "--", ...command);
+    const masking = flags.mask ? ["--mask"] : [];
+    const reproduce = lockstepLines("etcd", "--fault", fault, ...clusterArgs, ...masking, "--", ...command);
     return { narrative, exitCode, output, reproduce, ...saved };
   }
 

@@ -1,14 +1,17 @@
 /** Flags and help text of `lockstep explore`. The flags of the cluster and the run file are those of `lockstep etcd`. */
 import type { EtcdOptions } from "../../../bin/etcd.mjs";
 import { checkWritable, FLAGS as ETCD_FLAGS, optionsOf, readCommandLine } from "../flags.ts";
+import { lockstepLine } from "../launcher.ts";
 import { checkOptions, numberIn } from "../options.ts";
 import { UsageError } from "../usage.ts";
 import type { Shard } from "./cases.ts";
 import { DEFAULT_KINDS, type Kind } from "./priority.ts";
 
-export const HELP = `Usage: lockstep explore [flags] -- COMMAND …
+const example = (): string => lockstepLine("explore", "--", "go", "test", "-count=1", "./...");
 
-  lockstep explore -- go test -count=1 ./...
+export const helpText = (): string => `Usage: lockstep explore [flags] -- COMMAND …
+
+  ${example()}
 
 Runs the command against a simulated etcd cluster, then reruns it with one fault at each distinct etcd call,
 most promising first: it pauses the caller, delays the request, drops the reply or crashes the leader.
@@ -28,7 +31,7 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
   --junit FILE      write a JUnit XML report
   --out FILE        where to save the first confirmed failure's run file (default: a temporary folder)
   --seed, --members, --release, --ports, --cert-file, --key-file, --allow-host, --page, --mask
-                    as in lockstep etcd --help
+                    as in ${lockstepLine("etcd", "--help")}
   -v, --version     print the version
   -h, --help        print this help
 
@@ -86,8 +89,7 @@ export function settingsOf({ flags, command }: ExploreLine): Settings {
     timeout: flags.timeout === undefined ? null : secondsIn(flags.timeout),
     shard: flags.shard === undefined ? null : shardIn(flags.shard),
   };
-  if (command.length === 0 || command[0] === "")
-    throw new UsageError("Name the command to test, as in: lockstep explore -- go test -count=1 ./...");
+  if (command.length === 0 || command[0] === "") throw new UsageError(`Name the command to test, as in: ${example()}`);
   const kinds: Kind[] = [...DEFAULT_KINDS];
   if (flags["kill-clients"]) kinds.push("crash");
   if (flags["expire-leases"]) kinds.push("lease-expiry");

@@ -36,7 +36,7 @@ export async function runTest(
   const childEnv = withoutEndpointConflict(command, { ...process.env, ...env, ...tree.env });
   const [tail, startedMs] = [new OutputTail(), performance.now()];
   const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], env: childEnv.env });
-  tree.adopt(child.pid);
+  tree.adopt(child);
   const streams = [child.stdout, child.stderr].filter((stream) => stream !== null);
   for (const stream of streams) stream.setEncoding("utf8").on("data", tail.add);
 

@@ -1,10 +1,11 @@
 /** The report of `lockstep explore` for people. */
+import { lockstepLines } from "../launcher.ts";
 import { count } from "../log.ts";
+import { labelled } from "../shell.ts";
 import type { Site } from "./calls.ts";
 import type { Case } from "./cases.ts";
 import { callText } from "./narrative.ts";
 import type { Failure, Findings, Result } from "./results.ts";
-import { lockstepLine } from "./shell.ts";
 
 const LISTED_CALLS_MAX = 40;
 const LISTED_UNTESTED_MAX = 10;
@@ -53,8 +54,8 @@ export function failureText({ status, fault, run, reason }: Result, failure: Fai
     status === "failed"
       ? "Confirmed: the command failed again with this fault, and then passed without it."
       : `Not confirmed: ${reason}.`,
-    `Reproduce: ${reproduce}`,
-    ...(runFile === null ? [] : [`Run file:  ${runFile}`, `Watch it:  ${lockstepLine("open", runFile)}`]),
+    ...labelled("Reproduce", reproduce),
+    ...(runFile === null ? [] : [`Run file:  ${runFile}`, ...labelled("Watch it", lockstepLines("open", runFile))]),
     ...(link === null ? [] : [`Link:      ${link}`]),
   ].join("\n");
 }

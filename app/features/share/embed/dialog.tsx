@@ -8,7 +8,14 @@ import { TextField } from "../../../shared/ui/field.tsx";
 import { isLocal, siteUrl } from "../../../shared/url/site.ts";
 import { CopyField } from "../copy-field.tsx";
 import css from "./dialog.module.css";
-import { DEFAULT_FOLDER, exportCommand, parseFolder, rememberedFolder, rememberFolder } from "./hosting.ts";
+import {
+  DEFAULT_FOLDER,
+  exportCommand,
+  parseFolder,
+  rememberedFolder,
+  rememberFolder,
+  siteRootsOf,
+} from "./hosting.ts";
 import { type SnippetKind, type SnippetOptions, KINDS, policyFor, snippetFor } from "./snippets.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 
@@ -155,6 +162,9 @@ interface InstructionsProps extends Pick<Opening, "named"> {
 function Instructions({ kind, site, folder, title, named: linked, file }: InstructionsProps) {
   const lang = useLang();
   const strings = EMBED_MESSAGES[lang];
+  const [chosenRoot, setChosenRoot] = useState<string>();
+  const { roots, likely } = siteRootsOf(folder);
+  const root = roots.find((one) => one === chosenRoot) ?? likely;
   const isExported = folder !== site;
   // An author cannot add a file to this site, so it goes next to the author's page.
   const named = file === null ? linked : { src: `${isExported ? folder : ""}${encodeURIComponent(file)}` };
@@ -162,9 +172,17 @@ function Instructions({ kind, site, folder, title, named: linked, file }: Instru
   const snippet = snippetFor(kind, { site: folder, isExported, lang, title, named });
   const source = file ?? named.story ?? `${site}#s=${named.s}`;
   const needsCommand = isExported || (file !== null && kind === "iframe");
-  const command = exportCommand(kind, source, isExported ? folder : "./");
+  const command = isExported ? exportCommand(kind, source, folder, root) : exportCommand(kind, source, "./");
   return (
     <>
+      {isExported && roots.length > 1 ? (
+        <Choice
+          label={strings.root}
+          among={roots}
+          chosen={roots.indexOf(root)}
+          choose={(i) => setChosenRoot(roots[i])}
+        />
+      ) : null}
       {needsCommand ? <CopyField key={command} label={strings.command} content={command} /> : null}
       <CopyField key={snippet} label={strings.line} content={snippet} rows={6} />
       {file !== null && !needsCommand ? <p>{strings.beside(file)}</p> : null}

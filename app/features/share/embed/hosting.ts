@@ -40,12 +40,49 @@ export function rememberFolder(folder: string): void {
   }
 }
 
-const quoted = (word: string): string => (/^[\w./][\w./-]*$/.test(word) ? word : `"${word.replace(/^-/, "./-")}"`);
+/** Double quotes work in every shell. Only a link can contain a sign that is special inside them, and it can encode it. */
+function quoted(word: string): string {
+  if (/^[\w./][\w./-]*$/.test(word)) return word;
+  return `"${word.replace(/^-/, "./-").replace(/[$!`]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)}"`;
+}
 
-/** @param source a story's id, a link, or the name of a story file */
-export function exportCommand(kind: SnippetKind, source: string, folder: string): string {
-  const path = folder.replace(/^https?:\/\/[^/]+/, "").replace(/^(?:\.{0,2}\/)+/, "");
+/** Sites keep their files in folders with these names. Any other leading folder is more likely a site's prefix. */
+const ASSET_FOLDER = /^(?:_?assets|_?static|public|media|files|js|scripts|lib|vendor|embeds?|images|img|lockstep)\/$/;
+
+const pathOf = (folder: string): string => folder.replace(/^https?:\/\/[^/]+/, "");
+
+/**
+ * The paths at which the site's own root may be served, such as `/repo/` for a GitHub Pages project site. That prefix
+ * is part of the files' URL, but not of their place in the project.
+ */
+export function siteRootsOf(folder: string): { readonly roots: readonly string[]; readonly likely: string } {
+  const parents = pathOf(folder).startsWith("/") ? (pathOf(folder).match(/[^/]+\//g) ?? []).slice(0, -1) : [];
+  const rootAt = (depth: number): string => `/${parents.slice(0, depth).join("")}`;
+  const depth = parents.findIndex((name) => ASSET_FOLDER.test(name));
+  return {
+    roots: ["/", ...parents.map((_, i) => rootAt(i + 1))],
+    likely: rootAt(depth < 0 ? parents.length : depth),
+  };
+}
+
+/**
+ * The command works in a clone and in a project that has the package. Without `--no-install`, npx would fetch somebody
+ * else's package.
+ *
+ * @param source a story's id, a link, or the name of a story file
+ * @param root one of `siteRootsOf(folder)`
+ */
+export function exportCommand(
+  kind: SnippetKind,
+  source: string,
+  folder: string,
+  root = siteRootsOf(folder).likely,
+): string {
+  const path = pathOf(folder)
+    .slice(root.length - 1)
+    .replace(/^(?:\.{0,2}\/)+/, "");
   const target = `${STATIC_FOLDERS[kind] ?? ""}${path}` || "./";
   const page = kind === "iframe" && source.endsWith(".json") ? standalonePage(source) : "";
-  return `lockstep export ${quoted(source)} ${quoted(target + page)}`;
+  const url = root === "/" || page !== "" ? "" : ` --url ${quoted(folder)}`;
+  return `npx --no-install lockstep export ${quoted(source)} ${quoted(target + page)}${url}`;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { exportCommand, parseFolder } from "./hosting.ts";
+import { exportCommand, parseFolder, siteRootsOf } from "./hosting.ts";
 import { KINDS, policyFor, snippetFor } from "./snippets.ts";
 
 describe("the folder that the user types", () => {
@@ -31,8 +31,22 @@ it.each([
   ["HTML", "a b.lockstep.json", "https://cdn.example/x/", '"a b.lockstep.json" x/'],
   ["HTML", "https://a.example/#s=1.x", "/", '"https://a.example/#s=1.x" ./'],
   ["iframe", "-a.lockstep.json", "../lockstep/", '"./-a.lockstep.json" lockstep/-a.html'],
+  ["MkDocs", "lease", "/handbook/lockstep/", "lease docs/lockstep/ --url /handbook/lockstep/"],
+  [
+    "MkDocs",
+    "lease",
+    "https://me.github.io/repo/assets/sim/",
+    'lease docs/assets/sim/ --url "https://me.github.io/repo/assets/sim/"',
+  ],
+  ["iframe", "a.lockstep.json", "/repo/sim/", "a.lockstep.json sim/a.html"],
+  ["HTML", "https://a.example/$x!/#s=1.x", "a/b/", '"https://a.example/%24x%21/#s=1.x" a/b/'],
 ] as const)("the command for %s exports %s to %s", (kind, source, folder, words) => {
-  expect(exportCommand(kind, source, folder)).toBe(`lockstep export ${words}`);
+  expect(exportCommand(kind, source, folder)).toBe(`npx --no-install lockstep export ${words}`);
+});
+
+it("the author can say which part of the folder is the site's prefix", () => {
+  expect(siteRootsOf("/v2/en/sim/")).toEqual({ roots: ["/", "/v2/", "/v2/en/"], likely: "/v2/en/" });
+  expect(exportCommand("MkDocs", "lease", "/v2/en/sim/", "/")).toMatch(/ lease docs\/v2\/en\/sim\/$/);
 });
 
 describe.each(KINDS)("the %s snippet for exported files", (kind) => {

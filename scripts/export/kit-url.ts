@@ -1,0 +1,23 @@
+/** Guesses the path at which a site serves a kit's folder, for the snippet that the export prints. */
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join, relative, resolve, sep } from "node:path";
+import { foldersUpFrom } from "../../engine/node/launcher.ts";
+
+/** MkDocs, Vite and Docusaurus copy these folders to the root of their site. */
+const STATIC_FOLDERS = new Set(["docs", "public", "static"]);
+
+export function likelyUrl(folder: string): string {
+  const configOf = (root: string) => ["mkdocs.yml", "mkdocs.yaml"].map((name) => join(root, name)).find(existsSync);
+  const project = foldersUpFrom(resolve(folder)).find(configOf) ?? ".";
+  const [top = "", ...rest] = relative(project, folder).split(sep);
+  const path = STATIC_FOLDERS.has(top) || top === "" ? rest : [basename(resolve(folder))];
+  const config = configOf(project);
+  return `${config === undefined ? "" : prefixIn(config)}/${path.map(encodeURIComponent).join("/")}`;
+}
+
+/** MkDocs does not rewrite absolute paths, so they need the path of `site_url`, as on a GitHub Pages project site. */
+function prefixIn(config: string): string {
+  const [, path = ""] =
+    /^\uFEFF?site_url:[ \t]*["']?https?:\/\/[^/\s"']+([^\s"']*)/m.exec(readFileSync(config, "utf8")) ?? [];
+  return path.replace(/\/$/, "");
+}
