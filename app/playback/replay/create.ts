@@ -17,9 +17,13 @@ export function defaultOptions(): ReplayOptions {
 export function withClock<Player extends ReplayPlayer>(player: Player): Player {
   let last: number | null = null;
   const frame = (now: number): void => {
-    player.pass(Math.min(FRAME_SECONDS_MAX, Math.max(0, now - (last ?? now)) / 1_000));
-    last = player.state.playing ? now : null;
-    if (last !== null) requestAnimationFrame(frame);
+    try {
+      player.pass(Math.min(FRAME_SECONDS_MAX, Math.max(0, now - (last ?? now)) / 1_000));
+    } finally {
+      // A listener that throws must not stop the clock for good.
+      last = player.state.playing ? now : null;
+      if (last !== null) requestAnimationFrame(frame);
+    }
   };
   const start = (): void => {
     if (last !== null || !player.state.playing) return;

@@ -1,5 +1,6 @@
 /** Resolves the CSS colour tokens for canvases. They are cached until the theme, contrast or font size changes. */
 import { useSyncExternalStore } from "react";
+import { termHue } from "../draw/term-hue.ts";
 import { COLOR_TOKENS, type ColorToken } from "../styles/color-tokens.ts";
 
 export interface Palette extends Readonly<Record<ColorToken, string>> {
@@ -43,7 +44,7 @@ function resolve(): Palette {
     const seen = known.get(n);
     if (seen !== undefined) return seen;
     document.body.append(probe);
-    probe.style.setProperty("--term", String(n));
+    probe.style.setProperty("--term-hue", String(termHue(n)));
     const made = colour("--term-color");
     probe.remove();
     known.set(n, made);

@@ -1,4 +1,5 @@
 /** The page's entries in the browser's history. */
+import { currentState, currentUrl, pushEntry, replaceEntry } from "./history-writer.ts";
 
 export interface HistoryEntry {
   /** The sandbox that the entry shows, and the id under which its run is saved. */
@@ -11,11 +12,11 @@ export interface HistoryEntry {
 }
 
 export function currentEntry(): HistoryEntry {
-  return { ...(history.state as HistoryEntry | null) };
+  return { ...(currentState() as HistoryEntry | null) };
 }
 
 export function updateEntry(fields: HistoryEntry): void {
-  history.replaceState({ ...currentEntry(), ...fields }, "");
+  replaceEntry({ ...currentEntry(), ...fields }, currentUrl());
 }
 
 /** The depth of the entry that the page last showed. */
@@ -32,14 +33,14 @@ export function onHistoryMove(listener: (changesDepth: boolean) => void): void {
 }
 
 export function pushUrl(url: string): void {
-  history.pushState(null, "", url);
+  pushEntry(null, url);
   shownDepth = 0;
 }
 
 /** Adds an entry for a full-screen view. It shares its run with the entry before it. @returns its depth */
 export function pushDeeper(url?: string): number {
   shownDepth = (currentEntry().depth ?? 0) + 1;
-  history.pushState({ ...currentEntry(), depth: shownDepth }, "", url);
+  pushEntry({ ...currentEntry(), depth: shownDepth }, url);
   return shownDepth;
 }
 

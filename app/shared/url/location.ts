@@ -1,4 +1,5 @@
 /** The only module that reads or writes the page's URL parameters. `parameters.ts` validates their values. */
+import { currentState, currentUrl, flush, replaceEntry } from "./history-writer.ts";
 
 /** These are kept when the user moves to another page or another run. */
 const APPEARANCE = ["lang", "theme"];
@@ -11,35 +12,37 @@ export function parseParams(...texts: readonly string[]): Params {
 }
 
 export function queryParam(name: string): string | null {
-  return parseParams(location.search).get(name);
+  return parseParams(new URL(currentUrl()).search).get(name);
 }
 
 /** Sets query parameters without adding a history entry. An empty value removes its parameter. */
 export function setQuery(values: Readonly<Record<string, string>>): void {
-  replaceUrl(withQuery(location.href, values));
+  replaceEntry(currentState(), withQuery(currentUrl(), values));
 }
 
 export function setFragmentParam(name: string, value: string): void {
-  const fragment = new URLSearchParams(location.hash.slice(1));
+  const fragment = new URLSearchParams(new URL(currentUrl()).hash.slice(1));
   fragment.set(name, value);
-  replaceUrl(`#${String(fragment).replaceAll("%2C", ",")}`);
+  replaceEntry(currentState(), `#${String(fragment).replaceAll("%2C", ",")}`);
 }
 
 /** The URL of another run on this page. It keeps the language, the theme and large type. */
 export function runUrl(run: Readonly<Record<string, string>>): string {
-  const kept = [...parseParams(location.search).entries()].filter(([name]) =>
+  const kept = [...parseParams(new URL(currentUrl()).search).entries()].filter(([name]) =>
     [...APPEARANCE, "present"].includes(name),
   );
   return `?${String(new URLSearchParams([...Object.entries(run), ...kept]))}`;
 }
 
+/** Takes effect at once, so the caller may reload or read `location` next. */
 export function replaceUrl(url: string): void {
-  history.replaceState(history.state, "", url);
+  replaceEntry(currentState(), url);
+  flush();
 }
 
 /** An empty value removes its parameter. */
 export function withQuery(href: string, values: Readonly<Record<string, string>>): string {
-  const url = new URL(href, location.href);
+  const url = new URL(href, currentUrl());
   for (const [name, value] of Object.entries(values)) {
     if (value === "") url.searchParams.delete(name);
     else url.searchParams.set(name, value);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { parseParams } from "./location.ts";
-import { routeOf } from "./site.ts";
+import { isLocal, routeOf } from "./site.ts";
 
 const STORIES = ["first", "second"];
 
@@ -36,4 +36,9 @@ it.each([
   ["?present&sandbox&story=first", undefined, "sandbox"],
 ])("%s on the page of %s opens a %s", (search, own, page) => {
   expect(routeOf(parseParams(search), STORIES, own)).toEqual({ page });
+});
+
+it("a URL is local if it names this computer", () => {
+  const hosts = ["localhost", "app.localhost", "127.1", "0.0.0.0", "[::1]", "localhost.example.com", "127.example.com"];
+  expect(hosts.filter((host) => !isLocal(`http://${host}:80/`))).toEqual(["localhost.example.com", "127.example.com"]);
 });

@@ -39,5 +39,5 @@ export const LANG_PARAMETER = /^(?:auto$|(?:en|zh)(?:-|$))/i;
 
 /** Whether the URL points to this computer, so that nobody else can open it. */
 export function isLocal(url: string): boolean {
-  return /^(?:localhost|127\.|\[::1])/.test(new URL(url).hostname);
+  return /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?])$/.test(new URL(url).hostname);
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { termHue } from "../../shared/draw/term-hue.ts";
 import "../../shared/ui/css.ts";
 import css from "./stage.module.css";
 
@@ -23,7 +24,7 @@ const DRAWN: Readonly<Record<Mark, ReactNode>> = {
         <rect
           key={term}
           data-term=""
-          style={{ "--term": term }}
+          style={{ "--term-hue": termHue(term) }}
           className={css["swatch"]}
           x={-10 + (term - 1) * 7}
           y="-4"
@@ -48,7 +49,16 @@ const DRAWN: Readonly<Record<Mark, ReactNode>> = {
     />
   ),
   committed: (
-    <rect data-term="" style={{ "--term": 1 }} className={css["swatch"]} x="-7" y="-7" width="14" height="14" rx="2" />
+    <rect
+      data-term=""
+      style={{ "--term-hue": termHue(1) }}
+      className={css["swatch"]}
+      x="-7"
+      y="-7"
+      width="14"
+      height="14"
+      rx="2"
+    />
   ),
 };
 

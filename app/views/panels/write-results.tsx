@@ -2,6 +2,7 @@ import type { LogView, MemberView, ProcessId, ReadView, WriteView } from "../../
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useView } from "../../playback/live/use.ts";
+import { termHue } from "../../shared/draw/term-hue.ts";
 import "../../shared/ui/css.ts";
 import css from "./panels.module.css";
 
@@ -128,7 +129,13 @@ function ProgressMark({ member, entry }: { readonly member: ProcessId; readonly 
   });
   const label = text("write.at", { member, stage: text(`write.stage.${stage}`) });
   return (
-    <span className={css["mark"]} data-term="" data-stage={stage} style={{ "--term": entry?.term ?? 0 }} title={label}>
+    <span
+      className={css["mark"]}
+      data-term=""
+      data-stage={stage}
+      style={{ "--term-hue": termHue(entry?.term ?? 0) }}
+      title={label}
+    >
       <span className="sr-only">{label}</span>
     </span>
   );

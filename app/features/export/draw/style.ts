@@ -8,6 +8,7 @@ import { STORY_MESSAGES, type StoryStrings } from "../../../views/story/messages
 import { COLOR_TOKENS, type ColorToken } from "../../../shared/styles/color-tokens.ts";
 import tokens from "../../../shared/styles/tokens.css?raw";
 import { escapeXml, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import { termHue } from "../../../shared/draw/term-hue.ts";
 
 export interface Appearance {
   readonly lang: Lang;
@@ -25,26 +26,14 @@ export interface DrawStyle extends Readonly<Record<ColorToken, string>> {
 /** The fill for a false belief, such as a client that wrongly thinks it holds the lock. */
 export const HATCHING = "url(#hatching)";
 
-const TERM_HUE = /\* (\d+) \+ (\d+), (\d+)\) \* 1deg \+ (\d+)deg/;
-
 export function drawStyleOf({ lang, theme }: Appearance): DrawStyle {
   const colors = Object.fromEntries(COLOR_TOKENS.map((name) => [name, rgbOf(tokenValue(name), theme)]));
-  const [step = 0, offset = 0, range = 360, first = 0] = present(
-    TERM_HUE.exec(tokenValue("term-hue")),
-    "the formula of --term-hue",
-  )
-    .slice(1)
-    .map(Number);
   return {
     ...(colors as Record<ColorToken, string>),
     lang,
     strings: STORY_MESSAGES[lang],
     of: (text) => oneLine(localize(text, lang)),
-    term: (term) =>
-      rgbOf(
-        tokenValue("term-color").replaceAll("var(--term-hue)", String(((term * step + offset) % range) + first)),
-        theme,
-      ),
+    term: (term) => rgbOf(tokenValue("term-color").replaceAll("var(--term-hue)", String(termHue(term))), theme),
   };
 }
 

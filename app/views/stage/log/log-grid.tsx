@@ -1,6 +1,7 @@
 /** The members' logs, with one column per index so that conflicting entries line up. */
 import type { ReactNode } from "react";
 import { useMessages } from "../../../i18n/store.ts";
+import { termHue } from "../../../shared/draw/term-hue.ts";
 import "../../../shared/ui/css.ts";
 import css from "./log.module.css";
 import { LOG_MESSAGES } from "./messages.ts";
@@ -91,7 +92,7 @@ function Row({ model, row, cursor, onPoint }: Props & { readonly row: LogRow }) 
           data-is={isCommitted ? "committed" : "open"}
           data-kind={kind}
           data-term=""
-          style={{ "--term": term }}
+          style={{ "--term-hue": termHue(term) }}
           {...pointing(index)}
         >
           <div>
