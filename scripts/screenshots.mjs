@@ -1,11 +1,11 @@
-/** `npm run screenshots`: regenerates the guides' screenshots and the README's animation in docs/images. */
+/** `npm run screenshots`: regenerates the images in docs/images, and the PNG files in public/. */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { chromium, expect } from "@playwright/test";
 import { UserError } from "../bin/errors.mjs";
 import { folderSite, listen, siteHandler } from "../bin/server.mjs";
 import { ensureChromium } from "./lib/browsers.mjs";
-import { ROOT } from "./lib/files.mjs";
+import { readText, ROOT } from "./lib/files.mjs";
 import { parseFlags } from "./lib/flags.mjs";
 import { log } from "./lib/log.mjs";
 import { main as picture } from "./picture.mjs";
@@ -18,6 +18,7 @@ const USAGE = `Usage: npm run screenshots -- [NAME…] [--site FOLDER]
   --site FOLDER   the built site. Default: dist`;
 
 const IMAGES = join(ROOT, "docs/images");
+const PUBLIC = new Set(["preview", "apple-touch-icon"]);
 const ANIMATION = "leader-crash";
 const VIEWPORT = { width: 1_200, height: 720 };
 /** Progress messages, such as "Loading…", end with an ellipsis. */
@@ -33,6 +34,16 @@ const SCREENSHOTS = {
   async story(page) {
     await page.goto("/?story=pause-open-write&autoplay=0");
     await page.getByRole("slider").waitFor();
+  },
+  async preview(page) {
+    await page.setViewportSize({ width: 1_200, height: 630 });
+    await page.goto("/?story=pause-open-write&autoplay=0");
+    await page.getByRole("slider").waitFor();
+  },
+  async "apple-touch-icon"(page) {
+    await page.setViewportSize({ width: 180, height: 180 });
+    // iOS paints a transparent background black, and rounds the corners itself.
+    await page.setContent(`<body style="margin:0;padding:22px;background:white">${readText(ROOT, "public/icon.svg")}`);
   },
   async sandbox(page) {
     await openSandbox(page, "raft");
@@ -135,9 +146,10 @@ async function capture(site, screenshots) {
         timeout: 60_000,
       });
       await page.mouse.move(0, 0);
-      await page.screenshot({ path: join(IMAGES, `${name}.png`), animations: "disabled" });
+      const path = `${PUBLIC.has(name) ? "public" : "docs/images"}/${name}.png`;
+      await page.screenshot({ path: join(ROOT, path), animations: "disabled" });
       await page.close();
-      log(`docs/images/${name}.png`);
+      log(path);
     }
   } finally {
     await browser.close();

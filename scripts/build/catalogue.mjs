@@ -4,6 +4,7 @@ import { readText, write } from "../lib/files.mjs";
 import { bundleScript, importSource } from "../vite/bundle.mjs";
 import { sourceHash } from "../vite/policy.mjs";
 import { fitForHosts } from "./hosting.mjs";
+import { inlineIcon } from "./icon.mjs";
 import { readOutcomes } from "./stories.mjs";
 
 /**
@@ -16,7 +17,9 @@ export async function buildCatalogue({ files, folderOf }, url, devIndex) {
   const { pagesOf } = await importSource("app/pages/catalog/pages.tsx");
   const index = devIndex ?? readText(folderOf("app"), "template.html");
   const script = await bundleScript("app/pages/catalog/browser/start.ts");
-  const pages = [...pagesOf(readOutcomes(folderOf("outcomes")), { index, script, hash: sourceHash, url })];
+  const pages = [
+    ...pagesOf(readOutcomes(folderOf("outcomes")), { index, icon: inlineIcon(), script, hash: sourceHash, url }),
+  ];
   for (const [path, text] of pages)
     if (!path.endsWith(".png")) write(join(files, path), devIndex === undefined ? fitForHosts(path, text) : text);
   const previews = pages.filter(([path]) => path.endsWith(".png"));

@@ -5,6 +5,7 @@
 import { deflateRawSync } from "node:zlib";
 import { noticesByPackage } from "../build/notices.mjs";
 import { SMALLEST_GIF } from "../build/hosting.mjs";
+import { inlineIcon } from "../build/icon.mjs";
 import { digest, readText, ROOT } from "../lib/files.mjs";
 import { bundle, importSource } from "./bundle.mjs";
 import { afterPolicy, sourceHash, withPolicy } from "./policy.mjs";
@@ -214,6 +215,8 @@ function templateOf(style) {
   const policy = `script-src {{scriptSources}}; style-src ${sourceHash(style)} {{styleSources}}`;
   return afterPolicy(withPolicy(readText(ROOT, "index.html"), policy), "<style>{{style}}</style>")
     .replace(/<html[^>]*>/, "<html {{root}}>")
+    .replace(/<link rel="icon"[^>]*>/, inlineIcon)
+    .replaceAll(/\s*<(?:link rel="apple-touch-icon"|meta property="og:image")[^>]*>/g, "")
     .replace(/<title>.*<\/title>/, "<title>{{title}}</title>")
     .replace(/<script.*<\/script>/, "{{body}}");
 }

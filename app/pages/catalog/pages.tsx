@@ -12,11 +12,13 @@ import { Bilingual, type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx
 import { postersOf, previewsOf } from "./posters.ts";
 import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
-import { imageTags, metas, tags, tagsOf } from "./tags.tsx";
+import { defaultImageTags, metas, tags, tagsOf } from "./tags.tsx";
 import { Shapes } from "./thumbnail.tsx";
 
 export interface SiteInput {
   readonly index: string;
+  /** A link tag that contains the icon. */
+  readonly icon: string;
   readonly script: string;
   /** Returns the Content-Security-Policy hash of an inline script or style. */
   readonly hash: (source: string) => string;
@@ -29,12 +31,13 @@ const SCRIPT_FILE = "stories/plain.js";
 
 export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): ReadonlyMap<string, string> {
   const list = body(<ListPage outcomes={outcomes} />, "../", true);
+  const preview = site.url === undefined ? {} : defaultImageTags(site.url);
   return new Map([
     [
       "/stories/index.html",
       staticPage(
         site,
-        tags(({ view }) => view.stories, ENGLISH.about),
+        tags(({ view }) => view.stories, ENGLISH.about, ENGLISH, preview),
         list,
       ),
     ],
@@ -42,7 +45,7 @@ export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): Reado
       "/404.html",
       staticPage(
         site,
-        tags(({ noPage }) => noPage, ENGLISH.wayOn),
+        tags(({ noPage }) => noPage, ENGLISH.wayOn, ENGLISH, preview),
         body(<MissingPage root={site.url && new URL(site.url).pathname} />),
       ),
     ],
@@ -50,7 +53,7 @@ export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): Reado
     [`/${SCRIPT_FILE}`, site.script],
     ...comparePages(outcomes).map(({ path, root, title, description, main }): [string, string] => [
       `${path}index.html`,
-      staticPage(site, tags(title, description), body(main, root), root),
+      staticPage(site, tags(title, description, ENGLISH, preview), body(main, root), root),
     ]),
     ...outcomes.flatMap((outcome) => [
       pageOf(site, outcome, ENGLISH),
@@ -58,7 +61,7 @@ export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): Reado
       ...postersOf(outcome),
       ...(site.url === undefined ? [] : previewsOf(outcome)),
     ]),
-    ...homeOf(site, outcomes),
+    ...homeOf(site),
   ]);
 }
 
@@ -74,26 +77,26 @@ function pageOf(site: SiteInput, outcome: RunOutcome, strings: CatalogStrings): 
   ];
 }
 
-/** The home page previews the first story. It has no `og:url`, which would strip the fragment from links to runs. */
-function homeOf({ index, url }: SiteInput, outcomes: readonly RunOutcome[]): [string, string][] {
-  const first = outcomes.find(isStory);
-  if (url === undefined || first === undefined) return [];
-  const preview = metas({ "og:title": "Lockstep", ...imageTags(first, ENGLISH, url) });
-  return [["/index.html", index.replace("</head>", () => `${preview}</head>`)]];
+/** The home page has no `og:url`, which would strip the fragment from links to runs. */
+function homeOf({ index, url }: SiteInput): [string, string][] {
+  if (url === undefined) return [];
+  const preview = metas({ "og:title": "Lockstep", ...defaultImageTags(url) });
+  return [["/index.html", index.replace(/<meta\s+property="og:image"[^>]*>/, () => preview)]];
 }
 
 /**
  * @param root the relative path to the shared style and script. Without it they are inlined: the list renders from a
  * single response, and the 404 page is served at any depth.
  */
-function staticPage({ index, script, hash }: SiteInput, named: string, content: string, root?: string): string {
+function staticPage({ index, icon, script, hash }: SiteInput, named: string, content: string, root?: string): string {
   const source = (inline: string): string => (root === undefined ? hash(inline) : "'self'");
+  const icons = `<link rel="icon" href="${root}icon.svg"><link rel="apple-touch-icon" href="${root}apple-touch-icon.png">`;
   const assets =
     root === undefined
-      ? `<style>${style}</style><script>${script}</script>`
-      : `<link rel="stylesheet" href="${root}${STYLE_FILE}"><script src="${root}${SCRIPT_FILE}"></script>`;
-  const policy = `default-src 'none'; base-uri 'none'; form-action 'none'; script-src ${source(script)}; style-src ${source(style)}; img-src data:`;
-  const shared = index.match(/<(?:meta\s+name="(?:viewport|color-scheme)"|link\s+rel="icon")[^>]*>/g) ?? [];
+      ? `${icon}<style>${style}</style><script>${script}</script>`
+      : `${icons}<link rel="stylesheet" href="${root}${STYLE_FILE}"><script src="${root}${SCRIPT_FILE}"></script>`;
+  const policy = `default-src 'none'; base-uri 'none'; form-action 'none'; script-src ${source(script)}; style-src ${source(style)}; img-src 'self' data:`;
+  const shared = index.match(/<meta\s+name="(?:viewport|color-scheme)"[^>]*>/g) ?? [];
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${policy}">
 ${shared.join("")}${named}

@@ -11,7 +11,10 @@ export function tagsOf(outcome: RunOutcome, own: CatalogStrings, url: string | u
   const preview =
     url === undefined
       ? {}
-      : { "og:url": url + storyPath(outcome.id, own.sandbox.lang), ...imageTags(outcome, own, url) };
+      : {
+          "og:url": url + storyPath(outcome.id, own.sandbox.lang),
+          ...imageTags(url + previewPath(outcome, own), verdictOf(outcome, own)),
+        };
   const title: Translate = (strings) =>
     isStory(outcome)
       ? topicAndTitle(outcome.script.topic, outcome.script.title, strings.sandbox.lang)
@@ -21,12 +24,17 @@ export function tagsOf(outcome: RunOutcome, own: CatalogStrings, url: string | u
 
 type Tags = Readonly<Record<string, string>>;
 
-export function imageTags(outcome: RunOutcome, strings: CatalogStrings, url: string): Tags {
+/** For the pages that show no single run. The image is in `public/`. */
+export function defaultImageTags(url: string): Tags {
+  return imageTags(`${url}preview.png`, "Two clients both believe that they hold one lock.");
+}
+
+function imageTags(image: string, alt: string): Tags {
   return {
-    "og:image": url + previewPath(outcome, strings),
+    "og:image": image,
     "og:image:width": "1200",
     "og:image:height": "630",
-    "og:image:alt": verdictOf(outcome, strings),
+    "og:image:alt": alt,
     "twitter:card": "summary_large_image",
   };
 }
