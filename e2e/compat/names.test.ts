@@ -3,14 +3,17 @@ import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readOptions } from "../../app/pages/embed/options.ts";
 import { readRequest } from "../../app/pages/embed/requests.ts";
+import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { parseParams } from "../../app/shared/url/location.ts";
 import { readParameters } from "../../app/shared/url/parameters.ts";
 import { readFaults } from "../../engine/gateway/faults/file.ts";
+import { vocabulary } from "../../engine/gateway/faults/grammar.ts";
 import { gatewaySpec } from "../../engine/gateway/spec.ts";
 import { COMMANDS } from "../../engine/sim/commands/table.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import manifest from "../../package.json";
-import { COMMAND_TYPES, LOCK_FOLDERS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
+import { RUN_FILES } from "../links/corpus.ts";
+import { COMMAND_TYPES, linesOf, LOCK_FOLDERS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
 
 // The type check fails if a documented type moves.
 export type { Lock } from "../../engine/labs/lock.ts";
@@ -41,7 +44,9 @@ it("command types", () => expect(missing(COMMAND_TYPES, Object.keys(COMMANDS))).
 it("npm scripts", () => {
   const released =
     "start build picture sim conformance mutants test test:long check golden bench e2e format types lint";
-  expect(missing([...words(released), "prepare", "prepack"], Object.keys(manifest.scripts))).toEqual([]);
+  expect(
+    missing([...words(released), "prepare", "prepack", "test:full", "screenshots"], Object.keys(manifest.scripts)),
+  ).toEqual([]);
 });
 
 describe("URL parameters", () => {
@@ -56,7 +61,7 @@ describe("URL parameters", () => {
     theme: "light dark auto",
     autoplay: "0 1",
   };
-  const MARKS = "1.5 start poster overlap verdict step:2 step:2+";
+  const MARKS = "1.5 start poster overlap verdict step:2 step:2+ scene:2";
   const EMBED = {
     ...PAGE,
     at: MARKS,
@@ -65,7 +70,8 @@ describe("URL parameters", () => {
     show: "title,caption,play,timeline,steps,transport,open none",
     act: "all play none",
     size: "auto talk",
-    keys: "host own",
+    keys: "host own slide",
+    src: "outage.lockstep.json https://a.example/b.json",
   };
 
   it.each(Object.entries(PAGE))("for the page: %s", (name, values) => {
@@ -91,6 +97,7 @@ it("requests of protocol 1", () => {
     ...words("event message role lock step:put").map((kind) => ({ type: "step", kind, back: true })),
     { type: "seek", to: "verdict", play: true },
     { type: "open", story: "lease", s: "1.AAAA" },
+    { type: "open", file: new Blob() },
     { type: "set", theme: "dark", speed: "auto", lang: "zh-CN", size: "talk", ticks: true },
     { type: "do", command: { type: "heal" } },
     { type: "picture", as: "png", width: 400 },
@@ -115,8 +122,42 @@ it("the grammar of fault files", () => {
   expect(readFaults(file, gatewaySpec(1, [1, 2, 3]).config)).toHaveLength(12);
 });
 
+it("the forms of fault lines", () => {
+  const forms = Object.values(vocabulary(gatewaySpec(1, [1, 2, 3]).config)).flat();
+  expect(missing(linesOf("fault-forms-9.txt"), forms)).toEqual([]);
+});
+
+it("every field of a story file, at its documented limit", async () => {
+  const run = JSON.parse(RUN_FILES.find(({ name }) => name.startsWith("lock-fair-pause-story"))?.text ?? "");
+  const [heading, text, note] = [100, 400, 2_000].map((length) => "x".repeat(length));
+  const story = {
+    title: heading,
+    origin: 5,
+    start: 0.5,
+    end: 626,
+    poster: 2,
+    program: Array.from({ length: 6 }, () => ({ text: "x".repeat(40), steps: ["work"] })),
+    order: "revision",
+    captions: Array.from({ length: 50 }, (_, i) => ({
+      at: i + 1,
+      heading,
+      text,
+      note,
+      highlight: words("n1 A lock file")[i % 4],
+      show: words("lock servers")[i % 2],
+    })),
+  };
+  for (const given of [story, {}])
+    expect(await decodeFile(new Blob([JSON.stringify({ ...run, story: given })]))).toMatchObject({
+      ok: true,
+      value: { story: given },
+    });
+});
+
 describe("documented source paths", () => {
   it.each([
+    ["base/units.ts", "MILLION"],
+    ["sim/process.ts", "predates"],
     ["labs/stories/parts.ts", "A B C at who seconds fairLab redisLab"],
     ["base/units.ts", "SECOND MS"],
     ["labs/program.ts", "anyProgram hexId NEW_LOCALS"],
@@ -132,6 +173,7 @@ describe("documented source paths", () => {
 
   it("extension points", () => {
     const paths = [
+      ...linesOf("source-paths-9.txt"),
       ...LOCK_FOLDERS.map((lock) => `engine/labs/locks/${lock}`),
       ...words("en-labs zh-labs en-rest zh").map((name) => `app/i18n/${name}.ts`),
       ...words(`engine/labs/stories/index.ts engine/scenario/stories engine/story/scripts engine/sim/commands

@@ -1,12 +1,12 @@
 /** Released runs and names, as a host page sees them. */
 import { expect, test } from "../embed/host.ts";
-import { type Observed, RUNS_8 } from "../links/corpus.ts";
+import { type Observed, RELEASED_RUNS } from "../links/corpus.ts";
 import { unpack } from "../links/page-facts.mjs";
 import { words } from "./surface.ts";
 
 const METHODS = words("play pause next back link seek do step open set picture");
 
-for (const { name, packed, kept } of RUNS_8)
+for (const { name, packed, kept } of RELEASED_RUNS)
   test(`${name} reports the same state at its moment and five seconds later`, async ({ page, hosts }) => {
     await hosts.mount(page, { s: packed });
     const reaches = (expected: Observed) =>
@@ -54,7 +54,7 @@ test("the element, the stage and the globals keep their members", async ({ page,
   });
   expect(found).toEqual({
     attributes: expect.arrayContaining(
-      words("site story s at until start show act keys size speed theme sandbox seed members timing"),
+      words("site story s src at until start show act keys size speed theme sandbox seed members timing"),
     ),
     element: expect.arrayContaining([...METHODS, "ready"]),
     stage: expect.arrayContaining([...METHODS, ...words("on until close ready now frame")]),

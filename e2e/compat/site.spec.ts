@@ -1,8 +1,8 @@
 /** Released URLs, panel ids and presentation keys. */
 import { encodeLink } from "../../app/shared/link/link.ts";
 import { expect, test } from "../harness.ts";
-import { linkNamed } from "../links/corpus.ts";
-import { unpack } from "../links/page-facts.mjs";
+import { linkNamed, RELEASED_RUNS } from "../links/corpus.ts";
+import { runOf, unpack } from "../links/page-facts.mjs";
 import { SITE_PATHS, words } from "./surface.ts";
 
 test("every published URL is served", async ({ baseURL }) => {
@@ -41,4 +41,42 @@ test("a talk keeps its parameters and navigation keys", async ({ page }) => {
     await page.keyboard.press(key);
     await expect(page, key).toHaveURL(new RegExp(`stop=${stop}$`));
   }
+});
+
+const linkOf = (name: string): string => `#s=${RELEASED_RUNS.find((run) => run.name.startsWith(name))?.packed}`;
+
+test("a link plays as a story, and opens in the editor", async ({ page }) => {
+  await page.goto(`/${linkOf("lock-fair-pause-story")}`);
+  await expect(page.getByRole("heading", { name: "An outage, captioned" })).toBeVisible();
+  await page.goto(`/?annotate${linkOf("lock-fair-pause-story")}`);
+  await expect(page.getByLabel("Your title")).toHaveValue("An outage, captioned");
+  await page.goto(`/?play${linkOf("e9-raft-two-crashes")}`);
+  await expect(page.getByText(/The leader, n\d, crashes/).first()).toBeAttached();
+});
+
+test("the search for a failure starts from a link or a story", async ({ page }) => {
+  for (const url of [`/?sandbox=locks&find${linkOf("e9-lock-fair-pause")}`, "/?sandbox&story=pause-open-write&find"]) {
+    await page.goto(url);
+    await expect(page.getByRole("heading", { name: /can break this lock\.$/ }), url).toBeVisible({ timeout: 45_000 });
+  }
+});
+
+test("the catalogue keeps its query, a story its scene, and the player its parameters", async ({ page }) => {
+  await page.goto("/stories/?q=lost+heartbeat&ending=wrong");
+  await expect(page.locator('.rows [data-id="lost-heartbeat-published"]')).toBeVisible();
+  await expect(page.locator('.rows [data-id="lost-heartbeat-mended"]')).toHaveCount(0);
+  await page.goto("/?story=first-election&scene=3&autoplay=0");
+  await expect(page.locator("[aria-current=step]").first()).toContainText("3");
+  await page.goto("/player.html#story=lease&start=now&lang=zh-CN&theme=dark");
+  await expect(page.locator("html[lang=zh-CN][data-theme=dark]")).toBeAttached();
+  await expect(page.getByRole("button", { name: "暂停", exact: true })).toBeVisible();
+});
+
+test("a run that the released page saved in the browser is restored", async ({ page }) => {
+  const body = unpack(linkOf("e9-raft-two-crashes"));
+  const saved = { key: "k", file: JSON.stringify({ lockstep: 1, ...body }), playing: false };
+  await page.addInitScript((text) => sessionStorage.setItem("lockstep-run-raft", text), JSON.stringify(saved));
+  await page.goto("/?sandbox=raft");
+  await expect(page.locator("[data-look=down]")).toHaveCount(2);
+  expect(await runOf(page)).toMatchObject({ n: body?.n, hash: body?.hash });
 });

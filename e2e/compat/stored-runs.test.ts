@@ -1,19 +1,23 @@
 /** Released links and run files decode whole and replay event for event. `sdk.spec.ts` opens them in a browser. */
-import { assert, expect, it } from "vitest";
+import { readFileSync } from "node:fs";
+import { assert, expect, it, onTestFinished, vi } from "vitest";
+import { SavedDrafts } from "../../app/pages/annotate/saved-drafts.ts";
 import { decodeLink } from "../../app/shared/link/link.ts";
 import { decodeFile, encodeFile } from "../../app/shared/link/run-file.ts";
 import { SECOND } from "../../engine/base/units.ts";
 import { Run } from "../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
-import { RUN_FILES, RUNS_8 } from "../links/corpus.ts";
+import { EXPLORE_FILE, RELEASED_RUNS, RUN_FILES } from "../links/corpus.ts";
 
-it("the corpus of engine 8 is complete", () => expect([RUNS_8.length, RUN_FILES.length]).toEqual([18, 4]));
+it("the corpora of engines 8 and 9 are complete", () =>
+  expect([RELEASED_RUNS.length, RUN_FILES.length]).toEqual([27, 5]));
 
-it.each(RUNS_8)("$name replays, with its branches", async ({ packed, kept }) => {
+it.each(RELEASED_RUNS)("$name replays, with its branches", async ({ packed, kept }) => {
   const decoded = decodeLink(`#s=${packed}`);
   assert(decoded.ok);
-  const { spec, commands, at, futures = [] } = decoded.value;
-  const later = { commands, at: at + Math.round((kept.later.seconds - kept.moment.seconds) * SECOND) };
+  const { spec, commands, at, futures = [], story } = decoded.value;
+  // A story's link stays at the shared moment, wherever the story is.
+  const later = { commands, at: story ? at : at + Math.round((kept.later.seconds - kept.moment.seconds) * SECOND) };
   const ends = [later, ...futures].map(async (branch) => {
     const run = new Run(spec, branch.commands, undefined, ALL_SYSTEMS);
     await run.advance(branch.at);
@@ -22,10 +26,23 @@ it.each(RUNS_8)("$name replays, with its branches", async ({ packed, kept }) => 
   expect([kept.later, ...(kept.futures ?? [])]).toMatchObject(await Promise.all(ends));
 });
 
-it.each(RUN_FILES)("$name loses no field when it is opened and saved", async ({ text }) => {
+const explored = { name: "the file of lockstep explore", text: readFileSync(EXPLORE_FILE, "utf8") };
+
+it.each([...RUN_FILES, explored])("$name loses no field when it is opened and saved", async ({ text }) => {
   const opened = await decodeFile(new Blob([text]));
   assert(opened.ok);
   const saved = encodeFile(opened.value);
   assert(saved.ok);
   expect(JSON.parse(await saved.value.text())).toMatchObject(JSON.parse(text));
+});
+
+it.each(["e9-raft-two-crashes", "e8-raft-futures"])("the draft that a browser saved for %s is found", (name) => {
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) =>
+      key === "lockstep-drafts" ? readFileSync(new URL("drafts-9.json", import.meta.url), "utf8") : null,
+  });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const decoded = decodeLink(`#s=${RELEASED_RUNS.find((run) => run.name === name)?.packed}`);
+  assert(decoded.ok);
+  expect(new SavedDrafts(decoded.value).own()).toMatchObject({ title: `Draft of ${name}`, captions: [{ at: 0.5 }] });
 });

@@ -1,12 +1,17 @@
 /**
- * The public names of release bf6303c. Users' programs depend on them, so nothing is removed or renamed in this folder:
- * a renamed name keeps its old form as an alias.
+ * The public names of releases bf6303c and ed932499. Users' programs depend on them, so nothing is removed or renamed in
+ * this folder: a renamed name keeps its old form as an alias.
  */
 import { readFileSync } from "node:fs";
 
 export const words = (text: string): string[] => text.trim().split(/\s+/);
 
-export const STORY_IDS = words(readFileSync(new URL("../links/corpus-8/story-ids.txt", import.meta.url), "utf8"));
+export const linesOf = (path: string): string[] =>
+  readFileSync(new URL(path, import.meta.url), "utf8")
+    .trim()
+    .split(/\r?\n/);
+
+export const STORY_IDS = words(linesOf("../links/corpus-8/story-ids.txt").join(" "));
 
 export const COMPARISON_IDS = words(`
   abandoned clock-jumps clocks closed-channel container cut-off cut-off-zookeeper disconnected discovery
@@ -70,6 +75,7 @@ const POSTERS = ["en", "zh-CN"].flatMap((lang) =>
 export const SITE_PATHS = [
   "",
   ...words("index.html embed.html talk.html lockstep.js lockstep-reveal.js stories/ compare/ 404.html"),
+  ...words("player.html LICENSES.txt sdk/react.js"),
   ...words("embed element reveal protocol").map((name) => `sdk/${name}.js`),
   ...words("article mdx vitepress deck sdk").map((name) => `examples/${name}/`),
   ...COMPARISON_IDS.map((id) => `compare/${id}/`),

@@ -1,11 +1,11 @@
 /** Own stories for the embedding tests, made from released runs. */
 import { deflateRawSync } from "node:zlib";
 import type { Annotation } from "../../engine/annotate.ts";
-import { RUNS_8 } from "../links/corpus.ts";
+import { RELEASED_RUNS } from "../links/corpus.ts";
 import { unpack } from "../links/page-facts.mjs";
 
 /** What follows `#s=` in a released link. */
-export const releasedLink = (name: string): string => RUNS_8.find((run) => run.name === name)?.packed ?? "";
+export const releasedLink = (name: string): string => RELEASED_RUNS.find((run) => run.name === name)?.packed ?? "";
 
 const bodyOf = (name: string, story: object) => ({ ...unpack(`#s=${releasedLink(name)}`), story });
 

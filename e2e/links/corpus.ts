@@ -1,5 +1,6 @@
 /** Loads the links that released versions produced, and what each showed. Never re-record one to make a test pass. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { deflateRawSync } from "node:zlib";
 import { present } from "../../engine/base/assert.ts";
 import { SITE } from "../site.ts";
@@ -28,11 +29,18 @@ export interface Released {
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
 
-export const CORPUS = ["corpus", "corpus-8"].flatMap((folder) =>
+const linksIn = (folder: string): Released[] =>
   readdirSync(new URL(folder, import.meta.url))
     .filter((file) => file.endsWith(".json"))
-    .map((file) => JSON.parse(read(`${folder}/${file}`)) as Released),
-);
+    .map((file) => JSON.parse(read(`${folder}/${file}`)) as Released);
+
+/** The links for which the page's own state was recorded. */
+export const CORPUS = ["corpus", "corpus-8"].flatMap(linksIn);
+/** These have only what the embed protocol reported. */
+export const LINKS_9: readonly Pick<Released, "name" | "address" | "kept">[] = linksIn("corpus-9");
+
+/** A story file as `lockstep explore` wrote it. */
+export const EXPLORE_FILE = fileURLToPath(new URL("corpus-9/export/explore-guest-list.lockstep.json", import.meta.url));
 
 export const linkNamed = (name: string): Released =>
   present(
@@ -40,13 +48,17 @@ export const linkNamed = (name: string): Released =>
     name,
   );
 
-export const RUN_FILES = Object.entries<Observations>(JSON.parse(read("corpus-8/files/kept.json"))).map(
-  ([name, kept]) => ({ name, kept, text: read(`corpus-8/files/${name}`) }),
+export const RUN_FILES = ["corpus-8/files", "corpus-9/files"].flatMap((folder) =>
+  Object.entries<Observations>(JSON.parse(read(`${folder}/kept.json`))).map(([name, kept]) => ({
+    name,
+    kept,
+    text: read(`${folder}/${name}`),
+  })),
 );
 
-/** The runs of engine 8 in link form (`1.…`), whether they were released as links or as files. */
-export const RUNS_8 = [
-  ...CORPUS.flatMap(({ name, address, kept }) => {
+/** The runs of engines 8 and 9 in link form (`1.…`), whether they were released as links or as files. */
+export const RELEASED_RUNS = [
+  ...[...CORPUS, ...LINKS_9].flatMap(({ name, address, kept }) => {
     const [, packed] = /[#&]s=(1\.[\w-]+)/.exec(address) ?? [];
     return packed === undefined || kept === undefined ? [] : [{ name, kept, packed }];
   }),
