@@ -1,57 +1,67 @@
-/** Advice that readers may copy must come with its conditions, in both languages. */
-import { readFileSync } from "node:fs";
+/** The stories and the docs attach conditions to their advice. Each condition is run here, with and without it. */
 import { describe, expect, it } from "vitest";
-import { present } from "../../engine/index.ts";
-import * as redissonEn from "../../engine/labs/locks/redisson/en.ts";
-import * as redissonZh from "../../engine/labs/locks/redisson/zh.ts";
-import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
-import { chapterOf, type Localized } from "../../engine/replay.ts";
 import { languagesFor, listingOf } from "../../app/views/panels/code/listings.ts";
+import { SECOND } from "../../engine/base/units.ts";
+import type { LabConfig } from "../../engine/labs/config.ts";
+import { redissonLab } from "../../engine/labs/locks/redisson/labs.ts";
+import { A, at, N1, N2, N3, seconds, who } from "../../engine/labs/stories/parts.ts";
+import { crash, psql, sqlLab } from "../../engine/labs/stories/postgres.ts";
+import type { StoryStep } from "../../engine/labs/story-data.ts";
+import type { TraceEvent } from "../../engine/sim/events.ts";
+import { caseNamed } from "../../engine/story/cases.ts";
+import { plotOf } from "../../engine/story/story-data.ts";
+import { scenarioOf } from "../../engine/verify/lab-story.ts";
+import { run } from "../../engine/verify/run.ts";
+import { replayOf } from "../../scripts/test/replays.ts";
 
-/** The words of the chapter that tells this future, or of the first chapter. */
-function chapterText(id: string, future?: string): Localized {
-  const { script } = present(
-    NARRATED_STORIES.find((story) => story.id === id),
-    id,
-  );
-  const first = script.scenes.findIndex((scene) => scene.branch === future);
-  expect(first).not.toBe(-1);
-  const words = chapterOf(script, first)
-    .flatMap((index) => script.scenes.slice(index, index + 1))
-    .map((scene) => scene.text);
-  return [words.map(([english]) => english).join(" "), words.map(([, chinese]) => chinese).join("")];
+function simulate(lab: LabConfig, steps: readonly StoryStep[], endsAt: number) {
+  const trace: TraceEvent[] = [];
+  const scenario = { ...scenarioOf({ id: "advice", lab, seed: 1, steps, endsAt, expect: [] }), properties: [] };
+  // The simulator reuses the envelope of its events.
+  const { lab: view } = run(scenario, { listener: (event) => void trace.push({ ...event }) });
+  const eventsFrom = (second: number) =>
+    trace.filter((one) => one.at >= lab.warmUp + second * SECOND).map(({ event }) => event);
+  return { view, eventsFrom };
 }
-
-function expectMatch([english, chinese]: Localized, inEnglish: RegExp, inChinese: RegExp): void {
-  expect(english).toMatch(inEnglish);
-  expect(chinese).toMatch(inChinese);
-}
-
-const docOf = (name: string): string =>
-  readFileSync(new URL(`../../docs/reference/${name}.md`, import.meta.url), "utf8");
 
 describe("Redisson", () => {
+  const holder = (servers: number) =>
+    redissonLab("watchdog", [who(0.5)], { ttl: seconds(3), work: seconds(20) }, { servers });
+
   it("keeps its replica check off after the replica returns", () => {
-    const staysOff = /(?:stays|remains) off[^.]*returns/;
-    expectMatch(chapterText("redisson-replica", "alone"), staysOff, /恢复[^。]*不会[^。]*开启/);
-    expect(docOf("redis")).toMatch(staysOff);
-    for (const key of ["lab.note.redisson-replicas", "labstory.redisson-failover-no-replica.about"] as const)
-      expectMatch([redissonEn.EN[key], redissonZh.ZH[key]], /ever after|not turn it on again/, /不再/);
+    const lateCommands = (...steps: StoryStep[]) =>
+      simulate(holder(2), steps, 18)
+        .eventsFrom(12)
+        .flatMap((event) => (event.type === "redis-command" ? (event.args[0] ?? []) : []));
+    const afterOutage = lateCommands(crash(0, N2), at(2, { type: "restart", process: N2 }));
+    expect(lateCommands()).toContain("WAIT");
+    expect(afterOutage).toContainEqual(expect.stringMatching(/^EVAL/));
+    expect(afterOutage).not.toContain("WAIT");
   });
 
-  it("logs a failed renewal, but does not interrupt the holder", () => {
-    const text = chapterText("redisson-watchdog");
-    expectMatch(text, /renewal[^.]*\blog/, /续约失败[^。]*日志/);
-    expectMatch(text, /(?:nothing|not) interrupt/, /不会被打断/);
-    expect(text[0]).not.toMatch(/no warning/i);
+  it("does not interrupt a holder whose renewals fail", () => {
+    const { view } = simulate(holder(1), [at(1, { type: "partition", groups: [[A], [N1]] })], 25);
+    const lengthOf = (spans: readonly { from: number; to: number | null }[] = []) =>
+      spans.map(({ from, to }) => Math.round((Number(to) - from) / SECOND));
+    expect([lengthOf(view?.held), lengthOf(view?.believed)]).toEqual([[3], [20]]);
   });
 });
 
 describe("a PostgreSQL row lock with a token", () => {
-  it("is described with the token check and the retry", () => {
-    const [english, chinese] = chapterText("postgres-row-lock", "fenced");
-    expect(english).toMatch(/commit.*AND token =.*(?:starts over|retries)/);
-    expect(chinese).toMatch(/提交.*AND token =.*(?:从头再来|重试)/);
+  it("refuses the late write that gets through without the token", () => {
+    const lostUpdates = (program: string, fenced: boolean) => {
+      const lab = sqlLab(program, [who(0, { work: seconds(3), writes: [seconds(2)] }), who(1)], {
+        idleTimeout: seconds(5),
+        fenced,
+      });
+      const { view } = simulate(
+        lab,
+        [at(1, { type: "pause", process: A }), at(15, { type: "resume", process: A })],
+        20,
+      );
+      return view?.resource?.writes.filter(({ lostUpdate }) => lostUpdate).length;
+    };
+    expect([lostUpdates("pg-row-published", false), lostUpdates("pg-row-mended", true)]).toEqual([1, 0]);
   });
 
   it.each(languagesFor("pg-row-mended"))("obtains the token first, and locks only at that token, in %s", (language) => {
@@ -63,18 +73,34 @@ describe("a PostgreSQL row lock with a token", () => {
 });
 
 it("a majority commits only an entry of the leader's own term", () => {
-  const [english, chinese] = chapterText("minority");
-  const promises = english.split(". ").filter((sentence) => /for good|permanent/.test(sentence));
-  expect(promises).not.toEqual([]);
-  for (const sentence of promises) expect(sentence).toMatch(/(?:own|current) term/);
-  expect(chinese).toMatch(/(?:本|当前)任期[^。]*多数派/);
+  const story = caseNamed("figure-8");
+  const violationIn = (branch?: string) => replayOf(plotOf(story, branch)).broken?.rule;
+  expect([violationIn(), violationIn("kept")]).toEqual(["commit-own-term", undefined]);
 });
 
-it("synchronous replication needs an uncancelled wait, and a promoted replica that confirmed", () => {
-  const [cancelled, promoted] = [/cancel[^.]*success/, /only if the promoted replica[^.]*confirmed/];
-  const text = chapterText("postgres-lock-table", "synchronous");
-  expectMatch(text, cancelled, /取消[^。]*成功/);
-  expectMatch(text, promoted, /提升的副本[^。]*确认/);
-  expect(docOf("postgres")).toMatch(cancelled);
-  expect(docOf("postgres")).toMatch(promoted);
+describe("synchronous replication", () => {
+  const lab = (...clients: LabConfig["clients"]) =>
+    sqlLab("pg-table-mended", clients, { servers: 3, synchronous: true });
+
+  it("reports success for a commit whose wait is cancelled, although no replica has it", () => {
+    const answers = (...others: LabConfig["clients"]) => {
+      const writer = psql([1, "CREATE TABLE t (a integer)"]);
+      const { view } = simulate(lab(writer, ...others), [crash(0, N2), crash(0, N3)], 10);
+      return view?.clients[0]?.variables.map(({ value }) => value);
+    };
+    const cancel = psql([3, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE query LIKE 'CREATE%'"]);
+    expect([answers(), answers(cancel)]).toEqual([[], ["CREATE TABLE"]]);
+  });
+
+  it("keeps a commit only if the promoted replica is the one that confirmed it", () => {
+    const readAfterLosing = (replica: typeof N2) => {
+      const clients = [psql([1, "CREATE TABLE t (a integer)"]), psql([10, "SELECT count(*) FROM t"])];
+      const steps = [at(0, { type: "partition", groups: [[N1], [N2]] }), crash(2, N1), crash(2, replica)];
+      return simulate(lab(...clients), steps, 14).view?.clients.map(({ variables }) => variables[0]?.value);
+    };
+    expect([readAfterLosing(N2), readAfterLosing(N3)]).toEqual([
+      ["CREATE TABLE", "0"],
+      ["CREATE TABLE", expect.stringContaining("42P01")],
+    ]);
+  });
 });

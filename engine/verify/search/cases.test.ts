@@ -1,4 +1,5 @@
 /** The search gets each case's settings without its fault, and must find the case's failures with a fault of that kind. */
+import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { LAB_STORIES } from "../../labs/all-stories.ts";
 import { goalOf, isLock } from "../../labs/catalog.ts";
@@ -54,6 +55,7 @@ function failuresOf(story: LabStory) {
 
 /** @param kind undefined for a case that has no fault */
 function missedIn(story: LabStory, kind: string | undefined, failures: readonly string[]) {
+  if (failures.length === 0) return [];
   const missing = new Set(failures);
   const { spec } = scenarioOf(story);
   const survey = new LabExecution(ALL_SYSTEMS, spec, { recordsVisits: true });
@@ -65,24 +67,21 @@ function missedIn(story: LabStory, kind: string | undefined, failures: readonly 
   return [...missing].map((failure) => `${story.id}: ${failure}`);
 }
 
-/** One case for each kind of fault. The full tier sets SEARCH_CASES=all. */
-const SAMPLE = [
-  "pause-open-write",
-  "waiter-dies-published",
-  "cut-off-published",
-  "pg-version-lost-reply",
-  "missed-delete-published",
-  "pg-row-failover",
-  "fast-client-clock",
-];
+const SEARCHED = LAB_STORIES.map((story) => ({ story, kinds: story.steps.flatMap(({ action }) => kindOf(action)) }))
+  .filter(({ kinds }) => kinds.length <= 1 && kinds[0] !== "other")
+  .map(({ story, kinds }) => ({ story, kind: kinds[0] }));
 
-it("finds the failures of every case that has at most one fault of the searched kinds", { timeout: 600_000 }, () => {
-  const isAll = process.env["SEARCH_CASES"] === "all";
-  const failing = LAB_STORIES.filter(({ id }) => isAll || SAMPLE.includes(id))
-    .map((story) => ({ story, kinds: story.steps.flatMap(({ action }) => kindOf(action)) }))
-    .filter(({ kinds }) => kinds.length <= 1 && kinds[0] !== "other")
-    .map(({ story, kinds }) => ({ story, kind: kinds[0], failures: failuresOf(story) }))
-    .filter(({ failures }) => failures.length > 0);
-  expect(failing.map(({ story }) => story.id)).toEqual(expect.arrayContaining(SAMPLE));
-  expect(failing.flatMap(({ story, kind, failures }) => missedIn(story, kind, failures))).toEqual([]);
+/** Each failing case with its failures, so that none can drop out of the search unnoticed. */
+const PINNED: Record<string, string[]> = JSON.parse(
+  readFileSync(new URL("failing-cases.json", import.meta.url), "utf8"),
+);
+
+it("every pinned case is searched", () => {
+  expect(SEARCHED.map(({ story }) => story.id)).toEqual(expect.arrayContaining(Object.keys(PINNED)));
+});
+
+it.each(SEARCHED)("$story.id fails as pinned, and the search finds that", { timeout: 600_000 }, ({ story, kind }) => {
+  const failures = failuresOf(story);
+  expect(failures, "its entry in failing-cases.json").toEqual(PINNED[story.id] ?? []);
+  expect(missedIn(story, kind, failures)).toEqual([]);
 });
