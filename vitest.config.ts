@@ -7,6 +7,22 @@ indexLocks();
 const STATEFUL = ["app/playback/live/live-player.test.ts", "app/playback/store/run-state.test.ts"];
 /** These run compilers, linters and test runners on temporary projects, and belong to the full tier. */
 const TOOLING = ["scripts/check/{tutorials,guards}.test.mjs", "scripts/test/runners.test.mjs"];
+/** These simulate many runs or wait for real processes, and belong to the full tier. `npm test` lists candidates. */
+const SLOW = [
+  "app/features/export/clip.test.ts",
+  "app/features/why/{answers,dependencies}.test.ts",
+  "app/pages/handoff/starting-point.test.ts",
+  "app/playback/{own-story,live/sandbox,replay/presentation}.test.ts",
+  "app/views/{debugger/pseudo-code,panels/scenes/describe,store/store}.test.ts",
+  "scripts/check/work/work.test.ts",
+  "engine/labs/{limit,reasons,stories}.test.ts",
+  "engine/node/{client-faults,ports,process-tree}.test.ts",
+  "engine/scenario/{cluster,labs,run}.test.ts",
+  "engine/systems/{etcd/cluster,etcd/emergencies,postgres/system}.test.ts",
+  "engine/verify/search/lab-search.test.ts",
+];
+/** Each of these is a stage of its own. */
+const SWEEPS = ["e2e/narration/narration.test.ts", "engine/verify/search/cases.test.ts"];
 
 export default defineConfig({
   test: {
@@ -16,12 +32,14 @@ export default defineConfig({
         test: {
           name: "shared",
           include: ["{app,e2e,engine,scripts}/**/*.test.{ts,tsx,mjs}"],
-          exclude: [...STATEFUL, ...TOOLING, "**/node_modules/**"],
+          exclude: [...STATEFUL, ...TOOLING, ...SLOW, ...SWEEPS, "**/node_modules/**"],
           // Loading the engine again for each file would take longer than most tests.
           isolate: false,
         },
       },
       { extends: true, test: { name: "isolated", include: STATEFUL } },
+      { extends: true, test: { name: "slow", include: SLOW, isolate: false } },
+      { extends: true, test: { name: "sweeps", include: SWEEPS } },
       { extends: true, test: { name: "tooling", include: TOOLING } },
     ],
     css: { include: [/\?raw$/] }, // pictures read their colours from the tokens

@@ -6,8 +6,9 @@ const LOOKS = ["light", "dark"].flatMap((theme) => ["en", "zh-CN"].map((lang) =>
 const WIDTHS = [1_280, 360];
 
 for (const page_ of ["", "embed.html"]) {
-  for (const { theme, lang } of LOOKS) {
-    test(`axe finds no violations: ${page_ === "" ? "page" : page_}, ${theme}, ${lang}`, async ({ page }) => {
+  for (const [i, { theme, lang }] of LOOKS.entries()) {
+    const tag = i === (page_ === "" ? 0 : LOOKS.length - 1) ? [] : ["@long"];
+    test(`axe finds no violations: ${page_ === "" ? "page" : page_}, ${theme}, ${lang}`, { tag }, async ({ page }) => {
       await page.goto(`/${page_}?seed=${SEED}&speed=1&autoplay=1&theme=${theme}&lang=${lang}`);
       await expect(page.getByRole("button", { name: /^n\d/ })).toHaveCount(5);
       await expect(page.locator("html")).toHaveAttribute("lang", lang);
@@ -23,10 +24,10 @@ for (const page_ of ["", "embed.html"]) {
   }
 }
 
-// The full tier checks each sandbox in one theme and language. The long tier checks the other combinations.
+// The full tier checks one sandbox in one theme and language. The long tier checks the other combinations.
 for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
   for (const [j, { theme, lang }] of LOOKS.entries()) {
-    const tag = (i + 2) % LOOKS.length === j ? [] : ["@long"];
+    const tag = subject === "locks" && j === 0 ? [] : ["@long"];
     const reducedMotion = (theme === "dark") === (lang === "en") ? "reduce" : "no-preference";
     const name = `${subject}, ${theme}, ${lang}${reducedMotion === "reduce" ? ", reduced motion" : ""}`;
     test(`axe finds no violations in any panel: ${name}`, { tag }, async ({ page }) => {

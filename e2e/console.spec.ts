@@ -25,9 +25,9 @@ test("a transcript pasted from a document runs, and its prompts and output are i
   await expect(output).toContainText(/put greeting hello\s*OK[\s\S]*--print-value-only\s*hello/);
 });
 
-test("thousands of pasted lines run in order at full speed, show how many are queued, and can be stopped", async ({
-  page,
-}) => {
+test("thousands of pasted lines run in order at full speed, show how many are queued, and can be stopped", {
+  tag: "@long",
+}, async ({ page }) => {
   const { output } = await openConsole(page);
   const lines = Array.from({ length: 9_000 }, (_, i) => `put key${i} ${i}`);
   await paste(page, lines.join("\n"));

@@ -61,7 +61,7 @@ test("a breakpoint stops at the deciding comparison, and Step back goes back by 
   await expect(currentLine(page)).toBeInViewport();
 });
 
-test("the playback controls step by line, including comparisons", async ({ page }) => {
+test("the playback controls step by line, including comparisons", { tag: "@long" }, async ({ page }) => {
   await restart(page);
   await runLines(page, "A", [1, 2, 3, 4, 5, 6]);
   await page.getByRole("combobox", { name: "Step by" }).selectOption({ label: "line" });
@@ -76,7 +76,7 @@ test("the playback controls step by line, including comparisons", async ({ page 
   await expect(stepButton(page, "A")).toHaveText("Step A run line 10");
 });
 
-test("stepping a crashed client says why it cannot move", async ({ page }) => {
+test("stepping a crashed client says why it cannot move", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?story=waiter-dies-zookeeper-published");
   await page.getByRole("button", { name: "Step B crashed" }).click();
   await expect(sentence(page)).toContainText("B cannot move: it has crashed.");

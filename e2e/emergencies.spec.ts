@@ -19,7 +19,9 @@ async function type(page: Page, line: string, answer: RegExp): Promise<void> {
   await expect(page.getByRole("log")).toContainText(answer);
 }
 
-test("a database of the chosen release and quota is filled, compacted, defragmented and disarmed", async ({ page }) => {
+test("a database of the chosen release and quota is filled, compacted, defragmented and disarmed", {
+  tag: "@long",
+}, async ({ page }) => {
   await openEtcd(page);
   await openPanel(page, "Cluster");
   await page.getByLabel("Release").selectOption("3.4.23");
@@ -56,7 +58,7 @@ for (const [subject, open] of [
   ["Raft", openCluster],
   ["etcd", openEtcd],
 ] as const)
-  test(`a wiped member of ${subject} panics, is removed and is added again`, async ({ page }) => {
+  test(`a wiped member of ${subject} panics, is removed and is added again`, { tag: "@long" }, async ({ page }) => {
     await open(page);
     const id = (await currentLeader(page)).id === "n2" ? "n3" : "n2";
     await member(page, id).click();
@@ -70,7 +72,9 @@ for (const [subject, open] of [
     await expect(member(page, id)).toHaveAccessibleName(/follower, term [1-9]/);
   });
 
-test("a member that was added but never started can be started with its Start button", async ({ page }) => {
+test("a member that was added but never started can be started with its Start button", { tag: "@long" }, async ({
+  page,
+}) => {
   await openEtcd(page);
   await openPanel(page, "Cluster");
   await page.getByRole("slider", { name: "Members" }).fill("1");

@@ -31,7 +31,7 @@ test("a lease expires without a click, and the watcher receives the deletion", a
   await expect(page.locator("[data-panel=leases]")).toContainText(/granted to api-1 · renewed/);
 });
 
-test("a user makes a key vanish by letting its lease expire", async ({ page }) => {
+test("a user makes a key vanish by letting its lease expire", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox=etcd");
   await page.getByRole("button", { name: "Crash api-2" }).click();
   const row = keyRow(page, "/services/api-2");

@@ -78,7 +78,9 @@ test("a write on the minority side of a partition never commits, and the logs co
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("a path drawn around a member partitions it, and one drawn across a link cuts the link", async ({ page }) => {
+test("a path drawn around a member partitions it, and one drawn across a link cuts the link", { tag: "@long" }, async ({
+  page,
+}) => {
   await openCluster(page);
   await pause(page);
   const heal = page.getByRole("button", { name: "Heal all links" });
@@ -211,7 +213,9 @@ test("where workers are forbidden, the cluster runs in the page and says so", as
   await expect(page.getByRole("alert").filter({ hasText: "Web Workers are unavailable here" })).toBeVisible();
 });
 
-test("a machine is added as a learner, catches up, is promoted, and counts towards the quorum", async ({ page }) => {
+test("a machine is added as a learner, catches up, is promoted, and counts towards the quorum", {
+  tag: "@long",
+}, async ({ page }) => {
   await openCluster(page);
   await write(page, "apples");
   await openPanel(page, "Cluster");
@@ -339,7 +343,9 @@ test("etcd: a key put at the console appears in the store; the leader is crashed
   await page.screenshot({ path: ".tmp/shots/etcd-failover.png" });
 });
 
-test("locks: a paused holder still believes it holds the lock, and its late write is reported", async ({ page }) => {
+test("locks: a paused holder still believes it holds the lock, and its late write is reported", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await openPanel(page, "Stories");

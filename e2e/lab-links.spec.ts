@@ -34,7 +34,10 @@ test("a lab link restores the position and the listing, and the run continues id
   await expect(other.getByText("A and B both think they hold the lock")).toBeVisible();
 });
 
-test("a lab link opens in the single-file build from disk, and in a sandboxed frame", async ({ page, context }) => {
+test("a lab link opens in the single-file build from disk, and in a sandboxed frame", { tag: "@long" }, async ({
+  page,
+  context,
+}) => {
   await toOverlap(page);
   const link = await shareLink(page);
   const [fragment, at] = [link.slice(link.indexOf("#")), await virtualTime(page)];
@@ -69,10 +72,9 @@ test("a story built by hand: a client is isolated and reconnected", async ({ pag
   await expect(page.getByRole("complementary").getByText(/clock/i).first()).toBeVisible();
 });
 
-test("the form shows a story's parameter overrides; a new lab has none, and its link keeps its release", async ({
-  page,
-  context,
-}) => {
+test("the form shows a story's parameter overrides; a new lab has none, and its link keeps its release", {
+  tag: "@long",
+}, async ({ page, context }) => {
   await page.goto("/?story=waiter-dies-zookeeper-published");
   await openPanel(page, "Lab");
   const exceptions = page.getByRole("group", { name: "Overrides in this lab" });

@@ -89,7 +89,9 @@ for (const [looks, width] of [
   ["lang=en&theme=light", 320],
   ["lang=zh-CN&theme=dark", 1_920],
 ] as const)
-  test(`no axe violations and no horizontal overflow: ${looks}, ${width} px`, async ({ page }) => {
+  test(`no axe violations and no horizontal overflow: ${looks}, ${width} px`, {
+    tag: width === 320 ? [] : ["@long"],
+  }, async ({ page }) => {
     await page.setViewportSize({ width, height: 1_080 });
     for (const path of [
       `/stories/?${looks}#optimistic`,

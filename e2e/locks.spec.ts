@@ -19,14 +19,18 @@ test("with Redis, one button crashes the primary", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Crash the primary" })).toBeDisabled();
 });
 
-test("Redlock's servers are independent, so there is no button to crash a leader or primary", async ({ page }) => {
+test("Redlock's servers are independent, so there is no button to crash a leader or primary", { tag: "@long" }, async ({
+  page,
+}) => {
   await openLab(page, "Redlock");
   await expect(page.getByRole("heading", { name: "5 independent servers" })).toBeVisible();
   await expect(page.getByText(/^n5: \w’s key$/)).toBeVisible();
   await expect(page.getByRole("button", { name: /^Crash the/ })).toHaveCount(0);
 });
 
-test("a finished story pauses and says so; it can be replayed, or run in a failing variant", async ({ page }) => {
+test("a finished story pauses and says so; it can be replayed, or run in a failing variant", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
@@ -65,7 +69,7 @@ test("the holder is paused manually at its current step, and another client take
   await expect(page.getByRole("button", { name: "A: stale holder" })).toBeVisible();
 });
 
-test("a case links to the comparisons that include it", async ({ page }) => {
+test("a case links to the comparisons that include it", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?story=holder-dies-zookeeper&autoplay=0");
   await openPanel(page, "Compare");
   await expect(page.locator('a[href^="compare/"]')).toHaveText(["etcd, ZooKeeper or Redis?", /^The holder/]);
@@ -83,7 +87,9 @@ test("on a phone the clients, the code and the Step buttons are on one page", as
   expect(overflow).toEqual([0, 0]);
 });
 
-test("at its end a story lists each reason why two clients believed they held the lock", async ({ page }) => {
+test("at its end a story lists each reason why two clients believed they held the lock", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("/?story=disconnected-published");
   await expect(page.getByRole("button", { name: /^A: holds/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
@@ -93,7 +99,7 @@ test("at its end a story lists each reason why two clients believed they held th
   await expect(page.getByText(/^A and C both claimed the lock.*another waiter’s exit/)).toBeVisible();
 });
 
-test("the user causes a stale write, and then prevents it with fencing", { tag: "@quick" }, async ({ page }) => {
+test("the user causes a stale write, and then prevents it with fencing", async ({ page }) => {
   await page.goto("/?sandbox=locks");
   await page.getByRole("button", { name: "Pause A just before its write" }).click();
   await expect(page.getByText("A is paused before its write.")).toBeVisible();
@@ -106,7 +112,7 @@ test("the user causes a stale write, and then prevents it with fencing", { tag: 
   await expect(page.getByRole("switch", { name: "Check fencing tokens" })).toBeChecked();
 });
 
-test("the settings accept OpenShift's election timing", async ({ page }) => {
+test("the settings accept OpenShift's election timing", { tag: "@long" }, async ({ page }) => {
   await openLab(page, "Kubernetes Lease");
   await expect(page.getByRole("region", { name: "Lease object" })).toContainText("holderIdentity");
   await openPanel(page, "Lab");

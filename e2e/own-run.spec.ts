@@ -7,9 +7,9 @@ import { expect, test } from "./harness.ts";
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
 
-test("a crash is narrated and announced; a scene seeks to its time; a disabled rule is struck out in the code", async ({
-  page,
-}) => {
+test("a crash is narrated and announced; a scene seeks to its time; a disabled rule is struck out in the code", {
+  tag: "@long",
+}, async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Scenes");
   // At a known instant, so that the same election follows each time.

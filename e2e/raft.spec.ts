@@ -11,7 +11,7 @@ async function choose(page: Page, id: string, entry: string): Promise<void> {
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
-test("one click writes, and the page explains why a vote was denied", async ({ page }) => {
+test("one click writes, and the page explains why a vote was denied", { tag: "@long" }, async ({ page }) => {
   await openCluster(page);
   await member(page, "n1").click();
   await expect(page.getByText("Goes to n5, the leader")).toBeVisible();

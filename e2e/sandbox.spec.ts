@@ -35,9 +35,9 @@ test("an unknown story and language are reported, with a link to all stories", a
   await expect(alert.getByRole("link", { name: "All stories" })).toHaveCount(2);
 });
 
-test("a lock story counts time from its start, keeps its later events, and reports the steps that it skips", async ({
-  page,
-}) => {
+test("a lock story counts time from its start, keeps its later events, and reports the steps that it skips", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto("/?sandbox&story=pause-open-write&speed=10");
   await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible({
     timeout: 30_000,

@@ -50,7 +50,9 @@ test("the search finds a stale write in the fair lock, and its links replay it",
   await expect(page.getByText("A stale write gets through.").first()).toBeVisible();
 });
 
-test("Cancel keeps the results so far, and the sandbox's run survives a reload and Back", async ({ page }) => {
+test("Cancel keeps the results so far, and the sandbox's run survives a reload and Back", { tag: "@long" }, async ({
+  page,
+}) => {
   test.slow();
   await page.goto("/?sandbox=locks");
   await page.getByRole("switch", { name: "Check fencing tokens" }).click();
@@ -83,7 +85,9 @@ test("Cancel keeps the results so far, and the sandbox's run survives a reload a
   await expect(page.getByRole("heading", { name: "Lock queue" })).toBeVisible();
 });
 
-test("fencing does not fix a lock without tokens, and a cell opens in the debugger", async ({ page }) => {
+test("fencing does not fix a lock without tokens, and a cell opens in the debugger", { tag: "@long" }, async ({
+  page,
+}) => {
   test.slow();
   await openSearch(page, "SET NX PX");
   await button(page, /^Search again with fencing tokens/).click();

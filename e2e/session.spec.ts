@@ -12,7 +12,7 @@ async function crashN1(page: Page): Promise<void> {
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
 }
 
-test("a run survives reload, other sandboxes, Back and Forward, until Reset", { tag: "@quick" }, async ({ page }) => {
+test("a run survives reload, other sandboxes, Back and Forward, until Reset", async ({ page }) => {
   await page.goto("/?sandbox=raft&seed=3&speed=1");
   await crashN1(page);
   await pause(page);
@@ -55,7 +55,7 @@ test("a damaged saved run gives a notice and a fresh start", async ({ page }) =>
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("without storage, switching sandboxes still keeps the run", async ({ page }) => {
+test("without storage, switching sandboxes still keeps the run", { tag: "@long" }, async ({ page }) => {
   await page.addInitScript(() =>
     Object.defineProperty(window, "sessionStorage", {
       get() {

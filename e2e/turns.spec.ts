@@ -94,7 +94,10 @@ test("a talk offers a retry, which returns to the turn's stop", async ({ page })
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
 });
 
-test("a modified case drops the case's text, in the sandbox and in an embed of its link", async ({ page, hosts }) => {
+test("a modified case drops the case's text, in the sandbox and in an embed of its link", { tag: "@long" }, async ({
+  page,
+  hosts,
+}) => {
   const titlePattern = /Three clients, one lock|They hold the lock in turn/;
   const embed = async (link: string): Promise<FrameLocator> => {
     await page.goto(hosts.page(hosts.frame(new URL(link).hash.slice(1))));

@@ -6,7 +6,9 @@ import { expect, test } from "./harness.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("a story's question opens its answer, which can be read as a list and saved", async ({ page }) => {
+test("a story's question opens its answer, which can be read as a list and saved", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("/");
   await page.getByRole("button", { name: "Why does B hold the lock?" }).click();
   const view = page.getByRole("dialog", { name: "Space-time" });

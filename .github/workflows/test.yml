@@ -47,7 +47,13 @@ jobs:
         with:
           go-version-file: scripts/listings/go.mod
           cache-dependency-path: scripts/listings/go.sum
+      - id: firefox
+        uses: browser-actions/setup-firefox@v1
+        with:
+          firefox-version: latest-esr
       - run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
       - run: npm run check -- --no-tests
       - run: npm run build -- --releases
       - run: npm run test:full
+        env:
+          FIREFOX_PATH: ${{ steps.firefox.outputs.firefox-path }}

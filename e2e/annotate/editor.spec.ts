@@ -17,9 +17,9 @@ async function openFile(page: Page, path: string): Promise<void> {
 
 test.use({ viewport: { width: 1_366, height: 700 }, reducedMotion: "reduce" });
 
-test("captions are added, moved, undone and kept over a reload, and readers see them as plain text", {
-  tag: "@quick",
-}, async ({ page }) => {
+test("captions are added, moved, undone and kept over a reload, and readers see them as plain text", async ({
+  page,
+}) => {
   await page.goto(`/?annotate${fragmentOf("e8-raft-own")}`);
   await page.getByLabel("Your title").fill(MARKUP);
   await addSuggested(page, /The leader, n5, crashes/, MARKUP);
@@ -59,60 +59,66 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
   await expect(notes.getByText("Wait for questions.")).toBeVisible();
 });
 
-test("a built-in story is a starting point, and its file opens again or names its mistake", async ({ page }, {
-  outputDir,
-}) => {
-  await page.goto("/?story=crash-the-leader");
-  await button(page, "Annotate").click();
-  await expect(page.getByRole("slider", { name: /^Caption/ })).toHaveCount(5);
-  await page.getByLabel("Your title").fill("Was passiert, wenn der Leader ausfällt?");
-  const path = await download(page, /^Save story file/, outputDir);
-  expect(path).toMatch(/was-passiert-wenn-der-leader-ausfällt\.lockstep\.json$/);
-  const text = readFileSync(path, "utf8");
+test(
+  "a built-in story is a starting point, and its file opens again or names its mistake",
+  { tag: "@long" },
+  async ({ page }, { outputDir }) => {
+    await page.goto("/?story=crash-the-leader");
+    await button(page, "Annotate").click();
+    await expect(page.getByRole("slider", { name: /^Caption/ })).toHaveCount(5);
+    await page.getByLabel("Your title").fill("Was passiert, wenn der Leader ausfällt?");
+    const path = await download(page, /^Save story file/, outputDir);
+    expect(path).toMatch(/was-passiert-wenn-der-leader-ausfällt\.lockstep\.json$/);
+    const text = readFileSync(path, "utf8");
 
-  writeFileSync(path, text.replace(/"at": [\d.]+/, '"at": "soon"'));
-  await page.goto("/?sandbox=raft");
-  await button(page, "Share").click();
-  await openFile(page, path);
-  await expect(page.getByRole("alert")).toHaveText(
-    "The file has an invalid value at story.captions.0.at. Expected: number.",
-  );
-  writeFileSync(path, text.replace("Who takes over?", "Wer übernimmt?"));
-  await openFile(page, path);
-  await expect(button(page, "3 Wer übernimmt?")).toBeVisible();
-  await page.reload();
-  await button(page, "3 Wer übernimmt?").click();
-  await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
-  await button(page, "Take over").click();
-  await expect(page.getByRole("region", { name: "Playback" })).toBeVisible();
-});
+    writeFileSync(path, text.replace(/"at": [\d.]+/, '"at": "soon"'));
+    await page.goto("/?sandbox=raft");
+    await button(page, "Share").click();
+    await openFile(page, path);
+    await expect(page.getByRole("alert")).toHaveText(
+      "The file has an invalid value at story.captions.0.at. Expected: number.",
+    );
+    writeFileSync(path, text.replace("Who takes over?", "Wer übernimmt?"));
+    await openFile(page, path);
+    await expect(button(page, "3 Wer übernimmt?")).toBeVisible();
+    await page.reload();
+    await button(page, "3 Wer übernimmt?").click();
+    await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
+    await button(page, "Take over").click();
+    await expect(page.getByRole("region", { name: "Playback" })).toBeVisible();
+  },
+);
 
-test("a story that is too large for a link says so, and survives a reload as a file", async ({ page }, {
-  outputDir,
-}) => {
-  await page.goto(`/?annotate${fragmentOf("e8-raft-futures")}`);
-  const path = await download(page, /^Save story file/, outputDir);
-  const file = JSON.parse(readFileSync(path, "utf8"));
-  const noise = (seed: number) =>
-    Array.from({ length: 2_000 }, (_, i) => String.fromCharCode(0x4e00 + ((seed * 7_919 + i) ** 2 % 20_011))).join("");
-  file.story.captions = Array.from({ length: 50 }, (_, i) => ({
-    at: i / 100,
-    heading: `Heading ${i}`,
-    note: noise(i),
-  }));
-  writeFileSync(path, JSON.stringify(file));
-  await button(page, "Share").click();
-  await openFile(page, path);
-  await button(page, "Annotate").click();
-  await expect(page.getByRole("alert").filter({ hasText: "too large for a link" })).toBeVisible();
-  await page.reload();
-  await expect(button(page, "Add a caption")).toBeDisabled();
-  const saved = JSON.parse(readFileSync(await download(page, /^Save story file/, outputDir), "utf8"));
-  expect([saved.story.captions, saved.futures]).toEqual([file.story.captions, file.futures]);
-  expect(saved.futures.length).toBeGreaterThan(0);
-});
+test(
+  "a story that is too large for a link says so, and survives a reload as a file",
+  { tag: "@long" },
+  async ({ page }, { outputDir }) => {
+    await page.goto(`/?annotate${fragmentOf("e8-raft-futures")}`);
+    const path = await download(page, /^Save story file/, outputDir);
+    const file = JSON.parse(readFileSync(path, "utf8"));
+    const noise = (seed: number) =>
+      Array.from({ length: 2_000 }, (_, i) => String.fromCharCode(0x4e00 + ((seed * 7_919 + i) ** 2 % 20_011))).join(
+        "",
+      );
+    file.story.captions = Array.from({ length: 50 }, (_, i) => ({
+      at: i / 100,
+      heading: `Heading ${i}`,
+      note: noise(i),
+    }));
+    writeFileSync(path, JSON.stringify(file));
+    await button(page, "Share").click();
+    await openFile(page, path);
+    await button(page, "Annotate").click();
+    await expect(page.getByRole("alert").filter({ hasText: "too large for a link" })).toBeVisible();
+    await page.reload();
+    await expect(button(page, "Add a caption")).toBeDisabled();
+    const saved = JSON.parse(readFileSync(await download(page, /^Save story file/, outputDir), "utf8"));
+    expect([saved.story.captions, saved.futures]).toEqual([file.story.captions, file.futures]);
+    expect(saved.futures.length).toBeGreaterThan(0);
+  },
+);
 
-test("without storage the editor works, and says that the draft is not saved", async ({ page }) => {
+test("without storage the editor works, and says that the draft is not saved", { tag: "@long" }, async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ["localStorage", "sessionStorage", "indexedDB"])
       Object.defineProperty(window, name, {
@@ -144,7 +150,9 @@ for (const [lang, theme, story] of [
   ["en", "light", "pause-open-write"],
   ["zh-CN", "dark", "figure-8"],
 ] as const)
-  test(`the editor's layout and accessibility are clean (${lang}, ${theme})`, async ({ page }) => {
+  test(`the editor's layout and accessibility are clean (${lang}, ${theme})`, {
+    tag: lang === "en" ? [] : ["@long"],
+  }, async ({ page }) => {
     await page.goto(`/?story=${story}&lang=${lang}&theme=${theme}`);
     await button(page, /^(Annotate|添加字幕)$/).click();
     await page.getByRole("slider", { name: /^(Caption|字幕) 3/ }).click();

@@ -22,10 +22,9 @@ async function clickInScaledFrame(iframe: Locator, target: Locator) {
   await iframe.page().mouse.click(box.x + x * box.width, box.y + y * box.height);
 }
 
-test("a deck of ten slides and three stories runs from a local file by clicker alone, forwards and back", async ({
-  page,
-  context,
-}) => {
+test("a deck of ten slides and three stories runs from a local file by clicker alone, forwards and back", {
+  tag: "@long",
+}, async ({ page, context }) => {
   test.slow();
   await context.setOffline(true);
   await page.emulateMedia({ reducedMotion: "reduce" });

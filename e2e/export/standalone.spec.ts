@@ -119,7 +119,7 @@ test("every story, and a case of every lock, reruns in its own file", { tag: "@l
   }
 });
 
-test("a run with thousands of writes stays within 1 MB, and plays", async ({ page, installed }) => {
+test("a run with thousands of writes stays within 1 MB, and plays", { tag: "@long" }, async ({ page, installed }) => {
   const writes = Array.from({ length: 4_000 }, (_, i) => write(1_000 + 60 * i, `v${i}`, null));
   const plot = { spec: cluster(1, { members: 5 }), startsAt: 0, steps: stepsOf(writes), endsAt: 242 };
   writeFileSync(

@@ -50,7 +50,9 @@ for (const [name, says, command] of CLIENTS) {
     expect(await start(lockstepEtcd("--", ...command()), QUICK)).toEqual(ended(0, says));
   });
 
-  test(`${name} passes against the page, and appears on its stage`, { tag }, async ({ page, gateway }) => {
+  test(`${name} passes against the page, and appears on its stage`, {
+    tag: name === "MyLock" ? ["@long"] : [],
+  }, async ({ page, gateway }) => {
     expect(await gateway.start(command(), QUICK)).toEqual(ended(0, says));
     if (process.platform === "linux") await expect(page.getByRole("group", { name }).first()).toBeVisible();
   });
@@ -85,9 +87,7 @@ test("lockstep etcd exits with its command's exit code, or reports the error", {
   expect(await start(lockstepEtcd("--fault", "at 1s, crash n7"))).toEqual(ended(2, "--fault: There is no n7"));
 });
 
-test("lockstep etcd passes arguments unchanged, with or without the separator", { tag: "@quick" }, async ({
-  start,
-}) => {
+test("lockstep etcd passes arguments unchanged, with or without the separator", async ({ start }) => {
   const args = ["TestA|TestB", String.raw`C:\Program Files\锁`, '"%PATH%" ^&', "", "--seed"];
   const echo = [process.execPath, "-p", "JSON.stringify(process.argv.slice(1))", ...args];
   for (const command of [["--", ...echo], echo])

@@ -25,7 +25,10 @@ const example = ({ root }: Installed): string[] => [
   "buggy",
 ];
 
-test("a user finds the example's bug with explore, and watches it with open", async ({ installed, page }) => {
+test("a user finds the example's bug with explore, and watches it with open", { tag: "@long" }, async ({
+  installed,
+  page,
+}) => {
   test.slow();
   expect(installed.lockstep("explore", "--out", "found.json", ...example(installed)).status).toBe(1);
   await whileOpen(installed, "found.json", async (url) => {

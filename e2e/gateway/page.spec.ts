@@ -16,10 +16,9 @@ test.describe.configure({ mode: "default", timeout: 120_000 });
 const bodyOf = (link: string): string =>
   inflateRawSync(Buffer.from(link.split("#s=1.")[1] ?? "", "base64url")).toString();
 
-test("a lock survives a leader crash; seeking back asks first, disconnects programs, and lets them reconnect", async ({
-  page,
-  gateway,
-}) => {
+test("a lock survives a leader crash; seeking back asks first, disconnects programs, and lets them reconnect", {
+  tag: "@long",
+}, async ({ page, gateway }) => {
   const [follower = ""] = gateway.endpoints;
   await expect(page.getByText("Point your etcd client at:")).toContainText(gateway.endpoints.join());
   await expect(page.getByText("The store has no keys.")).toBeVisible();

@@ -74,7 +74,9 @@ const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => 
 };
 
 for (const [sandbox, journey] of Object.entries(JOURNEYS)) {
-  test(`${sandbox} sandbox: clean layout while paused, and in every menu`, async ({ page }) => {
+  test(`${sandbox} sandbox: clean layout while paused, and in every menu`, {
+    tag: sandbox === "locks" ? [] : ["@long"],
+  }, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width: 1366, height: 700 });
     await journey(page, async (moment) => {

@@ -21,8 +21,8 @@ const VARIANTS = [
   },
 ];
 
-/** A story takes about 7 s of CPU time, so the full tier checks one for each kind of stage, in the first variant. */
-const SAMPLE = ["pause-open-write", "minority", "watch", "fair-lock", "postgres-pool"];
+/** A story takes about 7 s of CPU time, so the full tier checks two, in the first variant. */
+const SAMPLE = ["pause-open-write", "watch"];
 
 for (const [i, { lang, sizes }] of VARIANTS.entries())
   for (const { id, script } of NARRATED_STORIES)

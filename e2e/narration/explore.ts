@@ -9,6 +9,7 @@ import type { Command, Coordinator, Micros } from "../../engine/index.ts";
 import { openTurn, playbackTimeAt, type ScriptedStory, serversAt } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
+import { replayOf } from "../../scripts/test/replays.ts";
 import { problemsOf } from "./check.ts";
 
 export class Explorer {
@@ -16,7 +17,7 @@ export class Explorer {
   readonly #recordReplay: RecordReplay;
 
   constructor(story: ScriptedStory) {
-    const bundle = { story, replay: recordReplay(ALL_SYSTEMS, story) };
+    const bundle = { story, replay: replayOf(story) };
     this.#recordReplay = cacheReplays(bundle, async (plot, own) => recordReplay(ALL_SYSTEMS, plot, own));
     this.player = new ReplayPlayer(
       bundle,

@@ -1,7 +1,7 @@
 /**
  * Whatever a user does, each sentence on screen is true and each turn is judged by its outcome.
  *
- * With `NARRATION=all` it tries every offered action, and two pairs, at every scene. Otherwise a seeded sample is tried.
+ * At each scene it tries every offered action, and two pairs. Without `NARRATION=all` the scenes are a seeded sample.
  */
 import { describe, expect, it } from "vitest";
 import { isAnsweredWrongly } from "../../app/playback/replay/state.ts";
@@ -16,7 +16,7 @@ import { Explorer } from "./explore.ts";
 const IS_FULL = process.env["NARRATION"] === "all";
 const PAIRS = 2;
 /** One in so many scenes is in the sample. */
-const SAMPLE = 24;
+const SAMPLE = 10;
 
 const SCENES = NARRATED_STORIES.flatMap((story) =>
   story.script.scenes.map((_, index) => ({ story, index, n: index + 1 })),
@@ -44,11 +44,11 @@ it.each(chosen)("$story.id, scene $n", { timeout: 600_000 }, async ({ story, ind
   expect(availableCommands).not.toEqual([]);
   const problems: string[] = [];
   /* oxlint-disable no-await-in-loop */
-  for (const command of IS_FULL ? availableCommands : []) {
+  for (const command of availableCommands) {
     await enter();
     problems.push(...(await explorer.act(command)), ...(await explorer.recover()));
   }
-  for (let pair = 0; pair < (IS_FULL ? PAIRS : 1); pair += 1) {
+  for (let pair = 0; pair < PAIRS; pair += 1) {
     problems.push(...(await explorer.act(pick(rng, await enter()))));
     const { scene, chapter } = explorer.player.state;
     // The second action comes at once, or at some point of what follows the first.

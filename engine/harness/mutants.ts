@@ -15,7 +15,7 @@ import { INVARIANT_MUTANTS } from "./mutants/invariant-catalogue.ts";
 import { LOCK_MUTANTS } from "./mutants/lock-catalogue.ts";
 import { MEMBER_MUTANTS } from "./mutants/member-catalogue.ts";
 import type { SourceMutation } from "./mutants/mutation.ts";
-import { bundleMutant, type CaseTrial, runCases, runTrial } from "./mutants/runner.ts";
+import { bundleMutants, type CaseTrial, runCases, runTrial, type TrialProgram } from "./mutants/runner.ts";
 import { STORE_MUTANTS } from "./mutants/store-catalogue.ts";
 
 const OWN_TRANSCRIPTS = join(import.meta.dirname, "conformance/raft/testdata");
@@ -62,17 +62,32 @@ export async function mutants(args: readonly string[]): Promise<number> {
   const catalogues = CATALOGUES.map(({ system, trial, mutants: all }) => ({ trial, wanted: chosen(system, all) }));
   const folder = mkdtempSync(join(tmpdir(), "lockstep-mutants-"));
   try {
-    let baselineFailure = await checkRaftBaseline(folder, options, raftMutants.length > 0);
-    for (const { trial, wanted } of catalogues)
-      baselineFailure ??= await checkCasesBaseline(folder, trial, wanted.length > 0);
+    const raft = raftMutants.length === 0 ? null : await bundleMutants(raftMutants, folder);
+    const trials = await Promise.all(
+      catalogues
+        .filter(({ wanted }) => wanted.length > 0)
+        .map(async ({ trial, wanted }) => ({ wanted, programOf: await bundleMutants(wanted, folder, trial) })),
+    );
+    const baselines = await inParallel(
+      [
+        ...trials.map(
+          ({ programOf }) =>
+            () =>
+              checkCasesBaseline(programOf(null)),
+        ),
+        ...(raft === null ? [] : [() => checkRaftBaseline(raft(null), options)]),
+      ],
+      (check) => check(),
+    );
+    const baselineFailure = baselines.find((failure) => failure !== null) ?? null;
     if (baselineFailure !== null) {
       print(`The unmodified engine fails, so no mutant was run: ${baselineFailure}`);
       return 1;
     }
     const rows: MutantResult[] = [];
-    for (const { trial, wanted } of catalogues)
-      rows.push(...(await runCaseMutants(wanted, trial, folder, options.json ? null : print)));
-    rows.push(...(await runRaftMutants(raftMutants, folder, options)));
+    for (const { wanted, programOf } of trials)
+      rows.push(...(await runCaseMutants(wanted, programOf, options.json ? null : print)));
+    if (raft !== null) rows.push(...(await runRaftMutants(raftMutants, raft, options)));
     const survivors = rows.filter(({ caughtBy }) => caughtBy === null);
     if (options.json)
       print(JSON.stringify(rows.map(({ mutant, ...rest }) => ({ name: mutant.name, meant: mutant.meant, ...rest }))));
@@ -105,9 +120,7 @@ function parse(args: readonly string[]): Options {
  *
  * @returns the failure, or null
  */
-async function checkRaftBaseline(folder: string, { transcripts }: Options, wanted: boolean): Promise<string | null> {
-  if (!wanted) return null;
-  const program = await bundleMutant(null, folder, "sound");
+async function checkRaftBaseline(program: TrialProgram, { transcripts }: Options): Promise<string | null> {
   const meant = ["transcripts"] as const;
   for (const stage of CASE_NAMES) {
     const { caughtBy, how, also } = await runTrial(program, {
@@ -123,11 +136,11 @@ async function checkRaftBaseline(folder: string, { transcripts }: Options, wante
 
 async function runRaftMutants(
   chosen: readonly Mutant[],
-  folder: string,
+  programOf: (mutant: Mutant) => TrialProgram,
   options: Options,
 ): Promise<readonly MutantResult[]> {
-  return inParallel([...chosen.entries()], async ([k, mutant]): Promise<MutantResult> => {
-    const program = await bundleMutant(mutant, folder, `mutant-${k}`);
+  return inParallel(chosen, async (mutant): Promise<MutantResult> => {
+    const program = programOf(mutant);
     const { seeds, transcripts } = options;
     const result = await runTrial(program, { meant: mutant.meant, stage: mutant.stage ?? null, seeds, transcripts });
     const row = { mutant, ...result };
@@ -141,21 +154,19 @@ async function runRaftMutants(
  *
  * @returns the failures, or null
  */
-async function checkCasesBaseline(folder: string, trial: CaseTrial, wanted: boolean): Promise<string | null> {
-  if (!wanted) return null;
-  const { failed } = await runCases(await bundleMutant(null, folder, `sound-${trial}`, trial));
+async function checkCasesBaseline(program: TrialProgram): Promise<string | null> {
+  const { failed } = await runCases(program);
   return failed.length === 0 ? null : failed.map(({ name, failure }) => `${name}: ${failure}`).join("; ");
 }
 
 function runCaseMutants(
   chosen: readonly CaseMutant[],
-  trial: CaseTrial,
-  folder: string,
+  programOf: (mutant: CaseMutant) => TrialProgram,
   report: ((formatResult: string) => void) | null,
 ): Promise<readonly MutantResult[]> {
-  return inParallel([...chosen.entries()], async ([k, { meant, request, ...mutant }]): Promise<MutantResult> => {
-    const program = await bundleMutant(mutant, folder, `${trial}-${k}`, trial);
-    const { failed } = await runCases(program, request);
+  return inParallel(chosen, async (mutant): Promise<MutantResult> => {
+    const { meant, request } = mutant;
+    const { failed } = await runCases(programOf(mutant), request);
     const hit = failed.find(({ name }) => name === meant);
     const row: MutantResult = {
       mutant: { name: mutant.name, meant: [meant] },

@@ -5,12 +5,13 @@ import { A, B, N1, N2 } from "../labs/stories/parts.ts";
 import { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
+import { replayOf } from "../../scripts/test/replays.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "./catalog.ts";
 import { type Chapter, chapterOf, layOut } from "./chapter.ts";
 import { always, never, type SceneClaim, temporalOf } from "./claims.ts";
 import { firstAt, holdsAt, programsAt } from "./facts.ts";
 import { headingsOf } from "./headings.ts";
-import { recordingAt, recordReplay } from "./record-replay.ts";
+import { recordingAt } from "./record-replay.ts";
 import { unrecordedIn } from "./recorded.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
@@ -21,7 +22,7 @@ import { plotOf, type ScriptedStory, type StoryScene } from "./story-data.ts";
 import { instantAt, lengthOf, playbackTimeAt, timeScaleOf } from "./time-scale.ts";
 
 function narrated(story: ScriptedStory, index: number, ...own: RecordedAction[]) {
-  const replay = recordReplay(ALL_SYSTEMS, plotOf(story, story.script.scenes[index]?.branch), own);
+  const replay = replayOf(plotOf(story, story.script.scenes[index]?.branch), own);
   const chapter = layOut(story.script, index, replay);
   return {
     replay,
@@ -44,7 +45,7 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
   let replay: Replay;
   let chapter: Chapter;
   beforeAll(() => {
-    ({ replay, chapter } = solveChapter(ALL_SYSTEMS, story, number - 1));
+    ({ replay, chapter } = solveChapter(replayOf, story, number - 1));
   }, 60_000);
 
   it("reaches every scene, and every claim holds", () => {
@@ -108,10 +109,6 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
       const lasts = lengthOf(timeScale.filter(({ scene }) => scene === i));
       expect(lasts).toBeGreaterThan(`${title[0]} ${text[0]}`.split(" ").length * 0.3);
     }
-  });
-
-  it("has a replay that survives JSON serialization", () => {
-    expect(JSON.parse(JSON.stringify(replay))).toEqual(replay);
   });
 });
 

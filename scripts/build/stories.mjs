@@ -2,11 +2,13 @@
 import { join } from "node:path";
 import { readJson, write } from "../lib/files.mjs";
 import { importSource } from "../vite/bundle.mjs";
+import { replayFolder } from "./replay-folder.mjs";
 
-/** @typedef {typeof import("./story-data.ts")} StoryData */
+/** @typedef {ReturnType<typeof import("./story-data.ts").storiesWith>} StoryData */
 
 /** @returns {Promise<StoryData>} */
-export const loadStories = () => importSource("scripts/build/story-data.ts");
+export const loadStories = async () =>
+  (await importSource("scripts/build/story-data.ts")).storiesWith(await replayFolder());
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildReplays({ out, files }) {

@@ -32,7 +32,7 @@ const ENGINE = [
   "LICENSE",
   "NOTICE",
 ];
-const APP = [...ENGINE, "app", "index.html", "tsconfig.app.json"];
+const APP = [...ENGINE, "app", "public", "index.html", "tsconfig.app.json"];
 const EXAMPLES = [...APP, "examples/embed"];
 
 /** The targets whose third-party code the site's notices cover. The others carry their own. */
@@ -53,11 +53,13 @@ export function targetsFor({ releases = [], url, devIndex }) {
     outcomes: {
       title: "story outcomes",
       sources: ENGINE,
+      // It then finds those replays in the cache.
+      needs: ["replays"],
       build: async (job) => (await import("./stories.mjs")).buildOutcomes(job),
     },
     app: {
       title: "the page",
-      sources: [...APP, "public"],
+      sources: APP,
       settings: releases,
       build: async (job) => (await import("./pages.mjs")).buildApp(job, releases),
     },

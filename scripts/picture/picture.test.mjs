@@ -15,6 +15,7 @@ import { recordingAt } from "../../engine/story/record-replay.ts";
 import { siteUrl } from "../build/hosting.mjs";
 import { find } from "./source.ts";
 import { ROOT } from "../lib/files.mjs";
+import { replayOf } from "../test/replays.ts";
 import { raster } from "./raster.mjs";
 
 const LOOKS = /** @type {const} */ ({ lang: "en", theme: "dark" });
@@ -69,7 +70,7 @@ describe("the command", () => {
 });
 
 describe("the build", () => {
-  const outcome = outcomeOf(story("pause-open-write"));
+  const outcome = outcomeOf(story("pause-open-write"), replayOf);
   const files = new Map([...postersOf(outcome), ...previewsOf(outcome)]);
 
   it("shows the best moment on a poster, and the verdict on a preview", () => {

@@ -10,6 +10,7 @@ import { chapterOf, type ScriptedStory, type Story, type TimeSpan } from "../../
 import { rerunCommands } from "../../engine/scenario/rerun.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { replayOf } from "../../engine/story/excerpt.ts";
+import { recordReplay } from "../../engine/story/record-replay.ts";
 import { runPlot } from "../../engine/story/run-plot.ts";
 import { solveChapter } from "../../engine/story/solved.ts";
 import { bundleOf, readSource } from "../export/source.ts";
@@ -57,7 +58,11 @@ function ofScript(story: ScriptedStory, request: PictureRequest): Found {
   const named = Number(number) - 1;
   if (!(named in script.scenes))
     throw new Error(`There is no ${mark}. The story has the scenes 1 to ${script.scenes.length}.`);
-  const { replay, chapter } = solveChapter(ALL_SYSTEMS, story, chapterOf(script, named)[0] ?? 0);
+  const { replay, chapter } = solveChapter(
+    (plot, actions) => recordReplay(ALL_SYSTEMS, plot, actions),
+    story,
+    chapterOf(script, named)[0] ?? 0,
+  );
   const marks = new Map<string, TimeSpan>();
   if (chapter.first === 0) marks.set("poster", instant(Math.min(chapter.to, script.poster * SECOND)));
   for (const { index, from, to, stillTime, hasStill } of chapter.scenes)

@@ -19,15 +19,26 @@ let whole;
 const buildEverything = () =>
   (whole ??= quietBuilder().then((builder) => writeSite(builder).then(() => writeCommands(builder))));
 
-/** @type {Runner} The quick tier downloads nothing, so its site is incomplete and stays out of `dist/`. */
+const QUICK_SITE = join(ROOT, ".tmp/quick-site");
+
+/** @type {Promise<unknown> | undefined} */
+let quick;
+/** The quick tier downloads nothing, so its site is incomplete and stays out of `dist/`. */
+const buildQuickSite = () =>
+  (quick ??= quietBuilder().then((builder) =>
+    Promise.all([writeSite(builder, { folder: QUICK_SITE, downloads: false }), builder.build("gateway-host")]),
+  ));
+
+/** @type {Runner} */
+export const quickSite = async () => {
+  await buildQuickSite();
+  return result({ passed: 1 });
+};
+
+/** @type {Runner} */
 export const journeys = async (context) => {
-  const env = { CHROMIUM_PATH: await ensureTestChromium(), E2E_SITE: join(ROOT, ".tmp/quick-site") };
-  const builder = await quietBuilder();
-  await Promise.all([
-    writeSite(builder, { folder: env.E2E_SITE, downloads: false }),
-    builder.build("gateway-host"),
-    builder.build("gateway-page"),
-  ]);
+  const env = { CHROMIUM_PATH: await ensureTestChromium(), E2E_SITE: QUICK_SITE };
+  await buildQuickSite();
   // Playwright compiles every file that it is given, and some import the whole engine.
   const files = listFiles(join(ROOT, "e2e")).filter((file) => readText(ROOT, "e2e", file).includes('"@quick"'));
   return await playwright([...files, "--grep", "@quick"], env)(context);

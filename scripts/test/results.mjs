@@ -6,14 +6,17 @@
  * @property {number} failed
  * @property {string[]} skipped the reason for each skipped test; a stage that cannot start counts as one
  * @property {string[]} flaky the tests that passed only on a retry
+ * @property {[file: string, ms: number][]} times the time that tests took, summed for a file when it is shown
  */
+
+const SLOWEST_SHOWN = 5;
 
 /**
  * @param {Partial<Result>} counts
  * @returns {Result}
  */
 export function result(counts = {}) {
-  return { passed: 0, failed: 0, skipped: [], flaky: [], ...counts };
+  return { passed: 0, failed: 0, skipped: [], flaky: [], times: [], ...counts };
 }
 
 /** @param {readonly Result[]} results */
@@ -23,6 +26,7 @@ export function sum(results) {
     failed: results.reduce((total, { failed }) => total + failed, 0),
     skipped: results.flatMap(({ skipped }) => skipped),
     flaky: results.flatMap(({ flaky }) => flaky),
+    times: results.flatMap(({ times }) => times),
   });
 }
 
@@ -67,12 +71,30 @@ export function fromPlaywright({ suites = [], specs = [] }) {
       return result({ skipped: [reason ?? `no reason given for "${title}"`] });
     }),
   );
-  return sum([...own, ...suites.map(fromPlaywright)]);
+  /** @type {Result["times"]} */
+  const times = specs.flatMap(({ file, tests }) =>
+    tests
+      .flatMap(({ results }) => results)
+      .map(({ duration }) => /** @type {[string, number]} */ ([`e2e/${file}`, duration])),
+  );
+  return sum([...own, result({ times }), ...suites.map(fromPlaywright)]);
 }
 
 /** @param {Result} counts */
 export function format({ passed, failed, skipped, flaky }) {
   return `${passed} passed, ${failed} failed, ${skipped.length} skipped${flaky.length > 0 ? `, ${flaky.length} flaky` : ""}`;
+}
+
+/** @param {Result} total */
+function slowestFiles({ times }) {
+  /** @type {Map<string, number>} */
+  const byFile = new Map();
+  for (const [file, ms] of times) byFile.set(file, (byFile.get(file) ?? 0) + ms);
+  const rows = [...byFile]
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, SLOWEST_SHOWN)
+    .map(([file, ms]) => `${(ms / 1_000).toFixed(1).padStart(7)} s  ${file}`);
+  return rows.length === 0 ? [] : ["Slowest files:", ...rows];
 }
 
 /**
@@ -86,6 +108,7 @@ export function summarize(total) {
     ...[...new Set(total.skipped)].map((why) => `Skipped ${total.skipped.filter((one) => one === why).length}: ${why}`),
     ...total.flaky.map((name) => `Flaky (passed only on retry): ${name}`),
     ...(ranNothing ? ["No test ran, which counts as a failure."] : []),
+    ...slowestFiles(total),
     format(final),
   ];
   return { text: lines.join("\n"), exitCode: hasFailures(final) ? 1 : 0 };

@@ -35,7 +35,9 @@ it.each(SUITES)("$name: a skip has its reason, and a flaky test fails the run", 
   symlinkSync(join(ROOT, "node_modules"), join(root, "node_modules"), "junction");
   expect(summarize(await runner(root)({ output: "keep", report: join(root, "report.json") }))).toEqual({
     exitCode: 1,
-    text: expect.stringMatching(/^Skipped 1: no Go\nFlaky.*wobbles\n1 passed, 0 failed, 1 skipped, 1 flaky$/),
+    text: expect.stringMatching(
+      /^Skipped 1: no Go\nFlaky.*wobbles\nSlowest files:\n +[\d.]+ s {2}\S*a\.test\.mjs\n1 passed, 0 failed, 1 skipped, 1 flaky$/,
+    ),
   });
 });
 
@@ -57,7 +59,7 @@ it("npm test fails if everything that it selects is skipped", async () => {
 });
 
 it.each([
-  ["world", ["unit tests", "tooling"]],
+  ["world", ["unit tests", "slow unit tests", "tooling"]],
   ["mutants", ["mutants"]],
   ["campaign: etcd", ["fuzz: etcd", "fuzz: etcd"]],
   ["end-to-end", ["browser journeys", "end-to-end tests"]],

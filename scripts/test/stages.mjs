@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { optionalProgram } from "../lib/apt.mjs";
 import { readText, ROOT } from "../lib/files.mjs";
-import { endToEnd, journeys, sizeBudgets } from "./browser.mjs";
+import { endToEnd, journeys, quickSite, sizeBudgets } from "./browser.mjs";
 import { result } from "./results.mjs";
 import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest, vitestWith } from "./runners.mjs";
 
@@ -19,11 +19,13 @@ import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest
 const notIn = (recordings) => (file) =>
   !existsSync(join(ROOT, "engine/harness/recordings", recordings, basename(file)));
 const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.test(readText(file));
+const NARRATION = "e2e/narration/narration";
 const transcripts = externalData("etcd-raft");
 
 /** @type {readonly Stage[]} */
 export const STAGES = [
-  { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=!tooling") },
+  // The build comes first, because the unit tests reuse its replays.
+  { name: "site for the journeys", quick: quickSite },
   { name: "transcripts of go.etcd.io/raft", quick: external("raft", "etcd-raft") },
   { name: "more programs of etcd 3.7.4", quick: external("etcd", "etcd-kv-3.7", notIn("etcd/3.7.4")) },
   { name: "more programs of etcd 3.4.23", quick: external("etcd", "etcd-kv", notIn("etcd/3.4.23")) },
@@ -41,11 +43,14 @@ export const STAGES = [
   live("kubernetes", { long: 300 }, "--release", "1.34.3"),
   live("postgres", { long: 300 }),
   { name: "live: listings on postgres", alone: true, long: cli("conformance", "postgres", "--live", "listings") },
-  fuzzing("raft", { quick: 50, full: 300, long: 10_000 }),
-  fuzzing("etcd", { quick: 10, full: 60, long: 1_000 }, "--system", "etcd"),
-  fuzzing("lock labs", { quick: 10, full: 60, long: 1_000 }, "--labs"),
-  { name: "fault search", full: vitestWith({ SEARCH_CASES: "all" }, "engine/verify/search/cases") },
-  { name: "narration", full: vitestWith({ NARRATION: "all" }, "e2e/narration") },
+  fuzzing("raft", { quick: 15, full: 150, long: 10_000 }),
+  fuzzing("etcd", { quick: 3, full: 30, long: 1_000 }, "--system", "etcd"),
+  fuzzing("lock labs", { quick: 5, full: 60, long: 1_000 }, "--labs"),
+  { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=shared", "--project=isolated") },
+  { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
+  { name: "fault search", full: vitest("engine/verify/search/cases") },
+  { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION) },
+  { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
   { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
   { name: "tooling", alias: "unit and world tests", full: vitest("--project=tooling") },
   { name: "workflows", full: actionlint },

@@ -6,7 +6,8 @@ export default class Reporter {
   /** @param {readonly import("vitest/node").TestModule[]} modules */
   onTestRunEnd(modules) {
     const tests = modules.flatMap(({ children }) => [...children.allTests()]);
-    write(process.env["TEST_REPORT"] ?? "", JSON.stringify(sum(tests.map(resultOf))));
+    const timed = modules.map((module) => result({ times: [[module.relativeModuleId, module.diagnostic().duration]] }));
+    write(process.env["TEST_REPORT"] ?? "", JSON.stringify(sum([...tests.map(resultOf), ...timed])));
   }
 }
 

@@ -8,6 +8,7 @@ import { recordingAt, recordReplay } from "../../../engine/story/record-replay.t
 import { solveChapter } from "../../../engine/story/solved.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { alternativesOf } from "../../playback/replay/alternatives.ts";
+import { replayOf } from "../../../scripts/test/replays.ts";
 import { factsAt } from "./difference.ts";
 import { rowsOf } from "./forked-lanes.ts";
 import { comparisonImages, comparisonOf } from "./images.ts";
@@ -24,7 +25,7 @@ const storyOf = (id: string) =>
 /** As the page has it after a click on this offer at the end of a story's first chapter. */
 function click(id: string, label: string, actions: readonly RecordedAction[] = []) {
   const story = storyOf(id);
-  const { replay, chapter } = solveChapter(ALL_SYSTEMS, story, 0, actions);
+  const { replay, chapter } = solveChapter(replayOf, story, 0, actions);
   const { plans } = present(
     alternativesOf(story, { replay, chapter, undone: null }, true).find(
       (one) => textOf(one.label, MESSAGES.en) === label,

@@ -14,6 +14,7 @@ import { loadLang } from "../../i18n/language.ts";
 import { bundleOfRun, openOwnStory, type StorySource } from "../../playback/own-story.ts";
 import type { Compute, StoryBundle } from "../../playback/playback.ts";
 import type { LinkResult } from "../../shared/link/link.ts";
+import { replayOf as storedReplayOf } from "../../../scripts/test/replays.ts";
 import { type Clip, clipOf, framesOf, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
 import { NARROW } from "./draw/frame.ts";
 import { runTitle } from "./run-title.ts";
@@ -37,7 +38,7 @@ function storyClip(id: string): Clip {
     NARRATED_STORIES.find((one) => one.id === id),
     id,
   );
-  const { replay, chapter } = solveChapter(ALL_SYSTEMS, story, 0);
+  const { replay, chapter } = solveChapter(storedReplayOf, story, 0);
   return clipOf(story.script, replay, chapter);
 }
 

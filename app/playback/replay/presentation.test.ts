@@ -1,10 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { present, type ProcessId } from "../../../engine/index.ts";
 import { activeLeader, serversAt } from "../../../engine/replay.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
-import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { computeInPage } from "../testing.ts";
+import { replayOf } from "../../../scripts/test/replays.ts";
 import { Presentation } from "./presentation.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 import { sceneIndex } from "./state.ts";
@@ -14,7 +13,7 @@ function presentationOf(id: string): Presentation {
     NARRATED_STORIES.find((one) => one.id === id),
     id,
   );
-  return new Presentation({ story, replay: recordReplay(ALL_SYSTEMS, story) }, computeInPage, { autoplay: true });
+  return new Presentation({ story, replay: replayOf(story) }, computeInPage, { autoplay: true });
 }
 
 const placeOf = ({ state }: Presentation) => ({

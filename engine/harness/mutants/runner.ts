@@ -1,8 +1,11 @@
-/** Bundles a trial (a test program) with one source file mutated in memory, and runs it in a child process. */
+/**
+ * Bundles a trial (a test program) once with all of its mutants, and runs it in a child process for each. A mutated file
+ * is in the bundle several times, behind a module that exports the copy that the process's environment names.
+ */
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { execPath } from "node:process";
+import { env, execPath } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build, normalizePath, type Plugin } from "vite";
 import type { SourceMutation } from "./mutation.ts";
@@ -20,6 +23,7 @@ const TRIALS = {
 export type CaseTrial = Exclude<keyof typeof TRIALS, "raft">;
 /** A mutant may loop forever. The timeout detects that, but does not count as the expected check. */
 const TRIAL_MS_MAX = 120_000;
+const CHOICE = "LOCKSTEP_MUTANT";
 
 export function sourceOf({ file }: SourceMutation): string {
   return readFileSync(join(ENGINE, file), "utf8");
@@ -30,31 +34,53 @@ export function matches(mutant: SourceMutation): number {
   return sourceOf(mutant).split(mutant.find).length - 1;
 }
 
-function plugin(mutant: SourceMutation): Plugin {
-  const path = normalizePath(join(ENGINE, mutant.file));
+function mutatedSource(mutant: SourceMutation): string {
+  const parts = sourceOf(mutant).split(mutant.find);
+  if (parts.length !== 2) throw new Error(`${mutant.name}: matches ${parts.length - 1} times in ${mutant.file}`);
+  return parts.join(mutant.replace);
+}
+
+function plugin(mutants: readonly SourceMutation[]): Plugin {
+  const pathOf = ({ file }: SourceMutation): string => normalizePath(join(ENGINE, file));
+  // A copy stays in its file's folder, so that its imports resolve.
+  const copyOf = (path: string, name: number | string): string => `${path}.copy-${name}.ts`;
+  const copies = new Map(
+    mutants.flatMap((mutant, k) => [
+      [copyOf(pathOf(mutant), k), mutatedSource(mutant)],
+      [copyOf(pathOf(mutant), "original"), sourceOf(mutant)],
+    ]),
+  );
   return {
-    name: "mutant",
+    name: "mutants",
     enforce: "pre",
-    load(module) {
-      if (module !== path) return null;
-      const parts = sourceOf(mutant).split(mutant.find);
-      if (parts.length !== 2) throw new Error(`${mutant.name}: matches ${parts.length - 1} times in ${mutant.file}`);
-      return parts.join(mutant.replace);
+    resolveId: (id) => (copies.has(id) ? id : null),
+    async load(path) {
+      const own = mutants.flatMap((mutant, k) => (pathOf(mutant) === path ? k : []));
+      if (own.length === 0) return copies.get(path) ?? null;
+      const { exports } = await this.load({ id: copyOf(path, "original") });
+      const imports = ["original", ...own].map((k) => `import * as copy_${k} from ${JSON.stringify(copyOf(path, k))};`);
+      const chosen = `{ ${own.map((k) => `${k}: copy_${k}`).join()} }[process.env.${CHOICE}] ?? copy_original`;
+      return `${imports.join("")}export const { ${exports.join()} } = ${chosen};`;
     },
   };
 }
 
-/** Bundles the trial with the mutant applied. */
-export async function bundleMutant(
-  mutant: SourceMutation | null,
+/** A trial's bundle, and the mutant that is switched on in it. */
+export interface TrialProgram {
+  readonly file: string;
+  readonly mutant: number | null;
+}
+
+/** @returns the program for one of the mutants, or with null for the unmodified engine */
+export async function bundleMutants(
+  mutants: readonly SourceMutation[],
   folder: string,
-  name: string,
   trial: keyof typeof TRIALS = "raft",
-): Promise<string> {
+): Promise<(mutant: SourceMutation | null) => TrialProgram> {
   await build({
     configFile: false,
     logLevel: "silent",
-    plugins: mutant === null ? [] : [plugin(mutant)],
+    plugins: [plugin(mutants)],
     ssr: { noExternal: true },
     build: {
       ssr: fileURLToPath(new URL(TRIALS[trial], import.meta.url)),
@@ -62,13 +88,13 @@ export async function bundleMutant(
       emptyOutDir: false,
       minify: false,
       target: "node20",
-      rollupOptions: { output: { entryFileNames: `${name}.mjs`, format: "es", codeSplitting: false } },
+      rollupOptions: { output: { entryFileNames: `${trial}.mjs`, format: "es", codeSplitting: false } },
     },
   });
-  return join(folder, `${name}.mjs`);
+  return (mutant) => ({ file: join(folder, `${trial}.mjs`), mutant: mutant && mutants.indexOf(mutant) });
 }
 
-export async function runTrial(program: string, request: TrialRequest): Promise<TrialResult> {
+export async function runTrial(program: TrialProgram, request: TrialRequest): Promise<TrialResult> {
   const { out, failure } = await run(program, request);
   return failure === null ? (JSON.parse(out) as TrialResult) : { caughtBy: null, how: failure, also: [] };
 }
@@ -78,16 +104,20 @@ export interface CasesResult {
   readonly failed: readonly { readonly name: string; readonly failure: string }[];
 }
 
-export async function runCases(program: string, request: object = {}): Promise<CasesResult> {
+export async function runCases(program: TrialProgram, request: object = {}): Promise<CasesResult> {
   const { out, failure } = await run(program, request);
   if (failure !== null) throw new Error(failure);
   return JSON.parse(out) as CasesResult;
 }
 
 /** Returns the program's output, and the failure if it did not exit normally. */
-function run(program: string, request: object): Promise<{ readonly out: string; readonly failure: string | null }> {
+function run(
+  { file, mutant }: TrialProgram,
+  request: object,
+): Promise<{ readonly out: string; readonly failure: string | null }> {
   return new Promise((resolve) => {
-    const child = spawn(execPath, [program, JSON.stringify(request)], {
+    const child = spawn(execPath, [file, JSON.stringify(request)], {
+      env: { ...env, [CHOICE]: String(mutant) },
       stdio: ["ignore", "pipe", "pipe"],
       timeout: TRIAL_MS_MAX,
       killSignal: "SIGKILL",

@@ -4,10 +4,11 @@ import { A, at } from "../../labs/stories/parts.ts";
 import { caseNamed } from "../cases.ts";
 import { NARRATED_STORIES } from "../catalog.ts";
 import { plotOf, type Story } from "../story-data.ts";
+import { replayOf } from "../../../scripts/test/replays.ts";
 import type { CaseOutcome, StoryEnding, StoryOutcome } from "./outcome.ts";
 import { outcomeOf } from "./run.ts";
 
-const run = (story: Story) => outcomeOf(story) as CaseOutcome;
+const run = (story: Story) => outcomeOf(story, replayOf) as CaseOutcome;
 
 it.each<[string, Partial<StoryEnding>]>([
   ["pause-open-write", { is: "lost-update" }],
@@ -69,7 +70,7 @@ it("a client's lane is marked wrong when the lock passes to the other client", (
 });
 
 it.each(NARRATED_STORIES)("$id: reaches every scene, including those after the user's turn", (story) => {
-  const { chapters } = outcomeOf(story) as StoryOutcome;
+  const { chapters } = outcomeOf(story, replayOf) as StoryOutcome;
   expect(chapters.flatMap(({ scenes }) => scenes.flatMap(({ index }) => index ?? []))).toEqual([
     ...story.script.scenes.keys(),
   ]);

@@ -5,12 +5,10 @@ import { backingSystemOf } from "../../labs/catalog.ts";
 import { COMPARISONS } from "../../labs/compare.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import { STORIES } from "../../scenario/stories.ts";
-import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { ruleScenario } from "../../verify/rule-story.ts";
 import { run } from "../../verify/run.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
-import { recordReplay } from "../record-replay.ts";
-import { solveChapter } from "../solved.ts";
+import { type ReplaySource, solveChapter } from "../solved.ts";
 import type { Story } from "../story-data.ts";
 import { endingOf } from "./ending.ts";
 import { ProgramLanes } from "./lanes.ts";
@@ -19,7 +17,7 @@ import { summaryOf } from "./summary.ts";
 
 type RunResult = Pick<CaseOutcome, "seen" | "ending" | "summary">;
 
-export function outcomeOf(story: Story): RunOutcome {
+export function outcomeOf(story: Story, replayOf: ReplaySource): RunOutcome {
   const { id, script } = story;
   const { lab, system } = story.spec.config;
   const about = {
@@ -28,9 +26,10 @@ export function outcomeOf(story: Story): RunOutcome {
     program: lab === undefined ? null : { lock: lab.system, variant: lab.variant, system: backingSystemOf(lab.system) },
     endsAt: inMicros(story.endsAt),
   } as const;
-  if (script === undefined) return { ...about, ...(lab === undefined ? runRuleStory(story) : runLab(story, lab)) };
+  if (script === undefined)
+    return { ...about, ...(lab === undefined ? runRuleStory(story, replayOf) : runLab(story, lab)) };
   const solvedChapters = script.scenes.flatMap(({ chapter }, i) =>
-    i === 0 || chapter !== undefined ? solveChapter(ALL_SYSTEMS, { ...story, script }, i) : [],
+    i === 0 || chapter !== undefined ? solveChapter(replayOf, { ...story, script }, i) : [],
   );
   const { replay } = present(solvedChapters[0], `a scene of ${id}`);
   const isCompared = lab !== undefined && COMPARISONS.some(({ stories }) => stories.includes(id));
@@ -55,7 +54,7 @@ function runLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
   };
 }
 
-function runRuleStory(story: Story): RunResult {
+function runRuleStory(story: Story, replayOf: ReplaySource): RunResult {
   const rule = present(
     STORIES.find(({ id }) => id === story.id),
     `the rule of ${story.id}`,
@@ -63,5 +62,5 @@ function runRuleStory(story: Story): RunResult {
   const scenario = { ...ruleScenario(rule, "broken"), spec: story.spec, faults: faultsOf(story.steps) };
   const anomaly = run(scenario).verdicts.find(({ property }) => property.is === "no-anomaly");
   const is = anomaly?.status === "violated" ? rule.expect.harm.type : "no-harm";
-  return { seen: { replay: recordReplay(ALL_SYSTEMS, story) }, ending: { is } };
+  return { seen: { replay: replayOf(story) }, ending: { is } };
 }

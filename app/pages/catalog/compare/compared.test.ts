@@ -2,13 +2,14 @@ import { expect, it } from "vitest";
 import { present, SECOND } from "../../../../engine/index.ts";
 import { ALL_STORIES, COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { outcomeOf } from "../../../../engine/story/outcome/run.ts";
+import { replayOf } from "../../../../scripts/test/replays.ts";
 import { comparisonResultOf, hasBadEnding, summaryOf } from "./compared.ts";
 import { COMPARE_EN } from "./en.ts";
 import { describeCell } from "./settings.ts";
 
 function summarize(...rows: ([string] | [string, string])[]) {
   const stories = rows.flat();
-  const outcomes = ALL_STORIES.filter(({ id }) => stories.includes(id)).map(outcomeOf);
+  const outcomes = ALL_STORIES.filter(({ id }) => stories.includes(id)).map((one) => outcomeOf(one, replayOf));
   return summaryOf(comparisonResultOf({ id: "tried", rows, stories }, outcomes));
 }
 
@@ -48,7 +49,7 @@ const caseOf = (story: string) =>
   present(
     comparisonResultOf(
       { id: "one", rows: [[story]], stories: [story] },
-      ALL_STORIES.filter(({ id }) => id === story).map(outcomeOf),
+      ALL_STORIES.filter(({ id }) => id === story).map((one) => outcomeOf(one, replayOf)),
     ).rows[0],
     story,
   );
