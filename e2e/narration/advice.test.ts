@@ -79,28 +79,30 @@ it("a majority commits only an entry of the leader's own term", () => {
 });
 
 describe("synchronous replication", () => {
+  const WRITER = psql([1, "CREATE TABLE t (a integer)"]);
+  const CANCELLER = psql([3, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE query LIKE 'CREATE%'"]);
   const lab = (...clients: LabConfig["clients"]) =>
     sqlLab("pg-table-mended", clients, { servers: 3, synchronous: true });
 
   it("reports success for a commit whose wait is cancelled, although no replica has it", () => {
     const answers = (...others: LabConfig["clients"]) => {
-      const writer = psql([1, "CREATE TABLE t (a integer)"]);
-      const { view } = simulate(lab(writer, ...others), [crash(0, N2), crash(0, N3)], 10);
+      const { view } = simulate(lab(WRITER, ...others), [crash(0, N2), crash(0, N3)], 10);
       return view?.clients[0]?.variables.map(({ value }) => value);
     };
-    const cancel = psql([3, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE query LIKE 'CREATE%'"]);
-    expect([answers(), answers(cancel)]).toEqual([[], ["CREATE TABLE"]]);
+    expect([answers(), answers(CANCELLER)]).toEqual([[], ["CREATE TABLE"]]);
   });
 
-  it("keeps a commit only if the promoted replica is the one that confirmed it", () => {
-    const readAfterLosing = (replica: typeof N2) => {
-      const clients = [psql([1, "CREATE TABLE t (a integer)"]), psql([10, "SELECT count(*) FROM t"])];
-      const steps = [at(0, { type: "partition", groups: [[N1], [N2]] }), crash(2, N1), crash(2, replica)];
-      return simulate(lab(...clients), steps, 14).view?.clients.map(({ variables }) => variables[0]?.value);
+  it("keeps a commit that the promoted replica confirmed, but not one whose wait was cancelled", () => {
+    const readAfterFailover = (...lagging: (typeof N2)[]) => {
+      const clients = [WRITER, psql([12, "SELECT count(*) FROM t"]), CANCELLER];
+      const steps = [at(0.5, { type: "partition", groups: [[N1], lagging] }), crash(4, N1)];
+      return simulate(lab(...clients), steps, 16)
+        .view?.clients.slice(0, 2)
+        .map(({ variables }) => variables[0]?.value);
     };
-    expect([readAfterLosing(N2), readAfterLosing(N3)]).toEqual([
+    expect([readAfterFailover(N2), readAfterFailover(N2, N3)]).toEqual([
       ["CREATE TABLE", "0"],
-      ["CREATE TABLE", expect.stringContaining("42P01")],
+      ["CREATE TABLE", expect.stringContaining('"t" does not exist')],
     ]);
   });
 });

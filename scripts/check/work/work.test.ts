@@ -36,10 +36,9 @@ describe.each(Object.entries<Syntax>(SYNTAXES))("the work for %s", (name, syntax
   const excess = (recipe: Recipe) => excessOf(parsers, (text) => parsers.value[parser](encode(text)), recipe);
 
   it("is linear in random repetitive input", { timeout: 3_600_000 }, async () => {
-    const isLinear = fc.asyncProperty(
-      recipesOf(syntax),
-      async (recipe) => void expect(await excess(recipe)).toBeNull(),
-    );
+    const isLinear = fc.asyncProperty(recipesOf(syntax), async (recipe) => {
+      expect(await excess(recipe)).toBeNull();
+    });
     await fc.assert(isLinear, { numRuns: RUNS });
   });
 
