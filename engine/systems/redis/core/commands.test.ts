@@ -20,6 +20,7 @@ describe("helpers", () => {
     expect(globMatches("\\*", "x")).toBe(false);
     expect(globMatches("a*b*c", "aXbYc")).toBe(true);
     expect(globMatches("a*a*a*a*a*a*a*a*a*a*b", "a".repeat(5_000))).toBe(false);
+    expect(globMatches(`*${"a".repeat(200_000)}b`, `${"a".repeat(400_000)}b`), "over the limit").toBe(false);
   });
 
   it("long doubles are formatted as on x86", () => {
@@ -164,6 +165,7 @@ describe("scripts", () => {
   it("an infinite script is terminated", () => {
     expect(run("while true do end")).toMatch(/budget of steps/);
     expect(run("local ok = pcall(function() while true do end end) while true do end")).toMatch(/budget of steps/);
+    expect(run("local n = 0 for i = 1, 1000 do n = n + #string.rep('x', 1e7) end return n")).toMatch(/budget of steps/);
     expect(run("local function f() return f() + 1 end return f()")).toMatch(/stack overflow/);
     expect(run("return string.rep('x', 1e9)")).toMatch(/too large/);
     expect(run("return string.find(string.rep('a', 50000), string.rep('a-', 200) .. 'b')")).toMatch(/too complex/);

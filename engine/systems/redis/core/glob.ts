@@ -22,12 +22,18 @@ function matchClass(pattern: string, from: number, char: string): { readonly tak
   return { takes: takes !== not, end: Math.min(at, pattern.length - 1) };
 }
 
-/** Whether the pattern matches the whole text. It backtracks only to the last `*`, so it takes O(pattern × text). */
+const REREAD_MAX = 100_000_000;
+
+/**
+ * Whether the pattern matches the whole text. It backtracks only to the last `*`, so it takes O(pattern × text). Like
+ * Redis with an abusive pattern, it gives up and reports no match once it has read too much of the pattern again.
+ */
 export function globMatches(pattern: string, text: string): boolean {
   let p = 0;
   let t = 0;
   let star = -1;
   let starText = 0;
+  let reread = 0;
   while (t < text.length || p < pattern.length) {
     const mark = pattern[p];
     if (mark === "*") {
@@ -46,13 +52,14 @@ export function globMatches(pattern: string, text: string): boolean {
         end = p + 1;
         takes = pattern[end] === char;
       }
+      reread += end - p;
       if (takes) {
         p = end + 1;
         t += 1;
         continue;
       }
     }
-    if (star < 0 || starText >= text.length) return false;
+    if (star < 0 || starText >= text.length || (reread += p - star) > REREAD_MAX) return false;
     starText += 1;
     t = starText;
     p = star + 1;

@@ -13,6 +13,8 @@ import { LuaError, type LuaFunction, LuaTable, type LuaValue, typeName } from ".
 
 /** A script's step budget. A step is an operation, a call or a loop iteration. Exceeding the budget is an error. */
 export const STEPS_MAX = 2_000_000;
+/** One step can build a long string, so the steps alone would allow hours of work. */
+const RETURNED_BYTES_MAX = 1_000_000_000;
 const DEPTH_MAX = 180;
 export const STRING_MAX = 16_000_000;
 
@@ -29,6 +31,7 @@ export class Machine {
   globals: LuaTable;
   readonly strings: LuaTable;
   steps = STEPS_MAX;
+  #returnedBytes = 0;
   /** The name of the running chunk, as shown in errors. */
   chunk: string;
   line = 1;
@@ -50,6 +53,7 @@ export class Machine {
   /** Resets the machine before each script. The library's state (cjson settings, RNG) is kept. */
   begin(chunk: string): void {
     this.steps = STEPS_MAX;
+    this.#returnedBytes = 0;
     this.chunk = chunk;
     this.line = 1;
     this.calls.length = 0;
@@ -89,10 +93,17 @@ export class Machine {
   // ── calls ──
 
   call(callee: LuaValue, args: readonly LuaValue[], naming: OperandName = ""): readonly LuaValue[] {
-    if (isFunction(callee)) return callee.call(args);
+    if (isFunction(callee)) return this.#counted(callee.call(args));
     const handler = this.metaOf(callee, "__call");
     if (handler === undefined) return this.failType("call", callee, naming);
     return this.call(handler, [callee, ...args]);
+  }
+
+  #counted(results: readonly LuaValue[]): readonly LuaValue[] {
+    for (const result of results) if (typeof result === "string") this.#returnedBytes += result.length;
+    // The next step then ends the script.
+    if (this.#returnedBytes > RETURNED_BYTES_MAX) this.steps = Math.min(this.steps, 0);
+    return results;
   }
 
   /** Runs a Lua function's body in a new call stack entry. */
