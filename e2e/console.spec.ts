@@ -38,7 +38,7 @@ test("thousands of pasted lines run in order at full speed, show how many are qu
   await expect(output).not.toContainText("put key8999 ");
 });
 
-test("a key of ten thousand characters does not block the page", async ({ page }) => {
+test("a key of ten thousand characters does not block the page", { tag: "@long" }, async ({ page }) => {
   const { line, output } = await openConsole(page);
   await line.fill(`put ${"k".repeat(10_000)} v`);
   await line.press("Enter");

@@ -2,7 +2,9 @@
 import { expect, test } from "@playwright/test";
 import { leader, openCluster, openPanel } from "./cluster.ts";
 
-test("a panel that fails to render shows an error, and the cluster keeps running", async ({ page }) => {
+test("a panel that fails to render shows an error, and the cluster keeps running", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.route("**/assets/events-panel-*.js", (route) =>
     route.fulfill({
       contentType: "text/javascript",

@@ -40,7 +40,7 @@ test("one click crashes the leader, another member is elected in a higher term, 
   await expect(member(page, first.id)).toHaveAccessibleName(`${first.id}: follower, term ${second.term}`);
 });
 
-test("a written value is replicated to every member", async ({ page }) => {
+test("a written value is replicated to every member", { tag: "@long" }, async ({ page }) => {
   await openCluster(page);
   await write(page, "apples");
   const everywhere = { n1: "applied", n2: "applied", n3: "applied", n4: "applied", n5: "applied" };
@@ -244,7 +244,9 @@ test("leadership is transferred to a member, and a snapshot replaces its log ent
   await expect.poll(async () => (await logRows(page)).some((row) => row.startsWith("to "))).toBe(true);
 });
 
-test("a story with its safety rule off stops at the violation, and the list links back to it", async ({ page }) => {
+test("a story with its safety rule off stops at the violation, and the list links back to it", {
+  tag: "@long",
+}, async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Cases");
   const stories = page.getByRole("region", { name: "Stories" });
@@ -270,7 +272,7 @@ test("a story with its safety rule off stops at the violation, and the list link
   await expect(log.getByRole("button", { name: /invariants hold/ })).toBeVisible();
 });
 
-test("PreVote can be enabled during a run, and a read returns the value", async ({ page }) => {
+test("PreVote can be enabled during a run, and a read returns the value", { tag: "@long" }, async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Cluster");
   const setting = page.getByRole("checkbox", { name: "PreVote" });
@@ -283,7 +285,9 @@ test("PreVote can be enabled during a run, and a read returns the value", async 
   await expect(panel.getByRole("list", { name: "Reads" })).toContainText("read pears");
 });
 
-test("a command in the past creates a branch, and the user can switch back to the old one", async ({ page }) => {
+test("a command in the past creates a branch, and the user can switch back to the old one", { tag: "@long" }, async ({
+  page,
+}) => {
   await openCluster(page);
   await pause(page);
   const { id } = await currentLeader(page);
@@ -319,9 +323,9 @@ async function centre(page: Page, id: string): Promise<readonly [number, number]
   return box === null ? [0, 0] : [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-test("etcd: a key put at the console appears in the store; the leader is crashed, and the next put is answered", async ({
-  page,
-}) => {
+test("etcd: a key put at the console appears in the store; the leader is crashed, and the next put is answered", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "etcd", exact: true }).click();
   await expect(leader(page)).toHaveCount(1);

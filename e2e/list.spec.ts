@@ -5,7 +5,10 @@ import { test as withErrors } from "@playwright/test";
 import { ALL_STORIES, NARRATED_STORIES } from "../engine/story/catalog.ts";
 import { expect, test } from "./harness.ts";
 
-test("the list is one small response, and every story and case has a page", async ({ page, request }) => {
+test("the list is one small response, and every story and case has a page", { tag: "@long" }, async ({
+  page,
+  request,
+}) => {
   const asked: string[] = [];
   page.on("request", (one) => asked.push(new URL(one.url()).pathname));
   const response = await page.goto("/stories/");
@@ -21,9 +24,9 @@ test("the list is one small response, and every story and case has a page", asyn
   for (const path of pages) expect((await request.head(path)).status(), path).toBe(200);
 });
 
-test("by keyboard: a search shows its cases on one axis with their endings, and is kept in the URL", async ({
-  page,
-}) => {
+test("by keyboard: a search shows its cases on one axis with their endings, and is kept in the URL", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto("/stories");
   await page.keyboard.type("/lost heartbeat");
   const row = (id: string) => page.locator(`.rows [data-id="lost-heartbeat-${id}"]`);

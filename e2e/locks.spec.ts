@@ -10,7 +10,7 @@ async function openLab(page: Page, lock: string): Promise<void> {
   await pickLock(page, lock);
 }
 
-test("with Redis, one button crashes the primary", async ({ page }) => {
+test("with Redis, one button crashes the primary", { tag: "@long" }, async ({ page }) => {
   await openLab(page, "SET NX PX");
   await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Crash the leader" })).toHaveCount(0);

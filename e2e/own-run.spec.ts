@@ -44,7 +44,9 @@ test("on a phone the cluster is split into two sides, and reconnected", async ({
   await expect(sides).toHaveCount(0);
 });
 
-test("a put has four scenes under the console, and a link that names a panel opens it in its tab", async ({ page }) => {
+test("a put has four scenes under the console, and a link that names a panel opens it in its tab", {
+  tag: "@long",
+}, async ({ page }) => {
   const link = await encodeLink({
     spec: SUBJECT_SPECS.etcd,
     commands: [],

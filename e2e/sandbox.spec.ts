@@ -3,9 +3,9 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { pause, shareLink, virtualTime } from "./cluster.ts";
 import { EMBED_FILE, expect, test } from "./harness.ts";
 
-test("the selected system survives a reload and a link, and outgoing links keep the language and theme", async ({
-  page,
-}) => {
+test("the selected system survives a reload and a link, and outgoing links keep the language and theme", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto("/?sandbox&story=crash-the-leader&theme=dark");
   await expect(page.getByRole("banner")).toContainText("What if the leader crashes?");
   const etcd = page.getByRole("button", { name: "etcd", exact: true });

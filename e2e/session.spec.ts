@@ -46,7 +46,7 @@ test("a run survives reload, other sandboxes, Back and Forward, until Reset", as
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
 });
 
-test("a damaged saved run gives a notice and a fresh start", async ({ page }) => {
+test("a damaged saved run gives a notice and a fresh start", { tag: "@long" }, async ({ page }) => {
   await page.addInitScript(() =>
     sessionStorage.setItem("lockstep-run-raft", '{"key":"k","file":"{\\"lockstep\\":1,"}'),
   );

@@ -2,9 +2,9 @@
 import { leader, member, openCluster, openPanel, pause, progressOf, currentLeader, write } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
-test("a leader with a slow disk loses leadership on the next write, and catches up once the disk is fast again", async ({
-  page,
-}) => {
+test("a leader with a slow disk loses leadership on the next write, and catches up once the disk is fast again", {
+  tag: "@long",
+}, async ({ page }) => {
   await openCluster(page);
   const { id } = await currentLeader(page);
   await member(page, id).click({ button: "right" });

@@ -79,7 +79,9 @@ test("a click on a slowed or fast-forwarded segment sets it to normal speed", as
   await expect(button(page, /^fast-forward/)).toBeVisible();
 });
 
-test("the user solves a turn in their own way, and can share that position as a link", async ({ page }) => {
+test("the user solves a turn in their own way, and can share that position as a link", { tag: "@long" }, async ({
+  page,
+}) => {
   await openStill(page, "/?story=crash-the-leader");
   await page.keyboard.press("ArrowRight");
   await button(page, "Pause it").click();

@@ -35,7 +35,9 @@ test("the expected action is not enough: a turn is done when its outcome is on s
   await expect(page.getByText("✓ Done.")).toBeVisible();
 });
 
-test("a wrong answer is played out, and Try again brings back the question with Hint and Show me", async ({ page }) => {
+test("a wrong answer is played out, and Try again brings back the question with Hint and Show me", {
+  tag: "@long",
+}, async ({ page }) => {
   await openScene(page, "kubernetes-lease", 3);
   const heading = page.getByRole("heading", { level: 1 });
   await expect(heading).toContainText("both in charge");

@@ -78,10 +78,9 @@ test("the link request is refused for a story whose branch is too long for a lin
   await expect(page.frameLocator("iframe").getByRole("link")).toHaveCount(0);
 });
 
-test("a story file, a plain link and a case are reveal.js slides with one fragment per scene", async ({
-  page,
-  hosts,
-}) => {
+test("a story file, a plain link and a case are reveal.js slides with one fragment per scene", {
+  tag: "@long",
+}, async ({ page, hosts }) => {
   hosts.file("outage.json", storyFile(RUN, OUTAGE));
   const slides = ["src=outage.json", `s=${releasedLink("e8-lock-pg-advisory-psql")}`, "three-clients-mended"];
   const reveal = `${hosts.site}examples/deck/reveal/reveal`;
@@ -103,7 +102,7 @@ test("a story file, a plain link and a case are reveal.js slides with one fragme
 });
 
 // The browser reports the failed requests, so this page is not watched.
-test("a file or link that cannot be opened gets a message that says why, and no other story", async ({
+test("a file or link that cannot be opened gets a message that says why, and no other story", { tag: "@long" }, async ({
   context,
   hosts,
 }) => {

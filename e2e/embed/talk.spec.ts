@@ -50,7 +50,7 @@ test("a deck of ten slides and three stories runs from a local file by clicker a
   expect([stories.length, new Set(forwards).size]).toEqual([10, forwards.length]);
 });
 
-test("the clicker goes on working after a click into a deck's stage", async ({ page, hosts }) => {
+test("the clicker goes on working after a click into a deck's stage", { tag: "@long" }, async ({ page, hosts }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${hosts.examples}deck/#/5/0/3`);
   const frame = page.frameLocator("[data-lockstep=crash-the-leader] iframe");

@@ -76,7 +76,10 @@ test("a story file plays offline with inert captions, and a clicker drives its t
   expect(requests.filter((request) => !request.startsWith(url) && !request.startsWith("blob:"))).toEqual([]);
 });
 
-test("a story link exports in Chinese, and the SDK connects to it in a frame", async ({ page, installed }) => {
+test("a story link exports in Chinese, and the SDK connects to it in a frame", { tag: "@long" }, async ({
+  page,
+  installed,
+}) => {
   exported(installed, storyLink(OUTAGE), "--lang", "zh-CN");
   await connectTo(page, installed);
   expect(await page.evaluate(() => mounted.ready)).toMatchObject({ title: OUTAGE.title, steps: { length: 3 } });

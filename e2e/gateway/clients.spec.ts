@@ -58,7 +58,7 @@ for (const [name, says, command] of CLIENTS) {
   });
 }
 
-test("the Go lock survives a leader crash, and the printed link replays that on the site", async ({
+test("the Go lock survives a leader crash, and the printed link replays that on the site", { tag: "@long" }, async ({
   start,
   page,
   baseURL,
@@ -103,7 +103,7 @@ test("with a certificate, the ports also accept TLS", async ({ start }) => {
   expect(await start(command)).toEqual(ended(0, "OK"));
 });
 
-test("the example in TypeScript passes", async ({ start }) => {
+test("the example in TypeScript passes", { tag: "@long" }, async ({ start }) => {
   expect(await start(tsx("examples/typescript/lock.test.ts"))).toEqual(ended(0, "pass 1"));
 });
 

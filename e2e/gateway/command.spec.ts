@@ -18,7 +18,7 @@ function lockstepEtcd(...args: readonly string[]): string[] {
   return [LOCKSTEP, "etcd", "--out", runFile(), ...args];
 }
 
-test("a run without a client says that it tested nothing, and fails under --strict", { tag: "@quick" }, async () => {
+test("a run without a client says that it tested nothing, and fails under --strict", async () => {
   const child = spawn(
     process.execPath,
     lockstepEtcd("--strict", "--json", "--fault", "kill leader", ...node("console.log('mine')")),
@@ -71,7 +71,9 @@ test("Ctrl+C ends a command that a fault has paused, and the command can still c
   expect([(await closed)[0], existsSync(runFile())]).toEqual([5, true]);
 });
 
-test("etcdctl works with --endpoints, and a new process is not cut off with the old holder", async ({ start }) => {
+test("etcdctl works with --endpoints, and a new process is not cut off with the old holder", { tag: "@long" }, async ({
+  start,
+}) => {
   const PATH = [dirname(installed("etcdctl")), process.env["PATH"]].join(delimiter);
   const script = `mkfifo "$0"; etcdctl lock --ttl 2 /l > "$0" & read -r key < "$0"; etcdctl put held 1; kill -9 $!; wait
     etcdctl --endpoints="$ETCD_ENDPOINTS" lock /l echo second`;
@@ -84,7 +86,7 @@ test("etcdctl works with --endpoints, and a new process is not cut off with the 
   });
 });
 
-test("of two etcd3 candidates, one is the holder and one a waiter", async ({ start }) => {
+test("of two etcd3 candidates, one is the holder and one a waiter", { tag: "@long" }, async ({ start }) => {
   const candidate = `const client = new (require("etcd3").Etcd3)({ hosts: process.env.ETCD_ENDPOINTS.split(",") });
     client.election("job", 2).campaign("me").on("error", () => {}).on("elected", () => process.send("elected"))`;
   const parent = `let elected = 0;

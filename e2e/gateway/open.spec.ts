@@ -48,7 +48,10 @@ test("a user finds the example's bug with explore, and watches it with open", { 
   });
 });
 
-test("a run file without captions gets scenes from its first fault on, also in UTF-16", async ({ installed, page }) => {
+test("a run file without captions gets scenes from its first fault on, also in UTF-16", { tag: "@long" }, async ({
+  installed,
+  page,
+}) => {
   const fault = "when the holder calls Range, pause the caller for 3s";
   installed.lockstep("etcd", "--out", "run.json", "--fault", fault, ...example(installed));
   const text = readFileSync(join(installed.folder, "run.json"), "utf8");

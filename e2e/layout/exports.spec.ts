@@ -54,7 +54,7 @@ test("a sandbox run with a crashed member", async ({ page }) => {
   await expectSameImage(page, ["n1 leads term 2", "4 of 5 up · committed up to 4", "order-17"]);
 });
 
-test("a partitioned sandbox run", async ({ page }) => {
+test("a partitioned sandbox run", { tag: "@long" }, async ({ page }) => {
   await page.goto(`/${linkNamed("e8-raft-split-ahead").address}`);
   await expectSameImage(page, [
     "3 of 7: no quorum",
@@ -69,7 +69,7 @@ test("a partition in a built-in story", async ({ page }) => {
   await expectSameImage(page, ["2 of 5: no quorum", "3 of 5: quorum"]);
 });
 
-test("an author's story with a highlight and three sides", async ({ page }) => {
+test("an author's story with a highlight and three sides", { tag: "@long" }, async ({ page }) => {
   await page.goto(await playUrl(OWN_RUNS["nine members in three sides"]()));
   await page.getByRole("button", { name: "See n4." }).first().click();
   await expect(page.locator("[data-highlighted]")).toHaveAttribute("data-member", "n4");

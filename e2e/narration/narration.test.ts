@@ -16,7 +16,7 @@ import { Explorer } from "./explore.ts";
 const IS_FULL = process.env["NARRATION"] === "all";
 const PAIRS = 2;
 /** One in so many scenes is in the sample. */
-const SAMPLE = 10;
+const SAMPLE = 24;
 
 const SCENES = NARRATED_STORIES.flatMap((story) =>
   story.script.scenes.map((_, index) => ({ story, index, n: index + 1 })),

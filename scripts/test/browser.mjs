@@ -39,7 +39,8 @@ export const quickSite = async () => {
 export const journeys = async (context) => {
   const env = { CHROMIUM_PATH: await ensureTestChromium(), E2E_SITE: QUICK_SITE };
   await buildQuickSite();
-  // Playwright compiles every file that it is given, and some import the whole engine.
+  // Playwright compiles every file that it is given, and some import the whole engine, which takes 20 s. Keep
+  // quick tests out of those.
   const files = listFiles(join(ROOT, "e2e")).filter((file) => readText(ROOT, "e2e", file).includes('"@quick"'));
   return await playwright([...files, "--grep", "@quick"], env)(context);
 };

@@ -19,6 +19,7 @@ import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest
 const notIn = (recordings) => (file) =>
   !existsSync(join(ROOT, "engine/harness/recordings", recordings, basename(file)));
 const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.test(readText(file));
+const CASES = "engine/verify/search/cases";
 const NARRATION = "e2e/narration/narration";
 const transcripts = externalData("etcd-raft");
 
@@ -28,9 +29,9 @@ export const STAGES = [
   { name: "site for the journeys", quick: quickSite },
   { name: "transcripts of go.etcd.io/raft", quick: external("raft", "etcd-raft") },
   { name: "more programs of etcd 3.7.4", quick: external("etcd", "etcd-kv-3.7", notIn("etcd/3.7.4")) },
-  { name: "more programs of etcd 3.4.23", quick: external("etcd", "etcd-kv", notIn("etcd/3.4.23")) },
+  { name: "more programs of etcd 3.4.23", full: external("etcd", "etcd-kv", notIn("etcd/3.4.23")) },
   { name: "sessions of etcdctl 3.7.4", quick: external("etcdctl", "etcdctl-3.7/sessions") },
-  { name: "help texts of etcdctl 3.4.23", quick: external("etcdctl", "etcdctl/sessions", hasHelpText) },
+  { name: "help texts of etcdctl 3.4.23", full: external("etcdctl", "etcdctl/sessions", hasHelpText) },
   live("raft", { full: 200, long: 5_000 }),
   // Releases are pinned, because whichever one is installed may rightly answer differently.
   live("etcd", { full: 11, long: 220 }, "--topics", "all", "--release", "3.7.4"),
@@ -43,12 +44,12 @@ export const STAGES = [
   live("kubernetes", { long: 300 }, "--release", "1.34.3"),
   live("postgres", { long: 300 }),
   { name: "live: listings on postgres", alone: true, long: cli("conformance", "postgres", "--live", "listings") },
-  fuzzing("raft", { quick: 15, full: 150, long: 10_000 }),
-  fuzzing("etcd", { quick: 3, full: 30, long: 1_000 }, "--system", "etcd"),
-  fuzzing("lock labs", { quick: 5, full: 60, long: 1_000 }, "--labs"),
+  fuzzing("raft", { quick: 15, full: 60, long: 10_000 }),
+  fuzzing("etcd", { quick: 3, full: 15, long: 1_000 }, "--system", "etcd"),
+  fuzzing("lock labs", { quick: 5, full: 20, long: 1_000 }, "--labs"),
   { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=shared", "--project=isolated") },
   { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
-  { name: "fault search", full: vitest("engine/verify/search/cases") },
+  { name: "fault search", full: vitest(CASES), long: vitestWith({ SEARCH_CASES: "all" }, CASES) },
   { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION) },
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
   { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },

@@ -23,6 +23,8 @@ const TRIALS = {
 export type CaseTrial = Exclude<keyof typeof TRIALS, "raft">;
 /** A mutant may loop forever. The timeout detects that, but does not count as the expected check. */
 const TRIAL_MS_MAX = 120_000;
+/** Simulations allocate many short-lived objects, and every core already runs a trial. */
+const NODE_FLAGS = ["--max-semi-space-size=64", "--min-semi-space-size=16", "--single-threaded-gc"];
 const CHOICE = "LOCKSTEP_MUTANT";
 
 export function sourceOf({ file }: SourceMutation): string {
@@ -116,7 +118,7 @@ function run(
   request: object,
 ): Promise<{ readonly out: string; readonly failure: string | null }> {
   return new Promise((resolve) => {
-    const child = spawn(execPath, [file, JSON.stringify(request)], {
+    const child = spawn(execPath, [...NODE_FLAGS, file, JSON.stringify(request)], {
       env: { ...env, [CHOICE]: String(mutant) },
       stdio: ["ignore", "pipe", "pipe"],
       timeout: TRIAL_MS_MAX,

@@ -1,6 +1,7 @@
 /** The search gets each case's settings without its fault, and must find the case's failures with a fault of that kind. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { present } from "../../base/assert.ts";
 import { LAB_STORIES } from "../../labs/all-stories.ts";
 import { goalOf, isLock } from "../../labs/catalog.ts";
 import type { LabStory, StoryAction } from "../../labs/story-data.ts";
@@ -55,7 +56,6 @@ function failuresOf(story: LabStory) {
 
 /** @param kind undefined for a case that has no fault */
 function missedIn(story: LabStory, kind: string | undefined, failures: readonly string[]) {
-  if (failures.length === 0) return [];
   const missing = new Set(failures);
   const { spec } = scenarioOf(story);
   const survey = new LabExecution(ALL_SYSTEMS, spec, { recordsVisits: true });
@@ -80,8 +80,29 @@ it("every pinned case is searched", () => {
   expect(SEARCHED.map(({ story }) => story.id)).toEqual(expect.arrayContaining(Object.keys(PINNED)));
 });
 
-it.each(SEARCHED)("$story.id fails as pinned, and the search finds that", { timeout: 600_000 }, ({ story, kind }) => {
-  const failures = failuresOf(story);
-  expect(failures, "its entry in failing-cases.json").toEqual(PINNED[story.id] ?? []);
-  expect(missedIn(story, kind, failures)).toEqual([]);
+it.each(SEARCHED)("$story.id fails as pinned", ({ story }) => {
+  expect(failuresOf(story), "its entry in failing-cases.json").toEqual(PINNED[story.id] ?? []);
 });
+
+/** One case for each kind of fault. The long tier sets SEARCH_CASES=all. */
+const SAMPLE = [
+  "pause-open-write",
+  "waiter-dies-published",
+  "cut-off-published",
+  "pg-version-lost-reply",
+  "missed-delete-published",
+  "pg-row-failover",
+  "fast-client-clock",
+];
+
+it.each(process.env["SEARCH_CASES"] === "all" ? Object.keys(PINNED) : SAMPLE)(
+  "the search finds the failures of %s",
+  { timeout: 600_000 },
+  (id) => {
+    const { story, kind } = present(
+      SEARCHED.find((one) => one.story.id === id),
+      id,
+    );
+    expect(missedIn(story, kind, present(PINNED[id], id))).toEqual([]);
+  },
+);
