@@ -183,7 +183,7 @@ function Instructions({ kind, site, folder, title, named: linked, file }: Instru
           choose={(i) => setChosenRoot(roots[i])}
         />
       ) : null}
-      {needsCommand ? <CopyField key={command} label={strings.command} content={command} /> : null}
+      {needsCommand ? <CopyField key={command} label={strings.command} content={command} rows={3} /> : null}
       <CopyField key={snippet} label={strings.line} content={snippet} rows={6} />
       {file !== null && !needsCommand ? <p>{strings.beside(file)}</p> : null}
       {!isExported && isLocal(site) ? <p>{strings.local}</p> : null}
