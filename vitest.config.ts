@@ -1,10 +1,14 @@
+import { join } from "node:path";
+import { normalizePath } from "vite";
 import { defineConfig } from "vitest/config";
+import { ROOT } from "./scripts/lib/files.mjs";
 import { indexLocks } from "./scripts/lib/lock-index.mjs";
+import { V8_FLAGS } from "./scripts/lib/v8-flags.mjs";
 
 indexLocks();
 
-/** These depend on the contents of a module-level store. */
-const STATEFUL = ["app/playback/live/live-player.test.ts", "app/playback/store/run-state.test.ts"];
+const ENGINE = normalizePath(join(ROOT, "engine/")).replaceAll(/\W/g, "\\$&");
+const ENGINE_SOURCE = new RegExp(`^${ENGINE}(?!.*\\.test\\.ts$).*\\.ts$`);
 /** These run compilers, linters and test runners on temporary projects, and belong to the full tier. */
 const TOOLING = ["scripts/check/{tutorials,guards}.test.mjs", "scripts/test/runners.test.mjs"];
 /** These simulate many runs or wait for real processes, and belong to the full tier. `npm test` lists candidates. */
@@ -37,12 +41,11 @@ export default defineConfig({
         test: {
           name: "shared",
           include: ["{app,e2e,engine,scripts}/**/*.test.{ts,tsx,mjs}"],
-          exclude: [...STATEFUL, ...TOOLING, ...SLOW, ...SWEEPS, "**/node_modules/**"],
+          exclude: [...TOOLING, ...SLOW, ...SWEEPS, "**/node_modules/**"],
           // Loading the engine again for each file would take longer than most tests.
           isolate: false,
         },
       },
-      { extends: true, test: { name: "isolated", include: STATEFUL } },
       { extends: true, test: { name: "slow", include: SLOW, isolate: false } },
       { extends: true, test: { name: "sweeps", include: SWEEPS } },
       { extends: true, test: { name: "tooling", include: TOOLING } },
@@ -50,8 +53,9 @@ export default defineConfig({
     css: { include: [/\?raw$/] }, // pictures read their colours from the tokens
     environment: "node",
     setupFiles: ["scripts/test/seed-properties.mjs"],
-    // Simulations allocate many short-lived objects.
-    execArgv: ["--max-semi-space-size=64"],
+    // Node loads the engine itself: Vitest would transform it in every run, and turn each import into a getter.
+    server: { deps: { external: [ENGINE_SOURCE] } },
+    execArgv: [...V8_FLAGS, "--import=tsx"],
     maxWorkers: "100%", // by itself it leaves a core idle, which on two is half
     testTimeout: 60_000,
   },

@@ -4,6 +4,7 @@ import { runSource } from "./lib/process.mjs";
 
 /** @param {string[]} args */
 export async function main(args) {
-  const env = args[0] === "bench" ? { CHROMIUM_PATH: await ensureChromium() } : {};
-  process.exitCode = (await runSource("engine/harness/main.ts", args, { env })).code;
+  // Benchmarks measure the V8 that users have.
+  const options = args[0] === "bench" ? { env: { CHROMIUM_PATH: await ensureChromium() }, v8Flags: [] } : {};
+  process.exitCode = (await runSource("engine/harness/main.ts", args, options)).code;
 }

@@ -4,6 +4,7 @@ import { UserError } from "../../bin/errors.mjs";
 import { digest, readText, ROOT } from "../lib/files.mjs";
 import { log, stopwatch } from "../lib/log.mjs";
 import { start } from "../lib/process.mjs";
+import { V8_FLAGS } from "../lib/v8-flags.mjs";
 import { cached, hasResults } from "./cache.mjs";
 import { hashSources } from "./sources.mjs";
 import { targetsFor } from "./targets.mjs";
@@ -74,8 +75,8 @@ export class Builder {
       const elapsed = stopwatch();
       const job = JSON.stringify({ name, out, folders, options: this.#options, lowPriority: this.lowPriority });
       const env = { NODE_ENV: "production" };
-      const { code, output } = await start(process.execPath, ["scripts/build/job.mjs", job], { env, output: "keep" })
-        .exit;
+      const args = [...V8_FLAGS, "scripts/build/job.mjs", job];
+      const { code, output } = await start(process.execPath, args, { env, output: "keep" }).exit;
       if (code !== 0) throw new UserError(`Could not build ${title}.\n${output.trim()}`);
       if (output !== "") this.#report(output.trim());
       this.#report(`Built ${title} in ${elapsed()}`);

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { indexLocks } from "../lib/lock-index.mjs";
 import { remove, ROOT } from "../lib/files.mjs";
-import { runPackage, TOOLS } from "../lib/process.mjs";
+import { runPackage, runSource, TOOLS } from "../lib/process.mjs";
 
 /** From the README of the first release, word for word. People have copied it: it must not be adapted. */
 const RELEASED = `// engine/labs/stories/mine.ts
@@ -147,6 +147,10 @@ console.log(JSON.stringify({
 
 const copy = mkdtempSync(join(tmpdir(), "lockstep-locks-"));
 
+/** @type {(file: string, ...args: string[]) => ReturnType<typeof runSource>} */
+const runInCopy = (file, ...args) =>
+  runSource(file, args, { cwd: copy, env: { NODE_NO_WARNINGS: "1" }, output: "keep" });
+
 /** @param {string} source its first line is a comment that names its file */
 function save(source) {
   const file = join(copy, source.slice("// ".length, source.indexOf("\n")).trim());
@@ -226,11 +230,7 @@ describe("a new lock, story and command, and the story of the released README", 
     expect(await runPackage(TOOLS.tsc, [], { cwd: copy, output: "keep" })).toEqual({ code: 0, output: "" });
   });
   it("are discovered with their strings, and meet their expectations", async () => {
-    const { code, output } = await runPackage(
-      TOOLS.tsx,
-      ["--no-warnings", "tell.ts", "plain-del-late", "released-del-late", "my-story", "my-pause"],
-      { cwd: copy, output: "keep" },
-    );
+    const { code, output } = await runInCopy("tell.ts", "plain-del-late", "released-del-late", "my-story", "my-pause");
     expect({ code, output }).toMatchObject({ code: 0 });
     expect(JSON.parse(output)).toEqual({
       command: "Nudge",
@@ -245,7 +245,7 @@ describe("a new lock, story and command, and the story of the released README", 
 describe("with deprecated names", () => {
   /** @param {string[]} args a script in the copy that prints JSON, and its arguments */
   async function outputOf(...args) {
-    const { code, output } = await runPackage(TOOLS.tsx, ["--no-warnings", ...args], { cwd: copy, output: "keep" });
+    const { code, output } = await runInCopy(...args);
     expect({ code, output }).toMatchObject({ code: 0 });
     return JSON.parse(output);
   }
@@ -266,7 +266,7 @@ describe("with deprecated names", () => {
 
 it("a new fault reaches the page, fault lines and the fuzzers with four files", async () => {
   expect(new Set(FAULT_SNIPPETS.map(({ path }) => path)).size).toBe(4);
-  const { code, output } = await runPackage(TOOLS.tsx, ["--no-warnings", "inject.ts"], { cwd: copy, output: "keep" });
+  const { code, output } = await runInCopy("inject.ts");
   expect({ code, output }).toMatchObject({ code: 0 });
   expect(JSON.parse(output)).toEqual({
     commands: [

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import spawn from "cross-spawn";
 import { ROOT } from "./files.mjs";
+import { V8_FLAGS } from "./v8-flags.mjs";
 
 /**
  * @typedef {object} Exit
@@ -52,7 +53,7 @@ export function run(...command) {
  * @param {Options} [options]
  */
 export function runPackage(path, args, options) {
-  return run(process.execPath, [join(ROOT, "node_modules", path), ...args], options);
+  return run(process.execPath, [...V8_FLAGS, join(ROOT, "node_modules", path), ...args], options);
 }
 
 /**
@@ -60,10 +61,10 @@ export function runPackage(path, args, options) {
  *
  * @param {string} file
  * @param {readonly string[]} args
- * @param {Options} [options]
+ * @param {Options & { v8Flags?: readonly string[] }} [options]
  */
 export function runSource(file, args, options) {
-  return runPackage(TOOLS.tsx, [file, ...args], options);
+  return run(process.execPath, [...(options?.v8Flags ?? V8_FLAGS), "--import=tsx", file, ...args], options);
 }
 
 export const TOOLS = {
@@ -72,7 +73,6 @@ export const TOOLS = {
   oxlint: "oxlint/bin/oxlint",
   playwright: "@playwright/test/cli.js",
   tsc: "typescript/bin/tsc",
-  tsx: "tsx/dist/cli.mjs",
   vitest: "vitest/vitest.mjs",
 };
 

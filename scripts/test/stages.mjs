@@ -47,7 +47,7 @@ export const STAGES = [
   fuzzing("raft", { quick: 15, full: 60, long: 10_000 }),
   fuzzing("etcd", { quick: 3, full: 15, long: 1_000 }, "--system", "etcd"),
   fuzzing("lock labs", { quick: 5, full: 20, long: 1_000 }, "--labs"),
-  { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=shared", "--project=isolated") },
+  { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=shared") },
   { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
   { name: "fault search", full: vitest(CASES), long: vitestWith({ SEARCH_CASES: "all" }, CASES) },
   { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION) },

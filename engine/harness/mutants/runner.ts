@@ -5,7 +5,7 @@
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { env, execPath } from "node:process";
+import { env, execArgv, execPath } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build, normalizePath, type Plugin } from "vite";
 import type { SourceMutation } from "./mutation.ts";
@@ -23,8 +23,12 @@ const TRIALS = {
 export type CaseTrial = Exclude<keyof typeof TRIALS, "raft">;
 /** A mutant may loop forever. The timeout detects that, but does not count as the expected check. */
 const TRIAL_MS_MAX = 120_000;
-/** Simulations allocate many short-lived objects, and every core already runs a trial. */
-const NODE_FLAGS = ["--max-semi-space-size=64", "--min-semi-space-size=16", "--single-threaded-gc"];
+/** A trial inherits the V8 flags of this process but not its loader. Every core already runs a trial. */
+const NODE_FLAGS = [
+  ...execArgv.filter((flag) => /^--(?:max-semi-space-size|interrupt-budget)=/.test(flag)),
+  "--min-semi-space-size=16",
+  "--single-threaded-gc",
+];
 const CHOICE = "LOCKSTEP_MUTANT";
 
 export function sourceOf({ file }: SourceMutation): string {
