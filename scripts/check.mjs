@@ -5,19 +5,20 @@ import { parseFlags } from "./lib/flags.mjs";
 import { stopwatch } from "./lib/log.mjs";
 import { runPackage, runSource, TOOLS } from "./lib/process.mjs";
 
-/** @typedef {Record<string, () => Promise<{ code: number }>>} Steps */
+/** @typedef {Record<string, () => Promise<{ code: number, output: string }>>} Steps */
 
-/** @type {Steps} */
+const KEEP = /** @type {const} */ ({ output: "keep" });
+
+/** @type {Steps} These run at the same time. The last one occupies this process, so it starts after the others. */
 const STATIC = {
-  types: () => runPackage(TOOLS.tsc, ["-b"]),
-  lint: () => runPackage(TOOLS.oxlint, []),
-  format: () => runPackage(TOOLS.biome, ["format", "."]),
+  types: () => runPackage(TOOLS.tsc, ["-b"], KEEP),
+  lint: () => runPackage(TOOLS.oxlint, [], KEEP),
+  format: () => runPackage(TOOLS.biome, ["format", "."], KEEP),
   // The lock indexes are ignored by git, but they are what imports each lock.
-  "unused code": () => runPackage(TOOLS.knip, ["--no-gitignore"]),
+  "unused code": () => runPackage(TOOLS.knip, ["--no-gitignore"], KEEP),
   async layers() {
     const { code, modules, problems } = await checkLayers(ROOT);
-    console.log([...problems, `${modules} modules, ${problems.length} problems`].join("\n"));
-    return { code };
+    return { code, output: [...problems, `${modules} modules, ${problems.length} problems\n`].join("\n") };
   },
 };
 
@@ -31,14 +32,20 @@ const TESTS = {
 export async function main(args) {
   const usage = "Usage: npm run check -- [--no-tests]";
   const { values } = parseFlags({ args, options: { "no-tests": { type: "boolean" } } }, usage);
-  const failed = [];
-  for (const [name, step] of Object.entries(values["no-tests"] ? STATIC : { ...STATIC, ...TESTS })) {
-    const elapsed = stopwatch();
-    const { code } = await step();
-    if (code !== 0) failed.push(name);
-    console.log(`${code === 0 ? "ok  " : "FAIL"} ${name} (${elapsed()})`);
-  }
+  const failed = (await Promise.all(Object.entries(STATIC).map(runStep))).flat();
+  if (!values["no-tests"]) for (const step of Object.entries(TESTS)) failed.push(...(await runStep(step)));
   if (failed.length === 0) return;
   console.log(`\nFailed: ${failed.join(", ")}`);
   process.exitCode = 1;
+}
+
+/**
+ * @param {[string, Steps[string]]} step
+ * @returns {Promise<string[]>} the step's name, if it failed
+ */
+async function runStep([name, run]) {
+  const elapsed = stopwatch();
+  const { code, output } = await run();
+  console.log(`${output}${code === 0 ? "ok  " : "FAIL"} ${name} (${elapsed()})`);
+  return code === 0 ? [] : [name];
 }
