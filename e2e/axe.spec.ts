@@ -24,13 +24,11 @@ for (const page_ of ["", "embed.html"]) {
   }
 }
 
-// The full tier checks one sandbox in one theme and language. The long tier checks the other combinations.
 for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
-  for (const [j, { theme, lang }] of LOOKS.entries()) {
-    const tag = subject === "locks" && j === 0 ? [] : ["@long"];
+  for (const { theme, lang } of LOOKS) {
     const reducedMotion = (theme === "dark") === (lang === "en") ? "reduce" : "no-preference";
     const name = `${subject}, ${theme}, ${lang}${reducedMotion === "reduce" ? ", reduced motion" : ""}`;
-    test(`axe finds no violations in any panel: ${name}`, { tag }, async ({ page }) => {
+    test(`axe finds no violations in any panel: ${name}`, { tag: "@long" }, async ({ page }) => {
       test.slow();
       await page.emulateMedia({ reducedMotion });
       await page.setViewportSize({ width: lang === "en" ? 1_280 : 360, height: 800 });
@@ -54,7 +52,9 @@ for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
   }
 }
 
-test("every element has an accessible name while the remaining strings are still loading", async ({ page }) => {
+test("every element has an accessible name while the remaining strings are still loading", { tag: "@long" }, async ({
+  page,
+}) => {
   let release = (): void => {};
   const held = new Promise<void>((resolve) => (release = resolve));
   await page.route(/\/en-[^/]*\.js$/u, async (route) => {

@@ -21,7 +21,7 @@ async function runLines(page: Page, name: string, lines: readonly number[]): Pro
     await page.getByRole("button", { name: `Step ${name} run line ${line}`, exact: true }).click();
 }
 
-test("make C get the lock before A by stepping", async ({ page }) => {
+test("make C get the lock before A by stepping", { tag: "@long" }, async ({ page }) => {
   await restart(page);
   await stepButton(page, "C").click();
   await runLines(page, "C", [1, 2, 3, 4, 5, 6, 7, 8]);

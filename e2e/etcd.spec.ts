@@ -15,7 +15,7 @@ async function type(page: Page, line: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("a lease expires without a click, and the watcher receives the deletion", async ({ page }) => {
+test("a lease expires without a click, and the watcher receives the deletion", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox=etcd&speed=10");
   await expect(page.getByRole("heading", { name: "api-3’s lease expired." })).toBeVisible();
   await pause(page);

@@ -48,9 +48,9 @@ test("a written value is replicated to every member", { tag: "@long" }, async ({
   await page.screenshot({ path: ".tmp/shots/written.png" });
 });
 
-test("a write on the minority side of a partition never commits, and the logs converge after healing", async ({
-  page,
-}) => {
+test("a write on the minority side of a partition never commits, and the logs converge after healing", {
+  tag: "@long",
+}, async ({ page }) => {
   await openCluster(page);
   // Time stands still meanwhile: a leader that hears from no majority steps down within an election timeout.
   await pause(page);
@@ -234,7 +234,9 @@ test("a machine is added as a learner, catches up, is promoted, and counts towar
   await expect(members(page)).toHaveCount(5);
 });
 
-test("leadership is transferred to a member, and a snapshot replaces its log entries", async ({ page }) => {
+test("leadership is transferred to a member, and a snapshot replaces its log entries", { tag: "@long" }, async ({
+  page,
+}) => {
   await openCluster(page);
   const { id, term } = await currentLeader(page);
   const successor = id === "n2" ? "n3" : "n2";

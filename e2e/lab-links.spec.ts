@@ -13,7 +13,7 @@ async function toOverlap(page: Page): Promise<void> {
   await pause(page);
 }
 
-test("a lab link restores the position and the listing, and the run continues identically", async ({
+test("a lab link restores the position and the listing, and the run continues identically", { tag: "@long" }, async ({
   page,
   context,
 }) => {

@@ -93,7 +93,7 @@ for (const [looks, width] of [
   ["lang=zh-CN&theme=dark", 1_920],
 ] as const)
   test(`no axe violations and no horizontal overflow: ${looks}, ${width} px`, {
-    tag: width === 320 ? [] : ["@long"],
+    tag: "@long",
   }, async ({ page }) => {
     await page.setViewportSize({ width, height: 1_080 });
     for (const path of [

@@ -99,7 +99,7 @@ test("at its end a story lists each reason why two clients believed they held th
   await expect(page.getByText(/^A and C both claimed the lock.*another waiter’s exit/)).toBeVisible();
 });
 
-test("the user causes a stale write, and then prevents it with fencing", async ({ page }) => {
+test("the user causes a stale write, and then prevents it with fencing", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox=locks");
   await page.getByRole("button", { name: "Pause A just before its write" }).click();
   await expect(page.getByText("A is paused before its write.")).toBeVisible();

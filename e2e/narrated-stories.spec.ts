@@ -59,7 +59,7 @@ test("a paused scene shows what its text describes", async ({ page }) => {
   await expect(page.locator("[data-kind=append-ok]")).toHaveCount(3);
 });
 
-const SAMPLE = ["minority", "watch"];
+const SAMPLE = ["watch"];
 
 for (const { id } of NARRATED_STORIES)
   test(`${id}: no axe violations and no horizontal overflow`, {

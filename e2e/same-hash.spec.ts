@@ -25,9 +25,9 @@ const SPEC: RunSpec = { seed: 1_789, config: { ...DEFAULT_CONFIG, clients: 2 } }
 const MEMBERS = ["n1", "n2", "n3", "n4", "n5"].filter(isProcessId);
 const CLIENTS = ["c1", "c2"].filter(isProcessId);
 
-test("ten virtual seconds of faults give the same hash in Node, in five workers on a busy machine, and in one thread", ({
+test("five virtual seconds of faults give the same hash in Node, in five workers on a busy machine, and in one thread", ({
   page,
-}) => threeWays(page, 10 * SECOND));
+}) => threeWays(page, 5 * SECOND));
 test("sixty virtual seconds of faults give the same hash", { tag: "@long" }, ({ page }) =>
   threeWays(page, 60 * SECOND),
 );

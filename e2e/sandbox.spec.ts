@@ -53,7 +53,9 @@ test("a lock story counts time from its start, keeps its later events, and repor
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
-test("Auto speed slows an election and keeps its description on screen, also in the embed", async ({ page }) => {
+test("Auto speed slows an election and keeps its description on screen, also in the embed", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto(`${EMBED_FILE}?story=crash-the-leader&speed=deserved&autoplay=1`);
   await expect(page.getByRole("region", { name: "What just happened" })).toContainText("starts an election");
   await pause(page);

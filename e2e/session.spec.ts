@@ -72,7 +72,7 @@ test("without storage, switching sandboxes still keeps the run", { tag: "@long" 
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
 });
 
-test("a run with a password is not stored", async ({ page }) => {
+test("a run with a password is not stored", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox=etcd");
   await expect(leader(page)).toHaveCount(1);
   await (await openPanel(page, "Console")).getByRole("textbox", { name: "Command" }).fill("user add root:hunter2");
@@ -85,7 +85,9 @@ test("a run with a password is not stored", async ({ page }) => {
   );
 });
 
-test("a story keeps its scene on reload, and Back returns to it after Take over", async ({ page }) => {
+test("a story keeps its scene on reload, and Back returns to it after Take over", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const scene = page.locator("[aria-current=step]");
   await page.goto("/story/crash-the-leader/");

@@ -28,7 +28,9 @@ test("a slow link is labelled on the stage", async ({ page }) => {
   await expect(page.getByText("slow: 100 ms")).toBeHidden();
 });
 
-test("a write through the leader goes to the displayed leader, even when it is isolated", async ({ page }) => {
+test("a write through the leader goes to the displayed leader, even when it is isolated", { tag: "@long" }, async ({
+  page,
+}) => {
   await openCluster(page);
   await pause(page);
   const { id } = await currentLeader(page);
@@ -39,7 +41,7 @@ test("a write through the leader goes to the displayed leader, even when it is i
   await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("uncommitted");
 });
 
-test("with two leaders the form says which one it targets", async ({ page }) => {
+test("with two leaders the form says which one it targets", { tag: "@long" }, async ({ page }) => {
   await openCluster(page);
   const { id } = await currentLeader(page);
   await member(page, id).click({ button: "right" });

@@ -21,7 +21,9 @@ async function withServer(cwd: string, flags: string[], visit: (url: string) => 
   return (await exit).output;
 }
 
-test("npm start without git history warns, builds only the page, and a click crashes the leader", async ({ page }) => {
+test("npm start without git history warns, builds only the page, and a click crashes the leader", {
+  tag: "@long",
+}, async ({ page }) => {
   const folder = await mkdtemp(join(tmpdir(), "lockstep 锁-"));
   // A parent folder called "engine" must not make the bundler take every module for a part of the engine.
   const copy = join(folder, "engine/lockstep");

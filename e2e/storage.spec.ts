@@ -2,9 +2,9 @@
 import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader, openPanel } from "./cluster.ts";
 
-test("each member's WAL segment is listed with its records, and a manual snapshot appears as a file next to it", async ({
-  page,
-}) => {
+test("each member's WAL segment is listed with its records, and a manual snapshot appears as a file next to it", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "etcd", exact: true }).click();
   await expect(leader(page)).toHaveCount(1);

@@ -136,7 +136,7 @@ test("without storage the editor works, and says that the draft is not saved", {
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Mine");
 });
 
-test("a talk takes any link and any case", async ({ page }) => {
+test("a talk takes any link and any case", { tag: "@long" }, async ({ page }) => {
   for (const fragment of [fragmentOf("e8-raft-own"), "#story=holder-dies-zookeeper"]) {
     await page.goto("about:blank");
     await page.goto(`/talk.html${fragment}`);

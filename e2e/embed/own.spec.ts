@@ -14,10 +14,9 @@ const readyOf = (page: Page) => page.evaluate(() => mounted.ready);
 const playToEnd = (page: Page) =>
   page.evaluate(() => mounted.set({ speed: "max" }).then(() => mounted.until("paused")));
 
-test("a story file plays with its title and captions as labelled plain text, and its link keeps everything", async ({
-  page,
-  hosts,
-}) => {
+test("a story file plays with its title and captions as labelled plain text, and its link keeps everything", {
+  tag: "@long",
+}, async ({ page, hosts }) => {
   hosts.file("outage.lockstep.json", storyFile(RUN, OUTAGE));
   await hosts.mount(page, { src: "outage.lockstep.json", site: hosts.site.slice(0, -1) });
   const frame = page.frameLocator("iframe");

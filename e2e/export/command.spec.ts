@@ -54,7 +54,10 @@ test("a mistake is named, exits with 2 and writes nothing", ({ installed: { lock
   expect(readdirSync(folder)).toEqual([typo]);
 });
 
-test("a kit plays its stories, grows with later exports, and spares other files", async ({ page, installed }) => {
+test("a kit plays its stories, grows with later exports, and spares other files", { tag: "@long" }, async ({
+  page,
+  installed,
+}) => {
   const { lockstep, folder } = installed;
   const kit = join(folder, "docs/lockstep");
   mkdirSync(kit, { recursive: true });

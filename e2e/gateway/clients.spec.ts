@@ -51,7 +51,7 @@ for (const [name, says, command] of CLIENTS) {
   });
 
   test(`${name} passes against the page, and appears on its stage`, {
-    tag: name === "MyLock" ? ["@long"] : [],
+    tag: name === "etcd3" ? [] : ["@long"],
   }, async ({ page, gateway }) => {
     expect(await gateway.start(command(), QUICK)).toEqual(ended(0, says));
     if (process.platform === "linux") await expect(page.getByRole("group", { name }).first()).toBeVisible();

@@ -103,7 +103,7 @@ test("of two etcd3 candidates, one is the holder and one a waiter", { tag: "@lon
   });
 });
 
-test("the page says who deleted a lock", async ({ page }) => {
+test("the page says who deleted a lock", { tag: "@long" }, async ({ page }) => {
   const etcd = await startEtcd();
   const client = new TestGrpcClient(etcd.endpoints[0] ?? "");
   const { id: lease } = await client.call("Lease/LeaseGrant", { ttl: 600 });

@@ -65,10 +65,9 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
   ).toPass();
 });
 
-test("time advances without frames; a shared run warns, masks values, and replays without a socket", async ({
-  page,
-  gateway,
-}) => {
+test("time advances without frames; a shared run warns, masks values, and replays without a socket", {
+  tag: "@long",
+}, async ({ page, gateway }) => {
   const hide = (value: boolean) =>
     page.evaluate((hidden) => {
       Object.defineProperty(document, "hidden", { value: hidden, configurable: true });
@@ -110,7 +109,7 @@ test("the Embed dialog keeps its masking ticked, and its snippet has no values",
   await expect(mask).toBeChecked();
 });
 
-test("a restarted program does not inherit the fault on its old card", async ({ page, gateway }) => {
+test("a restarted program does not inherit the fault on its old card", { tag: "@long" }, async ({ page, gateway }) => {
   const script = `fetch("http://${gateway.endpoints[0]}/v3/kv/put", { method: "POST", body: '{"key":"aGk="}' })
     .then((response) => process.exit(response.ok ? 0 : 1))`;
   const put = async () => (await gateway.start([process.execPath, "-e", script])).code;

@@ -49,7 +49,7 @@ async function expectSameImage(page: Page, labels: readonly string[]): Promise<P
   return image;
 }
 
-test("a sandbox run with a crashed member", async ({ page }) => {
+test("a sandbox run with a crashed member", { tag: "@long" }, async ({ page }) => {
   await page.goto(`/${linkNamed("e8-raft-own").address}`);
   await expectSameImage(page, ["n1 leads term 2", "4 of 5 up · committed up to 4", "order-17"]);
 });

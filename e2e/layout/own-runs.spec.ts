@@ -9,7 +9,7 @@ const SIZES = [
   { width: 1366, height: 700 },
   { width: 360, height: 800 },
 ];
-const SAMPLE = ["nine members in three sides", "etcd workload and console"];
+const SAMPLE = ["etcd workload and console"];
 
 for (const lang of ["en", "zh-CN"])
   for (const [name, make] of Object.entries(OWN_RUNS))

@@ -21,8 +21,8 @@ const VARIANTS = [
   },
 ];
 
-/** A story takes about 7 s of CPU time, so the full tier checks two, in the first variant. */
-const SAMPLE = ["pause-open-write", "watch"];
+/** A story takes about 7 s of CPU time, so the full tier checks one, in the first variant. */
+const SAMPLE = ["pause-open-write"];
 
 for (const [i, { lang, sizes }] of VARIANTS.entries())
   for (const { id, script } of NARRATED_STORIES)
