@@ -243,7 +243,7 @@ describe("a new lock, story and command, and the story of the released README", 
 });
 
 describe("with deprecated names", () => {
-  /** @param {string[]} args a script in the copy that prints JSON, and its arguments */
+  /** @param {Parameters<typeof runInCopy>} args a script in the copy that prints JSON, and its arguments */
   async function outputOf(...args) {
     const { code, output } = await runInCopy(...args);
     expect({ code, output }).toMatchObject({ code: 0 });
