@@ -9,6 +9,8 @@ indexLocks();
 
 const ENGINE = normalizePath(join(ROOT, "engine/")).replaceAll(/\W/g, "\\$&");
 const ENGINE_SOURCE = new RegExp(`^${ENGINE}(?!.*\\.test\\.ts$).*\\.ts$`);
+/** Node loads the engine itself: Vitest would transform it in every run, and turn each import into a getter. */
+const NATIVE_ENGINE = { server: { deps: { external: [ENGINE_SOURCE] } }, execArgv: ["--import=tsx"] };
 /** These run compilers, linters and test runners on temporary projects, and belong to the full tier. */
 const TOOLING = ["scripts/check/{tutorials,guards}.test.mjs", "scripts/test/runners.test.mjs"];
 /** These simulate many runs or wait for real processes, and belong to the full tier. `npm test` lists candidates. */
@@ -19,6 +21,7 @@ const SLOW = [
   "app/playback/{own-story,playback,live/sandbox,replay/presentation}.test.ts",
   "app/views/{debugger/pseudo-code,panels/scenes/describe,store/store}.test.ts",
   "engine/gateway/{client-faults,gateway}.test.ts",
+  "engine/harness/golden/older-engines.test.ts",
   "engine/labs/{limit,reasons,stories,locks/redisson/programs}.test.ts",
   "engine/node/{client-faults,command,explore/plan,ports,process-tree}.test.ts",
   "engine/raft/simulator.test.ts",
@@ -39,6 +42,7 @@ export default defineConfig({
       {
         extends: true,
         test: {
+          ...NATIVE_ENGINE,
           name: "shared",
           include: ["{app,e2e,engine,scripts}/**/*.test.{ts,tsx,mjs}"],
           exclude: [...TOOLING, ...SLOW, ...SWEEPS, "**/node_modules/**"],
@@ -46,16 +50,14 @@ export default defineConfig({
           isolate: false,
         },
       },
-      { extends: true, test: { name: "slow", include: SLOW, isolate: false } },
-      { extends: true, test: { name: "sweeps", include: SWEEPS } },
+      { extends: true, test: { ...NATIVE_ENGINE, name: "slow", include: SLOW, isolate: false } },
+      { extends: true, test: { ...NATIVE_ENGINE, name: "sweeps", include: SWEEPS } },
       { extends: true, test: { name: "tooling", include: TOOLING } },
     ],
     css: { include: [/\?raw$/] }, // pictures read their colours from the tokens
     environment: "node",
     setupFiles: ["scripts/test/seed-properties.mjs"],
-    // Node loads the engine itself: Vitest would transform it in every run, and turn each import into a getter.
-    server: { deps: { external: [ENGINE_SOURCE] } },
-    execArgv: [...V8_FLAGS, "--import=tsx"],
+    execArgv: V8_FLAGS,
     maxWorkers: "100%", // by itself it leaves a core idle, which on two is half
     testTimeout: 60_000,
   },

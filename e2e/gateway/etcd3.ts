@@ -21,4 +21,5 @@ assert.equal(await election.leader(), "me");
 await campaign.resign();
 
 client.close();
-process.stdout.write("all answered\n");
+// If a renewal is answered after its lease was revoked, etcd3 keeps a timer running for the lease's TTL.
+process.stdout.write("all answered\n", () => process.exit(0));

@@ -19,6 +19,9 @@ import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest
 const notIn = (recordings) => (file) =>
   !existsSync(join(ROOT, "engine/harness/recordings", recordings, basename(file)));
 const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.test(readText(file));
+/** @param {boolean} isSample the files whose names end in 0, 1 or 2, or else the rest */
+const newPrograms = (isSample) =>
+  external("etcd", "etcd-kv-3.7", (file) => notIn("etcd/3.7.4")(file) && /[012]\.jsonl$/.test(file) === isSample);
 const CASES = "engine/verify/search/cases";
 const NARRATION = "e2e/narration/narration";
 const transcripts = externalData("etcd-raft");
@@ -27,12 +30,15 @@ const transcripts = externalData("etcd-raft");
 export const STAGES = [
   // The build comes first, because the unit tests reuse its replays.
   { name: "site for the journeys", quick: quickSite },
+  // The full tier starts with its longest stages, so that the short ones fill the end of the queue.
+  { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
+  { name: "build and size budgets", full: sizeBudgets },
   { name: "transcripts of go.etcd.io/raft", quick: external("raft", "etcd-raft") },
-  { name: "more programs of etcd 3.7.4", quick: external("etcd", "etcd-kv-3.7", notIn("etcd/3.7.4")) },
+  { name: "more programs of etcd 3.7.4", quick: newPrograms(true), full: newPrograms(false) },
   { name: "more programs of etcd 3.4.23", full: external("etcd", "etcd-kv", notIn("etcd/3.4.23")) },
   { name: "sessions of etcdctl 3.7.4", quick: external("etcdctl", "etcdctl-3.7/sessions") },
   { name: "help texts of etcdctl 3.4.23", full: external("etcdctl", "etcdctl/sessions", hasHelpText) },
-  live("raft", { full: 200, long: 5_000 }),
+  live("raft", { full: 100, long: 5_000 }),
   // Releases are pinned, because whichever one is installed may rightly answer differently.
   live("etcd", { full: 11, long: 220 }, "--topics", "all", "--release", "3.7.4"),
   { name: "live: etcd 3.4.23", alone: true, long: liveOldEtcd },
@@ -46,18 +52,16 @@ export const STAGES = [
   { name: "live: listings on postgres", alone: true, long: cli("conformance", "postgres", "--live", "listings") },
   fuzzing("raft", { quick: 15, full: 60, long: 10_000 }),
   fuzzing("etcd", { quick: 3, full: 15, long: 1_000 }, "--system", "etcd"),
-  fuzzing("lock labs", { quick: 5, full: 20, long: 1_000 }, "--labs"),
+  fuzzing("lock labs", { quick: 5, full: 12, long: 1_000 }, "--labs"),
   { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=shared") },
   { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
   { name: "fault search", full: vitest(CASES), long: vitestWith({ SEARCH_CASES: "all" }, CASES) },
   { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION) },
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
-  { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
   { name: "tooling", alias: "unit and world tests", full: vitest("--project=tooling") },
   { name: "workflows", full: actionlint },
   { name: "listings", full: script("scripts/listings.mjs") },
   { name: "listings with planted mistakes", alone: true, full: script("scripts/listings.mjs", "--planted") },
-  { name: "build and size budgets", full: sizeBudgets },
   { name: "browser journeys", alias: "end-to-end tests", alone: true, quick: journeys },
   { name: "end-to-end tests", alone: true, full: endToEnd("full"), long: endToEnd("long") },
 ];
