@@ -7,7 +7,7 @@ const WIDTHS = [1_280, 360];
 
 for (const page_ of ["", "embed.html"]) {
   for (const [i, { theme, lang }] of LOOKS.entries()) {
-    const tag = i === (page_ === "" ? 0 : LOOKS.length - 1) ? [] : ["@long"];
+    const tag = i === 0 && page_ === "" ? [] : ["@long"];
     test(`axe finds no violations: ${page_ === "" ? "page" : page_}, ${theme}, ${lang}`, { tag }, async ({ page }) => {
       await page.goto(`/${page_}?seed=${SEED}&speed=1&autoplay=1&theme=${theme}&lang=${lang}`);
       await expect(page.getByRole("button", { name: /^n\d/ })).toHaveCount(5);

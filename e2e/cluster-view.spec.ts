@@ -18,10 +18,9 @@ async function membersRunInWorkers(page: Page): Promise<void> {
 }
 
 for (const [sandbox, subject, back] of SUBJECTS) {
-  test(`${sandbox}: the cluster expands into the Raft view, and a crash terminates the member's worker`, async ({
-    page,
-    browser,
-  }) => {
+  test(`${sandbox}: the cluster expands into the Raft view, and a crash terminates the member's worker`, {
+    tag: sandbox === "etcd" ? [] : ["@long"],
+  }, async ({ page, browser }) => {
     await page.goto(`?sandbox=${sandbox}`);
     await page.getByRole("button", { name: "Expand the cluster" }).click();
     await expect(page.getByRole("region", { name: "Replicated log" })).toBeVisible();

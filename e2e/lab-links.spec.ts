@@ -55,7 +55,7 @@ test("a lab link opens in the single-file build from disk, and in a sandboxed fr
   await page.screenshot({ path: ".tmp/shots/embed-lab.png" });
 });
 
-test("a story built by hand: a client is isolated and reconnected", async ({ page }) => {
+test("a story built by hand: a client is isolated and reconnected", { tag: "@long" }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await openPanel(page, "Lab");

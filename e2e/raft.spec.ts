@@ -35,7 +35,7 @@ test("one click writes, and the page explains why a vote was denied", { tag: "@l
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
-test("Time out now elects a follower, and a second partition adds a third side", async ({ page }) => {
+test("Time out now elects a follower, and a second partition adds a third side", { tag: "@long" }, async ({ page }) => {
   await openCluster(page);
   // With CheckQuorum, the voters would ignore a request that comes while the leader is alive.
   await openPanel(page, "Cluster");

@@ -26,7 +26,7 @@ async function sharedLinks(page: Page): Promise<readonly [story: string, debug: 
   return links;
 }
 
-test("the search finds a stale write in the fair lock, and its links replay it", async ({ page }) => {
+test("the search finds a stale write in the fair lock, and its links replay it", { tag: "@long" }, async ({ page }) => {
   test.slow();
   await page.goto("/?sandbox=locks");
   await button(page, "Find a failure").click();

@@ -105,9 +105,7 @@ for (const [width, height, query] of [
   [1280, 800, "theme=light"],
   [320, 700, "theme=dark&lang=zh-CN"],
 ] as const)
-  test(`no axe violations and no horizontal overflow at ${width} px`, { tag: width === 320 ? [] : ["@long"] }, async ({
-    page,
-  }) => {
+  test(`no axe violations and no horizontal overflow at ${width} px`, { tag: "@long" }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const judge = async (): Promise<void> => {
       const { violations } = await new AxeBuilder({ page }).analyze();

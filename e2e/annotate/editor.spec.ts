@@ -151,7 +151,7 @@ for (const [lang, theme, story] of [
   ["zh-CN", "dark", "figure-8"],
 ] as const)
   test(`the editor's layout and accessibility are clean (${lang}, ${theme})`, {
-    tag: lang === "en" ? [] : ["@long"],
+    tag: "@long",
   }, async ({ page }) => {
     await page.goto(`/?story=${story}&lang=${lang}&theme=${theme}`);
     await button(page, /^(Annotate|添加字幕)$/).click();

@@ -61,7 +61,7 @@ test("a writer's story plays in a MkDocs page of a project site", { tag: "@long"
   await expect(story.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
 });
 
-test("a writer's story is an offline talk that a clicker drives forwards and back", async ({
+test("a writer's story is an offline talk that a clicker drives forwards and back", { tag: "@long" }, async ({
   page,
   context,
   installed,

@@ -115,10 +115,9 @@ export const wrong = <lockstep-story start="soon" />;
 createRoot(document.body.appendChild(document.createElement("main"))).render(<StrictMode><Controlled /><Story /></StrictMode>);
 `;
 
-test("a React app with TypeScript type-checks the element, plays it, and receives its events", async ({
-  page,
-  installed,
-}) => {
+test("a React app with TypeScript type-checks the element, plays it, and receives its events", {
+  tag: "@long",
+}, async ({ page, installed }) => {
   // The project is inside this package, so it resolves React and `lockstep/embed/react` without an install.
   const { folder, own } = await project(installed, "React", "/lockstep/");
   write(join(folder, "story.tsx"), own);

@@ -10,7 +10,9 @@ import { expect, test } from "../installed.ts";
 import { linkNamed } from "../links/corpus.ts";
 import { OUTAGE, storyLink, writeStory } from "./sources.ts";
 
-test("a story file exports as SVG, PNG and GIF with its captions", ({ installed: { lockstep, folder } }) => {
+test("a story file exports as SVG, PNG and GIF with its captions", { tag: "@long" }, ({
+  installed: { lockstep, folder },
+}) => {
   const story = writeStory(folder, "outage.lockstep.json", OUTAGE);
   for (const args of [
     ["a.svg", "--at", "step:2"],

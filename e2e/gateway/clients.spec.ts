@@ -45,7 +45,7 @@ const ended = (code: number, outputPart: string): Ended => ({
 });
 
 for (const [name, says, command] of CLIENTS) {
-  const tag = name === "etcd3" ? ["@quick"] : [];
+  const tag = name === "etcd3" ? ["@quick"] : name === "MyLock" ? ["@long"] : [];
   test(`${name} passes against the cluster in Node`, { tag }, async ({ start }) => {
     expect(await start(lockstepEtcd("--", ...command()), QUICK)).toEqual(ended(0, says));
   });

@@ -40,7 +40,7 @@ function stateOf(pid: string): string {
   return spawnSync("ps", ["-o", "state=", "-p", pid], { encoding: "utf8" }).stdout.trim().charAt(0).replace("Z", "");
 }
 
-test("finds the example's bug, and writes a story that the page accepts", async ({ installed }) => {
+test("finds the example's bug, and writes a story that the page accepts", { tag: "@long" }, async ({ installed }) => {
   const found = explore(installed, "--junit", "junit.xml", "--", ...example(installed, "buggy"));
   const failure = found.results.at(-1);
   expect(found).toMatchObject({ status: 1, error: null });
