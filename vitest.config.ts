@@ -15,7 +15,7 @@ const NATIVE_ENGINE = { server: { deps: { external: [ENGINE_SOURCE] } }, execArg
 const TOOLING = ["scripts/check/{tutorials,guards}.test.mjs", "scripts/test/runners.test.mjs"];
 /** These simulate many runs or wait for real processes, and belong to the full tier. `npm test` lists candidates. */
 const SLOW = [
-  "app/features/export/clip.test.ts",
+  "app/features/{branches/branches,export/clip}.test.ts",
   "app/features/why/{answers,dependencies}.test.ts",
   "app/pages/handoff/starting-point.test.ts",
   "app/playback/{own-story,playback,live/sandbox,replay/presentation}.test.ts",
@@ -26,9 +26,10 @@ const SLOW = [
   "engine/node/{client-faults,command,explore/plan,ports,process-tree}.test.ts",
   "engine/raft/simulator.test.ts",
   "engine/scenario/{client-stepping,cluster,labs,rerun,run,stories}.test.ts",
-  "engine/story/{long-runs,own-replay,resume,scripts/locks/locks}.test.ts",
+  "engine/story/{long-runs,outcome/outcome,own-replay,resume,scripts/locks/locks}.test.ts",
   "engine/systems/etcd/{cluster,emergencies,fold/members}.test.ts",
   "engine/systems/postgres/{core/like,system}.test.ts",
+  "engine/systems/redis/core/commands.test.ts",
   "engine/verify/{fuzz/cluster,fuzz/etcd,search/lab-search}.test.ts",
   "engine/worker/worker-host.test.ts",
   "scripts/{build/releases.test.mjs,check/work/work.test.ts,lib/platform.test.mjs}",

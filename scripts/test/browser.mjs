@@ -20,14 +20,13 @@ const buildEverything = () =>
   (whole ??= quietBuilder().then((builder) => writeSite(builder).then(() => writeCommands(builder))));
 
 const QUICK_SITE = join(ROOT, ".tmp/quick-site");
-const QUICK_TARGETS = ["app", "replays", "sdk", "player"];
 
 /** @type {Promise<unknown> | undefined} */
 let quick;
-/** Only what the journeys open. This site is incomplete, and so stays out of `dist/`. */
+/** The quick tier downloads nothing, so its site is incomplete and stays out of `dist/`. */
 const buildQuickSite = () =>
   (quick ??= quietBuilder().then((builder) =>
-    Promise.all([writeSite(builder, { folder: QUICK_SITE, targets: QUICK_TARGETS }), builder.build("gateway-host")]),
+    Promise.all([writeSite(builder, { folder: QUICK_SITE, downloads: false }), builder.build("gateway-host")]),
   ));
 
 /** @type {Runner} */

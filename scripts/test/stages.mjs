@@ -19,9 +19,6 @@ import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest
 const notIn = (recordings) => (file) =>
   !existsSync(join(ROOT, "engine/harness/recordings", recordings, basename(file)));
 const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.test(readText(file));
-/** @param {boolean} isSample the files whose names end in 0, 1 or 2, or else the rest */
-const newPrograms = (isSample) =>
-  external("etcd", "etcd-kv-3.7", (file) => notIn("etcd/3.7.4")(file) && /[012]\.jsonl$/.test(file) === isSample);
 const CASES = "engine/verify/search/cases";
 const NARRATION = "e2e/narration/narration";
 const transcripts = externalData("etcd-raft");
@@ -34,7 +31,7 @@ export const STAGES = [
   { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
   { name: "build and size budgets", full: sizeBudgets },
   { name: "transcripts of go.etcd.io/raft", quick: external("raft", "etcd-raft") },
-  { name: "more programs of etcd 3.7.4", quick: newPrograms(true), full: newPrograms(false) },
+  { name: "more programs of etcd 3.7.4", full: external("etcd", "etcd-kv-3.7", notIn("etcd/3.7.4")) },
   { name: "more programs of etcd 3.4.23", full: external("etcd", "etcd-kv", notIn("etcd/3.4.23")) },
   { name: "sessions of etcdctl 3.7.4", quick: external("etcdctl", "etcdctl-3.7/sessions") },
   { name: "help texts of etcdctl 3.4.23", full: external("etcdctl", "etcdctl/sessions", hasHelpText) },
