@@ -12,7 +12,7 @@ test("a comparison opened from the list shows the locks on one axis, a verdict f
   await expect(row("pause-redis-token").getByRole("link", { name: "update lost no fencing" })).toBeVisible();
   await expect(row("pause-redis-token").getByRole("link", { name: "update kept with fencing" })).toBeVisible();
   // A has it for 31 s in one run and for 10 s in the other, and the runs differ in length.
-  const held = async (id: string) => (await row(id).locator(".holds").first().boundingBox())?.width ?? Number.NaN;
+  const held = async (id: string) => (await row(id).locator(".holder").first().boundingBox())?.width ?? Number.NaN;
   expect((await held("pause-zookeeper-open")) / (await held("pause-redis-token"))).toBeCloseTo(3.1, 0);
   await expect(page.getByRole("term").filter({ hasText: "Redlock" })).toBeVisible();
   await page.locator("summary").press("Enter");

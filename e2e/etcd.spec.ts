@@ -63,3 +63,11 @@ test("HTML-like, binary and long keys stay inert text, fit the page, and can be 
   await keys(page).getByRole("button", { name: html }).click();
   await expect(page.getByRole("table", { name: `Changes of ${html}` })).toContainText(`PUT<b>${html}</b>`);
 });
+
+test("the keys that go with a lease are scrolled into view", { tag: "@long" }, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto("/?sandbox=etcd");
+  await type(page, "put /a 1; put /b 2; put /c 3");
+  await expect(page.getByRole("heading", { name: "api-3’s lease expired." })).toBeVisible({ timeout: 30_000 });
+  await expect(keyRow(page, "/services/api-3")).toBeInViewport({ ratio: 0.9 });
+});

@@ -60,7 +60,7 @@ test("a story built by hand: a client is isolated and reconnected", { tag: "@lon
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await openPanel(page, "Lab");
   const form = page.getByRole("form", { name: "Inject a fault" });
-  await form.getByRole("combobox", { name: "Process" }).selectOption({ label: "A" });
+  await form.getByRole("combobox", { name: "Process" }).selectOption({ label: "Client A" });
   await form.getByRole("button", { name: "Inject" }).click();
   await expect(form.getByRole("button", { name: "Inject" })).toBeDisabled();
   await form.getByRole("combobox", { name: "Fault" }).selectOption({ label: "reconnect" });

@@ -33,7 +33,7 @@ test("by keyboard: a search shows its cases on one axis with their endings, and 
   await expect(row("published")).toContainText("two at once");
   await expect(row("mended")).toContainText("one at a time");
   // Runs of 48 s and of 40 s, in both of which A stops at 16 s.
-  const held = async (id: string) => (await row(id).locator(".holds").first().boundingBox())?.width ?? Number.NaN;
+  const held = async (id: string) => (await row(id).locator(".holder").first().boundingBox())?.width ?? Number.NaN;
   expect(await held("answered")).toBeCloseTo(await held("mended"), 0);
   await page.keyboard.press("Tab");
   await page.keyboard.press("ArrowRight");

@@ -51,7 +51,7 @@ test("a finished story pauses and says so; it can be replayed, or run in a faili
   // The title appears first. The case resets the speed once its cluster has a leader.
   await expect(speed).toHaveValue("1");
   await speed.selectOption({ label: "10×" });
-  await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "A’s stale write lost an update" })).toBeVisible();
   await expect(page.getByText("A and B, for 3.8 s: 1 update was lost.")).toBeVisible();
   await page.getByRole("button", { name: "Show the fix" }).click();
   await expect(page.getByRole("banner").getByText("The holder pauses: fencing refuses its write")).toBeVisible();
@@ -93,7 +93,7 @@ test("at its end a story lists each reason why two clients believed they held th
   await page.goto("/?story=disconnected-published");
   await expect(page.getByRole("button", { name: /^A: holds/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
-  await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "B’s stale write lost an update" })).toBeVisible();
   await page.getByRole("button", { name: /^(✓ |✕ )?Invariant (holds|violated)/ }).click();
   await expect(page.getByText(/^A and B both claimed the lock.*a connection event/)).toBeVisible();
   await expect(page.getByText(/^A and C both claimed the lock.*another waiter’s exit/)).toBeVisible();

@@ -39,7 +39,7 @@ test("a lock story counts time from its start, keeps its later events, and repor
   tag: "@long",
 }, async ({ page }) => {
   await page.goto("/?sandbox&story=pause-open-write&speed=10");
-  await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible({
+  await expect(page.getByRole("heading", { name: "A’s stale write lost an update" })).toBeVisible({
     timeout: 30_000,
   });
   const slider = page.getByRole("slider", { name: "Playback position" });
@@ -57,7 +57,7 @@ test("Auto speed slows an election and keeps its description on screen, also in 
   page,
 }) => {
   await page.goto(`${EMBED_FILE}?story=crash-the-leader&speed=deserved&autoplay=1`);
-  await expect(page.getByRole("region", { name: "What just happened" })).toContainText("starts an election");
+  await expect(page.getByRole("region", { name: "What just happened" })).toContainText(/n\d asks for votes/);
   await pause(page);
   expect(await virtualTime(page)).toBeLessThan(0.25);
 });

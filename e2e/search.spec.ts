@@ -46,7 +46,7 @@ test("the search finds a stale write in the fair lock, and its links replay it",
   await page.goto("about:blank");
   await page.goto(story);
   await expect(page.getByRole("heading", { name: /^One .* can break this lock\.$/ })).toBeVisible();
-  await expect(page.getByText(/[A-Z]’s lease expires\./).first()).toBeVisible();
+  await expect(page.getByText(/[A-Z]’s lock expires\./).first()).toBeVisible();
   await expect(page.getByText("A stale write gets through.").first()).toBeVisible();
 });
 
@@ -166,6 +166,9 @@ for (const [theme, lang] of [
       await expectCleanLayout(page, `search ${lang}`);
       expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
     });
+    await page.setViewportSize({ width: 360, height: 740 });
+    await cells(page, "violated").last().scrollIntoViewIfNeeded();
+    await expect(page.getByRole("columnheader").last()).toBeInViewport();
   });
 
 test("a lab of terminals has nothing to search", { tag: "@long" }, async ({ page }) => {

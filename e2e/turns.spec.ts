@@ -19,7 +19,7 @@ async function openScene(page: Page, story: string, n: number): Promise<void> {
 test("the expected action is not enough: a turn is done when its outcome is on screen", async ({ page }) => {
   await openScene(page, "redis-lock", 3);
   await button(page, "Reconnect").click();
-  await expect(scene(page)).toContainText("You healed the partition.");
+  await expect(scene(page)).toContainText("You reconnected n2.");
   await toTheEnd(page);
   await button(page, "Crash the primary").click();
   await expect(scene(page)).toContainText("You crashed n1.");

@@ -66,3 +66,15 @@ test("the suggested question names a leader by its id, and a holder by its lette
   await page.goto("/?story=pause-open-write&autoplay=0");
   await expect(page.getByRole("button", { name: "Why does B hold the lock?" })).toBeVisible();
 });
+
+test("Back closes the diagram, and Forward opens it again", async ({ page }) => {
+  await page.goto("/?sandbox=raft");
+  await page.getByRole("button", { name: "Space-time" }).click();
+  for (const _ of [1, 2]) {
+    await expect(page.getByRole("dialog")).toBeVisible();
+    await page.goBack();
+    await expect(page.getByRole("dialog")).toBeHidden();
+    await page.goForward();
+  }
+  await expect(page.getByRole("dialog")).toBeVisible();
+});

@@ -31,7 +31,7 @@ export {
 } from "./labs/config.ts";
 export { lockNamed } from "./labs/catalog.ts";
 export type { DebugRequest, DebugResult } from "./scenario/debug-request.ts";
-export { clientName } from "./labs/names.ts";
+export { clientName, processName } from "./trace/names.ts";
 export type { Anomaly, RuleStory, StoryCommand, StoryId, StoryVariant } from "./scenario/stories.ts";
 export type { RecordedStory } from "./scenario/stories/story.ts";
 export { mainCommand } from "./verify/fault.ts";
@@ -76,14 +76,13 @@ export {
   type LogView,
   type MemberView,
   type Note,
-  type LeadershipInterval,
+  NO_STATUS,
   type MemberRole,
   type TimerView,
   type SimulationView,
-  type ReadView,
+  type RegisterCall,
   type ConfView,
   type ViolationView,
-  type WriteView,
   type RunScene,
   SCENES_KEPT,
 } from "./trace/view.ts";
@@ -99,10 +98,11 @@ export type {
   QueuePlace,
   ResourceView,
   ResourceWrite,
-  PrimarySpan,
   LabServerView,
   ThreadView,
-  Wait,
+  Standing,
+  LabGoal,
+  HoldLease,
 } from "./trace/lab-view.ts";
 export type {
   BreakpointHit,
@@ -117,4 +117,8 @@ export type {
 export type { Highlight } from "./scenario/highlights.ts";
 export type { LabConsole } from "./systems/contract/config.ts";
 export type { SessionView } from "./trace/lab-view.ts";
-export { newestConf } from "./trace/newest-conf.ts";
+export * from "./trace/account.ts";
+export * from "./trace/quorum.ts";
+export * from "./trace/spans.ts";
+export { etcdClientName } from "./systems/etcd/account.ts";
+export { accountOf, nameOf } from "./systems/all/account.ts";

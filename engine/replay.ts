@@ -1,5 +1,4 @@
 /** Engine entry point for playing a story from its precomputed replay. It includes no simulator code. */
-export { describeAction } from "./story/asides.ts";
 export * from "./story/chapter.ts";
 export type { SceneClaim } from "./story/claims.ts";
 export * from "./story/facts.ts";

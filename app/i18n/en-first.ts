@@ -86,9 +86,7 @@ export const enFirst = {
   "latest.none": "No events yet.",
   "latest.raft-start": "All servers start as followers. The first to time out asks for votes.",
   "note.became-candidate": "{process} becomes a candidate in term {term}, votes for itself and requests votes.",
-  "note.became-leader": "{process} has the votes of a majority and leads term {term}.",
   "note.voted": "{process} votes for {for} in term {term}. Candidate's last entry: {last}; voter's: {ours}.",
   "note.higher-term": "{process} sees term {term} from {from} and adopts it.",
   "rule.election-timeout": "it heard from no leader before its election timeout",
-  "note.election-started": "{process} starts an election for term {term}: {rule}.",
 } as const;

@@ -1,8 +1,9 @@
+import { readdirSync, readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
 import type { DictionaryEntry, TextKey } from "./dictionary.ts";
 import { en } from "./en.ts";
 import { pickLang } from "./lang.ts";
-import { joinParts, type Language, languageOf, loadLang } from "./language.ts";
+import { type Language, languageOf, loadLang } from "./language.ts";
 import { zh } from "./zh.ts";
 
 const forms = (entry: DictionaryEntry): readonly string[] =>
@@ -20,13 +21,6 @@ describe("the dictionaries", () => {
       expect([key, names(zh[key])]).toEqual([key, wanted]);
     }
   });
-  it("use the glossary's Chinese terms instead of their synonyms", () => {
-    expect(
-      Object.values<DictionaryEntry>(zh)
-        .flatMap(forms)
-        .filter((form) => /监视|修订号|候选人/u.test(form)),
-    ).toEqual([]);
-  });
   it("leave nothing untranslated", () => {
     // Names that both languages share.
     const shared =
@@ -39,6 +33,22 @@ describe("the dictionaries", () => {
       expect.soft([key, forms(zh[key])[0]]).not.toEqual([key, forms(en[key])[0]]);
     }
   });
+});
+
+it("no source file has a Chinese word that the glossary rules out", () => {
+  const [, table = ""] = readFileSync("docs/reference/glossary.md", "utf8").split("## Chinese translations");
+  const avoided = table
+    .split("\n")
+    .flatMap((row) => row.split("|")[3]?.trim().split(", ") ?? [])
+    .filter((word) => /^\p{Script=Han}+$/u.test(word));
+  expect(avoided).toContain("令牌");
+  const files = ["app", "engine"]
+    .flatMap((top) => readdirSync(top, { recursive: true, encoding: "utf8" }).map((name) => `${top}/${name}`))
+    .filter((file) => /(?<!\.test)\.tsx?$/.test(file));
+  const pattern = new RegExp(avoided.join("|"), "gu");
+  expect(
+    files.flatMap((file) => (readFileSync(file, "utf8").match(pattern) ?? []).map((word) => `${file}: ${word}`)),
+  ).toEqual([]);
 });
 
 beforeAll(async () => {
@@ -89,11 +99,6 @@ describe("a message", () => {
     expect(english.translateText("note", "levitated", {})).toBe("levitated");
     expect(english.translateText("rule", "gravity", {})).toBe("gravity");
     expect(languageOf("zh-CN").translateText("refusal", "gravity", {})).toContain("gravity");
-  });
-  it("returns its parameters as separate parts from its text", () => {
-    const parts = english.translate("note", "paused", { process: "n4" });
-    expect(parts[0]).toEqual({ name: "process", value: "n4" });
-    expect(joinParts(parts)).toBe("n4 is paused: it processes no messages or timers.");
   });
 });
 

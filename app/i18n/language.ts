@@ -1,6 +1,6 @@
 /**
  * Loads dictionaries, and formats strings, numbers and times in one language.
- * The engine sends notes, rules and refusals by name, with untyped parameters. `translate` looks them up, and falls
+ * The engine sends notes, rules and refusals by name, with untyped parameters. `translateText` looks them up, and falls
  * back to the `.plain` key if parameters are missing, or else to the name, so a new name never breaks the page.
  */
 import type { Dictionary, ParamValue, ParamArgs, DictionaryEntry, TextKey } from "./dictionary.ts";
@@ -25,9 +25,6 @@ export function onLoaded(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Literal text or a substituted parameter. A parameter keeps its name, so that it can be styled. */
-export type SentencePart = string | { readonly name: string; readonly value: string };
-
 export type UntypedParams = Readonly<Record<string, string | number | null | undefined>>;
 
 /** The kinds of name that the engine sends: events, reasons, refused commands and invariant violations. */
@@ -37,7 +34,6 @@ export interface Language {
   readonly lang: Lang;
   readonly text: <Key extends TextKey>(key: Key, ...args: ParamArgs<Key>) => string;
   /** Formats the string with the key `prefix.name`. */
-  readonly translate: (prefix: KeyPrefix, name: string, params: UntypedParams) => readonly SentencePart[];
   readonly translateText: (prefix: KeyPrefix, name: string, params: UntypedParams) => string;
   /** The text of a key known only at run time, or null. */
   readonly find: (key: string) => string | null;
@@ -56,20 +52,11 @@ function pluralForm(entry: DictionaryEntry, rules: Intl.PluralRules, count: Para
   return (category === "one" ? entry.one : undefined) ?? entry.other;
 }
 
-/** Splits a string at its placeholders and fills them. Returns null if a value is missing. */
-function fill(sentence: string, value: (name: string) => string | null): readonly SentencePart[] | null {
-  const parts: SentencePart[] = [];
+/** Fills a string's placeholders. Returns null if a value is missing. */
+function fill(sentence: string, value: (name: string) => string | null): string | null {
   // The pattern has one group, so the odd pieces are the placeholders' names.
-  for (const [i, piece] of sentence.split(/\{(\w+)\}/u).entries()) {
-    const filled = i % 2 === 0 ? piece : value(piece);
-    if (filled === null) return null;
-    if (piece !== "") parts.push(i % 2 === 0 ? piece : { name: piece, value: filled });
-  }
-  return parts;
-}
-
-export function joinParts(parts: readonly SentencePart[]): string {
-  return parts.map((part) => (typeof part === "string" ? part : part.value)).join("");
+  const pieces = sentence.split(/\{(\w+)\}/u).map((piece, i) => (i % 2 === 0 ? piece : value(piece)));
+  return pieces.includes(null) ? null : pieces.join("");
 }
 
 function createLanguage(lang: Lang): Language {
@@ -98,10 +85,10 @@ function createLanguage(lang: Lang): Language {
     const params: Readonly<Record<string, ParamValue>> = args[0] ?? {};
     const known = entry(key);
     if (known === undefined) return ""; // the dictionary is still loading
-    return joinParts(fill(pluralForm(known, rules, params["count"]), (name) => String(params[name] ?? "")) ?? []);
+    return fill(pluralForm(known, rules, params["count"]), (name) => String(params[name] ?? "")) ?? "";
   };
 
-  const translate = (prefix: KeyPrefix, name: string, params: UntypedParams): readonly SentencePart[] => {
+  const translateText = (prefix: KeyPrefix, name: string, params: UntypedParams): string => {
     const value = (paramName: string): string | null => {
       const raw = params[paramName];
       if (raw === null || raw === undefined || raw === "") return null;
@@ -119,30 +106,27 @@ function createLanguage(lang: Lang): Language {
       const parts = known === undefined ? null : fill(pluralForm(known, rules, params["count"]), value);
       if (parts !== null) return parts;
     }
-    if (!complete.has(lang)) return []; // the dictionary is still loading
+    if (!complete.has(lang)) return ""; // the dictionary is still loading
     // No form has all its parameters, so show the string with gaps, or else the name itself.
     const known = entry(`${prefix}.${name}.plain`) ?? entry(`${prefix}.${name}`);
     if (known !== undefined)
-      return fill(pluralForm(known, rules, params["count"]), (paramName) => value(paramName) ?? "–") ?? [name];
+      return fill(pluralForm(known, rules, params["count"]), (paramName) => value(paramName) ?? "–") ?? name;
     const bare = { what: name, rule: name, process: params["process"] ?? null };
     const fallback = bare.process === null ? entry(`${prefix}.unknown.plain`) : undefined;
     const sentence = pluralForm(fallback ?? entry(`${prefix}.unknown`) ?? name, rules, null);
-    return fill(sentence, (paramName) => String(bare[paramName as keyof typeof bare] ?? "–")) ?? [name];
+    return fill(sentence, (paramName) => String(bare[paramName as keyof typeof bare] ?? "–")) ?? name;
   };
-  const translateText = (prefix: KeyPrefix, name: string, params: UntypedParams): string =>
-    joinParts(translate(prefix, name, params));
 
   return {
     lang,
     text,
-    translate,
     translateText,
     find: (key) => {
       const known = entry(key);
       return known === undefined ? null : pluralForm(known, rules, null);
     },
     number,
-    seconds: (micros, digits = 3) => `${number(micros / 1_000_000, digits)} s`,
+    seconds: (micros, digits = 3) => `${number(micros / 1_000_000, digits)} ${lang === "en" ? "s" : "秒"}`,
     millis: (micros) => `${number(micros / 1_000, micros % 1_000 === 0 ? 0 : 1)} ms`,
     percent: (perMillion) => percents.format(perMillion / 1_000_000),
     list: (items) => lists.format(items),

@@ -1,7 +1,7 @@
 /** Chinese annotations shared by several locks' code listings. Each explains a line's bug or fix. */
 export const zhLabNotes = {
   "lab.note.watch-from-read": "监听紧接在读到的 revision 之后：不会错过。",
-  "lab.note.etcd-timeouts": "调用 10 秒后超时，续租 1 秒后超时。",
+  "lab.note.etcd-timeouts": "调用 10 秒后超时，续约 1 秒后超时。",
   "lab.note.redis-timeouts": "命令 500 毫秒后超时，WAIT 2 秒后超时。",
   "lab.note.pg-timeouts": "查询 3 秒后超时。",
   "lab.note.read-again": "被唤醒不等于队首：先重读，再确认。",

@@ -127,14 +127,6 @@ export interface Narration {
   readonly scene: number;
 }
 
-/** The commit index and value of the server that has committed most. */
-export function committedOf(
-  servers: Iterable<{ readonly commit: number; readonly value: string | null }>,
-): RunView["committed"] {
-  const [most] = [...servers].toSorted((a, b) => b.commit - a.commit);
-  return most === undefined || most.commit === 0 ? null : { index: most.commit, value: most.value };
-}
-
 /** Does nothing while there is no leader or primary. */
 export function crashLeader(playback: Playback): void {
   const process = playback.view().leader.id;

@@ -52,7 +52,7 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
   await expect(page.getByRole("list", { name: "Scenes" }).getByRole("button")).toHaveText(["1Before", `2${MARKUP}`]);
   await expect(page.getByText("These are the author’s words.")).toBeVisible();
   await button(page, /^Present/).click();
-  await expect(page.locator("[data-stands='1']")).toContainText("Author’s caption");
+  await expect(page.locator("[data-stands='1']")).toContainText("Caption not written by Lockstep");
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await page.keyboard.press("PageDown");
   await expect(page.locator("[data-stands='2']").getByRole("button", { name: /^n5: crashed/ })).toBeVisible();

@@ -21,9 +21,9 @@ test("a story file plays with its title and captions as labelled plain text, and
   await hosts.mount(page, { src: "outage.lockstep.json", site: hosts.site.slice(0, -1) });
   const frame = page.frameLocator("iframe");
   expect(await readyOf(page)).toMatchObject({ title: OUTAGE.title, steps: ["step:1", "step:2", "step:3"] });
-  await expect(frame.locator("hgroup")).toHaveText(`${OUTAGE.title}Author’s title`);
+  await expect(frame.locator("hgroup")).toHaveText(`${OUTAGE.title}Title not written by Lockstep`);
   const caption = frame.locator("[aria-atomic]");
-  await expect(caption).toHaveText(`Author’s captionA follower dies. ${OUTAGE.captions[1].text}`);
+  await expect(caption).toHaveText(`Caption not written by LockstepA follower dies. ${OUTAGE.captions[1].text}`);
   await expect(frame.getByRole("button", POSTER)).toBeVisible();
   await expect.poll(() => page.workers()).toEqual([]);
   expect((await new AxeBuilder({ page }).include("iframe").analyze()).violations).toEqual([]);

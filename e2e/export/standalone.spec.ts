@@ -74,6 +74,11 @@ test("a story file plays offline with inert captions, and a clicker drives its t
   await member(page, "n2").click();
   await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
   expect(requests.filter((request) => !request.startsWith(url) && !request.startsWith("blob:"))).toEqual([]);
+  // The first Escape undoes the crash.
+  await page.keyboard.press("Escape");
+  await expect(member(page, "n2")).not.toHaveAccessibleName(/crashed/);
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("link", { name: "Present" })).toBeVisible();
 });
 
 test("a story link exports in Chinese, and the SDK connects to it in a frame", { tag: "@long" }, async ({

@@ -118,6 +118,6 @@ test("the page says who deleted a lock", { tag: "@long" }, async ({ page }) => {
   await page
     .locator("input[type=file]")
     .setInputFiles({ name: "run.json", mimeType: "application/json", buffer: Buffer.from(report.runFile()) });
-  await expect(page.getByText(`${lost[0]?.by} deleted the key of ${lost[0]?.client} for job.`).first()).toBeVisible();
+  await expect(page.getByText(`${lost[0]?.client} lost job: `).first()).toBeVisible();
   await expect(page.getByRole("slider").getByTitle("deleted", { exact: true })).toHaveCount(1);
 });

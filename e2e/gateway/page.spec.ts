@@ -30,7 +30,7 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
   await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
   await expect(page.getByText("Has the lock", { exact: true })).toBeVisible();
   await expect(page.getByRole("rowheader", { name: key })).toBeVisible();
-  await expect(page.locator("[data-kind=holds]")).toHaveText("job");
+  await expect(page.locator("[data-kind=holder]")).toHaveText("job");
 
   await openPanel(page, "Scenes");
   await expect(page.locator("[data-panel=asked]")).toContainText(/Lock\s+job/);

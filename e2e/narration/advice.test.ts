@@ -59,7 +59,7 @@ describe("a PostgreSQL row lock with a token", () => {
         [at(1, { type: "pause", process: A }), at(15, { type: "resume", process: A })],
         20,
       );
-      return view?.resource?.writes.filter(({ lostUpdate }) => lostUpdate).length;
+      return view?.resource?.writes.filter(({ fate }) => fate === "stale").length;
     };
     expect([lostUpdates("pg-row-published", false), lostUpdates("pg-row-mended", true)]).toEqual([1, 0]);
   });

@@ -85,9 +85,9 @@ async function after(story: ScriptedStory, ...commands: (Command | "cut off A")[
 
 describe("a wrong answer is played out, and can be retried", () => {
   it.each<[string, (Command | "cut off A")[], RegExp]>([
-    ["redis-lock", [{ type: "heal" }, crash("n1")], /n2 takes over\. It knows that the lock is A’s/],
+    ["redis-lock", [{ type: "heal" }, crash("n1")], /n2 becomes the primary\. It knows that the lock is A’s/],
     ["lease-and-leader", [crash("n2"), crash("n3")], /You crashed n3\. Quorum is lost/],
-    ["kubernetes-lease", ["cut off A"], /A stops by itself.*B gets the job.*No other client claims it/],
+    ["kubernetes-lease", ["cut off A"], /A no longer claims the job.*B gets the job.*No other client claims it/],
     ["job-election", [crash("c1")], /You crashed A.*B gets the job\. A’s lease has expired/],
   ])("%s", async (id, commands, consequence) => {
     const { explorer, player, problems, told: narrationText } = await after(storyOf(id), ...commands);
@@ -99,8 +99,8 @@ describe("a wrong answer is played out, and can be retried", () => {
 });
 
 it.each([
-  [["n1"], /etcdctl gets its answer\. It prints “OK”|etcdctl reports an error/],
-  [["n1", "n2"], /Quorum is lost.*etcdctl reports an error/],
+  [["n1"], /n3 leads term 2.*n3 answers: OK/],
+  [["n1", "n2"], /Quorum is lost.*etcdctl stops waiting/],
 ])("a put whose servers %j crash is followed to its end", async (ids, fate) => {
   const { problems, told: narrationText } = await after(storyOf("one-put"), ...ids.map(crash));
   expect(narrationText).toMatch(fate);

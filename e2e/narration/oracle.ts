@@ -21,12 +21,12 @@ interface ClusterSnapshot {
   readonly hasQuorum: boolean;
   readonly hasElection: boolean;
   readonly cuts: ReadonlySet<string>;
+  readonly primaries: readonly ProcessId[];
 }
 
 export interface Snapshot extends ClusterSnapshot {
   readonly holder: ProcessId | null;
   readonly believers: readonly ProcessId[];
-  readonly primaries: readonly ProcessId[];
 }
 
 /** Only these events change a cluster snapshot. */
@@ -37,8 +37,8 @@ export function snapshotsOf(plot: Plot, own: readonly RecordedAction[], until: M
   const { spec, startsAt } = plot;
   const lab = spec.config.lab === undefined ? null : new LabObserver(spec.config.lab);
   const ofCluster = simulate(plot, own, until, lab);
-  const { held = [], believed = [], primaries = [] } = lab?.history(startsAt + until) ?? {};
-  const edges = [...held, ...believed, ...primaries].flatMap(({ from, to }) => [from, to ?? from]);
+  const { held = [], believed = [] } = lab?.history(startsAt + until) ?? {};
+  const edges = [...held, ...believed].flatMap(({ from, to }) => [from, to ?? from]);
   const times = new Set([...ofCluster.map(({ at }) => at), ...edges.map((at) => Math.max(0, at - startsAt))]);
   return [...times]
     .sort((a, b) => a - b)
@@ -51,9 +51,6 @@ export function snapshotsOf(plot: Plot, own: readonly RecordedAction[], until: M
         at,
         holder: held.findLast(covers)?.client ?? null,
         believers: believed.filter(covers).flatMap(({ client }) => client ?? []),
-        primaries: primaries
-          .filter((span) => covers(span) && cluster.processes.get(span.server)?.status === "running")
-          .map(({ server }) => server),
       };
     });
 }
@@ -79,7 +76,8 @@ function simulate(
   const snapshots: ClusterSnapshot[] = [];
   for (let now = startsAt; now <= startsAt + until; now = Math.min(sim.nextAt, injector.nextAt)) {
     simulation.runUntil(now);
-    if (!hasChanged) continue;
+    const primaries = (lab?.history(now).primaries ?? []).filter((id) => state.processes.get(id)?.status === "running");
+    if (!hasChanged && String(primaries) === String(snapshots.at(-1)?.primaries)) continue;
     hasChanged = false;
     snapshots.push({
       at: now - startsAt,
@@ -90,6 +88,7 @@ function simulate(
       hasQuorum: holds({ is: "quorum" }, state),
       hasElection: holds({ is: "election" }, state),
       cuts: new Set(cuts),
+      primaries,
     });
   }
   return snapshots;

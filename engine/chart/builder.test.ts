@@ -57,17 +57,17 @@ describe("a chart", () => {
   it.each([0, 21 * SECOND, RUN.until])(
     "for a very long run has the whole summary, and the detail around %i µs",
     (around) => {
-      const { detail, events, first, bands, grants, writes, notes } = chartOf(
+      const { detail, events, first, bands, grants, account, notes } = chartOf(
         { ...RUN, around },
         new ChartBuilder(ALL_CHARTS, 500),
       );
       expect(covers(detail, around)).toBe(true);
       expect(events.size).toBeLessThan(550);
       expect(events.cause).toEqual(WHOLE.events.cause.slice(first - 1, first - 1 + events.size));
-      expect([bands, grants, writes, notes.filter(isFault)]).toEqual([
+      expect([bands, grants, account, notes.filter(isFault)]).toEqual([
         WHOLE.bands,
         WHOLE.grants,
-        WHOLE.writes,
+        WHOLE.account,
         WHOLE.notes.filter(isFault),
       ]);
     },

@@ -1,6 +1,6 @@
 /**
- * A chart is the plain data behind the space-time diagram and the "Why?" explanations. Its summary (bands, grants,
- * cuts, writes, faults) covers the whole run; its detail tables may cover only a window.
+ * A chart is the plain data behind the space-time diagram and the "Why?" explanations. Its summary (the account and
+ * its faults) covers the whole run; its detail tables may cover only a window.
  *
  * Lanes are referred to by their index in `lanes`, strings in tables by their index in `texts`, and events by their
  * trace id. Event 0 means none.
@@ -8,7 +8,8 @@
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Recorded } from "../sim/command.ts";
-import type { HoldLease, Overlap, ResourceWrite } from "../trace/lab-view.ts";
+import type { Account } from "../trace/account.ts";
+import type { HoldLease } from "../trace/lab-view.ts";
 import type { Note, ViolationView } from "../trace/view.ts";
 import type { ColumnTable } from "./table.ts";
 
@@ -40,13 +41,12 @@ export interface ChartLane {
 
 export interface ChartBand extends ChartInterval {
   readonly lane: number;
-  readonly kind: "leads" | "asks" | "primary" | "down" | "paused" | "cut" | "waits" | "believes";
+  /** `bands.ts` lists the spans of the account that each kind stands for. */
+  readonly kind: "leads" | "asks" | "primary" | "down" | "paused" | "apart" | "waits" | "believes";
   /** The ids of the events that began and ended the band. */
   readonly began: number;
   readonly ended: number;
   readonly term?: number;
-  /** For a `cut` band: the lanes that this lane cannot reach. */
-  readonly others?: readonly number[];
   /** For a `believes` band: true if the oracle does not track this lock. */
   readonly unjudged?: boolean;
 }
@@ -87,8 +87,7 @@ export interface Chart extends Tables {
   readonly bands: readonly ChartBand[];
   readonly grants: readonly Grant[];
   readonly cuts: readonly Cut[];
-  readonly writes: readonly ResourceWrite[];
-  readonly overlaps: readonly Overlap[];
+  readonly account: Account;
   /** Sorted by event id. Outside the detail window, only faults are kept. */
   readonly notes: readonly Note[];
   /** The id of the trace event for each recorded command. */

@@ -1,6 +1,6 @@
 /** A chart's lanes, in the same order for every run and zoom level: clients, the shared resource, leases, servers. */
 import { RESOURCE } from "../labs/config.ts";
-import { clientName } from "../labs/names.ts";
+import { clientName } from "../trace/names.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { ProcessSpec } from "../sim/process.ts";
 import { type ChartLane, NO_LANE } from "./chart.ts";

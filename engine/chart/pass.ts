@@ -1,19 +1,19 @@
 /** One replay of a recorded run that collects its chart. The pass can be interrupted, and resumed as the run grows. */
 import type { Micros } from "../base/units.ts";
+import { accountIn } from "../systems/all/account.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import { RunExecution } from "../scenario/execution.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { Note } from "../trace/view.ts";
-import { Bands } from "./bands.ts";
-import { type Chart, type ChartBand, type ChartInterval, covers, isFault, OPEN } from "./chart.ts";
+import { bandsOf } from "./bands.ts";
+import { type Chart, type ChartInterval, covers, isFault, OPEN } from "./chart.ts";
 import { DetailBuilder } from "./detail.ts";
-import { Grants } from "./grants.ts";
 import { LaneIndex } from "./lanes.ts";
 import type { ChartSystems, ChartTraits } from "./systems.ts";
 
-/** The fold keeps only its latest notes, holds and writes, so it is read often enough that none is dropped. */
+/** The fold keeps only its latest notes, so it is read often enough that none is dropped. */
 const FOLD_EVERY = 80;
 
 export class ChartPass {
@@ -23,8 +23,6 @@ export class ChartPass {
   readonly #maxEvents: number;
   readonly #lanes: LaneIndex;
   readonly #detail: DetailBuilder;
-  readonly #bands: Bands;
-  readonly #grants: Grants;
   readonly #notes: Note[] = [];
   readonly #commands: number[] = [];
   readonly #traits: ChartTraits;
@@ -39,9 +37,7 @@ export class ChartPass {
     this.#traits = traitsOf(spec.config);
     this.#lanes = new LaneIndex(registry.sim(spec).processes, lab === undefined ? null : clients);
     this.#detail = new DetailBuilder(this.#lanes, describe);
-    this.#bands = new Bands(this.#lanes, this.#traits.roleIn);
-    this.#grants = new Grants(this.#lanes);
-    this.live = new RunExecution(spec, null, registry, { hashes: false });
+    this.live = new RunExecution(spec, null, registry, { hashes: false, isComplete: true });
     this.live.listener = (traced) => this.#add(traced);
   }
 
@@ -59,22 +55,18 @@ export class ChartPass {
   }
 
   chart(): Chart {
-    const { all, writes, overlaps, unjudged } = this.#grants;
-    const isUnjudged = ({ kind, began }: ChartBand): boolean =>
-      kind === "believes" && (this.#traits.hasOracle !== true || unjudged.has(began));
+    const { account } = accountIn(this.live.fold.keyframe());
+    const bands = bandsOf(account, this.#lanes);
     return {
       ...this.#detail.tables(),
       endsAt: this.live.sim.now,
       violation: this.live.checks.violation,
       detail: this.detailed,
       lanes: this.#lanes.all,
-      bands: this.#bands.all.map((band) => (isUnjudged(band) ? { ...band, unjudged: true } : band)),
-      cuts: [...this.#bands.cuts],
+      account,
+      ...bands,
       notes: [...this.#notes],
       commands: [...this.#commands],
-      grants: all,
-      writes: [...writes],
-      overlaps,
     };
   }
 
@@ -86,9 +78,6 @@ export class ChartPass {
     if (event.type === "sent" || event.type === "spawned") this.#lanes.use(lane);
     const name = this.#traits.nameIn?.(event);
     if (name) this.#lanes.use(lane, name);
-    this.#bands.add(traced, lane);
-    const lease = this.#traits.leaseIn?.(event);
-    if (lease) this.#grants.addLease(traced, lease);
     if (!covers(this.detailed, at)) return;
     this.#detail.add(traced, lane);
     if (this.#detail.size === this.#maxEvents) this.detailed = { ...this.detailed, to: at + 1 };
@@ -97,9 +86,8 @@ export class ChartPass {
   #fold(): void {
     const { fold, sim } = this.live;
     fold.settle(sim.now, sim.n, null);
-    for (const note of fold.takeNotes()) if (isFault(note) || covers(this.detailed, note.at)) this.#notes.push(note);
-    const lab = fold.parts.lab?.delta();
-    if (lab) this.#grants.addLab(lab.fields);
+    for (const note of fold.takeNotes())
+      if (note.event > 0 && (isFault(note) || covers(this.detailed, note.at))) this.#notes.push(note);
     this.#unfolded = 0;
   }
 }

@@ -18,14 +18,18 @@ const watch = (test: Test, n: number, key: string) =>
 
 describe("how a lock ends", () => {
   const ENDINGS: Record<string, readonly [(test: Test) => Promise<unknown>, string, note: string]> = {
-    "its holder unlocks it": [(t) => t.ask(1, "Lock/Unlock", { key: "job/1" }), "A released job", "over"],
+    "its holder unlocks it": [(t) => t.ask(1, "Lock/Unlock", { key: "job/1" }), "A released job", "released"],
     "its holder deletes its prefix": [
       (t) => t.ask(1, "KV/DeleteRange", { key: "job/", rangeEnd: "job0" }),
       "A released job",
-      "over",
+      "released",
     ],
-    "its holder revokes the lease": [(t) => t.ask(1, "Lease/LeaseRevoke", { id: lease(1) }), "A released job", "over"],
-    "the lease expires": [(t) => t.pass(4_000), "A expired job", "lost"],
+    "its holder revokes the lease": [
+      (t) => t.ask(1, "Lease/LeaseRevoke", { id: lease(1) }),
+      "A released job",
+      "released",
+    ],
+    "the lease expires": [(t) => t.pass(4_000), "A expired job", "expired"],
     "another client revokes the lease": [
       (t) => t.ask(2, "Lease/LeaseRevoke", { id: lease(1) }),
       "A revoked job B",
@@ -45,12 +49,12 @@ describe("how a lock ends", () => {
         await t.pass(4_000);
       },
       "A expired job",
-      "lost",
+      "expired",
     ],
     "it expires after the holder's only endpoint crashed": [
       (t) => (t.run.command({ type: "crash", process: "n1" as ProcessId }), t.pass(8_000)),
       "A expired job",
-      "lost",
+      "expired",
     ],
   };
 
@@ -62,7 +66,7 @@ describe("how a lock ends", () => {
     const scenes = replayed(test.run.record)
       .keyframe()
       .scenes?.filter(({ what }) => what.startsWith("outside-"));
-    expect(scenes?.slice(2).map(({ what }) => what)).toEqual(["outside-holds", `outside-${note}`]);
+    expect(scenes?.slice(2).map(({ what }) => what)).toEqual(["outside-acquired", `outside-${note}`]);
   });
 
   it("a stuck lock stays held, and blocks the next client", async () => {
@@ -95,8 +99,8 @@ describe("how a lock ends", () => {
     const test = await headless();
     for (const key of ["a", "b"]) await test.tryLock(1, key, 2);
     await test.pass(3_000);
-    const { landmarks = [] } = replayed(test.run.record).keyframe();
-    expect(landmarks.flatMap(({ what, figures }) => (what === "outside-lost" ? [figures["lock"]] : []))).toEqual([
+    const { scenes = [] } = replayed(test.run.record).keyframe();
+    expect(scenes.flatMap(({ what, figures }) => (what === "outside-expired" ? [figures["lock"]] : []))).toEqual([
       "a",
       "b",
     ]);
@@ -134,7 +138,9 @@ describe("after a loss", () => {
     await test.pass(3_000);
     await test.tryLock(2, "l");
     await test.ask(1, "KV/DeleteRange", { key: "l" });
-    const last = replayed(test.run.record).keyframe().landmarks?.at(-1);
+    const last = replayed(test.run.record)
+      .keyframe()
+      .notes?.findLast(({ landmark }) => landmark);
     expect(last).toMatchObject({ what: "outside-deleted", figures: { name: "B", by: "A" } });
   });
 

@@ -1,5 +1,5 @@
 /** The events that a headless run reports. `bin/etcd.d.mts` publishes and documents the same shapes. */
-import type { OwnershipEnding } from "../systems/etcd/ownership.ts";
+import type { HoldEnding } from "../trace/lab-view.ts";
 
 interface Timed {
   /** Seconds since the first connection, which is the clock of fault lines. */
@@ -13,7 +13,7 @@ export interface FaultNotice extends Timed {
 }
 
 export interface LockNotice extends Timed {
-  readonly type: "acquired" | OwnershipEnding | "stuck" | "stale-write";
+  readonly type: "acquired" | HoldEnding | "stuck" | "stale-write";
   readonly client: string;
   readonly lock: string;
   readonly held: boolean;

@@ -1,12 +1,18 @@
 /** The run config for external clients: etcd's default timing, with the latencies of a single machine. */
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
-import type { EtcdRelease } from "../systems/etcd/core/releases.ts";
+import type { EtcdOptions } from "../systems/etcd/about.ts";
 
-/** All members' stores share one heap, so etcd's NOSPACE alarm must fire before that is full. */
+/** All members' stores share one heap, so by default etcd's NOSPACE alarm fires before that is full. */
 const QUOTA_BYTES = 64 * 1024 * 1024;
 
+type Settings = {
+  readonly [Name in "release" | "quotaBytes" | "maxRequestBytes" | "maxTxnOps"]?: EtcdOptions[Name] | undefined;
+};
+
 /** @param ports one for each member */
-export function gatewaySpec(seed: number, ports: readonly number[], release?: EtcdRelease): RunSpec {
+export function gatewaySpec(seed: number, ports: readonly number[], settings: Settings = {}): RunSpec {
+  const { release, quotaBytes = QUOTA_BYTES, maxRequestBytes, maxTxnOps } = settings;
+  const limits = { quotaBytes, ...(maxRequestBytes && { maxRequestBytes }), ...(maxTxnOps && { maxTxnOps }) };
   return {
     seed,
     config: {
@@ -19,7 +25,7 @@ export function gatewaySpec(seed: number, ports: readonly number[], release?: Et
       network: { ...DEFAULT_CONFIG.network, latencyMin: 200, latencyMax: 400 },
       disk: { ...DEFAULT_CONFIG.disk, fsyncMin: 200, fsyncMax: 500 },
       snapshotEntries: 10_000,
-      etcd: { ...(release && { release }), quotaBytes: QUOTA_BYTES, console: true, outside: { ports } },
+      etcd: { ...(release && { release }), ...limits, console: true, outside: { ports } },
     },
   };
 }

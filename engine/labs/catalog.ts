@@ -4,7 +4,7 @@ import { present } from "../base/assert.ts";
 import type { BackingSystem } from "../systems/all/about.ts";
 import type { OptionSpecs } from "../systems/contract/options.ts";
 import { FOUND } from "./generated/lock.ts";
-import type { LabField, LabGoal, LockDefinition, LockVariant } from "./lock.ts";
+import { type LabField, type LabGoal, type LockDefinition, type LockVariant, USUAL_NAMES } from "./lock.ts";
 import { TERMINALS } from "./locks/by-hand/terminals.ts";
 import type { LockParams } from "./program.ts";
 
@@ -59,6 +59,17 @@ export function isLock(id: LabSystem): boolean {
 
 export function goalOf(id: LabSystem): LabGoal {
   return lockNamed(id).goal ?? "lock";
+}
+
+/** The steps and variables that have a meaning for the lab. */
+export function namesOf(id: LabSystem): (typeof USUAL_NAMES)[LabGoal] {
+  const usual = USUAL_NAMES[goalOf(id)];
+  const { steps = usual.steps, variables = usual.variables } = lockNamed(id);
+  return { steps, variables };
+}
+
+export function isTerminal(program: string): boolean {
+  return TERMINALS.some(({ id }) => id === program);
 }
 
 /** Looks up a program's declaration. Returns undefined for a terminal program or an unknown id. */

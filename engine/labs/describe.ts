@@ -10,10 +10,9 @@ export function describeLab(others: DescribeData): DescribeData {
   return (data) => {
     const message = data as ResourceMessage;
     if (message.type === "resource-write")
-      return plain("request", 0, {
-        value: message.token === null ? message.value : `${message.value} #${message.token}`,
-      });
-    if (message.type === "resource-answer") return plain("response", 0, { value: message.taken ? "taken" : "refused" });
+      return plain("request", 0, { value: message.token === null ? "write" : `write, token ${message.token}` });
+    if (message.type === "resource-answer")
+      return plain("response", 0, { value: message.taken ? "accepted" : "refused" });
     return others(data);
   };
 }

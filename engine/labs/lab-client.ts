@@ -13,6 +13,7 @@ import { describeError } from "../sim/host.ts";
 import type { ConnectionId, Env, Process, ProcessInput, Stamp } from "../sim/process.ts";
 import { nearest, running } from "../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp } from "../systems/contract/driver.ts";
+import { declarationOf, namesOf } from "./catalog.ts";
 import type { LabEvent, Waits } from "./events.ts";
 import { withNestedLock } from "./nested-lock.ts";
 import type {
@@ -102,7 +103,8 @@ export class LabClient implements Process {
 
   constructor(config: LabClientConfig, program: AnyProgram, driver: Driver, env: Env) {
     this.#config = config;
-    this.#program = config.params.twice === true ? withNestedLock(program) : program;
+    const lock = config.params.twice === true ? declarationOf(config.program)?.lock : undefined;
+    this.#program = lock === undefined ? program : withNestedLock(program, namesOf(lock.id).steps.work);
     this.#driver = driver;
     this.#env = env;
     this.#emit = env.out.emit;
@@ -187,7 +189,7 @@ export class LabClient implements Process {
       if (mono < state.startAt) return;
       this.#runGuarded(() => this.#begin());
     }
-    if (state.givesUpAt !== null && state.givesUpAt <= mono) this.#giveUp();
+    if (state.givesUpAt !== null && state.givesUpAt <= mono) this.#runGuarded(() => this.#giveUp());
     // If steps take no time, one step may make another ready at the same instant.
     for (let again = true; again && !state.failed; ) {
       again = false;
@@ -448,8 +450,18 @@ export class LabClient implements Process {
     if ((before?.deadline ?? null) !== after.deadline)
       emit({ type: "own-deadline", endsIn: after.deadline === null ? null : after.deadline - this.#stamp.mono });
     if (before?.state !== after.state) emit({ type: "program-state", state: after.state });
-    const current = this.#program.variables(after);
+    this.#emitVariables(after, emit);
+  }
+
+  #emitVariables(locals: CommonLocals, emit: (event: LabEvent) => void): void {
     const previous = this.#state.variables;
+    let current = previous;
+    try {
+      current = this.#program.variables(locals);
+    } catch (error) {
+      // The program may have failed in `variables`, which then throws again while the failure is being reported.
+      if (!this.#state.failed) throw error;
+    }
     for (const name in current) {
       const value = current[name] ?? null;
       if ((previous[name] ?? null) !== value) emit({ type: "program-knows", name, value });

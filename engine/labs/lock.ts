@@ -5,6 +5,7 @@
 import type { BackingSystem } from "../systems/all/about.ts";
 import type { LabSetup } from "../systems/contract/config.ts";
 import type { OptionSpecs } from "../systems/contract/options.ts";
+import type { LabGoal } from "../trace/lab-view.ts";
 import type { LockParams } from "./program.ts";
 
 /** A control in the lab form, named after the parameter that it sets. `renews` is off when `beatFirst` is null. */
@@ -62,13 +63,40 @@ export interface LockVariant {
   readonly fuzzServers?: Between;
 }
 
-/**
- * What the clients compete for, which determines the wording on the stage.
- *
- * - `listing`: an entry in a service registry, which any number of clients can have.
- * - `version`: a write to a row that is unchanged since the `read` step. Clients expose `value` and `version`.
- */
-export type LabGoal = "lock" | "lead" | "listing" | "version";
+export type { LabGoal };
+
+/** The labels of the steps that the lab treats specially. */
+export interface SpecialSteps {
+  /** The first step of the critical section. With `twice`, the client asks for the lock again before it. */
+  readonly work?: string;
+  /** The step that writes to the resource. The sandbox's exercise pauses a holder just before it. */
+  readonly write?: string;
+  /** For the goal `version`: the step that reads the row. At any other step, the client relies on what it read. */
+  readonly read?: string;
+}
+
+/** The names, among the `variables` of the programs, of those that the lab reads. */
+export interface SpecialVariables {
+  /** For the goal `version`: the value that the client read or wrote. */
+  readonly value?: string;
+  /** The version that the client read, or has published. */
+  readonly version?: string;
+  /** Changes with each increment that the client knows to be applied. Without it, only finished programs count. */
+  readonly increments?: string;
+  /** For the goal `listing`: set once the client has registered. */
+  readonly registration?: string;
+}
+
+/** The labels that `workSteps` gives its steps. */
+export const WORK_STEPS = { work: "work", write: "write" } as const;
+
+/** What a lock with this goal has if it declares no `steps` or `variables`. */
+export const USUAL_NAMES: Readonly<Record<LabGoal, Required<Pick<LockDefinition, "steps" | "variables">>>> = {
+  lock: { steps: WORK_STEPS, variables: {} },
+  lead: { steps: WORK_STEPS, variables: {} },
+  listing: { steps: {}, variables: {} },
+  version: { steps: { read: "read" }, variables: { value: "value", version: "version", increments: "added" } },
+};
 
 /** An inclusive range. */
 export type Between = readonly [min: number, max: number];
@@ -84,6 +112,9 @@ export interface LockDefinition {
   readonly excludes?: boolean;
   /** Default: "lock". */
   readonly goal?: LabGoal;
+  /** Default: those of `USUAL_NAMES`. */
+  readonly steps?: SpecialSteps;
+  readonly variables?: SpecialVariables;
   /** True if the servers do not replicate each other. */
   readonly independent?: boolean;
   /** True if the programs or the servers' expiry read the wall clock. The fault search then tries clock jumps. */

@@ -16,6 +16,7 @@ import {
   type StepContext,
   type StepTransition,
 } from "./program.ts";
+import { SECOND_IDENTITY } from "./threads.ts";
 import { believing, type WorkLocals } from "./steps/work.ts";
 
 interface NestedLocals extends CommonLocals {
@@ -25,21 +26,22 @@ interface NestedLocals extends CommonLocals {
   readonly hasAsked: boolean;
 }
 
-type BaseProgram = ProgramDefinition<WorkLocals, object>;
+type BaseProgram = ProgramDefinition<WorkLocals, object> & { readonly work: Label };
 
 /** The prefix for the names of the second mutex's threads. */
 const SECOND_PREFIX = "second ";
 
-export function withNestedLock(program: AnyProgram): AnyProgram {
+/** @param work the first step of the critical section, as the lock declares it */
+export function withNestedLock(program: AnyProgram, work: Label | undefined): AnyProgram {
   // A program without a critical section has no lock to take twice.
-  if (!Object.hasOwn(program.steps, "work")) return program;
-  const base = program as unknown as BaseProgram;
+  if (work === undefined || !Object.hasOwn(program.steps, work)) return program;
+  const base = { ...program, work } as unknown as BaseProgram;
   return anyProgram<NestedLocals, object>({
     id: base.id,
     ...(base.gaveUp !== undefined && { gaveUp: base.gaveUp }),
     threads: { ...base.threads, ...timersOfSecond(base) },
     begin: (params, here) => ({ ...mergedLocals(base.begin(params, here), null), hasAsked: false }),
-    variables: ({ first, second }) => ({ ...base.variables(first), second: second?.identity ?? null }),
+    variables: ({ first, second }) => ({ ...base.variables(first), [SECOND_IDENTITY]: second?.identity ?? null }),
     steps: Object.fromEntries(Object.entries(base.steps).map(([label, step]) => [label, wrapStep(base, label, step)])),
   });
 }
@@ -100,7 +102,7 @@ function transitionOfFirst(
   jump: Jump,
   here: StepContext,
 ): StepTransition<NestedLocals> {
-  if (jump.to === "work" && !l.hasAsked) {
+  if (jump.to === base.work && !l.hasAsked) {
     const second: WorkLocals = { ...base.begin(first.params, here), state: "acquiring" };
     const to = base.session?.opened ?? base.threads.main;
     return { ...jump, to, set: { ...mergedLocals(first, second), hasAsked: true }, asksAgain: true };
@@ -127,5 +129,5 @@ function transitionOfSecond(
     return { ...jump, set: mergedLocals(first, second), start: named(jump.start), stop: named(jump.stop) };
   }
   const working = { ...first, ...believing(here, first.params, first.token), held: second.held };
-  return { to: "work", set: mergedLocals(working, null), stop: Object.keys(timersOfSecond(base)) };
+  return { to: base.work, set: mergedLocals(working, null), stop: Object.keys(timersOfSecond(base)) };
 }

@@ -89,7 +89,7 @@ const IN_SQL: typeof HOLDS = {
     happened(run, overlap, "pg-sessions", (tracedEvent) => holdsOf(tracedEvent).includes(2)),
   "session-ended": (run, overlap) => happened(run, overlap, "pg-sessions", hasGone),
   released: (run, overlap) => !happened(run, overlap, "pg-sessions", hasGone) && run.view.variant === "autocommit",
-  forgotten: ({ view }, { from }) => (view.primaries[1]?.from ?? from) < from,
+  forgotten: (run, { from }) => run.trace.some(({ at, event }) => event.type === "crashed" && at < from),
   deleted: (run, overlap) => happened(run, overlap, "pg-rows", hasGone),
   expired: wasLeftAlone,
   overwritten: (run, overlap) => !wasLeftAlone(run, overlap),

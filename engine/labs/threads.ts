@@ -1,6 +1,17 @@
 /** Helpers for the threads of lock clients, shared by the engine and the debugger. */
 import type { LabClientView, ThreadView } from "../trace/lab-view.ts";
 
+/** The variable in which a client with two mutexes shows the identity of the second. */
+export const SECOND_IDENTITY = "second";
+
+/** Undefined if the client has not set the variable, or if its lock declares no such name. */
+export function variableOf(
+  { variables }: Pick<LabClientView, "variables">,
+  name: string | undefined,
+): string | undefined {
+  return variables.find((variable) => variable.name === name)?.value;
+}
+
 /** A thread's move from one step to the next. `previous` is null at its start, and `step` at its end. */
 export type Move = Pick<ThreadView, "previous" | "step">;
 

@@ -23,6 +23,7 @@ export interface RpcCall {
 /** What a `ClientConnection` needs from the `ConnectionManager`. */
 export interface ConnectionHost {
   readonly release: EtcdRelease;
+  readonly messageBytesMax: number;
   readonly submit: (input: OutsideInput) => void;
   readonly trackBuffered: (bytes: number) => void;
   readonly isBackpressured: () => boolean;
@@ -57,6 +58,10 @@ export class ClientConnection {
 
   get release(): EtcdRelease {
     return this.#host.release;
+  }
+
+  get messageBytesMax(): number {
+    return this.#host.messageBytesMax;
   }
 
   /** Whether the simulation is behind on input. Stop reading until `onceDrained` fires. */

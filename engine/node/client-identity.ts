@@ -40,7 +40,7 @@ export async function clientProcessAt(from: number, to: number): Promise<ClientP
   }
 }
 
-export function isRunning({ pid }: ClientProcess): boolean {
+export function isRunning({ pid }: Pick<ClientProcess, "pid">): boolean {
   try {
     // Signal 0 only tests whether the process exists.
     return pid !== UNKNOWN.pid && process.kill(pid, 0);

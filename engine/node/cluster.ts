@@ -79,7 +79,7 @@ export class HeadlessCluster implements Etcd {
       (slot) => ports.manager?.processesAt(slot) ?? [],
       (message) => this.warn(message),
     );
-    this.#run = new HeadlessRun(ALL_SYSTEMS, gatewaySpec(options.seed, ports.numbers, options.release), {
+    this.#run = new HeadlessRun(ALL_SYSTEMS, gatewaySpec(options.seed, ports.numbers, options), {
       faults,
       onNotice: (notice, fault) => this.#log(notice, fault),
       onClientFault: (slot) => this.#checkSharing(slot),
@@ -98,7 +98,7 @@ export class HeadlessCluster implements Etcd {
     ports.manager = new ConnectionManager((inputs) => {
       this.#session.receive(inputs);
       this.#wake();
-    });
+    }, options.maxRequestBytes);
     this.#ended = this.#runLoop();
   }
 

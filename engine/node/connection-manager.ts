@@ -6,10 +6,13 @@ import type { Socket } from "node:net";
 import { setImmediate } from "node:timers";
 import type { GatewayInput, GatewayOutput } from "../gateway/protocol.ts";
 import type { ProcessId } from "../sim/command.ts";
+import { GRPC_OVERHEAD_BYTES } from "../sim/commands/outside.ts";
+import { MAX_REQUEST_BYTES } from "../systems/etcd/core/api/check.ts";
 import { type EtcdRelease, NEWEST } from "../systems/etcd/core/releases.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";
 import { ClientConnection, type ConnectionHost } from "./client-connection.ts";
 import { type ClientProcess, isRunning, UNKNOWN } from "./client-identity.ts";
+import { Lineages } from "./lineages.ts";
 
 /** Above this total, the connection that buffers the most is closed. */
 const BUFFERED_BYTES_MAX = 256 * 1024 * 1024;
@@ -26,6 +29,8 @@ interface ConnectionEntry {
 
 export class ConnectionManager {
   readonly #send: (message: readonly GatewayInput[]) => void;
+  readonly #messageBytesMax: number;
+  readonly #lineages = new Lineages();
   readonly #instances = new Map<string, number>();
   readonly #entries = new Map<number, ConnectionEntry>();
   /** The last process in each slot, least recently used first. */
@@ -39,7 +44,8 @@ export class ConnectionManager {
   #faulted: readonly ProcessId[] = [];
   #release: EtcdRelease = NEWEST;
 
-  constructor(send: (message: readonly GatewayInput[]) => void) {
+  constructor(send: (message: readonly GatewayInput[]) => void, maxRequestBytes = MAX_REQUEST_BYTES) {
+    this.#messageBytesMax = maxRequestBytes + GRPC_OVERHEAD_BYTES;
     this.#send = send;
   }
 
@@ -48,6 +54,7 @@ export class ConnectionManager {
     const [connection, client] = [this.#count, this.#slotOf(program)];
     const host: ConnectionHost = {
       release: this.#release,
+      messageBytesMax: this.#messageBytesMax,
       submit: (input) => this.#entries.has(connection) && this.#submit({ type: "outside", client, input }),
       trackBuffered: (bytes) => this.#trackBuffered(connection, bytes),
       isBackpressured: () => this.#pendingBytes > PENDING_BYTES_MAX,
@@ -62,7 +69,8 @@ export class ConnectionManager {
       buffered: 0,
     });
     socket.on("close", host.drop);
-    host.submit({ do: "open", connection, to, name: program.name, instance: this.#instanceOf(program) });
+    const instance = this.#instanceOf(program);
+    host.submit({ do: "open", connection, to, name: program.name, instance, ...this.#lineages.of(program.pid) });
   }
 
   receive(all: readonly GatewayOutput[]): void {

@@ -33,6 +33,9 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
   --cert-file F, --key-file F   also accept TLS on the ports
   --allow-host NAME             also serve HTTP/1 requests for this host name; repeatable
   --release R     etcd version to simulate: ${RELEASES.join(" (default) or ")}
+  --quota-backend-bytes N       as in etcd (default: 64 MiB, because all members share one process)
+  --max-request-bytes N         as in etcd, up to 10 MiB (default: 1.5 MiB)
+  --max-txn-ops N               as in etcd (default: 128)
   --out FILE      where to save the run file (default: a temporary folder)
   --page URL      print a link to this Lockstep page, if the run fits in a link
   --mask          mask values and passwords in the file and the link
@@ -55,6 +58,9 @@ export const FLAGS = {
   "key-file": TEXT,
   "allow-host": LIST,
   release: TEXT,
+  "quota-backend-bytes": TEXT,
+  "max-request-bytes": TEXT,
+  "max-txn-ops": TEXT,
   out: TEXT,
   page: TEXT,
   mask: SWITCH,
@@ -131,9 +137,13 @@ export function optionsOf({ seed, members, release, page, out, ...rest }: Flags)
   if (page !== undefined && !(/^https?:/.test(page) && URL.canParse(page)))
     throw new UsageError(`--page ${page}: the URL must start with http:// or https://.`);
   if (out !== undefined) checkWritable(out, "--out");
+  const number = (text: string | undefined): number | undefined => (text === undefined ? undefined : numberIn(text));
   return {
-    seed: seed === undefined ? undefined : numberIn(seed),
-    members: members === undefined ? undefined : numberIn(members),
+    seed: number(seed),
+    members: number(members),
+    quotaBytes: number(rest["quota-backend-bytes"]),
+    maxRequestBytes: number(rest["max-request-bytes"]),
+    maxTxnOps: number(rest["max-txn-ops"]),
     ...portOptions(rest),
     release: release as EtcdOptions["release"],
   };

@@ -1,5 +1,6 @@
 /** The lines that `lockstep etcd` prints during and after a run. */
 import type { LockEvent, Report, RunEvent } from "../../bin/etcd.mjs";
+import { REAL_CLIENTS } from "../story/narrator/store.ts";
 
 /** The maximum number of lines for each event type that a busy client produces in bulk. */
 const ROUTINE_LINES_MAX = 20;
@@ -27,28 +28,10 @@ function describeEvent(event: RunEvent): string {
   return `${event.type}: ${event.fault}${targets}`;
 }
 
-export function describeLockEvent({ type, client, lock, held, by, key }: LockEvent): string {
-  const other = by === client ? `another ${client} process` : by;
-  const lost = `${client} lost ${held ? lock : `its place in the queue for ${lock}`}`;
-  switch (type) {
-    case "acquired":
-    case "released":
-      return `${client} ${type} ${lock}`;
-    case "expired":
-      return `${lost}: its lease expired`;
-    case "revoked":
-      return `${lost}: ${other} revoked ${client}'s lease`;
-    case "deleted":
-      return `${lost}: ${other} deleted ${client}'s key`;
-    case "overwritten":
-      return `${lost}: ${other} overwrote ${client}'s key`;
-    case "forgotten":
-      return `${lost}: the restored snapshot lacks its key`;
-    case "stuck":
-      return `${lock} is stuck: ${by} put ${client}'s key without a lease, so it never expires`;
-    case "stale-write":
-      return `${client} changed ${key} after losing ${lock}`;
-  }
+export function describeLockEvent({ type, client, lock, held, by = "", key = "" }: LockEvent): string {
+  const figures = { name: client, lock, held: Number(held), by, key };
+  const [sentence] = REAL_CLIENTS[`outside-${type === "stale-write" ? "write" : type}`]({ figures }).title;
+  return sentence.slice(0, -".".length);
 }
 
 /** Why the run says nothing about fault tolerance, or null if it does. */

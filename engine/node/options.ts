@@ -1,5 +1,6 @@
 /** Validates the options shared by `lockstep --gateway`, `lockstep etcd` and `startEtcd`. */
 import * as v from "valibot";
+import { REQUEST_BYTES_MAX } from "../sim/commands/outside.ts";
 import { readTextFile } from "./text-file.ts";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
@@ -18,6 +19,11 @@ const Options = v.strictObject(
       ),
     ),
     release: v.optional(v.picklist(RELEASES, `The supported releases are ${RELEASES.join(" and ")}.`)),
+    quotaBytes: v.optional(v.message(integer(1), "The quota must be a positive number of bytes.")),
+    maxRequestBytes: v.optional(
+      v.message(integer(1, REQUEST_BYTES_MAX), `The request limit must be 1 to ${REQUEST_BYTES_MAX} bytes.`),
+    ),
+    maxTxnOps: v.optional(v.message(integer(1), "The limit on a transaction's operations must be a positive integer.")),
     faults: v.optional(v.string("faults must be a string with the text of a fault file."), ""),
     tls: v.optional(
       v.message(v.strictObject({ cert: v.string(), key: v.string() }), "tls must be { cert, key }, as PEM text."),

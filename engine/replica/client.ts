@@ -49,6 +49,8 @@ export type ClientEvent =
       readonly request: number;
       readonly value: string;
       readonly member: ProcessId | null;
+      /** Set if the write does not wait for the request in progress, because it can use the same connection. */
+      readonly concurrent?: true;
     }
   | {
       readonly type: "read-asked";
@@ -80,6 +82,9 @@ interface Task {
   readonly member: ProcessId | null;
   /** Number of members that have refused the connection. */
   readonly tried: number;
+  readonly concurrent?: true;
+  /** For a concurrent write that has been sent behind the first task: when it times out. */
+  readonly deadline?: Micros;
 }
 
 interface State {
@@ -167,13 +172,43 @@ export class RegisterClient implements Process {
     const { member } = ask;
     const body: RegisterRequest =
       ask.type === "write" ? { type: "write", value: ask.value } : { type: "read", serializable: ask.serializable };
-    const task: Task = { request, body, member, tried: 0 };
-    if (body.type === "write") this.#emit?.({ type: "write-asked", request, value: body.value, member });
+    const task: Task = {
+      request,
+      body,
+      member,
+      tried: 0,
+      ...(ask.type === "write" && ask.concurrent && { concurrent: true }),
+    };
+    const joins = state.step !== "idle" && [...state.queue.slice(1), task].every((one) => this.#canJoin(one));
+    if (body.type === "write")
+      this.#emit?.({ type: "write-asked", request, value: body.value, member, ...(joins && { concurrent: true }) });
     else this.#emit?.({ type: "read-asked", request, serializable: body.serializable, member });
     if (state.queue.length >= QUEUE_MAX)
       return this.#emitFailure(task, "refused", { rule: "too-many-requests", limit: QUEUE_MAX });
     state.queue.push(task);
     if (state.step === "idle") this.#connect();
+    else if (state.step === "await") this.#sendConcurrent();
+  }
+
+  #canJoin({ concurrent, member }: Task): boolean {
+    return concurrent === true && (member === null || member === this.#state.connection?.member);
+  }
+
+  /** Sends the concurrent writes that directly follow the first task, on its connection. */
+  #sendConcurrent(): void {
+    const { queue } = this.#state;
+    for (const [i, task] of queue.entries()) {
+      if (i === 0 || task.deadline !== undefined) continue;
+      if (!this.#canJoin(task)) return;
+      queue[i] = { ...task, deadline: this.#now + this.#config.timeout };
+      this.#transmit(task);
+    }
+  }
+
+  #transmit({ request, body }: Task): void {
+    const { id, member } = this.#connection();
+    this.#out.transmit(id, { type: "request", request, body });
+    this.#emit?.({ type: "request-sent", request, member });
   }
 
   #connect(): void {
@@ -192,26 +227,26 @@ export class RegisterClient implements Process {
   }
 
   #send(): void {
-    const { request, body } = this.#task();
-    const { id, member } = this.#connection();
     this.#goTo("send");
-    this.#out.transmit(id, { type: "request", request, body });
-    this.#emit?.({ type: "request-sent", request, member });
+    this.#transmit(this.#task());
     this.#goTo("await");
     this.#wakeIn(this.#config.timeout);
+    this.#sendConcurrent();
   }
 
   #onResponse(response: Response): void {
-    const task = this.#task();
+    const { queue } = this.#state;
+    const task = queue.find(({ request }) => request === response.request);
+    if (task === undefined) return;
     const { request, body } = task;
-    if (response.request !== request) return;
     if (response.type === "refused") this.#emitFailure(task, "refused", response.why);
     else if (body.type === "write") this.#emit?.({ type: "write-done", request, value: body.value });
     else {
       const { value } = response.answer as RegisterAnswer;
       this.#emit?.({ type: "read-done", request, value, member: this.#connection().member });
     }
-    this.#finish();
+    if (task === queue[0]) this.#finish();
+    else queue.splice(queue.indexOf(task), 1);
   }
 
   /** Handles a closed connection. */
@@ -248,7 +283,9 @@ export class RegisterClient implements Process {
 
   /** Gives up without retrying, because the request may have taken effect. */
   #finishAsUnknown(why: ClientReason): void {
-    this.#emitFailure(this.#task(), "unknown", why);
+    const { queue } = this.#state;
+    const joined = queue.splice(1, queue.slice(1).filter(({ deadline }) => deadline !== undefined).length);
+    for (const task of [this.#task(), ...joined]) this.#emitFailure(task, "unknown", why);
     this.#state.next += 1;
     this.#finish();
   }
@@ -270,6 +307,11 @@ export class RegisterClient implements Process {
   #finish(): void {
     const state = this.#state;
     state.queue.shift();
+    const deadline = state.queue[0]?.deadline;
+    if (deadline !== undefined) {
+      this.#goTo("await");
+      return this.#wakeIn(Math.max(0, deadline - this.#now));
+    }
     state.deadline = null;
     this.#out.wake(null);
     this.#goTo("idle");

@@ -1,5 +1,6 @@
 /** The encoding of a log entry's data: a command, plus the id of the proposal so that its proposer can respond. */
 import { ByteReader, ByteWriter } from "../base/bytes.ts";
+import { type ConfOperation, decodeConfChange } from "../raft/conf-change.ts";
 import type { LogEntry, NodeId } from "../raft/types.ts";
 import { LogCommand } from "./command.ts";
 import type { EntryShown, RequestKey } from "./events.ts";
@@ -74,12 +75,25 @@ function cacheEntryFor({ index, data }: LogEntry): CacheEntry {
 /** The display form of an entry. Members that share the entry's bytes get the same object. */
 export function shownOf(entry: LogEntry, label: (command: LogCommand) => string): EntryShown {
   const { term, index, type, data } = entry;
-  if (type !== "normal" || data.length === 0) return { term, index, type, label: "", request: null };
+  if (type !== "normal") return { term, index, type, label: "", request: null, changeLabel: changeLabel(entry) };
+  if (data.length === 0) return { term, index, type, label: "", request: null };
   const known = cacheEntryFor(entry);
   const { shown, envelope } = known;
   if (shown?.index === index && shown.term === term) return shown;
   known.shown = { term, index, type, label: label(envelope.command), request: requestKey(envelope) };
   return known.shown;
+}
+
+const OPERATION_LABELS: Readonly<Record<ConfOperation, string>> = {
+  "add-voter": "add voter",
+  "add-learner": "add learner",
+  remove: "remove",
+  update: "update",
+};
+
+function changeLabel({ type, data }: LogEntry): string {
+  const { steps } = decodeConfChange(type, data);
+  return steps.map(({ operation, id }) => `${OPERATION_LABELS[operation]} ${id}`).join(", ") || "leave joint";
 }
 
 /** The key that identifies a request in the trace. */

@@ -11,6 +11,8 @@ export interface EntryShown extends EntryId {
   readonly label: string;
   /** The key from `request-received`; null for an entry that Raft itself created. */
   readonly request: RequestKey | null;
+  /** Names a membership change, such as "add learner n6". The trace hash leaves it out, as it does stack traces. */
+  readonly changeLabel?: string;
 }
 
 /** "origin/incarnation/serial". */

@@ -251,7 +251,8 @@ export class Replica implements Process {
 
   // ── start ──
 
-  #boot({ incarnation, files, settings, refounded }: ProcessInput & { type: "boot" }): void {
+  #boot({ incarnation, files, settings, refounded, flags }: ProcessInput & { type: "boot" }): void {
+    if (flags !== undefined) this.#service.configure?.(flags);
     this.#proposals.incarnation = incarnation;
     this.#settings = settings;
     const recovered = this.#wal.recover(files, (last) => hasWholeSnapshot(files, last));
@@ -564,7 +565,7 @@ export class Replica implements Process {
         return;
       }
       case "transfer":
-        peer.step({ type: "transfer-leadership", to: this.#id });
+        peer.step({ type: "transfer-leadership", to: ask.to as string as NodeId });
         return;
       case "time-out":
         peer.step({ type: "campaign" });

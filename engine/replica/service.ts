@@ -17,6 +17,7 @@ import type { PeerStatus } from "../raft/peer.ts";
 import type { ConfState, EntryId, LogIndex, NodeId, Term } from "../raft/types.ts";
 import type { CommandOf, ProcessId } from "../sim/command.ts";
 import type { AnyEvent } from "../sim/events.ts";
+import type { LaunchFlags } from "../sim/launch.ts";
 import type { ConnectionId, Stamp } from "../sim/process.ts";
 import type { LogCommand } from "./command.ts";
 import type { Origin } from "./envelope.ts";
@@ -90,6 +91,8 @@ export interface Service {
    * pause then learns of the new term first, and forwards the proposals to its successor.
    */
   readonly proposesAside?: boolean;
+  /** Called first if the member was launched with flags. */
+  configure?(flags: LaunchFlags): void;
   /** Called before any input, but after `restore` (if the disk held a snapshot) or `resume`. */
   start(host: ServiceHost): void;
   onAccept(connection: ConnectionId, from: ProcessId): void;

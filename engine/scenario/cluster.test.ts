@@ -93,7 +93,7 @@ describe("a cluster of one to nine members", () => {
     await cluster.write("a");
     expect(cluster.leaders).toHaveLength(1);
     expect(cluster.members.map(({ value }) => value)).toEqual(Array(members).fill("a"));
-    expect(cluster.client.writes).toMatchObject([{ value: "a", outcome: "done", entry: { index: 2 } }]);
+    expect(cluster.client.requests).toMatchObject([{ value: "a", outcome: "done", entry: { index: 2 } }]);
   });
 });
 
@@ -145,7 +145,7 @@ describe("a minority", () => {
     expect(cluster.log(old).some((cell) => cell.endsWith("lost"))).toBe(false);
     expect(cluster.noted("truncated").length).toBeGreaterThan(0);
     expect(cluster.member(old).value).toBe("kept");
-    expect(cluster.client.writes.find(({ value }) => value === "lost")?.outcome).not.toBe("done");
+    expect(cluster.client.requests.find(({ value }) => value === "lost")?.outcome).not.toBe("done");
   });
 });
 
@@ -304,7 +304,7 @@ describe("a read", () => {
   const readAt = async (cluster: Cluster, member: string, serializable = false) => {
     cluster.order({ type: "read", client: C1, member: id(member), serializable });
     await cluster.go(300);
-    return cluster.client.reads.at(-1);
+    return cluster.client.requests.at(-1);
   };
 
   it("through any member gives the last acknowledged write", async () => {
@@ -345,7 +345,7 @@ describe("a read", () => {
       // The leader resumes while partitioned, and by its ticks no time has passed.
       cluster.order({ type: "resume", process: paused });
       await cluster.go(100);
-      return { read: cluster.client.reads.at(-1), violation: cluster.violation };
+      return { read: cluster.client.requests.at(-1), violation: cluster.violation };
     };
     expect(await outcome("lease-based")).toMatchObject({
       read: { outcome: "done", value: "old" },

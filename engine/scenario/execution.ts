@@ -45,11 +45,19 @@ export class RunExecution {
   listener: TraceListener | null = null;
   readonly #hash: TraceHash | null;
 
-  /** @param hashes false saves a tenth of the time, in an execution that is neither compared nor checkpointed */
-  constructor(spec: RunSpec, from: Checkpoint | null, registry: SystemRegistry, { hashes = true } = {}) {
+  /**
+   * @param hashes false saves a tenth of the time, in an execution that is neither compared nor checkpointed
+   * @param isComplete whether the fold keeps the whole account
+   */
+  constructor(
+    spec: RunSpec,
+    from: Checkpoint | null,
+    registry: SystemRegistry,
+    { hashes = true, isComplete = false } = {},
+  ) {
     this.inline = new InlineHost(registry.build);
     const parts = registry.parts(spec.config, from?.fold.parts ?? null, spec.engine);
-    this.fold = new Fold(spec.config, parts, from?.fold);
+    this.fold = new Fold(spec.config, parts, from?.fold, isComplete);
     this.#hash = hashes ? new TraceHash(from?.hash) : null;
     this.checks = new Checks(from?.checks, registry.machineCheck);
     this.done = from?.position.commands ?? 0;

@@ -1,8 +1,7 @@
 /** Looks ahead in a run for important events, so that Auto speed can slow down before they happen. */
 import type { Micros } from "../base/units.ts";
-import { clientName } from "../labs/names.ts";
 import type { Recorded } from "../sim/command.ts";
-import type { Delta, Note } from "../trace/view.ts";
+import type { Note } from "../trace/view.ts";
 import type { RunExecution } from "./execution.ts";
 import { NO_LIMIT } from "./position.ts";
 
@@ -14,12 +13,16 @@ export const HIGHLIGHTS: Readonly<Record<string, number>> = {
   "became-leader": 4,
   "stepped-down": 6,
   committed: 3,
-  "lab-expired": 4,
-  "lab-believes": 3,
-  "lab-believes-token": 3,
-  "lab-lets-go": 3,
-  "lab-wrote": 2,
-  "lab-refused": 5,
+  "vote-ignored": 9,
+  "lock-expired": 4,
+  "lock-gone": 4,
+  "lock-taken": 3,
+  "lock-believed": 3,
+  "lock-overlap": 4,
+  "lock-let-go": 3,
+  "resource-written": 2,
+  "update-lost": 5,
+  "resource-refuses": 5,
 };
 const MARKED_SECONDS = 4;
 
@@ -44,8 +47,8 @@ export function nextHighlight(
   const inLab = lookahead.labSteps !== null;
   while (lookahead.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT })) {
     const delta = lookahead.fold.delta();
-    for (const note of [...expiriesIn(delta), ...(delta.notes ?? [])]) {
-      const isMarked = note.means === "harm" || note.means === "fault" || delta.landmarks?.includes(note) === true;
+    for (const note of delta.notes ?? []) {
+      const isMarked = note.means === "harm" || note.means === "fault" || note.landmark === true;
       const seconds = HIGHLIGHTS[note.what] ?? (isMarked ? MARKED_SECONDS : undefined);
       if (seconds !== undefined && note.at > now && isWorthShowing(note, last, inLab)) return { note, seconds };
     }
@@ -56,16 +59,7 @@ export function nextHighlight(
 function isWorthShowing({ what, figures }: Note, last: Note | null, inLab: boolean): boolean {
   // Lock labs focus on the lock, not on replication.
   if (what === "committed") return !inLab;
-  if (what !== "voted" && what !== "vote-refused") return true;
+  if (!what.startsWith("vote")) return true;
   // Show one vote of each kind per term, and none after the election is decided.
   return last?.figures["term"] !== figures["term"] || (last?.what !== what && last?.what !== "became-leader");
-}
-
-/** Synthesizes notes for locks that expire without a trace event, as Redis keys do. */
-function expiriesIn({ parts }: Delta): readonly Note[] {
-  return (parts?.lab?.fields.held ?? []).flatMap(({ expired, to, client, identity, event }): Note[] => {
-    if (expired !== true || to === null) return [];
-    const who = client === null ? identity : clientName(client);
-    return [{ what: "lab-expired", means: "news", event, at: to, process: client, figures: { who } }];
-  });
 }

@@ -8,6 +8,7 @@ import { fromRuleStory } from "../story/cases.ts";
 import { runPlot } from "../story/run-plot.ts";
 import { recordOf } from "../story/record.ts";
 import { plotOf } from "../story/story-data.ts";
+import { joined, LEADERSHIPS } from "../trace/spans.ts";
 import { ruleScenario } from "../verify/rule-story.ts";
 import { run as runScenario } from "../verify/run.ts";
 import { DEFAULT_CONFIG } from "./config.ts";
@@ -21,7 +22,9 @@ describe.each(STORIES)("$id", (story) => {
     const run = await runStory(story, "broken");
     expect(run.keyframe().violation?.rule ?? null).toBe(story.expect.violation);
     expect(runScenario(ruleScenario(story, "broken")).failures).toEqual([]);
-    expect(run.keyframe().leaderships?.leaderships.map(({ leader }) => leader)).toEqual(story.expect.leaders);
+    expect(joined(run.keyframe().spans?.changed ?? [], LEADERSHIPS).map(({ process }) => process)).toEqual(
+      story.expect.leaders,
+    );
     expect(run.commands).toHaveLength(story.commands.length);
   });
 
@@ -92,8 +95,9 @@ describe("disabling a rule", () => {
       await run.advance(2 * SECOND);
       run.command({ type: "restart", process: id("n1") });
       await run.advance(3 * SECOND);
-      const { members, logs, clients, leaderships, violation } = run.keyframe();
-      return { members, logs, clients, leaderships, violation };
+      const { members, logs, clients, spans, violation } = run.keyframe();
+      const intervals = spans?.changed.map(({ kind, process, from, to }) => [kind, process, from, to]);
+      return { members, logs, clients, intervals, violation };
     };
     expect(await outcome(rule)).toEqual(await outcome());
   });

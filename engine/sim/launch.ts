@@ -6,8 +6,12 @@
  */
 import type { ProcessId } from "./command.ts";
 
+export type LaunchFlags = Readonly<Record<string, number>>;
+
 export interface Launch {
   readonly machine: ProcessId;
+  /** Settings for the member's service, which hold until the next launch. */
+  readonly flags?: LaunchFlags;
   /** Files that replace the contents of the disk. */
   readonly image: {
     /** Equal for the images that make up one cluster. */

@@ -41,6 +41,7 @@ export class Launcher {
       proc.disk.endSync();
       this.founding = { cluster: image.cluster, machines: [...(this.founding?.machines ?? []), machine] };
     }
+    proc.flags = launch.flags;
     if (proc.state === "absent") machines.spawn(proc);
     else machines.restart(proc);
     return isFirst ? "founded" : "started";

@@ -10,7 +10,7 @@ import { type ByteSequence, isSpliced } from "../base/spliced-bytes.ts";
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId, RaftSettings } from "./command.ts";
 import type { AnyEvent, ConnectionId } from "./events.ts";
-import type { Launch } from "./launch.ts";
+import type { Launch, LaunchFlags } from "./launch.ts";
 
 /** The process's clocks at the time of an input. The object is reused, so do not keep it. */
 export interface Stamp {
@@ -38,6 +38,7 @@ export type ProcessInput =
       readonly settings: RaftSettings;
       /** The run's original cluster was replaced, so a member with an empty disk must not bootstrap into it. */
       readonly refounded?: true;
+      readonly flags?: LaunchFlags;
     }
   | { readonly type: "message"; readonly from: ProcessId; readonly message: unknown }
   /** The time requested with `Out.wake` has come. */

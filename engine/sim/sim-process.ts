@@ -5,6 +5,7 @@ import type { Micros } from "../base/units.ts";
 import type { ClockState, ProcessClock } from "./clock.ts";
 import type { DiskQuality, ProcessId } from "./command.ts";
 import type { Disk, DiskState } from "./disk.ts";
+import type { LaunchFlags } from "./launch.ts";
 import type { NetworkLink } from "./network.ts";
 import type { Out, ProcessInput, ProcessSpec } from "./process.ts";
 import type { TimerCauses, TimerCausesState } from "./timers.ts";
@@ -31,6 +32,7 @@ export interface SimProcess {
   readonly routes: Map<ProcessId, PeerRoute>;
   state: LifecycleState;
   incarnation: number;
+  flags?: LaunchFlags | undefined;
   clock: ProcessClock;
   disk: Disk;
   diskQuality: DiskQuality;
@@ -115,6 +117,7 @@ export interface SavedProcess {
   readonly id: ProcessId;
   readonly state: LifecycleState;
   readonly incarnation: number;
+  readonly flags?: LaunchFlags | undefined;
   readonly clock: ClockState;
   readonly disk: DiskState;
   readonly diskQuality: DiskQuality;
@@ -133,6 +136,7 @@ export function saveProcess(proc: SimProcess): SavedProcess {
     id: proc.id,
     state: proc.state,
     incarnation: proc.incarnation,
+    flags: proc.flags,
     clock: proc.clock.state(),
     disk: proc.disk.state(),
     diskQuality: proc.diskQuality,

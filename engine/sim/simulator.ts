@@ -212,6 +212,7 @@ export class Simulator {
       routes: new Map(),
       state: saved?.state ?? (spec.present ? "booting" : "absent"),
       incarnation: saved?.incarnation ?? 1,
+      flags: saved?.flags,
       clock: saved === null ? ProcessClock.started(0, WALL_AT_START) : new ProcessClock(saved.clock),
       disk: new Disk(saved?.disk ?? null),
       diskQuality: saved?.diskQuality ?? this.config.disk,
@@ -347,8 +348,14 @@ export class Simulator {
     }
   }
 
-  #bootInput({ incarnation, disk }: SimProcess): ProcessInput {
-    const boot = { type: "boot", incarnation, files: disk.read(), settings: this.#core.settings } as const;
+  #bootInput({ incarnation, disk, flags }: SimProcess): ProcessInput {
+    const boot = {
+      type: "boot",
+      incarnation,
+      files: disk.read(),
+      settings: this.#core.settings,
+      ...(flags && { flags }),
+    } as const;
     return this.#launcher.founding === null ? boot : { ...boot, refounded: true };
   }
 

@@ -3,7 +3,7 @@
  * docs/reference/story-files.md describes the format. Times are seconds on the story's clock.
  */
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
-import { processName } from "../labs/names.ts";
+import { processName } from "../trace/names.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import { hasFile } from "./facts.ts";
 import type { Replay } from "./replay.ts";

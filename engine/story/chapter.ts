@@ -3,13 +3,12 @@
  * Generated scenes (asides) narrate the rest of the run.
  */
 import { type Micros, SECOND } from "../base/units.ts";
-import { asidesOf } from "./asides.ts";
 import { violatedAt, witnessedAt } from "./claims.ts";
-import { consequencesIn } from "./consequences.ts";
 import { activeLeader, firstAt, holdsAt, isCampaigning, serversAt } from "./facts.ts";
 import { type Headings, headingsOf } from "./headings.ts";
+import type { Aside } from "./aside.ts";
 import type { RecordedAction, Replay, TimeSpan } from "./replay.ts";
-import { type Aside, hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
+import { hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
 import type { Localized, SceneTime, StoryScene, StoryScript, UserTurn } from "./story-data.ts";
 import { targetOf } from "./turn.ts";
 
@@ -59,6 +58,8 @@ interface PlacedScene
 
 /** The minimum length of the last scene, in seconds of playback at the script's base speed. */
 const TAIL_SECONDS = 1.5;
+/** The limit per user action. Later events are part of the run's ordinary course. */
+const CONSEQUENCES_MAX = 4;
 
 /** The indexes of all scenes in the chapter that contains scene `index`. */
 export function chapterOf({ scenes }: StoryScript, index: number): number[] {
@@ -169,7 +170,8 @@ function asides(replay: Replay, own: readonly PlacedScene[], isOffPath: boolean)
   return replay.userActions.flatMap((action, i) => {
     if (answered.includes(action)) return [];
     const isScripted = answered.some(({ at }) => at < action.at) && action.at < scriptedUntil;
-    return asidesOf(action, replay, isScripted ? action.at : (replay.userActions[i + 1]?.at ?? replay.endsAt));
+    const before = isScripted ? action.at : (replay.userActions[i + 1]?.at ?? replay.endsAt);
+    return replay.asides?.ofActions[i]?.filter(({ at }) => at === action.at || at < before) ?? [];
   });
 }
 
@@ -184,9 +186,14 @@ function consequences(
   const isWrong = last?.turn?.isWrong === true;
   // If only followers were disturbed, the lock's later events would wrongly appear to be caused by that action.
   const withLock = !isWrong || !replay.userActions.every((action) => isAtFollower(action, replay));
+  const { ofLock = [], ofRequests = [] } = replay.asides ?? {};
+  const all = [...new Map([...(withLock ? ofLock : []), ...ofRequests].map((aside) => [aside.at, aside])).values()];
   const events = replay.userActions.flatMap(({ at }, i) => {
-    const from = Math.max(at, last?.trueAt ?? last?.at ?? 0);
-    return consequencesIn(replay, { from, to: replay.userActions[i + 1]?.at ?? replay.endsAt }, withLock);
+    const [from, to] = [Math.max(at, last?.trueAt ?? last?.at ?? 0), replay.userActions[i + 1]?.at ?? replay.endsAt];
+    return all
+      .filter((aside) => from < aside.at && aside.at < to)
+      .sort((a, b) => a.at - b.at)
+      .slice(0, CONSEQUENCES_MAX);
   });
   const userActionAt = replay.userActions.at(-1)?.at ?? 0;
   if (!isWrong || !hasSingleLock(replay) || events.some(({ at }) => at > userActionAt)) return events;

@@ -30,7 +30,7 @@ export function replayOf(
   { spec, commands }: RecordedStory,
   { origin, from, to }: Excerpt,
 ): Replay {
-  const live = new RunExecution(spec, null, registry);
+  const live = new RunExecution(spec, null, registry, { hashes: false, isComplete: true });
   const state = new State(registry.sim(spec));
   const recorder = new ReplayRecorder(origin, { from, to });
   live.listener = (event) => {
@@ -42,7 +42,7 @@ export function replayOf(
     while (live.replayOne(commands, { n: NO_LIMIT, at: origin + at, commands: NO_LIMIT }));
     live.fold.settle(origin + at, live.sim.n, live.checks.violation);
     recorder.sample(live.fold.sample(), state);
-    if (at >= to) return { ...recorder.replay(), endsAt: to, userActions: [], leftOut: [] };
+    if (at >= to) return { ...recorder.replay(live.fold), endsAt: to, userActions: [], leftOut: [] };
     const next = Math.min(live.sim.nextAt, commands[live.done]?.at ?? NO_LIMIT) - origin;
     at = Math.min(to, Math.ceil(Math.max(next, at + 1) / grain) * grain);
   }

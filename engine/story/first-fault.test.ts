@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { headless } from "../harness/gateway/test-session.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { nameIn } from "../trace/account.ts";
 import { type AnnotatedRun, recordedPlot, withTimes } from "./annotation.ts";
 import { fromFirstFault } from "./first-fault.ts";
 import { ownStory } from "./own-story.ts";
@@ -40,13 +41,17 @@ describe("a run that is opened at its first fault", () => {
     expect(headings).toEqual([
       "The run starts.",
       "A is paused.",
-      "A’s lease expires, and it loses job.",
+      "A lost job: its lease expired.",
       "A resumes.",
-      "B acquires job.",
-      "A deletes B’s key.",
+      "B acquired job.",
+      "B lost job: A deleted B's key.",
       "The run ends.",
     ]);
-    expect(replay.realClients?.claims.map(({ name, ending }) => [name, ending])).toEqual([
+    expect(
+      replay.account.holds.flatMap(({ client, ending, isLease }) =>
+        isLease ? [] : [[nameIn(replay.account, client ?? ""), ending]],
+      ),
+    ).toEqual([
       ["A", "expired"],
       ["B", "deleted"],
     ]);

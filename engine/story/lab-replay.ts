@@ -1,6 +1,5 @@
 /** The lock-lab part of a replay. It has the same shape for every backing system. */
 import type { Micros } from "../base/units.ts";
-import type { LabGoal } from "../labs/lock.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { LabClientView, LabServerView, SessionView, VersionedRow } from "../trace/lab-view.ts";
 import type { Track } from "./track.ts";
@@ -12,7 +11,6 @@ import type { Track } from "./track.ts";
 export const CARDS_MAX = 4;
 
 export interface LabReplay {
-  readonly goal: LabGoal;
   /** The display name of the backing system. */
   readonly system: string;
   /** The servers of a system without leader election. Empty for Raft-based systems. */
@@ -30,9 +28,11 @@ export interface HostSample {
   readonly sessions?: readonly SessionView[];
 }
 
-export interface ProgramSample extends Pick<LabClientView, "liveness" | "state" | "token"> {
-  /** Whether the client believes that it holds the lock (or the lab's other `LabGoal`). */
-  readonly believes: boolean;
+export interface ProgramSample extends Pick<LabClientView, "liveness" | "state" | "standing" | "token"> {
+  /** Set at the step that writes to the file: whether the write has been sent yet. */
+  readonly write?: "ready" | "sent";
+  /** For a client that checks a version: the value that it last read or wrote. */
+  readonly value?: string;
   /** The current step of the client's main thread. */
   readonly step: string | null;
   /** The queue position according to the servers: 0 is the holder, null is not queued. Capped at 2 in a crowded lab. */

@@ -74,12 +74,15 @@ describe("a fact that never holds is never found", () => {
   ])("in a store: $is", (fact) => expect(firstAt(fact, store, 0)).toBeNull());
 
   it("a network has two sides only once it is partitioned", () => {
-    expect([0, SECOND].map((at) => partitionsOf(split, at).map(({ length }) => length))).toEqual([[5], [3, 2]]);
+    expect([0, SECOND].map((at) => partitionsOf(split, at).map(({ length }) => length))).toEqual([[5], [2, 3]]);
   });
 
   it("a read is stale only with the rule off", () => {
     const replays = [undefined, "kept"].map((branch) => recordReplay(ALL_SYSTEMS, plotOf(STALE_READ, branch)));
-    expect(replays.map((replay) => replay.calls?.some((call) => isStale(call, replay)))).toEqual([true, false]);
+    expect(replays.map((replay) => replay.account.requests.some((call) => isStale(call, replay)))).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it("commits diverge in Figure 8, but never during log repair", () => {

@@ -30,7 +30,7 @@ export function ownStory(plot: Plot, annotation: TimedAnnotation, replay: Replay
       : generatedMoments(replay, span, show);
   // In an etcd or lock run, the first election only starts the cluster.
   const isAboutRaft = replay.lab === undefined && replay.store === undefined;
-  const firstLeaderAt = replay.cluster.find(([, { leader }]) => leader !== null)?.[0] ?? 0;
+  const firstLeaderAt = replay.account.spans.find(({ kind }) => kind === "leader")?.from ?? 0;
   const elections = electionsIn(replay)
     .filter(({ from }) => from >= span.from && (isAboutRaft || from > firstLeaderAt))
     .slice(0, SLOW_ELECTIONS_MAX);
@@ -111,8 +111,8 @@ function baseSpeed({ spec: { config } }: Plot, seconds: number): number {
   return Math.max(usual, seconds / TICKS_MAX);
 }
 
-function systemName({ spec: { config } }: Plot, { lab }: Replay): Localized {
-  if (lab?.goal === "lock") return [`A lock on ${lab.system}`, `${lab.system} 上的锁`];
+function systemName({ spec: { config } }: Plot, { lab, account }: Replay): Localized {
+  if (lab !== undefined && account.subject === "lock") return [`A lock on ${lab.system}`, `${lab.system} 上的锁`];
   if (lab !== undefined) return [`Clients on ${lab.system}`, `${lab.system} 上的客户端`];
   return config.system === "etcd" ? ["An etcd cluster", "etcd 集群"] : ["A Raft cluster", "Raft 集群"];
 }

@@ -10,6 +10,7 @@ import type { SystemRegistry } from "../scenario/registry.ts";
 import type { Command } from "../sim/command.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import type { Simulation } from "../verify/simulation.ts";
+import { withAsides } from "./asides.ts";
 import { runPlot } from "./run-plot.ts";
 import { ReplayRecorder } from "./recorder.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
@@ -27,13 +28,13 @@ export function recordReplay(
   onProgress?: (at: Micros) => unknown,
 ): Replay {
   const { config, engine } = plot.spec;
-  const fold = new Fold(config, registry.parts(config, null, engine));
+  const fold = new Fold(config, registry.parts(config, null, engine), undefined, true);
   const checks = new Checks(null, registry.machineCheck);
   const recorder = new ReplayRecorder(
     plot.startsAt,
     plot.recorded && { from: plot.recorded.from, to: inMicros(plot.endsAt) },
   );
-  const nextSampleAt = samplingOf(plot);
+  const nextSampleAt = samplingOf(plot, fold);
   const { own, refused, leftOut, endsAt } = runPlot(registry, plot, shiftTimes(actions, plot.startsAt), {
     listener(event, state) {
       fold.add(event);
@@ -56,36 +57,38 @@ export function recordReplay(
   const back = -plot.startsAt;
   const { violation } = checks;
   const broken = violation && { broken: { at: violation.at + back, rule: violation.rule } };
-  return {
-    ...recorder.replay(),
+  return withAsides({
+    ...recorder.replay(fold),
     ...broken,
     ...(refused && { refused }),
     endsAt: endsAt + back,
     userActions: shiftTimes(own, back),
     leftOut: shiftTimes(leftOut, back),
-  };
+  });
 }
 
 /**
- * A user's run can be hours long, so it is sampled about this many times. As many samples again are kept for faults and
- * elections, and fewer for requests, so that a flood of requests cannot use up those of a later election.
+ * A user's run can be hours long, so it is sampled about this many times. As many samples again are kept for notable
+ * events and elections, and fewer for requests, so that a flood of requests cannot use up those of a later election.
  */
 const SAMPLES_MAX = 3_000;
 
 /** @returns a function that gives the time of the next sample. If that is `at`, the sample counts as taken. */
-function samplingOf({ recorded, startsAt, endsAt }: Plot): (at: Micros, simulation: Simulation) => Micros {
+function samplingOf({ recorded, startsAt, endsAt }: Plot, fold: Fold): (at: Micros, simulation: Simulation) => Micros {
   if (recorded === undefined) return (at) => at;
   const end = startsAt + inMicros(endsAt);
   const interval = Math.ceil((end - startsAt - recorded.from) / SAMPLES_MAX);
-  const spare = { fault: SAMPLES_MAX, request: SAMPLES_MAX / 6 };
-  let [due, seen, leader] = [0, 0, ""];
+  const spare = { notable: SAMPLES_MAX, request: SAMPLES_MAX / 6 };
+  let [due, seen, events] = [0, 0, 0];
   return (at, { state, commands }) => {
     const fresh = commands.slice(seen);
-    const isElecting = (state.leader ?? "") !== leader || (state.leader === null && state.hasQuorum);
-    const isFault = isElecting || fresh.some(({ command }) => !REQUESTS.has(command.type));
-    [seen, leader] = [commands.length, state.leader ?? ""];
+    const isElecting = state.leader === null && state.hasQuorum;
+    // A caption may stop at a notable event, so the stage must show its instant exactly.
+    const isNotable =
+      isElecting || fold.eventCount > events || fresh.some(({ command }) => !REQUESTS.has(command.type));
+    [seen, events] = [commands.length, fold.eventCount];
     if (at < due) {
-      const reason = isFault ? "fault" : fresh.length > 0 ? "request" : null;
+      const reason = isNotable ? "notable" : fresh.length > 0 ? "request" : null;
       if (reason === null || spare[reason] === 0) return due;
       spare[reason] -= 1;
     }

@@ -29,12 +29,12 @@ export function unrecordedIn(fact: Fact, replay: Replay): Fact[] {
 }
 
 function isRecorded(fact: Fact, replay: Replay): boolean {
-  const { servers, programs, lab, store, calls } = replay;
+  const { servers, programs, lab, store, account } = replay;
   if ("who" in fact && ![...servers, ...programs].some(({ id }) => id === fact.who)) return false;
   if (programs.length > CARDS_MAX && OMITTED_IN_A_CROWD.has(fact.is)) return false;
   if (NEED_A_FILE.has(fact.is)) return hasFile(replay);
   if (fact.is === "sent") return isOnStage(fact, replay);
-  if (fact.is === "call") return calls !== undefined;
+  if (fact.is === "call") return account.requests.length > 0;
   if (fact.is in STORE_EVALUATORS) return store !== undefined;
   return fact.is === "unreachable" || !(fact.is in PROGRAM_EVALUATORS) || lab !== undefined;
 }

@@ -1,17 +1,18 @@
 /**
- * Records the tracks of a replay. Most data is sampled from the view. Lists that the view truncates, such as logs, keys
- * and client calls, come from the simulation state and the trace, because claims are checked against the replay.
+ * Records the tracks of a replay. Most data is sampled from the view. Lists that the view truncates, such as logs and
+ * keys, come from the simulation state and the trace, because claims are checked against the replay.
  */
 import type { Micros } from "../base/units.ts";
-import type { ViewSample } from "../scenario/fold/fold.ts";
+import { accountIn } from "../systems/all/account.ts";
+import type { Fold, ViewSample } from "../scenario/fold/fold.ts";
 import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
+import { onClock } from "../trace/account.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import { newestConf } from "../trace/newest-conf.ts";
+import { newestConf } from "../trace/quorum.ts";
 import type { Flight, MemberView } from "../trace/view.ts";
 import type { TracedLog } from "../verify/raft-log.ts";
 import type { State } from "../verify/state.ts";
-import { CallsRecorder } from "./recorders/calls.ts";
 import { isCrowded } from "./recorders/program-sample.ts";
 import { ProgramsRecorder } from "./recorders/programs.ts";
 import { ServersRecorder } from "./recorders/servers.ts";
@@ -31,7 +32,6 @@ export class ReplayRecorder {
   readonly #startsAt: Micros;
   readonly #servers: ServersRecorder;
   readonly #programs: ProgramsRecorder;
-  readonly #calls = new CallsRecorder();
   readonly #store: StoreRecorder;
   readonly #messages = new Map<MessageId, ReplayMessage>();
   readonly #cluster: TrackWriter<ClusterSample> = [];
@@ -57,11 +57,10 @@ export class ReplayRecorder {
   /** Call this with every event, after `state` has seen it. */
   add(traced: TraceEvent, state: State): void {
     const at = Math.max(this.#own?.from ?? 0, traced.at - this.#startsAt);
-    this.#calls.add(traced, at);
     this.#store.add(traced, at, state);
   }
 
-  sample(frame: ViewSample, { leader, hasQuorum, logs }: State): void {
+  sample(frame: ViewSample, { logs }: State): void {
     const { members, flights, notes, cuts } = frame;
     const lab = frame.parts?.lab?.fields as LabView | undefined;
     this.#now = frame.at - this.#startsAt;
@@ -70,19 +69,20 @@ export class ReplayRecorder {
     this.#servers.sample(this.#now, members, shownLogs);
     for (const flight of flights) if (this.#isShown(flight, lab)) this.#recordMessage(flight, shownLogs);
     for (const { what, at, process: by, figures } of notes)
-      if (at === frame.at && what === "vote-refused" && by !== null)
+      if (at === frame.at && what.startsWith("vote-") && by !== null)
         this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
-    appendIfChanged(this.#cluster, this.#now, { leader, hasQuorum, ...unusualConf(members) });
+    appendIfChanged(this.#cluster, this.#now, { hasQuorum: frame.status.hasQuorum, ...unusualConf(members) });
     appendIfChanged(this.#cuts, this.#now, cuts);
     this.#programs.sample(frame, logs);
     if (lab === undefined) this.#store.sample(frame, this.#now);
   }
 
-  replay(): Omit<Replay, "endsAt" | "userActions" | "leftOut"> {
+  /** @param fold the fold that was sampled, which has kept the complete account */
+  replay(fold: Fold): Omit<Replay, "endsAt" | "userActions" | "leftOut"> {
     return {
+      account: onClock(accountIn(fold.keyframe()).account, this.#startsAt, this.#own?.from ?? 0),
       servers: this.#servers.replay(),
       ...this.#programs.replay(),
-      ...this.#calls.replay(this.#now),
       ...this.#store.replay(),
       messages: [...this.#messages.values()],
       cluster: this.#cluster,
@@ -133,7 +133,6 @@ export class ReplayRecorder {
 
 function unusualConf(members: readonly MemberView[]): Pick<ClusterSample, "conf"> {
   const conf = newestConf(members);
-  if (conf === null) return {};
   const isUsual =
     conf.votersOutgoing.length + conf.learners.length === 0 &&
     conf.voters.length === members.length &&

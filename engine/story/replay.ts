@@ -1,18 +1,17 @@
 /**
- * The replay format: a precomputed run, stored as the state of each server and client over time. Any frame is a
+ * The replay format: a precomputed run, stored as its account and the state of each server and client over time. Any frame is a
  * look-up, so the timeline can show what lies ahead and the build can ship a replay as JSON. Times are relative to the
  * story's start.
  */
 import type { Micros } from "../base/units.ts";
 import type { Command, CommandRefusal, ProcessId } from "../sim/command.ts";
-import type { ResourceWrite } from "../trace/lab-view.ts";
+import type { Account } from "../trace/account.ts";
 import type { ProcessLiveness } from "../trace/liveness.ts";
-import type { ConfView, FlightKind, LogCell, MemberRole, WriteView } from "../trace/view.ts";
+import type { ClusterStatus, ConfView, FlightKind, LogCell, MemberRole } from "../trace/view.ts";
 import type { SkippedFault } from "../verify/injector.ts";
-import type { State } from "../verify/state.ts";
 import type { LabReplay, ProgramReplay } from "./lab-replay.ts";
-import type { RealClientsReplay, StoreReplay } from "./store-replay.ts";
-import type { TimeSpan, Track } from "./track.ts";
+import type { StoreReplay } from "./store-replay.ts";
+import type { Track } from "./track.ts";
 
 export * from "./track.ts";
 
@@ -69,29 +68,19 @@ export interface QueueChange {
   readonly what: "joins" | "expires" | "leaves";
 }
 
-/** A client's write or read of the replicated register. */
-export interface RegisterCall extends TimeSpan {
-  readonly does: "write" | "read";
-  readonly member: ProcessId | null;
-  /** The value written or read. */
-  readonly value: string | null;
-  /** The outcome from time `to` on. Before that the call is pending. */
-  readonly outcome: WriteView["outcome"];
-}
-
 export interface RecordedAction {
   readonly at: Micros;
   readonly command: Command;
 }
 
-/** Copied from the simulation state, so that stories and scenarios share one definition of both. */
-export type ClusterSample = Pick<State, "leader" | "hasQuorum"> & {
+export interface ClusterSample extends Pick<ClusterStatus, "hasQuorum"> {
   /** Omitted while exactly the present servers are the voters. */
   readonly conf?: ConfView;
-};
+}
 
 export interface Replay {
   readonly endsAt: Micros;
+  readonly account: Account;
   readonly servers: readonly ServerReplay[];
   readonly programs: readonly ProgramReplay[];
   /** In order of sending. */
@@ -100,13 +89,10 @@ export interface Replay {
   /** The directed links that are cut, as `linkKey` strings. */
   readonly cuts: Track<readonly string[]>;
   readonly fenced: Track<boolean>;
-  readonly writes: readonly ResourceWrite[];
   readonly queueChanges: readonly QueueChange[];
   readonly refusals: readonly { readonly at: Micros; readonly by: ProcessId; readonly rule: string }[];
-  readonly calls?: readonly RegisterCall[];
   readonly lab?: LabReplay;
   readonly store?: StoreReplay;
-  readonly realClients?: RealClientsReplay;
   /** The run's first invariant violation. */
   readonly broken?: { readonly at: Micros; readonly rule: string };
   readonly userActions: readonly RecordedAction[];

@@ -149,12 +149,19 @@ describe("the first story", () => {
 });
 
 describe("a user who intervenes", () => {
+  it("is told that a lease outlived its TTL for want of a quorum, not by luck", () => {
+    const { chapter } = narrated(TWO_OWNERS, 0, crashes(3, N1), crashes(3.5, "n2" as ProcessId));
+    const texts = chapter.scenes.map(({ text }) => text[0]).join(" ");
+    expect(texts).toContain("without a quorum nobody could revoke the lease");
+    expect(texts).not.toContain("luck");
+  });
+
   it("gets a scene for the election, sees its vote for eight seconds or more, and A still wakes", () => {
     const { titles, chapter, timeScale, replay } = narrated(TWO_OWNERS, 0, crashes(17.3, N1));
     expect(titles.slice(3)).toEqual([
       "You crashed n1.",
-      "n3 asks for votes.",
-      "n3 takes over.",
+      "n3 asks for pre-votes.",
+      "n3 leads term 2.",
       "A resumes, and writes.",
     ]);
     expect(
@@ -169,7 +176,7 @@ describe("a user who intervenes", () => {
     const { chapter, replay } = narrated(TWO_OWNERS, 0, crashes(10, N1));
     expect(chapter.missed).toEqual([2, 3]);
     expect(chapter.scenes.find(({ from }) => from === 20 * SECOND)).toMatchObject({
-      title: ["A resumes in time.", expect.any(String)],
+      title: ["A resumes, and still has the lock.", expect.any(String)],
       index: null,
     });
     expect(firstAt({ is: "overlap" }, replay, 0)).toBeNull();

@@ -1,7 +1,5 @@
 /** The part of a replay that holds etcd's key-value store and the etcdctl console. */
 import type { Micros } from "../base/units.ts";
-import type { ClaimView } from "../systems/etcd/external/view.ts";
-import type { Note } from "../trace/view.ts";
 import type { ConsoleLine, Delivered, KeyChange, LeaseView, RequestStep, WatchView } from "../systems/etcd/view.ts";
 
 type Timed<Value> = readonly (Value & { readonly at: Micros })[];
@@ -12,7 +10,7 @@ interface Owned {
 }
 
 interface StoreLine extends Pick<ConsoleLine, "stream" | "text"> {
-  /** On the request of a real client: that client's name. */
+  /** On the request of a real client: that client's process. */
   readonly client?: string;
 }
 
@@ -24,12 +22,6 @@ interface StoreChange extends Owned, Pick<KeyChange, "type" | "revision" | "valu
   readonly key: string;
   /** The complete texts, where `key` or `value` is shortened for display. */
   readonly full?: { readonly key: string; readonly value: string };
-}
-
-/** Something that happened to a real client, as the fold noted it. */
-export interface ClientIncident extends Pick<Note, "at" | "what"> {
-  /** The client's `name`, and `lock`, `by`, `key` or `method` where they apply. */
-  readonly figures: Note["figures"];
 }
 
 /** Each list is in order of time. */
@@ -45,11 +37,4 @@ export interface StoreReplay {
   readonly delivered: Timed<Pick<Delivered, "key" | "revision"> & { readonly watch?: string }>;
   /** In a user's own run: one item each time a watch is created or cancelled. */
   readonly watches: Timed<StoreWatch>;
-}
-
-export interface RealClientsReplay {
-  /** Each claim on a lock, as it was last seen. */
-  readonly claims: readonly ClaimView[];
-  /** The clients' faults and lock events, in order of time. */
-  readonly incidents: readonly ClientIncident[];
 }

@@ -2,7 +2,8 @@
  * A running hash of the trace, used to check that two runs produced identical events.
  *
  * It is 64 bits, in two 32-bit lanes, over each event's values in field order. Field names are not hashed, because the
- * event type determines them. Stack traces are skipped, because they differ between browsers. Not cryptographic.
+ * event type determines them. Stack traces are skipped, because they differ between browsers, and so is the label of a
+ * membership change, which released runs lack. Not cryptographic.
  */
 import type { Micros } from "../base/units.ts";
 import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
@@ -341,7 +342,7 @@ function mixFields(value: object): void {
     // Numbers and strings are handled inline, because a call per field accounts for half the cost of hashing.
     if (typeof field === "number") mixNumber(field);
     else if (typeof field !== "string") mixValue(field);
-    else if (key !== "stack") mixText(field);
+    else if (key !== "stack" && key !== "changeLabel") mixText(field);
   }
   mix(7);
 }

@@ -24,6 +24,37 @@ export interface ThreadView {
   readonly waits: "answer" | "event" | "time" | "held" | null;
 }
 
+/** What the clients compete for, which determines how they are judged and the wording on the stage. */
+export type LabGoal =
+  | "lock"
+  /** Being the one client that is in charge of a job. */
+  | "lead"
+  /** An entry in a service registry, which any number of clients can have. */
+  | "listing"
+  /** A write to a row that is unchanged since the client read it. */
+  | "version";
+
+/** How a client stands to the lock: what it believes, together with what the servers have. */
+export type Standing =
+  /** It believes that it holds the lock, and the servers agree. */
+  | "holder"
+  /** It believes that it holds the lock, and the servers disagree. */
+  | "stale-holder"
+  /** It believes that it holds a different lock, which the run does not judge. */
+  | "other-lock"
+  /** The servers have granted it the lock, and it has not learned that yet. */
+  | "unaware"
+  /** It has finished with the lock, and its release has not reached the servers. */
+  | "releasing"
+  /** It has crashed, failed or moved on, and the servers still list it as the holder. */
+  | "abandoned"
+  /** It is a terminal, at which somebody took the lock by hand. */
+  | "manual"
+  | "waiting"
+  /** It does work that needs no lock. */
+  | "working"
+  | "none";
+
 export interface LabClientView {
   readonly id: ProcessId;
   readonly liveness: ProcessLiveness;
@@ -34,6 +65,7 @@ export interface LabClientView {
   /** The program's variables (key, revision, lease, watches), in the order in which they were first set. */
   readonly variables: readonly { readonly name: string; readonly value: string }[];
   readonly believes: boolean;
+  readonly standing: Standing;
   /** The fencing token of its grant. */
   readonly token: string | null;
   /** How the servers identify the client: its key, znode or token. */
@@ -59,14 +91,6 @@ export interface QueueListing {
   readonly length: number;
 }
 
-/** An interval in which a client was acquiring the lock, or waiting for it. */
-export interface Wait {
-  readonly client: ProcessId;
-  readonly from: Micros;
-  /** Null while it lasts. */
-  readonly to: Micros | null;
-}
-
 /** One entry in the servers' wait queue. */
 export interface QueuePlace {
   readonly identity: string;
@@ -76,6 +100,8 @@ export interface QueuePlace {
   readonly order: number | null;
   /** The entry that this client watches, or null. `*`: all of them (thundering herd). */
   readonly watches: string | null;
+  /** Set for the entry of a client's second mutex, and for one that its client no longer knows of. */
+  readonly remark?: "second" | "orphaned" | "manual";
   /** When the lease, session or TTL expires unless renewed; null if it never does. */
   readonly expiresAt: Micros | null;
   readonly renewedAt: Micros | null;
@@ -98,13 +124,27 @@ export interface Hold {
   readonly grantedAt?: Micros;
   /** Believed holds only: another client was ahead in the servers' queue. */
   readonly outOfTurn?: true;
-  /** Actual holds only: a client deleted the lock's key or znode. */
-  readonly deleted?: true;
   /** Actual holds only: the expiry time after each of the last `LEASES_SHOWN` renewals. */
   readonly leases?: readonly HoldLease[];
-  /** Whether the hold ended by expiry. */
-  readonly expired?: boolean;
+  /** Actual holds only: why it ended. */
+  readonly ending?: HoldEnding;
+  /** Set for a plain lease, which the client does not use as a lock. */
+  readonly isLease?: true;
 }
+
+export type HoldEnding =
+  /** Its owner gave it up. */
+  | "released"
+  /** Its time ran out. */
+  | "expired"
+  /** Its lease or session was ended before that, by another client or by the servers. */
+  | "revoked"
+  /** Another client deleted its key, or its owner did so by mistake while it was in use. */
+  | "deleted"
+  /** Another client put its own value in the key. */
+  | "overwritten"
+  /** The servers lost their record of it, in a failover or a restore. */
+  | "forgotten";
 
 export interface HoldLease {
   readonly from: Micros;
@@ -127,22 +167,19 @@ export interface Overlap {
 
 export interface ResourceWrite {
   readonly client: ProcessId;
-  readonly value: string;
   readonly token: string | null;
   readonly at: Micros;
   readonly event: number;
-  readonly taken: boolean;
+  /** `stale`: accepted, although it loses an update (see `labs/fold/resource.ts`). `refused`: stopped by fencing. */
+  readonly fate: "accepted" | "stale" | "refused";
   /** For a rejected write, the largest token that the resource had seen. */
   readonly greatest: string | null;
-  /** See `isLostUpdate` in `labs/fold/resource.ts`. */
-  readonly lostUpdate: boolean;
 }
 
 export interface ResourceView {
   readonly id: ProcessId;
   /** Whether it refuses tokens smaller than the greatest one seen. */
   readonly fenced: boolean;
-  readonly value: string | null;
   readonly writer: ProcessId | null;
   readonly greatest: string | null;
   /** The most recent writes, oldest first. */
@@ -155,14 +192,6 @@ export interface ResourceView {
 export interface LabServerView {
   readonly id: ProcessId;
   readonly role: "primary" | "replica";
-}
-
-/** An interval in which a server was the primary. */
-export interface PrimarySpan {
-  readonly server: ProcessId;
-  readonly from: Micros;
-  /** Null while it lasts. */
-  readonly to: Micros | null;
 }
 
 /** The row that optimistic clients read, and update only if its version is unchanged. */
@@ -194,6 +223,7 @@ export interface LabView {
   /** Which lab: `etcd-fair`, `etcd-txn`, `etcd-mutex`, `etcd-election`, `zookeeper`, `redis-timestamp`, `redis-token`, `redlock`, `optimistic` … */
   readonly lab: string;
   readonly variant: string;
+  readonly goal: LabGoal;
   /** When the clients may start. Story times are relative to this. */
   readonly startsAt: Micros;
   /** The name of the lock. */
@@ -202,8 +232,8 @@ export interface LabView {
   readonly servers: readonly LabServerView[];
   /** True if the servers do not replicate to each other, so none is the primary. */
   readonly independent: boolean;
-  /** The last `HOLDS_SHOWN` primary intervals, oldest first. */
-  readonly primaries: readonly PrimarySpan[];
+  /** The servers that act as a primary, in the order of their promotion. */
+  readonly primaries: readonly ProcessId[];
   readonly clients: readonly LabClientView[];
   readonly queue: readonly QueuePlace[];
   /** The holder according to each server, for systems whose servers can disagree. */
@@ -215,8 +245,6 @@ export interface LabView {
   /** The holds that clients believed in, and the actual holds. Each list has the last `HOLDS_SHOWN`, oldest first. */
   readonly believed: readonly Hold[];
   readonly held: readonly Hold[];
-  /** The last `WAITS_SHOWN` waits, oldest first. */
-  readonly waited: readonly Wait[];
   readonly overlaps: readonly Overlap[];
   readonly resource: ResourceView | null;
   /** Watch events delivered to waiting clients, all together. */
@@ -236,6 +264,5 @@ declare module "./part.ts" {
 
 export const LEASES_SHOWN = 64;
 export const HOLDS_SHOWN = 200;
-export const WAITS_SHOWN = 60;
 export const LISTED_SHOWN = 3;
 export const WRITES_SHOWN = 40;

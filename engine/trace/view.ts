@@ -7,8 +7,9 @@
 import type { Micros } from "../base/units.ts";
 import type { LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "../sim/command.ts";
 import type { NoteCategory } from "../sim/note-category.ts";
+import type { Span } from "./spans.ts";
 import type { ProcessLiveness } from "./liveness.ts";
-import type { PartChanges, PartsShown } from "./part.ts";
+import type { PartChanges, PartsShown, TableChange } from "./part.ts";
 
 export type MemberRole = "follower" | "pre-candidate" | "candidate" | "leader" | "learner";
 
@@ -26,7 +27,7 @@ export interface LogCell {
   readonly term: number;
   /** `no-op`: the entry that a new leader appends; `config`: a membership change. */
   readonly kind: "write" | "no-op" | "config";
-  /** A short label, such as the value written. Empty for a no-op. */
+  /** A short label, such as the value written or "add learner n6". Empty for a no-op. */
   readonly label: string;
 }
 
@@ -117,37 +118,35 @@ export interface ClientView {
   /** The label of the current step. */
   readonly step: "idle" | "connect" | "send" | "await" | "back-off";
   readonly member: ProcessId | null;
-  /** The last 20 writes, oldest first. */
-  readonly writes: readonly WriteView[];
-  /** The last 20 reads, oldest first. */
-  readonly reads: readonly ReadView[];
+  /** The last 20 requests, oldest first. */
+  readonly requests: readonly RegisterCall[];
 }
 
-export interface ReadView {
+/** A client's write or read of the replicated register. */
+export interface RegisterCall {
+  readonly client: ProcessId;
+  /** The request's number among those of its client. */
   readonly request: number;
-  readonly serializable: boolean;
+  readonly does: "write" | "read";
+  /** Set for a read that the member answers from its own state, which may be stale. */
+  readonly serializable?: true;
   readonly member: ProcessId | null;
-  readonly askedAt: Micros;
-  readonly outcome: "pending" | "done" | "refused" | "unknown";
-  /** The value read, once done. Null if the register was never written. */
+  /** The value written, or the value read. Null before a read is done, or if the register was never written. */
   readonly value: string | null;
-  readonly why: string | null;
-}
-
-export interface WriteView {
-  readonly request: number;
-  readonly value: string;
-  readonly member: ProcessId | null;
   readonly askedAt: Micros;
-  /** `unknown`: the client gave up waiting, and the write may still happen. */
+  readonly answeredAt: Micros | null;
+  /** What the client knows. `unknown`: it gave up waiting, and a write may still happen. */
   readonly outcome: "pending" | "done" | "refused" | "unknown";
+  /** The rule by which the request was refused or given up. */
   readonly why: string | null;
-  /** The log position, once a leader has appended the write. */
+  /** A write's log position, once a leader has appended it. */
   readonly entry: { readonly term: number; readonly index: number } | null;
+  /** What became of that entry, whatever the client knows. `lost`: a conflicting entry was committed. */
+  readonly fate: "undecided" | "committed" | "lost";
 }
 
 /** One line of the UI's event log, also shown under the stage and on the timeline. */
-export interface Note extends Omit<NoteContent, "landmark"> {
+export interface Note extends NoteContent {
   /** The id of the trace event that the note describes. */
   readonly event: number;
   readonly at: Micros;
@@ -158,12 +157,12 @@ export interface NoteContent {
   /** The message key. */
   readonly what: string;
   readonly means: NoteCategory;
-  /** A decisive event: the timeline marks it, and Auto speed slows down for it. */
+  /** A decisive event: Auto speed slows down for it. */
   readonly landmark?: true;
   readonly figures: Readonly<Record<string, string | number | null>>;
 }
 
-/** A note that changes the course of the run. `n` is its scene number. */
+/** A notable event: a note that changes the course of the run. `n` is its scene number. */
 export interface RunScene extends Note {
   readonly n: number;
   /** The quorum after a cluster fault or, for an election, on the candidate's side. */
@@ -179,12 +178,13 @@ export interface QuorumView {
   readonly needs: number;
 }
 
-/** The interval in which a member led a term, for the timeline. `to` is null while it still leads. */
-export interface LeadershipInterval {
-  readonly leader: ProcessId;
-  readonly term: number;
-  readonly from: Micros;
-  readonly to: Micros | null;
+export interface ClusterStatus {
+  /** The leader that reaches a quorum in its term, or the running primary that was promoted last. */
+  readonly leader: ProcessId | null;
+  /** When `leader` last changed. */
+  readonly since: Micros;
+  /** Whether any member reaches a quorum. Always false where the servers hold no elections. */
+  readonly hasQuorum: boolean;
 }
 
 /** A voter's answer to a vote request. A voter that ignores the request sends no reply. */
@@ -245,15 +245,15 @@ export interface SimulationView extends PartsShown {
   readonly settings: RaftSettings;
   /** The first invariant violation, or null. */
   readonly violation: ViolationView | null;
-  readonly leaderships: readonly LeadershipInterval[];
+  readonly status: ClusterStatus;
+  /** The account's spans, by id. */
+  readonly spans: ReadonlyMap<number, Span>;
   /** The last `CANDIDACIES_KEPT`, oldest first. */
   readonly candidacies: readonly Candidacy[];
   /** The latest notes, oldest first, at most `NOTES_KEPT`. */
   readonly notes: readonly Note[];
   /** Notes about a fault or its repair, at most `FAULTS_KEPT`. */
   readonly faults: readonly Note[];
-  /** Notes about elections and expiries, at most `FAULTS_KEPT`. */
-  readonly landmarks: readonly Note[];
   /** The last `SCENES_KEPT`, oldest first. */
   readonly scenes: readonly RunScene[];
 }
@@ -264,6 +264,7 @@ export interface LogView {
   readonly cells: readonly LogCell[];
 }
 
+export const NO_STATUS: ClusterStatus = { leader: null, since: 0, hasQuorum: false };
 export const LOG_WINDOW = 512;
 export const NOTES_KEPT = 200;
 export const FAULTS_KEPT = 500;
@@ -297,13 +298,12 @@ export interface Delta {
   readonly recovery?: RecoveryView;
   readonly settings?: RaftSettings;
   readonly violation?: ViolationView | null;
-  /** Replaces the leadership intervals from position `from` on. */
-  readonly leaderships?: { readonly from: number; readonly leaderships: readonly LeadershipInterval[] };
+  readonly status?: ClusterStatus;
+  readonly spans?: TableChange<Span>;
   /** Replaces the candidacies from the first of these on. */
   readonly candidacies?: readonly Candidacy[];
   readonly notes?: readonly Note[];
   readonly faults?: readonly Note[];
-  readonly landmarks?: readonly Note[];
   readonly scenes?: readonly RunScene[];
   readonly parts?: PartChanges;
 }

@@ -34,7 +34,7 @@ export function resolveAction(
   switch (action.do) {
     case "each": {
       const useful = usefulTargets(action.command, targets, state);
-      return { targets: useful, commands: useful.map((id) => instantiate(action.command, id)) };
+      return { targets: useful, commands: useful.map((id) => instantiate(action.command, id, state)) };
     }
     case "restart": {
       const down = resolveStopped(action.target, state, "down");
@@ -101,8 +101,8 @@ function usefulTargets(
   return targets.filter((id) => !clients.ids.includes(id) || (clients.canStop?.(id, type) ?? true));
 }
 
-function instantiate(template: CommandTemplate, process: ProcessId): Command {
-  if (template.type === "transfer") return { type: "transfer", to: process };
+function instantiate(template: CommandTemplate, process: ProcessId, { leader }: State): Command {
+  if (template.type === "transfer") return { type: "transfer", to: process, from: leader ?? process };
   // The trace hash depends on field order, and a command decoded from a link has `process` second.
   const { type, ...fields } = template;
   return { type, process, ...fields } as Command;

@@ -250,7 +250,7 @@ export class Injector {
       if (fault.duration !== undefined) this.#keepUntil(this.#host.now + fault.duration, owner, fault, targets);
     };
     const handover = { leader, stop };
-    const why = this.#apply(fault, targets, [{ type: "transfer", to: successor }], NEVER);
+    const why = this.#apply(fault, targets, [{ type: "transfer", to: successor, from: leader }], NEVER);
     if (why !== null) return why;
     this.#handovers.add(handover);
     this.#endAt(this.#host.now + HANDOVER_TIMEOUT, stop);

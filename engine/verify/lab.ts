@@ -4,7 +4,6 @@ import { assertLab, clientIds, type LabConfig } from "../labs/config.ts";
 import { LabFold, WHOLE_HISTORY } from "../labs/fold/fold.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { isDown } from "../sim/sim-process.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import { StoryFacts } from "./checkers/story-facts.ts";
 import type { LockClaim, LockClients } from "./state.ts";
@@ -38,11 +37,12 @@ export class LabObserver implements LockClients {
   claims(): readonly LockClaim[] {
     const { clients, believed, lock } = this.#fold.view();
     const { holder } = this.#fold;
-    return clients.flatMap(({ id: client, state, liveness }): LockClaim[] => {
-      const belief = believed.findLast((hold) => hold.client === client && hold.to === null && !hold.otherLock);
+    return clients.flatMap(({ id: client, state, standing }): LockClaim[] => {
       if (holder?.client === client) return [{ client, lock, state: "holds", heldAt: holder.from }];
-      if (belief !== undefined) return [{ client, lock, state: "lost", heldAt: belief.grantedAt ?? null }];
-      return state === "waiting" && !isDown(liveness) ? [{ client, lock, state: "waits", heldAt: null }] : [];
+      const belief = believed.findLast((hold) => hold.client === client && hold.to === null);
+      if (standing === "stale-holder" && belief)
+        return [{ client, lock, state: "lost", heldAt: belief.grantedAt ?? null }];
+      return standing === "waiting" && state === "waiting" ? [{ client, lock, state: "waits", heldAt: null }] : [];
     });
   }
 }

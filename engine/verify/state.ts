@@ -1,12 +1,13 @@
 /** The simulation state that predicates and targets read. It is derived from the trace and has no display limits. */
 import type { Micros } from "../base/units.ts";
-import { hasQuorum } from "../check/cluster.ts";
 import type { ConfState, RaftRole } from "../raft/types.ts";
 import { linkKey, type ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { SimulatorConfig } from "../sim/simulator.ts";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { MvccChange } from "../systems/etcd/core/mvcc/history.ts";
+import { type Cluster, hasQuorum, leaderOf } from "../trace/quorum.ts";
+import type { ConfView } from "../trace/view.ts";
 import { TracedLog } from "./raft-log.ts";
 
 export type ProcessStatus = "running" | "paused" | "down";
@@ -59,6 +60,9 @@ export class State {
   readonly #cuts = new Set<string>();
   readonly #keys = new Map<Bytes, Bytes>();
   #revision = 0;
+  /** Cached until a process or a link changes, because predicates read these after every round. */
+  #leader: { readonly id: ProcessId | null } | undefined;
+  #hasQuorum: boolean | undefined;
 
   constructor({ processes }: SimulatorConfig, clients?: LockClients) {
     const all = processes.map(
@@ -85,11 +89,11 @@ export class State {
 
   /** The leader that reaches a quorum in its term. A deposed or isolated leader does not count. */
   get leader(): ProcessId | null {
-    return this.#machines.find((one) => one.role === "leader" && this.#reachesQuorum(one, one.term))?.id ?? null;
+    return (this.#leader ??= { id: leaderOf(this.#cluster())?.id ?? null }).id;
   }
 
   get hasQuorum(): boolean {
-    return this.#machines.some((member) => this.#reachesQuorum(member, Number.POSITIVE_INFINITY));
+    return (this.#hasQuorum ??= hasQuorum(this.#cluster()));
   }
 
   /** The value at the highest revision that any etcd member has applied. */
@@ -112,9 +116,9 @@ export class State {
     if (process !== null) this.logs.get(process)?.add(event);
     switch (event.type) {
       case "cut":
-        return event.links.forEach((link) => this.#cuts.add(linkKey(link)));
       case "mended":
-        return event.links.forEach((link) => this.#cuts.delete(linkKey(link)));
+        for (const link of event.links) this.#cuts[event.type === "cut" ? "add" : "delete"](linkKey(link));
+        return this.#update(null, {});
       case "booted":
       case "resumed":
         return this.#update(process, { status: "running" });
@@ -153,15 +157,18 @@ export class State {
   #update(id: ProcessId | null, changes: Partial<ProcessState>): void {
     const process = id === null ? undefined : this.processes.get(id);
     if (process !== undefined) Object.assign(process, changes);
+    [this.#leader, this.#hasQuorum] = [undefined, undefined];
   }
 
-  #reachesQuorum({ id, status, conf }: ProcessState, termMax: number): boolean {
-    if (status !== "running" || conf === null || conf.voters.length === 0) return false;
-    return hasQuorum(conf, (voter) => {
-      const peer = this.processes.get(voter as string as ProcessId);
-      if (peer?.status !== "running" || peer.term > termMax) return false;
-      return !this.#cuts.has(linkKey({ from: id, to: peer.id })) && !this.#cuts.has(linkKey({ from: peer.id, to: id }));
-    });
+  #cluster(): Cluster {
+    const members = this.#machines.map(({ id, status, role, term, conf }) => ({
+      id,
+      liveness: status === "running" ? status : ("crashed" as const),
+      role: role ?? ("follower" as const),
+      term,
+      conf: conf as ConfView | null,
+    }));
+    return { members, cuts: this.#cuts };
   }
 }
 

@@ -78,10 +78,13 @@ function countOf(reader: ChartReader, title: AnswerPhrase, event: number): Count
       return ({ chart }, until) =>
         chart.grants.filter((grant) => grant.expired && grant.lane === lane && grant.to <= until).length;
     case "whyUpdateLost":
-      return ({ chart }, until) => chart.writes.filter((write) => write.lostUpdate && write.at <= until).length;
+      return ({ chart }, until) =>
+        chart.account.writes.filter((write) => write.fate === "stale" && write.at <= until).length;
     case "whyWriteRefused":
       return ({ chart }, until) =>
-        chart.writes.filter((write) => !write.taken && write.client === title.who && write.at <= until).length;
+        chart.account.writes.filter(
+          (write) => write.fate === "refused" && write.client === title.who && write.at <= until,
+        ).length;
     case "whyViolation":
       return ({ chart }, until) => Number(chart.violation !== null && chart.violation.at <= until);
     default: {

@@ -70,7 +70,7 @@ const beginningOf = (span?: Pick<ChartBand, "began" | "from">): Subject | undefi
 
 /** The event that a question is about. It may lie outside the detail window. */
 export function subjectOf(reader: ChartReader, question: Question, at: Micros): Subject | undefined {
-  const { messages, writes } = reader.chart;
+  const [{ messages }, { writes }] = [reader.chart, reader.chart.account];
   const latest = (what: string): Subject | undefined => reader.notesIn(0, at).findLast((note) => note.what === what);
   switch (question.about) {
     case "event":
@@ -102,7 +102,7 @@ export function subjectOf(reader: ChartReader, question: Question, at: Micros): 
       return beginningOf(beliefs.findLast(({ lane }) => grantAt(reader, lane, at)) ?? beliefs.at(-1));
     }
     case "lost-write":
-      return writes.findLast((write) => write.at <= at && (write.lostUpdate || !write.taken)) ?? latest("truncated");
+      return writes.findLast((write) => write.at <= at && write.fate !== "accepted") ?? latest("truncated");
     case "breach":
       return reader.chart.violation ?? undefined;
     case "refused-vote":
@@ -120,13 +120,13 @@ function lastEventOnLane(reader: ChartReader, id: string, at: Micros): Subject |
 
 /** The specific explanation for this event, if its kind has one. */
 function specificReasons(reader: ChartReader, event: number, at: Micros): Reasons | undefined {
-  const { bands, writes, grants } = reader.chart;
+  const [{ bands, grants }, { writes }] = [reader.chart, reader.chart.account];
   const band = bands.findLast(({ began }) => began === event);
   if (band?.kind === "believes")
     return (covers(band, at) ? whyStillBelieves(reader, band, at) : undefined) ?? whyBelieves(reader, band);
   if (band?.kind === "primary") return whyPrimary(reader, band);
   if (band?.kind === "waits") return whyWaits(reader, band, covers(band, at) ? at : band.from);
-  const write = writes.find((one) => one.event === event && (one.lostUpdate || !one.taken));
+  const write = writes.find((one) => one.event === event && one.fate !== "accepted");
   if (write !== undefined) return whyStaleWrite(reader, write);
   const note = reader.note(event);
   switch (note?.what) {

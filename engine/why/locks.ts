@@ -142,12 +142,12 @@ function firstRequestFor(reader: ChartReader, { lane, began }: ChartBand): numbe
 
 export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
   const { lane, began, from } = belief;
-  const { grants, overlaps, bands } = reader.chart;
+  const { grants, account, bands } = reader.chart;
   const [who, ends] = [reader.id(lane), [[began]] as const];
   const asks = stepAt(reader, firstRequestFor(reader, belief), { kind: "asksForLock", who });
   const own = grantAt(reader, lane, from);
   if (own === undefined) {
-    const why = overlaps.find(({ event }) => event === began)?.why;
+    const why = account.overlaps.find(({ event }) => event === began)?.why;
     const wrong: AnswerPhrase = why === undefined ? { kind: "notGranted" } : { kind: "overlap", why };
     const woken = reader
       .notesAlong(reader.chain(began))
@@ -204,11 +204,14 @@ export function whyStillBelieves(
 
 /** The write that a stale write overwrote, or would have overwritten. */
 export function writeBefore({ chart }: ChartReader, { event, client }: ResourceWrite): ResourceWrite | undefined {
-  return chart.writes.findLast((write) => write.event < event && write.taken && write.client !== client);
+  return chart.account.writes.findLast(
+    (write) => write.event < event && write.fate !== "refused" && write.client !== client,
+  );
 }
 
 export function whyStaleWrite(reader: ChartReader, write: ResourceWrite): Reasons | undefined {
-  const { client: who, event, at, taken } = write;
+  const { client: who, event, at } = write;
+  const taken = write.fate !== "refused";
   const victim = writeBefore(reader, write);
   if (victim === undefined) return undefined;
   const [lane, other] = [reader.laneOf(who), victim.client];

@@ -2,7 +2,7 @@
  * Finds the fault that prevented something. Causal chains cannot show this: a leader's crash is not on the causal chain
  * of the next election, yet without it there would have been no election.
  */
-import { type ChartBand, type ChartInterval, type Cut, intersects, OPEN } from "../chart/chart.ts";
+import { type ChartBand, type ChartInterval, covers, type Cut, intersects, OPEN } from "../chart/chart.ts";
 import { cell } from "../chart/table.ts";
 import { type ExplanationStep, stepAt } from "./answer.ts";
 import type { ChartReader } from "./reader.ts";
@@ -45,11 +45,14 @@ export function outageStep(
 
 /** Describes a partition from its minority side, where the diagram marks it. */
 export function cutStep(reader: ChartReader, { began, from, sender, receiver }: Cut, near: number): ExplanationStep {
-  const sides = reader.chart.bands.filter((band) => band.kind === "cut" && band.began === began);
+  const { bands, cuts, lanes } = reader.chart;
+  const sides = bands.filter((band) => band.kind === "apart" && band.began === began).map((band) => band.lane);
+  const lostBy = (lane: number): number[] =>
+    cuts.flatMap((cut) => (cut.sender === lane && covers(cut, from) && lanes[cut.receiver]?.used ? cut.receiver : []));
   const far = near === sender ? receiver : sender;
-  const { lane = near, others = [far] } =
-    sides.find((side) => side.lane === near) ?? sides.find((side) => side.lane === far) ?? {};
-  const together = sides.filter((side) => side.others?.join() === others.join()).map((side) => side.lane);
+  const lane = sides.includes(near) || !sides.includes(far) ? near : far;
+  const others = sides.includes(lane) ? lostBy(lane) : [far];
+  const together = sides.filter((side) => idsOf(reader, lostBy(side)) === idsOf(reader, others));
   const who = idsOf(reader, together.length > 0 ? together : [lane]);
   return { at: from, lane, phrase: { kind: "cutFrom", who, other: idsOf(reader, others) } };
 }

@@ -13,7 +13,7 @@ export interface SuggestedQuestion {
 
 /** One question per kind, most severe first: about the latest occurrence from `since` to `now`, or else the next. */
 export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 0): SuggestedQuestion[] {
-  const { bands, writes, grants, notes, timers, violation } = reader.chart;
+  const { bands, account, grants, notes, timers, violation } = reader.chart;
   const near = <Item>(items: readonly Item[], atOf: (item: Item) => Micros): Item | undefined =>
     items.findLast((item) => atOf(item) <= now && atOf(item) >= since) ?? items.find((item) => atOf(item) > now);
   const noted = (what: string) =>
@@ -32,7 +32,7 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
   });
 
   const late = near(
-    writes.filter(({ lostUpdate, taken }) => lostUpdate || !taken),
+    account.writes.filter(({ fate }) => fate !== "accepted"),
     ({ at }) => at,
   );
   const expired = near(
@@ -54,7 +54,9 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
       of(
         late.event,
         late.at,
-        late.taken ? { kind: "whyUpdateLost", who: victim.client } : { kind: "whyWriteRefused", who: late.client },
+        late.fate === "stale"
+          ? { kind: "whyUpdateLost", who: victim.client }
+          : { kind: "whyWriteRefused", who: late.client },
       ),
     lost && of(lost.ended, lost.to, { kind: "whyEntryLost", entry: lost.label }),
     timers.size > 0 &&

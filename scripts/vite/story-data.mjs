@@ -71,8 +71,8 @@ function topicsOf(stories) {
  * @returns {import("vite").Plugin}
  */
 export function cases(outcomes) {
-  /** @type {(key: string, value: unknown) => unknown} Messages and timers are most of a replay, and no poster shows them. */
-  const lean = (key, value) => (key === "trips" || key === "timer" ? [] : value);
+  /** @type {(key: string, value: unknown) => unknown} A poster shows only the lanes, which need no events. */
+  const lean = (key, value) => (key === "events" ? [] : value);
   const rows = outcomes.flatMap((one) => ("script" in one ? [] : [[one.id, JSON.stringify(one, lean)]]));
   return virtualModule("cases", () => `export const CASES = new Map(${JSON.stringify(rows)});`);
 }

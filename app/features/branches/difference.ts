@@ -1,9 +1,8 @@
 /** Summarises how the outcomes of two branches differ. */
-import { type Both, both, type Micros, type ResourceWrite } from "../../../engine/index.ts";
+import { type Both, both, type Micros, nameIn, type ResourceWrite } from "../../../engine/index.ts";
 import type { ForkComparison } from "../../../engine/replay.ts";
 import { type BranchFact, factsOf } from "./facts.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
-import { processName } from "./names.ts";
 
 export interface Difference {
   readonly headline: string;
@@ -54,17 +53,18 @@ function headlineOf(
   const first = mostSerious[0] ?? mostSerious[1];
   const [only, ...more] = fork.differing;
   if (answers > 0 && more.length === 0) return strings.answers(answers);
-  if (!isSerious && only !== undefined && more.length === 0)
-    return strings.only(processName(only, fork.replays[0].lab !== undefined));
+  if (!isSerious && only !== undefined && more.length === 0) return strings.only(nameIn(fork.replays[0].account, only));
   if (first === undefined) return only === undefined ? strings.nothing : strings.alike;
   if (first.kind === "leader" && mostSerious.some((one) => one?.is === strings.nobody)) return strings.leaderless;
   return strings.comesTo[isSerious && first.kind === "file" ? "lost" : first.kind];
 }
 
 function differingWrites({ replays }: ForkComparison): Both<ResourceWrite>[] {
-  return replays[0].writes.flatMap((write) => {
-    const twin = replays[1].writes.find(({ at, client }) => at === write.at && client === write.client);
-    return twin === undefined || twin.taken === write.taken ? [] : [[write, twin] as const];
+  return replays[0].account.writes.flatMap((write) => {
+    const twin = replays[1].account.writes.find(({ at, client }) => at === write.at && client === write.client);
+    return twin === undefined || (twin.fate === "refused") === (write.fate === "refused")
+      ? []
+      : [[write, twin] as const];
   });
 }
 

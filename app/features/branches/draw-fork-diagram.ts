@@ -37,7 +37,7 @@ export function drawForkDiagram(style: DrawStyle, diagram: ForkDiagram, at: Micr
     both(boxes, (box, side) => {
       const color = hasAnomaly[side] ? style.danger : hasAnomaly.includes(true) ? style.keeping : style["ink-2"];
       const write = difference.write?.[side];
-      const isFenced = write?.taken === false;
+      const isFenced = write?.fate === "refused";
       const [y, curve] = [box.y + CARD_HEIGHT / 2, Math.min(36, (x - ring.x) / 3)];
       const seen = write && fileAt(fork.replays[side], write.at).last?.token;
       return [

@@ -3,7 +3,6 @@ import { clientName, type Micros } from "../../../engine/index.ts";
 import {
   activeLeader,
   callsAt,
-  firstAt,
   type ForkComparison,
   hasFile,
   hostsAt,
@@ -59,7 +58,7 @@ export function factsOf(
 function fileFacts(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings): BranchFact[] {
   if (!hasFile(replay)) return [];
   const { last, refused } = fileAt(replay, at);
-  const loss = replay.writes.find((write) => write.lostUpdate && write.at <= at);
+  const loss = replay.account.writes.find((write) => write.fate === "stale" && write.at <= at);
   const lost = loss && fileAt(replay, loss.at).lost;
   const is = last === undefined ? stage.empty : stage.update(clientName(last.client));
   const remark = lost ? `${stage.update(clientName(lost.client))} ${stage.lost}` : refused ? stillThere : "";
@@ -69,8 +68,8 @@ function fileFacts(replay: Replay, at: Micros, { stage, stillThere }: BranchStri
 function programFacts(replay: Replay, at: Micros, strings: BranchStrings): BranchFact[] {
   const stage = stringsFor(strings.stage, replay);
   const holders = holderNames(stage, replay, at);
-  const isForOne = replay.lab?.goal === "lock" || replay.lab?.goal === "lead";
-  const isAnomaly = isForOne && overlapIn(replay) <= at;
+  const isForOne = hasFile(replay);
+  const isAnomaly = replay.account.overlaps.some(({ from }) => from <= at);
   const overlap = {
     id: "overlap",
     kind: "overlap",
@@ -93,15 +92,6 @@ function programFacts(replay: Replay, at: Micros, strings: BranchStrings): Branc
   ];
 }
 
-const overlapCache = new WeakMap<Replay, Micros>();
-
-/** Cached, because it scans the whole replay and is called on every move of the slider. */
-function overlapIn(replay: Replay): Micros {
-  const at = overlapCache.get(replay) ?? firstAt({ is: "overlap" }, replay, 0) ?? Number.POSITIVE_INFINITY;
-  overlapCache.set(replay, at);
-  return at;
-}
-
 function dataFacts(replay: Replay, at: Micros, { stage }: BranchStrings): BranchFact[] {
   const cluster = CLUSTER_MESSAGES[stage.lang];
   const counts = new Map<string, number>();
@@ -122,7 +112,7 @@ function dataFacts(replay: Replay, at: Micros, { stage }: BranchStrings): Branch
         isAnomaly: isStale(call, replay),
       };
     }),
-    ...(replay.calls
+    ...(replay.account.requests.length > 0
       ? [{ id: "value", kind: "value", name: stage.applied, is: [...values].toSorted().join(", ") || "–" } as const]
       : []),
     ...Array.from(keys, ([name, is]): BranchFact => ({ id: `key ${name}`, kind: "value", name, is })),

@@ -2,13 +2,13 @@
 import { range } from "d3-array";
 import { type Both, both, type Micros } from "../../../engine/index.ts";
 import type { ForkComparison } from "../../../engine/replay.ts";
-import { lanesOf } from "../../views/story/timeline/bands.ts";
-import type { TimelineBand } from "../../views/stage/timeline/lane.ts";
+import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
+import type { LaneBand } from "../../shared/draw/lanes.ts";
 import type { BranchStrings } from "./messages.ts";
 
 export interface ForkedLane {
   readonly name: string;
-  readonly bands: Both<readonly TimelineBand[]>;
+  readonly bands: Both<readonly LaneBand[]>;
   /** Null if the lane never diverges. */
   readonly forksAt: Micros | null;
 }
@@ -17,7 +17,7 @@ export interface ForkedLane {
 const LEASE_SAMPLES = 200;
 
 export function forkedLanes({ replays, to }: ForkComparison, strings: BranchStrings): ForkedLane[] {
-  const lanes = both(replays, (replay) => lanesOf(replay, strings.stage));
+  const lanes = both(replays, (replay) => replayLanes(replay, strings.lang));
   return [...new Set(lanes.flat().map(({ name }) => name))].map((name) => {
     const bands = both(lanes, (all) => all.filter((lane) => lane.name === name).flatMap((lane) => lane.bands));
     const forksAt = Math.min(agreeUntil(bands[0], bands[1]), agreeUntil(bands[1], bands[0]));
@@ -25,9 +25,9 @@ export function forkedLanes({ replays, to }: ForkComparison, strings: BranchStri
   });
 }
 
-const keyOf = ({ kind, from, label }: TimelineBand): string => `${kind} ${from} ${label}`;
+const keyOf = ({ kind, from, label }: LaneBand): string => `${kind} ${from} ${label}`;
 
-function agreeUntil(bands: readonly TimelineBand[], others: readonly TimelineBand[]): Micros {
+function agreeUntil(bands: readonly LaneBand[], others: readonly LaneBand[]): Micros {
   const twins = new Map(others.map((band) => [keyOf(band), band]));
   return bands.reduce(
     (first, band) => Math.min(first, divergesAt(band, twins.get(keyOf(band)))),
@@ -35,7 +35,7 @@ function agreeUntil(bands: readonly TimelineBand[], others: readonly TimelineBan
   );
 }
 
-function divergesAt({ from, to, fill }: TimelineBand, twin: TimelineBand | undefined): Micros {
+function divergesAt({ from, to, fill }: LaneBand, twin: LaneBand | undefined): Micros {
   if (twin === undefined) return from;
   const end = Math.min(to, twin.to);
   const drained =
@@ -50,7 +50,7 @@ function divergesAt({ from, to, fill }: TimelineBand, twin: TimelineBand | undef
 export function rowsOf(lanes: readonly ForkedLane[]) {
   return lanes.flatMap(({ name, bands }) => {
     const ends = both(bands, (all) => new Map(all.map((band) => [keyOf(band), band.to])));
-    const isShared = (band: TimelineBand): boolean => ends.every((end) => end.get(keyOf(band)) === band.to);
+    const isShared = (band: LaneBand): boolean => ends.every((end) => end.get(keyOf(band)) === band.to);
     const own = both(bands, (all, side) =>
       all.filter((band) => !isShared(band)).map((band) => ({ ...band, name, side })),
     );

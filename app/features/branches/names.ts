@@ -1,5 +1,12 @@
 /** Names a branch after the first action that distinguishes it, unless the user has named it. */
-import { type Both, type Branch, clientName, type Micros, type Recorded, type RunSpec } from "../../../engine/index.ts";
+import {
+  type Both,
+  type Branch,
+  type Micros,
+  processName,
+  type Recorded,
+  type RunSpec,
+} from "../../../engine/index.ts";
 import { localize } from "../../i18n/messages.ts";
 import { type BranchLabel, isSetting, kindOf } from "../../playback/branching.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
@@ -16,8 +23,6 @@ export function namesOf([one, other]: Both<NamedBranch>, origin: Micros, strings
   return [nameOf(one, other, origin, strings), nameOf(other, one, origin, strings)];
 }
 
-export const processName = (id: string, isLab: boolean): string => (isLab && /^c\d+$/.test(id) ? clientName(id) : id);
-
 export function nameOf(branch: NamedBranch, other: NamedBranch, origin: Micros, strings: BranchStrings): string {
   if (branch.name !== undefined) return branch.name;
   const [own, lacks] = [firstUniqueCommand(branch, other), firstUniqueCommand(other, branch)];
@@ -25,7 +30,7 @@ export function nameOf(branch: NamedBranch, other: NamedBranch, origin: Micros, 
   const describe = ({ command }: Recorded, form: 0 | 1): string =>
     strings.actions[kindOf(command)][form]?.replace(
       "{}",
-      "process" in command ? processName(String(command.process), isLab) : "",
+      "process" in command ? (isLab ? processName : String)(String(command.process)) : "",
     ) ?? "";
   // Settings are sent as a whole. If a rule is disabled, the other settings are the same in both branches.
   const [ownRule, theirs] = [own, lacks].map((action) => action !== undefined && kindOf(action.command) === "rule");

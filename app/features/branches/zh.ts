@@ -62,7 +62,7 @@ export const ZH: typeof EN = {
   actionAt: (what, time) => `${what}（${time}）`,
   actions: {
     crash: ["{} 宕机", "没有宕机"],
-    pause: ["{} 停顿", "没有停顿"],
+    pause: ["{} 停顿", "去掉停顿"],
     back: ["{} 恢复", "{} 没有恢复"],
     cut: ["网络断开", "没有断网"],
     heal: ["网络恢复", "网络没有恢复"],

@@ -2,15 +2,21 @@
 import type { CaseOutcome } from "../../../engine/outcomes.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
 import type { Rect, Shapes } from "../../shared/draw/svg.ts";
+import { lanesOf } from "../../views/stage/timeline/lanes.ts";
 import { drawFrame, type FrameText, WIDE } from "./draw/frame.ts";
-import { cachedLanes, drawLanes, drawTicks } from "./draw/lanes.ts";
+import { drawLanes, drawTicks } from "./draw/lanes.ts";
 import { type Appearance, type DrawStyle, drawStyleOf, svgDocument } from "./draw/style.ts";
 
-type Run = Pick<CaseOutcome, "seen" | "endsAt">;
+type Run = Pick<CaseOutcome, "account" | "endsAt">;
 
-export function caseImage({ seen, endsAt }: Run, frameText: FrameText, appearance: Appearance, frame = WIDE): string {
+export function caseImage(
+  { account, endsAt }: Run,
+  frameText: FrameText,
+  appearance: Appearance,
+  frame = WIDE,
+): string {
   const style = drawStyleOf(appearance);
-  return drawFrame(style, frame, frameText, drawRun(style, { seen, endsAt }, frame.inside));
+  return drawFrame(style, frame, frameText, drawRun(style, { account, endsAt }, frame.inside));
 }
 
 /** Leaves out the title and caption, for an embed that shows them as text. */
@@ -23,25 +29,9 @@ export function lanesOfCase(
   return svgDocument(style, width, height, "", drawRun(style, run, { x: 0, y: 0, width: width - 12, height }));
 }
 
-function drawRun(style: DrawStyle, { seen, endsAt }: Run, inside: Rect): Shapes {
+function drawRun(style: DrawStyle, { account, endsAt }: Run, inside: Rect): Shapes {
   const box = { ...inside, height: inside.height - 26 };
+  const lanes = lanesOf(account, endsAt, style.lang).filter(({ main }) => main);
   const axis = linearAxis({ from: 0, to: endsAt }, box.x + 32, box.width - 32);
-  return [drawLanes(style, lanesIn(seen, style), box, axis), drawTicks(style, axis, box.y + box.height + 4)];
-}
-
-function lanesIn(seen: Run["seen"], style: DrawStyle) {
-  const { strings } = style;
-  if ("replay" in seen) return cachedLanes(seen.replay, style);
-  return seen.lanes.map(({ name, bands }) => {
-    const labels = {
-      holds: strings.hasIt(name),
-      wrong: strings.thinksSo(name),
-      unaware: strings.lab.inItsName,
-      waits: strings.waits,
-      down: strings.roles.crashed,
-      frozen: strings.roles.paused,
-      works: "",
-    };
-    return { name, bands: bands.map((band) => ({ ...band, label: labels[band.kind] })) };
-  });
+  return [drawLanes(style, lanes, box, axis), drawTicks(style, axis, box.y + box.height + 4)];
 }

@@ -111,7 +111,7 @@ describe("an author's caption", () => {
   it.each([undefined, NARROW])("is complete, escaped and labelled", async (frame) => {
     const svg = imageAt(await clip, inMicros(1), LIGHT, frame);
     const shown = textsOf(svg).join("").replaceAll(" ", "");
-    for (const part of [title, "Author’s caption", heading, text])
+    for (const part of [title, "Caption not written by Lockstep", heading, text])
       expect(shown).toContain(part.replaceAll(/[ \p{Cc}\p{Cs}]/gu, ""));
     expect(svg).not.toMatch(/<script|[\p{Cc}\p{Cs}]/u);
     const height = Number(/height="(\d+)"/.exec(svg)?.[1]);
@@ -152,7 +152,7 @@ describe("any run", () => {
   const locks = CORPUS.map(({ name }) => name).filter((name) => name.startsWith("e8-lock-"));
   it.each(locks)("%s names Raft only if its servers hold elections", async (name) => {
     const clip = await ownClip(lockRun(name, 3));
-    const holdsElections = clip.replay.cluster.some(([, { leader }]) => leader !== null);
+    const holdsElections = clip.replay.account.spans.some(({ kind }) => kind === "leader");
     const words = expectSound(clip).flatMap(textsOf).join(" ");
     expect(/Raft|leader|follower|term \d|quorum|vote/.test(words)).toBe(holdsElections);
   });

@@ -23,8 +23,9 @@ import { playbackAxis } from "../../shared/draw/lanes.ts";
 import { cellOf, toMarkup, type Rect, type Shapes } from "../../shared/draw/svg.ts";
 import { showsConsole, showsLogs } from "../../views/story/stage/cluster/models.ts";
 import { highlightAt } from "../../views/story/stage/highlight.ts";
+import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
 import { drawFrame, frameFor, type ImageFrame, WIDE } from "./draw/frame.ts";
-import { cachedLanes, drawLanes, drawPlayhead } from "./draw/lanes.ts";
+import { drawLanes, drawPlayhead } from "./draw/lanes.ts";
 import { drawPrograms } from "./draw/programs.ts";
 import type { StageFrame } from "./draw/highlight.ts";
 import { drawLogs } from "./draw/logs.ts";
@@ -87,8 +88,8 @@ function painterOf(clip: Clip, span: TimeSpan, appearance: Appearance, usual: Im
     shown.map((scene) => sceneCaption(style, scene)),
   );
   const { inside, isNarrow } = frame;
-  const all = cachedLanes(replay, style);
-  const lanes = all.length > 3 && replay.programs.length > 0 ? all.filter(({ main }) => main) : all;
+  const all = replayLanes(replay, style.lang, scenes);
+  const lanes = all.length > 3 ? all.filter(({ main }) => main) : all;
   const isFull = isNarrow && replay.programs.length === 0 && panelOf(clip) !== null;
   const height = isFull ? 0 : Math.min(78, 29 * lanes.length);
   const below = { ...inside, y: inside.y + inside.height - height, height };

@@ -124,7 +124,7 @@ describe("an answer", () => {
   it("does not blame a partition that the holder survived, and blames the crash that lost the lock", () => {
     const run = runOf("redlock-majority-forgets-published");
     expect(answerLines(run, { about: "expiry" }).join()).not.toContain("cuts");
-    const at = present(chartOf(run).overlaps[0], "an overlap").from;
+    const at = present(chartOf(run).account.overlaps[0], "an overlap").from;
     expect(answerLines(run, { about: "holder", at }).join()).toMatch(/n\d crashes.*no longer have A’s lock/u);
   });
   it("says “an unknown owner” for a key that belongs to no program", () => {

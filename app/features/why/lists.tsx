@@ -42,10 +42,10 @@ export function Lists({ model, charted }: DiagramProps) {
         {...shared}
         title={strings.states}
         items={ribbons.filter((ribbon) => intersects(ribbon, { from, to }))}
-        rowOf={({ began, from, to, label, lane, kind }) => ({
+        rowOf={({ began, from, to, label, lane }) => ({
           event: began,
           at: from,
-          what: `${kind === "cut" ? narrator.name(lane) : ""} ${label} (${narrator.span(Math.min(to, reader.chart.endsAt) - from)})`,
+          what: `${label.includes(narrator.name(lane)) ? "" : `${narrator.name(lane)}: `}${label} (${narrator.span(Math.min(to, reader.chart.endsAt) - from)})`,
         })}
       />
       <Table

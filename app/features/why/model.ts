@@ -236,7 +236,7 @@ export class DiagramModel {
       // An answer refers to events, which a chart with another detailed interval may not have.
       const answer = reader.chart.first === this.state.charted?.reader.chart.first ? this.state.answer : null;
       this.store.setState({
-        charted: { reader, narrator, ribbons: ribbonsOf(reader.chart, narrator) },
+        charted: { reader, narrator, ribbons: ribbonsOf(reader.chart, this.#language.lang) },
         answer,
         progress: null,
       });

@@ -33,7 +33,7 @@ export async function openDiagram(playback: Playback, keepsRunning: boolean, que
   const root = renderRoot(dialog, <DiagramView model={model} strings={strings} onClose={close} />);
   // Each of these events may replace the run behind the dialog.
   for (const type of ["hashchange", "popstate", "drop"]) addEventListener(type, close, { signal: leaving.signal });
-  const leaveHistory = pushView(close);
+  const leaveHistory = pushView(close, () => void openDiagram(playback, keepsRunning, question));
   dialog.addEventListener("close", () => {
     leaveHistory();
     isOpen = false;

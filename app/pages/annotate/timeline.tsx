@@ -8,7 +8,7 @@ import { ticksApart } from "../../shared/ui/ticks.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { LaneRows } from "../../views/stage/timeline/lane-rows.tsx";
 import { formatInstant, useStoryStrings } from "../../views/story/messages.ts";
-import { lanesOf } from "../../views/story/timeline/bands.ts";
+import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
 import playheadCss from "../../views/story/timeline/playhead.module.css";
 import { isFull } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";
@@ -28,7 +28,7 @@ export function EditorTimeline() {
   const [measure, size] = useSize();
   const replay = useReplayState((state) => state.replay);
   const { from, to } = useReplayState(({ chapter }) => chapter);
-  const lanes = useMemo(() => lanesOf(replay, strings), [replay, strings]);
+  const lanes = useMemo(() => replayLanes(replay, strings.lang), [replay, strings]);
   const axis = linearAxis({ from, to }, 0, 100);
   const width = size?.width || 1;
   return (

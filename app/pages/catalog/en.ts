@@ -9,8 +9,8 @@ export type EndingStrings = {
   ) => readonly [string, ...(string | false)[]];
 };
 
-const tally = ({ value, meant }: { readonly value: string | number; readonly meant: number }): string =>
-  `${value} after ${meant} ${meant === 1 ? "increment" : "increments"}`;
+const tally = ({ value, expected }: { readonly value: string | number; readonly expected: number }): string =>
+  `${value} after ${expected} ${expected === 1 ? "increment" : "increments"}`;
 
 const ENDINGS: EndingStrings = {
   "two-leaders-of-a-term": () => ["two leaders in one term"],
@@ -28,8 +28,8 @@ const ENDINGS: EndingStrings = {
     times > 1 && `${times} times`,
   ],
   "own-lock": ({ who, span }) => [`${who} waits for its own lock`, `for ${seconds(span)} s`],
-  "no-heir": () => ["nobody takes over"],
-  "runs-out": () => ["the lock expires unnoticed"],
+  "no-successor": () => ["nobody takes over"],
+  "manual-lock-expired": () => ["the lock expires unnoticed"],
   fenced: ({ who }) => ["saved by fencing", `${who}’s write is refused`],
   "holder-refused": ({ who }) => ["the holder is refused", `${who} has the lock, and cannot write`],
   fails: ({ who }) => [`${who}’s program fails`],
@@ -74,17 +74,18 @@ export const EN = {
   noHit: (stories: number, cases: number) =>
     `Nothing matches all of these words. Try fewer, or browse the ${stories} stories and ${cases} cases on Raft, etcd, ZooKeeper, Redis, PostgreSQL and Kubernetes.`,
   legend: {
-    holds: "has the lock",
-    leads: "leads",
-    wrong: "stale holder",
-    deposed: "stale leader",
-    unaware: "still the holder on the servers",
-    value: "a value",
+    holder: "has the lock",
+    leader: "leads",
+    "stale-holder": "stale holder",
+    "stale-leader": "stale leader",
+    "other-lock": "holds another lock",
+    listed: "still the holder on the servers",
+    key: "a value",
     stored: "on disk",
-    works: "works",
-    asks: "asks for votes",
-    waits: "waits",
-    frozen: "paused",
+    working: "works",
+    candidate: "asks for votes",
+    waiting: "waits",
+    paused: "paused",
     down: "crashed",
   },
   endings: ENDINGS,

@@ -55,8 +55,8 @@ function draw(
       appearance,
       frame,
     );
-  const { script, seen, chapters } = outcome;
+  const { script, replay, chapters } = outcome;
   const chapter = present(chapters[0], "a chapter");
   const at = moment === "poster" ? Math.min(chapter.to, script.poster * SECOND) : chapter.to;
-  return imageAt(clipOf(script, seen.replay, chapter), at, appearance, frame);
+  return imageAt(clipOf(script, replay, chapter), at, appearance, frame);
 }

@@ -10,7 +10,9 @@ import {
   playbackAxis,
   type TimeAxis,
 } from "../../shared/draw/lanes.ts";
-import { lanesOf } from "../../views/story/timeline/bands.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { lanesOf } from "../../views/stage/timeline/lanes.ts";
+import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
 import { percent, seconds, ticksOf } from "./axis.ts";
 import { Bilingual, type CatalogStrings, ENGLISH } from "./messages.tsx";
 
@@ -26,17 +28,17 @@ interface Lane {
 const KINDS = Object.keys(ENGLISH.legend) as Kind[];
 const NAMES_MAX = 5;
 /** A round trip of waiting precedes every grant. Waits shorter than this fraction of the run are not drawn. */
-export const WAIT_FRACTION_MIN = 0.008;
+const WAIT_FRACTION_MIN = 0.008;
 
-function lanesIn({ seen, endsAt }: RunOutcome): Lane[] {
-  const lanes: readonly Lane[] =
-    "replay" in seen ? lanesOf(seen.replay, ENGLISH.view).filter(({ main }) => main) : seen.lanes;
+/** The main lanes, with only the bands that the legend explains. */
+export function lanesIn(outcome: RunOutcome, lang: Lang = "en"): Lane[] {
+  const { endsAt } = outcome;
+  const { account } = "replay" in outcome ? outcome.replay : outcome;
+  const lanes = "replay" in outcome ? replayLanes(outcome.replay, lang) : lanesOf(account, endsAt, lang);
   const isDrawn = ({ kind, from, to }: LaneBand): boolean =>
-    kind === "waits" || kind === "unaware" ? to - from > WAIT_FRACTION_MIN * endsAt : kind in ENGLISH.legend;
-  const isServer = "replay" in seen && seen.replay.programs.length === 0;
-  // The legend tells a stale leader from a stale lock holder.
-  const named = (band: LaneBand): LaneBand => (isServer && band.kind === "wrong" ? { ...band, kind: "deposed" } : band);
-  return lanes.map(({ name, bands }) => ({ name, isServer, bands: bands.filter(isDrawn).map(named) }));
+    kind === "waiting" || kind === "listed" ? to - from > WAIT_FRACTION_MIN * endsAt : kind in ENGLISH.legend;
+  const isServer = account.subject === "register" || account.subject === "store";
+  return lanes.filter(({ main }) => main).map(({ name, bands }) => ({ name, isServer, bands: bands.filter(isDrawn) }));
 }
 
 /** A run in simulated time. `axis` is the length of the axis that it shares with other runs. */
@@ -89,11 +91,13 @@ function Thumbnail({ lanes, axis, width, end }: ThumbnailProps) {
 
 /** @param axis maps times to parts of the width, from 0 to 1 */
 export function Marks({ bands, axis }: { readonly bands: readonly LaneBand[]; readonly axis: TimeAxis }) {
-  return layoutLane(bands, axis, 0.001).map((placed, i) => <Mark key={i} {...placed} />);
+  // A pause is drawn last, because its line runs through the boxes.
+  const ordered = bands.toSorted((a, b) => Number(a.kind === "paused") - Number(b.kind === "paused"));
+  return layoutLane(ordered, axis, 0.001).map((placed, i) => <Mark key={i} {...placed} />);
 }
 
-function Mark({ band: { kind }, x, width, fill }: PlacedBand<LaneBand>) {
-  if (kind === "waits" || kind === "frozen" || kind === "down")
+function Mark({ band: { kind }, x, width, fill }: PlacedBand) {
+  if (kind === "waiting" || kind === "paused" || kind === "down")
     return (
       <>
         <line className={kind} x1={percent(x)} x2={percent(x + width)} y1="50%" y2="50%" />
@@ -131,13 +135,13 @@ export function Axis({ axis }: { readonly axis: Micros }) {
 
 /** A legend of only the marks that these runs use. */
 export function Legend({ of }: { readonly of: readonly RunOutcome[] }) {
-  const used = new Set(of.flatMap(lanesIn).flatMap(({ bands }) => bands.map(({ kind }) => kind)));
+  const used = new Set(of.flatMap((run) => lanesIn(run)).flatMap(({ bands }) => bands.map(({ kind }) => kind)));
   return (
     <ul className="legend" aria-hidden>
       {KINDS.filter((kind) => used.has(kind)).map((kind) => (
         <li key={kind} data-kind={kind}>
           <svg>
-            <Mark band={{ kind, from: 0, to: 1 }} x={0} width={1} fill={null} />
+            <Mark band={{ kind, from: 0, to: 1, label: "" }} x={0} width={1} room={1} fill={null} />
           </svg>
           <Bilingual render={({ legend }) => legend[kind]} />
         </li>

@@ -22,7 +22,9 @@ async function start(): Promise<void> {
   const { id, lang, load } = INCLUDED_STORY;
   if (parameters().has("present")) {
     const [{ startTalk }, bundle] = await Promise.all([import("../talk/start.tsx"), load()]);
-    return await startTalk(root, [bundle.default], lang);
+    return await startTalk(root, [bundle.default], lang, () => {
+      location.hash = location.hash.replace(/\bpresent\b&?/, "");
+    });
   }
   addEventListener("hashchange", () => parameters().has("present") && location.reload());
   await startEmbed(root, { story: id, lang });

@@ -5,15 +5,12 @@ import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { ExternalClientList } from "../../views/external/client-list.tsx";
 import { ExternalHeadline } from "../../views/external/headline.tsx";
-import { lockLanes } from "../../views/external/lanes.ts";
 import { ExternalRequestsPanel } from "../../views/external/requests-panel.tsx";
 import { useExternalStrings } from "../../views/external/messages.ts";
-import { clientLanes } from "../../views/store/lanes.ts";
 import { STORE_MESSAGES } from "../../views/store/messages.ts";
 import { StoreCard } from "../../views/store/store-card.tsx";
 import { StoreHeadline } from "../../views/store/store-headline.tsx";
 import { TryNext } from "../../views/store/try-next.tsx";
-import { clusterLane, type LaneSource, networkLanes } from "../../views/timeline/live-lanes.ts";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel-state.ts";
 
@@ -23,13 +20,6 @@ const LeasesPanel = lazyPanel(() => import("../../views/panels/etcd/leases-panel
 const WatchesPanel = lazyPanel(() => import("../../views/panels/etcd/watches-panel.tsx"));
 const StoragePanel = lazyPanel(() => import("../../views/panels/etcd/storage-panel.tsx"));
 const RequestsPanel = lazyPanel(() => import("../../views/panels/etcd/requests-panel.tsx"));
-
-const lanes: LaneSource = (run, end, language) => [
-  ...lockLanes(run, end, language),
-  ...clientLanes(run, end, language),
-  clusterLane(run, end, language),
-  ...networkLanes(run, end, language),
-];
 
 export default function EtcdPage() {
   const text = useText();
@@ -61,7 +51,6 @@ export default function EtcdPage() {
         </>
       }
       subject={<StoreCard>{hasExternalClients ? <ExternalClientList /> : null}</StoreCard>}
-      lanes={lanes}
       panels={panels}
     />
   );

@@ -9,10 +9,8 @@ import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { OpenMenu } from "../../views/cluster/open-menu.tsx";
 import LatestEvents from "../../views/panels/latest-events.tsx";
 import { Notices } from "../../views/panels/notices.tsx";
-import { raftLanes } from "../../views/raft/lanes.ts";
 import { RaftControls, RaftSubject } from "../../views/raft/raft-view.tsx";
 import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
-import type { LaneSource } from "../../views/timeline/live-lanes.ts";
 import { Transport } from "../../views/timeline/transport.tsx";
 import { Drawer } from "./drawer.tsx";
 import css from "./frame.module.css";
@@ -36,12 +34,11 @@ interface Props {
   /** The left column's items, starting with a `Headline`. On a phone, `order` places them around the subject (2). */
   readonly controls: ReactNode;
   readonly subject: ReactNode;
-  readonly lanes: LaneSource;
   /** This page's own panels in the drawers. `usePanels` adds the common ones. */
   readonly panels: readonly Panel[];
 }
 
-export function Frame({ controls, subject, lanes, panels: own }: Props) {
+export function Frame({ controls, subject, panels: own }: Props) {
   const messages = useMessages(FRAME_MESSAGES);
   const [help, setHelp] = useState(false);
   const [keys, setKeys] = useState(true);
@@ -79,9 +76,9 @@ export function Frame({ controls, subject, lanes, panels: own }: Props) {
                 <Transport />
                 {started ? <WhySuggestion /> : null}
               </div>
-              <LatestEvents />
+              <LatestEvents showsRaft={isExpanded} />
               <div className={css["timeline"]}>
-                {started ? <Timeline lanes={isExpanded ? raftLanes : lanes} Branches={BranchStrip} /> : null}
+                {started ? <Timeline showsServers={isExpanded} Branches={BranchStrip} /> : null}
               </div>
             </div>
           </div>

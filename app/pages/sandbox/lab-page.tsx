@@ -8,7 +8,6 @@ import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { LockHeadline } from "../../views/lock/headline.tsx";
 import { Debugger } from "../../views/debugger/debugger.tsx";
-import { lockLanes } from "../../views/lock/lanes.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
 import { LockPicker } from "../../views/lock/picker.tsx";
 import { LockStage } from "../../views/lock/stage.tsx";
@@ -28,7 +27,7 @@ const SearchPage = lazyPanel(() => import("../search/page.tsx"));
 
 const PAGE_MESSAGES = defineMessages({
   en: { find: "Find a failure", about: "Tries each kind of fault at each line of the program." },
-  zh: { find: "查找故障", about: "在程序的每一行逐一尝试各类故障。" },
+  zh: { find: "寻找反例", about: "在程序的每一行逐一尝试各类故障。" },
 });
 
 export default function LabPage() {
@@ -75,5 +74,5 @@ function LabSandbox({ onFind }: { readonly onFind: () => void }) {
       {find}
     </Button>
   );
-  return <Frame controls={controls} subject={<LockStage action={button} />} lanes={lockLanes} panels={panels} />;
+  return <Frame controls={controls} subject={<LockStage action={button} />} panels={panels} />;
 }

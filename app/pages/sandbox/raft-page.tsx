@@ -2,7 +2,6 @@
 import { useMemo } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { raftLanes } from "../../views/raft/lanes.ts";
 import { RaftControls, RaftSubject } from "../../views/raft/raft-view.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel-state.ts";
@@ -15,5 +14,5 @@ export function RaftPage() {
     (): readonly Panel[] => [{ id: "write", drawer: "details", title: text("write.heading"), content: <WritePanel /> }],
     [text],
   );
-  return <Frame controls={<RaftControls />} subject={<RaftSubject />} lanes={raftLanes} panels={panels} />;
+  return <Frame controls={<RaftControls />} subject={<RaftSubject />} panels={panels} />;
 }

@@ -51,14 +51,12 @@ function Page({ player }: { readonly player: LivePlayback }) {
   );
 }
 
-const noLanes = () => [];
-
 /** Chooses the page for the current run. An empty frame stands in while a page loads. */
 function SubjectPage() {
   const subject = useRunState(subjectOf);
   if (subject === "raft") return <RaftPage />;
   return (
-    <WhileLoading value={<Frame controls={null} subject={null} lanes={noLanes} panels={[]} />}>
+    <WhileLoading value={<Frame controls={null} subject={null} panels={[]} />}>
       {subject === "labs" ? <LabPage /> : <EtcdPage />}
     </WhileLoading>
   );

@@ -29,7 +29,7 @@ export function useShowPanel(panels: readonly Panel[], isReady: boolean): (id: s
   const shown = drawer === null ? (isClusterExpanded ? "log" : undefined) : (latest?.id ?? first);
   useEffect(() => player.tabOpened(shown), [player, shown]);
   useEffect(
-    () => (isClusterExpanded ? pushView(() => usePanelState.setState({ isClusterExpanded: false })) : undefined),
+    () => (isClusterExpanded ? pushView(expandCluster(false), expandCluster(true)) : undefined),
     [isClusterExpanded],
   );
   return (id) => {
@@ -41,3 +41,5 @@ function focusPanel(id: string): void {
   const panel = document.querySelector<HTMLElement>(`[data-panel=${id}]`);
   (panel?.querySelector<HTMLElement>("textarea, input[type=text]") ?? panel)?.focus();
 }
+
+const expandCluster = (isClusterExpanded: boolean) => (): void => usePanelState.setState({ isClusterExpanded });

@@ -44,7 +44,7 @@ export function Counterexample({ run, kind, isFinal }: Props) {
     <section className={css["counterexample"]} aria-label={messages.smallest} data-found>
       <header>
         <h3>{isFinal ? messages.smallest : messages.smallestSoFar}</h3>
-        {messages.size(run.history.clients.length, run.injected.length)}
+        {messages.size(run.account.clients.length, run.injected.length)}
       </header>
       <p>{cause}</p>
       <p>

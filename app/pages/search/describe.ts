@@ -1,12 +1,14 @@
-/** Describes a run of the search in sentences. Each clause rests on the run's faults, failures or history. */
+/** Describes a run of the search in sentences. Each clause rests on the run's faults, failures or account. */
 import {
+  type Account,
   clientName,
   type Hold,
-  type LabView,
+  holdAt,
   type Micros,
   present,
   type ProcessId,
   SECOND,
+  spansAt,
 } from "../../../engine/index.ts";
 import {
   backingSystemOf,
@@ -22,8 +24,8 @@ import { lineOf } from "./matrix-model.ts";
 import { RUN_MESSAGES } from "./run-messages.ts";
 
 /** Whole seconds have no decimals, and a short time keeps enough digits not to read as zero. */
-export function secondsText(time: Micros): string {
-  return `${Number((time / SECOND).toFixed(Math.abs(time) < SECOND ? 3 : 1))} s`;
+export function secondsText(time: Micros, lang: Lang): string {
+  return `${Number((time / SECOND).toFixed(Math.abs(time) < SECOND ? 3 : 1))} ${lang === "en" ? "s" : "秒"}`;
 }
 
 export const labOf = ({ trial }: LabTrialRun) => present(trial.spec.config.lab, "the lab of a trial");
@@ -41,7 +43,7 @@ export function faultClause(run: LabTrialRun, { fault, targets }: InjectedLabFau
   return messages.faults[fault.kind]({
     who: clientName(fault.client),
     where: placeText(fault, lang),
-    duration: fault.duration === null ? "" : secondsText(Math.abs(fault.duration)),
+    duration: fault.duration === null ? "" : secondsText(Math.abs(fault.duration), lang),
     system: LOCK_MESSAGES[lang].systems[systemOf(run)].name,
     servers: fault.target === "leader" ? targets.join(", ") : "",
     role: messages.roles[serverRoleOf(labOf(run))],
@@ -49,63 +51,47 @@ export function faultClause(run: LabTrialRun, { fault, targets }: InjectedLabFau
   });
 }
 
-export const covers = ({ from, to }: Hold, at: Micros): boolean => from <= at && (to === null || at < to);
+const holdsAt = (account: Account, client: ProcessId | null, at: Micros): boolean =>
+  holdAt(account, at)?.client === client;
 
-export const holdsAt = ({ held }: LabView, client: ProcessId | null, at: Micros): boolean =>
-  held.some((hold) => hold.client === client && covers(hold, at));
-
-export interface Loss {
-  readonly client: ProcessId;
-  readonly at: Micros;
-  readonly isExpiry: boolean;
+/** The hold that the client at fault lost before the failure, unless it had released it. */
+function lossBehind({ account }: LabTrialRun, { kind, client, other, at, cause }: LabFailure): Hold | undefined {
+  const stale = kind === "overlap" && holdsAt(account, client, at) ? other : client;
+  const last = account.holds.findLast((hold) => hold.client === stale && hold.from <= at);
+  return cause !== "waits" && (last?.to ?? Infinity) <= at && last?.ending !== "released" ? last : undefined;
 }
 
-/** The end of a hold, if it expired or the servers ended it before its client had begun to release it. */
-export function lossOf({ believed }: LabView, { client, to, expired = false }: Hold): Loss | null {
-  if (client === null || to === null) return null;
-  const isUnnoticed = believed.some((belief) => belief.client === client && covers(belief, to));
-  return expired || isUnnoticed ? { client, at: to, isExpiry: expired } : null;
+function lossClause(run: LabTrialRun, { client, ending }: Hold, lang: Lang): string {
+  const [messages, who] = [RUN_MESSAGES[lang], clientName(client ?? "")];
+  return ending === "expired" ? messages.expires(who, messages.leases[systemOf(run)]) : messages.loses(who);
 }
 
-/** How the client at fault lost the lock before the failure. Null if it had not, or had released it. */
-function lossBehind({ history }: LabTrialRun, { kind, client, other, at, cause }: LabFailure): Loss | null {
-  const stale = kind === "overlap" && holdsAt(history, client, at) ? other : client;
-  const last = history.held.findLast((hold) => hold.client === stale && hold.from <= at);
-  const loss = cause === "waits" || last === undefined ? null : lossOf(history, last);
-  return loss !== null && loss.at <= at ? loss : null;
-}
-
-export function lossClause(run: LabTrialRun, { client, isExpiry }: Loss, lang: Lang): string {
-  const messages = RUN_MESSAGES[lang];
-  const who = clientName(client);
-  return isExpiry ? messages.expires(who, messages.leases[systemOf(run)]) : messages.loses(who);
-}
-
-function failureClause({ history, injected }: LabTrialRun, failure: LabFailure, lang: Lang): string {
+function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): string {
+  const [{ account, injected }, startsAt] = [run, labOf(run).warmUp];
   const messages = RUN_MESSAGES[lang];
   const { kind, at, client, other, cause } = failure;
   const [who, second] = [clientName(client), clientName(other ?? "")];
   if (kind === "overlap") {
-    if (holdsAt(history, other, at)) return messages.takesOver(second, who);
+    if (holdsAt(account, other, at)) return messages.takesOver(second, who);
     const signal = messages.signals[cause];
     return signal === undefined ? messages.bothBelieve(second, who) : messages.mistakes(second, signal, who);
   }
   if (kind === "stale-write") {
     if (cause === "miscount") return messages.miscounts;
     if (other === null || other === client) return messages.writesStale(who);
-    const since = injected[0]?.at ?? history.startsAt;
-    const hasTakenLock = history.held.some((hold) => hold.client === other && since <= hold.from && hold.from <= at);
+    const since = injected[0]?.at ?? startsAt;
+    const hasTakenLock = account.holds.some((hold) => hold.client === other && since <= hold.from && hold.from <= at);
     return (hasTakenLock ? messages.isOvertaken : messages.overwrites)(who, second);
   }
   if (cause === "threw") return messages.threw(who);
   if (cause === "unlisted") return messages.unlisted(who);
-  const isWaiting = history.waited.some((wait) => wait.client === client && wait.from <= at && (wait.to ?? at) >= at);
-  const wantsLock = isWaiting && history.row === undefined;
-  return (wantsLock ? messages.stillWaits : messages.unfinished)(who, secondsText(at - history.startsAt));
+  const isWaiting = spansAt(account, at, "waiting").some(({ process }) => process === client);
+  const wantsLock = isWaiting && account.subject !== "version";
+  return (wantsLock ? messages.stillWaits : messages.unfinished)(who, secondsText(at - startsAt, lang));
 }
 
 /** Whether the client is the subject of the fault's clause, so that "its" can refer to it. */
-const isAbout = ({ kind, target, client }: LabFault, id: ProcessId | undefined): boolean =>
+const isAbout = ({ kind, target, client }: LabFault, id: ProcessId | null | undefined): boolean =>
   client === id && target === "client" && (kind === "pause" || kind === "partition" || kind === "crash");
 
 /** Two sentences: the faults, and the failure. A fault that is injected after the failure did not cause it. */
@@ -115,10 +101,10 @@ export function describeFailure(run: LabTrialRun, failure: LabFailure, lang: Lan
   const loss = lossBehind(run, failure);
   const isSubject = faults.length === 1 && run.injected.every(({ fault }) => isAbout(fault, loss?.client));
   const losses =
-    loss === null
+    loss === undefined
       ? []
       : [
-          loss.isExpiry && isSubject
+          loss.ending === "expired" && isSubject
             ? messages.ownExpires(messages.leases[systemOf(run)])
             : lossClause(run, loss, lang),
         ];
@@ -134,15 +120,15 @@ export function describeRun(run: LabTrialRun, failure: LabFailure | undefined, l
 }
 
 /** The end of the part of a run that is worth showing: a little after its failure, or after its last event. */
-export function shownUntil({ history, injected }: LabTrialRun, failure: LabFailure | undefined): Micros {
-  const { startsAt, believed, held, resource } = history;
+export function shownUntil(run: LabTrialRun, failure: LabFailure | undefined): Micros {
+  const [{ account, injected }, startsAt] = [run, labOf(run).warmUp];
   const last =
     failure?.at ??
     Math.max(
       startsAt,
-      ...[...believed, ...held].map(({ from, to }) => to ?? from),
+      ...account.holds.map(({ from, to }) => to ?? from),
       ...injected.map(({ at, until }) => until ?? at),
-      ...(resource?.writes ?? []).map(({ at }) => at),
+      ...account.writes.map(({ at }) => at),
     );
   return last + Math.max(SECOND, Math.round((last - startsAt) / 6));
 }

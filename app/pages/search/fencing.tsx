@@ -76,5 +76,5 @@ function Comparison({ lab, unfenced, fenced }: Readonly<{ lab: LabConfig; unfenc
 /** The token of the run's stale write: null if the write had none, and undefined if there is no such write. */
 function staleToken(run: LabTrialRun | undefined): string | null | undefined {
   const at = run && failureIn(run, "stale-write")?.at;
-  return run?.history.resource?.writes.find((write) => write.lostUpdate && write.at === at)?.token;
+  return run?.account.writes.find((write) => write.fate === "stale" && write.at === at)?.token;
 }

@@ -155,9 +155,9 @@ const EN = {
 };
 
 const ZH: typeof EN = {
-  title: "查找故障",
+  title: "寻找反例",
   headlines: {
-    running: "正在查找故障…",
+    running: "正在寻找反例…",
     done: "没有发现故障。",
     cancelled: "搜索已取消。",
     failed: "搜索无法进行。",

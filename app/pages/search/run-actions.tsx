@@ -14,6 +14,7 @@ import { useAsync } from "../../shared/ui/use-async.ts";
 import { isLocal, siteUrl } from "../../shared/url/site.ts";
 import { useSelectedClient } from "../../views/debugger/selection.ts";
 import { goTo } from "../handoff/source.ts";
+import { labOf } from "./describe.ts";
 import { fragmentAt, fragmentOf } from "./links.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
@@ -31,7 +32,7 @@ interface RunProps {
 
 /** A run without faults stops at its failure instead. */
 function debuggerFragment(playback: Playback, { run, failure }: Omit<RunProps, "title">): Promise<string> {
-  return fragmentAt(playback, run.recording, run.injected[0]?.at ?? failure?.at ?? run.history.startsAt);
+  return fragmentAt(playback, run.recording, run.injected[0]?.at ?? failure?.at ?? labOf(run).warmUp);
 }
 
 export function RunActions({ run, failure, title, isPrimary }: RunProps & { readonly isPrimary: boolean }) {

@@ -75,26 +75,12 @@ const EN = {
   starts: "the run starts",
   setup: (clients: number, system: string) =>
     `${clients === 1 ? "One client runs" : `${clients} clients run`} against ${system}.`,
-  takes: (who: string) => `${who} takes the lock`,
-  believes: (who: string) => `${who} believes that it holds the lock`,
-  writes: (who: string) => `${who} writes to the file`,
-  refused: (who: string) => `the file rejects ${who}’s write`,
-  resumes: (who: string) => `${who} resumes`,
-  heals: "the partition heals",
-  unaware: (who: string) => `${who} still believes that it holds the lock.`,
   passed: "no invariant is violated in this run",
-  fault: "fault",
-  file: "file",
-  wrote: (who: string) => `${who} writes`,
-  bands: {
-    pause: (duration) => `paused for ${duration}`,
-    crash: () => "crashed",
-    partition: (duration) => `cut off for ${duration}`,
+  marks: {
     "lost-reply": () => "reply lost",
     "delayed-request": (duration) => `request delayed by ${duration}`,
-    "leader-crash": () => "crashed",
     "clock-jump": (duration) => `clock jumps by ${duration}`,
-  } as Readonly<Record<LabFaultKind, (duration: string) => string>>,
+  } as Readonly<Partial<Record<LabFaultKind, (duration: string) => string>>>,
 };
 
 const ZH: typeof EN = {
@@ -142,24 +128,10 @@ const ZH: typeof EN = {
   threw: (who) => `${who} 的程序因异常而结束`,
   starts: "运行开始",
   setup: (clients, system) => `${clients} 个客户端使用 ${system}。`,
-  takes: (who) => `${who} 拿到锁`,
-  believes: (who) => `${who} 认为自己持有锁`,
-  writes: (who) => `${who} 写入文件`,
-  refused: (who) => `文件拒绝了 ${who} 的写入`,
-  resumes: (who) => `${who} 恢复运行`,
-  heals: "分区恢复",
-  unaware: (who) => `${who} 仍以为自己持有锁。`,
   passed: "这次运行没有违反任何不变式",
-  fault: "故障",
-  file: "文件",
-  wrote: (who) => `${who} 写入`,
-  bands: {
-    pause: (duration) => `停顿 ${duration}`,
-    crash: () => "宕机",
-    partition: (duration) => `断开 ${duration}`,
+  marks: {
     "lost-reply": () => "响应丢失",
     "delayed-request": (duration) => `请求延迟 ${duration}`,
-    "leader-crash": () => "宕机",
     "clock-jump": (duration) => `时钟跳变 ${duration}`,
   },
 };

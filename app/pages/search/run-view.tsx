@@ -8,13 +8,14 @@ import { useAsync } from "../../shared/ui/use-async.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
 import { LaneRows } from "../../views/stage/timeline/lane-rows.tsx";
+import { lanesOf, withMarks } from "../../views/stage/timeline/lanes.ts";
 import { ticksFor } from "../../views/timeline/scale.ts";
 import { describeRun, labOf, placeText, secondsText, shownUntil } from "./describe.ts";
 import { faultTitle } from "./lab-terms.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import { failureIn } from "./results.ts";
 import { RunActions } from "./run-actions.tsx";
-import { runLanes } from "./run-lanes.ts";
+import { RUN_MESSAGES } from "./run-messages.ts";
 import css from "./run-view.module.css";
 import { repeatTrial } from "./worker.ts";
 
@@ -48,9 +49,17 @@ export function RunView({ run, kind, isDescribed }: Props) {
       messages.faultAt(faultTitle(messages, labOf(run), fault.kind), placeText(fault, lang)),
     ),
   );
-  const [from, to] = [run.history.startsAt, Math.min(run.recording.at, shownUntil(run, failure))];
+  const [from, to] = [labOf(run).warmUp, Math.min(run.recording.at, shownUntil(run, failure))];
   const axis = linearAxis({ from, to }, 0, 100);
-  const lanes = runLanes(run, to, lang);
+  // These faults are at one request or one clock, and so begin no span.
+  const lanes = withMarks(lanesOf(run.account, to, lang), (of) =>
+    run.injected.flatMap(({ fault: { kind, target, client, duration }, at }) => {
+      const label =
+        of === (target === "leader" ? "cluster" : client) &&
+        RUN_MESSAGES[lang].marks[kind]?.(secondsText(duration ?? 0, lang));
+      return label ? { kind: "failure", from: at, to, label } : [];
+    }),
+  );
   return (
     <section ref={isDescribed ? reveal : undefined} className={css["run"]} aria-label={messages.selectedRun}>
       <header>
@@ -63,7 +72,7 @@ export function RunView({ run, kind, isDescribed }: Props) {
         <LaneRows lanes={lanes} axis={axis} />
         {ticksFor(to - from, size?.width ?? 0, 90 * scale).map((tick) => (
           <span key={tick} className={css["tick"]} style={{ left: `${axis.xOf(from + tick)}%` }}>
-            {secondsText(tick)}
+            {secondsText(tick, lang)}
           </span>
         ))}
       </div>

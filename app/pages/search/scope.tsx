@@ -1,6 +1,6 @@
 import { clientName } from "../../../engine/index.ts";
 import type { LabPlan } from "../../../engine/lab-stories.ts";
-import { useMessages } from "../../i18n/store.ts";
+import { useLang } from "../../i18n/store.ts";
 import { secondsText } from "./describe.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
@@ -16,7 +16,8 @@ interface Props {
 
 /** "What was searched", and what was not. */
 export function Scope({ spec, plan, findings: { singles, pairs }, cases }: Props) {
-  const messages = useMessages(SEARCH_MESSAGES);
+  const lang = useLang();
+  const messages = SEARCH_MESSAGES[lang];
   const { clients, servers, fenced } = spec.config.lab;
   const untested = singles.trials.filter(({ status }) => status === "not-tested").length;
   const pairsTried = pairs?.trials.filter(({ status }) => status !== "not-tested").length ?? 0;
@@ -24,7 +25,10 @@ export function Scope({ spec, plan, findings: { singles, pairs }, cases }: Props
     ["runs", messages.runsFact(singles.trials.length, plan.runs, cases, untested)],
     [
       "faults",
-      messages.faultsFact(messages.or(plan.victims.map(clientName)), messages.or(plan.durations.map(secondsText))),
+      messages.faultsFact(
+        messages.or(plan.victims.map(clientName)),
+        messages.or(plan.durations.map((span) => secondsText(span, lang))),
+      ),
     ],
     ...(pairs?.plan ? [["pairs", messages.pairsFact(pairsTried, pairs.plan.possibleRuns)] as const] : []),
     ["setup", messages.setupFact(clients.length, servers, spec.seed, fenced)],

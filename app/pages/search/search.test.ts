@@ -109,11 +109,11 @@ it("a story's captions lead from the fault to the failure, and fit into a link",
   const link = decodeLink(await fragmentOf(storyOf(run, failure, "Title", "en")));
   expect(link.ok && link.value.story?.captions?.map(({ heading }) => heading)).toEqual([
     "The run starts.",
-    "A takes the lock.",
+    "A gets the lock.",
     "Client pause.",
-    "A’s key expires.",
-    "B takes the lock.",
-    "B writes to the file.",
+    "A’s lock expires.",
+    "A and B both think they have the lock.",
+    "B writes the file.",
     "A resumes.",
     "A stale write gets through.",
   ]);

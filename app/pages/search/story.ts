@@ -2,20 +2,12 @@
 import { ANNOTATION_LIMITS, type Annotation, type Caption } from "../../../engine/annotate.ts";
 import { clientName, type Micros, MS, type ProcessId, SECOND } from "../../../engine/index.ts";
 import type { LabFailure, LabTrialRun } from "../../../engine/lab-stories.ts";
+import { narrate } from "../../../engine/narrator.ts";
 import type { Lang } from "../../i18n/lang.ts";
+import { localize } from "../../i18n/messages.ts";
 import type { SharedRecording } from "../../playback/link.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
-import {
-  covers,
-  describeRun,
-  faultClause,
-  holdsAt,
-  labOf,
-  lossClause,
-  lossOf,
-  shownUntil,
-  systemOf,
-} from "./describe.ts";
+import { describeRun, faultClause, labOf, shownUntil, systemOf } from "./describe.ts";
 import { faultTitle, invariantOf } from "./lab-terms.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import { RUN_MESSAGES } from "./run-messages.ts";
@@ -30,7 +22,7 @@ const STEPS_MAX = 6;
 const FRAME = 1 / 2_500;
 
 export function storyOf(run: LabTrialRun, failure: LabFailure | undefined, title: string, lang: Lang): SharedRecording {
-  const { startsAt } = run.history;
+  const startsAt = labOf(run).warmUp;
   const end = shownUntil(run, failure) - startsAt;
   const frame = Math.ceil((end * FRAME) / MS) * MS;
   let before = -1;
@@ -44,7 +36,7 @@ export function storyOf(run: LabTrialRun, failure: LabFailure | undefined, title
 
 function momentsOf(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang): readonly Moment[] {
   const { sentence, starts, setup, passed } = RUN_MESSAGES[lang];
-  const { history, injected } = run;
+  const { account, injected } = run;
   const endsAt = failure?.at ?? shownUntil(run, failure) - SECOND;
   const system = LOCK_MESSAGES[lang].systems[systemOf(run)].name;
   const [search, lab] = [SEARCH_MESSAGES[lang], labOf(run)];
@@ -58,7 +50,7 @@ function momentsOf(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang
         highlight: one.fault.target === "leader" ? one.targets[0] : clientName(one.fault.client),
       }),
     );
-  const clients = failure === undefined ? history.clients.map(({ id }) => id) : [failure.client, failure.other];
+  const clients = failure === undefined ? account.clients.map(({ id }) => id) : [failure.client, failure.other];
   const steps = stepsOf(run, [...clients, ...injected.map(({ fault }) => fault.client)], lang)
     .filter(({ at }) => at < endsAt)
     .toSorted((a, b) => a.at - b.at)
@@ -72,38 +64,23 @@ function momentsOf(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang
     }),
   };
   return [
-    { at: history.startsAt, heading: sentence([starts]), text: setup(history.clients.length, system) },
+    { at: lab.warmUp, heading: sentence([starts]), text: setup(account.clients.length, system) },
     ...[...steps, ...faults].toSorted((a, b) => a.at - b.at),
     outcome,
   ];
 }
 
-/** What happened to the lock and the file, as far as it concerns these clients. */
-function stepsOf(run: LabTrialRun, clients: readonly (ProcessId | null)[], lang: Lang): readonly Moment[] {
-  const messages = RUN_MESSAGES[lang];
-  const { history, injected } = run;
-  const step = (client: ProcessId | null, at: Micros, clause: (who: string) => string, text?: string): Moment[] =>
-    client !== null && clients.includes(client)
-      ? [{ at, heading: messages.sentence([clause(clientName(client))]), text, highlight: clientName(client) }]
-      : [];
-  return [
-    ...history.believed.flatMap(({ client, from }) =>
-      step(client, from, holdsAt(history, client, from) ? messages.takes : messages.believes),
-    ),
-    ...history.held
-      .flatMap((hold) => lossOf(history, hold) ?? [])
-      .flatMap((loss) => {
-        const believes = history.believed.some((belief) => belief.client === loss.client && covers(belief, loss.at));
-        const text = believes ? messages.unaware(clientName(loss.client)) : undefined;
-        return step(loss.client, loss.at, () => lossClause(run, loss, lang), text);
-      }),
-    ...(history.resource?.writes ?? [])
-      .filter((write, i, all) => all[i - 1]?.client !== write.client || all[i - 1]?.taken !== write.taken)
-      .flatMap(({ client, at, taken }) => step(client, at, taken ? messages.writes : messages.refused)),
-    ...injected.flatMap(({ fault: { kind, client }, until }) =>
-      until === null || (kind !== "pause" && kind !== "partition")
-        ? []
-        : step(client, until, kind === "pause" ? messages.resumes : () => messages.heals),
-    ),
-  ];
+/** The account's events, as far as they concern these clients. The injected faults have captions of their own. */
+function stepsOf({ account }: LabTrialRun, clients: readonly (ProcessId | null)[], lang: Lang): readonly Moment[] {
+  return account.events.flatMap((event) => {
+    const { title, text, rank } =
+      (event.means !== "harm" && clients.includes(event.process) && narrate(event, account)) || {};
+    if (title === undefined || rank === undefined) return [];
+    return {
+      at: event.at,
+      heading: localize(title, lang),
+      text: text && localize(text, lang),
+      highlight: clientName(event.process ?? ""),
+    };
+  });
 }

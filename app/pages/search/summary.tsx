@@ -1,6 +1,6 @@
 /** The head of the matrix: the count of violations, a tab for each kind of failure, and its invariant. */
 import type { FailureKind, LabConfig, LabPlan } from "../../../engine/lab-stories.ts";
-import { useMessages } from "../../i18n/store.ts";
+import { currentLang, useMessages } from "../../i18n/store.ts";
 import { secondsText } from "./describe.ts";
 import { invariantOf } from "./lab-terms.ts";
 import type { Tally } from "./matrix-model.ts";
@@ -36,7 +36,7 @@ export function Summary({ lab, plan, tallies, kind, isComplete, onKind }: Props)
         ))}
       </div>
       <p className={css["invariant"]}>
-        <b>{name}</b> {statement(secondsText(plan.progressBound))}{" "}
+        <b>{name}</b> {statement(secondsText(plan.progressBound, currentLang()))}{" "}
         {failureIn(plan.baseline, kind) === undefined ? null : <b data-violated>{messages.baselineFails}</b>}
       </p>
     </>

@@ -1,6 +1,6 @@
 /** The chapter's scenes, with the current one highlighted. */
 import { useEffect, useRef } from "react";
-import { describeAction, isSuggestedAction, type EvaluatedTurn } from "../../../engine/replay.ts";
+import { isSuggestedAction, type EvaluatedTurn } from "../../../engine/replay.ts";
 import { isAsking, isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../../views/story/messages.ts";
@@ -70,13 +70,16 @@ function Done({ turn }: TurnProps) {
   const strings = useStoryStrings();
   const { doneAt, doneBy } = turn;
   const isReached = useReplayState(({ at }) => doneAt !== null && at >= doneAt);
+  const action = useReplayState(
+    ({ replay }) => replay.asides?.ofActions[replay.userActions.findIndex((one) => one === doneBy)]?.[0],
+  );
   if (!isReached || doneBy === null) return null;
   return (
     <p className={css["done"]}>
       ✓{" "}
       {isSuggestedAction(turn, doneBy.command)
         ? strings.done
-        : `${strings.ownWay} ${strings.of(describeAction(doneBy))}`}
+        : `${strings.ownWay} ${action ? strings.of(action.title) : ""}`}
     </p>
   );
 }

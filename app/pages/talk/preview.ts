@@ -2,8 +2,9 @@
 import { layOut, playbackTimeAt, segmentAt, timeScaleOf } from "../../../engine/replay.ts";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { legTo } from "../../playback/replay/stops.ts";
+import type { LaneBand } from "../../shared/draw/lanes.ts";
 import type { StoryStrings } from "../../views/story/messages.ts";
-import { lanesOf } from "../../views/story/timeline/bands.ts";
+import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
 import { TALK_MESSAGES } from "./messages.ts";
 
 export type Preview = Awaited<ReturnType<typeof previewOf>>;
@@ -11,14 +12,12 @@ export type Preview = Awaited<ReturnType<typeof previewOf>>;
 /** Cues closer than this fraction of the strip share a mark. */
 const CUE_GAP_MIN = 0.22;
 
-type Band = ReturnType<typeof lanesOf>[number]["bands"][number];
-
-function eventsOf(name: string, { from, to, kind, label }: Band, strings: StoryStrings) {
+function eventsOf(name: string, { from, to, kind, label }: LaneBand, strings: StoryStrings) {
   const talkStrings = TALK_MESSAGES[strings.lang];
-  const text = kind === "lost" ? talkStrings.lost : label.includes(name) ? label : `${name}: ${label}`;
+  const text = kind === "stale-write" ? talkStrings.lost : label.includes(name) ? label : `${name}: ${label}`;
   return [
-    ...(label === "" ? [] : [{ at: from, text, isAnomaly: kind === "wrong" || kind === "lost" }]),
-    ...(kind === "frozen" || kind === "down" ? [{ at: to, text: talkStrings.goesOn(name), isAnomaly: false }] : []),
+    ...(label === "" ? [] : [{ at: from, text, isAnomaly: kind.startsWith("stale-") }]),
+    ...(kind === "paused" || kind === "down" ? [{ at: to, text: talkStrings.goesOn(name), isAnomaly: false }] : []),
   ];
 }
 
@@ -29,7 +28,7 @@ export async function previewOf(presentation: PresentationPlayback, place: numbe
   const chapter = layOut(script, stop.index, replay);
   const timeScale = timeScaleOf(chapter, script.speed);
   const { from, to } = legTo(stop, { chapter, timeScale });
-  const events = lanesOf(replay, strings)
+  const events = replayLanes(replay, strings.lang)
     .flatMap(({ name, bands }) => bands.flatMap((band) => eventsOf(name, band, strings)))
     .map((one) => ({ ...one, after: playbackTimeAt(timeScale, one.at) - from }))
     .filter(({ at, after }) => at >= chapter.from && at < chapter.to && after >= 0 && after < to - from)

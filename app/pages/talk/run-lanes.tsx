@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from "react";
-import { lanesOf } from "../../views/story/timeline/bands.ts";
+import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
 import { Lanes } from "../../views/story/timeline/lanes.tsx";
 import { Playhead } from "../../views/story/timeline/playhead.tsx";
 import { useReplayState } from "../../playback/replay/use.ts";
@@ -11,7 +11,8 @@ import css from "./slide.module.css";
 export function RunLanes({ children }: { readonly children?: ReactNode }) {
   const strings = useStoryStrings();
   const replay = useReplayState((state) => state.replay);
-  const lanes = useMemo(() => lanesOf(replay, strings), [replay, strings]);
+  const { scenes } = useReplayState(({ chapter }) => chapter);
+  const lanes = useMemo(() => replayLanes(replay, strings.lang, scenes), [replay, strings, scenes]);
   const main = lanes.filter((lane) => lane.main).length;
   return (
     <div

@@ -21,8 +21,14 @@ import { Talk } from "./talk.ts";
 /**
  * @param stories the stories to present. Default: those that the URL names.
  * @param lang the language, unless the URL names one
+ * @param leave returns to the page that the talk was started from
  */
-export async function startTalk(root: HTMLElement, stories?: readonly StoryBundle[], lang?: string): Promise<void> {
+export async function startTalk(
+  root: HTMLElement,
+  stories?: readonly StoryBundle[],
+  lang?: string,
+  leave?: () => void,
+): Promise<void> {
   const html = document.documentElement;
   const given = parseParams(location.hash, location.search);
   setTheme(asTheme(given.get("theme")) ?? currentTheme());
@@ -30,7 +36,10 @@ export async function startTalk(root: HTMLElement, stories?: readonly StoryBundl
   addEventListener("hashchange", () => location.reload());
   const bundles = stories ?? (await storiesIn(given));
   if ("why" in bundles || "unknown" in bundles) return void renderRoot(root, <Chooser reason={bundles} />);
-  const talk = new Talk(bundles.map((bundle) => createPresentation(bundle, computeOnWorker)));
+  const talk = new Talk(
+    bundles.map((bundle) => createPresentation(bundle, computeOnWorker)),
+    leave,
+  );
   await talk.begin(Number(given.get("stop")) || 1);
   html.dataset["view"] = "talk";
   addEventListener("keydown", (event) => talk.press(event));

@@ -14,9 +14,12 @@ interface Screens {
 export class Talk {
   readonly store: StoreApi<Screens>;
   readonly presentations: readonly PresentationPlayback[];
+  readonly #leave: (() => void) | undefined;
   #window: Window | null = null;
 
-  constructor(presentations: readonly PresentationPlayback[]) {
+  /** @param leave what Escape does once there is no action left to undo */
+  constructor(presentations: readonly PresentationPlayback[], leave?: () => void) {
+    this.#leave = leave;
     this.presentations = presentations;
     this.store = createStore<Screens>(() => ({
       presentation: present(presentations[0], "a story"),
@@ -49,6 +52,8 @@ export class Talk {
     else if (key === "l") crashLeader(presentation);
     else if (key === "n") void this.#openNotes();
     else if (key === "f") document.documentElement.requestFullscreen().catch(() => null);
+    else if (key === "escape" && this.#leave !== undefined && presentation.state.replay.userActions.length === 0)
+      this.#leave();
     else if (key === "escape") void presentation.go(presentation.progress.getState().stop);
     else if (key === "home" || key === "end") void this.begin(key === "home" ? 1 : Number.POSITIVE_INFINITY);
     else if (numbered >= 0) void presentation.go(numbered);

@@ -20,7 +20,7 @@ export async function alternativesOf(player: PlayerInternals): Promise<Alternati
   const fault = (await player.recording())?.commands.find(({ command }) => isFault(kindOf(command)));
   const { view, loadedStory } = readRunState(player.runId);
   const resource = view.lab?.resource;
-  const isLost = resource?.fenced === false && resource.writes.some(({ lostUpdate }) => lostUpdate);
+  const isLost = resource?.fenced === false && resource.writes.some(({ fate }) => fate === "stale");
   const scripted: Alternative[] = [
     ...(isLost ? [{ id: "fence", label: "addFence" } as const] : []),
     ...(view.settings.broken.length > 0 ? [{ id: "kept", label: "keepRule" } as const] : []),

@@ -30,7 +30,7 @@ import { type Connect, type Engine, messageOf, programFor, PROGRESS_INTERVAL_MS 
 import type { Alternative, ComparedRuns } from "../branching.ts";
 import type { PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
-import { isStoryOver, originOf } from "../store/selectors.ts";
+import { accountFor, isStoryOver, originOf, runsRaft } from "../store/selectors.ts";
 import { forgetRunState, patchRunState, readRunState, runsStore } from "../store/run-state.ts";
 import { AutoSpeed } from "./auto-speed.ts";
 import { type EngineCall, EngineConnection } from "./connection.ts";
@@ -38,7 +38,7 @@ import type { FrameListener } from "./controls.ts";
 import { FrameLoop, type FrameSource } from "./frames.ts";
 import { earliestOf, hasHeldClients } from "./lab-run.ts";
 import type { OpenedRun, PlayerInternals, RunMetadata } from "./host.ts";
-import { changeTimesOf, topicOf, viewOf } from "./view.ts";
+import { changeTimesOf, topicOf, viewOf } from "../view.ts";
 
 /** The browser APIs that the player uses. Tests replace them. */
 export interface Environment extends FrameSource {
@@ -109,15 +109,22 @@ export class LivePlayer implements PlayerInternals {
   }
 
   view(at = this.position().at): RunView {
-    return viewOf(readRunState(this.runId).view, at);
+    const { view } = readRunState(this.runId);
+    const { violation } = view;
+    return viewOf(accountFor(view), at, view.members.values(), violation && violation.at <= at ? violation.rule : null);
   }
 
   changeTimes(): Micros[] {
-    return changeTimesOf(readRunState(this.runId).view);
+    return changeTimesOf(accountFor(readRunState(this.runId).view));
   }
 
   topic(): Topic | null {
-    return topicOf(readRunState(this.runId).view);
+    const { view } = readRunState(this.runId);
+    return topicOf(accountFor(view), view.at, {
+      isViolated: view.violation !== null,
+      hasRefusedVote: view.lab === null && view.scenes.at(-1)?.what === "vote-refused",
+      holdsElections: runsRaft(view),
+    });
   }
 
   info(): RunInfo {

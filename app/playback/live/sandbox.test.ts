@@ -1,14 +1,13 @@
 /** The player with the real engine, and frames that come when the test says so. */
 import { assert, describe, expect, it } from "vitest";
-import { type Command, type ProcessId, SECOND } from "../../../engine/index.ts";
+import { type Account, BELIEFS, type Command, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { COMPARISONS, LAB_STORIES } from "../../../engine/lab-stories.ts";
 import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { beliefsOf, leaseFill } from "../../views/lock/lanes.ts";
+import { leaseFill } from "../../views/stage/timeline/bands.ts";
 import { linkFragment } from "../link.ts";
-import { rowsOf } from "../store/lock-facts.ts";
-import { originOf, subjectOf } from "../store/selectors.ts";
+import { accountFor, originOf, subjectOf } from "../store/selectors.ts";
 import { readRunState } from "../store/run-state.ts";
 import { LivePlayer } from "./live-player.ts";
 import { startRun } from "./start.ts";
@@ -145,7 +144,7 @@ describe("Auto speed", () => {
     const seen = await (await open("?story=pause-open-write&speed=auto")).watch(17);
     const [pause, expiry, next] = seen.slice(seen.findIndex(({ what }) => what === "paused"));
     expect(pause?.seconds).toBeLessThan(10);
-    expect([expiry?.what, next?.figures["who"]]).toEqual(["lab-expired", "B"]);
+    expect([expiry?.what, next?.process]).toEqual(["lock-expired", "c2"]);
   });
 
   it("recomputes its lookahead after a user action", async () => {
@@ -157,10 +156,14 @@ describe("Auto speed", () => {
 });
 
 describe("the whole run", () => {
+  const beliefsIn = ({ spans }: Account) => spans.filter(({ kind }) => BELIEFS.includes(kind));
+
   it("is kept after seeking back, and belongs to the displayed branch", async () => {
     const { player, runTo, state } = await open("");
-    const marks = ({ faults, landmarks } = state().furthest) =>
-      [...faults, ...landmarks].toSorted((a, b) => a.at - b.at).map(({ what }) => what);
+    const marks = ({ faults, scenes } = state().furthest) =>
+      [...faults, ...scenes.filter(({ what }) => what === "election-started")]
+        .toSorted((a, b) => a.at - b.at)
+        .map(({ what }) => what);
     await runTo(1);
     await player.dispatch({ type: "partition", groups: [["n5"], ["n1", "n2", "n3", "n4"]] as ProcessId[][] });
     await runTo(1.3);
@@ -175,19 +178,15 @@ describe("the whole run", () => {
   it("has no expiry and no false belief when every client releases the lock", async () => {
     const { runTo, state } = await open("?sandbox=locks");
     await runTo(state().loadedStory?.plot.endsAt ?? 0);
-    const { lab, at } = state().furthest;
-    assert(lab !== null);
-    expect(lab.held.map(({ expired }) => expired)).toEqual([false, false, false]);
-    expect(beliefsOf(lab, at).map(({ isTrue }) => isTrue)).toEqual([true, true, true]);
+    const account = accountFor(state().furthest);
+    expect(account.holds.map(({ ending }) => ending)).toEqual(["released", "released", "released"]);
+    expect(beliefsIn(account).map(({ kind }) => kind)).toEqual(["holder", "holder", "holder"]);
   });
 
   it("does not mark a belief about a different lock as false", async () => {
     const { runTo, state } = await open("?story=neighbour-mended");
     await runTo(5);
-    const { lab, at } = state().furthest;
-    assert(lab !== null);
-    expect(beliefsOf(lab, at)[0]).toMatchObject({ client: A, isTrue: true });
-    expect(rowsOf(lab).find(({ client }) => client?.id === A)?.lockStatus).toBe("holds");
+    expect(beliefsIn(accountFor(state().furthest))[0]).toMatchObject({ process: A, kind: "other-lock" });
   });
 
   // A program that takes no lock has no hold.
@@ -197,13 +196,13 @@ describe("the whole run", () => {
     async (id) => {
       const { runTo, state } = await open(`?story=${id}`);
       await runTo(state().loadedStory?.plot.endsAt ?? 0);
-      const { lab, at } = state().furthest;
+      const { lab } = state().furthest;
       assert(lab?.held[0] !== undefined);
       const [hold] = lab.held;
-      expect(hold.expired).toBe(true);
+      expect(hold.ending).toBe("expired");
       expect(leaseFill(hold).levelAt(hold.to ?? 0)).toBe(0);
-      expect(beliefsOf(lab, at).filter(({ isTrue }) => !isTrue)).toContainEqual(
-        expect.objectContaining({ client: A, from: hold.to }),
+      expect(beliefsIn(accountFor(state().furthest))).toContainEqual(
+        expect.objectContaining({ process: A, kind: "stale-holder", from: hold.to }),
       );
     },
   );

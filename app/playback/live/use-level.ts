@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef } from "react";
 import type { QueuePlace } from "../../../engine/index.ts";
-import { levelAt } from "../store/lock-facts.ts";
+import { leaseLevel } from "../../shared/draw/lanes.ts";
 import { usePlayer } from "./use.ts";
 
 /** Sets the CSS property `--level` to the remaining fraction of the holder's lease on each frame, outside React. */
@@ -12,7 +12,9 @@ export function useLevel<ActiveRun extends ElementCSSInlineStyle>(
   useEffect(() => {
     const style = element.current?.style;
     if (place === null) return void style?.removeProperty("--level");
-    return player.onFrame((_view, now) => style?.setProperty("--level", `${Math.round(100 * levelAt(place, now))}%`));
+    return player.onFrame((_view, now) =>
+      style?.setProperty("--level", `${Math.round(100 * leaseLevel(place, now))}%`),
+    );
   }, [player, place]);
   return element;
 }

@@ -91,7 +91,7 @@ function scriptedAlternatives(
     const plans = [first, { ...here, plot: plotOf(story, branch), name: text && { text } }] as const;
     if (currentBranch === branch) return [{ label: "bothEndings", plans }];
     const label = known[branch];
-    const isOfUse = branch !== "fence" || replay.writes.some(({ lostUpdate }) => lostUpdate);
+    const isOfUse = branch !== "fence" || replay.account.writes.some(({ fate }) => fate === "stale");
     return currentBranch === undefined && label !== undefined && isOfUse
       ? [{ label, plans, watch: index < 0 ? undefined : index }]
       : [];

@@ -79,8 +79,8 @@ describe("a user action", () => {
 
 it.each([
   [9, "“I have the lock.” Yes, for 7 s more.", "“I am waiting.” Next in the queue."],
-  [17.3, "“I have the lock.” No. It expired 1 s ago.", "“I have the lock.” Yes. Renewed 3 s ago."],
-  [21, "“I lost the lock.” Too late: the write was sent.", "“I have the lock.” Yes. Renewed 6 s ago."],
+  [17.3, "“I have the lock.” No. It expired 1 s ago.", "“I have the lock.” Yes, for 12 s more."],
+  [21, "“I lost the lock.” Too late: the write was sent.", "“I have the lock.” Yes, for 8 s more."],
 ])("at %d s the cards show each client's belief and the actual state", (seconds, ...cards) => {
   const at = seconds * SECOND;
   expect(programsAt(replay, at).map((program) => cardText(EN, program, replay, at).join(" "))).toEqual(cards);

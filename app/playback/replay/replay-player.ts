@@ -28,6 +28,7 @@ import {
   type RecordedAction,
   type Replay,
   type ScriptedStory,
+  serversAt,
   solutionOf,
   type TimeScale,
   timeScaleOf,
@@ -35,6 +36,7 @@ import {
 import type { Speed } from "../../shared/speed.ts";
 import type { Alternative, ComparedRuns } from "../branching.ts";
 import type { Compute, PlaybackPosition, RunInfo, RunView, StoryBundle, Topic } from "../playback.ts";
+import { topicOf, viewOf } from "../view.ts";
 import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
 import {
   isFinished,
@@ -45,7 +47,7 @@ import {
   sceneEntry,
   sceneIndex,
 } from "./state.ts";
-import { stepTimes, topicOf, viewOf } from "./view.ts";
+import { stepTimes } from "./steps.ts";
 
 /** A story opens on its poster frame, and then rewinds to its start. */
 const POSTER_SECONDS = 2;
@@ -99,7 +101,9 @@ export class ReplayPlayer implements ReplayPlayback {
   }
 
   view(at = this.position().at): RunView {
-    return viewOf(this.state.replay, at - this.story.startsAt);
+    const [{ replay }, time] = [this.state, at - this.story.startsAt];
+    const { account, broken } = replay;
+    return viewOf(account, time, serversAt(replay, time), broken && broken.at <= time ? broken.rule : null);
   }
 
   changeTimes(): Micros[] {
@@ -107,7 +111,13 @@ export class ReplayPlayer implements ReplayPlayback {
   }
 
   topic(): Topic | null {
-    return topicOf(this.state);
+    const { replay, at, chapter, scene } = this.state;
+    const since = chapter.scenes[scene]?.from ?? at;
+    return topicOf(replay.account, at, {
+      isViolated: (replay.broken?.at ?? Infinity) <= at,
+      hasRefusedVote: replay.refusals.some((refusal) => since <= refusal.at && refusal.at <= at),
+      holdsElections: replay.servers.some(({ timer }) => timer.some(([, span]) => span !== null)),
+    });
   }
 
   info(): RunInfo {

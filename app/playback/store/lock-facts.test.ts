@@ -1,6 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { LabClientView, LabView, ProcessId, QueuePlace } from "../../../engine/index.ts";
-import { letterOf, rowsOf, verdictOf, waitersOf } from "./lock-facts.ts";
+import {
+  clientName,
+  type LabClientView,
+  type LabView,
+  type ProcessId,
+  type QueuePlace,
+} from "../../../engine/index.ts";
+import { rowsOf, verdictOf, waitersOf } from "./lock-facts.ts";
 import { labClientView, labView } from "./testing.ts";
 
 const place = (identity: string, owner: string, watches: string | null = null): QueuePlace => ({
@@ -21,24 +27,29 @@ const lab = (clients: readonly LabClientView[], queue: readonly QueuePlace[]): L
       .map(({ client: id, identity }) => ({ client: id, identity, token: "1", from: 0, to: null, event: 1 })),
   });
 
-describe("each client's lock status", () => {
-  it("among clients that believe they hold the lock, only the first in the queue does", () => {
-    const rows = rowsOf(
-      lab([labClientView("c1", { believes: true }), labClientView("c2", { believes: true })], [place("b", "c2")]),
-    );
-    expect(rows.map(({ lockStatus }) => lockStatus)).toEqual(["deceived", "holds"]);
-    expect(rows.map((row) => row.client?.id)).toEqual(["c1", "c2"]);
+describe("the rows of a lock", () => {
+  const summary = (view: LabView) =>
+    rowsOf(view).map(({ client, place, holds }) => [client?.id, place?.identity, holds]);
+
+  it("list a stale holder first, then the queue, then the other clients", () => {
+    const clients = [labClientView("c1"), labClientView("c2"), labClientView("c3", { standing: "stale-holder" })];
+    expect(summary(lab(clients, [place("b", "c2")]))).toEqual([
+      ["c3", undefined, false],
+      ["c2", "b", true],
+      ["c1", undefined, false],
+    ]);
   });
 
-  it("a client still waiting at the head of the queue is unaware, and the next client's arrow points to it", () => {
+  it("name the client whose entry a waiter watches", () => {
     const rows = rowsOf(lab([labClientView("c1"), labClientView("c2")], [place("a", "c1"), place("b", "c2", "a")]));
-    expect(rows.map(({ lockStatus }) => lockStatus)).toEqual(["unaware", "waits"]);
-    expect(rows[1]?.watches).toEqual({ row: 0, client: "c1" });
+    expect(rows.map(({ watches }) => watches)).toEqual([null, "c1"]);
   });
 
-  it("a client with an abandoned queue entry has one row for the entry and one for itself", () => {
-    const rows = rowsOf(lab([labClientView("c1", { believes: true, identity: "b" })], [place("a", "c1")]));
-    expect(rows.map(({ lockStatus }) => lockStatus)).toEqual(["deceived", "left"]);
+  it("have one row for an abandoned entry and one for its client", () => {
+    expect(summary(lab([labClientView("c1")], [{ ...place("a", "c1"), remark: "orphaned" }]))).toEqual([
+      ["c1", "a", true],
+      ["c1", undefined, false],
+    ]);
   });
 
   it("an unchanged row keeps its identity when its position changes", () => {
@@ -61,48 +72,29 @@ describe("each client's lock status", () => {
   });
 
   it("client letters continue after Z", () => {
-    expect(["c1", "c26", "c27", "c50"].map((id) => letterOf(id as ProcessId))).toEqual(["A", "Z", "AA", "AX"]);
+    expect(["c1", "c26", "c27", "c50"].map((id) => clientName(id as ProcessId))).toEqual(["A", "Z", "AA", "AX"]);
   });
 });
 
 describe("the lock's summary", () => {
-  const believer = labClientView("c1", { believes: true, state: "working" });
+  const A = [place("a", "c1")];
 
-  it("names the holder when the client and the servers agree", () => {
-    const said = lab([believer, labClientView("c2"), labClientView("c3", { state: "acquiring" })], [place("a", "c1")]);
-    expect(verdictOf(said)).toEqual({ is: "holds", id: "c1" });
-    expect(waitersOf(said).waiters).toHaveLength(2);
+  it("names the holder, and counts the clients that wait", () => {
+    const view = lab([labClientView("c1", { standing: "holder" }), labClientView("c2"), labClientView("c3")], A);
+    expect(verdictOf(view)).toEqual({ is: "holder", id: "c1", isGranted: true });
+    expect(waitersOf(view).waiters).toEqual(["c2", "c3"]);
   });
 
-  it("a paused client still waits, and a crashed one does not", () => {
-    const others = [labClientView("c2", { liveness: "paused" }), labClientView("c3", { liveness: "crashed" })];
-    expect(waitersOf(lab([believer, ...others], [place("a", "c1")])).waiters).toHaveLength(1);
+  it("puts a stale holder before the client that has been granted the lock", () => {
+    const stale = labClientView("c2", { standing: "stale-holder" });
+    const unaware = labClientView("c1", { standing: "unaware" });
+    expect(verdictOf(lab([unaware, stale], A))).toEqual({ is: "stale-holder", id: "c2", isGranted: true });
+    expect(verdictOf(lab([stale], []))).toEqual({ is: "stale-holder", id: "c2", isGranted: false });
   });
 
-  it("a paused holder still holds the lock, and a client whose belief the servers do not share is mistaken", () => {
-    const paused = labClientView("c1", { believes: true, liveness: "paused" });
-    expect(verdictOf(lab([paused], [place("a", "c1")]))).toEqual({ is: "paused", id: "c1" });
-    expect(verdictOf(lab([believer, labClientView("c2")], [place("b", "c2")]))).toEqual({
-      is: "deceived",
-      id: "c1",
-      taken: true,
-    });
-    expect(verdictOf(lab([believer], []))).toEqual({ is: "deceived", id: "c1", taken: false });
-  });
-
-  it("the servers can hold the lock for a client that has crashed or does not know yet", () => {
-    const crashed = labClientView("c1", { liveness: "crashed" });
-    expect(verdictOf(lab([crashed], [place("a", "c1")]))).toEqual({ is: "dead", id: "c1" });
-    const unaware = lab([labClientView("c1")], [place("a", "c1")]);
-    expect(verdictOf(unaware)).toEqual({ is: "unaware", id: "c1" });
-    expect(waitersOf(unaware).waiters).toHaveLength(0);
-    const another = labClientView("c1", { identity: "b" });
-    expect(verdictOf(lab([another], [place("a", "c1")]))).toEqual({ is: "left", id: "c1" });
-    expect(waitersOf(lab([another], [place("a", "c1"), place("b", "c1")])).waiters).toHaveLength(1);
-    const gone = labClientView("c1", { state: "gave-up" });
-    expect(verdictOf(lab([gone], [place("a", "c1")]))).toEqual({ is: "left", id: "c1" });
-    const typed = labClientView("c1", { program: "redis-by-hand", state: "done" });
-    expect(verdictOf(lab([typed], [place("a", "c1")]))).toEqual({ is: "by-hand", id: "c1" });
+  it("says that a holder is paused, has crashed, or is no known client", () => {
+    expect(verdictOf(lab([labClientView("c1", { standing: "holder", liveness: "paused" })], A)).is).toBe("paused");
+    expect(verdictOf(lab([labClientView("c1", { standing: "abandoned", liveness: "crashed" })], A)).is).toBe("dead");
     expect(verdictOf(lab([labClientView("c1")], [place("x", "c9")]))).toEqual({ is: "foreign" });
   });
 

@@ -43,6 +43,17 @@ const delta = (part: Partial<Delta>): Delta => ({ whole: false, at: 1, n: 1, ...
 /** Structured clone is what a worker does to everything it sends. */
 const posted = <T>(value: T): T => structuredClone(value);
 
+const LEADERSHIP = {
+  id: 1,
+  kind: "leader",
+  process: id("n1"),
+  term: 1,
+  from: 0,
+  to: null,
+  began: 1,
+  ended: 0,
+} as const;
+
 const two: Mirror = applyDelta(
   EMPTY_MIRROR,
   delta({
@@ -52,7 +63,7 @@ const two: Mirror = applyDelta(
     flights: [flight(1), flight(2)],
     cuts: ["n1>n2"],
     notes: [note(1)],
-    leaderships: { from: 0, leaderships: [{ leader: id("n1"), term: 1, from: 0, to: null }] },
+    spans: { changed: [LEADERSHIP], gone: [] },
   }),
 );
 
@@ -84,7 +95,7 @@ describe("applyDelta", () => {
         flights: [...two.flights.values()],
         cuts: [...two.cuts],
         notes: two.notes,
-        leaderships: { from: 0, leaderships: two.leaderships },
+        spans: { changed: [LEADERSHIP], gone: [] },
       }),
     );
     const after = applyDelta(two, keyframe);
@@ -94,9 +105,7 @@ describe("applyDelta", () => {
   it("a keyframe removes the state that it omits", () => {
     const after = applyDelta(two, delta({ whole: true, members: [memberView("n3")] }));
     expect(after.memberIds).toStrictEqual(["n3"]);
-    expect(after.logs.size + after.flights.size + after.cuts.size + after.notes.length + after.leaderships.length).toBe(
-      0,
-    );
+    expect(after.logs.size + after.flights.size + after.cuts.size + after.notes.length + after.spans.size).toBe(0);
   });
 
   it("removes members that are gone and messages that have arrived", () => {
@@ -129,10 +138,10 @@ describe("applyDelta", () => {
   });
 
   it("ends a leadership interval in place and keeps the latest notes", () => {
-    const leadership = { leader: id("n1"), term: 1, from: 0, to: 7 };
+    const leadership = { ...LEADERSHIP, to: 7 };
     const many = Array.from({ length: NOTES_KEPT + 5 }, (_, i) => note(i + 2));
-    const after = applyDelta(two, delta({ leaderships: { from: 0, leaderships: [leadership] }, notes: many }));
-    expect(after.leaderships).toStrictEqual([leadership]);
+    const after = applyDelta(two, delta({ spans: { changed: [leadership], gone: [] }, notes: many }));
+    expect([...after.spans.values()]).toStrictEqual([leadership]);
     expect(after.notes).toHaveLength(NOTES_KEPT);
     expect(after.notes.at(-1)?.event).toBe(NOTES_KEPT + 6);
   });

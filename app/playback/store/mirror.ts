@@ -14,12 +14,12 @@ import {
   FAULTS_KEPT,
   type Flight,
   isProcessId,
-  type LeadershipInterval,
   type LogChange,
   type LogView,
   type MemberView,
   type MessageId,
   NO_PARTS,
+  NO_STATUS,
   type Note,
   NOTES_KEPT,
   type PartId,
@@ -50,11 +50,11 @@ export const EMPTY_MIRROR: Mirror = {
   slow: { disks: [], links: [] },
   settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] },
   violation: null,
-  leaderships: [],
+  status: NO_STATUS,
+  spans: new Map(),
   candidacies: [],
   notes: [],
   faults: [],
-  landmarks: [],
   scenes: [],
   ...NO_PARTS,
   memberIds: [],
@@ -78,11 +78,11 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     slow: share(before.slow, delta.slow ?? before.slow),
     settings: share(before.settings, delta.settings ?? before.settings),
     violation: applyViolation(before, delta),
-    leaderships: applyLeaderships(before.leaderships, delta.leaderships, whole),
+    status: share(before.status, delta.status ?? before.status),
+    spans: applyById(before.spans, delta.spans?.changed, delta.spans?.gone, whole),
     candidacies: applyCandidacies(before.candidacies, delta),
     notes: applyNotes(before.notes, delta.notes, whole, NOTES_KEPT),
     faults: applyNotes(before.faults, delta.faults, whole, FAULTS_KEPT),
-    landmarks: applyNotes(before.landmarks, delta.landmarks, whole, FAULTS_KEPT),
     scenes: applyNotes(before.scenes, delta.scenes, whole, SCENES_KEPT),
     ...applyParts(before, delta),
     memberIds: members === before.members ? before.memberIds : share(before.memberIds, sortedIds(members)),
@@ -142,15 +142,6 @@ function applyCuts(
   if (cuts === undefined && !whole) return before;
   const after = new Set(cuts);
   return after.size === before.size && [...after].every((cut) => before.has(cut)) ? before : after;
-}
-
-function applyLeaderships(
-  before: readonly LeadershipInterval[],
-  change: Delta["leaderships"],
-  whole: boolean,
-): readonly LeadershipInterval[] {
-  if (change === undefined) return whole && before.length > 0 ? [] : before;
-  return share(before, whole ? change.leaderships : [...before.slice(0, change.from), ...change.leaderships]);
 }
 
 function applyCandidacies(before: readonly Candidacy[], { whole, candidacies = [] }: Delta): readonly Candidacy[] {

@@ -3,17 +3,20 @@
  * components render only on real changes.
  */
 import {
+  type Account,
+  accountOf,
   type ConfView,
   isDown,
-  SECOND,
   type MemberRole,
   type MemberView,
   type Micros,
+  newestConf,
   type ProcessId,
   type ProcessLiveness,
+  SECOND,
   type StepKind,
 } from "../../../engine/index.ts";
-import { currentConf } from "./conf.ts";
+import { memoized } from "../../shared/memoized.ts";
 import type { Mirror } from "./mirror.ts";
 import type { RunState } from "./run-state.ts";
 import type { Plot } from "../../../engine/replay.ts";
@@ -31,7 +34,7 @@ export const roleOf =
     view.members.get(id)?.role ?? "follower";
 
 /** Whether a leader has ever been elected. Some views load only then. */
-export const everLed = (view: Mirror): boolean => view.leaderships.length > 0;
+export const everLed = (view: Mirror): boolean => view.status.since > 0 && !view.lab?.servers.length;
 /** Whether clients can be served: a leader has been elected, or the system needs none. */
 export const hasStarted = (view: Mirror): boolean => everLed(view) || (view.lab?.servers.length ?? 0) > 0;
 /** A cheap test of whether the recovery actions may be needed. */
@@ -41,14 +44,20 @@ export const mayNeedRecovery = (view: Mirror): boolean => {
   return false;
 };
 
-/** The leader's configuration, or else that of the most up-to-date member. Null until one is known. */
-export const confOf = (view: Mirror): ConfView | null => currentConf(view.members);
+export const confOf = ({ members }: Pick<Mirror, "members">): ConfView => confIn(members);
+const confIn = memoized((members: Mirror["members"]) => newestConf(members.values()));
+
+/** Null if no member has a configuration: the servers hold no elections, or every disk is lost. */
+export const storedConfOf = (view: Pick<Mirror, "members">): ConfView | null =>
+  [...view.members.values()].some(({ conf }) => conf !== null) ? confOf(view) : null;
+
+/** The account of the run up to the view's time. It changes with every view, so read it from a throttled one. */
+export const accountFor: (view: Mirror) => Account = memoized(accountOf);
 
 /** A member's place in the configuration. `old` and `new` are voters in only one half of a joint configuration. */
 export type ConfPlace = "voter" | "old" | "new" | "learner" | "outside";
 
-export const placeIn = (conf: ConfView | null, id: ProcessId): ConfPlace => {
-  if (conf === null) return "voter";
+export const placeIn = (conf: ConfView, id: ProcessId): ConfPlace => {
   const [now, before] = [conf.voters.includes(id), conf.votersOutgoing.includes(id)];
   if (now && (before || conf.votersOutgoing.length === 0)) return "voter";
   if (now || before) return now ? "new" : "old";
@@ -59,7 +68,7 @@ export const confPlaceOf =
   (view: Mirror): ConfPlace =>
     placeIn(confOf(view), id);
 
-/** The running leader with the highest term. */
+/** The member to send a request to: the newest one in the leader's role. It may be stale, unlike `status.leader`. */
 export const leaderId = (view: Mirror): ProcessId | null => {
   let leader: MemberView | null = null;
   for (const member of view.members.values()) {
@@ -100,11 +109,8 @@ export const leaderKind = ({ lab }: Mirror): LeaderKind => {
 /** Whether the servers run Raft, so that its invariants are checked. */
 export const runsRaft = (view: Mirror): boolean => leaderKind(view) === "leader";
 
-export const leaderOrPrimary = (view: Mirror): ProcessId | null => {
-  const kind = leaderKind(view);
-  if (kind === "leader") return leaderId(view);
-  return kind === "none" ? null : (view.lab?.primaries.findLast(({ to }) => to === null)?.server ?? null);
-};
+/** The server that a click on "the leader" means, even if it has just lost its quorum. */
+export const leaderOrPrimary = (view: Mirror): ProcessId | null => view.status.leader ?? leaderId(view);
 
 /** The dictionary key of a step kind. All `step:LABEL` kinds share one. */
 export function stepKey(kind: StepKind): "event" | "message" | "role" | "lock" | "client" {

@@ -3,8 +3,9 @@
  *
  * A band's outline shows what a client believes. Its fill shows how much of the lease is actually left.
  */
-import type { Micros } from "../../../engine/index.ts";
-import { lengthOf, playbackTimeAt, type TimeScale, type TimeSpan } from "../../../engine/replay.ts";
+import type { HoldLease, Micros } from "../../../engine/index.ts";
+import { clampedRatio, lengthOf, playbackTimeAt, type TimeScale, type TimeSpan } from "../../../engine/replay.ts";
+import type { BandKind } from "./band-kinds.ts";
 
 /** A value from 0 to 1 that changes linearly between its breaks, and may jump at them. */
 export interface Fill {
@@ -12,8 +13,11 @@ export interface Fill {
   readonly breaks: readonly Micros[];
 }
 
-export interface LaneBand<Kind extends string = string> extends TimeSpan {
-  readonly kind: Kind;
+export interface LaneBand extends TimeSpan {
+  readonly kind: BandKind;
+  readonly label: string;
+  /** The trace event that began the band. */
+  readonly began?: number;
   readonly fill?: Fill;
 }
 
@@ -23,10 +27,12 @@ export interface TimeAxis extends TimeSpan {
   readonly breaks: readonly Micros[];
 }
 
-export interface PlacedBand<Item> {
-  readonly band: Item;
+export interface PlacedBand {
+  readonly band: LaneBand;
   readonly x: number;
   readonly width: number;
+  /** The label's width. It ends where the next label begins, and of two that begin together the later band's is shown. */
+  readonly room: number;
   /** The corners of the fill's polygon. `y` runs from 0 at the band's top to 1 at its bottom. */
   readonly fill: readonly (readonly [x: number, y: number])[] | null;
 }
@@ -48,19 +54,18 @@ export function playbackAxis(timeScale: TimeScale, left: number, width: number):
 }
 
 /** Drops the bands that are outside the axis, and clips the others to it. */
-export function layoutLane<Item extends TimeSpan & Pick<LaneBand, "fill">>(
-  bands: readonly Item[],
-  axis: TimeAxis,
-  minWidth = 0,
-): PlacedBand<Item>[] {
-  return bands
+export function layoutLane(bands: readonly LaneBand[], axis: TimeAxis, minWidth = 0): PlacedBand[] {
+  const placed = bands
     .filter(({ from, to }) => to > axis.from && from < axis.to)
     .map((band) => {
       const span = { from: Math.max(band.from, axis.from), to: Math.min(band.to, axis.to) };
       const x = axis.xOf(span.from);
       const width = Math.max(minWidth, axis.xOf(span.to) - x);
-      return { band, x, width, fill: band.fill === undefined ? null : fillPolygon(band.fill, span, axis) };
+      return { band, x, width, room: width, fill: band.fill === undefined ? null : fillPolygon(band.fill, span, axis) };
     });
+  const labelled = placed.filter(({ band }) => band.label !== "" && band.to > band.from + 1).sort((a, b) => a.x - b.x);
+  for (const [i, one] of labelled.entries()) one.room = Math.min(one.width, (labelled[i + 1]?.x ?? Infinity) - one.x);
+  return placed;
 }
 
 function fillPolygon({ levelAt, breaks }: Fill, { from, to }: TimeSpan, axis: TimeAxis): [number, number][] {
@@ -71,4 +76,10 @@ function fillPolygon({ levelAt, breaks }: Fill, { from, to }: TimeSpan, axis: Ti
     ...times.map((at): [number, number] => [axis.xOf(at), 1 - levelAt(at)]),
     [axis.xOf(to), 1],
   ];
+}
+
+/** The remaining fraction of a lease, from 1 to 0. It is 1 if there is no expiry. */
+export function leaseLevel(lease: Omit<HoldLease, "from"> | undefined, at: Micros): number {
+  const { expiresAt = null, span = null } = lease ?? {};
+  return expiresAt === null || span === null ? 1 : clampedRatio(expiresAt - at, span);
 }

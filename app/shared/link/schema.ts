@@ -114,6 +114,8 @@ const EtcdOptionsSchema = v.pipe(
   v.strictObject({
     ...ReleaseEntries,
     quotaBytes: v.exactOptional(Positive),
+    maxRequestBytes: v.exactOptional(Positive),
+    maxTxnOps: v.exactOptional(Positive),
     progressEvery: v.exactOptional(Positive),
     authTokenTtl: v.exactOptional(Positive),
     leaseCheckpoints: v.exactOptional(v.boolean()),

@@ -21,6 +21,8 @@ export function updateEntry(fields: HistoryEntry): void {
 
 /** The depth of the entry that the page last showed. */
 let shownDepth = 0;
+/** How to reopen the views whose entries lie ahead, by depth. */
+const closedViews = new Map<number, () => void>();
 
 /** Calls the listener when the user moves in the history, or enters the current link again, which changes nothing. */
 export function onHistoryMove(listener: (changesDepth: boolean) => void): void {
@@ -33,28 +35,38 @@ export function onHistoryMove(listener: (changesDepth: boolean) => void): void {
 }
 
 export function pushUrl(url: string): void {
+  closedViews.clear();
   pushEntry(null, url);
   shownDepth = 0;
 }
 
 /** Adds an entry for a full-screen view. It shares its run with the entry before it. @returns its depth */
 export function pushDeeper(url?: string): number {
+  closedViews.clear();
   shownDepth = (currentEntry().depth ?? 0) + 1;
   pushEntry({ ...currentEntry(), depth: shownDepth }, url);
   return shownDepth;
 }
 
 /**
- * Adds an entry for a full-screen view, so that Back closes it. A frame shares its host's history, so it adds none.
- * @returns a function that removes the entry, for when the view is closed in another way
+ * Adds an entry for a full-screen view, so that Back closes it and Forward opens it again. A frame shares its host's
+ * history, so it adds none.
+ * @returns a function to call when the view has closed, which leaves the entry if the user has not
  */
-export function pushView(close: () => void): () => void {
+export function pushView(close: () => void, reopen: () => void): () => void {
   if (window.top !== window) return () => undefined;
-  const depth = pushDeeper();
+  const isReopened = closedViews.delete(currentEntry().depth ?? 0);
+  const depth = isReopened ? (currentEntry().depth ?? 0) : pushDeeper();
   const onMove = (): void => void ((currentEntry().depth ?? 0) < depth && close());
   addEventListener("popstate", onMove);
+  addEventListener("popstate", reopenView);
   return () => {
     removeEventListener("popstate", onMove);
+    closedViews.set(depth, reopen);
     if (currentEntry().depth === depth) history.back();
   };
+}
+
+function reopenView(): void {
+  closedViews.get(currentEntry().depth ?? 0)?.();
 }

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { MemberView, ProcessId } from "../../../engine/index.ts";
-import { majority } from "../../playback/store/conf.ts";
+import { majority, type MemberView, type ProcessId, sidesOf } from "../../../engine/index.ts";
 import { memberView } from "../../playback/store/testing.ts";
-import { headline, headlineSelector, reachGroups } from "./headline.ts";
+import { headline, headlineSelector } from "./headline.ts";
 
 const id = (name: string): ProcessId => name as ProcessId;
 
@@ -12,10 +11,17 @@ const apart = (...pairs: readonly (readonly [string, string])[]): ReadonlySet<st
 
 describe("the headline", () => {
   it("names the leader of the highest term", () => {
+    const conf = {
+      voters: ["n1", "n2", "n3"].map(id),
+      votersOutgoing: [],
+      learners: [],
+      learnersNext: [],
+      autoLeave: false,
+    };
     const members = cluster(
-      memberView("n1", { role: "leader", term: 2 }),
-      memberView("n2", { role: "leader", term: 3 }),
-      memberView("n3"),
+      memberView("n1", { role: "leader", term: 2, conf }),
+      memberView("n2", { role: "leader", term: 3, conf }),
+      memberView("n3", { term: 3 }),
     );
     expect(headline({ members, cuts: new Set() }).status).toEqual({ is: "leads", leader: "n2", term: 3 });
   });
@@ -94,7 +100,7 @@ describe("the headline", () => {
     expect(headline({ members, cuts: new Set() }).commit).toBe(9);
   });
   it("treats members as one group when they are connected through a third", () => {
-    expect(reachGroups([id("n1"), id("n2"), id("n3")], apart(["n1", "n3"]))).toEqual([["n1", "n2", "n3"]]);
+    expect(sidesOf([id("n1"), id("n2"), id("n3")], apart(["n1", "n3"]))).toEqual([["n1", "n2", "n3"]]);
   });
   it("requires more than half for a majority", () => {
     expect([1, 2, 3, 4, 5, 9].map(majority)).toEqual([1, 2, 2, 3, 3, 5]);

@@ -1,17 +1,19 @@
 /** Derives the cluster's status for the headline: which member leads, or why none does. */
 import {
   type ConfView,
+  hasQuorum,
   isDown,
   type LabServerView,
-  linkKey,
+  leaderOf,
+  majority,
   type MemberView,
+  newestConf,
   type ProcessId,
   share,
+  sidesOf,
   type SimulationView,
 } from "../../../engine/index.ts";
-import { currentConf, isQuorum, majority } from "../../playback/store/conf.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { groupsOf } from "../../playback/store/sides.ts";
 
 export type ClusterStatus =
   | { readonly is: "leads" | "alone"; readonly leader: ProcessId; readonly term: number }
@@ -46,45 +48,21 @@ type Facts = Pick<SimulationView, "members" | "cuts"> & { readonly servers?: rea
 
 const isUp = (member: MemberView): boolean => !isDown(member.liveness);
 
-export function linked(cuts: ReadonlySet<string>, a: ProcessId, b: ProcessId): boolean {
-  return !cuts.has(linkKey({ from: a, to: b })) && !cuts.has(linkKey({ from: b, to: a }));
-}
-
-/** The connected components of the links that work in both directions. */
-export function reachGroups(ids: readonly ProcessId[], cuts: ReadonlySet<string>): readonly (readonly ProcessId[])[] {
-  return groupsOf(ids, (a, b) => linked(cuts, a, b)).toSorted((a, b) => b.length - a.length);
-}
-
-/** Whether this member and the running peers that it is directly connected to form a quorum. */
-function reachesQuorum(id: ProcessId, conf: ConfView, cuts: Facts["cuts"], runs: (id: ProcessId) => boolean): boolean {
-  return isQuorum(conf, (other) => runs(other) && (other === id || linked(cuts, id, other)));
-}
-
-export function hasQuorum({ members, cuts }: Facts, id: ProcessId): boolean {
-  const conf = currentConf(members) ?? everybody(members);
-  return reachesQuorum(id, conf, cuts, (other) => members.get(other)?.liveness === "running");
-}
-
 function clusterStatusOf(all: readonly MemberView[], conf: ConfView, cuts: ReadonlySet<string>): ClusterStatus {
   if (all.length === 0) return { is: "starting" };
   const members = conf.voters.length;
   const needed = majority(members);
   const running = all.filter((member) => member.liveness === "running");
   const runs = (id: ProcessId): boolean => running.some((member) => member.id === id);
-  const reachesMajority = ({ id }: MemberView): boolean => reachesQuorum(id, conf, cuts, runs);
+  const cluster = { members: all, cuts };
   const latest = (a: MemberView, b: MemberView): number => b.term - a.term;
-  const leader = all.filter((member) => isUp(member) && member.role === "leader").sort(latest)[0];
-  if (leader !== undefined) {
-    const reaches = leader.liveness === "running" && reachesMajority(leader);
-    return { is: reaches ? "leads" : "alone", leader: leader.id, term: leader.term };
-  }
-  if (!isQuorum(conf, runs)) {
+  const active = leaderOf(cluster);
+  const leader = active ?? all.filter((member) => isUp(member) && member.role === "leader").sort(latest)[0];
+  if (leader !== undefined) return { is: leader === active ? "leads" : "alone", leader: leader.id, term: leader.term };
+  if (!hasQuorum({ members: all.map((member) => ({ ...member, conf })), cuts })) {
     if (conf.votersOutgoing.length > 0) return { is: "majority-joint", ...halves(conf) };
-    return { is: "majority-down", up: conf.voters.filter(runs).length, members, needed };
-  }
-  if (!running.some(reachesMajority)) {
-    if (conf.votersOutgoing.length > 0) return { is: "majority-joint", ...halves(conf) };
-    return { is: "majority-apart", members, needed };
+    const up = conf.voters.filter(runs).length;
+    return up < needed ? { is: "majority-down", up, members, needed } : { is: "majority-apart", members, needed };
   }
   const candidates = running.filter((member) => member.role === "candidate").sort(latest);
   const [first, second] = candidates;
@@ -103,14 +81,6 @@ const halves = ({ voters, votersOutgoing }: ConfView): { readonly voters: string
   outgoing: votersOutgoing.join(" "),
 });
 
-/** Until a configuration is known, every member counts as a voter. */
-const everybody = (members: Facts["members"]): ConfView => ({
-  voters: [...members.keys()],
-  votersOutgoing: [],
-  learners: [],
-  learnersNext: [],
-});
-
 function primariesOf(members: Facts["members"], servers: readonly Server[]): ClusterStatus {
   const up = servers.filter(({ id }) => {
     const member = members.get(id);
@@ -122,12 +92,9 @@ function primariesOf(members: Facts["members"], servers: readonly Server[]): Clu
 
 export function headline({ members, cuts, servers = [] }: Facts): Headline {
   const all = [...members.values()];
-  const conf = currentConf(members) ?? everybody(members);
+  const conf = newestConf(all);
   const voters = all.filter(({ id }) => conf.voters.includes(id));
-  const groups = reachGroups(
-    all.map((member) => member.id),
-    cuts,
-  );
+  const groups = sidesOf([...members.keys()], cuts).sort((a, b) => b.length - a.length);
   return {
     status: servers.length > 0 ? primariesOf(members, servers) : clusterStatusOf(all, conf, cuts),
     up: voters.filter(isUp).length,

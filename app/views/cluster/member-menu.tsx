@@ -101,7 +101,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
           ...(noTimer !== null && { disabled: true, why: text(noTimer) }),
         },
       ),
-      leaderEntry("transfer", "command.transfer", { type: "transfer", to: id }, {}, [
+      leaderEntry("transfer", "command.transfer", { type: "transfer", to: id, from: leader ?? id }, {}, [
         leader === id ? "member.menu.why.leads" : null,
         down ? "member.menu.why.down" : null,
         votes ? null : "member.menu.why.no-voter",

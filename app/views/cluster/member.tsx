@@ -4,11 +4,10 @@ import { isDown, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { onSlowFrame } from "../../playback/live/slow-frames.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { confPlaceOf, leaderOrPrimary, livenessOf, roleOf } from "../../playback/store/selectors.ts";
+import { confPlaceOf, livenessOf, roleOf } from "../../playback/store/selectors.ts";
 import { MemberButton } from "../stage/cluster/member.tsx";
 import { memberLook, type MemberModel } from "../stage/cluster/model.ts";
 import { STORY_MESSAGES } from "../story/messages.ts";
-import { hasQuorum } from "./headline.ts";
 import { interactionOf } from "./interaction.ts";
 import { displayRole, memberName, roleLabel } from "./labels.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
@@ -75,9 +74,8 @@ function useMemberModel(id: ProcessId): MemberModel {
   const term = useView(({ members }) => members.get(id)?.term ?? 0);
   const vote = useView(({ members }) => members.get(id)?.votedFor ?? null);
   const server = useView(({ lab }) => lab?.servers.find((one) => one.id === id)?.role ?? null);
-  const isPrimary = useView((view) => server === "primary" && leaderOrPrimary(view) === id);
-  const isIsolated = useView((view) => server === null && role === "leader" && !hasQuorum(view, id));
-  const look = memberLook(isPrimary ? "leader" : displayRole(role, place), liveness, !isIsolated);
+  const leads = useView(({ status }) => status.leader === id);
+  const look = memberLook(displayRole(role, place), liveness, leads);
   const note = (): string | null => {
     if (look === "isolated") return STORY_MESSAGES[lang].unheard;
     if (place === "old" || place === "new") return text(`member.half.${place}`);

@@ -1,10 +1,9 @@
 /** Draws the sides of a partition. Each says whether it has a quorum. */
-import type { ProcessId } from "../../../engine/index.ts";
+import { isQuorum, type ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { useView } from "../../playback/live/use.ts";
-import { isQuorum } from "../../playback/store/conf.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { confOf } from "../../playback/store/selectors.ts";
+import { storedConfOf } from "../../playback/store/selectors.ts";
 import type { PartitionArea, StageLayout } from "./geometry.ts";
 import css from "./grounds.module.css";
 
@@ -31,7 +30,7 @@ function Side({ ground: { ids, x, y, width, height } }: { readonly ground: Parti
 
 /** Whether a side has a quorum. Only running voters count, and systems without elections have none. */
 export function quorumOf(view: Mirror, ids: readonly string[]) {
-  const conf = confOf(view);
+  const conf = storedConfOf(view);
   if (conf === null) return { can: "apart", count: ids.length, all: view.memberIds.length } as const;
   const isHere = (id: ProcessId): boolean => ids.includes(id) && view.members.get(id)?.liveness === "running";
   const voters = [...new Set([...conf.voters, ...conf.votersOutgoing])];

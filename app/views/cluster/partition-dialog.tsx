@@ -1,9 +1,8 @@
 import { useState } from "react";
-import type { ProcessId } from "../../../engine/index.ts";
+import { majority, type ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { majority } from "../../playback/store/conf.ts";
 import { leaderOrPrimary, memberIds } from "../../playback/store/selectors.ts";
 import { type Sides, sidesOf } from "../../playback/store/sides.ts";
 import { Button } from "../../shared/ui/button.tsx";

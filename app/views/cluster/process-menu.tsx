@@ -1,8 +1,7 @@
 import type { ComponentProps } from "react";
-import { type Command, isDown, linkKey } from "../../../engine/index.ts";
+import { clientName, type Command, isDown, linkKey } from "../../../engine/index.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { letterOf } from "../../playback/store/lock-facts.ts";
 import { memberIds } from "../../playback/store/selectors.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { useWhyEntry } from "../why-button/why-button.tsx";
@@ -50,8 +49,8 @@ function ClientMenu({ id, ...at }: Props) {
   return (
     <MenuAt
       {...at}
-      label={text("member.menu.label", { id: letterOf(id) })}
-      title={letterOf(id)}
+      label={text("member.menu.label", { id: clientName(id) })}
+      title={clientName(id)}
       entries={[...entries, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-client="${id}"]`)}
     />

@@ -4,7 +4,7 @@ import { REGISTER_ONLY } from "../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { describeUncommitted } from "../raft/log-entries.ts";
-import { raftLanes } from "../raft/lanes.ts";
+import { liveLanes } from "../timeline/live-lanes.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { closest, layoutRing } from "./geometry.ts";
@@ -43,21 +43,21 @@ describe("a partition", () => {
     expect(describeUncommitted(languageOf("en"), view, [2])).toMatch(/^“fig” is on 2 of 5, and will never commit/);
   });
   it("is marked in the lanes of the minority, whose leader stays beside the new one", () => {
-    const lanes = raftLanes(view, view.at, languageOf("en"));
+    const lanes = liveLanes(view, view.at, languageOf("en"), true);
     expect(
       Object.fromEntries(
         lanes.map(({ name, bands }) => [
           name,
-          bands.filter(({ kind }) => kind === "leads" || kind === "split").map(({ label }) => label),
+          bands.filter(({ kind }) => /leader|partitioned/.test(kind)).map(({ label }) => label),
         ]),
       ),
     ).toEqual({
       writes: [],
       n1: ["partitioned"],
-      n2: ["leader, term 2"],
+      n2: ["n2 leads term 2"],
       n3: [],
       n4: [],
-      n5: ["leader, term 1", "partitioned"],
+      n5: ["partitioned", "n5 leads term 1", "lost quorum"],
     });
   });
   it.each([[[2, 3]], [[3, 3, 3]], [[1, 8]], [[1, 1, 1, 2]]])("keeps the members of sides %j apart", (sizes) => {

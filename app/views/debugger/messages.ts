@@ -12,8 +12,8 @@ const IMMOBILE_EN: ByStatus = {
   finished: "its program has finished. Choose “Restart and step” to run it again",
 };
 const IMMOBILE_ZH: ByStatus = {
-  crashed: "它已崩溃。重启它即可重新运行程序",
-  paused: "它的进程已暂停。请先恢复它",
+  crashed: "它已宕机。重启它即可重新运行程序",
+  paused: "它的进程停顿了。请先恢复它",
   failed: "它的程序抛出了异常",
   finished: "它的程序已结束。选择“从头单步”可再次运行",
 };
@@ -70,7 +70,7 @@ export const DEBUGGER_MESSAGES = defineMessages({
     noListing: "This program has no listing yet.",
     checked: (name: string, question: string, isTrue: boolean) =>
       `${name} checked whether ${question}: ${isTrue ? "yes" : "no"}.`,
-    written: (value: string, isTaken: boolean) => `The value ${value} was ${isTaken ? "accepted" : "rejected"}.`,
+    written: (isAccepted: boolean) => `The write was ${isAccepted ? "accepted" : "rejected"}.`,
     values: (values: readonly string[]) => `Now ${values.join(", ")}.`,
     queue: (names: readonly string[], hasMore: boolean) => `The queue is now ${names.join(", ")}${hasMore ? "…" : "."}`,
     ended: "Its program has finished.",
@@ -102,8 +102,8 @@ export const DEBUGGER_MESSAGES = defineMessages({
       answer: "等待响应",
       event: "已阻塞",
       time: "执行中",
-      paused: "已暂停",
-      crashed: "已崩溃",
+      paused: "停顿中",
+      crashed: "已宕机",
       failed: "出错",
       finished: "已结束",
     },
@@ -123,7 +123,7 @@ export const DEBUGGER_MESSAGES = defineMessages({
     ranStep: "执行了一步",
     noListing: "这个程序还没有代码清单。",
     checked: (name, question, isTrue) => `${name} 检查${question}：${isTrue ? "是" : "否"}。`,
-    written: (value, isTaken) => `值 ${value} 被${isTaken ? "接受" : "拒绝"}。`,
+    written: (isAccepted) => `写入被${isAccepted ? "接受" : "拒绝"}。`,
     values: (values) => `现在 ${values.join("，")}。`,
     queue: (names, hasMore) => `当前队列：${names.join("、")}${hasMore ? "……" : "。"}`,
     ended: "它的程序已结束。",

@@ -86,7 +86,7 @@ function sentenceOfLine(report: RanLine, words: DebuggerMessages, phrases: LineM
       ? words.checked(name, question, verdict)
       : words.did(name, action ?? (line === undefined ? words.ranStep : words.ranLine(line + 1))),
   ];
-  if (write !== undefined) parts.push(words.written(write.value, write.taken));
+  if (write !== undefined) parts.push(words.written(write.fate !== "refused"));
   if (changed.length > 0) parts.push(words.values(changed.map((one) => `${one.name} = ${one.value}`)));
   if (ABOUT_QUEUE.has(sentence) && queue.length > 0) parts.push(words.queue(queue.slice(0, 5), queue.length > 5));
   if (mainThreadOf(client)?.step === null) parts.push(words.ended);

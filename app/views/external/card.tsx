@@ -4,6 +4,7 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { LANE_MESSAGES } from "../stage/timeline/messages.ts";
 import { useInheritedFault } from "./gateway-status.ts";
 import { type ExternalClient, languageOf } from "./clients.ts";
 import css from "./external.module.css";
@@ -18,7 +19,7 @@ interface Props {
 
 export function Card({ externalClient, view }: Props) {
   const strings = useExternalStrings();
-  const { seconds } = useLanguage();
+  const { lang, seconds } = useLanguage();
   const {
     name,
     connections,
@@ -34,7 +35,7 @@ export function Card({ externalClient, view }: Props) {
   const detail = {
     holds:
       claim?.isStuck === true ? strings.stuck : left === null ? strings.uncounted : strings.atLeast(seconds(left, 1)),
-    lost: strings.notLetGo(strings.endings[claim?.ending ?? "expired"]),
+    lost: strings.notLetGo(LANE_MESSAGES[lang].endings[claim?.ending ?? "expired"]),
     dropped: claim?.lock,
     waits: claim?.lock,
   };

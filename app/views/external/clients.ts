@@ -1,5 +1,5 @@
 /** Lists the external clients to show, each with the status of its locks. */
-import { type ClaimView, linkKey, type ProcessId, type ProgramView } from "../../../engine/index.ts";
+import { type ClaimView, isIsolated, linkKey, type ProcessId, type ProgramView } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 
 export type ClaimStatus = "lost" | "holds" | "dropped" | "waits";
@@ -59,7 +59,7 @@ function externalClientOf(program: ProgramView, { etcd, memberIds, cuts, slow }:
   return {
     ...program,
     claims: claims.sort((a, b) => BY_WEIGHT.indexOf(a.status) - BY_WEIGHT.indexOf(b.status)),
-    isCut: memberIds.every((to) => cuts.has(linkKey({ from: id, to }))),
+    isCut: isIsolated(id, memberIds, cuts),
     isSlow: slow.links.some(({ from }) => from === id),
     hasFault: memberIds.some(isCutFrom) || slow.links.some(({ from, to }) => from === id || to === id),
   };

@@ -1,6 +1,5 @@
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { ENDING_LABELS } from "../stage/timeline/ending-labels.ts";
 
 type Three = readonly [title: string, text: string, confirm: string];
 
@@ -38,7 +37,6 @@ const EN = {
   atLeast: (time: string) => `for at least ${time}`,
   uncounted: "no leader to expire its lease",
   stuck: "no lease: it never expires",
-  endings: ENDING_LABELS.en,
   notLetGo: (ending: string) => `${ending}. Not released yet.`,
   inLine: (count: number) => `${count} more waiting`,
   left: "not connected",
@@ -120,7 +118,6 @@ const ZH: typeof EN = {
   atLeast: (time) => `至少还有 ${time}`,
   uncounted: "租约暂时无人计时",
   stuck: "没有租约，永不过期",
-  endings: ENDING_LABELS["zh-CN"],
   notLetGo: (ending) => `${ending}，它还没释放。`,
   inLine: (count) => `另有 ${count} 个在排队`,
   left: "未连接",

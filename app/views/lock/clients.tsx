@@ -1,6 +1,14 @@
 /** The sandbox's clients: the shared card with a menu, a position and fault buttons, and the tiles of a crowd. */
 import { useState } from "react";
-import { clientName, type Command, isDown, type LabView, linkKey, type ProcessId } from "../../../engine/index.ts";
+import {
+  type Account,
+  clientName,
+  type Command,
+  isDown,
+  type LabView,
+  linkKey,
+  type ProcessId,
+} from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useLevel } from "../../playback/live/use-level.ts";
@@ -14,7 +22,7 @@ import { useQuestion } from "../debugger/use-clients.ts";
 import { ClientCard } from "../stage/lock/client-card.tsx";
 import { Tiles, tileStateOf } from "../stage/lock/tiles.tsx";
 import { STORY_MESSAGES } from "../story/messages.ts";
-import { cardModel, type ClientRow, factsOf, statusText } from "./card-model.ts";
+import { cardModel, type ClientRow, statusText } from "./card-model.ts";
 import css from "./clients.module.css";
 import { LOCK_MESSAGES } from "./messages.ts";
 import { Lease } from "./queue.tsx";
@@ -23,19 +31,20 @@ const ProcessMenu = lazyPanel(() => import("../cluster/process-menu.tsx"));
 
 interface CardProps {
   readonly lab: LabView;
+  readonly account: Account;
   readonly row: ClientRow;
   readonly terms: { readonly shortOrder: string; readonly lease: string };
   /** False if the client also has a tile, which then carries its status for screen readers. */
   readonly isNamed: boolean;
 }
 
-export function Client({ lab, row, terms, isNamed }: CardProps) {
+export function Client({ lab, account, row, terms, isNamed }: CardProps) {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const player = usePlayer();
   const { id, liveness } = row.client;
   const name = clientName(id);
-  const level = useLevel<HTMLDivElement>(row.holds === true ? row.place : null);
+  const level = useLevel<HTMLDivElement>(row.holds ? row.place : null);
   const [menuAt, setMenuAt] = useState<{ readonly x: number; readonly y: number; readonly byKey: boolean } | null>(
     null,
   );
@@ -45,7 +54,7 @@ export function Client({ lab, row, terms, isNamed }: CardProps) {
   );
   const cuts = useView((view) => view.cuts);
   const cut = links.filter((link) => cuts.has(linkKey(link)));
-  const card = cardModel(language, lab, row, useQuestion(row.client));
+  const card = cardModel(language, lab, account, row, useQuestion(row.client));
   const isPartitioned = cut.length === links.length;
   const action = (label: string, command: Command) => (
     <Button aria-label={`${label} ${name}`} onClick={() => void player.dispatch(command)}>
@@ -106,18 +115,17 @@ export function Client({ lab, row, terms, isNamed }: CardProps) {
 }
 
 interface CrowdProps {
-  readonly lab: LabView;
   readonly rows: readonly ClientRow[];
   readonly selected: ClientRow | undefined;
 }
 
 /** Choosing a tile shows that client's card. */
-export function Crowd({ lab, rows, selected }: CrowdProps) {
+export function Crowd({ rows, selected }: CrowdProps) {
   const language = useLanguage();
   const { clients } = useMessages(LOCK_MESSAGES);
   const tiles = rows.map((row) => ({
     id: row.client.id,
-    state: tileStateOf(factsOf(lab, row)),
+    state: tileStateOf(row.client),
     description: statusText(language, row),
   }));
   return (

@@ -3,11 +3,11 @@
  * lock again, it pauses the run and offers what to do next.
  */
 import { useEffect, useMemo } from "react";
-import { lockNamed } from "../../../engine/index.ts";
+import { clientName, lockNamed } from "../../../engine/index.ts";
+import { type LabConfig, LAB_STORIES } from "../../../engine/lab-stories.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState, useRunId } from "../../playback/live/use.ts";
-import { letterOf } from "../../playback/store/lock-facts.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Headline } from "../sandbox/parts.tsx";
@@ -34,9 +34,9 @@ export function LockHeadline() {
     if (over) player.pause();
   }, [over, player]);
   if (summary === null) return null;
-  const [title, detail] = [verdictText(language, summary), detailText(language, summary)];
+  const [title, detail] = lockHeadline(language, summary);
   // Only this title is short enough to leave the second line to the waiters.
-  const isTwoLines = summary.verdict.is === "holds" && summary.waiters.length > 0;
+  const isTwoLines = summary.verdict.is === "holder" && !wentWrong(summary) && summary.waiters.length > 0;
   return (
     <>
       <div role="status" className={css["status"]} data-long={title.length > LINE_LENGTH ? "" : undefined}>
@@ -57,31 +57,41 @@ export function LockHeadline() {
   );
 }
 
-/** A finished run in which two clients overlapped reports that instead. */
-function wentWrong({ verdict, overlap }: LockSummary): boolean {
-  return verdict.is === "over" && overlap !== null;
+/** A violation stays in the headline for the rest of the run, and the lock's state moves to the second line. */
+export function lockHeadline(language: Language, summary: LockSummary): readonly [title: string, detail: string] {
+  const { verdict, staleWriter, lost } = summary;
+  const [state, detail] = [verdictText(language, summary), detailText(language, summary)];
+  if (!wentWrong(summary) || (verdict.is === "overlap" && lost === 0)) return [state, detail];
+  const title =
+    staleWriter === null
+      ? language.text("lock.verdict.went-wrong")
+      : language.text("lock.verdict.stale-write", { id: clientName(staleWriter) });
+  return [
+    title,
+    verdict.is === "over" && summary.overlap !== null ? detail : state + LOCK_MESSAGES[language.lang].stop,
+  ];
 }
 
-function verdictText({ text, find }: Language, summary: LockSummary): string {
-  const { verdict, lab } = summary;
-  if (wentWrong(summary)) return text("lock.verdict.went-wrong");
+const wentWrong = ({ overlap, staleWriter }: LockSummary): boolean => overlap !== null || staleWriter !== null;
+
+function verdictText({ text, find }: Language, { verdict, lab }: LockSummary): string {
   switch (verdict.is) {
     case "overlap":
-      return text("lock.verdict.overlap", { first: letterOf(verdict.first), second: letterOf(verdict.second) });
+      return text("lock.verdict.overlap", { first: clientName(verdict.first), second: clientName(verdict.second) });
     case "free":
       return find(`lock.none.${lab}`) ?? text("lock.verdict.free");
     case "over":
     case "foreign":
       return text(`lock.verdict.${verdict.is}`);
     default:
-      return text(`lock.verdict.${verdict.is}`, { id: letterOf(verdict.id) });
+      return text(`lock.verdict.${verdict.is}`, { id: clientName(verdict.id) });
   }
 }
 
 function detailText({ text, find, seconds, lang }: Language, summary: LockSummary): string {
   const { verdict, waiters, areQueued, overlap, lab, lost, refused } = summary;
   if (verdict.is === "overlap") return find(`lock.why.${verdict.why}`) ?? "";
-  if (verdict.is === "deceived") return text(`lock.verdict.deceived.${verdict.taken ? "taken" : "more"}`);
+  if (verdict.is === "stale-holder") return text(`lock.verdict.stale-holder.${verdict.isGranted ? "taken" : "more"}`);
   // A program that uses no lock has no waiters.
   if (verdict.is === "free" && find(`lock.none.${lab}`) !== null) return "";
   if (verdict.is !== "over") {
@@ -89,10 +99,10 @@ function detailText({ text, find, seconds, lang }: Language, summary: LockSummar
     if (waiters.length === 0) return text("lock.verdict.unwanted");
     return waiters.length > NAMED_MAX
       ? manyContenders(waiters.length, areQueued)
-      : contenders(waiters.map(letterOf), areQueued);
+      : contenders(waiters.map(clientName), areQueued);
   }
   if (overlap === null) return find(`lock.none.${lab}`) === null ? text("lock.overlap.none") : "";
-  const [first, second] = [letterOf(overlap.first), letterOf(overlap.second)];
+  const [first, second] = [clientName(overlap.first), clientName(overlap.second)];
   const span = seconds((overlap.to ?? overlap.from) - overlap.from, 1);
   const damage =
     lost > 0
@@ -112,20 +122,32 @@ function Next({ hadOverlap, fenced }: { readonly hadOverlap: boolean; readonly f
     await player.seek(readRunState(runId).view.lab?.startsAt ?? 0);
     player.play();
   };
-  const remedy = (): string => {
-    const { spec, view } = readRunState(runId);
-    const savedBy = spec.config.lab && lockNamed(spec.config.lab.system).fixedBy;
-    return savedBy?.[view.lab?.overlaps.at(-1)?.why ?? ""] ?? FENCE_STORY;
-  };
-  const saved = hadOverlap && !fenced;
+  const fix = useRunState(({ spec: { config }, view: { lab } }) =>
+    config.lab === undefined || lab === null || !hadOverlap || fenced
+      ? null
+      : fixFor(config.lab, lab.overlaps.at(-1)?.why),
+  );
+  const label = fix === null ? "lock.next.failure" : fix === undefined ? "lock.next.other" : "lock.next.fence";
   return (
     <div className={css["next"]}>
       <Button look="solid" onClick={() => void again()}>
         {text("lock.next.again")}
       </Button>
-      <Button onClick={() => void player.openStory(saved ? remedy() : LOST_UPDATE_STORY)}>
-        {text(saved ? "lock.next.fence" : "lock.next.failure")}
+      <Button onClick={() => void player.openStory(fix === null ? LOST_UPDATE_STORY : (fix ?? FENCE_STORY))}>
+        {text(label)}
       </Button>
+      {fix === undefined ? <p>{text("lock.next.no-token")}</p> : null}
     </div>
   );
+}
+
+/** A case of the same lock in which the file is protected. Undefined if the lock has none. */
+export function fixFor({ system }: LabConfig, cause = ""): string | undefined {
+  // A fenced file is not enough, because some locks have no token to give it.
+  const isSaved = ({ lab, expect }: (typeof LAB_STORIES)[number]): boolean =>
+    lab.system === system &&
+    lab.fenced &&
+    expect.some(({ type }) => type === "overlap") &&
+    expect.some((one) => one.type === "lost-updates" && one.count === 0);
+  return lockNamed(system).fixedBy?.[cause] ?? LAB_STORIES.find(isSaved)?.id;
 }

@@ -4,11 +4,12 @@ import { present, SECOND } from "../../../engine/index.ts";
 import { DECLARED, LAB_STORIES, labRunConfig, withProgram } from "../../../engine/lab-stories.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { holderOf, rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
+import { rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
+import { accountFor } from "../../playback/store/selectors.ts";
 import { variablesOf } from "../debugger/client-variables.ts";
-import { cardModel, type ClientRow, goalOf } from "./card-model.ts";
-import { lockLanes } from "./lanes.ts";
+import { cardModel, type ClientRow, hasLock } from "./card-model.ts";
+import { liveLanes } from "../timeline/live-lanes.ts";
 
 await loadLang("en");
 const EN = languageOf("en");
@@ -29,15 +30,17 @@ it.each([...new Map(DECLARED.toReversed().map((program) => [program.lock.id, pro
       view = applyDelta(view, (await engine.advance("run", at, Number.POSITIVE_INFINITY)).delta);
       const lab = present(view.lab, "a lab");
       const rows = rowsOf(lab).filter((row): row is ClientRow => row.client !== null && standsForClient(row));
-      const cards = rows.map((row) => ({ id: row.client.id, ...cardModel(EN, lab, row, null) }));
+      const cards = rows.map((row) => ({ id: row.client.id, ...cardModel(EN, lab, accountFor(view), row, null) }));
       for (const { text } of cards) beliefs.add(text[0]);
-      const wrong = cards.filter(({ id, isTrue }) => isTrue === true && id !== holderOf(lab)?.client);
-      expect(["lock", "lead"].includes(goalOf(lab)) ? wrong : []).toEqual([]);
+      const wrong = cards.filter(
+        ({ id, isTrue }) => isTrue === true && id !== lab.held.find(({ to }) => to === null)?.client,
+      );
+      expect(hasLock(lab) ? wrong : []).toEqual([]);
       expect(JSON.stringify(cards)).not.toMatch(/undefined|null|NaN/);
     }
     expect(beliefs.size).toBeGreaterThan(1);
     expect(
-      lockLanes(view, view.at, EN)
+      liveLanes(view, view.at, EN, false)
         .map(({ name }) => name)
         .slice(0, 3),
     ).toEqual(["A", "B", "C"]);
@@ -53,8 +56,14 @@ it.each(["etcd-fair-mended", "zookeeper-mended"])("%s: lanes and variables show 
   const config = labRunConfig(withProgram(THREE, program));
   let view = applyDelta(EMPTY_MIRROR, (await engine.open("run", { seed: 1, config }, [], null)).delta);
   view = applyDelta(view, (await engine.advance("run", THREE.warmUp + 2 * SECOND, Number.POSITIVE_INFINITY)).delta);
-  const waits = lockLanes(view, view.at, EN).map(({ bands }) => bands.filter(({ kind }) => kind === "waits"));
-  expect(waits.slice(0, 3).map((bands) => bands.map(({ label }) => label))).toEqual([[], ["waits for A"], ["queued"]]);
+  const waits = liveLanes(view, view.at, EN, false).map(({ bands }) =>
+    bands.filter(({ kind, from, to }) => kind === "waiting" && to - from > SECOND / 2),
+  );
+  expect(waits.slice(0, 3).map((bands) => bands.map(({ label }) => label))).toEqual([
+    [],
+    ["waits for A"],
+    ["waits for B"],
+  ]);
   const queues = view.lab?.clients.map((client) => variablesOf(client).find(({ name }) => name === "queue")?.value);
   expect(queues).toEqual(["[A]", "[A,B]", "[A,B,C]"]);
 });

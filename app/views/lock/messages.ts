@@ -106,19 +106,18 @@ const EN = {
     `${who} wrote after it had lost the lock. Its write has no token, so fencing cannot stop it.`,
   refused: (who: string, token: string, seen: string) =>
     `The file refused ${who}’s write: token ${token} is lower than ${seen}.`,
-  holdsLock: "holds the lock",
-  waitsForLane: (who: string) => `waits for ${who}`,
-  queued: "queued",
-  stale: "stale holder",
-  staleLane: "stale",
-  expired: "expired",
-  staleWrite: "stale write",
-  refusedWrite: "write refused",
 };
 
 const ZH: typeof EN = {
   systems: {
-    etcd: { name: "etcd", title: "锁队列", identity: "键", order: "创建版本", shortOrder: "版本", lease: "租约" },
+    etcd: {
+      name: "etcd",
+      title: "锁队列",
+      identity: "键",
+      order: "create revision",
+      shortOrder: "revision",
+      lease: "租约",
+    },
     zookeeper: {
       name: "ZooKeeper",
       title: "Znode",
@@ -166,9 +165,9 @@ const ZH: typeof EN = {
   partition: "分区",
   heal: "恢复",
   waitsFor: (who) => `“我在等 ${who}。”`,
-  yesToken: (token) => `是的。防护令牌为 ${token}。`,
+  yesToken: (token) => `是的。fencing token 是 ${token}。`,
   space: "",
-  paused: "已暂停",
+  paused: "停顿中",
   questions: { first: "“我排第一吗？”", present: "“我的键还在吗？”", granted: "“我拿到锁了吗？”" },
   wakesWhen: (who) => `${who} 的条目被删除时唤醒。`,
   namesAhead: (names) => `前面还有 ${names.join("、")}。`,
@@ -179,8 +178,8 @@ const ZH: typeof EN = {
   hasExpired: "它已过期。",
   heldBy: (who) => `锁由 ${who} 持有。`,
   file: "共享文件",
-  fencing: "检查防护令牌",
-  shortFencing: "防护",
+  fencing: "检查 fencing token",
+  shortFencing: "fencing",
   on: "开",
   off: "关",
   holds: "不变式成立：没有过期写入",
@@ -192,18 +191,10 @@ const ZH: typeof EN = {
   waitForOther: (who) => `${who} 停在写入之前。等另一个客户端写入。`,
   resume: (who) => `让 ${who} 写入`,
   resumeNow: (who, other) => `${other} 已经写入，而 ${who} 正要写入。`,
-  addFencing: "回到之前并开启防护",
+  addFencing: "回到之前并开启 fencing",
   overwrote: (who) => `${who} 在失去锁之后写入了文件。`,
-  noToken: (who) => `${who} 在失去锁之后写入了文件。这次写入没有令牌，防护无法阻止它。`,
-  refused: (who, token, seen) => `文件拒绝了 ${who} 的写入：令牌 ${token} 小于 ${seen}。`,
-  holdsLock: "持有锁",
-  waitsForLane: (who) => `等待 ${who}`,
-  queued: "排队中",
-  stale: "过期的持有者",
-  staleLane: "过期",
-  expired: "已过期",
-  staleWrite: "过期写入",
-  refusedWrite: "写入被拒绝",
+  noToken: (who) => `${who} 在失去锁之后写入了文件。这次写入没有 token，fencing 无法阻止它。`,
+  refused: (who, token, seen) => `文件拒绝了 ${who} 的写入：token ${token} 小于 ${seen}。`,
 };
 
 export const LOCK_MESSAGES = defineMessages({ en: EN, zh: ZH });

@@ -4,10 +4,11 @@ import { clientName, type LabView, type QueuePlace } from "../../../engine/index
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { levelAt, type LockRow } from "../../playback/store/lock-facts.ts";
+import type { LockRow } from "../../playback/store/lock-facts.ts";
+import { leaseLevel } from "../../shared/draw/lanes.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
 import { describeSession, SESSION_MESSAGES } from "../session-messages.ts";
-import { goalOf, statusText } from "./card-model.ts";
+import { statusText } from "./card-model.ts";
 import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
 import css from "./queue.module.css";
 
@@ -26,7 +27,7 @@ interface Props {
 
 export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
   const messages = useMessages(LOCK_MESSAGES);
-  const isListing = goalOf(lab) === "listing";
+  const isListing = lab.goal === "listing";
   if (lab.row !== undefined)
     return (
       <p className={css["single"]}>
@@ -44,7 +45,7 @@ export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
             place={row.place}
             lock={lab.lock}
             isOnCard={carded.includes(row)}
-            rank={isListing ? messages.listed : row.holds === true ? messages.holder : messages.place(i + 1)}
+            rank={isListing ? messages.listed : row.holds ? messages.holder : messages.place(i + 1)}
             watchesPrevious={row.place.watches === shown[i - 1]?.place?.identity}
           />
         ),
@@ -66,22 +67,19 @@ interface EntryProps {
 
 /** In these systems each client has a key of its own. In the others, one object names its owner. */
 const HAS_OWN_KEYS: ReadonlySet<System> = new Set(["etcd", "zookeeper"]);
-/** These describe the entry rather than its client, so the client's card does not show them. */
-const REMARKABLE: ReadonlySet<LockRow["lockStatus"]> = new Set(["left", "by-hand", "second"]);
 
 const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevious, isOnCard }: EntryProps) {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const terms = messages.systems[system];
   const owner = row.client === null ? "?" : clientName(row.client.id);
-  const watched =
-    place.watches === "*" ? messages.watchesAll : row.watches?.client ? clientName(row.watches.client) : place.watches;
+  const watched = place.watches === "*" ? messages.watchesAll : row.watches ? clientName(row.watches) : place.watches;
   const hasOwnKey = HAS_OWN_KEYS.has(system);
   const name = hasOwnKey ? place.identity : lock;
   return (
     <li
       className={css["entry"]}
-      data-holds={row.holds === true ? "" : undefined}
+      data-holds={row.holds ? "" : undefined}
       data-on-card={isOnCard ? "" : undefined}
       data-arrow={watchesPrevious ? "" : undefined}
     >
@@ -100,7 +98,7 @@ const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevi
       )}
       <Lease label={terms.lease} place={place} />
       <p className={css["note"]}>
-        {REMARKABLE.has(row.lockStatus)
+        {place.remark !== undefined
           ? statusText(language, row)
           : watched === null
             ? null
@@ -133,7 +131,7 @@ export function Lease({ label, place, isShort = false }: LeaseProps) {
       if (left === shown || text.current === null) return;
       shown = left;
       writeText(text.current, left);
-      bar.current?.style.setProperty("scale", `${levelAt(place, now)} 1`);
+      bar.current?.style.setProperty("scale", `${leaseLevel(place, now)} 1`);
     });
   }, [player, place, messages, seconds, isShort, unknown]);
   return (

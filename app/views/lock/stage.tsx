@@ -1,12 +1,13 @@
 /** The lock sandbox's subject, from top to bottom: the servers' state, the clients, and the resource that they write. */
 import { Fragment, type ReactNode } from "react";
-import { clientName, type LabView, serversLabel } from "../../../engine/index.ts";
+import { type Account, clientName, type LabView, serversLabel } from "../../../engine/index.ts";
 import { backingSystemOf, type LabConfig } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
-import { useThrottledPart } from "../../playback/live/use-throttled.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
+import { accountFor } from "../../playback/store/selectors.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
@@ -26,7 +27,8 @@ const COLUMNS_MAX = 4;
 
 /** @param action a control that starts the last row */
 export function LockStage({ action }: { readonly action?: ReactNode }) {
-  const lab = useThrottledPart((view) => view.lab);
+  const view = useThrottledView();
+  const { lab } = view;
   const config = useRunState(({ spec }) => spec.config.lab);
   const [measure, size] = useSize();
   const { scale } = usePalette();
@@ -36,6 +38,7 @@ export function LockStage({ action }: { readonly action?: ReactNode }) {
       {lab === null || config === undefined || size === null ? null : (
         <Layers
           lab={lab}
+          account={accountFor(view)}
           config={config}
           action={action}
           isStacked={width < STACKED_BELOW}
@@ -48,6 +51,7 @@ export function LockStage({ action }: { readonly action?: ReactNode }) {
 
 interface LayersProps {
   readonly lab: LabView;
+  readonly account: Account;
   readonly config: LabConfig;
   readonly action: ReactNode;
   /** How many entries or cards fit side by side. */
@@ -56,7 +60,7 @@ interface LayersProps {
   readonly isStacked: boolean;
 }
 
-function Layers({ lab, config, action, room, isStacked }: LayersProps) {
+function Layers({ lab, account, config, action, room, isStacked }: LayersProps) {
   const { find } = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const selected = useSelectedClient();
@@ -76,7 +80,7 @@ function Layers({ lab, config, action, room, isStacked }: LayersProps) {
   const cards = isCrowd ? clients.filter((row) => row === focus) : clients;
   const wires = shown.flatMap((entry, from): Wire[] => {
     const to = cards.findIndex(({ client }) => client.id === entry.client?.id);
-    return to < 0 ? [] : [{ from, to, isSolid: entry.holds === true }];
+    return to < 0 ? [] : [{ from, to, isSolid: entry.holds }];
   });
   const writers = cards.map(({ client }, i): Wire => ({ from: i, to: i, isSolid: client.believes }));
   const ordered = isStacked ? cards.toSorted((a, b) => rows.indexOf(a) - rows.indexOf(b)) : cards;
@@ -85,10 +89,10 @@ function Layers({ lab, config, action, room, isStacked }: LayersProps) {
       {ordered.map((row, i) => (
         <Fragment key={row.client.id}>
           {isStacked && i > 0 ? <Watch row={row} above={ordered[i - 1]} /> : null}
-          <Client lab={lab} row={row} terms={messages.systems[system]} isNamed={!isCrowd} />
+          <Client lab={lab} account={account} row={row} terms={messages.systems[system]} isNamed={!isCrowd} />
         </Fragment>
       ))}
-      {isCrowd ? <Crowd lab={lab} rows={clients} selected={focus} /> : null}
+      {isCrowd ? <Crowd rows={clients} selected={focus} /> : null}
     </div>
   );
   return (
@@ -127,7 +131,7 @@ function Layers({ lab, config, action, room, isStacked }: LayersProps) {
 /** The gap between two rows, with an arrow if the lower one watches the upper one. */
 function Watch({ row, above }: { readonly row: ClientRow; readonly above: ClientRow | undefined }) {
   const messages = useMessages(LOCK_MESSAGES);
-  const isWatching = above !== undefined && row.watches?.client === above.client.id;
+  const isWatching = above !== undefined && row.watches === above.client.id;
   return (
     <p className={css["watch"]}>
       {isWatching ? messages.watches(clientName(row.client.id), clientName(above.client.id)) : null}

@@ -1,7 +1,7 @@
 /** Guides the user through the classic failure: a holder pauses before its write, and fencing then stops that write. */
 import type { LabClientView, LabView, ProcessId, ResourceWrite } from "../../../engine/index.ts";
+import { sampleOf } from "../../../engine/lab-stories.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
-import { holderOf } from "../../playback/store/lock-facts.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 
 export type StaleWriteStep =
@@ -9,25 +9,24 @@ export type StaleWriteStep =
   | { readonly is: "resume"; readonly client: ProcessId; readonly other: ProcessId }
   | { readonly is: "stale" | "refused"; readonly write: ResourceWrite };
 
-const isAtWrite = ({ threads }: LabClientView): boolean =>
-  threads.some(({ name, step, waits }) => name === "main" && step === "write" && waits !== "answer");
+const isAtWrite = (client: LabClientView, lab: LabView): boolean => sampleOf(client, lab, 0).write === "ready";
 
 /** @param canPause whether a pause can cost a client its lock: the lock must expire, and its holder must write */
 export function staleWriteStep(lab: LabView, canPause: boolean): StaleWriteStep | null {
   const writes = lab.resource?.writes ?? [];
-  const paused = lab.clients.find((client) => client.liveness === "paused" && isAtWrite(client));
+  const paused = lab.clients.find((client) => client.liveness === "paused" && isAtWrite(client, lab));
   if (paused !== undefined) {
     const since = lab.believed.findLast(({ client }) => client === paused.id)?.from ?? 0;
-    const other = writes.findLast(({ client, at, taken }) => taken && client !== paused.id && at > since)?.client;
+    const other = writes.findLast(
+      ({ client, at, fate }) => fate !== "refused" && client !== paused.id && at > since,
+    )?.client;
     if (other !== undefined) return { is: "resume", client: paused.id, other };
     return canPause ? { is: "wait", client: paused.id } : null;
   }
-  const write = writes.findLast(({ lostUpdate, taken }) => lostUpdate || !taken);
-  if (write !== undefined) return { is: write.taken ? "stale" : "refused", write };
-  const holder = lab.clients.find(
-    ({ id, believes, liveness }) => believes && liveness === "running" && id === holderOf(lab)?.client,
-  );
-  const hasRival = lab.clients.some(({ state }) => state === "waiting" || state === "acquiring");
+  const write = writes.findLast(({ fate }) => fate !== "accepted");
+  if (write !== undefined) return { is: write.fate === "stale" ? "stale" : "refused", write };
+  const holder = lab.clients.find(({ standing, liveness }) => standing === "holder" && liveness === "running");
+  const hasRival = lab.clients.some(({ standing }) => standing === "waiting");
   return holder !== undefined && canPause && hasRival ? { is: "pause", client: holder.id } : null;
 }
 
@@ -37,7 +36,10 @@ const STEPS_MAX = 100;
 /** Goes back to when the client acquired the lock, runs it up to its first write, and pauses its process there. */
 export async function pauseBeforeWrite(player: LivePlayback, id: ProcessId): Promise<void> {
   const lab = () => readRunState(player.runId).view.lab;
-  const isThere = (): boolean => lab()?.clients.some((client) => client.id === id && isAtWrite(client)) === true;
+  const isThere = (): boolean => {
+    const view = lab();
+    return view?.clients.some((client) => client.id === id && isAtWrite(client, view)) === true;
+  };
   player.pause();
   await player.seek(lab()?.believed.findLast(({ client }) => client === id)?.from ?? 0);
   // oxlint-disable-next-line no-await-in-loop -- each step starts where the previous one ended

@@ -1,10 +1,10 @@
 /** Derives the facts for a lock run's headline, which `headline.tsx` renders. */
 import { type LabView, type Micros, type ProcessId, share } from "../../../engine/index.ts";
-import { type LockVerdictKind, verdictOf, waitersOf } from "../../playback/store/lock-facts.ts";
+import { type LockVerdict, verdictOf, waitersOf } from "../../playback/store/lock-facts.ts";
 import type { RunState } from "../../playback/store/run-state.ts";
 
 export interface LockSummary {
-  readonly verdict: LockVerdictKind;
+  readonly verdict: LockVerdict;
   readonly waiters: readonly ProcessId[];
   /** Every waiter has an entry in the servers' queue, rather than polling. */
   readonly areQueued: boolean;
@@ -14,11 +14,13 @@ export interface LockSummary {
   /** The number of lost updates, and of writes that the resource refused. */
   readonly lost: number;
   readonly refused: number;
+  /** The client whose write first lost an update. */
+  readonly staleWriter: ProcessId | null;
   readonly lab: string;
 }
 
 /** Every handover briefly passes through these states. */
-const PASSING: ReadonlySet<LockVerdictKind["is"]> = new Set(["free", "unaware"]);
+const PASSING: ReadonlySet<LockVerdict["is"]> = new Set(["free", "unaware", "releasing"]);
 /** The wall time that such a state must last to be readable. */
 const READABLE: Micros = 300_000;
 const FASTEST = 10;
@@ -38,6 +40,7 @@ export function lockSummarySelector(): (state: Pick<RunState, "view" | "playing"
       fenced: lab.resource?.fenced ?? false,
       lost: lab.resource?.lostUpdates ?? 0,
       refused: lab.resource?.refused ?? 0,
+      staleWriter: lab.resource?.writes.find(({ fate }) => fate === "stale")?.client ?? null,
       lab: lab.lab,
     };
     const isNews = summary !== null && last !== null && summary.verdict.is !== last.verdict.is;

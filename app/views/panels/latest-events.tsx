@@ -1,18 +1,18 @@
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { originOf } from "../../playback/store/selectors.ts";
+import { everLed, originOf, subjectOf } from "../../playback/store/selectors.ts";
 import { useView, useRunState } from "../../playback/live/use.ts";
 import { useThrottledPart } from "../../playback/live/use-throttled.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
-import { latestNotes, NoteLine } from "./note-line.tsx";
+import { latestNote, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
 
 /** Loaded on demand, because violations are rare. */
 const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
 
 /** The line under the stage that shows the latest event and its reason. */
-export default function LatestEvents() {
+export default function LatestEvents({ showsRaft }: { readonly showsRaft: boolean }) {
   const { text, number } = useLanguage();
   const origin = useRunState(originOf);
   const notes = useThrottledPart((view) => view.notes);
@@ -20,11 +20,11 @@ export default function LatestEvents() {
   const violation = useView((view) => view.violation);
   // During playback the line shows new events instead. The invariants indicator stays red.
   const shown = playing ? null : violation;
-  const inLab = useView((view) => view.lab !== null);
-  const isRaftStarting = useView(({ lab, leaderships }) => lab === null && leaderships.length === 0);
+  const isRegister = useRunState(subjectOf) === "raft";
+  const isRaftStarting = useView((view) => view.lab === null && !everLed(view));
   const highlight = useRunState((state) => state.highlight);
   // The event that Auto speed slowed down for stays until the next one.
-  const note = highlight ?? latestNotes(notes, 1, inLab)[0];
+  const note = highlight ?? latestNote(notes, isRegister || showsRaft);
   return (
     <section
       className={css["latest"]}

@@ -18,7 +18,7 @@ export function MembersSection() {
   const leader = useView(leaderId);
   const members = useView(memberIds);
   const next = nextMemberId(members);
-  const joint = conf !== null && conf.votersOutgoing.length > 0;
+  const joint = conf.votersOutgoing.length > 0;
 
   const add = async (operation: "add-voter" | "add-learner"): Promise<void> => {
     if (next === null || leader === null) return;
@@ -30,7 +30,7 @@ export function MembersSection() {
   return (
     <section className={css["section"]} aria-label={text("membership.heading")}>
       <h3>{text("membership.heading")}</h3>
-      <p>{describeConf(language, conf, members)}</p>
+      <p>{describeConf(language, conf)}</p>
       <div className={css["buttons"]}>
         <Button disabled={disabledReason !== null} onClick={() => void add("add-learner")}>
           {text("membership.add-learner", { id: next ?? "" })}
@@ -63,17 +63,17 @@ export function MembersSection() {
   );
 }
 
-function describeConf({ text }: Language, conf: ConfView | null, members: readonly ProcessId[]): string {
-  const voters = (conf?.voters ?? members).join(" ");
-  const learners = [...new Set([...(conf?.learners ?? []), ...(conf?.learnersNext ?? [])])].join(" ");
-  const outgoing = (conf?.votersOutgoing ?? []).join(" ");
+function describeConf({ text }: Language, conf: ConfView): string {
+  const voters = conf.voters.join(" ");
+  const learners = [...new Set([...conf.learners, ...conf.learnersNext])].join(" ");
+  const outgoing = conf.votersOutgoing.join(" ");
   const first =
     outgoing === "" ? text("membership.voters", { voters }) : text("membership.joint", { outgoing, voters });
   return learners === "" ? first : `${first} ${text("membership.learners", { learners })}`;
 }
 
 interface JointChangeProps {
-  readonly conf: ConfView | null;
+  readonly conf: ConfView;
   readonly leader: ProcessId | null;
   readonly members: readonly ProcessId[];
 }

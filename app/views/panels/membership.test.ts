@@ -14,9 +14,6 @@ const roles = (...pairs: readonly (readonly [string, TargetRole])[]): ReadonlyMa
   new Map(pairs.map(([id, role]) => [id as ProcessId, role]));
 
 describe("a member's role in a configuration", () => {
-  it("is a voter before any configuration is known", () => {
-    expect(placeIn(null, "n1" as ProcessId)).toBe("voter");
-  });
   it("can be in only the old or the new half of a joint configuration", () => {
     const joint = conf("n1 n2 n4", "n1 n2 n3", "", "n3");
     expect(ids("n1 n3 n4 n5").map((id) => placeIn(joint, id))).toEqual(["voter", "old", "new", "outside"]);

@@ -27,7 +27,7 @@ const OPERATIONS: Readonly<Record<TargetRole, MembershipStep["operation"]>> = {
 };
 
 /** The steps from the current configuration to the wanted one. */
-export function stepsTo(conf: ConfView | null, roles: ReadonlyMap<ProcessId, TargetRole>): readonly MembershipStep[] {
+export function stepsTo(conf: ConfView, roles: ReadonlyMap<ProcessId, TargetRole>): readonly MembershipStep[] {
   return [...roles].flatMap(([id, role]) =>
     role === targetRoleOf(placeIn(conf, id)) ? [] : [{ operation: OPERATIONS[role], id }],
   );

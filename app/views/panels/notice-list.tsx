@@ -1,6 +1,13 @@
 /** The contents of the notices over the stage. Loaded with the first notice. */
 import { type ReactNode, useEffect } from "react";
-import { type Goal, mainCommand, SECOND, type SkippedCommand, type SkippedFault } from "../../../engine/index.ts";
+import {
+  type Goal,
+  mainCommand,
+  processName,
+  SECOND,
+  type SkippedCommand,
+  type SkippedFault,
+} from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
@@ -10,7 +17,6 @@ import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { describeFileProblem } from "../file-problem.ts";
-import { processName } from "./note-line.tsx";
 import css from "./panels.module.css";
 import skippedCss from "./skipped-commands.module.css";
 import { SiteLink } from "./site-link.tsx";
@@ -177,7 +183,7 @@ function skippedFaultLine(
   inLab: boolean,
 ): string {
   const { type, process: id = null } = mainCommand(fault.action);
-  const process = id === null ? null : processName(id, inLab);
+  const process = id !== null && inLab ? processName(id) : id;
   const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
   if (why.rule === "no-trigger" || why.rule === "no-message") return text("problem.skipped.no-trigger", { command });
   return text("problem.rerun.line", {

@@ -3,7 +3,7 @@ import { type LogView, type Note, type ProcessId, RULES, type ViolationView } fr
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { describeViolation } from "./violation.ts";
 import { cellState } from "../raft/log-entries.ts";
-import { latestNotes } from "./note-line.tsx";
+import { latestNote } from "./note-line.tsx";
 import { writeStage } from "./write-results.tsx";
 
 const log = (firstIndex: number, ...terms: readonly number[]): LogView => ({
@@ -12,9 +12,9 @@ const log = (firstIndex: number, ...terms: readonly number[]): LogView => ({
 });
 
 describe("a write's progress on a member", () => {
-  const entry = { term: 2, index: 3 };
+  const entry = { entry: { term: 2, index: 3 }, fate: "undecided" } as const;
   it("goes from absent through uncommitted and committed to applied", () => {
-    expect(writeStage(null, { commit: 0, applied: 0 }, log(1))).toBe("none");
+    expect(writeStage({ ...entry, entry: null }, { commit: 0, applied: 0 }, log(1))).toBe("none");
     expect(writeStage(entry, { commit: 0, applied: 0 }, log(1, 1, 1))).toBe("none");
     expect(writeStage(entry, { commit: 2, applied: 2 }, log(1, 1, 1, 2))).toBe("appended");
     expect(writeStage(entry, { commit: 3, applied: 2 }, log(1, 1, 1, 2))).toBe("committed");
@@ -23,8 +23,11 @@ describe("a write's progress on a member", () => {
   it("is lost if an entry of another term has replaced it", () => {
     expect(writeStage(entry, { commit: 3, applied: 3 }, log(1, 1, 1, 3))).toBe("lost");
   });
-  it("is applied where it was compacted away", () => {
-    expect(writeStage(entry, { commit: 9, applied: 9 }, log(8, 2, 2))).toBe("applied");
+  it("is applied where the log was compacted only if the write was committed", () => {
+    const stages = (["committed", "lost"] as const).map((fate) =>
+      writeStage({ ...entry, fate }, { commit: 9, applied: 9 }, log(8, 2, 2)),
+    );
+    expect(stages).toEqual(["applied", "lost"]);
   });
 });
 
@@ -49,19 +52,19 @@ describe("the “What just happened” list", () => {
     means,
     figures: {},
   });
-  it("shows the latest significant notes", () => {
+  it("shows the latest significant note", () => {
     const notes = [
       note(1, "crashed"),
       note(2, "voted"),
       note(3, "leader-known", "quiet"),
       note(4, "appended", "quiet"),
     ];
-    expect(latestNotes(notes, 2, false).map(({ what }) => what)).toEqual(["voted", "crashed"]);
+    expect(latestNote(notes, true)?.what).toBe("voted");
   });
-  it("omits Raft commits in a lock lab", () => {
+  it("omits Raft commits unless Raft is the subject", () => {
     const notes = [note(1, "lock-believed"), note(2, "committed")];
-    expect(latestNotes(notes, 1, true).map(({ what }) => what)).toEqual(["lock-believed"]);
-    expect(latestNotes(notes, 1, false).map(({ what }) => what)).toEqual(["committed"]);
+    expect(latestNote(notes, false)?.what).toBe("lock-believed");
+    expect(latestNote(notes, true)?.what).toBe("committed");
   });
 });
 

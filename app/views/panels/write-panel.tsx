@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from "react";
-import type { ProcessId } from "../../../engine/index.ts";
+import { clientName, type ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunId } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
@@ -17,7 +17,7 @@ const VALUE_MAX = 64;
 const ANY = "";
 
 const hasNoRequests = (view: Mirror): boolean => {
-  for (const { writes, reads } of view.clients.values()) if (writes.length + reads.length > 0) return false;
+  for (const { requests } of view.clients.values()) if (requests.length > 0) return false;
   return true;
 };
 
@@ -53,7 +53,7 @@ export default function WritePanel() {
   }, [focusRequests, interaction]);
 
   const write = async (by: ProcessId, typed: string): Promise<void> => {
-    const refused = await player.dispatch({ type: "write", client: by, member, value: typed });
+    const refused = await player.dispatch({ type: "write", client: by, member, value: typed, concurrent: true });
     if (refused === null) setValue("");
   };
   const submit = (event: FormEvent): void => {
@@ -96,7 +96,7 @@ export default function WritePanel() {
           <Select
             label={text("write.client")}
             value={client ?? ""}
-            options={clients.map((id) => ({ value: id, text: id }))}
+            options={clients.map((id) => ({ value: id, text: clientName(id) }))}
             onChange={(id) => setChosen(clients.find((known) => known === id) ?? null)}
           />
         ) : null}

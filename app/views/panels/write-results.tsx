@@ -1,4 +1,11 @@
-import type { LogView, MemberView, ProcessId, ReadView, WriteView } from "../../../engine/index.ts";
+import {
+  clientName,
+  type ClientView,
+  type LogView,
+  type MemberView,
+  type ProcessId,
+  type RegisterCall,
+} from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useView } from "../../playback/live/use.ts";
@@ -9,6 +16,9 @@ import css from "./panels.module.css";
 const LISTED = 6;
 const READS_LISTED = 4;
 
+const callsOf = (client: ClientView | undefined, does: RegisterCall["does"]): RegisterCall[] =>
+  client?.requests.filter((call) => call.does === does) ?? [];
+
 interface WritesProps {
   readonly clients: readonly ProcessId[];
   readonly members: readonly ProcessId[];
@@ -16,8 +26,8 @@ interface WritesProps {
 
 /** Lists each write with its progress through the logs, and each read with its result. */
 export default function WriteResults({ clients, members }: WritesProps) {
-  const writes = useView((view) => clients.some((id) => (view.clients.get(id)?.writes.length ?? 0) > 0));
-  const reads = useView((view) => clients.some((id) => (view.clients.get(id)?.reads.length ?? 0) > 0));
+  const writes = useView((view) => clients.some((id) => callsOf(view.clients.get(id), "write").length > 0));
+  const reads = useView((view) => clients.some((id) => callsOf(view.clients.get(id), "read").length > 0));
   return (
     <>
       {reads ? <Reads clients={clients} /> : null}
@@ -40,15 +50,15 @@ function Reads({ clients }: Pick<WritesProps, "clients">) {
 function ClientReads({ id, showsClient }: { readonly id: ProcessId; readonly showsClient: boolean }) {
   const language = useLanguage();
   const { text } = language;
-  const client = useView((view) => view.clients.get(id) ?? null);
-  return client?.reads
+  const client = useView((view) => view.clients.get(id));
+  return callsOf(client, "read")
     .slice(-READS_LISTED)
     .reverse()
     .map((read) => (
       <li key={read.request}>
         <b>{describeRead(language, read)}</b>
         <small data-outcome={read.outcome}>
-          {showsClient ? `${id}, ` : null}
+          {showsClient ? `${clientName(id)}, ` : null}
           {read.member === null ? null : `${text("client.at", { member: read.member })}, `}
           {text(read.serializable ? "read.serializable" : "read.linearizable")}, {text(`write.outcome.${read.outcome}`)}
           {read.why === null || read.outcome === "done" ? null : `: ${language.translateText("rule", read.why, {})}`}
@@ -57,7 +67,7 @@ function ClientReads({ id, showsClient }: { readonly id: ProcessId; readonly sho
     ));
 }
 
-function describeRead({ text }: Language, { outcome, value }: ReadView): string {
+function describeRead({ text }: Language, { outcome, value }: RegisterCall): string {
   if (outcome !== "done") return text("read.unanswered");
   return value === null ? text("read.empty") : text("read.value", { value });
 }
@@ -95,14 +105,14 @@ function ClientWrites({
 }) {
   const language = useLanguage();
   const { text } = language;
-  const client = useView((view) => view.clients.get(id) ?? null);
-  const writes = client?.writes.slice(-LISTED).reverse() ?? [];
+  const client = useView((view) => view.clients.get(id));
+  const writes = callsOf(client, "write").slice(-LISTED).reverse();
   return (
     <tbody>
       {writes.map((write) => (
         <tr key={write.request}>
           <th scope="row">
-            <span className={css["written"]}>{showsClient ? `${id} ${write.value}` : write.value}</span>
+            <span className={css["written"]}>{showsClient ? `${clientName(id)} ${write.value}` : write.value}</span>
             <small data-outcome={write.outcome}>
               {text(`write.outcome.${write.outcome}`)}
               {write.why === null || write.outcome === "done"
@@ -112,7 +122,7 @@ function ClientWrites({
           </th>
           {members.map((member) => (
             <td key={member}>
-              <ProgressMark member={member} entry={write.entry} />
+              <ProgressMark member={member} write={write} />
             </td>
           ))}
         </tr>
@@ -121,11 +131,11 @@ function ClientWrites({
   );
 }
 
-function ProgressMark({ member, entry }: { readonly member: ProcessId; readonly entry: WriteView["entry"] }) {
+function ProgressMark({ member, write }: { readonly member: ProcessId; readonly write: RegisterCall }) {
   const { text } = useLanguage();
   const stage = useView((view) => {
     const state = view.members.get(member) ?? null;
-    return state === null ? "none" : writeStage(entry, state, view.logs.get(member) ?? null);
+    return state === null ? "none" : writeStage(write, state, view.logs.get(member) ?? null);
   });
   const label = text("write.at", { member, stage: text(`write.stage.${stage}`) });
   return (
@@ -133,7 +143,7 @@ function ProgressMark({ member, entry }: { readonly member: ProcessId; readonly 
       className={css["mark"]}
       data-term=""
       data-stage={stage}
-      style={{ "--term-hue": termHue(entry?.term ?? 0) }}
+      style={{ "--term-hue": termHue(write.entry?.term ?? 0) }}
       title={label}
     >
       <span className="sr-only">{label}</span>
@@ -145,15 +155,16 @@ type WriteStage = "none" | "appended" | "committed" | "applied" | "lost";
 
 /** Derives how far a write has progressed on one member. */
 export function writeStage(
-  entry: WriteView["entry"],
+  { entry, fate }: Pick<RegisterCall, "entry" | "fate">,
   member: Pick<MemberView, "commit" | "applied">,
   log: LogView | null,
 ): WriteStage {
   if (entry === null) return "none";
   const compacted = log !== null && entry.index < log.firstIndex;
   const cell = compacted ? undefined : log?.cells[entry.index - log.firstIndex];
-  const hasEntry = compacted ? entry.index <= member.applied : cell?.term === entry.term;
-  if (!hasEntry) return cell === undefined ? "none" : "lost";
+  // A snapshot does not say which entries it covers, so there the write's fate decides.
+  const hasEntry = compacted ? fate === "committed" : cell?.term === entry.term;
+  if (!hasEntry) return compacted || cell !== undefined ? "lost" : "none";
   if (entry.index <= member.applied) return "applied";
   return entry.index <= member.commit ? "committed" : "appended";
 }

@@ -1,15 +1,17 @@
 /** Describes the entries of the log grid in sentences. */
 import {
+  halvesOf,
   LOG_WINDOW,
   type LogView,
   type MemberView,
+  newestConf,
   type ProcessId,
   type SimulationView,
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { cellAt, counts, entryLabel } from "../../playback/store/entries.ts";
 
-type Logs = Pick<SimulationView, "members" | "logs" | "leaderships">;
+type Logs = Pick<SimulationView, "members" | "logs">;
 
 export function cellState(member: Pick<MemberView, "applied" | "commit" | "durable">, index: number) {
   if (index <= member.applied) return "applied";
@@ -42,19 +44,21 @@ export function describeEntry({ text }: Language, view: Logs, id: ProcessId, ind
 /** Describes the first entry at these indexes that no member knows to be committed. Null if there is none. */
 export function describeUncommitted({ text }: Language, view: Logs, indexes: readonly number[]): string | null {
   const ids = [...view.members.keys()];
+  // Only voters count towards a commit.
+  const voters = new Set(halvesOf(newestConf(view.members.values())).flat());
   for (const index of indexes) {
     // The entries inside a snapshot are unknown here.
     if (ids.some((id) => index < (view.logs.get(id)?.firstIndex ?? 1))) continue;
     const copies = ids.flatMap((id) => {
       const cell = cellAt(view.logs.get(id), index);
-      return cell === undefined ? [] : { cell, isCommitted: counts(view, id, index) };
+      return cell === undefined ? [] : { id, cell, isCommitted: counts(view, id, index) };
     });
     const open = copies.find(({ isCommitted }) => !isCommitted)?.cell;
     if (open === undefined) continue;
     return text(copies.some(({ isCommitted }) => isCommitted) ? "log.lost" : "log.open", {
       words: entryLabel(open, text("entry.leads")),
-      count: copies.filter(({ cell }) => cell.term === open.term).length,
-      all: ids.length,
+      count: copies.filter(({ id, cell }) => cell.term === open.term && voters.has(id)).length,
+      all: voters.size,
     });
   }
   return null;

@@ -1,10 +1,9 @@
 /** Builds the log grid's rows from a live run, with a note on each follower whose log differs from the leader's. */
-import { isDown, type MemberView, type Micros, type ProcessId, SECOND } from "../../../engine/index.ts";
+import { isDown, linked, type MemberView, type Micros, type ProcessId, SECOND } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { cellAt } from "../../playback/store/entries.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { confOf, leaderId, placeIn } from "../../playback/store/selectors.ts";
-import { linked } from "../cluster/headline.ts";
 import { roleLabel } from "../cluster/labels.ts";
 import type { LogRow } from "../stage/log/model.ts";
 import { isCutShort } from "./log-entries.ts";
@@ -78,8 +77,8 @@ function overwriteNote({ id, lastIndex }: MemberView, view: Mirror, notes: Notes
   if (lastIndex > index && view.at - truncation.at > OVERWRITE_SHOWN) return null;
   // The log no longer has the old entry. Its value is known if exactly one other write was appended at that index.
   const term = cellAt(view.logs.get(id), index)?.term;
-  const writes = [...view.clients.values()].flatMap((client) => client.writes);
+  const writes = [...view.clients.values()].flatMap((client) => client.requests);
   const [lost, ...others] = writes.filter(({ entry }) => entry?.index === index && entry.term !== term);
   if (lost === undefined || others.length > 0) return notes.overwritten(index);
-  return lastIndex === index ? notes.was(lost.value) : notes.indexWas(index, lost.value);
+  return lastIndex === index ? notes.was(lost.value ?? "") : notes.indexWas(index, lost.value ?? "");
 }

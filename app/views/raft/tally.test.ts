@@ -5,7 +5,7 @@ import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
 import { linksOf } from "../cluster/gesture.ts";
-import { raftLanes } from "./lanes.ts";
+import { liveLanes } from "../timeline/live-lanes.ts";
 import { logRows } from "./log-model.ts";
 import { explainIgnoredElection, explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";
 
@@ -50,8 +50,8 @@ it("a member with a stale log that times out is denied, with the reason", async 
   expect(sentences.join()).toMatch(
     /voted no: the voter’s log \(term 1, index 2\) is more up to date than n1’s \(term 1, index 1\)/,
   );
-  const kinds = raftLanes(view, view.at, languageOf("en")).map(({ bands }) => bands.map(({ kind }) => kind));
-  expect([kinds[0], kinds[2]]).toEqual([["committed"], ["granted", "denied"]]);
+  const kinds = liveLanes(view, view.at, languageOf("en"), true).map(({ bands }) => bands.map(({ kind }) => kind));
+  expect([kinds[0], kinds[2]]).toEqual([["accepted"], ["vote-granted", "vote-denied"]]);
 });
 
 it("a pre-vote that is ignored because of the leader's lease says so", async () => {

@@ -1,7 +1,6 @@
 /** Derives the vote tally of a candidacy: the state of each voter's slot, and the reason for each denial. */
-import type { Candidacy, Note, ProcessId, SimulationView } from "../../../engine/index.ts";
+import { type Candidacy, majority, type Note, type ProcessId, type SimulationView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
-import { majority } from "../../playback/store/conf.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 /** In display order, so that the granted votes fill the tally towards the majority line. */

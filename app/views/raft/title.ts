@@ -1,18 +1,20 @@
-import type { ProcessId } from "../../../engine/index.ts";
+import { linked, type ProcessId } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { cellAt } from "../../playback/store/entries.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { type ClusterStatus, linked } from "../cluster/headline.ts";
+import type { ClusterStatus } from "../cluster/headline.ts";
 import { describeStatus, statusText } from "../cluster/labels.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 import { votesMissing } from "./tally.ts";
 
 /**
- * The Raft view's headline. An election that can succeed takes priority over a leader that has lost quorum.
+ * The Raft view's headline. A violated invariant stays in it for the rest of the run. An election that can succeed
+ * takes priority over a leader that has lost quorum.
  * @param slow whether a console request lasts long enough for its text to be read
  */
 export function raftTitle(language: Language, view: Mirror, status: ClusterStatus, slow: boolean): string {
   const messages = RAFT_MESSAGES[language.lang];
+  if (view.violation !== null) return language.text("invariants.one-violated") + messages.stop;
   const open = view.candidacies.findLast(({ outcome }) => outcome === "open");
   const isElecting = status.is === "campaign" || status.is === "pre-campaign" || status.is === "alone";
   if (isElecting && open !== undefined && open.term >= status.term) {

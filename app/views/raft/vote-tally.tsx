@@ -1,8 +1,7 @@
 import { useState } from "react";
-import type { Candidacy } from "../../../engine/index.ts";
+import { type Candidacy, majority } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { majority } from "../../playback/store/conf.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { RAFT_MESSAGES } from "./messages.ts";

@@ -11,8 +11,8 @@ import { RAFT_MESSAGES } from "./messages.ts";
 
 /** The largest N among the recent writes of the form `x=N`. */
 function lastWritten({ clients }: Mirror): number {
-  const writes = [...clients.values()].flatMap((client) => client.writes);
-  return Math.max(0, ...writes.map(({ value }) => Number(/^x=(\d{1,9})$/.exec(value)?.[1] ?? 0)));
+  const writes = [...clients.values()].flatMap((client) => client.requests);
+  return Math.max(0, ...writes.map(({ value }) => Number(/^x=(\d{1,9})$/.exec(value ?? "")?.[1] ?? 0)));
 }
 
 /** Writes x=1, x=2 and so on through the newest leader. */
@@ -31,7 +31,7 @@ export function WriteButton() {
   const write = (): void => {
     if (client === undefined) return;
     setSent({ at: readRunState(player.runId).view.at, count });
-    void player.dispatch({ type: "write", client, member: leader, value });
+    void player.dispatch({ type: "write", client, member: leader, value, concurrent: true });
   };
   return (
     <>

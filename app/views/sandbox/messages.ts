@@ -11,11 +11,6 @@ export const FRAME_MESSAGES = defineMessages({
     close: "Close the panel",
     expand: "Expand the cluster",
     collapse: { etcd: "Back to the store", labs: "Back to the lock" },
-    leads: (term: number) => `leader, term ${term}`,
-    leadsNamed: (id: string, term: number) => `${id} leads term ${term}`,
-    primary: (id: string) => `${id} is primary`,
-    partitioned: "partitioned",
-    network: "network",
   },
   zh: {
     details: "详情",
@@ -26,10 +21,5 @@ export const FRAME_MESSAGES = defineMessages({
     close: "关闭面板",
     expand: "展开集群",
     collapse: { etcd: "返回存储", labs: "返回锁" },
-    leads: (term) => `领导者，任期 ${term}`,
-    leadsNamed: (id, term) => `${id} 是任期 ${term} 的领导者`,
-    primary: (id) => `${id} 是主节点`,
-    partitioned: "被分区",
-    network: "网络",
   },
 });

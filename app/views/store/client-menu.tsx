@@ -1,6 +1,6 @@
 /** The menu of a lease's or a watch's card: faults for its client, and console commands for its lease. */
 import { use } from "react";
-import { type Command, isDown, type ProcessId } from "../../../engine/index.ts";
+import { type Command, isDown, isIsolated, type ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -11,7 +11,7 @@ import { linksOf } from "../cluster/gesture.ts";
 import { useConsole } from "../panels/etcd/use-console.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import type { CardModel } from "../stage/store/model.ts";
-import { isIsolated, isSimulatedClient } from "./clients.ts";
+import { isSimulatedClient } from "./clients.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 import { renewLine } from "./suggestions.ts";
 
@@ -65,7 +65,7 @@ function faultsFor(view: Mirror, process: ProcessId): (readonly [FaultLabel, Com
     liveness === "paused"
       ? ["command.resume", { type: "resume", process }]
       : ["command.pause", { type: "pause", process }],
-    isIsolated(view, process)
+    isIsolated(process, view.memberIds, view.cuts)
       ? ["member.menu.reconnect", { type: "mend", links }]
       : ["member.menu.cut-off", { type: "cut", links }],
   ];

@@ -1,5 +1,5 @@
 /** Finds the faults that affect the store's clients. */
-import { type EtcdView, isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
+import { type EtcdView, isDown, isIsolated, type ProcessId } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 
 export type ClientFault = "crashed" | "paused" | "isolated";
@@ -14,9 +14,5 @@ export function faultOf(view: Mirror, id: ProcessId | null): ClientFault | null 
   const liveness = view.clients.get(id)?.liveness ?? "running";
   if (isDown(liveness)) return "crashed";
   if (liveness === "paused") return "paused";
-  return isIsolated(view, id) ? "isolated" : null;
-}
-
-export function isIsolated({ cuts, memberIds }: Mirror, from: ProcessId): boolean {
-  return memberIds.every((to) => cuts.has(linkKey({ from, to })));
+  return isIsolated(id, view.memberIds, view.cuts) ? "isolated" : null;
 }

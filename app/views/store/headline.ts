@@ -1,5 +1,6 @@
 /** Chooses the store's headline: a missing leader, then a fresh change, then a coming expiry, then the last change. */
 import {
+  etcdClientName,
   type EtcdView,
   KEYS_SHOWN,
   type LeaseSpan,
@@ -10,7 +11,6 @@ import {
 import type { Language } from "../../i18n/language.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { everLed, leaderId } from "../../playback/store/selectors.ts";
-import { clientLabel } from "../panels/etcd/client-label.ts";
 import { faultOf } from "./clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "./leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
@@ -30,7 +30,13 @@ interface News extends HeadlineText {
   readonly isNotable: boolean;
 }
 
+/** A violated invariant stays in the headline for the rest of the run, and the store's news moves below it. */
 export function storeHeadline(view: Mirror, language: Language): HeadlineText {
+  const news = storeNews(view, language);
+  return view.violation === null ? news : { title: language.text("invariants.one-violated"), detail: news.title };
+}
+
+function storeNews(view: Mirror, language: Language): HeadlineText {
   const { headline } = STORE_MESSAGES[language.lang];
   const { etcd } = view;
   if (etcd === null || leaderId(view) === null)
@@ -79,23 +85,23 @@ function lastChange(etcd: EtcdView, language: Language): News | null {
       ? headline.put(what, shorten(change.value) || headline.emptyValue)
       : headline.changed(what);
   const cause =
-    change.client === null ? headline.idle(revision) : headline.by(clientLabel(etcd, change.client), revision);
+    change.client === null ? headline.idle(revision) : headline.by(etcdClientName(etcd, change.client), revision);
   return { title, detail: cause + notified, at: change.at, isNotable: change.client === etcd.console?.id };
 }
 
-function endingText(etcd: EtcdView, { isExpired, client }: LeaseSpan, language: Language): string {
+function endingText(etcd: EtcdView, { ending, client }: LeaseSpan, language: Language): string {
   const { headline } = STORE_MESSAGES[language.lang];
-  return (isExpired ? headline.expired : headline.revoked)(nameOf(etcd, client, language));
+  return (ending === "expired" ? headline.expired : headline.revoked)(nameOf(etcd, client, language));
 }
 
 function notifiedText(etcd: EtcdView, { lang, list }: Language): string {
   const watches = [...etcd.watches.values()].filter(({ delivered }) => delivered.at(-1)?.revision === etcd.revision);
-  const names = [...new Set(watches.map(({ client }) => clientLabel(etcd, client)))];
+  const names = [...new Set(watches.map(({ client }) => etcdClientName(etcd, client)))];
   return names.length === 0 || names.length > WATCHERS_NAMED ? "" : STORE_MESSAGES[lang].headline.notified(list(names));
 }
 
 function nameOf(etcd: EtcdView, client: ProcessId | null, { lang }: Language): string {
-  return client === null ? STORE_MESSAGES[lang].unknownClient : clientLabel(etcd, client);
+  return client === null ? STORE_MESSAGES[lang].unknownClient : etcdClientName(etcd, client);
 }
 
 function shorten(text: string): string {

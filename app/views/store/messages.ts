@@ -115,7 +115,7 @@ const ZH: StoreStrings = {
     received: "最近收到：",
     sent: "最近发出：",
   },
-  fault: { crashed: "已崩溃", paused: "已暂停", isolated: "被隔离" },
+  fault: { crashed: "已宕机", paused: "停顿中", isolated: "被隔离" },
   menu: { label: (name) => `对 ${name} 的操作`, renew: "续约一次", revoke: "撤销租约", details: "查看详情" },
   tryNext: {
     heading: "接下来试试",
@@ -123,7 +123,7 @@ const ZH: StoreStrings = {
     grant: (ttl) => `申请 ${ttl} 秒的租约`,
     attach: "把键绑定到你的租约",
     watch: (prefix) => (prefix === "" ? "监听所有键" : `监听 ${prefix}`),
-    crash: (name) => `让 ${name} 崩溃`,
+    crash: (name) => `让 ${name} 宕机`,
     restart: (name) => `重启 ${name}`,
     compact: (revision) => `压缩到 revision ${revision}`,
     put: (key) => `写入 ${key}`,
@@ -134,8 +134,8 @@ const ZH: StoreStrings = {
     noLeaderDetail: "在多数派选出领导者之前，写入无法提交，租约也不会过期。",
     expires: (name, time) => `${name} 的租约将在 ${time} 后过期。`,
     faulty: {
-      crashed: (name, time) => `${name} 已崩溃，它的租约将在 ${time} 后过期。`,
-      paused: (name, time) => `${name} 已暂停，它的租约将在 ${time} 后过期。`,
+      crashed: (name, time) => `${name} 已宕机，它的租约将在 ${time} 后过期。`,
+      paused: (name, time) => `${name} 停顿了，它的租约将在 ${time} 后过期。`,
       isolated: (name, time) => `${name} 被隔离，它的租约将在 ${time} 后过期。`,
     },
     expiring: (name) => `${name} 的租约已到期。`,

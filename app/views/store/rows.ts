@@ -1,5 +1,6 @@
 /** Chooses the rows that the store shows, and groups keys by their lease. */
 import {
+  etcdClientName,
   type EtcdView,
   KEYS_SEARCHED,
   KEYS_SHOWN,
@@ -8,7 +9,6 @@ import {
   type WatchView,
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
-import { clientLabel } from "../panels/etcd/client-label.ts";
 import { keyCount } from "../panels/etcd/keyspace.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 
@@ -40,7 +40,8 @@ const modRevision = ({ changes }: KeyView): number => changes.at(-1)?.revision ?
 
 /** The most recently changed keys whose name, lease id or lease holder contains `query`. An exact match is always shown. */
 export function keyRows(etcd: EtcdView, query: string): KeyRows {
-  const holder = (lease: LeaseView | undefined): string => (lease?.grantedTo ? clientLabel(etcd, lease.grantedTo) : "");
+  const holder = (lease: LeaseView | undefined): string =>
+    lease?.grantedTo ? etcdClientName(etcd, lease.grantedTo) : "";
   const leaseMatches = (id: string): boolean => {
     const lease = etcd.leases.get(id);
     return lease !== undefined && (id.endsWith(query) || holder(lease).includes(query));
@@ -119,7 +120,9 @@ export function watchRows(etcd: EtcdView, query: string): { rows: WatchView[]; h
       };
   }
   const matches = rows
-    .filter(({ target, client }) => `${target}\n${clientLabel(etcd, client)}`.includes(query) || covers(target, query))
+    .filter(
+      ({ target, client }) => `${target}\n${etcdClientName(etcd, client)}`.includes(query) || covers(target, query),
+    )
     .sort((a, b) => Number(a.state === "cancelled") - Number(b.state === "cancelled"));
   return { rows: matches.slice(0, WATCH_ROWS_MAX), hidden: Math.max(0, matches.length - WATCH_ROWS_MAX) };
 }

@@ -72,7 +72,7 @@ function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView 
   const source = { view, etcd, lang: language.lang };
   const groups = keyGroups(rows, source);
   const watches = watched.rows.map((watch) => watchRow(watch, source));
-  const scroller = useScrollToOwnChange(etcd);
+  const scroller = useScrollToAnnounced(etcd);
   return (
     <div ref={measure} className={css["store"]}>
       <StoreGrid
@@ -100,19 +100,27 @@ function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView 
   );
 }
 
-/** Scrolls to the key that the user has just changed in the console. Returns a ref for the scrolling element. */
-function useScrollToOwnChange({ keys, revision, console }: EtcdView) {
+/**
+ * Scrolls to the keys that the user has just changed in the console, or that went with a lease, because the headline
+ * announces those. Returns a ref for the scrolling element.
+ */
+function useScrollToAnnounced({ keys, revision, console }: EtcdView) {
   const scroller = useRef<HTMLDivElement>(null);
-  const own = [...keys.values()].find(({ changes }) => {
-    const last = changes.at(-1);
-    return last?.revision === revision && last.client === console?.id;
-  });
+  const selector = [...keys.values()]
+    .filter(({ changes }) => {
+      const last = changes.at(-1);
+      return last?.revision === revision && (last.client === console?.id || last.client === null);
+    })
+    .map(({ id }) => `[data-key="${CSS.escape(id)}"]`)
+    .join();
   useLayoutEffect(() => {
     const box = scroller.current;
-    const row = own && box?.querySelector(`[data-key="${CSS.escape(own.id)}"]`)?.getBoundingClientRect();
-    if (!box || row === undefined) return;
-    const { top, bottom } = box.getBoundingClientRect();
-    box.scrollTop += Math.max(0, row.bottom - bottom) + Math.min(0, row.top - top);
-  }, [own]);
+    if (box === null || selector === "") return;
+    // The first row is scrolled to last, in case they do not all fit.
+    for (const row of [...box.querySelectorAll(selector)].reverse()) {
+      const [own, { top, bottom }] = [row.getBoundingClientRect(), box.getBoundingClientRect()];
+      box.scrollTop += Math.max(0, own.bottom - bottom) + Math.min(0, own.top - top);
+    }
+  }, [selector]);
   return scroller;
 }

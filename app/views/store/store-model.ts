@@ -1,8 +1,13 @@
 /** Builds the store's view model from a live run. */
-import type { EtcdView, LeaseView, ProcessId, WatchView } from "../../../engine/index.ts";
+import {
+  etcdClientName,
+  type EtcdView,
+  type LeaseView,
+  type ProcessId,
+  type WatchView,
+} from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { clientLabel } from "../panels/etcd/client-label.ts";
 import { leaseStatus } from "../stage/store/lease-card.ts";
 import type { CardModel, KeyGroup, WatchRow } from "../stage/store/model.ts";
 import { faultOf } from "./clients.ts";
@@ -72,6 +77,6 @@ function relativeKey(key: string, target: string): string {
 function clientOf(client: ProcessId | null, { view, etcd, lang }: Source) {
   const messages = STORE_MESSAGES[lang];
   const fault = faultOf(view, client);
-  const name = client === null ? messages.unknownClient : clientLabel(etcd, client);
+  const name = client === null ? messages.unknownClient : etcdClientName(etcd, client);
   return { client, name, fault: fault && messages.fault[fault] };
 }

@@ -12,7 +12,7 @@ import { keyCount } from "../panels/etcd/keyspace.ts";
 import { changeSpans } from "../stage/store/axis.ts";
 import { revisionAxis } from "./axis.ts";
 import { storeHeadline } from "./headline.ts";
-import { clientLanes } from "./lanes.ts";
+import { liveLanes } from "../timeline/live-lanes.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 import { KEY_ROWS_MAX, keyRows, watchRows } from "./rows.ts";
 import { type Suggestion, suggestionsFor } from "./suggestions.ts";
@@ -150,9 +150,9 @@ describe("the store", () => {
   it("keeps an expired lease on the timeline after its card has gone", async () => {
     const { view, etcd } = await new Sandbox().until(60);
     expect(etcd.leases.size).toBe(2);
-    const lanes = clientLanes(view, view.at, languageOf("en"));
-    expect(lanes.map(({ name }) => name)).toEqual(["api-1", "api-2", "api-3"]);
-    const [lease, expiry] = lanes[2]?.bands ?? [];
+    const lanes = liveLanes(view, view.at, languageOf("en"), false);
+    expect(lanes.map(({ name }) => name)).toEqual(["api-1", "api-2", "api-3", "n1–3"]);
+    const [lease, expiry] = ["holder", "failure"].map((kind) => lanes[2]?.bands.find((band) => band.kind === kind));
     expect(lease?.fill?.levelAt(lease.from + 5 * SECOND)).toBeCloseTo(0.5, 1);
     expect(expiry?.label).toBe("expired");
   });
@@ -161,7 +161,7 @@ describe("the store", () => {
     const sandbox = await new Sandbox().until(5);
     await sandbox.do({ type: "crash", process: id("api-1") }).until(7);
     const { view } = await sandbox.do({ type: "restart", process: id("api-1") }).until(9);
-    const bands = clientLanes(view, view.at, languageOf("en"))[0]?.bands;
+    const bands = liveLanes(view, view.at, languageOf("en"), false)[0]?.bands;
     expect(bands?.filter(({ kind }) => kind === "down")).toMatchObject([{ from: 5 * SECOND, to: 7 * SECOND }]);
   });
 

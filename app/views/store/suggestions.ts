@@ -1,7 +1,6 @@
 /** Derives the "Try next" actions from the store. Each kind keeps its position, so that the buttons do not move. */
-import { type Command, type EtcdView, isDown } from "../../../engine/index.ts";
+import { type Command, etcdClientName, type EtcdView, isDown } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { clientLabel } from "../panels/etcd/client-label.ts";
 import { isSimulatedClient } from "./clients.ts";
 import { expiringLeases } from "./leases.ts";
 import type { StoreStrings } from "./messages.ts";
@@ -37,7 +36,7 @@ function aboutLeases(view: Mirror, etcd: EtcdView, labels: Labels): Suggestion {
   if (own !== undefined) return { kind, label: labels.attach, action: `put /sessions/me online --lease=${own.id}` };
   const lease = expiringLeases(view).find(({ state }) => state === "alive");
   if (lease?.grantedTo)
-    return { kind, label: labels.renew(clientLabel(etcd, lease.grantedTo)), action: renewLine(lease.id) };
+    return { kind, label: labels.renew(etcdClientName(etcd, lease.grantedTo)), action: renewLine(lease.id) };
   return { kind, label: labels.grant(TTL), action: `lease grant ${TTL}` };
 }
 

@@ -129,12 +129,6 @@ export const EN = {
   setBaseSpeed: "Click to play at constant speed.",
   bendAgain: "Use auto speed",
   upToYou: "what comes next is up to you",
-  fileLane: "file",
-  hasIt: (who: string) => `${who} has it`,
-  thinksSo: (who: string) => `${who}: stale holder`,
-  waits: "waits",
-  asksVotes: (id: string) => `${id} asks for votes`,
-  leads: (id: string, term: number) => `${id} leads term ${term}`,
   split: "isolated",
 };
 

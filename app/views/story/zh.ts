@@ -129,11 +129,5 @@ export const ZH: typeof EN = {
   setBaseSpeed: "点击后按正常速度播放。",
   bendAgain: "恢复快进与慢放",
   upToYou: "接下来由你决定",
-  fileLane: "文件",
-  hasIt: (who) => `${who} 持有锁`,
-  thinksSo: (who) => `${who} 还以为持有锁`,
-  waits: "等待",
-  asksVotes: (id) => `${id} 在拉票`,
-  leads: (id, term) => `领导者 ${id}（任期 ${term}）`,
   split: "被隔离",
 };

@@ -13,6 +13,6 @@ export function ticksFor(span: Micros, width: number, apart: number): readonly M
 }
 
 /** Of the bands of one kind that start on one pixel, keeps only the last. */
-export function onePerPixel<Band extends LaneBand>(bands: readonly Band[], x: (at: Micros) => number): Band[] {
+export function onePerPixel(bands: readonly LaneBand[], x: (at: Micros) => number): LaneBand[] {
   return [...new Map(bands.map((band) => [`${band.kind} ${Math.round(x(band.from))}`, band])).values()];
 }

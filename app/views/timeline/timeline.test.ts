@@ -1,13 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { type Note, type ProcessId, SECOND } from "../../../engine/index.ts";
+import { type Command, DEFAULT_CONFIG, SECOND } from "../../../engine/index.ts";
+import { Run } from "../../../engine/scenario/run.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { EMPTY_MIRROR } from "../../playback/store/mirror.ts";
-import { clusterLane, faultBands, networkLanes } from "./live-lanes.ts";
+import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
+import { markAt } from "../stage/timeline/bands.ts";
+import { liveLanes } from "./live-lanes.ts";
 import { onePerPixel, spanFor, ticksFor } from "./scale.ts";
 
 await loadLang("en");
 const EN = languageOf("en");
-const N1 = "n1" as ProcessId;
 
 describe("the axis", () => {
   it("rounds its span up to a round duration, and keeps it between those steps", () => {
@@ -18,54 +19,48 @@ describe("the axis", () => {
     expect(ticksFor(10 * SECOND, 400, 90).at(-1)).toBe(10 * SECOND);
   });
   it("draws many short bands as a few", () => {
-    const many = Array.from({ length: 100 }, (_, i) => ({ kind: "leads", from: i * 100, to: i * 100 + 90 }));
+    const many = Array.from({ length: 100 }, (_, i) => markAt("leader", i * 100));
     expect(onePerPixel(many, (at) => at / 10_000)).toHaveLength(2);
   });
 });
 
 describe("the lanes", () => {
-  const withFaults = (...notes: [what: string, process: string | null, figures?: Note["figures"]][]) => ({
-    ...EMPTY_MIRROR,
-    faults: notes.map(
-      ([what, process, figures = {}], i): Note => ({
-        event: i,
-        at: i + 1,
-        what,
-        process: process as ProcessId,
-        means: "harm",
-        figures,
-      }),
-    ),
-  });
-  const spans = (run: typeof EMPTY_MIRROR) =>
-    faultBands(run, N1, 10, EN).map(({ label, from, to }) => `${label} ${from}-${to}`);
-
-  it("show an ongoing leadership up to the current time", () => {
-    const leaderships = [
-      { leader: N1, term: 1, from: 0, to: 1 },
-      { leader: N1, term: 2, from: 2, to: null },
-    ];
-    expect(clusterLane({ ...EMPTY_MIRROR, leaderships }, 5, EN).bands).toMatchObject([
-      { to: 1 },
-      { to: 5, label: "n1 leads term 2" },
-    ]);
-  });
-  it("end a pause at a crash, and the crash at the restart", () => {
-    const run = withFaults(["paused", "n1"], ["crashed", "n1"], ["crashed", "n2"], ["restarted", "n1"]);
-    expect(spans(run)).toEqual(["paused 1-2", "crashed 2-4"]);
-  });
-  it("mark every side without a majority until the partition heals", () => {
-    const run = withFaults(
-      ["partitioned", null, { groups: "n1 n2 | n3 n4 | n5" }],
-      ["healed", null],
-      ["partitioned", null, { groups: "n1 n2 | n3" }],
+  /** Runs one command each second, and lists the bands of each lane that match the pattern. */
+  async function bandsAfter(pattern: RegExp, ...commands: object[]) {
+    const run = new Run({ seed: 7, config: DEFAULT_CONFIG });
+    for (const [i, command] of [...commands, null].entries()) {
+      // oxlint-disable-next-line no-await-in-loop
+      await run.advance((i + 1) * SECOND);
+      if (command !== null) run.command(command as Command);
+    }
+    const view = applyDelta(EMPTY_MIRROR, run.keyframe());
+    const seconds = (at: number) => Math.round(at / SECOND);
+    return liveLanes(view, view.at, EN, true).flatMap(({ name, bands }) =>
+      bands.flatMap(({ label, from, to }) =>
+        pattern.test(label) ? `${name}: ${label} ${seconds(from)}-${seconds(to)}` : [],
+      ),
     );
-    expect(spans(run)).toEqual(["partitioned 1-2"]);
+  }
+
+  it("show an ongoing leadership up to the current time", async () => {
+    expect(await bandsAfter(/leads/)).toEqual(["n5: n5 leads term 1 0-1"]);
   });
-  it("have a network lane only for faults that no process shows", () => {
-    expect(networkLanes(withFaults(["crashed", "n1"]), 10, EN)).toEqual([]);
-    expect(networkLanes(withFaults(["cut", null, { from: "n1", to: "n2" }]), 10, EN)).toMatchObject([
-      { bands: [{ label: "n1 → n2 cut" }] },
+  it("end a pause at a crash, and the crash at the restart", async () => {
+    const commands = ["pause", "crash", "restart"].map((type) => ({ type, process: "n1" }));
+    expect(await bandsAfter(/paused|crashed/, ...commands)).toEqual(["n1: paused 1-2", "n1: crashed 2-3"]);
+  });
+  it("mark every side without a quorum until the partition heals", async () => {
+    const groups = [["n1", "n2"], ["n3", "n4"], ["n5"]];
+    expect(await bandsAfter(/partitioned|isolated/, { type: "partition", groups }, { type: "heal" })).toEqual([
+      ...["n1", "n2", "n3", "n4"].map((id) => `${id}: partitioned 1-2`),
+      "n5: isolated 1-2",
     ]);
+  });
+  it("have a network lane only for faults that no process shows", async () => {
+    const commands = [
+      { type: "crash", process: "n1" },
+      { type: "cut", links: [{ from: "n2", to: "n3" }] },
+    ];
+    expect(await bandsAfter(/crashed|cut/, ...commands)).toEqual(["n1: crashed 1-3", "network: n2 → n3 cut 2-3"]);
   });
 });

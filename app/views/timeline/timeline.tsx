@@ -13,7 +13,7 @@ import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { useScenes, useSceneText } from "../panels/scenes/use-scenes.ts";
 import { LaneRows } from "../stage/timeline/lane-rows.tsx";
-import type { LaneSource } from "./live-lanes.ts";
+import { liveLanes } from "./live-lanes.ts";
 import css from "./timeline.module.css";
 import { onePerPixel, spanFor, ticksFor } from "./scale.ts";
 import { SceneNumber } from "../stage/timeline/scene-number.tsx";
@@ -28,11 +28,12 @@ const ANNOUNCE_MS = 400;
 const LABELLED_LANE = 15;
 
 interface Props {
-  readonly lanes: LaneSource;
+  /** Whether each server has a lane, whatever the run's subject is. */
+  readonly showsServers: boolean;
   readonly Branches: ComponentType<TimelineRowProps>;
 }
 
-export default function Timeline({ lanes, Branches }: Props) {
+export default function Timeline({ showsServers, Branches }: Props) {
   const { text, seconds } = useLanguage();
   const runId = useRunId();
   const player = usePlayer();
@@ -126,7 +127,7 @@ export default function Timeline({ lanes, Branches }: Props) {
           onPointerMove={onPointer}
           onKeyDown={onKeyDown}
         >
-          {width === 0 ? null : <Lanes {...{ lanes, width, height, span, x, from }} />}
+          {width === 0 ? null : <Lanes {...{ showsServers, width, height, span, x, from }} />}
           <div className={css["window"]}>
             <div ref={head} className={css["head"]} data-past={past ? "" : undefined} />
           </div>
@@ -138,13 +139,13 @@ export default function Timeline({ lanes, Branches }: Props) {
 }
 
 interface LanesProps extends TimelineRowProps {
-  readonly lanes: LaneSource;
+  readonly showsServers: boolean;
   readonly height: number;
   readonly span: Micros;
   readonly from: Micros;
 }
 
-const Lanes = memo(function Lanes({ lanes: source, width, height, span, from, x }: LanesProps) {
+const Lanes = memo(function Lanes({ showsServers, width, height, span, from, x }: LanesProps) {
   const language = useLanguage();
   const { scale } = usePalette();
   const origin = useRunState(originOf);
@@ -154,14 +155,14 @@ const Lanes = memo(function Lanes({ lanes: source, width, height, span, from, x 
     state.playing && !inPast(state) ? (Math.ceil(state.headAt / step) + 1) * step : state.headAt,
   );
   const lanes = useMemo(() => {
-    const all = source(run, end, language);
+    const all = liveLanes(run, end, language, showsServers);
     const isCrowded = height / all.length < LABELLED_LANE * scale;
     return all.map(({ bands, ...lane }) => ({
       ...lane,
       ...(isCrowded && { thin: true }),
       bands: onePerPixel(bands, x),
     }));
-  }, [source, run, end, language, height, scale, x]);
+  }, [showsServers, run, end, language, height, scale, x]);
   const ticks = ticksFor(span, width, 90 * scale);
   return (
     <div aria-hidden>

@@ -117,7 +117,7 @@ function Clock() {
       <output ref={shown} aria-label={language.text("transport.time")} aria-live="off">
         {language.number(0, 3)}
       </output>{" "}
-      s
+      {language.lang === "en" ? "s" : "秒"}
     </span>
   );
 }

@@ -15,6 +15,7 @@ import type { RecordedStory } from "../../scenario/stories/story.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { ENGINE_VERSION, HASH_RECIPE } from "../../scenario/version.ts";
 import type { Hold } from "../../trace/lab-view.ts";
+import { joined, LEADERSHIPS } from "../../trace/spans.ts";
 import type { Delta } from "../../trace/view.ts";
 import { RECORDINGS } from "../recordings.ts";
 
@@ -45,13 +46,18 @@ export function goldenHashes(kind: string, engine?: number): Readonly<Record<str
 export async function replay({ spec, commands, endsAt }: NamedRun) {
   const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
   const responses: string[] = [];
+  let resource: string | null = null;
   run.listener = ({ at, event }) => {
+    if (event.type === "resource-wrote") resource = event.value;
     if (event.type === "outside-heard") responses.push(`${at} ${describeResponse(event)}`);
   };
   await run.advance(endsAt);
   // An invariant violation stops a run once, so it has to be resumed.
   await run.advance(endsAt);
-  return { facts: { ...factsOf(run.keyframe()), ...(responses.length > 0 && { responses }) }, hash: run.hash };
+  return {
+    facts: { ...factsOf(run.keyframe()), resource, ...(responses.length > 0 && { responses }) },
+    hash: run.hash,
+  };
 }
 
 /** A response to an external client, with its bytes on the wire. */
@@ -61,18 +67,20 @@ function describeResponse({ method, frame }: RelayEvent & { type: "outside-heard
 }
 
 /** The results that a user would see. Trace event ids are left out, because they change with the hash recipe. */
-function factsOf({ n, violation, leaderships, members = [], parts }: Delta) {
+function factsOf({ n, violation, spans, members = [], parts }: Delta) {
   const [etcd, lab] = [parts?.etcd?.fields, parts?.lab?.fields];
   const span = ({ client, token, from, to }: Hold): string => `${client} #${token} ${from}..${to}`;
   return {
     n,
     broken: violation?.rule ?? null,
-    leaders: (leaderships?.leaderships ?? []).map(({ leader, term, from }) => `${leader} term ${term} at ${from}`),
+    leaders: joined(spans?.changed ?? [], LEADERSHIPS).map(
+      ({ process, term, from }) => `${process} term ${term} at ${from}`,
+    ),
     members: members.map((m) => `${m.id} ${m.liveness} term ${m.term} commit ${m.commit} of ${m.lastIndex}`),
     revision: etcd?.revision ?? null,
     printed: (etcd?.console?.lines ?? []).map(({ text }) => text),
-    held: (lab?.held ?? []).map(span),
+    // The entries of a service registry are no holds of a lock.
+    held: (lab?.goal === "listing" ? [] : (lab?.held ?? [])).map(span),
     believed: (lab?.believed ?? []).map(span),
-    resource: lab?.resource?.value ?? null,
   };
 }

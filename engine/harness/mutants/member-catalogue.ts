@@ -225,7 +225,7 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "a write is sent again after its connection broke",
     file: "systems/etcd/core/client/policy.ts",
-    find: "return isRepeatable && error.code === CODES.Unavailable;",
+    find: 'return METHODS[method].retry === "repeatable" && error.code === CODES.Unavailable;',
     replace: "return error.code === CODES.Unavailable;",
     meant: "client retries",
   },
@@ -246,8 +246,8 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "a write whose connection broke counts as not done",
     file: "systems/etcd/core/client/policy.ts",
-    find: "  if (READS.has(method) || !UNSURE.has(error.code)) return false;\n",
-    replace: "  if (READS.has(method) || UNSURE.has(error.code)) return false;\n",
+    find: "|| !UNSURE.has(error.code)) return false;",
+    replace: "|| UNSURE.has(error.code)) return false;",
     meant: "client retries",
   },
   {

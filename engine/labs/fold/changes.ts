@@ -22,6 +22,7 @@ function isSamePlace(a: QueuePlace, b: QueuePlace | undefined): boolean {
     a.client === b.client &&
     a.order === b.order &&
     a.watches === b.watches &&
+    a.remark === b.remark &&
     a.expiresAt === b.expiresAt &&
     a.renewedAt === b.renewedAt &&
     a.span === b.span

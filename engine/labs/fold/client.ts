@@ -101,6 +101,7 @@ export function newClient(id: ProcessId, program: string): LabClientView {
     state: "not-started",
     variables: [],
     believes: false,
+    standing: "none",
     token: null,
     identity: null,
     deadline: null,

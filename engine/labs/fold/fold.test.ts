@@ -1,6 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../base/assert.ts";
 import { SECOND } from "../../base/units.ts";
+import { replayOf } from "../../../scripts/test/replays.ts";
+import { caseNamed } from "../../story/cases.ts";
+import type { CaseOutcome } from "../../story/outcome/outcome.ts";
+import { outcomeOf } from "../../story/outcome/run.ts";
 import { applyPart } from "../../trace/part.ts";
 import { runLabStory } from "../../verify/lab-story.ts";
 import { LAB_STORIES } from "../all-stories.ts";
@@ -15,9 +19,11 @@ function storyOf(id: string): LabStory {
 }
 
 function primariesIn(id: string): readonly (readonly [string, number, number | null])[] {
-  const { primaries, startsAt } = runLabStory(storyOf(id)).view;
-  const seconds = (at: number): number => Math.round((at - startsAt) / SECOND);
-  return primaries.map(({ server, from, to }) => [server, seconds(from), to === null ? null : seconds(to)]);
+  const { spans } = (outcomeOf(caseNamed(id), replayOf) as CaseOutcome).account;
+  const seconds = (at: number): number => Math.round(at / SECOND);
+  return spans.flatMap(({ kind, process, from, to }) =>
+    kind === "primary" ? [[process, seconds(from), to === null ? null : seconds(to)] as const] : [],
+  );
 }
 
 describe("primary spans", () => {
@@ -27,10 +33,9 @@ describe("primary spans", () => {
     expect(story[0]?.[2]).toBe(2); // it crashed after 1.5 s
     expect(story[1]?.[2]).toBeNull();
   });
-  it("cover all servers at once if they are standalone", () => {
-    const story = primariesIn("redlock-at-once");
-    expect(story.map(([server]) => server)).toEqual(["n1", "n2", "n3", "n4", "n5"]);
-    expect(story.every(([, , to]) => to === null)).toBe(true);
+  it("are absent for standalone servers, although each of them accepts writes", () => {
+    expect(primariesIn("redlock-at-once")).toEqual([]);
+    expect(runLabStory(storyOf("redlock-at-once")).view.primaries).toEqual(["n1", "n2", "n3", "n4", "n5"]);
   });
   it("are absent where members elect a leader", () => {
     expect(primariesIn("holder-dies-fair")).toEqual([]);

@@ -9,45 +9,42 @@ import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { isDown } from "../../sim/sim-process.ts";
-import type { PartFold } from "../../systems/contract/fold.ts";
+import type { AccountWriter, PartFold } from "../../systems/contract/fold.ts";
 import type { Oracle, QueueEntry } from "../../systems/contract/oracle.ts";
 import type { LockSystem } from "../../systems/contract/system.ts";
 import {
   type Hold,
   HOLDS_SHOWN,
   type LabClientView,
+  type LabGoal,
   type LabServerView,
   type LabView,
+  LEASES_SHOWN,
   LISTED_SHOWN,
   type Overlap,
-  type PrimarySpan,
   type QueuePlace,
   type QueueListing,
   type ResourceView,
-  type Wait,
   WRITES_SHOWN,
 } from "../../trace/lab-view.ts";
 import type { PartChange } from "../../trace/part.ts";
-import type { Note, NoteContent } from "../../trace/view.ts";
-import { isLock, lockNamed } from "../catalog.ts";
+import { declarationOf, goalOf, isLock, lockNamed, namesOf } from "../catalog.ts";
 import { clientIds, consoleOf, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "../config.ts";
-import { labNote } from "../notes.ts";
 import { oracleOf, systemOf } from "../systems.ts";
-import { mainThreadOf } from "../threads.ts";
+import { mainThreadOf, variableOf } from "../threads.ts";
 import { changesOf } from "./changes.ts";
 import { applyClientEvent, clientFrom, isWanted, newClient, clientViewOf, type TrackedClient } from "./client.ts";
-import { withEnd, withRenewal } from "./leases.ts";
+import { LockEvents } from "./events.ts";
+import { endingOf, withRenewal } from "./holds.ts";
 import { newResource, resourceAfter } from "./resource.ts";
-import { labScenes } from "./scenes.ts";
-import { primariesAfter, withServer } from "./servers.ts";
+import { remarkOn, SPAN_KINDS, standingOf } from "./standing.ts";
 import { withPrinted } from "./terminals.ts";
-import { waitsAfter } from "./waits.ts";
 
 /** Copied when it is saved or restored. Except for the maps, the values in it are immutable. */
 interface State {
   at: Micros;
   servers: readonly LabServerView[];
-  primaries: readonly PrimarySpan[];
+  primaries: readonly ProcessId[];
   readonly clients: Map<ProcessId, TrackedClient>;
   readonly watches: Map<ProcessId, string | null>;
   /** The event that woke each client at its current step, as an overlap cause. */
@@ -56,7 +53,6 @@ interface State {
   readonly acquireSignals: Map<ProcessId, string>;
   /** The listing of the queue that is on its way to each client. */
   readonly listings: Map<ProcessId, QueueListing>;
-  waited: readonly Wait[];
   believed: readonly Hold[];
   held: readonly Hold[];
   overlaps: readonly Overlap[];
@@ -78,9 +74,19 @@ interface Saved {
 }
 
 /** How much history the page keeps. `hasListings`: the queue as each client last listed it, which the debugger shows. */
-const SHOWN = { holds: HOLDS_SHOWN, writes: WRITES_SHOWN, hasListings: true };
+const SHOWN = { holds: HOLDS_SHOWN, writes: WRITES_SHOWN, leases: LEASES_SHOWN, hasListings: true };
 export const WHOLE_HISTORY = { ...SHOWN, holds: Number.POSITIVE_INFINITY, writes: Number.POSITIVE_INFINITY };
 const MAIN = "main";
+/** The events of a client that can change its standing. */
+const STANDING_EVENTS: ReadonlySet<AnyEvent["type"]> = new Set([
+  "program-state",
+  "lock-believes",
+  "lock-identity",
+  "lock-watches",
+  "booted",
+  "crashed",
+  "panicked",
+]);
 /** The overlap cause if a client mistakes this watch event for the lock. Any other event maps to "changed". */
 const CAUSE_BY_EVENT: Readonly<Record<string, string>> = {
   DELETE: "not-first",
@@ -93,7 +99,9 @@ export class LabFold implements PartFold<LabView> {
   readonly #system: LockSystem;
   readonly #oracle: Oracle;
   readonly #waitsForDelete: boolean;
-  readonly #historyLimits: typeof SHOWN;
+  readonly #goal: LabGoal;
+  readonly #names: ReturnType<typeof namesOf>;
+  #historyLimits: typeof SHOWN;
   #state: State;
   #changed = true;
   /** The last view that was emitted, as the base of the next delta. */
@@ -103,11 +111,15 @@ export class LabFold implements PartFold<LabView> {
   readonly #servers: ReadonlySet<ProcessId>;
   #lastProcess: ProcessId | null = null;
   #lastClient: TrackedClient | undefined;
-  #onScene: ((scene: Note) => void) | null = null;
+  /** Null unless the fold is part of a run's view. The checkers use one on its own. */
+  #account: AccountWriter | null = null;
+  #events: LockEvents | null = null;
 
   constructor(config: LabConfig, saved: unknown = null, kept = SHOWN, engine?: number) {
     this.#historyLimits = kept;
     this.#config = config;
+    this.#goal = goalOf(config.system);
+    this.#names = namesOf(config.system);
     this.#system = systemOf(config);
     this.#oracle = oracleOf(config);
     this.#waitsForDelete = this.#oracle.deletesLazily === true && engine === 8;
@@ -135,7 +147,6 @@ export class LabFold implements PartFold<LabView> {
       woken: new Map(),
       acquireSignals: new Map(),
       listings: new Map(),
-      waited: [],
       believed: [],
       held: [],
       overlaps: [],
@@ -150,17 +161,17 @@ export class LabFold implements PartFold<LabView> {
     };
   }
 
-  add(traced: TraceEvent): NoteContent | null {
+  add(traced: TraceEvent): null {
     this.#advanceTo(traced.at);
     const { process, event } = traced;
-    if (this.#oracle.add(traced)) this.#settleHolder(traced.id);
+    if (this.#oracle.add(traced)) this.#settleHolds(traced.id);
     const client = this.#clientAt(process);
     if (client !== undefined) this.#onClientEvent(client, event, traced);
     else if (process === RESOURCE) this.#onResourceEvent(traced);
     else if (process !== null && event.type === "terminal-printed")
       this.#set({ terminals: withPrinted(this.#state.terminals, process, traced.id, event) });
-    else if (process !== null) this.#onServerEvent(process, event);
-    if (event.type !== "sent") return labNote(traced);
+    else if (process !== null) this.#onServerEvent(process, traced);
+    if (event.type !== "sent") return null;
     if (client === undefined ? !this.#isToClient(process, event.to) : !this.#servers.has(event.to)) return null;
     this.#countMessage();
     if (this.#historyLimits.hasListings && client === undefined && event.segment?.part === "data")
@@ -168,8 +179,10 @@ export class LabFold implements PartFold<LabView> {
     return null;
   }
 
-  setSceneListener(listener: (scene: Note) => void): void {
-    this.#onScene = listener;
+  attach(account: AccountWriter): void {
+    this.#account = account;
+    this.#events = new LockEvents(account);
+    if (account.isComplete) this.#historyLimits = { ...WHOLE_HISTORY, leases: Number.POSITIVE_INFINITY };
   }
 
   settle(at: Micros): void {
@@ -206,6 +219,7 @@ export class LabFold implements PartFold<LabView> {
     return {
       lab: this.#config.system,
       variant: this.#config.variant,
+      goal: this.#goal,
       startsAt: this.#config.warmUp,
       lock: this.#config.lock,
       servers: state.servers,
@@ -219,7 +233,6 @@ export class LabFold implements PartFold<LabView> {
       ...(this.#oracle.row && { row: share(this.#lastView?.row, this.#oracle.row()) }),
       believed: state.believed,
       held: state.held,
-      waited: state.waited,
       overlaps: state.overlaps,
       resource: state.resource,
       notifications: state.notifications,
@@ -239,7 +252,7 @@ export class LabFold implements PartFold<LabView> {
     if (end !== null && end <= to) {
       this.#changed = true;
       this.#accumulateTime(end);
-      if (!this.#waitsForDelete) this.#settleHolder(0);
+      if (!this.#waitsForDelete) this.#settleHolds(0);
     }
     this.#accumulateTime(to);
   }
@@ -259,49 +272,57 @@ export class LabFold implements PartFold<LabView> {
 
   // ── the servers ──
 
-  #onServerEvent(id: ProcessId, event: AnyEvent): void {
+  #onServerEvent(id: ProcessId, { event, at, id: eventId }: TraceEvent): void {
     if (this.#system.roleIn === undefined) return;
-    const { servers, primaries, at } = this.#state;
+    const { servers, primaries } = this.#state;
     const role = this.#system.roleIn(event);
-    if (role !== null) this.#set({ servers: withServer(servers, { id, role }) });
-    if (role !== null || event.type === "crashed" || event.type === "panicked")
-      this.#set({ primaries: primariesAfter(primaries, id, role === "primary", at) });
+    const place = role === null ? -1 : servers.findIndex((server) => server.id === id);
+    if (role !== null)
+      this.#set({ servers: place < 0 ? [...servers, { id, role }] : servers.with(place, { id, role }) });
+    else if (event.type !== "crashed" && event.type !== "panicked") return;
+    const isPrimary = role === "primary";
+    if (isPrimary === primaries.includes(id)) return;
+    this.#set({ primaries: isPrimary ? [...primaries, id] : primaries.filter((other) => other !== id) });
+    if (lockNamed(this.#config.system).independent === true) return;
+    this.#account?.setSpan(id, "primary", isPrimary ? { kind: "primary" } : null, at, eventId);
+    if (isPrimary && at >= this.#config.warmUp) this.#events?.onPromotion(id, at, eventId);
   }
 
-  #settleHolder(event: number): void {
+  /** Brings the holds up to date with the servers. A lock has one holder, and a registry lists every entry. */
+  #settleHolds(event: number): void {
     this.#changed = true;
-    if (!isLock(this.#config.system)) return;
-    const { held, at } = this.#state;
-    const [first] = this.#oracle.queue(at);
-    const last = held.at(-1);
-    const open = last?.to === null ? last : null;
-    if ((open?.identity ?? null) === (first?.identity ?? null)) {
-      const hold = open && first && withRenewal(open, first, at);
-      if (hold && hold !== open) this.#set({ held: held.with(held.length - 1, hold) });
-      return this.#nameHolder();
+    const { held, at, clients, believed } = this.#state;
+    const isListing = this.#goal === "listing";
+    const queue = isListing || isLock(this.#config.system) ? this.#oracle.queue(at) : [];
+    const granted = isListing ? queue : queue.slice(0, 1);
+    const open = (isListing ? held : held.slice(-1)).filter(({ to }) => to === null);
+    let holds = held;
+    let hasMoved = this.#goal === "version";
+    for (const hold of open) {
+      const entry = granted.find(({ identity }) => identity === hold.identity);
+      // In some systems a client reports its identity only after the servers have it.
+      const client = hold.client ?? (entry === undefined ? null : this.#clientOf(entry));
+      const owner = client === null ? undefined : this.client(client);
+      const next =
+        entry === undefined
+          ? { ...hold, to: at, ending: endingOf(hold, this.#oracle.whyGone(hold.identity ?? ""), owner, at) }
+          : withRenewal(client === hold.client ? hold : { ...hold, client }, entry, at, this.#historyLimits.leases);
+      if (next !== hold) holds = holds.with(holds.lastIndexOf(hold), next);
+      if (entry === undefined && owner !== undefined) this.#events?.onEnd(next, owner, believed, event);
+      hasMoved ||= entry === undefined || client !== hold.client;
     }
-    const closed =
-      open === null ? held : [...held.slice(0, -1), withEnd(open, this.#oracle.whyGone(open.identity ?? ""), at)];
-    if (first === undefined) return this.#set({ held: closed });
-    const hold: Hold = {
-      client: this.#clientOf(first),
-      identity: first.identity,
-      token: first.order === null ? null : String(first.order),
-      from: at,
-      to: null,
-      event,
-    };
-    this.#set({ held: [...closed, withRenewal(hold, first, at)].slice(-this.#historyLimits.holds) });
-  }
-
-  /** Fills in the holder's client late: in some systems a client reports its identity after the servers have it. */
-  #nameHolder(): void {
-    const { held, at } = this.#state;
-    const last = held.at(-1);
-    if (last?.to !== null || last.client !== null) return;
-    const place = this.#oracle.queue(at).find(({ identity }) => identity === last.identity);
-    const client = place === undefined ? null : this.#clientOf(place);
-    if (client !== null) this.#set({ held: [...held.slice(0, -1), { ...last, client }] });
+    for (const entry of granted) {
+      const { identity, order } = entry;
+      if (open.some((hold) => hold.identity === identity)) continue;
+      const token = order === null ? null : String(order);
+      const hold: Hold = { client: this.#clientOf(entry), identity, token, from: at, to: null, event };
+      holds = [...holds, withRenewal(hold, entry, at, 1)].slice(-this.#historyLimits.holds);
+      hasMoved = true;
+    }
+    this.#state.held = holds;
+    if (hasMoved) for (const client of clients.values()) this.#settleStanding(client, event);
+    const text = this.#oracle.row?.().value;
+    if (text !== undefined) this.#account?.setSpan(RESOURCE, "value", { kind: "value", text }, at, event);
   }
 
   /** The client with this identity. A client that does not know of its queue entry is found through its session. */
@@ -318,14 +339,15 @@ export class LabFold implements PartFold<LabView> {
       const known = byIdentity.get(identity) ?? null;
       const client = known ?? (owner !== null && this.#state.clients.has(owner) ? owner : null);
       const watches = known === null ? null : (this.#state.watches.get(known) ?? null);
-      return { identity, order, expiresAt, renewedAt, span, client, watches };
+      const remark = remarkOn(identity, client === null ? undefined : this.client(client));
+      return { identity, order, expiresAt, renewedAt, span, client, watches, ...remark };
     });
   }
 
   /** The current holder according to the servers. */
   get holder(): Hold | null {
     const last = this.#state.held.at(-1);
-    return last?.to === null ? last : null;
+    return last?.to === null && this.#goal !== "listing" ? last : null;
   }
 
   // ── clients ──
@@ -344,17 +366,47 @@ export class LabFold implements PartFold<LabView> {
   #onClientEvent(client: TrackedClient, event: AnyEvent, traced: TraceEvent): void {
     const { state, liveness } = client.now;
     if (applyClientEvent(client, traced)) this.#markChanged(client);
-    if (client.now.state !== state || client.now.liveness !== liveness) {
-      this.#isWanted = null;
-      if (isLock(this.#config.system)) this.#set({ waited: waitsAfter(this.#state.waited, client.now, traced.at) });
-    }
+    if (client.now.state !== state || client.now.liveness !== liveness) this.#isWanted = null;
+    this.#applyToLock(client, event, traced);
+    if (STANDING_EVENTS.has(event.type) || (this.#goal === "version" && event.type.startsWith("program-")))
+      this.#settleStanding(client, traced.id);
+    if (this.#account === null) return;
+    this.#events?.onClientEvent(traced, client.now, this.holder);
+    if (event.type !== "program-knows" && event.type !== "booted") return;
+    const text = variableOf(client.now, declarationOf(client.now.program)?.observedVariable);
+    this.#account.setSpan(client.id, "value", text ? { kind: "value", text } : null, traced.at, traced.id);
+  }
+
+  #settleStanding(client: TrackedClient, event: number): void {
+    const { id, now } = client;
+    const { at, held, watches } = this.#state;
+    const isOwn = (hold: Hold): boolean => hold.client === id && hold.to === null;
+    const hold = (this.#goal === "listing" ? held : held.slice(-1)).findLast(isOwn);
+    const isOtherLock = now.believes && lockOf(this.#config, id) !== this.#config.lock;
+    const standing = standingOf(now, {
+      goal: this.#goal,
+      names: this.#names,
+      hold,
+      row: this.#oracle.row?.(),
+      isOtherLock,
+    });
+    if (standing !== now.standing) this.#markChanged(client);
+    now.standing = standing;
+    if (this.#account === null) return;
+    const [kind, watched] = [SPAN_KINDS[standing], watches.get(id) ?? null];
+    const other = kind === "waiting" && watched !== null ? this.#clientOf({ identity: watched, owner: null }) : null;
+    const text = kind === "waiting" ? undefined : variableOf(now, this.#names.variables.value);
+    this.#account.setSpan(id, "standing", kind && { kind, ...(other && { other }), ...(text && { text }) }, at, event);
+  }
+
+  #applyToLock(client: TrackedClient, event: AnyEvent, traced: TraceEvent): void {
     switch (event.type) {
       case "program-step":
         if (event.thread !== MAIN) return;
         this.#state.woken.delete(client.id);
         return this.#receiveListing(client, traced.id);
       case "lock-identity":
-        return event.identity === null ? undefined : this.#nameHolder();
+        return event.identity === null ? undefined : this.#settleHolds(traced.id);
       case "lock-watches":
         this.#state.watches.set(client.id, event.identity);
         return this.#set({});
@@ -449,6 +501,7 @@ export class LabFold implements PartFold<LabView> {
       overlaps: [...overlaps, ...found],
       outOfTurn: outOfTurn + (isEarly ? 1 : 0),
     });
+    this.#events?.onBelief(hold, found[0], this.#state.held);
   }
 
   /** The hold that a client's new belief rests on. It has already ended if the response was delayed. */
@@ -504,6 +557,7 @@ export class LabFold implements PartFold<LabView> {
       this.#historyLimits.writes,
     );
     this.#state.writtenTenure = Math.max(writer, written);
+    if (resource.writes !== this.#state.resource.writes) this.#events?.onWrite(resource.writes);
     if (resource !== this.#state.resource) this.#set({ resource });
   }
 
@@ -519,8 +573,6 @@ export class LabFold implements PartFold<LabView> {
 
   #set(changes: Partial<State>): void {
     this.#changed = true;
-    const runs = (id: ProcessId): boolean => this.#state.clients.get(id)?.now.liveness === "running";
-    if (this.#onScene !== null) for (const scene of labScenes(this.#state, changes, runs)) this.#onScene(scene);
     Object.assign(this.#state, changes);
   }
 }

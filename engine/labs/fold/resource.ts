@@ -7,7 +7,7 @@ import { RESOURCE } from "../config.ts";
 import { isSmaller } from "../resource.ts";
 
 export function newResource(fenced: boolean): ResourceView {
-  return { id: RESOURCE, fenced, value: null, writer: null, greatest: null, writes: [], lostUpdates: 0, refused: 0 };
+  return { id: RESOURCE, fenced, writer: null, greatest: null, writes: [], lostUpdates: 0, refused: 0 };
 }
 
 /** The lock's owner and the tenure times that decide whether a write is a lost update. */
@@ -39,20 +39,19 @@ export function resourceAfter(
     case "resource-fence":
       return { ...resource, fenced: event.on };
     case "resource-refused": {
-      const { client, value, token, greatest } = event;
-      const write = { client, value, token, at, event: id, taken: false, greatest, lostUpdate: false };
+      const { client, token, greatest } = event;
+      const write = { client, token, at, event: id, fate: "refused", greatest } as const;
       const { refused, writes } = resource;
       return { ...resource, refused: refused + 1, writes: [...writes, write].slice(-writesKept) };
     }
     case "resource-wrote": {
-      const { client, value, token } = event;
+      const { client, token } = event;
       const { writer, greatest, lostUpdates, writes } = resource;
       const isOld = token !== null && isSmaller(token, greatest);
       const lostUpdate = isLostUpdate(client, writer, tenures);
-      const write = { client, value, token, at, event: id, taken: true, greatest: null, lostUpdate };
+      const write = { client, token, at, event: id, fate: lostUpdate ? "stale" : "accepted", greatest: null } as const;
       return {
         ...resource,
-        value,
         writer: client,
         greatest: token === null || isOld ? greatest : token,
         lostUpdates: lostUpdates + (lostUpdate ? 1 : 0),

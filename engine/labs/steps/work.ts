@@ -1,5 +1,6 @@
 /** The critical section shared by all lock programs: the steps between acquiring the lock and releasing it. */
 import type { Micros } from "../../base/units.ts";
+import { WORK_STEPS } from "../lock.ts";
 import type { CommonLocals, StepContext, LockParams, ProgramStep, StepTransition } from "../program.ts";
 
 export interface WorkLocals extends CommonLocals {
@@ -44,11 +45,12 @@ export function workSteps<L extends WorkLocals, Request>({
   done,
   lost,
 }: ExitSteps): Readonly<Record<string, ProgramStep<L, Request>>> {
+  const { work, write } = WORK_STEPS;
   const isOver = ({ params, deadline }: L, { mono }: StepContext): boolean =>
     params.ownDeadline && deadline !== null && mono >= deadline;
   const gone = { to: lost, set: { believes: false } as Partial<L> } satisfies StepTransition<L>;
   return {
-    work: {
+    [work]: {
       act: (l) => {
         const end = l.params.ownDeadline && l.deadline !== null ? Math.min(l.deadline, l.workUntil) : l.workUntil;
         return { do: "sleep", until: Math.min(end, nextWrite(l)) };
@@ -56,23 +58,23 @@ export function workSteps<L extends WorkLocals, Request>({
       then: (l, _got, here) => {
         if (isOver(l, here)) return gone;
         if (nextWrite(l) <= here.mono) return { to: "check" };
-        if (here.mono < l.workUntil) return { to: "work" };
+        if (here.mono < l.workUntil) return { to: work };
         // The work is done. The client stops using the lock, whether or not its release reaches the servers.
         return { to: done, set: { held: l.held + 1, believes: false, state: "releasing" } as Partial<L> };
       },
     },
     check: {
       act: () => ({ do: "decide" }),
-      then: (l, _got, here) => (isOver(l, here) ? gone : { to: "write" }),
+      then: (l, _got, here) => (isOver(l, here) ? gone : { to: write }),
     },
-    write: {
+    [write]: {
       act: (l, { self }) => ({
         do: "write",
         value: `${self}#${l.held * l.params.writes.length + l.written + 1}`,
         token: l.token,
       }),
       then: (l, got) => ({
-        to: "work",
+        to: work,
         set: { written: l.written + 1, refused: got.type === "written" && !got.taken } as Partial<L>,
       }),
     },

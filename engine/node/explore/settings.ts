@@ -30,7 +30,8 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
   --json            print a report on standard output; everything else goes to standard error
   --junit FILE      write a JUnit XML report
   --out FILE        where to save the first confirmed failure's run file (default: a temporary folder)
-  --seed, --members, --release, --ports, --cert-file, --key-file, --allow-host, --page, --mask
+  --seed, --members, --release, --ports, --cert-file, --key-file, --allow-host, --page, --mask,
+  --quota-backend-bytes, --max-request-bytes, --max-txn-ops
                     as in ${lockstepLine("etcd", "--help")}
   -v, --version     print the version
   -h, --help        print this help
@@ -50,8 +51,18 @@ const FLAGS = {
   junit: { type: "string" },
 } as const;
 
+const LIMIT_FLAGS = ["quota-backend-bytes", "max-request-bytes", "max-txn-ops"] as const;
 /** A failure is only reproduced on the same cluster. */
-const CLUSTER_FLAGS = ["seed", "members", "release", "ports", "cert-file", "key-file", "allow-host"] as const;
+const CLUSTER_FLAGS = [
+  "seed",
+  "members",
+  "release",
+  "ports",
+  "cert-file",
+  "key-file",
+  "allow-host",
+  ...LIMIT_FLAGS,
+] as const;
 const JOBS_MAX = 64;
 const TIMEOUT_MAX = 24 * 3_600;
 const SECONDS_PER: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, min: 60, h: 3_600 };
@@ -77,7 +88,8 @@ export function readExploreLine(args: readonly string[]) {
 }
 
 export function settingsOf({ flags, command }: ExploreLine): Settings {
-  for (const name of ["seed", "members", "release", "ports", "allow-host"] as const) checkClusterFlag(name, flags);
+  for (const name of ["seed", "members", "release", "ports", "allow-host", ...LIMIT_FLAGS] as const)
+    checkClusterFlag(name, flags);
   const cluster = optionsOf(flags);
   const { ports } = checkOptions(cluster);
   const jobs = flags.jobs === undefined ? 1 : countIn("--jobs", flags.jobs, JOBS_MAX);

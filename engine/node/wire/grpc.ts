@@ -51,7 +51,7 @@ export class GrpcCall implements StreamHandler {
     this.#reply = reply;
     const encoding = headers.get("grpc-encoding") ?? "identity";
     const type = headers.get("content-type") ?? "";
-    this.#reader = new MessageReader(encoding);
+    this.#reader = new MessageReader(encoding, connection.messageBytesMax);
     if (!type.startsWith("application/grpc"))
       this.#finish({ code: CODES.InvalidArgument, message: `invalid gRPC request content-type "${type}"` }, "415");
     else if (ENCODINGS.includes(encoding)) this.#begin(headers);

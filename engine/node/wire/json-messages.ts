@@ -1,6 +1,6 @@
 /** Request and response bodies of etcd's JSON gateway, shared by HTTP and WebSocket. */
 import { STATUS_CODES } from "node:http";
-import { MESSAGE_BYTES_MAX } from "../../sim/commands/outside.ts";
+import type { ClientConnection } from "../client-connection.ts";
 import { type Bytes, fromArray, toArray } from "../../systems/etcd/core/api/bytes.ts";
 import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
 import { type AnyMethod, isStream, METHODS } from "../../systems/etcd/core/api/methods.ts";
@@ -14,7 +14,7 @@ import { gatewayOf } from "../release.ts";
 import { tooLarge } from "./grpc-messages.ts";
 
 /** Fits the largest message in base64, with headroom. */
-export const BODY_BYTES_MAX = 2 * MESSAGE_BYTES_MAX;
+export const bodyLimit = (messageBytesMax: number): number => 2 * messageBytesMax;
 const MESSAGES_MAX = 10_000;
 
 export interface Failure {
@@ -38,15 +38,19 @@ export function takesManyRequests(method: AnyMethod): boolean {
   return method === "Watch/Watch" || method === "Lease/LeaseKeepAlive";
 }
 
-export function requestsIn(text: string, method: AnyMethod, release: EtcdRelease): readonly Bytes[] | EtcdError {
+export function requestsIn(
+  text: string,
+  method: AnyMethod,
+  { release, messageBytesMax }: ClientConnection,
+): readonly Bytes[] | EtcdError {
   const { request } = METHODS[method];
   const reader = gatewayOf(release) === 1 ? jsonpb : protojson;
   try {
     const values = takesManyRequests(method) ? reader.readMessages(request, text) : [reader.readMessage(request, text)];
     if (values.length > MESSAGES_MAX) throw new JsonProblem("too many messages in one request");
     const messages = values.map((value) => fromArray(encode(request, value)));
-    const large = messages.find(({ length }) => length > MESSAGE_BYTES_MAX);
-    return large === undefined ? messages : tooLarge(large.length);
+    const large = messages.find(({ length }) => length > messageBytesMax);
+    return large === undefined ? messages : tooLarge(large.length, messageBytesMax);
   } catch (error) {
     if (error instanceof JsonProblem) return { code: CODES.InvalidArgument, message: error.message };
     if (error instanceof RangeError) return { code: CODES.InvalidArgument, message: "exceeded max depth" };

@@ -7,7 +7,7 @@ import { type AnyMethod, isStream } from "../../systems/etcd/core/api/methods.ts
 import type { ResponseSink, ClientConnection } from "../client-connection.ts";
 import { tooLarge } from "./grpc-messages.ts";
 import {
-  BODY_BYTES_MAX,
+  bodyLimit,
   callFailure,
   type Failure,
   JSON_TYPE,
@@ -32,7 +32,7 @@ export async function serveJson(
   if (request.method !== "POST") return fail(response, routingFailure(405, release));
   const body = await bodyOf(connection, request);
   while (connection.isBackpressured) await new Promise<void>((resolve) => connection.onceDrained(resolve));
-  const messages = typeof body === "string" ? requestsIn(body, method, release) : body;
+  const messages = typeof body === "string" ? requestsIn(body, method, connection) : body;
   if ("code" in messages) return fail(response, requestFailure(messages, release));
   const { authorization, "grpc-metadata-token": token, "grpc-metadata-hasleader": hasLeader } = request.headers;
   const metadata = { token: tokenIn(authorization ?? token?.toString(), release), hasLeader: hasLeader === "true" };
@@ -50,15 +50,16 @@ export async function serveJson(
 
 /** Drains an oversized body without buffering it, so that the client goes on to read the error response. */
 async function bodyOf(connection: ClientConnection, request: IncomingMessage): Promise<string | EtcdError> {
+  const limit = bodyLimit(connection.messageBytesMax);
   let [text, length] = ["", 0];
   for await (const chunk of request.setEncoding("utf8") as AsyncIterable<string>) {
     length += chunk.length;
-    if (length > BODY_BYTES_MAX) continue;
+    if (length > limit) continue;
     text += chunk;
     connection.trackBuffered(chunk.length);
   }
   connection.trackBuffered(-text.length);
-  return length > BODY_BYTES_MAX ? tooLarge(length) : text;
+  return length > limit ? tooLarge(length, connection.messageBytesMax) : text;
 }
 
 function sinkOf(connection: ClientConnection, method: AnyMethod, response: ServerResponse): ResponseSink {

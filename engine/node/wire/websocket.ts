@@ -9,7 +9,7 @@ import { type AnyMethod, type GrpcMetadata, isStream } from "../../systems/etcd/
 import type { ClientConnection, ResponseSink } from "../client-connection.ts";
 import { gatewayOf } from "../release.ts";
 import {
-  BODY_BYTES_MAX,
+  bodyLimit,
   callFailure,
   type Failure,
   methodAt,
@@ -21,12 +21,13 @@ import {
 } from "./json-messages.ts";
 import { tokenIn } from "./token.ts";
 
-const HANDSHAKES = new WebSocketServer({
-  noServer: true,
-  clientTracking: false,
-  maxPayload: BODY_BYTES_MAX,
-  handleProtocols: (offered) => offered.has("Bearer") && "Bearer",
-});
+const handshakeFor = ({ messageBytesMax }: ClientConnection): WebSocketServer =>
+  new WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    maxPayload: bodyLimit(messageBytesMax),
+    handleProtocols: (offered) => offered.has("Bearer") && "Bearer",
+  });
 
 /** @param head what followed the request's headers */
 export function serveWebSocket(
@@ -37,7 +38,7 @@ export function serveWebSocket(
 ): void {
   const { socket } = request;
   const metadata = { token: tokenIn(authorizationOf(request), connection.release), hasLeader: false };
-  HANDSHAKES.handleUpgrade(request, socket, head, (webSocket) => {
+  handshakeFor(connection).handleUpgrade(request, socket, head, (webSocket) => {
     const proxy = new WebSocketProxy(
       connection,
       socket,
@@ -74,7 +75,7 @@ class WebSocketProxy {
     const webSocket = this.#webSocket;
     const call = connection.call(method, metadata, null, this.#sinkOf(method));
     webSocket.on("message", (data: Buffer) => {
-      const requests = requestsIn(data.toString(), method, connection.release);
+      const requests = requestsIn(data.toString(), method, connection);
       if ("code" in requests) {
         // grpc-gateway only logs the error, and stops reading.
         webSocket.removeAllListeners("message");
@@ -90,7 +91,7 @@ class WebSocketProxy {
   serveOneRequest(method: AnyMethod, metadata: GrpcMetadata): void {
     const connection = this.#connection;
     this.#webSocket.once("message", (data: Buffer) => {
-      const requests = requestsIn(data.toString(), method, connection.release);
+      const requests = requestsIn(data.toString(), method, connection);
       if ("code" in requests) return this.close(requestFailure(requests, connection.release));
       // Version 2 of grpc-gateway first reads the body to its end, which a WebSocket never reaches. So etcd never answers.
       if (gatewayOf(connection.release) === 2) return;

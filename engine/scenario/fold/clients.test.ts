@@ -8,7 +8,7 @@ import { Notes } from "./notes.ts";
 const [C1] = ["c1"] as readonly string[] as readonly [ProcessId];
 
 function oneClient(): { readonly clients: Clients; readonly emit: (event: AnyEvent) => void } {
-  const clients = new Clients(new Notes({ notes: [], faults: [], landmarks: [] }), {
+  const clients = new Clients(new Notes({ notes: [], faults: [] }), {
     clients: [newClient(C1)],
     owners: [],
   });
@@ -30,7 +30,7 @@ it.each(["takeChanges", "all", "state"] as const)("a view published by %s is nev
   emit(done(1));
   emit(asked(2));
   expect(clientViews).toStrictEqual(then);
-  expect(clients.takeChanges()[0]?.writes.map(({ outcome }) => outcome)).toStrictEqual(["done", "pending"]);
+  expect(clients.takeChanges()[0]?.requests.map(({ outcome }) => outcome)).toStrictEqual(["done", "pending"]);
 });
 
 it("an unchanged list keeps its identity when another field changes", () => {
@@ -39,12 +39,12 @@ it("an unchanged list keeps its identity when another field changes", () => {
   const [before] = clients.takeChanges();
   emit({ type: "client-step", step: "idle", member: null, request: null });
   const [after] = clients.takeChanges();
-  expect(after?.writes).toBe(before?.writes);
+  expect(after?.requests).toBe(before?.requests);
 });
 
 it("evicts the oldest requests beyond the display limit", () => {
   const { clients, emit } = oneClient();
   for (let request = 1; request <= 25; request += 1) emit(asked(request));
-  const writes = clients.takeChanges()[0]?.writes ?? [];
+  const writes = clients.takeChanges()[0]?.requests ?? [];
   expect([writes.length, writes[0]?.request, writes.at(-1)?.request]).toStrictEqual([20, 6, 25]);
 });

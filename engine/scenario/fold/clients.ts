@@ -1,14 +1,15 @@
-/** Reduces trace events to the view of each client: its current step and the outcomes of its requests. */
+/** Reduces trace events to the view of each client: its current step, and the outcome and fate of its requests. */
 import type { ReplicaEvent, RequestKey } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
-import type { ClientView } from "../../trace/view.ts";
+import type { ClientView, MemberView, RegisterCall } from "../../trace/view.ts";
+import type { Logs } from "./logs.ts";
 import { type Notes, reasonParams } from "./notes.ts";
 
 export type ClientDraft = { -readonly [K in keyof ClientView]: ClientView[K] } & {
   changed: boolean;
-  /** Lists that have not been published in a view yet, and so can be mutated in place. */
-  unpublished: { writes: boolean; reads: boolean };
+  /** Whether `requests` is part of a published view, and so must be copied before it changes. */
+  isShared: boolean;
 };
 
 /** The client request that produced a log entry. */
@@ -27,17 +28,20 @@ const OWNERS_KEPT = 1_000;
 
 export class Clients {
   readonly #clients: ClientDraft[];
-  readonly #owners = new Map<RequestKey, Owner>();
+  readonly #owners: Map<RequestKey, Owner>;
   readonly #notes: Notes;
+  readonly #limit: number;
+  /** The writes whose entries are neither committed nor lost. It is usually empty, which keeps commits cheap. */
+  #undecided: readonly RegisterCall[];
 
-  constructor(notes: Notes, state: ClientsState) {
+  constructor(notes: Notes, { clients, owners }: ClientsState, isComplete = false) {
     this.#notes = notes;
-    this.#clients = state.clients.map((client) => ({
-      ...client,
-      changed: false,
-      unpublished: { writes: false, reads: false },
-    }));
-    for (const [key, owner] of state.owners) this.#owners.set(key, owner);
+    this.#limit = isComplete ? Number.POSITIVE_INFINITY : REQUESTS_SHOWN;
+    this.#clients = clients.map((client) => ({ ...client, changed: false, isShared: true }));
+    this.#owners = new Map(owners);
+    this.#undecided = clients
+      .flatMap(({ requests }) => requests)
+      .filter(({ entry, fate }) => entry && fate === "undecided");
   }
 
   /**
@@ -45,73 +49,73 @@ export class Clients {
    * a linear search beats a map.
    */
   draft(id: ProcessId): ClientDraft | null {
-    const client = this.#find(id);
-    if (client !== null) client.changed = true;
-    return client;
-  }
-
-  #find(id: ProcessId): ClientDraft | null {
-    for (const client of this.#clients) if (client.id === id) return client;
+    for (const client of this.#clients) {
+      if (client.id !== id) continue;
+      client.changed = true;
+      return client;
+    }
     return null;
   }
 
   add(traced: TraceEvent, client: ClientDraft, event: AnyEvent): void {
+    const finish = (request: number, change: Partial<RegisterCall>): unknown =>
+      this.#update({ client: client.id, request }, { ...change, answeredAt: traced.at });
     switch (event.type) {
       case "client-step":
         client.step = event.step;
         client.member = event.member;
         return;
-      case "write-asked": {
-        const { request, value, member } = event;
-        const asked = {
-          request,
-          value,
-          member,
-          askedAt: traced.at,
-          outcome: "pending",
-          why: null,
-          entry: null,
-        } as const;
-        addRequest(client, "writes", asked);
-        return this.#notes.add(traced, "write-asked", { value, member });
-      }
-      case "read-asked": {
-        const { request, serializable, member } = event;
-        const asked = {
-          request,
-          serializable,
-          member,
-          askedAt: traced.at,
-          outcome: "pending",
-          value: null,
-          why: null,
-        } as const;
-        addRequest(client, "reads", asked);
-        return this.#notes.add(traced, "read-asked", { member, serializable: String(serializable) });
-      }
+      case "write-asked":
+      case "read-asked":
+        return this.#onRequest(traced, client, event);
       case "request-sent":
-        updateRequest(client, "reads", event.request, { member: event.member });
-        return updateRequest(client, "writes", event.request, { member: event.member });
+        return void this.#update({ client: client.id, request: event.request }, { member: event.member });
       case "write-done":
-        updateRequest(client, "writes", event.request, { outcome: "done" });
+        finish(event.request, { outcome: "done" });
         return this.#notes.add(traced, "write-done", { value: event.value });
       case "read-done":
-        updateRequest(client, "reads", event.request, { outcome: "done", value: event.value });
+        finish(event.request, { outcome: "done", value: event.value });
         return this.#notes.add(traced, "read-done", { value: event.value, member: event.member });
       case "write-refused":
-      case "write-unknown": {
-        const outcome = event.type === "write-refused" ? "refused" : "unknown";
-        updateRequest(client, "writes", event.request, { outcome, why: event.why.rule });
-        return this.#notes.add(traced, event.type, { value: event.value, ...reasonParams(event.why) });
-      }
+      case "write-unknown":
       case "read-refused":
-      case "read-unknown": {
-        const outcome = event.type === "read-refused" ? "refused" : "unknown";
-        updateRequest(client, "reads", event.request, { outcome, why: event.why.rule });
-        return this.#notes.add(traced, event.type, reasonParams(event.why));
-      }
+      case "read-unknown":
+        finish(event.request, { outcome: event.type.endsWith("refused") ? "refused" : "unknown", why: event.why.rule });
+        return this.#notes.add(traced, event.type, {
+          ...("value" in event && { value: event.value }),
+          ...reasonParams(event.why),
+        });
       default:
     }
+  }
+
+  #onRequest(traced: TraceEvent, client: ClientDraft, event: AnyEvent & { type: "write-asked" | "read-asked" }): void {
+    const { request, member } = event;
+    const value = event.type === "write-asked" ? event.value : null;
+    const requests = ownRequests(client);
+    // A request that is not concurrent waits in the client until the earlier ones have ended.
+    const isQueued = !("concurrent" in event) && client.step !== "idle";
+    const earlier = isQueued ? requests.findLast(({ outcome }) => outcome === "pending") : undefined;
+    requests.push({
+      client: client.id,
+      request,
+      does: value === null ? "read" : "write",
+      ...(event.type === "read-asked" && event.serializable && { serializable: true }),
+      member,
+      value,
+      askedAt: traced.at,
+      answeredAt: null,
+      outcome: "pending",
+      why: null,
+      entry: null,
+      fate: "undecided",
+    });
+    if (requests.length > this.#limit) requests.shift();
+    this.#notes.add(traced, event.type, {
+      value,
+      member,
+      behind: earlier === undefined ? null : (earlier.value ?? ""),
+    });
   }
 
   /** Resets the view after the client crashed. */
@@ -123,18 +127,39 @@ export class Clients {
   /** Remembers which client request the entry with this key belongs to. */
   onRequestReceived({ client, request, key }: ReplicaEvent & { type: "request-received" }): void {
     this.#owners.set(key, { client: client as ProcessId, request });
-    if (this.#owners.size > OWNERS_KEPT) deleteOldest(this.#owners);
+    if (this.#owners.size > OWNERS_KEPT) this.#owners.delete(this.#owners.keys().next().value as RequestKey);
   }
 
-  /** Called when a request's entry is appended to a log. */
+  /** Called when a request's entry is appended to a log. The first append determines its position. */
   onEntryAppended(key: RequestKey, term: number, index: number): void {
     const owner = this.#owners.get(key);
-    const client = owner === undefined ? null : this.#find(owner.client);
-    const write = client?.writes.find(({ request }) => request === owner?.request);
-    if (owner !== undefined) this.#owners.delete(key); // the first append determines the position
-    if (client === null || write === undefined || write.entry !== null) return;
-    updateRequest(client, "writes", write.request, { entry: { term, index } });
-    client.changed = true;
+    if (owner === undefined) return;
+    this.#owners.delete(key);
+    const write = this.#update(owner, { entry: { term, index } });
+    if (write !== undefined) this.#undecided = [...this.#undecided, write];
+  }
+
+  /**
+   * Decides the fate of writes while the log still has their index, because a snapshot does not say which entries it
+   * covers. An entry is also lost once one of a later term is committed before it.
+   */
+  onCommit({ id, commit }: MemberView, logs: Logs): void {
+    if (this.#undecided.length === 0) return;
+    this.#undecided = this.#undecided.filter((write) => {
+      const { term, index } = write.entry ?? { term: 0, index: 0 };
+      const committed = logs.cellAt(id, Math.min(index, commit))?.term;
+      if (committed === undefined || (commit < index && committed <= term)) return true;
+      this.#update(write, { fate: committed === term ? "committed" : "lost" });
+      return false;
+    });
+  }
+
+  /** @returns undefined if the view no longer has the request */
+  #update({ client: id, request }: Owner, change: Partial<RegisterCall>): RegisterCall | undefined {
+    const client = this.draft(id);
+    const at = client?.requests.findLastIndex((one) => one.request === request) ?? -1;
+    if (client === null || at < 0) return undefined;
+    return (ownRequests(client)[at] = { ...(client.requests[at] as RegisterCall), ...change });
   }
 
   all(): ClientView[] {
@@ -152,50 +177,18 @@ export class Clients {
   }
 }
 
-/** Publishes the draft. Its lists must be copied before the next change. */
 function viewOf(client: ClientDraft): ClientView {
-  const { id, liveness, step, member, writes, reads, unpublished } = client;
-  unpublished.writes = false;
-  unpublished.reads = false;
-  return { id, liveness, step, member, writes, reads };
+  const { id, liveness, step, member, requests } = client;
+  client.isShared = true;
+  return { id, liveness, step, member, requests };
 }
 
-type Requests = "writes" | "reads";
-type RequestOf<Kind extends Requests> = ClientView[Kind][number];
-
-function mutableRequests<Kind extends Requests>(client: ClientDraft, kind: Kind): RequestOf<Kind>[] {
-  const list = client.unpublished[kind] ? client[kind] : [...client[kind]];
-  client.unpublished[kind] = true;
-  client[kind] = list as ClientDraft[Kind];
-  return list as RequestOf<Kind>[];
-}
-
-/** Appends a request and evicts the oldest beyond `REQUESTS_SHOWN`. */
-function addRequest<Kind extends Requests>(client: ClientDraft, kind: Kind, request: RequestOf<Kind>): void {
-  const list = mutableRequests(client, kind);
-  list.push(request);
-  if (list.length > REQUESTS_SHOWN) list.shift();
-}
-
-function updateRequest<Kind extends Requests>(
-  client: ClientDraft,
-  kind: Kind,
-  request: number,
-  change: Partial<RequestOf<Kind>>,
-): void {
-  const at = client[kind].findLastIndex((one) => one.request === request);
-  if (at < 0) return;
-  const list = mutableRequests(client, kind);
-  list[at] = Object.assign({ ...(list[at] as RequestOf<Kind>) }, change);
+function ownRequests(client: ClientDraft): RegisterCall[] {
+  if (client.isShared) client.requests = [...client.requests];
+  client.isShared = false;
+  return client.requests as RegisterCall[];
 }
 
 export function newClient(id: ProcessId): ClientView {
-  return { id, liveness: "running", step: "idle", member: null, writes: [], reads: [] };
-}
-
-function deleteOldest(owners: Map<RequestKey, Owner>): void {
-  for (const key of owners.keys()) {
-    owners.delete(key);
-    return;
-  }
+  return { id, liveness: "running", step: "idle", member: null, requests: [] };
 }

@@ -27,6 +27,7 @@ export const CLUSTER_NOTES = {
   "pre-election-started": "news",
   voted: "news",
   "vote-refused": "news",
+  "vote-ignored": "news",
   "stepped-down": "news",
   "higher-term": "news",
   committed: "news",

@@ -5,6 +5,7 @@ import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSett
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { MEMBER_IDS, startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
+import { sidesOf } from "../../trace/quorum.ts";
 import type { MemberView, RecoveryView, SlowView } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
 import type { MemberViews } from "./members.ts";
@@ -127,7 +128,11 @@ export class Conditions {
     if (what === "mended" && links.length > 2 && this.view.cuts.length === 0)
       return this.#notes.add(traced, "healed", {});
     if (links.length <= 2) return this.#notes.add(traced, what, { from: first.from, to: first.to });
-    const groups = what === "cut" ? this.#groups() : [];
+    const members = this.#members
+      .all()
+      .map(({ id }) => id)
+      .sort(byLengthThenCodeUnits);
+    const groups = what === "cut" ? sidesOf(members, new Set(this.view.cuts)).map((side) => side.join(" ")) : [];
     // It is not a partition if the members are still connected indirectly, or if only client links were cut.
     if (groups.length < 2) return this.#notes.add(traced, `${what}-many`, { count: links.length });
     this.#notes.add(traced, "partitioned", { count: links.length, groups: groups.join(" | ") });
@@ -140,26 +145,6 @@ export class Conditions {
       links.every(({ from, to }) => from === id || to === id) &&
       this.#members.all().every((other) => other.id === id || (isWay(id, other.id) && isWay(other.id, id)))
     );
-  }
-
-  /** The connected components of the members, counting one-way links. Each is a space-separated list of ids. */
-  #groups(): string[] {
-    const cut = new Set(this.view.cuts);
-    const left = new Set(this.#members.all().map(({ id }) => id));
-    const groups: string[] = [];
-    for (const start of left) {
-      const group = [start];
-      left.delete(start);
-      for (const id of group) {
-        for (const other of left) {
-          if (cut.has(linkKey({ from: id, to: other })) && cut.has(linkKey({ from: other, to: id }))) continue;
-          group.push(other);
-          left.delete(other);
-        }
-      }
-      groups.push(group.sort(byLengthThenCodeUnits).join(" "));
-    }
-    return groups;
   }
 }
 

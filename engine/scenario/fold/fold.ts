@@ -10,17 +10,18 @@ import { Tail } from "../../base/tail.ts";
 import type { Micros } from "../../base/units.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { memberIds } from "../../systems/contract/cluster.ts";
-import type { PartFold, PartStates } from "../../systems/contract/fold.ts";
+import type { AccountWriter, PartFold, PartStates } from "../../systems/contract/fold.ts";
 import type { PartChanges } from "../../trace/part.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";
 import {
   type Candidacy,
+  type ClusterStatus,
   type Delta,
   type Flight,
-  type LeadershipInterval,
   type LogCell,
   type MemberView,
   newMember,
+  NO_STATUS,
   type Note,
   type NoteContent,
   type ViolationView,
@@ -30,12 +31,13 @@ import { Candidacies } from "./candidacies.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
 import { Flights, type FlightState } from "./flights.ts";
-import { Leaderships } from "./leaderships.ts";
 import { Logs, type LogsState } from "./logs.ts";
 import { type MemberDraft, MemberViews } from "./members.ts";
 import { Notes, type NotesState } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
 import { SceneDetector, type SceneDetectorState } from "./scene-detector.ts";
+import { Spans, SPANS_KEPT, type SpansState } from "./spans.ts";
+import { Statuses } from "./statuses.ts";
 
 /** Counts of message events and role changes, used to step to the next one. */
 export interface Counts {
@@ -53,7 +55,8 @@ export interface FoldState {
   readonly logs: LogsState;
   readonly clients: ClientsState;
   readonly travelling: readonly FlightState[];
-  readonly leaderships: readonly LeadershipInterval[];
+  readonly status: ClusterStatus;
+  readonly spans: SpansState;
   readonly candidacies: readonly Candidacy[];
   readonly notes: NotesState;
   readonly sceneDetector: SceneDetectorState;
@@ -65,10 +68,10 @@ export interface FoldState {
 export interface ViewSample {
   readonly at: Micros;
   readonly members: readonly MemberView[];
-  /** Only the messages, notes and faults that are new or have changed since the last sample. */
+  readonly status: ClusterStatus;
+  /** Only the messages and notes that are new or have changed since the last sample. */
   readonly flights: readonly Flight[];
   readonly notes: readonly Note[];
-  readonly faults: readonly Note[];
   readonly cuts: ConditionsView["cuts"];
   /** The run's main part, in full. It is the same object until it changes. */
   readonly parts: PartChanges | undefined;
@@ -84,7 +87,8 @@ export class Fold {
   readonly #conditions: Conditions;
   readonly #notes: Notes;
   readonly #sceneDetector: SceneDetector;
-  readonly #leaderships: Leaderships;
+  readonly #spans: Spans;
+  readonly #statuses: Statuses;
   readonly #candidacies: Candidacies;
   readonly #logs: Logs;
   readonly #clients: Clients;
@@ -95,25 +99,48 @@ export class Fold {
   readonly #main: readonly [id: string, fold: PartFold<unknown>] | undefined;
   #sampledPart: PartChanges | undefined;
 
-  constructor(config: RunConfig, parts: Parts, state: FoldState = startState(config, parts)) {
+  /** @param isComplete whether to keep the whole account, instead of its latest part */
+  constructor(config: RunConfig, parts: Parts, state: FoldState = startState(config, parts), isComplete = false) {
     this.#folds = Object.values<PartFold<unknown>>(parts.folds);
     this.#main = Object.entries<PartFold<unknown>>(parts.folds).at(-1);
     this.#parts = parts;
     this.#violation = state.violation;
-    this.#published = { ...state.conditions, violation: state.violation };
+    this.#published = { ...state.conditions, violation: state.violation, status: state.status };
     this.#messages = state.counts.messages;
-    const cluster = () => ({ members: this.#members.all(), cuts: this.#conditions.view.cuts });
-    this.#sceneDetector = new SceneDetector(state.sceneDetector, config, cluster);
-    this.#folds.at(-1)?.setSceneListener?.((scene) => this.#sceneDetector.addCandidate(scene));
+    const cluster = () => ({ members: this.#members.all(), cuts: new Set(this.#conditions.view.cuts) });
+    this.#sceneDetector = new SceneDetector(state.sceneDetector, config, cluster, isComplete);
     this.#notes = new Notes(state.notes, (note) => this.#sceneDetector.onNote(note));
-    this.#leaderships = new Leaderships(state.leaderships);
+    this.#spans = new Spans(state.spans, isComplete ? Number.POSITIVE_INFINITY : SPANS_KEPT);
+    this.#statuses = new Statuses(state.status, this.#spans, parts.clients, cluster);
     this.#candidacies = new Candidacies(state.candidacies);
     this.#logs = new Logs(state.logs);
-    this.#clients = new Clients(this.#notes, state.clients);
-    const seenBy = { logs: this.#logs, clients: this.#clients, leaderships: this.#leaderships, notes: this.#notes };
+    this.#clients = new Clients(this.#notes, state.clients, isComplete);
+    const seenBy = { logs: this.#logs, clients: this.#clients, notes: this.#notes };
     this.#members = new MemberViews(seenBy, state.members, state.counts.roles);
     this.#conditions = new Conditions(config, this.#members, this.#notes, state.conditions);
     this.#flights = new Flights(parts.describe, state.travelling);
+    this.#folds.at(-1)?.attach?.(this.#writer(isComplete));
+  }
+
+  #writer(isComplete: boolean): AccountWriter {
+    return {
+      isComplete,
+      status: () => this.#statuses.view,
+      faultOf: (process) => this.#statuses.faultOf(process),
+      setSpan: (process, slot, state, at, event) => {
+        this.#spans.set(process, slot, state, at, event);
+        this.#statuses.isStale ||= slot === "primary";
+      },
+      note: (note, where) => {
+        if (where !== "account") this.#notes.emit({ ...note, id: note.event }, note);
+        if (where !== "log") this.#sceneDetector.addCandidate(note);
+      },
+    };
+  }
+
+  /** The number of notable events so far. */
+  get eventCount(): number {
+    return this.#sceneDetector.count;
   }
 
   get counts(): Counts {
@@ -152,10 +179,20 @@ export class Fold {
     if (this.#folds.length > 0) this.#addToParts(traced);
     const { process, event } = traced;
     if (this.#addMessage(traced, event)) return;
-    if (process === null) return this.#conditions.add(traced, event);
     // Nine in ten of the remaining events belong to members, so look there first.
-    const member = this.#members.draft(process);
-    if (member !== null) return this.#addMember(traced, process, member);
+    const member = process === null ? null : this.#members.draft(process);
+    if (member !== null) {
+      if (event.type === "sync-began") this.#conditions.onSyncStart(traced, event.endsAt);
+      this.#conditions.addRecovery(member, event);
+      if (this.#members.addFrequent(traced, member, event)) return;
+      this.#addMember(traced, member);
+    } else if (process === null) this.#conditions.add(traced, event);
+    else this.#addClient(traced, process);
+    this.#statuses.add(traced);
+  }
+
+  #addClient(traced: TraceEvent, process: MemberDraft["id"]): void {
+    const { event } = traced;
     const { type } = event;
     if (type === "spawned") return this.#members.spawn(traced, process);
     const client = this.#clients.draft(process);
@@ -174,16 +211,13 @@ export class Fold {
     if (note !== null) this.#notes.emit(traced, note);
   }
 
-  #addMember(traced: TraceEvent, process: MemberDraft["id"], member: MemberDraft): void {
+  #addMember(traced: TraceEvent, member: MemberDraft): void {
     const { event } = traced;
-    if (event.type === "sync-began") this.#conditions.onSyncStart(traced, event.endsAt);
-    this.#conditions.addRecovery(member, event);
-    if (this.#members.addFrequent(traced, member, event)) return;
     this.#notes.addCommandNote(traced);
     this.#sceneDetector.onEvent(traced);
     if (event.type === "disk") return this.#conditions.add(traced, event);
     this.#candidacies.add(traced, member, event);
-    if (event.type === "retired") return this.#members.retire(traced, process);
+    if (event.type === "retired") return this.#members.retire(member.id);
     member.liveness = LIVENESS[event.type] ?? member.liveness;
     this.#members.addRunState(traced, member, event);
     this.#members.add(traced, member, event);
@@ -195,8 +229,7 @@ export class Fold {
     const { flights, landed } = this.#flights.takeChanges(this.#at);
     const logs = this.#logs.takeChanges();
     const clients = this.#clients.takeChanges();
-    const leaderships = this.#leaderships.takeChanges();
-    const { notes, faults, landmarks } = this.#notes.takeFresh();
+    const { notes, faults } = this.#notes.takeFresh();
     const parts = fromEach(this.#parts, (fold) => fold.delta());
     const scenes = this.#sceneDetector.takeFresh();
     const lists = {
@@ -206,16 +239,15 @@ export class Fold {
       clients,
       flights,
       landed,
-      leaderships,
+      spans: this.#spans.kept.takeChanges(),
       candidacies: this.#candidacies.takeChanges(),
       notes,
       faults,
-      landmarks,
       scenes,
       parts,
     };
     const published = this.#published;
-    this.#published = { ...this.#conditions.view, violation: this.#violation };
+    this.#published = { ...this.#conditions.view, violation: this.#violation, status: this.#statuses.view };
     const delta: Delta & Record<string, unknown> = { whole: false, at: this.#at, n: this.#n };
     for (const [name, list] of Object.entries(lists satisfies { [K in keyof Delta]?: Delta[K] | null }))
       if ((Array.isArray(list) ? list : Object.keys(list ?? {})).length > 0) delta[name] = list;
@@ -237,7 +269,8 @@ export class Fold {
       flights: this.#flights.all(this.#at),
       ...this.#conditions.view,
       violation: this.#violation,
-      leaderships: { from: 0, leaderships: this.#leaderships.all },
+      status: this.#statuses.view,
+      spans: { changed: this.#spans.kept.all() },
       candidacies: this.#candidacies.all,
       ...this.#notes.state(),
       scenes: this.#sceneDetector.state().scenes,
@@ -247,7 +280,7 @@ export class Fold {
 
   /** Much cheaper than a keyframe, for a reader that looks after every instant and takes no deltas. */
   sample(): ViewSample {
-    const { notes, faults } = this.#notes.takeFresh();
+    const { notes } = this.#notes.takeFresh();
     const [id, main] = this.#main ?? [];
     if (id !== undefined && main !== undefined && (main.delta() !== null || this.#sampledPart === undefined))
       this.#sampledPart = { [id]: main.keyframe() };
@@ -256,7 +289,7 @@ export class Fold {
       members: this.#members.all(),
       flights: this.#flights.takeChanges(this.#at).flights,
       notes,
-      faults,
+      status: this.#statuses.view,
       cuts: this.#conditions.view.cuts,
       parts: this.#sampledPart,
     };
@@ -276,7 +309,8 @@ export class Fold {
       logs: this.#logs.state(),
       clients: this.#clients.state(),
       travelling: this.#flights.state(),
-      leaderships: this.#leaderships.all,
+      status: this.#statuses.view,
+      spans: this.#spans.state(),
       candidacies: this.#candidacies.all,
       notes: this.#notes.state(),
       sceneDetector: this.#sceneDetector.state(),
@@ -336,9 +370,10 @@ function startState(config: RunConfig, { clients }: Parts): FoldState {
     logs: members.map((id) => [id, new Tail<LogCell>(1).state()] as const),
     clients: { clients: clients.map(newClient), owners: [] },
     travelling: [],
-    leaderships: [],
+    status: NO_STATUS,
+    spans: { all: [], open: [] },
     candidacies: [],
-    notes: { notes: [], faults: [], landmarks: [] },
+    notes: { notes: [], faults: [] },
     sceneDetector: { scenes: [], reported: [] },
     counts: { messages: 0, roles: 0 },
     parts: {},

@@ -48,6 +48,11 @@ export class Logs {
     if (index - cells.start >= 2 * LOG_WINDOW) cells.forget(index - LOG_WINDOW);
   }
 
+  /** Undefined if the log does not reach the index, or has dropped it. */
+  cellAt(id: ProcessId, index: number): LogCell | undefined {
+    return this.#logOf(id).cells.at(index);
+  }
+
   /** Truncates the log from `index` on. Returns false if there was nothing to remove. */
   cut(id: ProcessId, index: number): boolean {
     const log = this.#logOf(id);
@@ -87,8 +92,12 @@ export class Logs {
   }
 }
 
-export function cellOf({ term, type, label, request }: EntryShown): LogCell {
-  return { term, kind: type !== "normal" ? "config" : request === null ? "no-op" : "write", label };
+export function cellOf({ term, type, label, request, changeLabel }: EntryShown): LogCell {
+  return {
+    term,
+    kind: type !== "normal" ? "config" : request === null ? "no-op" : "write",
+    label: changeLabel ?? label,
+  };
 }
 
 function changeOf(cells: Tail<LogCell>, from: number): LogChange {

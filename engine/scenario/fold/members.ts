@@ -7,7 +7,6 @@ import { type Ballot, type ConfView, type MemberView, newMember } from "../../tr
 import type { Clients } from "./clients.ts";
 import type { Logs } from "./logs.ts";
 import { entryText, type Notes, reasonParams } from "./notes.ts";
-import type { Leaderships } from "./leaderships.ts";
 
 /** A mutable member view. `progress` is updated in place, because a leader changes it five times per write. */
 export type MemberDraft = { -readonly [K in keyof Omit<MemberView, "progress">]: MemberView[K] } & {
@@ -29,19 +28,13 @@ export class MemberViews {
   #gone: ProcessId[] = [];
   readonly #logs: Logs;
   readonly #clients: Clients;
-  readonly #leaderships: Leaderships;
   readonly #notes: Notes;
   /** Number of role changes so far. */
   roles: number;
 
-  constructor(
-    parts: { logs: Logs; clients: Clients; leaderships: Leaderships; notes: Notes },
-    members: readonly MemberView[],
-    roles: number,
-  ) {
+  constructor(parts: { logs: Logs; clients: Clients; notes: Notes }, members: readonly MemberView[], roles: number) {
     this.#logs = parts.logs;
     this.#clients = parts.clients;
-    this.#leaderships = parts.leaderships;
     this.#notes = parts.notes;
     this.roles = roles;
     for (const member of members) this.#members.set(member.id, { draft: copyOf(member), changed: false });
@@ -83,9 +76,8 @@ export class MemberViews {
     this.#notes.addCommandNote(traced);
   }
 
-  retire(traced: TraceEvent, id: ProcessId): void {
+  retire(id: ProcessId): void {
     this.#recent = undefined;
-    this.#leaderships.end(id, traced.at);
     this.#members.delete(id);
     this.#logs.remove(id);
     this.#gone.push(id);
@@ -123,7 +115,11 @@ export class MemberViews {
         return true;
       case "commit-advanced":
         member.commit = event.to;
+        this.#clients.onCommit(member, this.#logs);
         if (member.role === "leader") this.#notes.add(traced, "committed", { index: event.to });
+        return true;
+      case "conf-change-applied":
+        member.applied = event.index;
         return true;
       case "applied":
         member.applied = event.to;
@@ -150,7 +146,7 @@ export class MemberViews {
         return;
       case "crashed":
       case "panicked":
-        return this.#onDown(traced, member, event);
+        return this.#onDown(member, event);
       case "wiped":
         member.diskBytes = 0;
         return this.#truncateLog(member, 1);
@@ -222,7 +218,7 @@ export class MemberViews {
         });
       case "vote-refused":
       case "vote-ignored":
-        return this.#notes.add(traced, "vote-refused", {
+        return this.#notes.add(traced, event.type, {
           for: event.candidate,
           term: event.askedTerm,
           ...reasonParams(event.why),
@@ -268,8 +264,7 @@ export class MemberViews {
     }
   }
 
-  #onDown(traced: TraceEvent, member: MemberDraft, event: SimulatorEvent & { type: "crashed" | "panicked" }): void {
-    this.#leaderships.end(member.id, traced.at);
+  #onDown(member: MemberDraft, event: SimulatorEvent & { type: "crashed" | "panicked" }): void {
     if (member.role !== "follower") this.roles += 1;
     member.role = "follower";
     member.leader = null;
@@ -302,16 +297,12 @@ export class MemberViews {
     const { role, from, term } = event;
     if (term > member.term) member.votedFor = null;
     if (role !== from) this.roles += 1;
-    if (from === "leader" && role !== "leader") this.#leaderships.end(member.id, traced.at);
     member.role = role;
     member.term = term;
     member.progress = null;
     if (role === "candidate") member.votedFor = member.id;
     member.ballots = role === "candidate" || role === "pre-candidate" ? { [member.id]: "asked" } : null;
-    if (role === "leader") {
-      member.timer = null;
-      this.#leaderships.begin(member.id, term, traced.at);
-    }
+    if (role === "leader") member.timer = null;
     if (role === "follower" && from === "follower") return;
     // A pre-candidate asks for votes in the next term without incrementing its own.
     this.#notes.add(traced, `became-${role}`, {
@@ -345,11 +336,12 @@ export class MemberViews {
   }
 
   /** Every member switches configuration when it applies the entry, so only the leader's switch gets a note. */
-  #confNote(traced: TraceEvent, { role, conf }: MemberView): void {
+  #confNote(traced: TraceEvent, { id, role, conf, applied }: MemberView): void {
     if (role !== "leader" || conf === null) return;
     this.#notes.add(traced, conf.votersOutgoing.length > 0 ? "conf-joint" : "conf-switched", {
       voters: conf.voters.join(" "),
       outgoing: conf.votersOutgoing.join(" "),
+      change: this.#logs.cellAt(id, applied)?.label ?? "",
       learners: [...conf.learners, ...conf.learnersNext].join(" "),
     });
   }

@@ -10,23 +10,19 @@ const COMMAND_NOTES = new Map(Object.entries(commandNotes()));
 export interface NotesState {
   readonly notes: readonly Note[];
   readonly faults: readonly Note[];
-  readonly landmarks: readonly Note[];
 }
 
 export class Notes {
   #kept: Note[];
   #faults: Note[];
-  #landmarks: readonly Note[];
   #fresh: Note[] = [];
   #freshFaults: Note[] = [];
-  #freshLandmarks: readonly Note[] = [];
   readonly #listener: ((note: Note) => void) | undefined;
 
-  constructor({ notes, faults, landmarks }: NotesState, listener?: (note: Note) => void) {
+  constructor({ notes, faults }: NotesState, listener?: (note: Note) => void) {
     this.#listener = listener;
     this.#kept = [...notes];
     this.#faults = [...faults];
-    this.#landmarks = landmarks;
   }
 
   add(traced: TraceEvent, what: keyof typeof CLUSTER_NOTES, figures: Note["figures"]): void {
@@ -40,8 +36,11 @@ export class Notes {
     if (means !== undefined) this.emit(traced, { what: event.type, means, figures: reasonParams(event) });
   }
 
-  emit({ id, at, process }: TraceEvent, { what, means, figures, landmark }: NoteContent): void {
-    const note: Note = { event: id, at, process, what, means, figures };
+  emit(
+    { id, at, process }: Pick<TraceEvent, "id" | "at" | "process">,
+    { what, means, figures, landmark }: NoteContent,
+  ): void {
+    const note: Note = { event: id, at, process, what, means, figures, ...(landmark && { landmark }) };
     this.#listener?.(note);
     this.#kept.push(note);
     this.#fresh.push(note);
@@ -50,25 +49,20 @@ export class Notes {
       this.#freshFaults.push(note);
       if (this.#faults.length > 2 * FAULTS_KEPT) this.#faults = this.#faults.slice(-FAULTS_KEPT);
     }
-    if (landmark === true || what === "election-started") {
-      this.#landmarks = [...this.#landmarks, note].slice(-FAULTS_KEPT);
-      this.#freshLandmarks = [...this.#freshLandmarks, note].slice(-FAULTS_KEPT);
-    }
     // Trim in batches, because shifting an array copies it.
     if (this.#kept.length > 2 * NOTES_KEPT) this.#kept = this.#kept.slice(-NOTES_KEPT);
     if (this.#fresh.length > 2 * NOTES_KEPT) this.#fresh = this.#fresh.slice(-NOTES_KEPT);
   }
 
   state(): NotesState {
-    return { notes: [...this.#kept], faults: [...this.#faults], landmarks: this.#landmarks };
+    return { notes: [...this.#kept], faults: [...this.#faults] };
   }
 
   /** Returns the notes added since the last call. */
   takeFresh(): NotesState {
-    const fresh = { notes: this.#fresh, faults: this.#freshFaults, landmarks: this.#freshLandmarks };
+    const fresh = { notes: this.#fresh, faults: this.#freshFaults };
     this.#fresh = [];
     this.#freshFaults = [];
-    this.#freshLandmarks = [];
     return fresh;
   }
 }

@@ -1,12 +1,13 @@
 /**
- * Picks the scenes of an unscripted run: the few notes that change its course, numbered from the start.
+ * Picks the notable events of a run: the few notes that change its course, numbered from the start.
  *
- * This is part of the trace reducer, so the scenes are the same after any replay or seek.
+ * This is part of the trace reducer, so the events are the same after any replay or seek.
  */
 import { type Micros, MS } from "../../base/units.ts";
-import { linkKey, type ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
+import { type Cluster, newestConf, quorumOf } from "../../trace/quorum.ts";
 import { type MemberView, type Note, type QuorumView, type RunScene, SCENES_KEPT } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
 
@@ -16,10 +17,7 @@ export interface SceneDetectorState {
   readonly reported: readonly string[];
 }
 
-interface Cluster {
-  readonly members: readonly MemberView[];
-  readonly cuts: readonly string[];
-}
+type ClusterView = Cluster & { readonly members: readonly MemberView[] };
 
 /** Notes that can become scenes, in addition to all faults and repairs. */
 const SCENE_NOTES = new Set([
@@ -32,6 +30,7 @@ const SCENE_NOTES = new Set([
   "conf-joint",
   "conf-switched",
   "transfer-started",
+  "transfer-aborted",
 ]);
 const CAMPAIGNS = new Set(["election-started", "pre-election-started"]);
 const NO_QUORUM = "in vain";
@@ -40,27 +39,38 @@ const isFault = ({ means }: Note): boolean => means === "harm" || means === "fau
 const isBehind = ({ what, figures }: Note): boolean => what === "vote-refused" && figures["rule"] === "log-up-to-date";
 
 export class SceneDetector {
-  #scenes: readonly RunScene[];
+  readonly #scenes: RunScene[];
+  readonly #limit: number;
   #reported: readonly string[];
   #candidates: Note[] = [];
   #fresh = 0;
   /** Notes before this time belong to the warm-up and are ignored. */
   readonly #from: Micros;
   readonly #tick: Micros;
-  readonly #cluster: () => Cluster;
+  readonly #cluster: () => ClusterView;
 
-  constructor({ scenes, reported }: SceneDetectorState, { lab, timing }: RunConfig, cluster: () => Cluster) {
-    this.#scenes = scenes;
+  constructor(
+    { scenes, reported }: SceneDetectorState,
+    { lab, timing }: RunConfig,
+    cluster: () => ClusterView,
+    isComplete = false,
+  ) {
+    this.#scenes = [...scenes];
+    this.#limit = isComplete ? Number.POSITIVE_INFINITY : SCENES_KEPT;
     this.#reported = reported;
     this.#from = lab?.warmUp ?? 0;
     this.#tick = TIMINGS[timing].tick;
     this.#cluster = cluster;
   }
 
+  get count(): number {
+    return this.#scenes.at(-1)?.n ?? 0;
+  }
+
   /** Called for every note; keeps those that may become scenes. */
   onNote(note: Note): void {
-    const isSceneNote = SCENE_NOTES.has(note.what) || note.what.startsWith("outside-");
-    if (isFault(note) || isSceneNote || CAMPAIGNS.has(note.what) || isBehind(note)) this.addCandidate(note);
+    if (isFault(note) || SCENE_NOTES.has(note.what) || CAMPAIGNS.has(note.what) || isBehind(note))
+      this.addCandidate(note);
   }
 
   /** Adds a restart note, which otherwise only processes that recover a log would have. */
@@ -95,20 +105,26 @@ export class SceneDetector {
     // A start is reported up to three times: by the machine, by the process and by log recovery.
     if (note.what === "restarted" && last?.process === note.process && /^(restarted|spawned)$/.test(last.what)) return;
     this.#reported = [];
-    const cluster = this.#cluster();
-    const isOfCluster = note.process === null || cluster.members.some(({ id }) => id === note.process);
-    this.#add(note, isOfCluster ? quorumOf(cluster) : null);
+    const isOfCluster = note.process === null || this.#cluster().members.some(({ id }) => id === note.process);
+    this.#add(note, isOfCluster ? this.#quorum() : null);
   }
 
   /** A candidate without a quorum campaigns forever, so it is reported only once. */
   #onCampaign(note: Note): void {
-    const quorum = quorumOf(this.#cluster(), note.process);
+    const quorum = this.#quorum(note.process);
     if (quorum !== null && quorum.together < quorum.needs) {
       if (this.#isFirstReport(`${NO_QUORUM} ${note.process}`)) this.#add({ ...note, what: "asks-in-vain" }, quorum);
     } else if (this.#isFirstReport(`${note.what} ${note.process}`)) {
       const waited = (Number(note.figures["ticks"] ?? 0) * this.#tick) / MS;
       this.#add({ ...note, figures: { ...note.figures, waited } }, quorum);
     } else if (this.#isFirstReport("again")) this.#add({ ...note, what: "asks-again" }, quorum);
+  }
+
+  /** Null where the servers hold no elections. */
+  #quorum(around?: ProcessId | null): QuorumView | null {
+    const cluster = this.#cluster();
+    const hasVoters = cluster.members.some(({ conf }) => conf !== null);
+    return hasVoters ? quorumOf(cluster, newestConf(cluster.members), around) : null;
   }
 
   #isLeader(who: ProcessId | null): boolean {
@@ -122,9 +138,8 @@ export class SceneDetector {
   }
 
   #add({ event, at, process, what, means, figures }: Note, quorum: QuorumView | null = null): void {
-    const scenes = this.#scenes.slice(1 - SCENES_KEPT);
-    scenes.push({ event, at, process, what, means, figures, quorum, n: (scenes.at(-1)?.n ?? 0) + 1 });
-    this.#scenes = scenes;
+    this.#scenes.push({ event, at, process, what, means, figures, quorum, n: this.count + 1 });
+    if (this.#scenes.length > this.#limit) this.#scenes.shift();
     this.#fresh += 1;
   }
 
@@ -136,28 +151,6 @@ export class SceneDetector {
   }
 
   state(): SceneDetectorState {
-    return { scenes: this.#scenes, reported: this.#reported };
+    return { scenes: [...this.#scenes], reported: this.#reported };
   }
-}
-
-/**
- * Counts connected voters. Null if one count is meaningless: without voters, or in a joint configuration.
- *
- * @param around the member whose side is counted. Default: the leader's side, or else the largest
- */
-function quorumOf({ members, cuts }: Cluster, around: ProcessId | null = null): QuorumView | null {
-  const conf = members.toSorted((a, b) => b.applied - a.applied).find((member) => member.conf?.voters[0])?.conf;
-  if (!conf || conf.votersOutgoing.length > 0) return null;
-  const running = members.filter(({ liveness }) => liveness === "running");
-  const carries = (from: ProcessId, to: ProcessId): boolean => !cuts.includes(linkKey({ from, to }));
-  const reached = (from: ProcessId) =>
-    running.filter(({ id }) => conf.voters.includes(id) && carries(from, id) && carries(id, from));
-  const all = conf.voters.length;
-  const needs = Math.floor(all / 2) + 1;
-  const leader = running.find(
-    ({ id, role, term }) => role === "leader" && reached(id).filter((other) => other.term <= term).length >= needs,
-  );
-  const centre = around ?? leader?.id;
-  const sides = centre === undefined ? running.map(({ id }) => reached(id)) : [reached(centre)];
-  return { leader: leader?.id ?? null, together: Math.max(0, ...sides.map(({ length }) => length)), all, needs };
 }

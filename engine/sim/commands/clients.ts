@@ -6,8 +6,11 @@ import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
   interface Commands {
-    /** Writes through `member`. If that is null, the client chooses one. */
-    write: { client: ProcessId; member: ProcessId | null; value: string };
+    /**
+     * Writes through `member`. If that is null, the client chooses one. A `concurrent` write does not wait for earlier
+     * requests to the same member.
+     */
+    write: { client: ProcessId; member: ProcessId | null; value: string; concurrent?: true };
     /** A `serializable` read returns the member's local value, which may be stale. */
     read: { client: ProcessId; member: ProcessId | null; serializable: boolean };
     console: { client: ProcessId; input: ConsoleInput };

@@ -6,8 +6,8 @@ import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
   interface Commands {
-    /** Member `to` asks the leader to transfer leadership to it. */
-    transfer: { to: ProcessId };
+    /** Asks member `from` to transfer leadership, as an operator does. Without `from`, `to` itself asks the leader. */
+    transfer: { to: ProcessId; from?: ProcessId };
     /** The member starts an election, as if its election timer had expired. */
     "time-out": { process: ProcessId };
     /** The member takes a snapshot and compacts its log. */
@@ -28,8 +28,8 @@ export type MembershipTransition = (typeof TRANSITIONS)[number];
 
 export const MEMBERS = {
   transfer: {
-    check: ({ to }, sim) => memberIsUp(to, sim),
-    execute: (command, { machines }) => machines.ask(command.to, command),
+    check: ({ to, from = to }, sim) => memberIsUp(to, sim) ?? memberIsUp(from, sim),
+    execute: (command, { machines }) => machines.ask(command.from ?? command.to, command),
   },
   "time-out": {
     check: ({ process }, sim) =>

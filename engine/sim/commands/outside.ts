@@ -5,7 +5,7 @@
 import * as v from "valibot";
 import { machine, unless, up } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
-import { integer, processId, text } from "./ranges.ts";
+import { integer, list, processId, text } from "./ranges.ts";
 
 declare module "../command.ts" {
   interface Commands {
@@ -13,8 +13,13 @@ declare module "../command.ts" {
   }
 }
 
-/** The largest message that etcd's gRPC server accepts. */
-export const MESSAGE_BYTES_MAX = 2 * 1024 * 1024;
+/** A gRPC server accepts messages of the request limit plus this much. */
+export const GRPC_OVERHEAD_BYTES = 512 * 1024;
+/** The largest request limit that can be set. etcd warns about a larger one. */
+export const REQUEST_BYTES_MAX = 10 * 1024 * 1024;
+/** The depth to which a client's parent processes are recorded, counting itself. */
+export const LINEAGE_MAX = 8;
+export const ENDED_MAX = 1_000;
 export const NAME_LENGTH_MAX = 80;
 export const TOKEN_LENGTH_MAX = 4_096;
 
@@ -24,7 +29,7 @@ export function outsideInput() {
   const [connection, call, name] = [integer(1), integer(1), text(NAME_LENGTH_MAX)];
   /** The raw message, one character per byte. */
   const bytes = v.pipe(
-    text(MESSAGE_BYTES_MAX),
+    text(REQUEST_BYTES_MAX + GRPC_OVERHEAD_BYTES),
     v.check((given) => !/[\u0100-\uffff]/.test(given)),
   );
   return v.variant("do", [
@@ -43,8 +48,17 @@ export function outsideInput() {
     // Faults on one call. `delay` holds back its next request until `deliver`, and `drop-reply` loses its next response.
     v.strictObject({ do: v.picklist(["delay", "deliver", "drop-reply"]), connection, call }),
     v.strictObject({ do: v.literal("window"), connection, call, taken: integer(1) }),
-    // `instance` numbers the operating system processes of a run. Older records lack it.
-    v.strictObject({ do: v.literal("open"), connection, to: processId(), name, instance: v.exactOptional(integer(1)) }),
+    v.strictObject({
+      do: v.literal("open"),
+      connection,
+      to: processId(),
+      name,
+      // Numbers the clients of a run. Older records lack it.
+      instance: v.exactOptional(integer(1)),
+      // The numbers of the client's process and of its ancestors, and of the processes that have ended meanwhile.
+      lineage: v.exactOptional(list(integer(1), LINEAGE_MAX)),
+      ended: v.exactOptional(list(integer(1), ENDED_MAX)),
+    }),
     v.strictObject({ do: v.literal("agent"), connection, agent: name }),
     v.strictObject({ do: v.picklist(["ping", "close"]), connection }),
     // Closes all of the external client's connections, because that client is not part of this branch.

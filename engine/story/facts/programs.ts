@@ -1,10 +1,13 @@
 /** Facts about a lab's client programs, their lock, and the shared file that the lock protects. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
-import { linkKey, type ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import { holdAt, leaderAt, spansAt } from "../../trace/account.ts";
 import type { VersionedRow } from "../../trace/lab-view.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";
+import { isIsolated } from "../../trace/quorum.ts";
+import { BELIEFS, covers, joined } from "../../trace/spans.ts";
 import type { HostSample, ProgramSample } from "../lab-replay.ts";
-import { type Replay, spansOf, valueAt } from "../replay.ts";
+import { type Replay, valueAt } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";
 
 export type ProgramFact =
@@ -59,37 +62,31 @@ export type ProgramFact =
   | { readonly is: "listed"; readonly count: number; readonly who: ProcessId; readonly what: "joins" | "expires" };
 
 export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
-  believes: ({ who }, replay, at) => programAt(replay, who, at)?.believes === true,
-  holds: ({ who }, replay, at) => programAt(replay, who, at)?.place === 0,
+  believes: ({ who }, replay, at) => spansAt(replay.account, at, ...BELIEFS).some(({ process }) => process === who),
+  holds: ({ who }, replay, at) => holdersAt(replay, at).includes(who),
   next: ({ who }, replay, at) => programAt(replay, who, at)?.place === 1,
   expired: ({ who }, replay, at) => expiredAt(replay, who, at) !== null,
-  wrote: ({ who }, { writes }, at) => writes.findLast((write) => write.at <= at && write.taken)?.client === who,
-  refused: ({ who }, { writes }, at) =>
-    writes.findLast((write) => write.at <= at && write.client === who)?.taken === false,
+  wrote: ({ who }, { account }, at) =>
+    account.writes.findLast((write) => write.at <= at && write.fate !== "refused")?.client === who,
+  refused: ({ who }, { account }, at) =>
+    account.writes.findLast((write) => write.at <= at && write.client === who)?.fate === "refused",
   before: ({ who, step }, replay, at) => programAt(replay, who, at)?.step === step,
   lease: ({ who, seconds }, replay, at) =>
     Math.abs((programAt(replay, who, at)?.lease?.span ?? 0) - seconds * SECOND) < MS,
   token: ({ who, token }, replay, at) => programAt(replay, who, at)?.token === token,
-  overlap: (_, replay, at) => overlaps(replay, at),
-  overlapped: (_, replay, at) =>
-    replay.programs.some(({ samples }) =>
-      samples.some(([from, { believes }]) => believes && from <= at && overlaps(replay, from)),
-    ),
-  free: (_, replay, at) => programsAt(replay, at).every(({ place }) => place !== 0),
-  served: ({ order }, { programs }, at) =>
-    programs
-      .map(({ id, samples }) => ({ id, from: samples.find(([, { believes }]) => believes)?.[0] ?? at + 1 }))
+  overlap: (_, { account }, at) => account.overlaps.some((overlap) => covers(overlap, at)),
+  overlapped: (_, { account }, at) => account.overlaps.some(({ from }) => from <= at),
+  free: (_, replay, at) => holdersAt(replay, at).length === 0,
+  served: ({ order }, replay, at) => servedBy(replay, at).join() === order.join(),
+  idled({ seconds }, { account }, at) {
+    const [before, last] = joined(account.spans, BELIEFS)
       .filter(({ from }) => from <= at)
-      .sort((a, b) => a.from - b.from)
-      .map(({ id }) => id)
-      .join() === order.join(),
-  idled({ seconds }, { programs }, at) {
-    const [before, last] = programs
-      .flatMap(({ samples }) => spansOf(samples, at, ({ believes }) => believes))
-      .filter(({ from }) => from <= at)
-      .sort((a, b) => a.from - b.from)
       .slice(-2);
-    return before !== undefined && last !== undefined && Math.round((last.from - before.to) / SECOND) === seconds;
+    return (
+      before !== undefined &&
+      last !== undefined &&
+      Math.round((last.from - Math.min(at, before.to ?? at)) / SECOND) === seconds
+    );
   },
   "in-line": ({ count }, replay, at) => programsAt(replay, at).filter(({ place }) => place !== null).length === count,
   renewed: ({ who }, replay, at) => renewedAt(replay, who, at) !== null,
@@ -113,9 +110,7 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   left: ({ who, seconds }, replay, at) => secondsLeft(programAt(replay, who, at)?.lease ?? null, at) === seconds,
   sees: ({ who, whom }, replay, at) => observedBy(replay, who, at).whom.join() === whom.join(),
   unreachable: ({ who, from }, { servers, cuts }, at) =>
-    (from === undefined ? servers.map(({ id }) => id) : [from]).every(
-      (to) => to === who || valueAt(cuts, at).includes(linkKey({ from: who, to })),
-    ),
+    isIsolated(who, from === undefined ? servers.map(({ id }) => id) : [from], new Set(valueAt(cuts, at))),
   primary: ({ who }, replay, at) =>
     who === undefined ? primaryAt(replay, at) !== null : primaryAt(replay, at) === who,
   primaries: ({ count }, replay, at) => primariesAt(replay, at).length === count,
@@ -128,7 +123,7 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
     true,
   row: ({ value, version }, replay, at) =>
     rowAt(replay, at)?.value === value && (version === undefined || rowAt(replay, at)?.version === version),
-  "lost-update": (_, { writes }, at) => writes.some((write) => write.at <= at && write.lostUpdate),
+  "lost-update": (_, { account }, at) => account.writes.some((write) => write.at <= at && write.fate === "stale"),
   listed({ who, what, count }, { queueChanges, servers }, at) {
     const entry = queueChanges.find((one) => one.who === who && one.what === what);
     return (
@@ -140,13 +135,14 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
 };
 
 /** The times at which a `ProgramFact` can change. */
-export function programInstants({ programs, writes, messages, lab }: Replay): Micros[] {
+export function programInstants({ programs, account, messages, lab }: Replay): Micros[] {
   if (lab === undefined) return [];
   const tracks = [lab.hosts, lab.row, ...programs.flatMap(({ samples, variables }) => [samples, variables])];
   const sent = [...programs.flatMap(({ wire }) => wire), ...messages.filter(({ kind }) => kind === "request")];
   return [
     ...tracks.flat().map(([at]) => at),
-    ...[...writes, ...sent].map(({ at }) => at),
+    ...account.holds.flatMap(({ from, to }) => [from, to ?? from]).filter((at) => at >= 0),
+    ...[...account.writes, ...sent].map(({ at }) => at),
     ...programs.flatMap(({ notifiedAt }) => notifiedAt),
   ];
 }
@@ -154,11 +150,8 @@ export function programInstants({ programs, writes, messages, lab }: Replay): Mi
 const programReplayOf = ({ programs }: Replay, who: ProcessId) => programs.find(({ id }) => id === who);
 
 /** Whether the lab's clients need mutual exclusion to protect a shared file. */
-export const hasFile = ({ lab }: Replay): boolean => lab?.goal === "lock" || lab?.goal === "lead";
-
-function overlaps(replay: Replay, at: Micros): boolean {
-  return hasFile(replay) && replay.programs.filter(({ samples }) => valueAt(samples, at).believes).length > 1;
-}
+export const hasFile = ({ account: { subject } }: Pick<Replay, "account">): boolean =>
+  subject === "lock" || subject === "lead";
 
 export type ProgramSnapshot = ProgramSample & { readonly id: ProcessId };
 
@@ -172,7 +165,13 @@ export function programAt(replay: Replay, who: ProcessId, at: Micros): ProgramSa
 }
 
 export function holderAt(replay: Replay, at: Micros): ProcessId | null {
-  return replay.programs.find(({ samples }) => valueAt(samples, at).place === 0)?.id ?? null;
+  return holdAt(replay.account, at)?.client ?? null;
+}
+
+/** The lock's holder, the clients that a registry lists, or those whose version of the row is current. */
+export function holdersAt({ account }: Pick<Replay, "account">, at: Micros): ProcessId[] {
+  if (account.subject === "version") return spansAt(account, at, "holder").map(({ process }) => process);
+  return account.holds.flatMap((hold) => (covers(hold, at) && hold.client) || []);
 }
 
 /** Rounded. The stage and the claims both use this function, so that they agree on the number. */
@@ -187,7 +186,7 @@ export function expiredAt({ queueChanges }: Replay, who: ProcessId, at: Micros):
 }
 
 /** When the lease was last renewed, or null. A new leader's extension starts in the future and is not a renewal. */
-export function renewedAt(replay: Replay, who: ProcessId, at: Micros): Micros | null {
+function renewedAt(replay: Replay, who: ProcessId, at: Micros): Micros | null {
   const lease = programAt(replay, who, at)?.lease ?? null;
   if (lease === null) return null;
   const countedAt = lease.endsAt - lease.span;
@@ -195,8 +194,13 @@ export function renewedAt(replay: Replay, who: ProcessId, at: Micros): Micros | 
   return countedAt > joinedAt && countedAt <= at ? countedAt : null;
 }
 
-export function hasBelieved(replay: Replay, who: ProcessId, at: Micros): boolean {
-  return programReplayOf(replay, who)?.samples.some(([from, { believes }]) => from <= at && believes) === true;
+/** The clients that have believed that they hold the lock, in the order in which they first did. */
+export function servedBy({ account }: Pick<Replay, "account">, at: Micros): ProcessId[] {
+  return [
+    ...new Set(
+      account.spans.flatMap(({ kind, from, process }) => (from <= at && BELIEFS.includes(kind) ? process : [])),
+    ),
+  ];
 }
 
 export function variablesAt(replay: Replay, who: ProcessId, at: Micros): Readonly<Record<string, string>> {
@@ -205,9 +209,13 @@ export function variablesAt(replay: Replay, who: ProcessId, at: Micros): Readonl
 }
 
 /** The value that an observer sees, and the clients named in that value. */
-export function observedBy(replay: Replay, who: ProcessId, at: Micros): { text: string; whom: ProcessId[] } {
-  const text = variablesAt(replay, who, at)[programReplayOf(replay, who)?.observedVariable ?? ""] ?? "";
-  return { text, whom: replay.programs.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
+export function observedBy(
+  { account }: Pick<Replay, "account">,
+  who: ProcessId,
+  at: Micros,
+): { text: string; whom: ProcessId[] } {
+  const text = spansAt(account, at, "value").find(({ process }) => process === who)?.text ?? "";
+  return { text, whom: account.clients.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
 }
 
 export function wakeUpsAt({ programs }: Replay, at: Micros, who?: ProcessId): number {
@@ -228,12 +236,12 @@ export function hostsAt({ lab, servers }: Replay, at: Micros): (HostSample & { r
 }
 
 /** A former primary that restarts acts as a primary until it is demoted. */
-export function primariesAt(replay: Replay, at: Micros): ProcessId[] {
-  return hostsAt(replay, at).flatMap(({ id, role, liveness }) =>
-    role === "primary" && liveness === "running" ? id : [],
-  );
+export function primariesAt({ account }: Replay, at: Micros): ProcessId[] {
+  const paused = spansAt(account, at, "paused").map(({ process }) => process);
+  return spansAt(account, at, "primary").flatMap(({ process }) => (paused.includes(process) ? [] : process));
 }
 
-export function primaryAt(replay: Replay, at: Micros): ProcessId | null {
-  return primariesAt(replay, at).at(-1) ?? null;
+export function primaryAt({ account }: Replay, at: Micros): ProcessId | null {
+  const span = leaderAt(account, at);
+  return span?.kind === "primary" ? span.process : null;
 }

@@ -1,8 +1,10 @@
 /** Facts about Raft servers and their logs. */
 import { type Micros, MS } from "../../base/units.ts";
-import { linkKey, type ProcessId } from "../../sim/command.ts";
-import type { ConfView, FlightKind, LogCell, MemberRole } from "../../trace/view.ts";
-import { type LogTail, type RegisterCall, type Replay, type ServerSample, valueAt } from "../replay.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import { spansAt } from "../../trace/account.ts";
+import { majority, reachedBy, sidesOf } from "../../trace/quorum.ts";
+import type { ConfView, FlightKind, LogCell, MemberRole, RegisterCall } from "../../trace/view.ts";
+import { type LogTail, type Replay, type ServerSample, valueAt } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";
 import { hostsAt } from "./programs.ts";
 
@@ -50,16 +52,11 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
     hostsAt(replay, at).length > 0
       ? serversAt(replay, at).some((server) => reachableFrom(server, replay, at).length >= majorityOf(replay, at))
       : valueAt(replay.cluster, at).hasQuorum,
-  "leader-stopped"(_, replay, at) {
-    const [, { leader = null } = {}] =
-      replay.cluster.findLast(([from, one]) => from <= at && one.leader !== null) ?? [];
-    const server = serversAt(replay, at).find(({ id }) => id === leader);
-    if (server === undefined) return false;
-    const cuts = valueAt(replay.cuts, at);
-    const linked = serversAt(replay, at).filter(({ id }) =>
-      [linkKey({ from: server.id, to: id }), linkKey({ from: id, to: server.id })].every((key) => !cuts.includes(key)),
+  "leader-stopped"(_, { account }, at) {
+    const last = account.spans.findLast(({ kind, from }) => kind === "leader" && from <= at);
+    return spansAt(account, at, "paused", "down", "isolated", "partitioned").some(
+      ({ process }) => process === last?.process,
     );
-    return server.liveness !== "running" || linked.length < majorityOf(replay, at);
   },
   connected: (_, { cuts }, at) => valueAt(cuts, at).length === 0,
   "same-logs": (_, { servers }, at) => new Set(servers.map(({ log }) => JSON.stringify(valueAt(log, at)))).size === 1,
@@ -130,13 +127,13 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
 };
 
 /** The times at which a `ServerFact` can change. */
-export function serverInstants({ servers, cluster, cuts, refusals, messages, calls = [] }: Replay): Micros[] {
+export function serverInstants({ servers, cluster, cuts, refusals, messages, account }: Replay): Micros[] {
   const tracks = [cluster, cuts, ...servers.flatMap(({ samples, log }) => [samples, log])];
   const firstSent = new Map(messages.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
   return [
     ...tracks.flat().map(([at]) => at),
     ...firstSent.values(),
-    ...calls.flatMap(({ from, to }) => [from, to]),
+    ...account.requests.flatMap(({ askedAt, answeredAt }) => [askedAt, answeredAt ?? askedAt]),
     ...refusals.map(({ at }) => at),
   ];
 }
@@ -187,46 +184,52 @@ export function confAt(replay: Replay, at: Micros): ConfView {
 }
 
 export function majorityOf(replay: Replay, at: Micros): number {
-  return Math.floor(confAt(replay, at).voters.length / 2) + 1;
+  return majority(confAt(replay, at).voters.length);
 }
 
-/** The running servers that can receive this server's messages, itself included. */
-export function reachableFrom({ id: from, liveness }: ServerSnapshot, replay: Replay, at: Micros): ServerSnapshot[] {
-  const cuts = valueAt(replay.cuts, at);
-  if (liveness !== "running") return [];
-  return serversAt(replay, at).filter(
-    (other) => other.liveness === "running" && !cuts.includes(linkKey({ from, to: other.id })),
-  );
+/** The servers and their links, in the form that `trace/quorum.ts` reads. */
+export function clusterAt(replay: Replay, at: Micros) {
+  const conf = confAt(replay, at);
+  return {
+    members: serversAt(replay, at).map((server) => ({ ...server, conf })),
+    cuts: new Set(valueAt(replay.cuts, at)),
+  };
+}
+
+/** The running voters that this server can exchange messages with, itself included. */
+export function reachableFrom(server: ServerSnapshot, replay: Replay, at: Micros): ServerSnapshot[] {
+  return reachedBy(server, clusterAt(replay, at)).filter(({ id, conf }) => conf.voters.includes(id));
 }
 
 /** The leader that reaches a quorum in its term, or null. Any other server in the leader role is stale. */
 export function activeLeader(replay: Replay, at: Micros): ServerSnapshot | null {
-  const { leader } = valueAt(replay.cluster, at);
-  return serversAt(replay, at).find(({ id }) => id === leader) ?? null;
+  const [leader] = spansAt(replay.account, at, "leader");
+  return serversAt(replay, at).find(({ id }) => id === leader?.process) ?? null;
 }
 
-/** The calls started by time `at`, with the outcome they had at that time. */
-export function callsAt({ calls = [] }: Replay, at: Micros): RegisterCall[] {
-  return calls.filter(({ from }) => from <= at).map((call) => (at < call.to ? { ...call, outcome: "pending" } : call));
+/** The requests that had started by time `at`, with the outcome that they had at that time. */
+export function callsAt({ account }: Replay, at: Micros): RegisterCall[] {
+  return account.requests
+    .filter(({ askedAt }) => askedAt <= at)
+    .map((call) => (at < (call.answeredAt ?? at) ? { ...call, outcome: "pending" } : call));
 }
 
 /** Whether a read returned neither the last write acknowledged before it nor any write that may be concurrent. */
-export function isStale({ does, value, outcome, from, to }: RegisterCall, replay: Replay): boolean {
+export function isStale({ does, value, outcome, askedAt, answeredAt }: RegisterCall, replay: Replay): boolean {
   if (does !== "read" || outcome !== "done") return false;
-  const writes = callsAt(replay, to).filter((call) => call.does === "write");
-  const settled = writes.findLastIndex((write) => write.outcome === "done" && write.to <= from);
+  const writes = callsAt(replay, answeredAt ?? askedAt).filter((call) => call.does === "write");
+  const settled = writes.findLastIndex((write) => write.outcome === "done" && (write.answeredAt ?? askedAt) <= askedAt);
   const possible = writes.filter((write, i) => i >= settled || write.outcome !== "done");
   return settled >= 0 && possible.every((write) => write.value !== value);
 }
 
 /** The servers grouped by network partition. A fully connected cluster is one group. */
 export function partitionsOf(replay: Replay, at: Micros): ServerSnapshot[][] {
-  const cuts = valueAt(replay.cuts, at);
-  const isOpen = (from: ProcessId, to: ProcessId): boolean => !cuts.includes(linkKey({ from, to }));
-  return serversAt(replay, at).reduce<ServerSnapshot[][]>((sides, server) => {
-    const joined = sides.filter((side) => side.some(({ id }) => isOpen(id, server.id) || isOpen(server.id, id)));
-    return [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), server]];
-  }, []);
+  const { members, cuts } = clusterAt(replay, at);
+  return sidesOf(
+    members.map(({ id }) => id),
+    cuts,
+  ).map((side) => members.filter(({ id }) => side.includes(id)));
 }
 
 /** Whether two servers have committed different entries at the same log index. */

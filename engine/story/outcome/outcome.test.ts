@@ -23,8 +23,8 @@ it.each<[string, Partial<StoryEnding>]>([
   ["event-before-latch-published", { is: "own-lock", who: "B" }],
   ["ghost-fair", { is: "own-lock", who: "A" }],
   ["lost-reply-redis", { is: "own-lock", who: "A" }],
-  ["holder-dies-txn-published", { is: "no-heir" }],
-  ["service-no-lease", { is: "runs-out" }],
+  ["holder-dies-txn-published", { is: "no-successor" }],
+  ["service-no-lease", { is: "manual-lock-expired" }],
   ["txn-herd", { is: "in-turn", herd: 6 }],
   ["late-release-published", { is: "overlap", times: 2 }],
   ["late-release-mended", { is: "overlap", times: 1 }],
@@ -41,7 +41,7 @@ it.each<[string, Partial<StoryEnding>]>([
   ["discovery-published", { is: "not-found", who: "A" }],
   ["discovery-mended", { is: "all-found" }],
   ["optimistic-pause", { is: "counted", value: 4 }],
-  ["optimistic-lost-reply", { is: "miscounted", value: 3, meant: 2 }],
+  ["optimistic-lost-reply", { is: "miscounted", value: 3, expected: 2 }],
   ["paused-leader", { is: "stale-read" }],
 ])("%s ends as its text says: %o", (id, ending) => {
   expect(run(caseNamed(id)).ending).toMatchObject(ending);
@@ -58,15 +58,11 @@ it("the ending depends on the run: other steps in the same lab change it", () =>
   expect(run({ ...caseNamed("configuration"), endsAt: 15 }).ending.is).not.toBe("all-found");
 });
 
-it("a client's lane is marked wrong when the lock passes to the other client", () => {
-  const { seen } = run(caseNamed("lost-heartbeat-heeded"));
-  const long = ("lanes" in seen ? seen.lanes : []).map(({ bands }) =>
-    bands.filter(({ from, to }) => to - from > SECOND).map(({ kind, to }) => `${kind} to ${Math.round(to / SECOND)}`),
-  );
-  expect(long).toEqual([
-    ["holds to 16", "wrong to 25"],
-    ["waits to 16", "holds to 48"],
-  ]);
+it("a holder becomes stale when the lock passes to the other client", () => {
+  const long = run(caseNamed("lost-heartbeat-heeded"))
+    .account.spans.filter(({ process, from, to }) => process.startsWith("c") && (to ?? 48 * SECOND) - from > SECOND)
+    .map(({ process, kind, from }) => `${process} ${kind} from ${Math.round(from / SECOND)}`);
+  expect(long).toEqual(["c1 holder from 0", "c2 waiting from 1", "c1 stale-holder from 16", "c2 holder from 16"]);
 });
 
 it.each(NARRATED_STORIES)("$id: reaches every scene, including those after the user's turn", (story) => {

@@ -2,37 +2,45 @@
 import type { Micros } from "../../base/units.ts";
 import type { Anomaly } from "../../scenario/stories/story.ts";
 import type { LabSetup } from "../../systems/contract/config.ts";
-import type { HoldLease } from "../../trace/lab-view.ts";
+import type { Account } from "../../trace/account.ts";
 import type { Chapter } from "../chapter.ts";
-import type { Replay, TimeSpan } from "../replay.ts";
+import type { Replay } from "../replay.ts";
 import type { StoryScript } from "../story-data.ts";
 
-/** `wrong`: the client believes that it holds the lock but does not. `unaware`: it holds the lock without knowing. */
-export type Activity = "holds" | "wrong" | "unaware" | "works" | "waits" | "frozen" | "down";
-
-export interface ProgramLane {
-  readonly name: string;
-  readonly bands: readonly (TimeSpan & { readonly kind: Activity })[];
-}
-
-/** `who` is a program's name. */
+/** How a case ends. `who` is a client's name. */
 export type StoryEnding =
-  | { readonly is: Anomaly["type"] | "no-harm" | "lost-update" | "nobody-holds" | "no-heir" | "runs-out" | "all-found" }
+  /** A case of a broken Raft rule ends in this anomaly, or without one. */
+  | { readonly is: Anomaly["type"] | "no-harm" }
+  /** A stale write was accepted. */
+  | { readonly is: "lost-update" }
+  /** No client ever believed that it held the lock. */
+  | { readonly is: "nobody-holds" }
+  /** The holder crashed, and the other clients had given up. */
+  | { readonly is: "no-successor" }
+  /** A lock that was taken at a terminal expired. */
+  | { readonly is: "manual-lock-expired" }
+  /** Each observer sees every service, at its latest version. */
+  | { readonly is: "all-found" }
+  /** `count` clients believed in the lock at once, first at `from`, and `times` times in all. */
   | { readonly is: "overlap"; readonly count: number; readonly from: Micros; readonly times: number }
+  /** A client waited this long for a lock that the servers had already granted to it. */
   | { readonly is: "own-lock"; readonly who: string; readonly span: Micros }
-  | {
-      readonly is: "fenced" | "holder-refused" | "fails" | "stuck" | "not-found";
-      readonly who: string;
-    }
+  /** The file refused a stale write, or a write of the actual holder. */
+  | { readonly is: "fenced" | "holder-refused"; readonly who: string }
+  /** The client's program threw, it still waits at the end, or an observer does not see its service. */
+  | { readonly is: "fails" | "stuck" | "not-found"; readonly who: string }
+  /** One client believed in a lock that it did not hold, without a rival. */
   | { readonly is: "without-lock"; readonly who: string; readonly from: Micros }
-  /** `herd` is the number of wake-ups if they far exceed the acquisitions, and null otherwise. */
+  /** The clients took turns. `herd` is the number of wake-ups if they far exceed the acquisitions, and null otherwise. */
   | {
       readonly is: "in-turn";
       readonly herd: number | null;
       readonly unused: Micros;
       readonly gaveUp: readonly string[];
     }
-  | { readonly is: "counted" | "miscounted"; readonly value: number; readonly meant: number }
+  /** The counter's final value equals, or differs from, the number of increments. */
+  | { readonly is: "counted" | "miscounted"; readonly value: number; readonly expected: number }
+  /** In a lab without any of these outcomes, `count` of the clients finished. */
   | { readonly is: "finished"; readonly count: number; readonly of: number };
 
 interface Run {
@@ -42,21 +50,12 @@ interface Run {
   readonly endsAt: Micros;
 }
 
-/** The data that a comparison shows for a lab's run, in addition to the client lanes. */
+/** The data that a comparison shows for a lab's run, in addition to its account. */
 export interface LabSummary {
   /** The display name of the backing system. */
   readonly system: string;
   readonly servers: number;
   readonly setup: LabSetup;
-  /** The leases of each successive lock holder. */
-  readonly leases: readonly HoldLease[];
-  /** `lost` marks a write that overwrote the holder's write (a lost update). */
-  readonly writes: readonly {
-    readonly at: Micros;
-    readonly who: string;
-    readonly came: "taken" | "refused" | "lost";
-  }[];
-  readonly outages: readonly (TimeSpan & { readonly server: string })[];
   /** The total time during which a client wanted the lock and no live client held it. */
   readonly unused: Micros;
   readonly messages: number;
@@ -64,8 +63,8 @@ export interface LabSummary {
 }
 
 export interface CaseOutcome extends Run {
-  /** Labs use lanes, because a replay takes far longer to record and there are many labs. */
-  readonly seen: { readonly lanes: readonly ProgramLane[] } | { readonly replay: Replay };
+  /** Only the account is kept, because a replay takes far longer to record and there are many cases. */
+  readonly account: Account;
   readonly ending: StoryEnding;
   readonly summary?: LabSummary;
 }
@@ -75,7 +74,7 @@ export interface StoryOutcome extends Run {
   /** Set if the story's run is also a row in a comparison. */
   readonly asCase?: CaseOutcome;
   /** The replay of the first chapter. */
-  readonly seen: { readonly replay: Replay };
+  readonly replay: Replay;
   /** The chapters, with every turn solved as "Show me" solves it. */
   readonly chapters: readonly Chapter[];
 }

@@ -4,18 +4,22 @@ import { inMicros } from "../../base/units.ts";
 import { backingSystemOf } from "../../labs/catalog.ts";
 import { COMPARISONS } from "../../labs/compare.ts";
 import type { LabConfig } from "../../labs/config.ts";
+import { accountIn } from "../../systems/all/account.ts";
+import { Fold } from "../../scenario/fold/fold.ts";
 import { STORIES } from "../../scenario/stories.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { SYSTEM_INFO } from "../../systems/all/about.ts";
+import { onClock } from "../../trace/account.ts";
 import { ruleScenario } from "../../verify/rule-story.ts";
 import { run } from "../../verify/run.ts";
+import { Simulation } from "../../verify/simulation.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
 import { type ReplaySource, solveChapter } from "../solved.ts";
 import type { Story } from "../story-data.ts";
 import { endingOf } from "./ending.ts";
-import { ProgramLanes } from "./lanes.ts";
 import type { CaseOutcome, RunOutcome } from "./outcome.ts";
-import { summaryOf } from "./summary.ts";
 
-type RunResult = Pick<CaseOutcome, "seen" | "ending" | "summary">;
+type RunResult = Pick<CaseOutcome, "account" | "ending" | "summary">;
 
 export function outcomeOf(story: Story, replayOf: ReplaySource): RunOutcome {
   const { id, script } = story;
@@ -37,20 +41,36 @@ export function outcomeOf(story: Story, replayOf: ReplaySource): RunOutcome {
     ...about,
     ...(isCompared && { asCase: { ...about, ...runLab(story, lab) } }),
     script,
-    seen: { replay },
+    replay,
     chapters: solvedChapters.map(({ chapter }) => chapter),
   };
 }
 
 function runLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
-  const programs = new ProgramLanes(lab);
-  const scenario = { spec, startsAt: lab.warmUp, endsAt: inMicros(endsAt), faults: faultsOf(steps), properties: [] };
-  const view = present(run(scenario, { listener: (event) => programs.add(event) }).lab ?? undefined, "the lab");
-  const lanes = programs.lanes(view, inMicros(endsAt));
+  const fold = new Fold(spec.config, ALL_SYSTEMS.parts(spec.config, null, spec.engine), undefined, true);
+  const end = inMicros(endsAt);
+  const simulation = new Simulation(
+    ALL_SYSTEMS,
+    { spec, startsAt: lab.warmUp, faults: faultsOf(steps) },
+    { listener: (event) => fold.add(event) },
+  );
+  simulation.runUntil(lab.warmUp + end);
+  fold.settle(lab.warmUp + end, simulation.sim.n, null);
+  const whole = accountIn(fold.keyframe());
+  const view = present(whole.lab ?? undefined, "the lab");
+  // The catalogue draws lanes, and narrates nothing.
+  const account = onClock({ ...whole.account, events: [] }, lab.warmUp, 0);
   return {
-    seen: { lanes },
-    ending: endingOf(lab, view, lanes, programs.selfWaits(view, inMicros(endsAt))),
-    summary: summaryOf(lab, view, programs.outages(inMicros(endsAt))),
+    account,
+    ending: endingOf(lab, view, account, end),
+    summary: {
+      system: SYSTEM_INFO[backingSystemOf(lab.system)].name,
+      servers: lab.servers,
+      setup: lab.setup ?? {},
+      unused: view.withoutHolder,
+      messages: view.messages,
+      wakeUps: view.notifications,
+    },
   };
 }
 
@@ -62,5 +82,5 @@ function runRuleStory(story: Story, replayOf: ReplaySource): RunResult {
   const scenario = { ...ruleScenario(rule, "broken"), spec: story.spec, faults: faultsOf(story.steps) };
   const anomaly = run(scenario).verdicts.find(({ property }) => property.is === "no-anomaly");
   const is = anomaly?.status === "violated" ? rule.expect.harm.type : "no-harm";
-  return { seen: { replay: replayOf(story) }, ending: { is } };
+  return { account: replayOf(story).account, ending: { is } };
 }

@@ -1,50 +1,48 @@
 /** Converts one frame of a lab's view to the samples that a replay stores. */
 import type { Micros } from "../../base/units.ts";
-import { goalOf, type LabSystem } from "../../labs/catalog.ts";
-import { isDown } from "../../sim/sim-process.ts";
-import type { LabClientView, LabView } from "../../trace/lab-view.ts";
+import { type LabSystem, namesOf } from "../../labs/catalog.ts";
+import { mainThreadOf, variableOf } from "../../labs/threads.ts";
+import type { LabClientView, LabView, Standing } from "../../trace/lab-view.ts";
 import { CARDS_MAX, type HostSample, type ProgramSample } from "../lab-replay.ts";
 
 export const isCrowded = (lab?: LabView): boolean => lab !== undefined && lab.clients.length > CARDS_MAX;
 
+/** The standings in which the servers list the client as the holder. */
+const LISTED: readonly Standing[] = ["holder", "unaware", "releasing", "abandoned", "manual"];
+
+/** What a client's card shows. A live run draws its cards from this too. */
 export function sampleOf(client: LabClientView, lab: LabView, startsAt: Micros): ProgramSample {
-  const { id, liveness, state, token } = client;
-  const found = lab.queue.findIndex((place) => place.client === id);
-  const { expiresAt = null, span = null, order = null, watches: watched = null } = lab.queue[found] ?? {};
-  const { believes, place } = claimOf(client, lab, found < 0 ? null : found);
+  const { id, liveness, state, token, standing } = client;
+  const own = lab.queue.filter((entry) => entry.client === id);
+  const entry = (LISTED.includes(standing) ? undefined : own.find(({ remark }) => remark === undefined)) ?? own[0];
+  const { expiresAt = null, span = null, order = null, watches: watched = null } = entry ?? {};
   const watches = watched === "*" ? "all" : (lab.queue.find(({ identity }) => identity === watched)?.client ?? null);
-  const sample: ProgramSample = {
+  const names = namesOf(lab.lab as LabSystem);
+  const value = lab.goal === "version" ? variableOf(client, names.variables.value) : undefined;
+  const { step = null, waits } = mainThreadOf(client) ?? {};
+  return {
     liveness,
     state,
-    believes,
+    standing,
     token,
-    step: stepOf(client),
-    place,
+    step,
+    place: LISTED.includes(standing)
+      ? 0
+      : entry === undefined || lab.goal === "version"
+        ? null
+        : Math.max(1, lab.queue.indexOf(entry)),
     lease: expiresAt === null || span === null ? null : { endsAt: expiresAt - startsAt, span },
+    ...(value !== undefined && { value }),
     ...(order !== null && { order }),
     ...(watches !== null && { watches }),
+    ...(step === names.steps.write && { write: waits === "answer" ? "sent" : "ready" }),
   };
-  if (!isCrowded(lab)) return sample;
-  return { ...sample, step: null, place: place && Math.min(place, 2), lease: place === 0 ? sample.lease : null };
 }
 
-/**
- * The client's belief and position. Labs without a lock map these to a registration or to the row version last read.
- */
-function claimOf(client: LabClientView, { lab, row }: LabView, place: number | null) {
-  const goal = goalOf(lab as LabSystem);
-  if (goal === "listing") {
-    const believes = client.state === "working" && client.identity !== null && !isDown(client.liveness);
-    return { believes, place: place === null ? null : 0 };
-  }
-  if (goal !== "version") return { believes: client.believes, place };
-  const believes = (stepOf(client) ?? "read") !== "read";
-  const isCurrent = row?.writer === client.id || variablesOf(client)["version"] === String(row?.version);
-  return { believes, place: believes && isCurrent ? 0 : null };
-}
-
-function stepOf({ threads }: LabClientView): string | null {
-  return threads.find(({ name }) => name === "main")?.step ?? null;
+/** Leaves out what a crowd's tiles do not show, because each handover would change every client's sample. */
+export function inCrowd(whole: ProgramSample): ProgramSample {
+  const { write: _, place, lease, ...sample } = whole;
+  return { ...sample, step: null, place: place && Math.min(place, 2), lease: place === 0 ? lease : null };
 }
 
 export function variablesOf({ variables }: LabClientView): Readonly<Record<string, string>> {

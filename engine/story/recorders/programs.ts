@@ -1,16 +1,16 @@
-/** Records the lock-lab part of a replay: the client programs, the lock queue and the writes to the shared file. */
+/** Records the lock-lab part of a replay: the client programs and the lock queue. */
 import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ViewSample } from "../../scenario/fold/fold.ts";
-import { backingSystemOf, declarationOf, goalOf, type LabSystem } from "../../labs/catalog.ts";
+import { backingSystemOf, declarationOf, type LabSystem } from "../../labs/catalog.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
 import { SYSTEM_INFO } from "../../systems/all/about.ts";
-import type { LabClientView, LabView, ResourceWrite, VersionedRow } from "../../trace/lab-view.ts";
+import type { LabClientView, LabView, VersionedRow } from "../../trace/lab-view.ts";
 import type { Flight } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
 import type { ClientServerMessage, HostSample, ProgramSample } from "../lab-replay.ts";
 import type { QueueChange, Replay } from "../replay.ts";
-import { hostsOf, isCrowded, variablesOf, sampleOf } from "./program-sample.ts";
+import { hostsOf, inCrowd, isCrowded, variablesOf, sampleOf } from "./program-sample.ts";
 import { appendIfChanged, type TrackWriter } from "./track-writer.ts";
 
 interface ProgramTracks {
@@ -28,7 +28,6 @@ const FRAMING = /\/|^[A-Z]+_[A-Z]+$/;
 export class ProgramsRecorder {
   readonly #startsAt: Micros;
   readonly #programs = new Map<ProcessId, ProgramTracks>();
-  readonly #writes = new Map<number, ResourceWrite>();
   readonly #fenced: TrackWriter<boolean> = [];
   readonly #hosts: TrackWriter<readonly HostSample[]> = [];
   readonly #row: TrackWriter<VersionedRow | null> = [];
@@ -59,20 +58,16 @@ export class ProgramsRecorder {
     const seen = [lab.clients, lab.queue, lab.row];
     if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#recordProgram(client, lab, frame, logs);
     this.#seen = seen;
-    for (const write of lab.resource?.writes ?? [])
-      this.#writes.set(write.event, { ...write, at: write.at - this.#startsAt });
   }
 
-  replay(): Pick<Replay, "programs" | "writes" | "fenced" | "queueChanges" | "lab"> {
+  replay(): Pick<Replay, "programs" | "fenced" | "queueChanges" | "lab"> {
     const lock = this.#lab?.lab as LabSystem | undefined;
     return {
       programs: Array.from(this.#programs.values(), (tracks) => ({ ...tracks, wire: [...tracks.wire.values()] })),
-      writes: [...this.#writes.values()],
       fenced: this.#fenced,
       queueChanges: this.#queueChanges,
       ...(lock !== undefined && {
         lab: {
-          goal: goalOf(lock),
           system: SYSTEM_INFO[backingSystemOf(lock)].name,
           hosts: this.#hosts,
           row: this.#row,
@@ -84,7 +79,8 @@ export class ProgramsRecorder {
   #recordProgram(client: LabClientView, lab: LabView, frame: ViewSample, logs: State["logs"]): void {
     const { id, samples, variables, notifiedAt } = this.#programs.get(client.id) ?? this.#load(client);
     const before = samples.at(-1)?.[1];
-    const sample = sampleOf(client, lab, this.#startsAt);
+    const whole = sampleOf(client, lab, this.#startsAt);
+    const sample = isCrowded(lab) ? inCrowd(whole) : whole;
     appendIfChanged(samples, this.#now, sample);
     appendIfChanged(variables, this.#now, isCrowded(lab) ? {} : variablesOf(client));
     while (notifiedAt.length < client.notifications) notifiedAt.push(this.#now);

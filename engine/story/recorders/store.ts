@@ -13,7 +13,6 @@ import { VALUE_SHOWN } from "../../systems/etcd/view.ts";
 import type { State } from "../../verify/state.ts";
 import type { Replay } from "../replay.ts";
 import type { StoreReplay } from "../store-replay.ts";
-import { RealClientRecorder } from "./real-clients.ts";
 import { type ClientLine, UserRequests } from "./user-requests.ts";
 
 type Lists = { [Name in Exclude<keyof StoreReplay, "lines">]: StoreReplay[Name][number][] };
@@ -30,7 +29,6 @@ export class StoreRecorder {
   readonly #seen = new Set<string>();
   /** Null in a built-in story. */
   readonly #user: UserRequests | null;
-  readonly #realClients = new RealClientRecorder();
   #screen: ConsoleScreen | null = null;
   #recorded: readonly MvccChange[] = [];
   #sampled: ViewSample["parts"];
@@ -63,7 +61,6 @@ export class StoreRecorder {
   /** @param at the frame's time on the story's clock */
   sample(frame: ViewSample, at: Micros): void {
     const user = this.#user;
-    if (user !== null) this.#realClients.sample(frame, at);
     if (frame.parts === this.#sampled) return;
     this.#sampled = frame.parts;
     const { fields, tables = {} } = frame.parts?.etcd ?? {};
@@ -91,11 +88,8 @@ export class StoreRecorder {
     }
   }
 
-  replay(): Pick<Replay, "store" | "realClients"> {
-    const lines = Array.from(this.#lines.values(), (line) =>
-      line.client === undefined ? line : { ...line, client: this.#realClients.nameOf(line.client) },
-    );
-    return this.#hasStore ? { store: { lines, ...this.#lists }, ...this.#realClients.replay() } : {};
+  replay(): Pick<Replay, "store"> {
+    return this.#hasStore ? { store: { lines: [...this.#lines.values()], ...this.#lists } } : {};
   }
 
   #addClientLine(line: ClientLine | null | undefined, at: Micros): void {

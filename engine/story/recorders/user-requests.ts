@@ -15,7 +15,6 @@ import { keyText, shortText } from "../../systems/etcd/key-text.ts";
 import { VALUE_SHOWN, type WatchView } from "../../systems/etcd/view.ts";
 import type { StoreReplay } from "../store-replay.ts";
 
-/** Its `client` is a process id. */
 export type ClientLine = Omit<StoreReplay["lines"][number], "at">;
 
 /** The fields of any response that a line shows. */

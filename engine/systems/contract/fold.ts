@@ -2,18 +2,39 @@
  * A fold over the trace that builds one system-specific part of the view. Its changes go to the page with each delta.
  */
 import type { Micros } from "../../base/units.ts";
+import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { NoteCategory } from "../../sim/note-category.ts";
 import type { PartChange, PartId, PartViews } from "../../trace/part.ts";
-import type { Note, NoteContent } from "../../trace/view.ts";
+import type { Span, SpanContent } from "../../trace/spans.ts";
+import type { ClusterStatus, Note, NoteContent } from "../../trace/view.ts";
+
+/** What a part's fold may add to the run's account, and ask of it. */
+export interface AccountWriter {
+  /** Whether the whole history is wanted, as for a replay. Otherwise lists keep only their latest items. */
+  readonly isComplete: boolean;
+  readonly status: () => ClusterStatus;
+  /** The fault that keeps the process from reaching the servers, if any. */
+  readonly faultOf: (process: ProcessId) => Span | undefined;
+  /** Changes a state of the process. `event` is the trace event that did so, or 0. */
+  readonly setSpan: (
+    process: ProcessId,
+    slot: "primary" | "standing" | "value",
+    state: SpanContent | null,
+    at: Micros,
+    event: number,
+  ) => void;
+  /** Adds a line to the event log, a notable event to the account, or both. */
+  readonly note: (note: Note, where: "log" | "account" | "both") => void;
+}
 
 export interface PartFold<Shown> {
   /** The number of watches that the servers keep, including those that the view omits. */
   readonly watchCount?: number;
   /** @returns a note for the event log, or null */
   add(traced: TraceEvent): NoteContent | null;
-  /** Registers a listener for the key events of the run. Used for the run's main part only. */
-  setSceneListener?(listener: (scene: Note) => void): void;
+  /** Lets the run's main part add to the account. */
+  attach?(account: AccountWriter): void;
   /** Advances the fold to time `at`. It has received every event up to then. */
   settle(at: Micros): void;
   /** What changed since the last call; null when nothing did. */

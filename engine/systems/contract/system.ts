@@ -25,14 +25,9 @@ export interface System {
 export interface ClusterSystem extends System {
   /** The clients and all members, including those that can be spawned later. */
   readonly cluster: (config: ClusterConfig) => readonly ProcessSpec[];
-  /** What this event does to a lease, for the space-time diagram. */
-  readonly leaseIn?: (event: AnyEvent) => LeaseChange | null;
   /** The client's display name from this event on, for its lane. */
   readonly nameIn?: (event: AnyEvent) => string | null;
 }
-
-/** A lease was granted or renewed and has `left` to run, or it has ended. */
-export type LeaseChange = { readonly name: string } & ({ readonly left: Micros } | { readonly expired: boolean });
 
 /** A system that can back a lock lab. */
 export interface LockSystem extends System {

@@ -8,6 +8,10 @@ export interface EtcdOptions {
   readonly release?: EtcdRelease;
   /** Bytes; --quota-backend-bytes. */
   readonly quotaBytes?: number;
+  /** --max-request-bytes. */
+  readonly maxRequestBytes?: number;
+  /** --max-txn-ops. */
+  readonly maxTxnOps?: number;
   /** The interval of progress notifications to idle watches that requested them. */
   readonly progressEvery?: Micros;
   /** How long an unused auth token stays valid. Default: 300 s. */

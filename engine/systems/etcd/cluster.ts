@@ -7,6 +7,7 @@ import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";
 import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
 import { type ClusterConfig, type LabServers, TIMINGS } from "../contract/config.ts";
+import { MAX_REQUEST_BYTES, MAX_TXN_OPS } from "./core/api/check.ts";
 import { etcdClientConfig } from "./core/client/config.ts";
 import { Relay } from "./core/client/relay.ts";
 import { Service, type ServiceConfig } from "./core/client/service.ts";
@@ -65,6 +66,8 @@ export function etcdMemberConfig(config: ClusterConfig): EtcdMemberConfig {
     release,
     electionTimeout: tick * electionTicks,
     quotaBytes: quotaBytes ?? DEFAULT_QUOTA_BYTES,
+    maxRequestBytes: config.etcd?.maxRequestBytes ?? MAX_REQUEST_BYTES,
+    maxTxnOps: config.etcd?.maxTxnOps ?? MAX_TXN_OPS,
     leaseCheckpoints: leaseCheckpoints ?? false,
     progressEvery: progressEvery ?? PROGRESS_EVERY,
     authTokenTtl: authTokenTtl ?? AUTH_TOKEN_TTL,

@@ -97,6 +97,20 @@ describe.each(RELEASES)("etcd %s", (release) => {
     operator.expectSound();
   });
 
+  it("a full database takes puts again once its members have restarted with a larger quota and the alarm is disarmed", async () => {
+    const operator = new Operator(3, { release, quotaBytes: 100_000 });
+    await operator.type(`put kept 1; ${fillLine(100_000)}`);
+    expect(await operator.type("etcd --name=n1 --quota-backend-bytes=1MB")).toContain("a whole number of bytes");
+    for (const name of ["n1", "n2", "n3"]) {
+      operator.order({ type: "crash", process: id(name) });
+      expect(await operator.type(`etcd --name=${name} --quota-backend-bytes=1000000`)).toContain("is starting");
+      await operator.settle();
+    }
+    expect(await operator.type("get kept; put a $V")).toMatch(/kept\n1\n.*database space exceeded/su);
+    expect(await operator.type("alarm disarm; put a $V; put b $V")).toMatch(/OK\nOK\n$/u);
+    operator.expectSound();
+  });
+
   it("a lost majority is restored from the survivor as a cluster of one, which grows to three", async () => {
     const operator = new Operator(3, { release });
     const clusterId = async (at: string) =>
@@ -195,7 +209,7 @@ describe("a restore", () => {
     ["etcd --data-dir none", "no restored folder none"],
     ["etcd --name infra1", "No machine here is infra1"],
     ["etcd --name", "etcd --name n2 starts"],
-    ["etcd --name n2 --quota-backend-bytes=1", "--quota-backend-bytes cannot"],
+    ["etcd --name n2 --auto-compaction-retention=1m", "--auto-compaction-retention cannot"],
     ["etcd --force-new-cluster", "Save a snapshot"],
     [`${restoreLine(NEWEST, { ...FROM, machine: "host1" })}; etcd --data-dir new`, "http://host1:2380"],
     [`${restoreLine(NEWEST, FROM)}; echo damaged file > new/member/snap/db; etcd --data-dir new`, "invalid database"],

@@ -1,8 +1,7 @@
 /** Records the number of leases over time and their extensions by new leaders, for story expectations. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import { leaseHex } from "./core/api/ids.ts";
-import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
-import type { LeaseFacts, LeaseChange } from "../contract/system.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import type { LeaseFacts } from "../contract/system.ts";
 
 export class EtcdLeaseFacts implements LeaseFacts {
   readonly extended: Micros[] = [];
@@ -22,10 +21,4 @@ export class EtcdLeaseFacts implements LeaseFacts {
   countAt(at: Micros): number {
     return this.#counts.findLast((one) => one.at <= at)?.count ?? 0;
   }
-}
-
-export function leaseIn(event: AnyEvent): LeaseChange | null {
-  if (event.type === "etcd-lease-counted") return { name: leaseHex(event.lease), left: event.expiresIn };
-  if (event.type === "etcd-lease-expired") return { name: leaseHex(event.lease), expired: true };
-  return event.type === "etcd-applied" && event.ended !== null ? { name: leaseHex(event.ended), expired: false } : null;
 }

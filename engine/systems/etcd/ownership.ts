@@ -6,6 +6,7 @@
  */
 import type { RequestKey } from "../../replica/events.ts";
 import type { AnyEvent } from "../../sim/events.ts";
+import type { HoldEnding } from "../../trace/lab-view.ts";
 import type { Bytes } from "./core/api/bytes.ts";
 import { type LeaseId, NO_LEASE } from "./core/api/ids.ts";
 import type { CallId, EtcdEvent } from "./core/events.ts";
@@ -23,18 +24,12 @@ export interface OwnedKey<Client> {
   readonly isStuck: boolean;
 }
 
-/**
- * `released`: the owner deleted the key or revoked its lease. `revoked` and `deleted`: another client did.
- * `overwritten`: another client put the key on a different lease. `forgotten`: a restored snapshot lacks the key.
- */
-export type OwnershipEnding = "released" | "expired" | "revoked" | "deleted" | "overwritten" | "forgotten";
-
 export interface OwnershipChange<Client> {
   readonly key: Bytes;
   readonly before: OwnedKey<Client> | null;
   readonly after: OwnedKey<Client> | null;
   /** Null if `before` is null or still has its owner. */
-  readonly ending: OwnershipEnding | null;
+  readonly ending: HoldEnding | null;
   readonly by: Client | null;
 }
 
@@ -51,6 +46,8 @@ export interface OwnershipScope<Client> {
   /** Whether to start following this key. */
   follows(kv: MvccChange["kv"]): boolean;
   clientOf(call: CallId): Client | null;
+  /** Whether a client may release another's keys, as a later command of the same script does. Default: never. */
+  actsFor?(client: Client, owner: Client): boolean;
   /** Members run the Lock and Election services themselves, so the trace has no call for those entries. */
   serviceClient?(change: MvccChange): Client | null;
 }
@@ -108,7 +105,9 @@ export class Ownership<Client> {
       const after = tombstone ? null : this.#put(before, change, by);
       if (after === null) state.keys.delete(kv.key);
       else state.keys.set(kv.key, after);
-      return [{ key: kv.key, before, after, ending: endingOf(before, after, by, endsLease), by }];
+      const ending = endingOf(before, after, by, endsLease);
+      const isOwn = ending !== null && by !== null && before?.owner != null && this.#scope.actsFor?.(by, before.owner);
+      return [{ key: kv.key, before, after, ending: isOwn === true ? "released" : ending, by }];
     });
     return { call, endsLease, revision, changes: followed };
   }
@@ -150,7 +149,7 @@ function endingOf<Client>(
   after: OwnedKey<Client> | null,
   by: Client | null,
   endsLease: boolean,
-): OwnershipEnding | null {
+): HoldEnding | null {
   if (before === null) return null;
   if (after !== null) return after.owner === before.owner ? null : "overwritten";
   // Without a client, the leader ended an expired lease, or the Lock service withdrew a waiter that gave up.

@@ -4,7 +4,7 @@ import { cluster, CONSOLE, consoleId, MEMBER, RELAY, servers, SERVICE, WORKLOAD 
 import { callIn, describeEtcd } from "./describe.ts";
 import { EtcdDriver } from "./driver.ts";
 import { EtcdFold } from "./fold/fold.ts";
-import { EtcdLeaseFacts, leaseIn } from "./lease-facts.ts";
+import { EtcdLeaseFacts } from "./lease-facts.ts";
 import { TERMINAL } from "./terminal.ts";
 
 export const ETCD: ClusterSystem & LockSystem = {
@@ -17,7 +17,6 @@ export const ETCD: ClusterSystem & LockSystem = {
   driver: (config, env) => new EtcdDriver(config.servers, env),
   terminal: TERMINAL,
   callIn,
-  leaseIn,
   nameIn: (event) => (event.type === "outside-opened" ? event.name : null),
   leases: () => new EtcdLeaseFacts(),
 };

@@ -7,6 +7,7 @@
  */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
+import type { Hold } from "../../trace/lab-view.ts";
 import type { ClaimView, ProgramView } from "./external/view.ts";
 
 export type { ExternalRequest, ClaimView, ProgramView } from "./external/view.ts";
@@ -64,17 +65,8 @@ export interface LeaseView {
   readonly endedAt: Micros | null;
 }
 
-/** A lease's lifetime. Unlike a `LeaseView`, it stays after the lease has ended. */
-export interface LeaseSpan {
-  readonly id: string;
-  readonly client: ProcessId | null;
-  readonly from: Micros;
-  /** Null while the lease is alive. */
-  readonly to: Micros | null;
-  readonly isExpired: boolean;
-  /** The latest times at which the countdown was set. `left` is null if no leader is counting. */
-  readonly countdowns: readonly { readonly at: Micros; readonly left: Micros | null }[];
-}
+/** A lease's lifetime, as a hold of the account. Unlike a `LeaseView`, it stays after the lease has ended. */
+export type LeaseSpan = Hold & { readonly id: string };
 
 export interface Delivered {
   readonly type: "put" | "delete";

@@ -1,10 +1,12 @@
 /** Checks that a shared counter contains each acknowledged increment exactly once. */
+import { namesOf } from "../../labs/catalog.ts";
 import { type LabConfig, paramsOf } from "../../labs/config.ts";
 import type { LabView } from "../../trace/lab-view.ts";
 import type { Checker } from "./checker.ts";
 
-/** A program reports each completed increment under the name `added`. If none does, only finished programs count. */
+/** A program reports each completed increment in the lock's `increments` variable. If none does, only finished programs count. */
 export function counterChecker(history: () => LabView, lab: LabConfig): Checker {
+  const { increments } = namesOf(lab.system).variables;
   let added = 0;
   /** Programs that started and did not finish, crashed ones included. Each may have one increment in flight. */
   let unfinished = 0;
@@ -12,7 +14,7 @@ export function counterChecker(history: () => LabView, lab: LabConfig): Checker 
     add({ event }) {
       if (event.type === "program-state")
         unfinished += Number(event.state === "acquiring") - Number(event.state === "done");
-      if (event.type === "program-knows" && event.name === "added") added += 1;
+      if (event.type === "program-knows" && event.name === increments) added += 1;
     },
     result(at) {
       const { row, clients } = history();

@@ -71,7 +71,7 @@ export function checkExpectation(
       return view.resource?.lostUpdates === expectation.count ? null : mismatch(view.resource?.writes);
     case "refused": {
       const writes = view.resource?.writes.filter(
-        ({ taken, client: by }) => !taken && (expectation.client === undefined || by === expectation.client),
+        ({ fate, client: by }) => fate === "refused" && (expectation.client === undefined || by === expectation.client),
       );
       return writes?.length === expectation.count ? null : mismatch(view.resource?.writes);
     }
@@ -158,7 +158,9 @@ export function checkExpectation(
       return a !== null && a === b ? null : mismatch([a, b]);
     }
     case "writes-accepted": {
-      const taken = view.resource?.writes.filter((write) => write.taken && write.client === expectation.client);
+      const taken = view.resource?.writes.filter(
+        (write) => write.fate !== "refused" && write.client === expectation.client,
+      );
       return taken?.length === expectation.count ? null : mismatch(taken?.length);
     }
     case "writes": {

@@ -26,9 +26,9 @@ function violations(
     case "fairness":
       return believed.filter(({ outOfTurn }) => outOfTurn).map(startOf);
     case "lost-update":
-      return (resource?.writes ?? []).flatMap(({ lostUpdate, at, event, client, token }) => {
+      return (resource?.writes ?? []).flatMap(({ fate, at, event, client, token }) => {
         const tenure = believed.findLast((hold) => hold.client === client && hold.from <= at);
-        const counts = lostUpdate && (property.staleOnly !== true || tenure?.grantedAt !== undefined);
+        const counts = fate === "stale" && (property.staleOnly !== true || tenure?.grantedAt !== undefined);
         return counts ? [{ at, event, process: client, figures: { token } }] : [];
       });
     case "token-order": {
@@ -44,8 +44,8 @@ function violations(
       });
     }
     case "safe-release":
-      return held.flatMap(({ client, from, to, deleted }) => {
-        if (!deleted || to === null) return [];
+      return held.flatMap(({ client, from, to, ending }) => {
+        if (ending !== "deleted" || to === null) return [];
         const isInUse = believed.some(
           (belief) => belief.client === client && belief.grantedAt === from && (belief.to === null || belief.to > to),
         );

@@ -1,6 +1,6 @@
 /** Follows a trial with the ordinary checkers, and decides when it is over and how it failed. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import { declarationOf, goalOf, isLock } from "../../labs/catalog.ts";
+import { declarationOf, goalOf, isLock, namesOf } from "../../labs/catalog.ts";
 import { clientIds, type LabConfig, programOf } from "../../labs/config.ts";
 import { LabFold, WHOLE_HISTORY } from "../../labs/fold/fold.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -47,6 +47,7 @@ export class LabMonitor {
   readonly #progress: ProgressChecker;
   readonly #exception = exceptionChecker();
   readonly #counter: Checker;
+  readonly #increments: string | undefined;
   readonly #listings: Checker | null;
   readonly #unfinished: Set<ProcessId>;
   /** The last time that a client started, got the lock or finished. */
@@ -54,6 +55,7 @@ export class LabMonitor {
 
   constructor(lab: LabConfig, injector: Injector, from?: MonitorCheckpoint) {
     this.#lab = lab;
+    this.#increments = namesOf(lab.system).variables.increments;
     this.#injector = injector;
     this.#fold = new LabFold(lab, from?.fold, { ...WHOLE_HISTORY, hasListings: false });
     const { progressBound, turnBound } = timingOf(lab);
@@ -78,7 +80,7 @@ export class LabMonitor {
     const { type } = event;
     if (type === "program-state" || type === "program-failed" || type === "crashed" || type === "panicked")
       this.#check(traced);
-    else if (type === "program-knows" && event.name === "added") this.#check(traced);
+    else if (type === "program-knows" && event.name === this.#increments) this.#check(traced);
   }
 
   onStateChange(now: Micros): void {
@@ -95,7 +97,7 @@ export class LabMonitor {
   }
 
   get primary(): ProcessId | undefined {
-    return this.#fold.view().primaries.findLast(({ to }) => to === null)?.server;
+    return this.#fold.view().primaries.at(-1);
   }
 
   believes(client: ProcessId): boolean {
@@ -156,7 +158,9 @@ function overlapIn({ overlaps: [first] }: LabView): LabFailure | null {
 function staleWriteIn(history: LabView): LabFailure | null {
   const result = checkLock({ is: "lost-update" }, history);
   if (typeof result === "string" || !result.process) return null;
-  const earlier = history.resource?.writes.findLast(({ taken, event }) => taken && event < (result.event ?? 0));
+  const earlier = history.resource?.writes.findLast(
+    ({ fate, event }) => fate !== "refused" && event < (result.event ?? 0),
+  );
   return {
     kind: "stale-write",
     at: result.at,

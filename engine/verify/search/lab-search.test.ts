@@ -41,13 +41,13 @@ describe("the search of a lock lab", () => {
     const { plan, smallest } = await search(specOf("etcd-fair-mended", 3), { runs: 5 });
     expect(plan.baseline.status).toBe("passed");
     expect(plan.kinds).not.toContain("clock-jump");
-    const { trial, failures, history } = smallest["stale-write"];
+    const { trial, failures, account } = smallest["stale-write"];
     expect(trial.faults).toMatchObject([{ kind: "pause", client: "c1", step: "write", duration: 17 * SECOND }]);
     expect(failures).toMatchObject([
       { kind: "overlap", client: "c1", other: "c2", cause: "lease-ended" },
       { kind: "stale-write", client: "c1", other: "c2" },
     ]);
-    expect(history.clients).toHaveLength(2);
+    expect(account.clients).toHaveLength(2);
   });
 
   it.each(["redis-token-counted", "pg-version-published"])(
@@ -67,7 +67,7 @@ describe("the search of a lock lab", () => {
     for (const kind of plan.kinds) {
       const ofKind = results.filter(({ trial, status }) => trial.faults[0]?.kind === kind && status !== "not-tested");
       const { trial } = ofKind.find(({ status }) => status === "failed") ?? ofKind[0]!;
-      const { recording, history } = runTrial(ALL_SYSTEMS, trial);
+      const { recording, account } = runTrial(ALL_SYSTEMS, trial);
       const { spec, commands, n, at, hash } = JSON.parse(JSON.stringify(recording));
       const replay = new RunExecution(spec, null, ALL_SYSTEMS);
       let overlaps = 0;
@@ -79,7 +79,7 @@ describe("the search of a lock lab", () => {
         believers.add(process);
       };
       while (replay.replayOne(commands, { n, at, commands: commands.length }));
-      expect([kind, replay.hash.digits(), overlaps]).toEqual([kind, hash, history.overlaps.length]);
+      expect([kind, replay.hash.digits(), overlaps]).toEqual([kind, hash, account.overlaps.length]);
     }
   });
 
@@ -130,7 +130,7 @@ describe("the search of a lock lab", () => {
       await search(specOf("zookeeper-mended", 20), { runs: 3 }),
     ];
     expect(many.plan.runs).toBe(few.plan.runs);
-    expect(many.smallest["overlap"].history.clients).toHaveLength(2);
+    expect(many.smallest["overlap"].account.clients).toHaveLength(2);
   });
 
   it("refuses a run without a lock", async () => {

@@ -3,7 +3,7 @@ import type { Micros } from "../../base/units.ts";
 import type { RunSpec } from "../../scenario/config.ts";
 import type { RunToShare } from "../../scenario/run-file.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { LabView } from "../../trace/lab-view.ts";
+import type { Account } from "../../trace/account.ts";
 import type { FaultKind } from "./plan.ts";
 
 export type LabFaultKind = Exclude<FaultKind, "lease-expiry">;
@@ -82,7 +82,8 @@ export interface InjectedLabFault {
 /** A trial with everything needed to describe, draw, replay and share it. */
 export interface LabTrialRun extends LabTrialResult {
   readonly injected: readonly InjectedLabFault[];
-  readonly history: LabView;
+  /** In simulation time. */
+  readonly account: Account;
   readonly recording: RunToShare;
 }
 

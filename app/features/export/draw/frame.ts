@@ -36,7 +36,10 @@ export interface FrameText {
 
 type Caption = Pick<FrameText, "caption" | "detail" | "isAuthored">;
 
-const MESSAGES = defineMessages({ en: { authored: "Author’s caption" }, zh: { authored: "作者的说明" } });
+const MESSAGES = defineMessages({
+  en: { authored: "Caption not written by Lockstep" },
+  zh: { authored: "字幕并非 Lockstep 撰写" },
+});
 const SIGN_WIDTH = 150;
 const LINE_HEIGHT = 1.25;
 const PADDING = 3;

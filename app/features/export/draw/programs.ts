@@ -10,6 +10,7 @@ import {
   wakeUpsAt,
 } from "../../../../engine/replay.ts";
 import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import { isClaimTrue } from "../../../views/stage/lock/card-text.ts";
 import { cardText, holderNames, stringsFor } from "../../../views/story/stage/card-text.ts";
 import { fileAt, leaseFraction } from "../../../views/story/stage/file-state.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
@@ -67,10 +68,11 @@ export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect, ha
 }
 
 function background(style: DrawStyle, program: ProgramSnapshot, { at }: ReplayFrame, box: Rect): Shapes {
-  const isWrong = program.believes && program.place !== 0;
+  const isTrue = isClaimTrue(program);
+  const isWrong = isTrue === false;
   const height = box.height * leaseFraction(program, at);
   const round = Math.min(12, box.height / 5);
-  const edge = isWrong ? style.danger : program.believes ? style.keeping : style["line-strong"];
+  const edge = isWrong ? style.danger : isTrue ? style.keeping : style["line-strong"];
   const level = { ...box, y: box.y + box.height - height, height };
   return [
     rect(box, round, isWrong ? HATCHING : style.raised),
@@ -78,7 +80,7 @@ function background(style: DrawStyle, program: ProgramSnapshot, { at }: ReplayFr
     height > round &&
       height < box.height - round &&
       rect({ ...level, height: height - round }, 0, style["keeping-wash"]),
-    rect(box, round, "none", stroke(edge, program.believes ? 2.2 : 1.4, isWrong && "7 5")),
+    rect(box, round, "none", stroke(edge, isTrue === undefined ? 1.4 : 2.2, isWrong && "7 5")),
   ];
 }
 
@@ -93,9 +95,9 @@ function card(
   { replay, at }: ReplayFrame,
   { x, y, width, height }: Rect,
 ): Shapes {
-  const { id, believes, place, liveness } = program;
+  const [{ id, liveness }, isTrue] = [program, isClaimTrue(program)];
   const [says, verdict] = cardText(style.strings, program, replay, at);
-  const tone = believes ? (place === 0 ? style.keeping : style.danger) : style["ink-2"];
+  const tone = isTrue === undefined ? style["ink-2"] : isTrue ? style.keeping : style.danger;
   const badge = (left: number, middle: number, side: number): Shapes => [
     rect({ x: left, y: middle - side / 2, width: side, height: side }, 8, style.raised, stroke(style["ink-2"])),
     text(clientName(id), left + side / 2, middle, { size: side * 0.55, bold: true, fill: style.ink, anchor: "middle" }),

@@ -1,12 +1,11 @@
 /** Draws the bands along the diagram's lanes. A band narrower than a pixel is widened, so it shows at every zoom. */
-import { cross } from "d3-array";
 import { type ChartInterval, intersects } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
-import type { ColorToken } from "../../../shared/styles/color-tokens.ts";
+import { BAND_LOOKS } from "../../../shared/draw/band-kinds.ts";
 import type { Ribbon } from "../ribbons.ts";
 import { type DrawContext, isFree } from "./context.ts";
-import { type Paint, segment } from "./renderer.ts";
+import { segment } from "./renderer.ts";
 
 export interface Placed {
   readonly ribbon: Ribbon;
@@ -32,67 +31,37 @@ export function placeRibbons(ribbons: readonly Ribbon[], shown: ChartInterval, x
   return placed;
 }
 
-/** Each kind's colour, and the position of its label: 0 is inside the band, negative above and positive below. */
-const BAND_STYLES: Readonly<Record<Ribbon["kind"], readonly [ColorToken, side: number]>> = {
-  leads: ["on-term", 0],
-  primary: ["on-term", 0],
-  asks: ["asking", 0],
-  believes: ["ink", 0],
-  lease: ["ink", 0],
-  wrong: ["danger", 0],
-  down: ["ink-3", -0.5],
-  waits: ["ink-2", -0.5],
-  paused: ["ink-2", -1],
-  cut: ["danger", 1],
-  written: ["accent", -0.5],
-  overwritten: ["danger", -0.5],
-  refused: ["keeping", 0.6],
-};
+const DASHES = { dashed: [4, 3], dotted: [2, 4] };
+
+/** Where a band's label goes: 0 is inside a box, and a negative number is above the lane's line. */
+const sideOf = ({ kind }: Ribbon): number => (BAND_LOOKS[kind].fill ? 0 : BAND_LOOKS[kind].above ? -1 : -0.5);
 
 export function drawBand(ctx: DrawContext, { ribbon, left, right }: Placed): void {
   const { gfx, colors, band } = ctx;
-  const [y, [token, side]] = [ctx.y(ribbon.lane), BAND_STYLES[ribbon.kind]];
-  const level = y + Math.trunc(side) * (band / 2 + 3);
-  const rule = (paint: Paint): void => segment(gfx, [left, level], [right, level], { stroke: colors[token], ...paint });
-  ctx.targets.push({
-    from: [left, level],
-    to: [ribbon.kind === "refused" ? left : right, level],
-    event: ribbon.began,
-    rank: 3,
-  });
-  switch (ribbon.kind) {
-    case "down":
-      rule({ stroke: colors.paper, width: 3 });
-      rule({ dash: [2, 5] });
-      return gfx.shape(CROSS, [left, y], 1, { stroke: colors.danger, width: 2.5 });
-    case "paused":
-    case "waits":
-      return rule({ dash: [2, 4], width: 2 });
-    case "cut":
-      return rule({ dash: [7, 4], width: 1.5 });
-    case "written":
-    case "overwritten":
-      gfx.box({ x: left - 1, y: y - 5, width: 2, height: 10 }, { fill: colors[token] });
-      return rule({ width: 3 });
-    case "refused":
-      return gfx.shape(CROSS, [left, y], 0.9, { stroke: colors[token], width: 2.5 });
-    default:
-      drawBar(ctx, ribbon, { x: left, y: y - band / 2, width: right - left, height: band });
+  const [y, { edge, fill, line, sign }] = [ctx.y(ribbon.lane), BAND_LOOKS[ribbon.kind]];
+  const level = y + Math.trunc(sideOf(ribbon)) * (band / 2 + 3);
+  ctx.targets.push({ from: [left, level], to: [line === "none" ? left : right, level], event: ribbon.began, rank: 3 });
+  if (fill !== undefined) return drawBar(ctx, ribbon, { x: left, y: y - band / 2, width: right - left, height: band });
+  if (line !== "none") {
+    segment(gfx, [left, level], [right, level], { stroke: colors.paper, width: 3 });
+    segment(gfx, [left, level], [right, level], {
+      stroke: colors[edge],
+      width: 2,
+      ...(line && { dash: DASHES[line] }),
+    });
   }
+  if (sign === "cross") gfx.shape(CROSS, [left, y], 1, { stroke: colors.danger, width: 2.5 });
+  else if (sign !== undefined) gfx.box({ x: left - 1, y: y - 5, width: 2, height: 10 }, { fill: colors[edge] });
 }
 
-export function drawBar({ gfx, colors }: DrawContext, { kind, term = 1 }: Ribbon, box: Rect): void {
-  const leads = kind === "leads" || kind === "primary";
-  const colour = leads
-    ? colors.series(term)
-    : colors[kind === "asks" ? "asking" : kind === "wrong" ? "danger" : "keeping"];
-  // In forced-colours mode a term has no colour, so it needs an outline.
-  const stroke = colour === colors.paper ? colors.ink : colour;
+/** A holder's box has no fill here, because the wedge of its lease shows through. */
+export function drawBar({ gfx, colors }: DrawContext, { kind }: Ribbon, box: Rect): void {
+  const { edge, fill = "paper", line } = BAND_LOOKS[kind];
+  const stroke = colors[edge];
   if (box.width < 6) return gfx.boxes([box], { fill: stroke });
-  if (leads) return gfx.box(box, { fill: colour, stroke }, 4);
-  if (kind === "asks") return gfx.box(box, { fill: colors["asking-wash"], stroke, dash: [4, 3] }, 4);
-  gfx.box(box, { stroke, width: 1.5 }, 4);
-  if (kind !== "wrong") return;
+  const wash = fill !== "hatching" && kind !== "holder" && { fill: colors[fill] };
+  gfx.box(box, { stroke, width: 1.5, ...wash, ...(line === "dashed" && { dash: DASHES.dashed }) }, 4);
+  if (fill !== "hatching") return;
   gfx.clipped(box, () => {
     for (let x = box.x - box.height; x < box.x + box.width; x += 8)
       segment(gfx, [x, box.y + box.height], [x + box.height, box.y], { stroke, alpha: 0.3 });
@@ -102,26 +71,21 @@ export function drawBar({ gfx, colors }: DrawContext, { kind, term = 1 }: Ribbon
 /** Puts the label at the first free position in the band, or beside the band if the causal chain covers it. */
 export function labelBand(ctx: DrawContext, { ribbon, left, right }: Placed, highlighted: readonly Rect[]): void {
   const { gfx, colors, band, plot, pitch, taken } = ctx;
-  const [token, side] = BAND_STYLES[ribbon.kind];
+  const side = sideOf(ribbon);
   const [start, end] = [Math.max(left, plot.x) + (side === 0 ? 2 : 7), Math.min(right, plot.x + plot.width)];
   if (band < 12 || end - start < 30 || (side !== 0 && pitch < 36)) return;
-  const type = { fill: colors[token], size: band < 20 ? 11 : 13, bold: side === 0 || ribbon.kind === "overwritten" };
-  const levels = side === 0 && ribbon.kind !== "lease" && pitch >= 36 ? [0, -1, 1] : [side];
-  for (const [text, level] of cross(namesOf(ctx, ribbon), levels)) {
+  const fill = colors[BAND_LOOKS[ribbon.kind].edge === "danger" ? "danger" : side === 0 ? "ink" : "ink-2"];
+  const [text, type] = [ribbon.label, { fill, size: band < 20 ? 11 : 13, bold: side === 0 }];
+  for (const level of side === 0 && pitch >= 36 ? [0, -1, 1] : [side]) {
     const [y, width] = [ctx.y(ribbon.lane) + level * (band / 2 + 12), gfx.measure(text, type) + 6];
     for (let x = start; x + width <= end; x += 12) {
       const box = { x, y: y - 6, width, height: 12 };
       if (!isFree(box, taken) || !isFree(box, highlighted)) continue;
       taken.push(box);
       if (level !== 0) gfx.box({ ...box, y: y - 8, height: 16 }, { fill: colors.paper, alpha: 0.9 }, 4);
-      return gfx.text(text, [x + 3, y], level !== 0 && token === "on-term" ? { ...type, fill: colors.ink } : type);
+      return gfx.text(text, [x + 3, y], type);
     }
   }
-}
-
-function namesOf({ narrator: { strings } }: DrawContext, { kind, label, term = 0 }: Ribbon): string[] {
-  if (kind === "leads") return [label, strings.term(term)];
-  return kind in strings.short ? [label, strings.short[kind as keyof typeof strings.short]] : [label];
 }
 
 /** Erases the lane's line inside an outlined band, whose fill shows the actual lease. */
@@ -129,6 +93,6 @@ export function clearBand(
   { gfx, colors, y, band }: DrawContext,
   { ribbon: { kind, lane }, left, right }: Placed,
 ): void {
-  if (kind === "believes" || kind === "wrong" || kind === "lease")
+  if (BAND_LOOKS[kind].fill !== undefined)
     gfx.boxes([{ x: left, y: y(lane) - band / 2, width: right - left, height: band }], { fill: colors.paper });
 }

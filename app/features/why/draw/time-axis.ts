@@ -8,7 +8,7 @@ import { type DrawContext, label } from "./context.ts";
 import { segment } from "./renderer.ts";
 
 const DIAMOND = "M0-5 5 0 0 5-5 0Z";
-const IN_OVERVIEW = { leaders: new Set(["leads", "primary"]), holders: new Set(["believes", "wrong"]) };
+const IN_OVERVIEW = { leaders: new Set(["leader", "primary"]), holders: new Set(["holder", "stale-holder"]) };
 
 function drawTicks(
   ctx: DrawContext,
@@ -72,7 +72,7 @@ export function drawOverview(ctx: DrawContext): void {
   const { gfx, colors, overview, shown, narrator, ribbons, reader, now } = ctx;
   const x = overviewScale(ctx);
   const [{ y }, [from = 0, to = 0]] = [overview, x.domain()];
-  const kinds = ribbons.some(({ kind }) => kind === "believes") ? IN_OVERVIEW.holders : IN_OVERVIEW.leaders;
+  const kinds = reader.chart.bands.some(({ kind }) => kind === "believes") ? IN_OVERVIEW.holders : IN_OVERVIEW.leaders;
   const [left, right] = [x(shown.from), Math.max(x(shown.to), x(shown.from) + 3)];
   gfx.line(
     [
@@ -89,8 +89,8 @@ export function drawOverview(ctx: DrawContext): void {
     x,
   )) {
     drawBar(ctx, ribbon, { x: left, y: y + 4, width: right - left, height: 14 });
-    const fill = kinds === IN_OVERVIEW.leaders ? colors["on-term"] : colors.ink;
-    if (ribbon.kind !== "wrong")
+    const fill = colors.ink;
+    if (ribbon.kind !== "stale-holder")
       label(ctx, [narrator.name(ribbon.lane)], [left + 5, y + 11], right - left - 8, { fill, size: 11, bold: true });
   }
   let next = overview.x + overview.width + 6;

@@ -3,6 +3,7 @@ import type { AnswerPhrase, ChartReader } from "../../../../engine/explain.ts";
 import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
+import { noteLine } from "../../../views/panels/note-text.ts";
 import { describeViolation } from "../../../views/panels/violation.ts";
 import type { FaultCheck } from "../dependencies.ts";
 import { EN } from "./en.ts";
@@ -77,7 +78,7 @@ export class Narrator {
 
   event(event: number): string {
     const [note, type] = [this.#reader.note(event), this.#reader.type(event)];
-    if (note !== undefined) return this.#describeNote(note);
+    if (note !== undefined) return noteLine(note, this.#reader.chart.account, this.#language);
     const who = this.name(this.#reader.lane(event));
     if (type in this.strings.events) return this.strings.events[type as keyof WhyStrings["events"]](who);
     return this.#describeMessage(event, type) ?? `${who}: ${type}`;
@@ -116,12 +117,6 @@ export class Narrator {
     return rule in rules
       ? rules[rule as keyof typeof rules]
       : because(this.#language.translateText("rule", rule, figures));
-  }
-
-  #describeNote({ what, figures, process }: Note): string {
-    const named = (id: Note["figures"][string] | undefined) => this.name(this.#reader.laneOf(id)) || id;
-    const names = { process: named(process), from: named(figures["from"]), to: named(figures["to"]) };
-    return this.#language.translateText("note", what, { ...figures, ...names });
   }
 
   #describeMessage(event: number, type: string): string | undefined {

@@ -1,12 +1,14 @@
 /** A comparison chart: several runs on one time axis, each with its verdict, and the same data as a table. */
 import type { TimeSpan } from "../../../../engine/replay.ts";
+import { fileBands } from "../../../views/stage/timeline/bands.ts";
+import { LANE_MESSAGES } from "../../../views/stage/timeline/messages.ts";
 import { seconds } from "../axis.ts";
 import { termOf, textOf, titleOf } from "../entry.ts";
 import { Bilingual, type CatalogStrings, ENGLISH } from "../messages.tsx";
 import { Verdict } from "../rows.tsx";
-import { Axis, Legend } from "../thumbnail.tsx";
-import { type ComparisonResult, type ComparisonRow, type LabCase, losesUpdate } from "./compared.ts";
-import { Lanes, programsOf } from "./lanes.tsx";
+import { Axis, lanesIn, Legend } from "../thumbnail.tsx";
+import { type ComparisonResult, type ComparisonRow, type LabCase, losesUpdate, outagesOf } from "./compared.ts";
+import { Lanes } from "./lanes.tsx";
 import { describeDurability, describeExpiry } from "./settings.ts";
 
 /** `root` is the relative path to the site's root. */
@@ -131,19 +133,18 @@ function Table({ compared, root }: ChartProps) {
 }
 
 /** A text alternative to the chart, with one line per lane. */
-function describeLanes(run: LabCase, { legend, view, compare }: CatalogStrings): string {
-  const { writes, outages } = run.summary;
+function describeLanes(run: LabCase, { legend, view: { lang }, compare }: CatalogStrings): string {
+  const [{ account, endsAt: end }, messages] = [run, LANE_MESSAGES[lang]];
   const during = ({ from, to }: TimeSpan) => `${seconds(from)}–${seconds(to)}`;
-  const remarks = { taken: "", refused: ` (${view.refused})`, lost: ` (${compare.lost})` };
   const lanes: (readonly [string, string[]])[] = [
-    ...programsOf(run).map(({ name, bands }): [string, string[]] => [
+    ...lanesIn(run).map(({ name, bands }): [string, string[]] => [
       name,
       bands
-        .filter(({ kind, from, to }) => kind === "holds" || kind === "wrong" || seconds(to - from) > 0.1)
-        .map((band) => `${legend[band.kind]} ${during(band)}`),
+        .toSorted((a, b) => a.from - b.from)
+        .map((band) => `${legend[band.kind as keyof typeof legend]} ${during(band)}`),
     ]),
-    [view.fileLane, writes.map(({ who, at, came }) => `${view.update(who)} ${seconds(at)}${remarks[came]}`)],
-    [view.lab.hostsLane, outages.map((span) => `${span.server} ${legend.down} ${during(span)}`)],
+    [messages.file, fileBands({ account, end, messages }).map(({ label, from }) => `${label} ${seconds(from)}`)],
+    [compare.servers, outagesOf(run).map((band) => `${band.label} ${legend.down} ${during(band)}`)],
   ];
   return lanes.flatMap(([name, parts]) => (parts.length === 0 ? [] : `${name}: ${parts.join(", ")}`)).join("\n");
 }

@@ -56,7 +56,7 @@ const caseOf = (story: string) =>
 
 it("a client that dies does not make a version column unsafe", () => {
   const row = caseOf("pg-version-holder-dies");
-  expect(row.run.ending).toEqual({ is: "counted", value: 1, meant: 1 });
+  expect(row.run.ending).toEqual({ is: "counted", value: 1, expected: 1 });
   expect(hasBadEnding(row)).toBe(false);
 });
 

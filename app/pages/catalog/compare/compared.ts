@@ -2,6 +2,7 @@
 import { type Micros, present, SECOND } from "../../../../engine/index.ts";
 import type { Comparison } from "../../../../engine/lab-stories.ts";
 import type { CaseOutcome, LabSummary, RunOutcome } from "../../../../engine/outcomes.ts";
+import type { LaneBand } from "../../../shared/draw/lanes.ts";
 import { isCase, toneOf } from "../entry.ts";
 
 export type LabCase = CaseOutcome & { readonly summary: LabSummary };
@@ -36,6 +37,13 @@ export function comparisonResultOf({ id, rows }: Comparison, outcomes: readonly 
     id,
     rows: rows.map(([run, fenced]) => ({ run: caseOf(run), fenced: fenced === undefined ? null : caseOf(fenced) })),
   };
+}
+
+/** The times in which a server was down, labelled with its id. */
+export function outagesOf({ account: { spans, servers }, endsAt }: LabCase): LaneBand[] {
+  return spans
+    .filter(({ kind, process }) => kind === "down" && servers.includes(process))
+    .map(({ kind, process, from, to }) => ({ kind, from, to: to ?? endsAt, label: process }));
 }
 
 /** A write that fencing refused is not a lost update. */

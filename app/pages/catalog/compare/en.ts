@@ -27,6 +27,7 @@ export const COMPARE_EN = {
   fenced: "with fencing",
   lost: "update lost",
   kept: "update kept",
+  servers: "servers",
   asTable: "Show as a table",
   columns: ["Run", "What happens, in seconds", "No live holder", "Messages", "Wake-ups"],
   faults: "Other faults",

@@ -1,20 +1,20 @@
 /** The settings that a verdict depends on. Another story of the same lock may use others, and end differently. */
 import type { COMPARE_EN } from "./en.ts";
-import type { LabCase } from "./compared.ts";
+import { type LabCase, outagesOf } from "./compared.ts";
 
 /** These locks have no expiry of their own. Their programs get one by setting a timeout for idle sessions. */
 const SESSION_LOCKS: ReadonlySet<string | undefined> = new Set(["pg-row", "pg-advisory"]);
 
-export function describeExpiry({ summary, program }: LabCase, strings: typeof COMPARE_EN): string | null {
-  const span = summary.leases.find((lease) => lease.span !== null)?.span ?? null;
+export function describeExpiry({ account, program }: LabCase, strings: typeof COMPARE_EN): string | null {
+  const span = account.holds.flatMap(({ leases = [] }) => leases).find((lease) => lease.span !== null)?.span ?? null;
   if (SESSION_LOCKS.has(program?.lock)) return span === null ? strings.noExpiry : strings.idleTimeout(span);
   return span === null ? null : strings.expires(span);
 }
 
 /** Describes write durability, if a server fails in this run and the system offers a choice. */
-export function describeDurability({ summary, program }: LabCase, strings: typeof COMPARE_EN): string | null {
-  const { setup, servers, outages } = summary;
-  if (outages.length === 0) return null;
+export function describeDurability(run: LabCase, strings: typeof COMPARE_EN): string | null {
+  const [{ program }, { setup, servers }] = [run, run.summary];
+  if (outagesOf(run).length === 0) return null;
   if (program?.system === "postgres" && servers > 1)
     return setup.options?.["synchronous"] === true ? strings.synchronous : strings.asynchronous;
   if (program?.system !== "redis") return null;
@@ -25,6 +25,6 @@ export function describeDurability({ summary, program }: LabCase, strings: typeo
 /** A matrix cell has room only for the settings that a reader would not expect. */
 export function describeCell(run: LabCase, strings: typeof COMPARE_EN): string {
   const expiry =
-    SESSION_LOCKS.has(run.program?.lock) && run.summary.outages.length === 0 ? describeExpiry(run, strings) : null;
+    SESSION_LOCKS.has(run.program?.lock) && outagesOf(run).length === 0 ? describeExpiry(run, strings) : null;
   return [expiry, describeDurability(run, strings)].filter(Boolean).join(" · ");
 }

@@ -25,6 +25,7 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   fenced: "检查 token",
   lost: "更新丢失",
   kept: "更新保住",
+  servers: "服务器",
   asTable: "以表格查看",
   columns: ["运行", "经过（秒）", "没有存活的持锁者", "消息数", "唤醒次数"],
   faults: "还会出什么事",

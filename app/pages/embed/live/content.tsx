@@ -1,7 +1,6 @@
 /** Embeds a run without scenes, such as a link or a plain cluster. It shows the sandbox's stage on a running engine. */
 import type { ReactNode } from "react";
 import { type Micros, SECOND, type StepKind } from "../../../../engine/index.ts";
-import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { currentLang } from "../../../i18n/store.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
@@ -51,7 +50,7 @@ class LiveContent implements EmbedContent {
       switchStory,
     });
     this.#subject = subject;
-    const overlap = subject.outcome && firstOverlap(subject.outcome);
+    const overlap = subject.outcome?.account.overlaps[0]?.from;
     if (typeof overlap === "number") this.#marks.set("overlap", overlap);
     if (subject.outcome !== null) this.#marks.set("verdict", subject.outcome.endsAt);
     this.view = <LiveView key={this.playback.runId} player={this.playback} subject={subject} show={this} />;
@@ -131,16 +130,4 @@ class LiveContent implements EmbedContent {
     else pauseFor("until");
     void this.playback.seek(origin + end);
   }
-}
-
-/** The first time that two clients both think they hold the lock. */
-function firstOverlap({ seen }: CaseOutcome): Micros | undefined {
-  const holds = ("lanes" in seen ? seen.lanes : []).flatMap(({ bands }) =>
-    bands.filter(({ kind }) => kind === "holds" || kind === "wrong"),
-  );
-  const isShared = (at: Micros): boolean => holds.filter(({ from, to }) => from <= at && at < to).length > 1;
-  return holds
-    .map(({ from }) => from)
-    .toSorted((a, b) => a - b)
-    .find(isShared);
 }

@@ -76,7 +76,7 @@ function Caption({ subject, show }: Omit<Props, "player">) {
   return (
     <div className={css["about"]}>
       {hasDisabledRules ? <DisabledRulesBanner /> : null}
-      {narrated ? <Why /> : <p>{about}</p>}
+      {narrated ? <Why showsRaft={false} /> : <p>{about}</p>}
       <Stopped why={why}>
         <b>{broken ? `${embedStrings.broken} ${broken}` : verdict}</b>
       </Stopped>

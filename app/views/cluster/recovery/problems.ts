@@ -1,8 +1,7 @@
 /** Detects the problems that a cluster cannot recover from without an operator. */
-import { isDown, MEMBERS_MAX, type MemberView, type ProcessId } from "../../../../engine/index.ts";
-import { isQuorum } from "../../../playback/store/conf.ts";
+import { isDown, isQuorum, MEMBERS_MAX, type MemberView, type ProcessId } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
-import { confOf, placeIn } from "../../../playback/store/selectors.ts";
+import { confOf, placeIn, storedConfOf } from "../../../playback/store/selectors.ts";
 
 export type RecoveryProblem =
   /** A member has lost its disk, and with it its votes and log. */
@@ -21,7 +20,7 @@ const isUp = (member: MemberView | undefined): boolean => member !== undefined &
 
 /** The configured members that were never started. A member with an unreachable address has no machine to start. */
 export function unstarted(view: Mirror): readonly ProcessId[] {
-  const conf = confOf(view);
+  const conf = storedConfOf(view);
   const isMissing = (id: ProcessId): boolean => !view.members.has(id) && !view.recovery.lost.includes(id);
   return conf === null ? [] : MACHINES.filter((id) => placeIn(conf, id) !== "outside" && isMissing(id));
 }
@@ -47,7 +46,7 @@ export function problemsOf(view: Mirror, size: number): readonly RecoveryProblem
 
 function lostMajority(view: Mirror): RecoveryProblem | null {
   const { members, recovery } = view;
-  const conf = confOf(view);
+  const conf = storedConfOf(view);
   if (conf === null) return recovery.lost.length > 0 ? { is: "majority-lost", survivor: null, forGood: true } : null;
   const waiting = unstarted(view);
   const whole = [...members.values()].filter(({ id }) => !recovery.lost.includes(id));

@@ -1,9 +1,8 @@
 /** The Leases panel: each lease's full id, TTL, client and keys, and the cause of its last renewal. */
 import { memo } from "react";
-import type { LeaseView } from "../../../../engine/index.ts";
+import { etcdClientName, type LeaseView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView } from "../../../playback/live/use.ts";
-import { clientLabel } from "./client-label.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 
@@ -31,7 +30,7 @@ export default function LeasesPanel() {
 const Lease = memo(function Lease({ lease }: { readonly lease: LeaseView }) {
   const { text, seconds } = useLanguage();
   const isOwn = useView(({ etcd }) => lease.grantedTo !== null && etcd?.console?.id === lease.grantedTo);
-  const client = useView(({ etcd }) => etcd && lease.grantedTo && clientLabel(etcd, lease.grantedTo));
+  const client = useView(({ etcd }) => etcd && lease.grantedTo && etcdClientName(etcd, lease.grantedTo));
   const { id, ttl, renewedAt, by, renewals, keys, state, endedAt } = lease;
   return (
     <li className={css["card"]} data-state={state}>

@@ -17,7 +17,9 @@ const SHELL_EN: Readonly<Partial<Record<ShellRule, string>>> = {
   "server-already-running": "{machine} is already running, so its address is in use.",
   "server-no-machine":
     "No machine has the address {address}. Peer URLs are http://n1:2380 to http://n9:2380, one per member.",
-  "server-flag": "{flag} is not supported here. Configure all members under Settings › Cluster, and start a new run.",
+  "server-flag": "{flag} is not simulated. Start the member without it.",
+  "server-force":
+    "--force-new-cluster is not simulated. Start the stopped members again, or restore a snapshot if you have saved one. Without either, this cluster cannot be recovered here.",
   background: "Background jobs (&) are not supported. The console runs one command at a time.",
   substitution: "Command substitution ({sign}) is not supported. Run the inner command and copy its output.",
   parentheses: "{sign} is a special character in a shell. Put the word that contains it in quotes.",
@@ -53,8 +55,10 @@ const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   "server-no-machine": "这里没有 {address} 这台机器。对等地址是 http://n1:2380 到 http://n9:2380，每个地址一个成员。",
   "server-no-folder": "控制台里没有恢复出的目录 {folder}。加上 --name 可以让机器从自己的磁盘启动。",
   "server-damaged": "无法从 {folder} 启动成员：{why}。",
-  "server-flag": "这里不能指定 {flag}：成员的配置在“集群”里为新的运行统一设置。",
-  "server-force": "这里不支持 --force-new-cluster。请为幸存的成员保存快照，恢复它，再从该目录启动。",
+  "server-flag": "这里不模拟 {flag}。请去掉它再启动成员。",
+  "server-quota": "--quota-backend-bytes 的值应为整数字节数，而不是 {quota}。",
+  "server-force":
+    "这里不模拟 --force-new-cluster。请重新启动已停止的成员；如果保存过快照，也可以从快照恢复。两者都做不到时，这个集群在这里无法恢复。",
   background: "这里不需要 &：命令会一直运行到结束或被停止，同一时间只运行一条。",
   substitution: "{sign} 会把另一条命令的输出放进这一行，控制台做不到。请手动复制。",
   parentheses: "{sign} 在 shell 里有特殊含义：请给含有它的词加上引号。",

@@ -1,9 +1,8 @@
 /** The Watches panel: each watch's client, range and start revision, and the events delivered to it. */
 import { memo } from "react";
-import type { WatchView } from "../../../../engine/index.ts";
+import { etcdClientName, type WatchView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView } from "../../../playback/live/use.ts";
-import { clientLabel } from "./client-label.ts";
 import css from "./etcd.module.css";
 
 export default function WatchesPanel() {
@@ -27,7 +26,7 @@ export default function WatchesPanel() {
 
 const Watch = memo(function Watch({ watch }: { readonly watch: WatchView }) {
   const { text } = useLanguage();
-  const client = useView(({ etcd }) => (etcd === null ? watch.client : clientLabel(etcd, watch.client)));
+  const client = useView(({ etcd }) => (etcd === null ? watch.client : etcdClientName(etcd, watch.client)));
   const { member, target, startRevision, state, why, delivered, deliveredCount } = watch;
   const isAhead = useView(({ etcd }) => state === "synced" && startRevision > (etcd?.revision ?? 0) + 1);
   return (

@@ -1,9 +1,8 @@
 /** A form that injects a fault into one process: isolating it, or skewing its clock. */
 import { type FormEvent, useState } from "react";
-import { type Command, type LabConfig, type ProcessId, SECOND } from "../../../../engine/index.ts";
+import { clientName, type Command, type LabConfig, type ProcessId, SECOND } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
-import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
@@ -61,7 +60,12 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
       <Select
         label={text("lab.fault.process")}
         value={process}
-        options={all.map((id) => ({ value: id, text: letterOf(id) }))}
+        options={all.map((id) => ({
+          value: id,
+          text: clients.includes(id)
+            ? text("lab.fault.client", { id: clientName(id) })
+            : text("lab.fault.server", { id }),
+        }))}
         onChange={(id) => setChosen(id as ProcessId)}
       />
       <Select

@@ -1,5 +1,6 @@
 /** The form that sets up a lock run: its clients, servers and timings. An invalid value is rejected with its range. */
 import { type FormEvent, Fragment, useMemo, useState } from "react";
+import { clientName } from "../../../../engine/index.ts";
 import {
   backingSystemOf,
   checkLab,
@@ -29,7 +30,6 @@ import {
 import type { Language } from "../../../i18n/language.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
-import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Check, Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
@@ -190,7 +190,7 @@ function ClientForm({ lab, onChange }: Props) {
   const [chosen, setChosen] = useState(0);
   const at = Math.min(chosen, lab.clients.length - 1);
   const client = lab.clients[at] as LabClientSpec;
-  const name = letterOf(`c${at + 1}`);
+  const name = clientName(`c${at + 1}`);
   const change = (part: Partial<LabClientSpec>): void =>
     onChange({ ...lab, clients: lab.clients.with(at, { ...client, ...part }) });
   const usedFields = fieldsOf({ ...lab, clients: [client] });
@@ -200,7 +200,7 @@ function ClientForm({ lab, onChange }: Props) {
       <Select
         label={text("lab.client.which")}
         value={String(at)}
-        options={lab.clients.map((_, i) => ({ value: String(i), text: letterOf(`c${i + 1}`) }))}
+        options={lab.clients.map((_, i) => ({ value: String(i), text: clientName(`c${i + 1}`) }))}
         onChange={(value) => setChosen(Number(value))}
       />
       <DurationField
@@ -251,7 +251,9 @@ function Overrides({ lab, onChange }: Props) {
 function describeOverride(language: Language, lab: LabConfig, override: LabOverride): string {
   const { text, list } = language;
   const who =
-    override.clients.length === 0 ? text("lab.override.all") : list(override.clients.map((i) => letterOf(`c${i + 1}`)));
+    override.clients.length === 0
+      ? text("lab.override.all")
+      : list(override.clients.map((i) => clientName(`c${i + 1}`)));
   if (override.name === "options") {
     const options = Object.entries(override.value as OptionValues);
     const values = options.map(([name, value]) => optionValue(language, name, optionsOf(lab)[name], value));

@@ -1,12 +1,11 @@
-import type { ProcessId } from "../../../../engine/index.ts";
-import { letterOf } from "../../../playback/store/lock-facts.ts";
+import { clientName, type ProcessId } from "../../../../engine/index.ts";
 import css from "./lock.module.css";
 
 /** A client's lettered badge, as shown in the queue, in the code's margin and on the stage. */
 export function Badge({ id, small = false }: { readonly id: ProcessId | null; readonly small?: boolean }) {
   return (
     <span className={css["badge"]} data-small={small ? "" : undefined} aria-hidden>
-      {id === null ? "?" : letterOf(id)}
+      {id === null ? "?" : clientName(id)}
     </span>
   );
 }

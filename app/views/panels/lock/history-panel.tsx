@@ -1,9 +1,8 @@
 /** The history of a lock run: its story, past overlaps, the latest writes, and totals. */
 import { memo } from "react";
-import type { LabView } from "../../../../engine/index.ts";
+import { clientName, type LabView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useRunState } from "../../../playback/live/use.ts";
-import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { writtenStory } from "../../../playback/store/selectors.ts";
 import { useThrottledPart } from "../../../playback/live/use-throttled.ts";
 import css from "./lock.module.css";
@@ -43,8 +42,8 @@ const PastOverlaps = memo(function PastOverlaps({ overlaps }: Pick<LabView, "ove
     last.to === null ? null : (
       <p key={last.why} className={css["past"]}>
         {text("lock.past", {
-          first: letterOf(last.first),
-          second: letterOf(last.second),
+          first: clientName(last.first),
+          second: clientName(last.second),
           span: seconds(last.to - last.from, 1),
         })}{" "}
         <small>{find(`lock.why.${last.why}`) ?? ""}</small>

@@ -32,14 +32,11 @@ const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) 
   const { text, number } = useLanguage();
   const origin = useRunState(originOf);
   const pauseAt = usePauseAt();
-  const { client, value, token, at, taken, greatest, lostUpdate } = write;
-  const outcome = !taken
-    ? text("lock.write.refused", { greatest: greatest ?? "?" })
-    : lostUpdate
-      ? text("lock.write.lost-update")
-      : text("lock.write.taken");
+  const { client, token, at, fate, greatest } = write;
+  const outcome =
+    fate === "refused" ? text("lock.write.refused", { greatest: greatest ?? "?" }) : text(`lock.write.${fate}`);
   return (
-    <li data-outcome={!taken ? "refused" : lostUpdate ? "lost-update" : "taken"}>
+    <li data-outcome={fate}>
       <button
         type="button"
         aria-label={text("events.go", { time: `${number((at - origin) / SECOND, 3)} s` })}
@@ -48,7 +45,6 @@ const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) 
         {number((at - origin) / SECOND, 2)}
       </button>
       <Badge id={client} small />
-      <code>{value}</code>
       <span>{token === null ? "" : text("lock.token", { token })}</span>
       <small>{outcome}</small>
     </li>

@@ -1,5 +1,6 @@
-import { beforeAll, describe, expect, it } from "vitest";
-import { type Command, DEFAULT_CONFIG, type ProcessId, type RunScene, type RunSpec } from "../../../../engine/index.ts";
+import { describe, expect, it } from "vitest";
+import { type Command, DEFAULT_CONFIG, type ProcessId, type RunSpec } from "../../../../engine/index.ts";
+import { narrate } from "../../../../engine/narrator.ts";
 import { holdsAt, type Plot } from "../../../../engine/replay.ts";
 import { RunExecution } from "../../../../engine/scenario/execution.ts";
 import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
@@ -10,8 +11,9 @@ import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { SUBJECT_SPECS } from "../../../playback/live/subjects.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../playback/store/mirror.ts";
+import { accountFor } from "../../../playback/store/selectors.ts";
+import { noteLine } from "../note-text.ts";
 import { lastLines } from "../raft/listing.ts";
-import { describeScene } from "./describe.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 const id = (name: string) => name as ProcessId;
@@ -39,10 +41,11 @@ function endOf(run: Plot): Mirror {
   while (live.replayOne(commands, { n: ALL, at: endsAt, commands: ALL }));
   return applyDelta(EMPTY_MIRROR, live.fold.keyframe());
 }
-const describeInEnglish = (scene: RunScene, run: Plot, byUser = true) =>
-  describeScene(scene, languageOf("en"), byUser, run.spec.config.lab !== undefined);
-const titles = (run: Plot, byUser = true): string[] =>
-  endOf(run).scenes.map((scene) => describeInEnglish(scene, run, byUser).title);
+function narrationsOf(run: Plot, byUser = true) {
+  const view = endOf(run);
+  return view.scenes.map((scene) => narrate(scene, accountFor(view), byUser));
+}
+const titles = (run: Plot, byUser = true): string[] => narrationsOf(run, byUser).map((one) => one?.title[0] ?? "");
 
 const RUNS = {
   crash: plot(RAFT, 2, [1, crash("n5")], [1.5, { type: "restart", process: id("n5") }]),
@@ -65,18 +68,20 @@ const RUNS = {
   refused: story("vote-refused"),
 };
 
-beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
+await Promise.all([loadLang("en"), loadLang("zh-CN")]);
+const LANGUAGES = [languageOf("en"), languageOf("zh-CN")];
 
 describe("narration of an unscripted run", () => {
   it.each(Object.entries(RUNS))("makes only claims that hold in the replay, in both languages: %s", (_name, run) => {
     const replay = recordReplay(ALL_SYSTEMS, run);
-    const { scenes } = endOf(run);
+    const view = endOf(run);
+    const { scenes } = view;
     expect(scenes.length).toBeGreaterThan(3);
     for (const [i, scene] of scenes.entries()) {
-      const { title, body, claims = [], related = [] } = describeInEnglish(scene, run);
-      const chinese = describeScene(scene, languageOf("zh-CN"), false, false);
-      expect(chinese.title).toMatch(/\p{Script=Han}/u);
-      expect(title + body + chinese.title + chinese.body).not.toMatch(/undefined|null|NaN|–|\{/);
+      const { title, claims = [], related = [] } = narrate(scene, accountFor(view)) ?? {};
+      const [english, chinese] = LANGUAGES.map((language) => noteLine(scene, accountFor(view), language));
+      expect(chinese).toMatch(/\p{Script=Han}/u);
+      expect(`${english} ${chinese}`).not.toMatch(/undefined|null|NaN|–|\{/);
       expect(NARRATED_STORIES.map((one) => one.id)).toEqual(expect.arrayContaining([...related]));
       // A replay has one frame per instant, which shows the state after all of its actions.
       if (scenes.slice(i + 1).some(({ at, means }) => at === scene.at && means !== "news")) continue;
@@ -88,32 +93,32 @@ describe("narration of an unscripted run", () => {
     expect(titles(RUNS.crash)).toMatchInlineSnapshot(`
       [
         "n5 asks for votes.",
-        "n5 leads.",
+        "n5 leads term 1.",
         "You crashed n5.",
         "n2 asks for votes.",
-        "n2 leads.",
+        "n2 leads term 2.",
         "You restarted n5.",
       ]
     `);
-    expect(describeInEnglish(endOf(RUNS.crash).scenes[3] as RunScene, RUNS.crash).body).toMatchInlineSnapshot(
-      `"Its election timer fired after 156 ms without a heartbeat. It needs 3 votes of 5."`,
+    expect(narrationsOf(RUNS.crash)[3]?.text?.[0]).toMatchInlineSnapshot(
+      `"Its election timer fired after 156 ms without a heartbeat. It needs 3 votes of 5, including its own."`,
     );
   });
   it("describes a write that the minority loses", () =>
     expect(titles(RUNS.split)).toMatchInlineSnapshot(`
       [
         "n5 asks for votes.",
-        "n5 leads.",
+        "n5 leads term 1.",
         "You write “pear”.",
         "“pear” is committed.",
         "You partitioned the cluster: n1 n5 | n2 n3 n4.",
         "You write “fig”.",
         "n2 asks for votes.",
         "n5 steps down.",
-        "n2 leads.",
+        "n2 leads term 2.",
         "n1 cannot reach a quorum.",
         "n5 cannot reach a quorum.",
-        "No answer for “fig”.",
+        "The write of “fig” gets no answer.",
         "You healed the partition.",
         "n2 steps down.",
         "n5 asks for votes.",
@@ -121,7 +126,7 @@ describe("narration of an unscripted run", () => {
         "n4 asks for votes.",
         "n5 starts another election.",
         "n2 asks for votes.",
-        "n2 leads.",
+        "n2 leads term 13.",
         "n1 drops an entry.",
         "n5 drops an entry.",
       ]
@@ -152,9 +157,9 @@ describe("narration of an unscripted run", () => {
       [
         "A gets the lock.",
         "A is paused.",
-        "A's lock expires.",
-        "B and A both think they hold the lock.",
-        "B writes to the resource.",
+        "A’s lock expires.",
+        "A and B both think they have the lock.",
+        "B writes the file.",
         "A resumes.",
         "A no longer claims the lock.",
         "A writes, and an update is lost.",
@@ -166,8 +171,8 @@ describe("narration of an unscripted run", () => {
     const { spec, startsAt } = story("three-clients-mended");
     const run = { ...plot(spec, 30, [2, crash("c1")], [9, crash("c2")]), startsAt };
     expect(titles(run).filter((title) => title.endsWith("expires."))).toEqual([
-      "A's lock expires.",
-      "B's lease expires.",
+      "A’s lock expires.",
+      "B’s lease expires.",
     ]);
   });
 
@@ -176,7 +181,7 @@ describe("narration of an unscripted run", () => {
       ({ client, method }) => client === "c2" && method === "KV/Txn",
     );
     expect(requests.map(({ otherwise }) => otherwise)).toEqual([undefined, true]);
-    expect(titles(RUNS.txn).filter((title) => /FAILURE|Your lease/.test(title))).toHaveLength(2);
+    expect(titles(RUNS.txn).filter((title) => /FAILURE|etcdctl’s lease expired/.test(title))).toHaveLength(2);
   });
 
   it("has the same scenes when played in parts and after seeking back", async () => {

@@ -1,16 +1,16 @@
 /** The “What happened” panel, which narrates the user's run as numbered scenes, with follow-up questions and related stories. */
 import { TOPICS } from "virtual:stories/topics";
 import { useContext, useState } from "react";
-import { clientName, type Command, type RunScene } from "../../../../engine/index.ts";
+import { clientName, type Command, nameOf, type RunScene } from "../../../../engine/index.ts";
 import { topicAndTitle } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
-import { usePlayer, useView } from "../../../playback/live/use.ts";
+import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
+import { readRunState } from "../../../playback/store/run-state.ts";
 import { leaderId } from "../../../playback/store/selectors.ts";
 import { ShowPanel } from "../../../shared/ui/show-panel.ts";
 import { WhyButton } from "../../why-button/why-button.tsx";
 import { SiteLink } from "../site-link.tsx";
-import { processName } from "../note-line.tsx";
 import { useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { SceneList } from "./scene-list.tsx";
 import { MESSAGES, type SceneMessages } from "./messages.ts";
@@ -61,7 +61,7 @@ function RelatedStories({ scenes }: { readonly scenes: readonly RunScene[] }) {
     scenes
       .slice(-LISTED)
       .reverse()
-      .flatMap((scene) => describeScene(scene).related ?? []),
+      .flatMap((scene) => describeScene(scene).related),
   );
   const stories = [...ids].flatMap((id) => TOPICS.find((story) => story.id === id) ?? []).slice(0, RELATED_MAX);
   return stories.length === 0 ? null : (
@@ -81,22 +81,30 @@ function RelatedStories({ scenes }: { readonly scenes: readonly RunScene[] }) {
 
 /** How many scenes back a fault still gets a "What if" button. */
 const RECENT = 12;
+/** After these events, the question is why it was this process and not another. */
+const CHOICES = /^(?:became-leader|lock-taken|(?:pre-)?election-started)$/;
 
 /** The "Why?" button for the current scene, and the "What if" button for the last fault. */
 function Questions({ scenes }: { readonly scenes: readonly RunScene[] }) {
   const player = usePlayer();
-  const describeScene = useSceneText();
-  const recent = scenes.slice(-RECENT).map((scene) => ({ ...scene, ...describeScene(scene) }));
-  const fault = recent.findLast(({ whatIf }) => whatIf !== undefined);
-  const last = recent.at(-1);
+  const { why, whatIf } = useMessages(MESSAGES);
+  const actionTimes = useRunState((state) => state.actionTimes);
+  const isFault = ({ means }: RunScene): boolean => means === "harm" || means === "fault";
+  const isUndoable = ({ what, at, means }: RunScene): boolean =>
+    means === "harm" || (what === "settings-changed" && actionTimes.includes(at));
+  const [fault, last] = [scenes.slice(-RECENT).findLast(isUndoable), scenes.at(-1)];
+  const name = ({ process }: RunScene): string =>
+    process === null ? "" : nameOf(readRunState(player.runId).view, process);
   return (
     <div className={css["links"]}>
-      {last?.why === undefined ? null : (
-        <WhyButton question={{ about: "event", event: last.event, at: last.at }}>{last.why}</WhyButton>
+      {last === undefined || isFault(last) || last.event === 0 ? null : (
+        <WhyButton question={{ about: "event", event: last.event, at: last.at }}>
+          {CHOICES.test(last.what) ? why.who(name(last)) : why.cause}
+        </WhyButton>
       )}
-      {fault?.whatIf === undefined ? null : (
+      {fault === undefined ? null : (
         <button type="button" onClick={() => void player.whatIf(fault.at)}>
-          {fault.whatIf}
+          {whatIf[fault.what]?.(name(fault)) ?? why.without}
         </button>
       )}
     </div>
@@ -139,10 +147,11 @@ function request({ lab, etcd }: Mirror, labels: Labels): Suggestion {
   return etcd === null ? [labels.write, "write"] : [labels.put, "console"];
 }
 
-function repair({ members, clients, cuts, lab }: Mirror, labels: Labels): Suggestion | null {
+function repair(view: Mirror, labels: Labels): Suggestion | null {
+  const { members, clients, cuts } = view;
   const stopped = [...clients.values(), ...members.values()].find(({ liveness }) => liveness !== "running");
   if (stopped === undefined) return cuts.size === 0 ? null : [labels.heal, { type: "heal" }];
-  const name = processName(stopped.id, lab !== null);
+  const name = nameOf(view, stopped.id);
   return [labels.bringBack(name), { type: stopped.liveness === "paused" ? "resume" : "restart", process: stopped.id }];
 }
 

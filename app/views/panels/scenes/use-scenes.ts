@@ -3,8 +3,9 @@ import type { RunScene } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView, useRunState, useRunId } from "../../../playback/live/use.ts";
 import { useThrottled } from "../../../playback/live/use-throttled.ts";
-import { withProgramNames } from "../note-line.tsx";
-import { type DescribedScene, describeScene } from "./describe.ts";
+import { readRunState } from "../../../playback/store/run-state.ts";
+import { accountFor } from "../../../playback/store/selectors.ts";
+import { type NoteText, noteText } from "../note-text.ts";
 
 /** `shown` has the scenes up to the playhead. `all` adds the later ones that have already been simulated. */
 export function useScenes(): { readonly shown: readonly RunScene[]; readonly all: readonly RunScene[] } {
@@ -17,13 +18,16 @@ export function useScenes(): { readonly shown: readonly RunScene[]; readonly all
   return useThrottled(scenes);
 }
 
-export function useSceneText(): (scene: RunScene) => DescribedScene {
+export function useSceneText(): (scene: RunScene) => NoteText {
   const language = useLanguage();
   const runId = useRunId();
   const actionTimes = useRunState((state) => state.actionTimes);
-  const inLab = useView(({ lab }) => lab !== null);
   return useCallback(
-    (scene) => describeScene(withProgramNames(scene, runId), language, actionTimes.includes(scene.at), inLab),
-    [runId, language, actionTimes, inLab],
+    (scene) => {
+      // The console sends a request a little after the user has typed it.
+      const byUser = actionTimes.includes(scene.at) || scene.what === "call-sent";
+      return noteText(scene, accountFor(readRunState(runId).furthest), language, byUser);
+    },
+    [runId, language, actionTimes],
   );
 }

@@ -17,8 +17,9 @@ export interface MemberModel {
   readonly label: string;
 }
 
-export function memberLook(role: MemberRole, liveness: ProcessLiveness, hasQuorum: boolean): MemberLook {
+/** @param leads whether the account names this server as the leader or the primary */
+export function memberLook(role: MemberRole, liveness: ProcessLiveness, leads: boolean): MemberLook {
   if (liveness !== "running") return isDown(liveness) ? "down" : "paused";
-  if (role === "leader") return hasQuorum ? role : "isolated";
+  if (leads || role === "leader") return leads ? "leader" : "isolated";
   return role === "pre-candidate" ? "candidate" : role;
 }

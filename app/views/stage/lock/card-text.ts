@@ -1,6 +1,8 @@
 /** Decides what a client's card says: what the client believes, and whether that is true. */
-import { clientName, isDown } from "../../../../engine/index.ts";
-import type { CardModel, CardText, ClientFacts } from "./model.ts";
+import { type Account, BELIEFS, clientName, isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
+import { observedBy, type ProgramSnapshot, secondsLeft, servedBy } from "../../../../engine/replay.ts";
+import { observedText } from "../timeline/bands.ts";
+import type { CardModel, CardText } from "./model.ts";
 
 type Texts<Key extends string, Text = string> = Readonly<Record<Key, Text>>;
 
@@ -8,62 +10,94 @@ export interface CardStrings
   extends Texts<"yes" | "no" | "timeUp" | "nextInLine" | "notToldYet" | "tooLate" | "writeRefused">,
     Texts<"yesRenewed" | "yesFor" | "expired", (seconds: number) => string> {
   readonly says: Texts<"has" | "wants" | "waits" | "lost" | "done" | "nothing">;
-  readonly lab: Texts<"crashed" | "failed" | "gaveUp" | "forgotten" | "reads" | "ownWrite"> &
+  readonly lab: Texts<"crashed" | "failed" | "gaveUp" | "forgotten" | "reads" | "ownWrite" | "otherLock"> &
     Texts<"watches" | "sees" | "seesDead" | "misses" | "read" | "wrote" | "outdated", (what: string) => string> &
     Texts<"stillHas", (seconds: number | null) => string>;
 }
 
-export function cardOf(strings: CardStrings, facts: ClientFacts): CardModel {
-  return {
-    text: textOf(strings, facts),
-    isTrue: facts.believes ? facts.place === 0 : undefined,
-    isDown: isDown(facts.liveness),
-  };
+export type CardClient = ProgramSnapshot & { readonly isObserver: boolean };
+
+export const isClaimTrue = ({ standing }: Pick<ProgramSnapshot, "standing">): boolean | undefined =>
+  standing === "stale-holder" ? false : standing === "holder" || standing === "other-lock" || undefined;
+
+/** @param at Infinity for the end of the account */
+export function cardOf(strings: CardStrings, client: CardClient, account: Account, at: Micros): CardModel {
+  return { text: textOf(strings, client, account, at), isTrue: isClaimTrue(client), isDown: isDown(client.liveness) };
 }
 
-function textOf(strings: CardStrings, facts: ClientFacts): CardText {
+function textOf(strings: CardStrings, client: CardClient, account: Account, at: Micros): CardText {
   const { says, lab } = strings;
-  const { state, place, believes, observed, counter, watches } = facts;
-  const stillHeld = place === 0 ? lab.stillHas(facts.secondsLeft || null) : "";
-  if (isDown(facts.liveness)) return [lab.crashed, stillHeld];
+  const { id, state, place, lease, standing, watches = "all" } = client;
+  const stillHeld =
+    place === 0 ? lab.stillHas((lease && lease.endsAt > at && Math.max(1, secondsLeft(lease, at))) || null) : "";
+  if (isDown(client.liveness)) return [lab.crashed, stillHeld];
   if (state === "not-started") return [says.nothing, ""];
-  if (observed) {
-    const { text, dead, missed } = observed;
-    return [lab.sees(text), dead ? lab.seesDead(clientName(dead)) : missed ? lab.misses(clientName(missed)) : ""];
-  }
-  if (counter) {
-    const { read, actual } = counter;
-    if (!believes) return [state === "done" ? lab.wrote(read) : lab.reads, ""];
-    return [lab.read(read), place !== 0 ? lab.outdated(actual) : actual === read ? strings.yes : lab.ownWrite];
-  }
-  if (believes) return [says.has, verdictOf(strings, facts)];
+  if (client.isObserver) return observerText(strings, client, account, at);
+  if (account.subject === "version") return counterText(strings, client, account, at);
+  if (isClaimTrue(client) !== undefined) return [says.has, answerTo(strings, client, account, at)];
   if (state === "acquiring") return [says.wants, ""];
+  if (standing === "unaware") return [says.waits, strings.notToldYet];
   if (state === "waiting")
     return [
       says.waits,
-      place === 0
-        ? strings.notToldYet
-        : watches
-          ? lab.watches(clientName(watches))
-          : place === 1
-            ? strings.nextInLine
-            : "",
+      watches !== "all" && account.clients.length > 2
+        ? lab.watches(clientName(watches))
+        : place === 1
+          ? strings.nextInLine
+          : "",
     ];
   if (state === "releasing") return [says.done, ""];
   if (state === "done") return [says.done, stillHeld];
   if (state === "failed") return [lab.failed, stillHeld];
-  if (!facts.hasBelieved) return [state === "working" ? says.nothing : lab.gaveUp, stillHeld];
-  return [says.lost, facts.wasRefused ? strings.writeRefused : facts.wroteLate ? strings.tooLate : stillHeld];
+  if (!servedBy({ account }, at).includes(id)) return [state === "working" ? says.nothing : lab.gaveUp, stillHeld];
+  const fate = account.writes.findLast((write) => write.client === id && write.at <= at)?.fate;
+  return [says.lost, fate === "refused" ? strings.writeRefused : fate === "stale" ? strings.tooLate : stillHeld];
 }
 
 /** Answers a client that thinks it holds the lock. */
-function verdictOf(
-  strings: CardStrings,
-  { place, isForgotten, secondsLeft = null, renewedAgo = null, expiredAgo = null }: ClientFacts,
-): string {
-  if (place !== 0)
-    return expiredAgo !== null ? strings.expired(expiredAgo) : isForgotten ? strings.lab.forgotten : strings.no;
-  if (secondsLeft === null) return strings.yes;
-  if (secondsLeft === 0) return strings.timeUp;
-  return renewedAgo === null ? strings.yesFor(secondsLeft) : strings.yesRenewed(renewedAgo);
+function answerTo(strings: CardStrings, { id, standing, lease }: CardClient, account: Account, at: Micros): string {
+  const ago = (time: Micros): number => Math.floor((at - time) / SECOND);
+  const {
+    from = at,
+    to = null,
+    ending,
+  } = account.holds.findLast((hold) => hold.client === id && hold.from <= at) ?? {};
+  if (standing === "other-lock") return strings.lab.otherLock;
+  if (standing === "stale-holder")
+    return to === null || to > at
+      ? strings.no
+      : ending === "expired"
+        ? strings.expired(ago(to))
+        : ending === "forgotten"
+          ? strings.lab.forgotten
+          : strings.no;
+  if (lease === null) return strings.yes;
+  if (lease.endsAt <= at) return strings.timeUp;
+  // A new leader's extension starts in the future, and is not a renewal.
+  const renewedAt = lease.endsAt - lease.span;
+  const canRenew = spansAt(account, at, "paused", "isolated").every(({ process }) => process !== id);
+  return canRenew && from < renewedAt && renewedAt <= at
+    ? strings.yesRenewed(ago(renewedAt))
+    : strings.yesFor(Math.max(1, secondsLeft(lease, at)));
+}
+
+/** What an observer sees, and a crashed client that it still sees or a live one that it does not. */
+function observerText({ lab }: CardStrings, { id }: CardClient, account: Account, at: Micros): CardText {
+  const { text, whom } = observedBy({ account }, id, at);
+  const dead = spansAt(account, at, "down").find(({ process }) => whom.includes(process));
+  const missed = spansAt(account, at, ...BELIEFS).find(({ process }) => !whom.includes(process));
+  const truth = dead ? lab.seesDead(clientName(dead.process)) : missed ? lab.misses(clientName(missed.process)) : "";
+  return [lab.sees(observedText(account, text)), truth];
+}
+
+/** For a client that checks a version instead of locking: the value that it read, and the current value. */
+function counterText(
+  { lab, yes }: CardStrings,
+  { id, state, standing, value = "" }: CardClient,
+  account: Account,
+  at: Micros,
+): CardText {
+  const actual = spansAt(account, at, "value").find(({ process }) => process !== id)?.text ?? "";
+  if (isClaimTrue({ standing }) === undefined) return [state === "done" ? lab.wrote(value) : lab.reads, ""];
+  return [lab.read(value), standing === "stale-holder" ? lab.outdated(actual) : actual === value ? yes : lab.ownWrite];
 }

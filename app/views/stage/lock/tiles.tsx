@@ -1,17 +1,18 @@
 /** Shows many clients as small tiles instead of cards. */
 import { memo } from "react";
-import { clientName, isDown, type ProcessId } from "../../../../engine/index.ts";
-import type { ClientFacts, TileModel } from "./model.ts";
+import { clientName, isDown, type LabClientView, type ProcessId } from "../../../../engine/index.ts";
+import { isClaimTrue } from "./card-text.ts";
+import type { TileModel } from "./model.ts";
 import css from "./tiles.module.css";
 
 export function tileStateOf(
-  { believes, place, state, liveness }: Pick<ClientFacts, "believes" | "place" | "state" | "liveness">,
+  client: Pick<LabClientView, "standing" | "liveness">,
   wasJustNotified = false,
 ): TileModel["state"] {
-  if (isDown(liveness)) return "down";
-  if (believes) return place === 0 ? "holds" : "wrong";
-  if (state === "waiting" || state === "acquiring") return wasJustNotified ? "woken" : "waits";
-  return "away";
+  const isTrue = isClaimTrue(client);
+  if (isDown(client.liveness)) return "down";
+  if (isTrue !== undefined) return isTrue ? "holds" : "wrong";
+  return client.standing !== "waiting" && client.standing !== "unaware" ? "away" : wasJustNotified ? "woken" : "waits";
 }
 
 type MarkedTile = TileModel & { readonly highlighted?: "" | undefined };

@@ -1,6 +1,10 @@
-import { layoutLane, type TimeAxis } from "../../../shared/draw/lanes.ts";
-import type { TimelineLane } from "./lane.ts";
+import { BAND_LOOKS } from "../../../shared/draw/band-kinds.ts";
+import { layoutLane, type PlacedBand, type TimeAxis } from "../../../shared/draw/lanes.ts";
+import "../../../shared/ui/css.ts";
 import css from "./lanes.module.css";
+import type { TimelineLane } from "./lanes.ts";
+
+const SIGNS = { dot: "●", ring: "○", cross: "✕", tick: "✓", diamond: "◆" };
 
 /**
  * The lanes of a story's or a sandbox's timeline. Screen readers skip them, because the stage has the same facts.
@@ -9,38 +13,52 @@ import css from "./lanes.module.css";
 export function LaneRows({ lanes, axis }: { readonly lanes: readonly TimelineLane[]; readonly axis: TimeAxis }) {
   return (
     <div className={css["lanes"]} aria-hidden>
-      {lanes.map(({ name, bands, main, thin }, i) => (
+      {lanes.map(({ name, bands, main, thin = false }, i) => (
         <div
           key={i}
           className={css["lane"]}
           data-main={main ? "" : undefined}
-          data-thin={thin === true ? "" : undefined}
+          data-thin={thin ? "" : undefined}
           data-name={name}
         >
-          {layoutLane(bands, axis).map(({ band, x, width, fill }) => (
-            <div
-              key={`${band.kind} ${band.from} ${band.label}`}
-              className={css["band"]}
-              data-kind={band.kind}
-              title={band.label}
-              style={{ left: `${x}%`, width: `${width}%` }}
-            >
-              {fill === null ? null : (
-                <i
-                  style={{
-                    clipPath: `polygon(${fill.map(([at, y]) => `${(100 * (at - x)) / width}% ${100 * y}%`).join()})`,
-                  }}
-                />
-              )}
-              {thin === true || band.label === "" ? null : (
-                <span>
-                  <b>{band.label}</b>
-                </span>
-              )}
-            </div>
+          {layoutLane(bands, axis).map((placed) => (
+            <Band key={`${placed.band.kind} ${placed.band.from} ${placed.band.label}`} {...placed} isLabelled={!thin} />
           ))}
         </div>
       ))}
+    </div>
+  );
+}
+
+function Band({
+  band: { kind, label },
+  x,
+  width,
+  room,
+  fill,
+  isLabelled,
+}: PlacedBand & { readonly isLabelled: boolean }) {
+  const { edge, fill: wash, line = "solid", sign, above } = BAND_LOOKS[kind];
+  const background = wash === undefined || fill !== null ? undefined : `var(--${wash})`;
+  return (
+    <div
+      className={css[wash !== undefined ? "box" : above ? "above" : "line"]}
+      data-kind={kind}
+      data-sign={sign && SIGNS[sign]}
+      data-danger={edge === "danger" ? "" : undefined}
+      title={label}
+      style={{ left: `${x}%`, width: `${width}%`, background, "--edge": `var(--${edge})`, "--stroke": line }}
+    >
+      {fill === null ? null : (
+        <i
+          style={{ clipPath: `polygon(${fill.map(([at, y]) => `${(100 * (at - x)) / width}% ${100 * y}%`).join()})` }}
+        />
+      )}
+      {isLabelled && label !== "" ? (
+        <span style={{ width: `${(100 * room) / width}%` }}>
+          <b>{label}</b>
+        </span>
+      ) : null}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** A story's crowd of clients, with its totals. A tile lights up when its client is notified. */
 import { clientName } from "../../../../engine/index.ts";
-import { hasBelieved, playbackTimeAt, valueAt, wakeUpsAt } from "../../../../engine/replay.ts";
+import { playbackTimeAt, servedBy, valueAt, wakeUpsAt } from "../../../../engine/replay.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
@@ -50,7 +50,7 @@ export function Crowd() {
           <b>{wakeUpsAt(replay, at).toLocaleString("en")}</b> {messages.wakeUps}
         </span>
         <span>
-          <b>{replay.programs.filter(({ id }) => hasBelieved(replay, id, at)).length}</b> {messages.served}
+          <b>{servedBy(replay, at).length}</b> {messages.served}
         </span>
         <small>{messages.legend}</small>
         {isEverHighlighted(chapter.scenes, "file") ? (

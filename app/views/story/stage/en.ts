@@ -8,6 +8,7 @@ export const LAB_EN = {
   failed: quoted("I got an error"),
   crashed: "Crashed.",
   stillHas: (left: number | null): string => (left === null ? "Still the holder." : `Lease expires in ${left} s.`),
+  otherLock: "Yes, a different lock.",
   forgotten: "No. The servers have lost it.",
   watches: (who: string) => `Watches ${who}.`,
   looksOn: "watch for changes",
@@ -30,9 +31,6 @@ export const LAB_EN = {
   freeze: (who: string) => `Pause ${who}`,
   cutOff: (who: string) => `Isolate ${who}`,
   which: "Choosing a lock",
-  hostsLane: "servers",
-  isPrimary: (id: string) => `${id} is primary`,
-  inItsName: "still the holder",
   /** Overrides of the lock strings, for each kind of goal. */
   prizes: {
     lock: { says: {} },
@@ -40,8 +38,6 @@ export const LAB_EN = {
       theLock: "the job",
       lockFree: "is vacant",
       getLock: "get elected",
-      hasIt: (who: string) => `${who} is in charge`,
-      thinksSo: (who: string) => `${who} still thinks so`,
       lockOf: (who: string) => `is ${who}’s`,
       firstInLine: (who: string) => `${who} is in charge.`,
       says: {
@@ -57,8 +53,6 @@ export const LAB_EN = {
       lockFree: "nobody",
       getLock: "register",
       writeFile: "serve, renew",
-      hasIt: (who: string) => `${who} is listed`,
-      thinksSo: (who: string) => `${who} still thinks so`,
       firstInLine: (who: string) => `Listed: ${who}.`,
       nobodyInLine: "Nobody is listed.",
       line: { joins: "registers", expires: "lease expired", leaves: "leaves" },
@@ -66,11 +60,8 @@ export const LAB_EN = {
     },
     version: {
       theLock: "the count",
-      fileLane: "count",
       getLock: "read",
       writeFile: "write if unchanged",
-      hasIt: () => "up to date",
-      thinksSo: () => "out of date",
       nobodyInLine: "There is no lock and no queue.",
       says: {},
     },

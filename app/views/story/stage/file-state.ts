@@ -2,7 +2,7 @@ import type { Micros } from "../../../../engine/index.ts";
 import { clampedRatio, type ProgramSample, type Replay } from "../../../../engine/replay.ts";
 import { fileAfter } from "../../stage/lock/model.ts";
 
-export function fileAt({ writes }: Replay, at: Micros) {
+export function fileAt({ account: { writes } }: Replay, at: Micros) {
   return fileAfter(writes.filter((write) => write.at <= at));
 }
 

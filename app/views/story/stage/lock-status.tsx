@@ -1,4 +1,5 @@
 /** The state that the clients compete for: the lock and the file that it protects. */
+import type { LabGoal } from "../../../../engine/index.ts";
 import { rowAt, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayState } from "../../../playback/replay/use.ts";
 import { SharedFile as File } from "../../stage/lock/shared-file.tsx";
@@ -22,7 +23,7 @@ export function LockStatusBadge() {
   const holders = useReplayState(({ at }) => holderNames(strings, replay, at));
   const row = useReplayState(({ at }) => rowAt(replay, at));
   const highlighted = useHighlight();
-  const goal = replay.lab?.goal ?? "lock";
+  const goal = replay.account.subject as LabGoal;
   const shackle = holders === "" ? "M4.5 10V7a5.5 5.5 0 0 1 10.5-2" : "M4.5 10V7a5.5 5.5 0 0 1 11 0v3";
   return (
     <p className={css["lock"]} data-goal={goal} data-highlighted={highlighted("lock")}>

@@ -35,7 +35,9 @@ export function ProgramCard({ program, side }: Props) {
     ? (program.samples.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
     : null;
   const version =
-    replay.lab?.goal === "version" && sample.believes ? variablesAt(replay, program.id, at)["version"] : undefined;
+    replay.account.subject === "version" && card.isTrue !== undefined
+      ? variablesAt(replay, program.id, at)["version"]
+      : undefined;
   return (
     <div className={css["program"]} data-side={side}>
       <Wire program={program} />
@@ -63,7 +65,7 @@ function WritePath({ program: { id, samples }, token }: Pick<Props, "program"> &
   const sent = replay.messages.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
   const progress = sent === undefined ? 0 : clampedRatio(at - sent.at, sent.duration);
   const refused = holdsAt({ is: "refused", who: id }, replay, at);
-  const shown = refused || (sent ? sent.from === id && progress < 1 : valueAt(samples, at).step === "write");
+  const shown = refused || (sent ? sent.from === id && progress < 1 : valueAt(samples, at).write !== undefined);
   return (
     <div className={css["toFile"]} data-used={sent !== undefined && !refused ? "" : undefined} aria-hidden>
       {shown ? (

@@ -1,12 +1,5 @@
-import { isDown, type Micros, SECOND } from "../../../../engine/index.ts";
-import {
-  type Replay,
-  hasBelieved,
-  type ProgramReplay,
-  spansOf,
-  type Staging,
-  valueAt,
-} from "../../../../engine/replay.ts";
+import { isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
+import { type Replay, servedBy, type ProgramReplay, type Staging, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useStoryStrings, type StoryStrings } from "../messages.ts";
 import { stringsFor } from "./card-text.ts";
@@ -30,9 +23,7 @@ export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
       : own === undefined
         ? defaultLines(strings, program, replay, at)
         : scriptedLines(strings, own, program, at);
-  const frozen = spansOf(program.samples, Number.POSITIVE_INFINITY, ({ liveness }) => liveness === "paused").find(
-    ({ from, to }) => from <= at && at < to,
-  );
+  const frozen = spansAt(replay.account, at, "paused").find(({ process }) => process === program.id);
   const shown =
     frozen === undefined ? lines : withPauseLine(lines, strings.frozenHere(Math.floor((at - frozen.from) / SECOND)));
   return (
@@ -55,12 +46,12 @@ function withPauseLine(lines: readonly Line[], text: string): Line[] {
 }
 
 function defaultLines(strings: StoryStrings, { id, samples }: ProgramReplay, replay: Replay, at: Micros): Line[] {
-  const got = hasBelieved(replay, id, at);
-  const write = replay.writes.findLast((one) => one.client === id && one.at <= at);
+  const got = servedBy(replay, at).includes(id);
+  const write = replay.account.writes.findLast((one) => one.client === id && one.at <= at);
   const here = isDown(valueAt(samples, at).liveness) ? "·" : "→";
   return [
     { mark: got ? "✓" : here, text: strings.getLock },
-    { mark: write === undefined ? (got ? here : "·") : write.taken ? "✓" : "✕", text: strings.writeFile },
+    { mark: write === undefined ? (got ? here : "·") : write.fate === "refused" ? "✕" : "✓", text: strings.writeFile },
   ];
 }
 

@@ -4,23 +4,24 @@ import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useStoryStrings } from "../messages.ts";
 import { extra } from "../extra.ts";
-import { labLanes } from "./lab-bands.ts";
+import { programLanes } from "./program-lanes.ts";
 import { LaneRows } from "../../stage/timeline/lane-rows.tsx";
 
 /** The whole chapter at a glance. */
 export function Lanes() {
-  const strings = useStoryStrings();
+  const { lang } = useStoryStrings();
+  const { scenes } = useReplayState(({ chapter }) => chapter);
   const replay = useReplayState((state) => state.replay);
   const timeScale = useReplayState((state) => state.timeScale);
   // While the story waits for the reader, the rest of the replay is not what will happen.
   const end = useReplayState((state) => (isAsking(state) ? state.at : Number.POSITIVE_INFINITY));
   const lanes = useMemo(
     () =>
-      (extra?.timelineLanes ?? labLanes)(replay, strings).map((lane) => ({
+      (extra?.timelineLanes(replay, lang, scenes) ?? programLanes(replay, lang)).map((lane) => ({
         ...lane,
         bands: lane.bands.flatMap((band) => (band.from > end ? [] : { ...band, to: Math.min(band.to, end) })),
       })),
-    [replay, strings, end],
+    [replay, lang, scenes, end],
   );
   return <LaneRows lanes={lanes} axis={playbackAxis(timeScale, 0, 100)} />;
 }

@@ -1,10 +1,12 @@
 /** Builds the timeline's lanes for a story about etcd's store: its keys, or the progress of its only put. */
-import { type Micros, SECOND } from "../../../../engine/index.ts";
-import { clampedRatio, leaseLeft, type Replay, type StoreReplay } from "../../../../engine/replay.ts";
+import type { Micros } from "../../../../engine/index.ts";
+import type { Replay, StoreReplay } from "../../../../engine/replay.ts";
 import { shorten } from "../../../shared/shorten.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
 import { isSinglePut, rankedKeys } from "../stage/cluster/store-model.ts";
-import type { TimelineBand, TimelineLane } from "../../stage/timeline/lane.ts";
+import type { LaneBand } from "../../../shared/draw/lanes.ts";
+import { leaseFill } from "../../stage/timeline/bands.ts";
+import type { TimelineLane } from "../../stage/timeline/lanes.ts";
 
 const KEYS_MAX = 3;
 const NAME_LENGTH_MAX = 6;
@@ -13,6 +15,7 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
   const { changes, delivered } = store;
   if (isSinglePut(store))
     return replay.servers.map(({ id }) => ({
+      of: id,
       name: id,
       main: true,
       bands: putBands(
@@ -28,6 +31,7 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
   );
   const names = [...new Set(changes.map(({ key }) => key))].filter((key) => shown.has(key));
   const keys = names.map((key) => ({
+    of: "key" as const,
     name: laneName(key),
     main: true,
     bands: keyBands(key, replay, store),
@@ -35,14 +39,14 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
   const revisions = new Map<Micros, Set<number>>();
   for (const { at, revision } of delivered) revisions.set(at, (revisions.get(at) ?? new Set()).add(revision));
   const bands = [...revisions].map(
-    ([from, sent], i, all): TimelineBand => ({
+    ([from, sent], i, all): LaneBand => ({
       from,
       to: all[i + 1]?.[0] ?? replay.endsAt,
-      kind: "written",
+      kind: "value",
       label: [...sent].join(", "),
     }),
   );
-  return delivered.length === 0 ? keys : [...keys, { name: strings.watcher, main: false, bands }];
+  return delivered.length === 0 ? keys : [...keys, { of: "key", name: strings.watcher, main: false, bands }];
 }
 
 /** A key's last segment, with more of the key if that segment is only a number. */
@@ -52,16 +56,10 @@ function laneName(key: string): string {
   return key.length <= NAME_LENGTH_MAX ? key : `…${key.slice(2 - NAME_LENGTH_MAX)}`;
 }
 
-function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): TimelineBand[] {
+function keyBands(key: string, replay: Replay, { changes }: StoreReplay): LaneBand[] {
   const own = changes.filter((change) => change.key === key);
-  const fillOf = (id: string) => {
-    const countdowns = leases.filter((lease) => lease.id === id);
-    return {
-      levelAt: (at: Micros): number => clampedRatio(leaseLeft(replay, at, id) ?? 0, (countdowns[0]?.ttl ?? 1) * SECOND),
-      breaks: countdowns.flatMap(({ at, left }) => [at, at + (left ?? 0)]),
-    };
-  };
-  return own.flatMap(({ type, at, value, lease }, i): TimelineBand[] =>
+  const fillOf = (lease: string) => leaseFill(replay.account.holds.find(({ identity }) => identity === lease) ?? {});
+  return own.flatMap(({ type, at, value, lease }, i): LaneBand[] =>
     type === "delete"
       ? []
       : [
@@ -69,18 +67,18 @@ function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay)
             from: at,
             to: own[i + 1]?.at ?? replay.endsAt,
             label: value,
-            ...(lease === null ? { kind: "value" } : { kind: "holds", fill: fillOf(lease) }),
+            ...(lease === null ? { kind: "key" } : { kind: "holder", fill: fillOf(lease) }),
           },
         ],
   );
 }
 
-function putBands(way: StoreReplay["way"], endsAt: Micros, strings: typeof CLUSTER_EN): TimelineBand[] {
+function putBands(way: StoreReplay["way"], endsAt: Micros, strings: typeof CLUSTER_EN): LaneBand[] {
   const [durable = endsAt, applied = endsAt] = ["durable", "applied"].map(
     (stage) => way.find((step) => step.stage === stage)?.at,
   );
   return [
     { from: durable, to: applied, kind: "stored", label: strings.way.durable },
-    { from: applied, to: endsAt, kind: "value", label: strings.way.applied },
+    { from: applied, to: endsAt, kind: "key", label: strings.way.applied },
   ];
 }

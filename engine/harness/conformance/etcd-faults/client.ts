@@ -53,7 +53,7 @@ export class MemberClient {
   ): MemberStream<Method> {
     const head = { ":method": "POST", ":path": pathOf(method), "content-type": "application/grpc", te: "trailers" };
     const stream = session.request({ ...head, ...headers }).on("error", () => undefined);
-    const reader = new MessageReader("identity");
+    const reader = new MessageReader("identity", Number.POSITIVE_INFINITY);
     const received = new EventEmitter();
     const messages = on(received, "message");
     const trailers: IncomingHttpHeaders = {};

@@ -53,7 +53,7 @@ class SimulatedCluster implements MatrixCluster, ProtocolClock {
   #activity = 0;
 
   constructor({ release, seed = 1, engine }: SimulationOptions) {
-    const spec = { ...gatewaySpec(seed, PORTS, release), ...(engine !== undefined && { engine }) };
+    const spec = { ...gatewaySpec(seed, PORTS, { release }), ...(engine !== undefined && { engine }) };
     this.#run = new Run(spec, [], NO_LIMIT, ALL_SYSTEMS);
     this.#session = new GatewaySession(this.#run, () => this.#nowMs);
     this.#connections = new ConnectionManager((inputs) => this.#session.receive(inputs));

@@ -10,6 +10,7 @@ export const LOCK = {
   rank: 50,
   excludes: false,
   goal: "listing",
+  variables: { registration: "registered", version: "version" },
   servers: 3,
   params: {
     lock: "/services/web",

@@ -8,6 +8,8 @@ export const LOCK = {
   rank: 100,
   excludes: false,
   goal: "version",
+  steps: { read: "read" },
+  variables: { value: "value", version: "version" },
   servers: 3,
   params: { lock: "counter", work: 1 * SECOND },
   fields: ["work", "rounds"],

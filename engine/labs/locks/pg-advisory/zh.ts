@@ -39,7 +39,7 @@ export const ZH: typeof EN = {
   "labstory.pg-advisory-hangs.about": "每次探测都由它的内核回应，所以锁一直在。",
   "labstory.pg-advisory-pause": "停顿：咨询锁",
   "labstory.pg-advisory-pause.about": "idle_session_timeout 释放了锁。A 醒来，覆盖了 B 的写入。",
-  "labstory.pg-advisory-pause-fenced": "停顿：咨询锁，有防护",
+  "labstory.pg-advisory-pause-fenced": "停顿：咨询锁，有 fencing",
   "labstory.pg-advisory-pause-fenced.about": "A 的 token 比 B 的小，迟到的写入被拒绝。",
   "labstory.pg-advisory-holder-dies": "持有者宕机：咨询锁",
   "labstory.pg-advisory-holder-dies.about": "它的连接被重置，B 立刻得到锁。",
@@ -48,5 +48,6 @@ export const ZH: typeof EN = {
   "labstory.pg-advisory-power-cut": "重启：咨询锁",
   "labstory.pg-advisory-power-cut.about": "锁只在内存里。A 此时没有用连接，毫无察觉。",
   "labstory.pg-advisory-restart-mended": "重启，有心跳和 token",
-  "labstory.pg-advisory-restart-mended.about": "到 A 下一次心跳之前，两者都认为自己持锁。A 在此期间的写入被防护拒绝。",
+  "labstory.pg-advisory-restart-mended.about":
+    "到 A 下一次心跳之前，两者都认为自己持锁。A 在此期间的写入因 fencing token 过旧而被拒绝。",
 };

@@ -30,7 +30,7 @@ export const ZH: typeof EN = {
   "labstory.pg-row-deadlock.about": "等了一秒后，A 发现死锁，自己被中止。",
   "labstory.pg-row-pause": "停顿：行锁",
   "labstory.pg-row-pause.about": "服务器结束了 A 空闲的事务，却管不了它对数据库之外的写入。",
-  "labstory.pg-row-pause-fenced": "停顿：行锁，有防护",
+  "labstory.pg-row-pause-fenced": "停顿：行锁，有 fencing",
   "labstory.pg-row-pause-fenced.about": "A 的 token 比 B 的小，迟到的写入被拒绝。",
   "labstory.pg-row-holder-dies": "持有者宕机：行锁",
   "labstory.pg-row-holder-dies.about": "它的事务被回滚，B 立刻得到这一行。",

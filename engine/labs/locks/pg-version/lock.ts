@@ -12,6 +12,8 @@ export const LOCK = {
   rank: 101,
   excludes: false,
   goal: "version",
+  steps: { read: "read" },
+  variables: { value: "value", version: "version", increments: "added" },
   servers: 1,
   initStatements: [
     "CREATE TABLE counters (name text PRIMARY KEY, value int DEFAULT 0, version int DEFAULT 0, writer text)",

@@ -11,6 +11,7 @@ export const CLIENTS_METADATA = {
       client: processId(),
       member: v.nullable(processId()),
       value: v.pipe(text(VALUE_LENGTH_MAX), v.minLength(1)),
+      concurrent: v.exactOptional(v.literal(true)),
     },
     // The fuzzer writes continuously. This fault crashes a client, possibly before its write is answered.
     generators: {
@@ -52,6 +53,6 @@ export const CLIENTS_METADATA = {
   fence: {
     range: { process: processId(), on: v.boolean() },
     generators: "only lock labs have a resource",
-    strings: { "command.fence": ["Toggle fencing", "开关防护 token 检查"] },
+    strings: { "command.fence": ["Toggle fencing", "开关 fencing token 检查"] },
   },
 } as const satisfies Partial<MetadataTable>;

@@ -15,10 +15,6 @@ export const LIFECYCLE_METADATA = {
     calm: (fuzz) => [...allMembers(fuzz), ...fuzz.clients].map((process) => ({ type: "restart", process })),
     strings: {
       "command.crash": ["Crash", "宕机"],
-      "note.crashed": [
-        "{process} crashed: its memory is lost, its disk survives.",
-        "{process} 宕机：内存全部丢失，只剩磁盘。",
-      ],
       "fault.crashed": ["crashed", "已宕机"],
     },
   },
@@ -35,10 +31,6 @@ export const LIFECYCLE_METADATA = {
     calm: (fuzz) => allMembers(fuzz).map((process) => ({ type: "resume", process })),
     strings: {
       "command.pause": ["Pause", "停顿"],
-      "note.paused": [
-        "{process} is paused: it processes no messages or timers.",
-        "{process} 停顿：不处理任何消息和计时器。",
-      ],
       "fault.paused": ["paused", "已停顿"],
     },
   },
@@ -55,7 +47,6 @@ export const LIFECYCLE_METADATA = {
     },
     strings: {
       "command.resume": ["Resume", "继续运行"],
-      "note.resumed": ["{process} resumes.", "{process} 继续运行。"],
       "fault.resumed": ["resumed", "继续"],
     },
   },

@@ -16,7 +16,7 @@ import { list, processId } from "../ranges.ts";
 
 export const MEMBERS_METADATA = {
   transfer: {
-    range: { to: processId() },
+    range: { to: processId(), from: v.exactOptional(processId()) },
     phrases: {
       "transfer leadership to MEMBER | move leadership to MEMBER | move the leader to MEMBER | hand over to MEMBER": {
         type: "transfer",

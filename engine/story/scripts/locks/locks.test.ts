@@ -36,7 +36,7 @@ describe("a user", () => {
   it("if the replica catches up first, the narration says that the lock survives the primary's crash", () => {
     const { missed, said } = narrate(REDIS_LOCK, { type: "heal" }, { type: "crash", process: N1 });
     expect(missed).toEqual([3, 4]);
-    expect(said).toContain("n2 takes over. It knows that the lock is A’s.");
+    expect(said).toContain("n2 becomes the primary. It knows that the lock is A’s.");
   });
 
   it("the narration mentions no votes for servers without elections", () => {

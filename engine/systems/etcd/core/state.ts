@@ -72,7 +72,7 @@ export class EtcdState {
   readonly mvcc: Mvcc;
   readonly auth: AuthStore;
   readonly membership: Membership;
-  readonly #quotaBytes: number;
+  quotaBytes: number;
   #alarms: AlarmMember[] = [];
   /**
    * The alarm that blocks requests in releases without `alarmsAddUp`. Each alarm type replaces the other's applier, so
@@ -89,7 +89,7 @@ export class EtcdState {
     this.auth = new AuthStore(this.rules, this.lessor);
     this.mvcc = new Mvcc(this.rules, this.lessor);
     this.membership = new Membership(members);
-    this.#quotaBytes = quotaBytes;
+    this.quotaBytes = quotaBytes;
     this.#release = release;
     this.#clusterVersion = this.versionDue;
   }
@@ -133,7 +133,7 @@ export class EtcdState {
   /** Whether the request fits in the quota. Uncommitted backend changes are not counted, so a burst can exceed it. */
   hasRoom(request: Partial<InternalRaftRequest>): boolean {
     const cost = this.#costOf(request);
-    return cost === 0 || this.#quotaBytes < 0 || this.mvcc.size.total + cost < this.#quotaBytes;
+    return cost === 0 || this.quotaBytes < 0 || this.mvcc.size.total + cost < this.quotaBytes;
   }
 
   // ── the log ──

@@ -13,11 +13,12 @@
  * 4. A tries to unlock, and its claim is `finished`. An unlock before the expiry would have skipped `lost`.
  */
 import type { Micros } from "../../../base/units.ts";
+import type { HoldEnding } from "../../../trace/lab-view.ts";
 import type { Bytes } from "../core/api/bytes.ts";
 import type { LeaseId } from "../core/api/ids.ts";
 import { contains } from "../core/mvcc/span.ts";
 import { keyText } from "../key-text.ts";
-import { byCreation, type OwnedKey, type OwnershipChange, type OwnershipEnding } from "../ownership.ts";
+import { byCreation, type OwnedKey, type OwnershipChange } from "../ownership.ts";
 import { type ClientId, setBounded } from "./calls.ts";
 import type { Intent } from "./intent.ts";
 
@@ -44,7 +45,7 @@ export interface ExternalClaim {
   readonly positionRevision: number;
   /** Whether a put removed the key's lease, so that the key never expires. */
   readonly isStuck: boolean;
-  readonly ending: OwnershipEnding | null;
+  readonly ending: HoldEnding | null;
   /** When the claim was made, began to hold the lock, lost or released its key, and finished. Null until then. */
   readonly askedAt: Micros;
   readonly heldAt: Micros | null;
@@ -56,7 +57,7 @@ export interface LockEvent {
   /**
    * `write`: the client changed `key` after losing the lock. `let-go`: it tried to release or reacquire a lost lock.
    */
-  readonly type: "waits" | "acquired" | OwnershipEnding | "stuck" | "write" | "let-go" | "changed";
+  readonly type: "waits" | "acquired" | HoldEnding | "stuck" | "write" | "let-go" | "changed";
   readonly at: Micros;
   readonly claim: ExternalClaim;
   /** The name of the client that caused it. */
@@ -214,7 +215,7 @@ export class Claims {
     }
   }
 
-  #end(claim: ExternalClaim, ending: OwnershipEnding, by: string | undefined, revision: number, at: Micros): void {
+  #end(claim: ExternalClaim, ending: HoldEnding, by: string | undefined, revision: number, at: Micros): void {
     const { live, lost } = this.#state;
     const wasFirst = this.#queues.get(claim.lock)?.[0] === claim.key;
     this.#dequeue(claim);

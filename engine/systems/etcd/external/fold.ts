@@ -1,124 +1,107 @@
-/** Turns the external clients and their locks into the page's view and notes. */
-import type { Micros } from "../../../base/units.ts";
+/** Turns the external clients and their locks into the page's view and the account's events. */
+import type { ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
+import type { NoteCategory } from "../../../sim/note-category.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
-import type { NoteContent } from "../../../trace/view.ts";
-import { notesOf } from "../../contract/fold.ts";
+import type { Note } from "../../../trace/view.ts";
+import type { AccountWriter } from "../../contract/fold.ts";
 import { leaseHex } from "../core/api/ids.ts";
 import { withoutService } from "../core/api/methods.ts";
-import type { EtcdEvent } from "../core/events.ts";
-import { ETCD_NOTES } from "../notes.ts";
-import { setBounded, slotOf } from "./calls.ts";
+import { slotOf } from "./calls.ts";
 import type { LockEvent } from "./claims.ts";
 import { LockTracker, type TrackerState } from "./tracker.ts";
 import type { ClaimView } from "./view.ts";
 
-const note = notesOf(ETCD_NOTES);
 const FINISHED_SHOWN = 100;
-const COUNTS_SHOWN = 60;
-const LEASES_KEPT = 300;
+const CALL_FAULTS = {
+  "outside-delayed": "harm",
+  "outside-delivered": "fault",
+  "outside-reply-dropped": "news",
+} as const;
+/** Auto speed slows down for any other lock event. */
+const ROUTINE: readonly LockEvent["type"][] = ["acquired", "released", "let-go"];
 
 export interface ExternalState {
   readonly tracker: TrackerState;
   readonly claims: readonly ClaimView[];
-  readonly counts: ReadonlyMap<string, ClaimView["counts"]>;
-  readonly notes: readonly NoteContent[];
 }
 
 export class ExternalFold {
+  /** The last trace event that had a note. */
+  notedEvent = 0;
   readonly #tracker: LockTracker;
   readonly #claims: TrackedMap<string, ClaimView>;
-  /** By lease, in hexadecimal. */
-  readonly #counts: Map<string, ClaimView["counts"]>;
-  /** An event has at most one note, but one entry can end several locks. The others go to the following events. */
-  readonly #notes: NoteContent[];
+  #account: AccountWriter | null = null;
+  #current = { id: 0, at: 0 };
 
   constructor(state: ExternalState | undefined) {
     this.#tracker = new LockTracker((event) => this.#onLockEvent(event), state?.tracker);
     this.#claims = new TrackedMap(state?.claims);
-    this.#counts = new Map(state?.counts);
-    this.#notes = [...(state?.notes ?? [])];
   }
 
   get tables() {
     return { programs: this.#tracker.programs.kept, claims: this.#claims };
   }
 
+  /** Whether any lock has been recognized. */
+  get hasLocks(): boolean {
+    return this.#claims.size > 0;
+  }
+
+  attach(account: AccountWriter): void {
+    this.#account = account;
+  }
+
   add(traced: TraceEvent): void {
-    const { process, at, event } = traced;
-    if (event.type === "etcd-lease-counted") return this.#onLeaseExpirySet(event, at);
+    const { id, at, process, event } = traced;
+    const nameOf = () => (process === null ? undefined : this.#tracker.programs.kept.get(process)?.name);
+    const before = event.type === "outside-opened" ? nameOf() : undefined;
+    this.#current = { id, at };
+    this.#tracker.add(traced);
+    if (event.type === "outside-opened" && nameOf() !== before)
+      this.#note("outside-came", process, { name: nameOf() ?? event.name });
     if (
       event.type === "outside-delayed" ||
       event.type === "outside-delivered" ||
       event.type === "outside-reply-dropped"
     ) {
-      const name = (process === null ? undefined : this.#tracker.programs.kept.get(process)?.name) ?? "";
-      const content = note(event.type, { name, method: withoutService(event.method) });
-      return void this.#notes.push(event.type === "outside-reply-dropped" ? { ...content, landmark: true } : content);
+      const figures = { name: nameOf() ?? "", method: withoutService(event.method) };
+      this.#note(event.type, process, figures, event.type === "outside-reply-dropped", CALL_FAULTS[event.type]);
     }
-    if (event.type !== "outside-opened" || process === null) return this.#tracker.add(traced);
-    const { kept } = this.#tracker.programs;
-    const before = kept.get(process)?.name;
-    this.#tracker.add(traced);
-    const name = kept.get(process)?.name ?? event.name;
-    if (name !== before) this.#notes.push(note("outside-came", { name }));
-  }
-
-  takeNote(): NoteContent | null {
-    return this.#notes.shift() ?? null;
   }
 
   state(): ExternalState {
-    const counts = new Map(this.#counts);
-    return { tracker: this.#tracker.state(), claims: this.#claims.all(), counts, notes: [...this.#notes] };
+    return { tracker: this.#tracker.state(), claims: this.#claims.all() };
   }
 
-  #onLockEvent(event: LockEvent): void {
-    const { id, client, name, lock, state, isStuck, ending, askedAt, heldAt, goneAt, finishedAt } = event.claim;
+  #onLockEvent({ type, at, claim, by = "", key = "" }: LockEvent): void {
+    const { id, name, lock, state, isStuck, ending, askedAt, heldAt, goneAt, finishedAt } = claim;
+    const client = slotOf(claim.client);
+    const wroteAt = this.#claims.get(id)?.wroteAt ?? null;
     // A write that takes another client's lock already has that note, whose mark it would cover on the timeline.
-    if (event.type === "write" && this.#notes.some(({ what }) => /^outside-(?:deleted|overwritten)$/.test(what)))
-      return;
-    const before = this.#claims.get(id);
-    const wroteAt = before?.wroteAt ?? (event.type === "write" ? event.at : null);
-    const content = event.type === "write" && (before?.wroteAt ?? null) !== null ? null : noteOf(event);
-    if (content !== null) this.#notes.push(content);
-    const lease = leaseHex(event.claim.lease);
-    const counts = before?.counts ?? this.#counts.get(lease) ?? [];
-    const times = { askedAt, heldAt, goneAt, finishedAt, wroteAt };
-    this.#claims.put({ id, client: slotOf(client), name, lock, lease, state, isStuck, ending, ...times, counts });
-    if (state !== "finished") return;
-    const finished = this.#claims.all().filter((claim) => claim.state === "finished");
-    for (const claim of finished.slice(0, -FINISHED_SHOWN)) this.#claims.remove(claim.id);
+    if (type === "write" && (wroteAt !== null || this.notedEvent === this.#current.id)) return;
+    if (type !== "waits" && type !== "changed" && (heldAt !== null || !ROUTINE.includes(type))) {
+      const figures = { name, lock, by, key, held: Number(heldAt !== null) };
+      this.#note(`outside-${type}`, client, figures, !ROUTINE.includes(type));
+    }
+    const times = { askedAt, heldAt, goneAt, finishedAt, wroteAt: type === "write" ? at : wroteAt };
+    this.#claims.put({ id, client, name, lock, lease: leaseHex(claim.lease), state, isStuck, ending, ...times });
+    if (state !== "finished" || this.#account?.isComplete === true) return;
+    const finished = this.#claims.all().filter((one) => one.state === "finished");
+    for (const one of finished.slice(0, -FINISHED_SHOWN)) this.#claims.remove(one.id);
   }
 
-  #onLeaseExpirySet(
-    { lease, expiresIn, by }: Extract<EtcdEvent, { readonly type: "etcd-lease-counted" }>,
-    at: Micros,
+  #note(
+    what: string,
+    process: ProcessId | null,
+    figures: Note["figures"],
+    isMarked = false,
+    means: NoteCategory = "news",
   ): void {
-    const id = leaseHex(lease);
-    const count = { at, left: expiresIn, renewed: by === "keep-alive" };
-    const counts = [...(this.#counts.get(id) ?? []), count].slice(-COUNTS_SHOWN);
-    setBounded(this.#counts, id, counts, LEASES_KEPT);
-    for (const claim of this.#claims.values())
-      if (claim.lease === id && claim.goneAt === null) this.#claims.put({ ...claim, counts });
-  }
-}
-
-function noteOf({ type, claim: { name, lock, heldAt }, by = "", key = "" }: LockEvent): NoteContent | null {
-  const landmark = (content: NoteContent): NoteContent => ({ ...content, landmark: true });
-  switch (type) {
-    case "waits":
-    case "changed":
-      return null;
-    case "acquired":
-      return note("outside-holds", { name, lock });
-    case "released":
-      return heldAt === null ? null : note("outside-over", { name, lock });
-    case "let-go":
-      return heldAt === null ? null : note("outside-let-go", { name, lock });
-    case "expired":
-      return landmark(note(heldAt === null ? "outside-dropped" : "outside-lost", { name, lock }));
-    default:
-      return landmark(note(`outside-${type}`, { name, lock, by, key }));
+    const { id: event, at } = this.#current;
+    this.notedEvent = event;
+    // Every fault in the log is a notable event.
+    const where = means === "news" ? "both" : "log";
+    this.#account?.note({ event, at, process, what, means, figures, ...(isMarked && { landmark: true }) }, where);
   }
 }

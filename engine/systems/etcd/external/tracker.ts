@@ -28,6 +28,8 @@ export interface TrackerState {
   readonly waiters: WaitersState;
   readonly clients: ReadonlyMap<ClientId, Client>;
   readonly closing: readonly number[];
+  readonly lineages: ReadonlyMap<ClientId, readonly number[]>;
+  readonly ended: ReadonlyMap<number, true>;
 }
 
 export class LockTracker {
@@ -39,6 +41,9 @@ export class LockTracker {
   readonly #clients: Map<ClientId, Client>;
   /** Connections that their client is closing. */
   readonly #closing: Set<number>;
+  /** Each client's process and its ancestors, and the processes that are known to have ended. */
+  readonly #lineages: Map<ClientId, readonly number[]>;
+  readonly #ended: Map<number, true>;
   readonly #listener: (event: LockEvent) => void;
 
   constructor(listener: (event: LockEvent) => void, state?: TrackerState) {
@@ -48,12 +53,15 @@ export class LockTracker {
     this.#calls = calls;
     this.#clients = new Map(state?.clients);
     this.#closing = new Set(state?.closing);
+    this.#lineages = new Map(state?.lineages);
+    this.#ended = new Map(state?.ended);
     this.#claims = new Claims((client) => this.#nameOf(client), this.#listener, state?.claims);
     this.#waiters = new Waiters(this.#listener, state?.waiters);
     this.#ownership = new Ownership(
       {
         follows: ({ lease }) => lease !== NO_LEASE,
         clientOf: (call) => calls.clientOf(call),
+        actsFor: (client, owner) => this.#continuesScript(client, owner),
         serviceClient: (change) => calls.takeServiceClient(change),
       },
       state?.ownership,
@@ -102,6 +110,8 @@ export class LockTracker {
       waiters: this.#waiters.state(),
       clients: new Map(this.#clients),
       closing: [...this.#closing],
+      lineages: new Map(this.#lineages),
+      ended: new Map(this.#ended),
     };
   }
 
@@ -127,8 +137,19 @@ export class LockTracker {
   }
 
   #onInput({ client: slot, input }: CommandOf<"outside">): void {
-    if (input.do === "open") this.#calls.onOpen(input.connection, `${slot} ${input.instance ?? input.name}`);
-    else if (input.do === "close") this.#closing.add(input.connection);
+    if (input.do === "close") this.#closing.add(input.connection);
+    if (input.do !== "open") return;
+    const client: ClientId = `${slot} ${input.instance ?? input.name}`;
+    this.#calls.onOpen(input.connection, client);
+    if (input.lineage !== undefined) setBounded(this.#lineages, client, input.lineage);
+    for (const number of input.ended ?? []) setBounded(this.#ended, number, true);
+  }
+
+  /** Whether the owner has exited, and the script that is left of its ancestors has started this client. */
+  #continuesScript(client: ClientId, owner: ClientId): boolean {
+    const [own = 0, ...ancestors] = this.#lineages.get(owner) ?? [];
+    const script = ancestors.find((number) => !this.#ended.has(number)) ?? 0;
+    return this.#ended.has(own) && this.#lineages.get(client)?.includes(script) === true;
   }
 
   #onApplied(

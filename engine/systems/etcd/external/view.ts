@@ -1,7 +1,7 @@
 /** The view of external clients: real programs, of which the cluster sees only connections and requests. */
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { OwnershipEnding } from "../ownership.ts";
+import type { HoldEnding } from "../../../trace/lab-view.ts";
 
 /** The simulated processes that represent external clients. Any further clients share the last slot. */
 export const SLOTS = ["p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"] as readonly string[] as readonly ProcessId[];
@@ -49,13 +49,11 @@ export interface ClaimView {
   readonly state: "waits" | "holds" | "lost" | "finished";
   /** A put removed its lease, so it never expires. */
   readonly isStuck: boolean;
-  readonly ending: OwnershipEnding | null;
+  readonly ending: HoldEnding | null;
   readonly askedAt: Micros;
   readonly heldAt: Micros | null;
   readonly goneAt: Micros | null;
   readonly finishedAt: Micros | null;
   /** When the external client first wrote after losing the lock. */
   readonly wroteAt: Micros | null;
-  /** The latest times at which a leader reset the lease's expiry. */
-  readonly counts: readonly { readonly at: Micros; readonly left: Micros; readonly renewed: boolean }[];
 }

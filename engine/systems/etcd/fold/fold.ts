@@ -7,19 +7,21 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../../sim/events.ts";
 import type { PartChange } from "../../../trace/part.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
-import type { Note, NoteContent } from "../../../trace/view.ts";
-import { notesOf, type PartFold } from "../../contract/fold.ts";
+import type { NoteContent } from "../../../trace/view.ts";
+import { type AccountWriter, notesOf, type PartFold } from "../../contract/fold.ts";
 import { leaseHex, memberHex } from "../core/api/ids.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import type { MvccChange } from "../core/mvcc/history.ts";
+import { Expiries, type Vacated } from "../expiries.ts";
 import { ExternalFold, type ExternalState } from "../external/fold.ts";
-import { keyText } from "../key-text.ts";
+import { SLOTS } from "../external/view.ts";
+import { keyText, shortText } from "../key-text.ts";
 import { ETCD_NOTES } from "../notes.ts";
 import type { ConsoleView, EtcdMemberView, EtcdView } from "../view.ts";
 import { type KeysState, KeyTracker, NO_KEYS } from "./keys.ts";
 import { type LeasesState, LeaseTracker, NO_LEASES } from "./leases.ts";
 import { NO_REQUESTS, type RequestsState, RequestTracker } from "./requests.ts";
-import { requestScene } from "./scenes.ts";
+import { expiryScene, requestScene } from "./scenes.ts";
 import { ConsoleScreen, emptyConsole } from "./screen.ts";
 import { NO_WATCHES, type WatchesState, WatchTracker } from "./watches.ts";
 
@@ -34,6 +36,7 @@ interface EtcdFoldState {
   /** The index of the last membership change that was noted, and its members. One entry may change several. */
   readonly changed: { readonly index: number; readonly members: readonly string[] };
   readonly console: ConsoleView | null;
+  readonly vacated: Vacated<ProcessId>;
   readonly outside?: ExternalState | undefined;
 }
 
@@ -45,7 +48,10 @@ const NOTHING: EtcdFoldState = {
   members: [],
   changed: { index: 0, members: [] },
   console: null,
+  vacated: [],
 };
+/** The number of characters of a value that a note quotes. */
+const VALUE_QUOTED = 24;
 
 export class EtcdFold implements PartFold<EtcdView> {
   readonly #keys: KeyTracker;
@@ -60,7 +66,9 @@ export class EtcdFold implements PartFold<EtcdView> {
   #sentCompact = -1;
   /** The note for the current event, if any. */
   #note: NoteContent | null = null;
-  #onScene: ((scene: Note) => void) | null = null;
+  readonly #expiries: Expiries<ProcessId>;
+  /** Null if this is not the run's main part. */
+  #account: AccountWriter | null = null;
 
   /**
    * @param console the console's process id, or null
@@ -70,7 +78,8 @@ export class EtcdFold implements PartFold<EtcdView> {
     const known = (state as EtcdFoldState | null) ?? NOTHING;
     const { keys, leases, watches, requests, members, console: screen } = known;
     this.#keys = new KeyTracker(keys);
-    this.#leases = new LeaseTracker(leases, console !== null);
+    this.#leases = new LeaseTracker(leases);
+    this.#expiries = new Expiries(known.vacated);
     this.#watches = new WatchTracker(watches);
     this.#requests = new RequestTracker(requests);
     this.#members = new TrackedMap(members);
@@ -83,20 +92,23 @@ export class EtcdFold implements PartFold<EtcdView> {
     return this.#members.all().reduce((sum, { watchers }) => sum + watchers, 0);
   }
 
-  /** Reports only the user's requests at the console. Other clients are background load. */
-  setSceneListener(listener: (scene: Note) => void): void {
+  /** Of the requests, only the user's at the console are notable. Other clients are background load. */
+  attach(account: AccountWriter): void {
     const reader = this.#screen?.view.id;
-    this.#onScene = listener;
+    this.#account = account;
+    this.#outside?.attach(account);
+    this.#leases.history = account.isComplete ? "complete" : "latest";
     this.#requests.onPhase = (traced, request, turn) => {
       const scene = request.client === reader ? requestScene(traced, request, turn) : null;
-      if (scene !== null) listener(scene);
+      if (scene !== null) account.note(scene, "account");
     };
   }
 
   add(traced: TraceEvent): NoteContent | null {
     this.#note = null;
+    this.#leases.event = traced.id;
     this.#add(traced);
-    return this.#note ?? this.#outside?.takeNote() ?? null;
+    return this.#note;
   }
 
   #add(traced: TraceEvent): void {
@@ -183,6 +195,7 @@ export class EtcdFold implements PartFold<EtcdView> {
       requests: this.#requests.state(),
       members: this.#members.all(),
       changed: this.#changed,
+      vacated: this.#expiries.vacated,
       outside: this.#outside?.state(),
       console: this.#screen?.view ?? null,
     };
@@ -233,8 +246,6 @@ export class EtcdFold implements PartFold<EtcdView> {
         return this.#leases.onExpirySet(process, at, event);
       case "etcd-lease-expired":
         this.#note = { ...note("etcd-lease-expired", { lease: leaseHex(event.lease) }), landmark: true };
-        if (this.#screen !== null && this.#leases.kept.get(leaseHex(event.lease))?.grantedTo === this.#screen.view.id)
-          this.#onScene?.({ ...this.#note, event: traced.id, at, process });
         return this.#leases.onExpire(event.lease);
       case "etcd-leases-uncounted":
         return this.#leases.stopCountdowns(process, at);
@@ -277,10 +288,42 @@ export class EtcdFold implements PartFold<EtcdView> {
     if (granted !== null) this.#leases.onGrant(granted.lease, granted.ttl, at, client);
     for (const change of changes) this.#change(change, at, client);
     if (ended !== null) this.#leases.onEnd(ended, at);
+    this.#noteChanges(traced, event, client);
     if (compacted !== null) {
       this.#keys.compact(compacted);
       this.#note = note("etcd-compacted", { revision: compacted });
     }
+  }
+
+  /** An entry that changed a real client's lock already has a note, which says more than its keys do. */
+  #noteChanges(
+    traced: TraceEvent,
+    { changes, ended, revision }: EtcdEvent & { type: "etcd-applied" },
+    client: ProcessId | null,
+  ): void {
+    const account = this.#account;
+    if (account === null || this.#outside?.notedEvent === traced.id) return;
+    const keys = changes.map(({ kv }) => keyText(kv.key));
+    const lease = ended === null ? undefined : this.#leases.kept.get(leaseHex(ended));
+    if (lease?.state === "expired")
+      return account.note(expiryScene(traced, this.#expiries.onExpiry(lease.grantedTo, keys), account), "both");
+    const isReal = client !== null && SLOTS.includes(client);
+    const [put] = changes.filter(({ tombstone }) => !tombstone);
+    const next = client === null || put === undefined ? null : this.#expiries.onWrite(client, keys, isReal);
+    if (next !== null) return account.note(expiryScene(traced, next, account), "both");
+    if (keys.length === 0) return;
+    const value = put === undefined ? null : shortText(put.kv.value, VALUE_QUOTED);
+    const figures = {
+      key: put === undefined ? (keys[0] ?? "") : keyText(put.kv.key),
+      count: keys.length,
+      value,
+      revision,
+    };
+    const where = isReal && this.#outside?.hasLocks === false ? "both" : "log";
+    account.note(
+      { what: "keys-changed", means: "news", figures, process: client, at: traced.at, event: traced.id },
+      where,
+    );
   }
 
   #change(change: MvccChange, at: Micros, client: ProcessId | null): void {

@@ -4,11 +4,11 @@
  */
 import { type Micros, MILLION, SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
+import { LEASES_SHOWN as RENEWALS_SHOWN } from "../../../trace/lab-view.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { leaseHex, type LeaseId } from "../core/api/ids.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import type { LeaseSpan, LeaseView } from "../view.ts";
-import { recordLease } from "./lease-history.ts";
 
 export interface LeasesState {
   readonly leases: readonly LeaseView[];
@@ -27,7 +27,10 @@ const LEASES_SHOWN = 200;
 export class LeaseTracker {
   readonly kept: TrackedMap<string, LeaseView>;
   readonly spans: TrackedMap<string, LeaseSpan>;
-  readonly #keepsSpans: boolean;
+  /** How much of the leases' history is kept. A lock lab needs none, because its own fold follows the lock. */
+  history: "none" | "latest" | "complete" = "none";
+  /** The trace event that is being folded. */
+  event = 0;
   /** The lease that each key is attached to. */
   readonly #attached: Map<string, string>;
   /** Clock drift by process, in parts per million. */
@@ -37,9 +40,8 @@ export class LeaseTracker {
   /** The earliest time at which an ended lease is removed. */
   #nextRemovalAt: Micros = 0;
 
-  constructor({ leases, spans, attached, drifts, counter }: LeasesState, keepsSpans: boolean) {
+  constructor({ leases, spans, attached, drifts, counter }: LeasesState) {
     this.spans = new TrackedMap(spans);
-    this.#keepsSpans = keepsSpans;
     this.kept = new TrackedMap(leases);
     this.#attached = new Map(attached);
     this.#drifts = new Map(drifts);
@@ -153,7 +155,26 @@ export class LeaseTracker {
   /** Stores a change to a lease's lifetime or countdown. */
   #put(lease: LeaseView, at: Micros): void {
     this.kept.put(lease);
-    if (this.#keepsSpans) recordLease(this.spans, lease, at);
+    if (this.history === "none") return;
+    const { id, grantedTo: client, expiresAt, endedAt: to, state } = lease;
+    const known = this.spans.get(id);
+    // A client can choose its lease's id, and so reuse that of an ended lease.
+    const { from, event, leases = [] } = known?.to === null ? known : { from: at, event: this.event };
+    const isSame = to !== null || leases.at(-1)?.expiresAt === expiresAt;
+    const renewed = isSame ? leases : [...leases, { from: at, expiresAt, span: expiresAt && expiresAt - at }];
+    this.spans.put({
+      id,
+      client,
+      identity: id,
+      token: null,
+      isLease: true,
+      from,
+      to,
+      event,
+      leases: this.history === "complete" ? renewed : renewed.slice(-RENEWALS_SHOWN),
+      ...(to !== null && { ending: state === "expired" ? state : "revoked" }),
+    });
+    if (this.history === "latest") this.spans.limit(LEASES_SHOWN);
   }
 
   /** Ends the span of a lease that the view no longer has. */

@@ -1,4 +1,5 @@
-import { isStale, type RegisterCall, type Replay } from "../../../../../engine/replay.ts";
+import type { RegisterCall } from "../../../../../engine/index.ts";
+import { isStale, type Replay } from "../../../../../engine/replay.ts";
 import type { CLUSTER_EN } from "./en.ts";
 
 export function answerOf(call: RegisterCall, replay: Replay, strings: typeof CLUSTER_EN): string {

@@ -1,5 +1,6 @@
 import { useMemo } from "react";
-import { callsAt, isStale, type RegisterCall } from "../../../../../engine/replay.ts";
+import type { RegisterCall } from "../../../../../engine/index.ts";
+import { callsAt, isStale } from "../../../../../engine/replay.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useReplayFrame, useReplayState } from "../../../../playback/replay/use.ts";
 import "../../../../shared/ui/css.ts";
@@ -19,12 +20,12 @@ import { useHighlight } from "../use-highlight.ts";
 /** The panel beside the servers in a story without lock clients. It shows requests and logs, or etcd's store. */
 export function ClusterData() {
   const replay = useReplayState((state) => state.replay);
-  const { calls, store } = replay;
+  const { account, store } = replay;
   const { scenes } = useReplayState(({ chapter }) => chapter);
   if (store === undefined)
     return !showsLogs(replay, scenes) ? null : (
       <div className={css["panel"]}>
-        {calls === undefined ? null : <Calls />}
+        {account.requests.length === 0 ? null : <Calls />}
         <Logs />
       </div>
     );

@@ -1,5 +1,5 @@
 /** Builds the view models of the logs and the console from a replay. */
-import { isDown, type Micros } from "../../../../../engine/index.ts";
+import { isDown, type Micros, nameIn } from "../../../../../engine/index.ts";
 import {
   commitsDiffer,
   LOG_COLUMNS_MAX,
@@ -23,8 +23,12 @@ const LINES_MAX = 100;
 const lastIndexOf = ({ first, cells }: LogTail): number => first + cells.length - 1;
 
 /** A Raft story shows the logs if they are more than the leaders' no-op entries, or if a caption points at them. */
-export function showsLogs({ calls, cluster }: Replay, scenes: readonly ShownScene[]): boolean {
-  return calls !== undefined || cluster.some(([, { conf }]) => conf !== undefined) || isEverHighlighted(scenes, "logs");
+export function showsLogs({ account, cluster }: Replay, scenes: readonly ShownScene[]): boolean {
+  return (
+    account.requests.length > 0 ||
+    cluster.some(([, { conf }]) => conf !== undefined) ||
+    isEverHighlighted(scenes, "logs")
+  );
 }
 
 export function showsConsole({ store }: Replay, scenes: readonly ShownScene[]): boolean {
@@ -37,10 +41,10 @@ export const SHORT_VALUE = 3;
 const CELL = { character: 7.6, rest: 22, names: 72 };
 
 /** The length of the longest value that is written in the run, up to the length that a cell makes room for. */
-export function valueLength({ calls = [] }: Replay): number {
+export function valueLength({ account }: Replay): number {
   return Math.min(
     10,
-    calls.reduce((most, { value }) => Math.max(most, value?.length ?? 0), 1),
+    account.requests.reduce((most, { value }) => Math.max(most, value?.length ?? 0), 1),
   );
 }
 
@@ -85,9 +89,11 @@ export function logModel(replay: Replay, at: Micros, strings: StoryStrings, widt
 export function transcriptModel(replay: Replay, at: Micros, sceneStart: Micros): TranscriptModel {
   const all = storeAt(replay, "lines", at);
   const skipped = Math.max(0, all.length - LINES_MAX);
-  const lines = all
-    .slice(skipped)
-    .map(({ client, ...line }, i) => ({ ...line, n: skipped + i, prompt: client && `${client} › ` }));
+  const lines = all.slice(skipped).map(({ client, ...line }, i) => ({
+    ...line,
+    n: skipped + i,
+    prompt: client && `${nameIn(replay.account, client)} › `,
+  }));
   const highlightFrom = lines.find((line) => line.stream === "typed" && line.at >= sceneStart)?.n;
   return { lines, highlightFrom, isBusy: lines.at(-1)?.stream.startsWith("std") !== true };
 }

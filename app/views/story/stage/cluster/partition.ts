@@ -1,8 +1,7 @@
 /** Describes the sides of a partition, for both the stage and exported images. */
-import type { Micros, ProcessId } from "../../../../../engine/index.ts";
+import { isQuorum, type Micros, type ProcessId } from "../../../../../engine/index.ts";
 import { confAt, partitionsOf, type Replay, serversAt } from "../../../../../engine/replay.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
-import { isQuorum } from "../../../../playback/store/conf.ts";
 import type { Ring } from "../ring.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 

@@ -34,8 +34,8 @@ export function isSinglePut({ changes, leases, lines }: StoreReplay): boolean {
 }
 
 /** The latest change of each key, by importance: real clients' locks, the user's keys, existing keys, recent changes. */
-export function rankedKeys(changes: readonly Change[], { realClients }: Replay): Change[] {
-  const locks = [...new Set(realClients?.claims.map(({ lock }) => lock))];
+export function rankedKeys(changes: readonly Change[], { account }: Replay): Change[] {
+  const locks = [...new Set(account.holds.flatMap(({ isLease, identity }) => (isLease ? [] : identity)))];
   const isLock = ({ key, type }: Change): boolean =>
     locks.some((lock) => key === lock || (type === "put" && key.startsWith(`${lock}/`)));
   const own = new Set(changes.filter(({ isBackground }) => !isBackground).map(({ key }) => key));

@@ -7,9 +7,9 @@ import type { Bytes } from "./bytes.ts";
 import { type EtcdError, etcdError } from "./errors.ts";
 import type { DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from "./messages.ts";
 
-/** etcd's --max-txn-ops. */
+/** The default of etcd's --max-txn-ops. */
 export const MAX_TXN_OPS = 128;
-/** etcd's --max-request-bytes, measured on the proposal. */
+/** The default of etcd's --max-request-bytes, which is measured on the proposal. */
 export const MAX_REQUEST_BYTES = 1_572_864;
 
 export function checkRange({ key, sortOrder }: RangeRequest, rules: EtcdRules): EtcdError | null {
@@ -28,8 +28,8 @@ export function checkDeleteRange({ key }: DeleteRangeRequest): EtcdError | null 
   return key === "" ? etcdError("EmptyKey") : null;
 }
 
-export function checkTxn(request: TxnRequest, rules: EtcdRules): EtcdError | null {
-  const problem = checkOps(request, MAX_TXN_OPS, rules);
+export function checkTxn(request: TxnRequest, rules: EtcdRules, maxOps = MAX_TXN_OPS): EtcdError | null {
+  const problem = checkOps(request, maxOps, rules);
   if (problem !== null) return problem;
   for (const branch of [request.success, request.failure]) {
     const touched = touchedBy(branch);

@@ -1,79 +1,20 @@
 /**
- * The RPCs of etcd's services, and the frames that a client and a member exchange. The frames follow gRPC, but are
+ * The names and types of etcd's RPCs, and the frames that a client and a member exchange. The frames follow gRPC, but are
  * plain objects instead of HTTP/2 frames.
  */
 import type { EtcdError } from "./errors.ts";
-import * as m from "./messages.ts";
-import type { Descriptor, Of } from "./proto.ts";
+import type { Of } from "./proto.ts";
+import { type Route, type Rpc, STREAMS, type StreamMethod, UNARY, type UnaryMethod } from "./rpcs.ts";
 
-interface Method {
-  readonly request: Descriptor;
-  readonly response: Descriptor;
-}
-
-const unary = <Q extends Descriptor, A extends Descriptor>(request: Q, response: A) => ({ request, response });
-
-/** Unary RPCs: one request, one response. */
-export const UNARY = {
-  "KV/Range": unary(m.RangeRequest, m.RangeResponse),
-  "KV/Put": unary(m.PutRequest, m.PutResponse),
-  "KV/DeleteRange": unary(m.DeleteRangeRequest, m.DeleteRangeResponse),
-  "KV/Txn": unary(m.TxnRequest, m.TxnResponse),
-  "KV/Compact": unary(m.CompactionRequest, m.CompactionResponse),
-  "Lease/LeaseGrant": unary(m.LeaseGrantRequest, m.LeaseGrantResponse),
-  "Lease/LeaseRevoke": unary(m.LeaseRevokeRequest, m.LeaseRevokeResponse),
-  "Lease/LeaseTimeToLive": unary(m.LeaseTimeToLiveRequest, m.LeaseTimeToLiveResponse),
-  "Lease/LeaseLeases": unary(m.LeaseLeasesRequest, m.LeaseLeasesResponse),
-  "Lock/Lock": unary(m.LockRequest, m.LockResponse),
-  "Lock/Unlock": unary(m.UnlockRequest, m.UnlockResponse),
-  "Election/Campaign": unary(m.CampaignRequest, m.CampaignResponse),
-  "Election/Proclaim": unary(m.ProclaimRequest, m.ProclaimResponse),
-  "Election/Leader": unary(m.LeaderRequest, m.LeaderResponse),
-  "Election/Resign": unary(m.ResignRequest, m.ResignResponse),
-  "Cluster/MemberAdd": unary(m.MemberAddRequest, m.MemberAddResponse),
-  "Cluster/MemberRemove": unary(m.MemberRemoveRequest, m.MemberRemoveResponse),
-  "Cluster/MemberUpdate": unary(m.MemberUpdateRequest, m.MemberUpdateResponse),
-  "Cluster/MemberList": unary(m.MemberListRequest, m.MemberListResponse),
-  "Cluster/MemberPromote": unary(m.MemberPromoteRequest, m.MemberPromoteResponse),
-  "Maintenance/Alarm": unary(m.AlarmRequest, m.AlarmResponse),
-  "Maintenance/Status": unary(m.StatusRequest, m.StatusResponse),
-  "Maintenance/Defragment": unary(m.DefragmentRequest, m.DefragmentResponse),
-  "Maintenance/Hash": unary(m.HashRequest, m.HashResponse),
-  "Maintenance/HashKV": unary(m.HashKVRequest, m.HashKVResponse),
-  "Maintenance/MoveLeader": unary(m.MoveLeaderRequest, m.MoveLeaderResponse),
-  "Maintenance/Downgrade": unary(m.DowngradeRequest, m.DowngradeResponse),
-  "Auth/AuthEnable": unary(m.AuthEnableRequest, m.AuthResponse),
-  "Auth/AuthDisable": unary(m.AuthDisableRequest, m.AuthResponse),
-  "Auth/AuthStatus": unary(m.AuthStatusRequest, m.AuthStatusResponse),
-  "Auth/Authenticate": unary(m.AuthenticateRequest, m.AuthenticateResponse),
-  "Auth/UserAdd": unary(m.AuthUserAddRequest, m.AuthResponse),
-  "Auth/UserGet": unary(m.AuthUserGetRequest, m.AuthUserGetResponse),
-  "Auth/UserList": unary(m.AuthUserListRequest, m.AuthUserListResponse),
-  "Auth/UserDelete": unary(m.AuthUserDeleteRequest, m.AuthResponse),
-  "Auth/UserChangePassword": unary(m.AuthUserChangePasswordRequest, m.AuthResponse),
-  "Auth/UserGrantRole": unary(m.AuthUserGrantRoleRequest, m.AuthResponse),
-  "Auth/UserRevokeRole": unary(m.AuthUserRevokeRoleRequest, m.AuthResponse),
-  "Auth/RoleAdd": unary(m.AuthRoleAddRequest, m.AuthResponse),
-  "Auth/RoleGet": unary(m.AuthRoleGetRequest, m.AuthRoleGetResponse),
-  "Auth/RoleList": unary(m.AuthRoleListRequest, m.AuthRoleListResponse),
-  "Auth/RoleDelete": unary(m.AuthRoleDeleteRequest, m.AuthResponse),
-  "Auth/RoleGrantPermission": unary(m.AuthRoleGrantPermissionRequest, m.AuthResponse),
-  "Auth/RoleRevokePermission": unary(m.AuthRoleRevokePermissionRequest, m.AuthResponse),
-} as const satisfies Readonly<Record<string, Method>>;
-export type UnaryMethod = keyof typeof UNARY;
-
-/** Streaming RPCs. `Watch/Watch` and `Lease/LeaseKeepAlive` are bidirectional; the others take one request. */
-export const STREAMS = {
-  "KV/RangeStream": unary(m.RangeRequest, m.RangeStreamResponse),
-  "Watch/Watch": unary(m.WatchRequest, m.WatchResponse),
-  "Lease/LeaseKeepAlive": unary(m.LeaseKeepAliveRequest, m.LeaseKeepAliveResponse),
-  "Election/Observe": unary(m.LeaderRequest, m.LeaderResponse),
-  "Maintenance/Snapshot": unary(m.SnapshotRequest, m.SnapshotResponse),
-} as const satisfies Readonly<Record<string, Method>>;
-export type StreamMethod = keyof typeof STREAMS;
+export { STREAMS, type StreamMethod, UNARY, type UnaryMethod };
 
 export type AnyMethod = UnaryMethod | StreamMethod;
-export const METHODS: Readonly<Record<AnyMethod, Method>> = { ...UNARY, ...STREAMS };
+export const METHODS: Readonly<Record<AnyMethod, Rpc>> = { ...UNARY, ...STREAMS };
+
+/** The methods that take this route. */
+export type Routed<R extends Route> = {
+  [M in UnaryMethod]: (typeof UNARY)[M]["route"] extends R ? M : never;
+}[UnaryMethod];
 
 export function isMethod(name: string): name is AnyMethod {
   return Object.hasOwn(METHODS, name);

@@ -14,48 +14,9 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import { CODES, type EtcdError, errorName, type EtcdErrorName } from "../api/errors.ts";
-import type { StreamMethod, UnaryMethod } from "../api/methods.ts";
+import { METHODS, type StreamMethod, UNARY, type UnaryMethod } from "../api/methods.ts";
 import type { EtcdClientConfig } from "./config.ts";
 import { rulesOf } from "../releases.ts";
-
-const REPEATABLE: ReadonlySet<UnaryMethod> = new Set<UnaryMethod>([
-  "KV/Range",
-  "Lease/LeaseGrant",
-  "Lease/LeaseRevoke",
-  "Lease/LeaseTimeToLive",
-  "Lease/LeaseLeases",
-  "Cluster/MemberList",
-  "Maintenance/Alarm",
-  "Maintenance/Status",
-  "Maintenance/Hash",
-  "Maintenance/HashKV",
-  "Maintenance/MoveLeader",
-  "Auth/UserList",
-  "Auth/UserGet",
-  "Auth/RoleList",
-  "Auth/RoleGet",
-]);
-
-/** Server streams with a single request (client/v3/maintenance.go retries Snapshot without limit). */
-const REPEATABLE_STREAMS: ReadonlySet<StreamMethod> = new Set<StreamMethod>(["Maintenance/Snapshot"]);
-
-/** Read-only calls: their outcome is never uncertain. */
-const READS: ReadonlySet<UnaryMethod | StreamMethod> = new Set<UnaryMethod>([
-  "KV/Range",
-  "Lease/LeaseTimeToLive",
-  "Lease/LeaseLeases",
-  "Cluster/MemberList",
-  "Maintenance/Status",
-  "Maintenance/Hash",
-  "Maintenance/HashKV",
-  "Election/Leader",
-  "Auth/AuthStatus",
-  "Auth/Authenticate",
-  "Auth/UserList",
-  "Auth/UserGet",
-  "Auth/RoleList",
-  "Auth/RoleGet",
-]);
 
 export const DEADLINE_EXCEEDED: EtcdError = { code: CODES.DeadlineExceeded, message: "context deadline exceeded" };
 export const CANCELED: EtcdError = { code: CODES.Canceled, message: "context canceled" };
@@ -67,15 +28,14 @@ export const PING_UNANSWERED: EtcdError = {
 };
 
 export function isRepeatableStream(method: StreamMethod): boolean {
-  return REPEATABLE_STREAMS.has(method);
+  return METHODS[method].retry === "repeatable";
 }
 
 /** Whether the call may be retried after this error (isSafeRetry in client/v3/retry_interceptor.go). */
 export function isSafeRetry(method: UnaryMethod | StreamMethod, error: EtcdError, endpoints: number): boolean {
   const name = errorName(error);
   if (name === "NotSupportedForLearner" || name === "RefusedByLearner") return endpoints > 1;
-  const isRepeatable = REPEATABLE.has(method as UnaryMethod) || REPEATABLE_STREAMS.has(method as StreamMethod);
-  return isRepeatable && error.code === CODES.Unavailable;
+  return METHODS[method].retry === "repeatable" && error.code === CODES.Unavailable;
 }
 
 /** Whether to renew the token and retry. These errors reject a call before it has any effect. */
@@ -118,7 +78,7 @@ const UNSURE: ReadonlySet<number> = new Set([
 
 /** Whether a call that was sent and failed with this error may have been applied, or may still be. */
 export function mayHaveBeenApplied(method: UnaryMethod, error: EtcdError): boolean {
-  if (READS.has(method) || !UNSURE.has(error.code)) return false;
+  if (UNARY[method].effect === "reads" || !UNSURE.has(error.code)) return false;
   const name = errorName(error);
   return name === null || !REFUSED.has(name);
 }

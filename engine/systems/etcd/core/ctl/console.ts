@@ -313,7 +313,9 @@ export class Console implements Process {
 
   #startServer([, ...args]: readonly string[], env: Variables, byShell: boolean): void {
     const { release, addresses } = this.#config;
-    this.#starter.start(args, { files: this.#files, env, release, machines: Object.values(addresses) }, byShell);
+    const { engine } = this.#env;
+    const context = { files: this.#files, env, release, machines: Object.values(addresses), ...(engine && { engine }) };
+    this.#starter.start(args, context, byShell);
   }
 
   /** Reports the exit of a program that is not a `CtlInvocation`, such as `sleep`. */

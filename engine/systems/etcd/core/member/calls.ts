@@ -2,14 +2,21 @@
  * Routes unary calls. After validation, a write is proposed to Raft, a serializable read is answered from local state,
  * and a linearizable read waits for a ReadIndex round, in which the leader confirms its commit index with a quorum.
  */
+import { unreachable } from "../../../../base/assert.ts";
 import { predates, type Stamp } from "../../../../sim/process.ts";
 import * as check from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import { NO_LEASE } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
-import { type GrpcMetadata, PROBE_TOKEN, type RequestOf, type UnaryMethod } from "../api/methods.ts";
+import {
+  type GrpcMetadata,
+  PROBE_TOKEN,
+  type RequestOf,
+  type Routed,
+  UNARY,
+  type UnaryMethod,
+} from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import type { EtcdRules } from "../releases.ts";
 import { type Caller, isFailure, type MemberCore, nameOf } from "./core.ts";
 import { badTarget, downgradeOf, NO_DOWNGRADES } from "./downgrade.ts";
 import { checkAccess } from "./guards.ts";
@@ -46,60 +53,52 @@ export class CallRouter {
     const { proposals, leases, routines, members, maintenance } = this.#services;
     const refused = this.#earlyError(method, metadata, body);
     if (refused !== null) return core.answer(caller, refused, stamp);
-    switch (method) {
-      case "KV/Range":
+    const { route } = UNARY[method];
+    switch (route) {
+      case "range":
         return this.#read(caller, method, metadata, body, (body as m.RangeRequest).serializable, stamp);
-      case "KV/Txn": {
+      case "txn": {
         const txn = body as m.TxnRequest;
         if (check.isReadOnlyTxn(txn))
           return this.#read(caller, method, metadata, txn, check.isSerializableTxn(txn), stamp);
         return proposals.call(caller, method, metadata, body, stamp);
       }
-      case "Lease/LeaseGrant": {
+      case "lease-grant": {
         const asked = body as m.LeaseGrantRequest;
         const id = asked.id === NO_LEASE ? leases.newLease() : asked.id;
         return proposals.call(caller, method, metadata, { ...asked, id }, stamp);
       }
-      case "Lease/LeaseTimeToLive": {
+      case "time-to-live": {
         const request = body as RequestOf<"Lease/LeaseTimeToLive">;
         return leases.ask(caller, metadata, { type: "time-to-live", request }, stamp);
       }
-      case "Lease/LeaseLeases":
+      case "lease-list":
         return leases.list(caller, metadata, stamp);
-      case "Auth/Authenticate":
+      case "read-index":
         return this.#read(caller, method, metadata, body, false, stamp);
-      case "Lock/Lock":
-      case "Lock/Unlock":
-      case "Election/Campaign":
-      case "Election/Proclaim":
-      case "Election/Leader":
-      case "Election/Resign":
-        return routines.begin(caller, method, metadata, body, stamp);
-      case "Cluster/MemberAdd":
-      case "Cluster/MemberRemove":
-      case "Cluster/MemberUpdate":
-      case "Cluster/MemberPromote":
-        return members.call(caller, method, metadata, body, stamp);
-      case "Cluster/MemberList": {
+      case "routine":
+        return routines.begin(caller, method as Routed<"routine">, metadata, body, stamp);
+      case "membership":
+        return members.call(caller, method as Routed<"membership">, metadata, body, stamp);
+      case "member-list": {
         const linearizable =
           core.state.rules.linearizableMemberList && (body as RequestOf<"Cluster/MemberList">).linearizable;
         return this.#read(caller, method, metadata, body, !linearizable, stamp);
       }
-      case "Maintenance/Downgrade": {
-        const asked = body as RequestOf<typeof method>;
+      case "downgrade": {
+        const asked = body as RequestOf<"Maintenance/Downgrade">;
         const refused = core.state.rules.downgradeCall ? badTarget(asked) : NO_DOWNGRADES;
         if (refused !== null) return core.answer(caller, refused, stamp);
         return this.#read(caller, method, metadata, body, false, stamp);
       }
-      case "Maintenance/Status":
+      case "status":
         return core.answer(caller, maintenance.status(), stamp);
-      case "Maintenance/Defragment":
-      case "Maintenance/Hash":
-      case "Maintenance/HashKV":
-      case "Maintenance/MoveLeader":
-        return maintenance.call(caller, method, body, stamp);
-      default:
+      case "maintenance":
+        return maintenance.call(caller, method as Routed<"maintenance">, body, stamp);
+      case "proposal":
         return proposals.call(caller, method, metadata, body, stamp);
+      default:
+        return unreachable(route);
     }
   }
 
@@ -114,14 +113,14 @@ export class CallRouter {
   // ── internals ──
 
   #earlyError(method: UnaryMethod, metadata: GrpcMetadata, body: object): EtcdError | null {
-    const { isLearner, leader, state } = this.#core;
+    const { isLearner, leader } = this.#core;
     // Health probes bypass gRPC's interceptors.
     if (isLearner && (metadata.token !== PROBE_TOKEN || predates(9, this.#core))) {
       const local = method === "KV/Range" && (body as m.RangeRequest).serializable;
       if (!local && method !== "Maintenance/Status") return notForLearner(this.#core);
     }
     if (metadata.hasLeader && leader === null) return etcdError("NoLeader");
-    return checkCall(method, body, state.rules) ?? checkAccess(this.#core, method, metadata, body);
+    return checkCall(method, body, this.#core) ?? checkAccess(this.#core, method, metadata, body);
   }
 
   #read(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, local: boolean, stamp: Stamp): void {
@@ -167,7 +166,7 @@ export class CallRouter {
 }
 
 /** Validation that does not depend on the store. */
-function checkCall(method: UnaryMethod, body: object, rules: EtcdRules): EtcdError | null {
+function checkCall(method: UnaryMethod, body: object, { state: { rules }, config }: MemberCore): EtcdError | null {
   switch (method) {
     case "KV/Range":
       return check.checkRange(body as m.RangeRequest, rules);
@@ -176,7 +175,7 @@ function checkCall(method: UnaryMethod, body: object, rules: EtcdRules): EtcdErr
     case "KV/DeleteRange":
       return check.checkDeleteRange(body as m.DeleteRangeRequest);
     case "KV/Txn":
-      return check.checkTxn(body as m.TxnRequest, rules);
+      return check.checkTxn(body as m.TxnRequest, rules, config.maxTxnOps);
     default:
       return null;
   }

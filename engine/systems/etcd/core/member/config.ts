@@ -15,6 +15,8 @@ export interface EtcdMemberConfig {
   /** The minimum election timeout, from which many of etcd's other timeouts are derived. */
   readonly electionTimeout: Micros;
   readonly quotaBytes: number;
+  readonly maxRequestBytes: number;
+  readonly maxTxnOps: number;
   /** Whether remaining lease TTLs are checkpointed through the log. Off, as in etcd before 3.6. */
   readonly leaseCheckpoints: boolean;
   /** The interval of watch progress notifications. */

@@ -4,31 +4,10 @@
  */
 import type { EtcdError } from "../api/errors.ts";
 import type { AlarmRequest } from "../api/messages.ts";
-import type { GrpcMetadata, StreamMethod, UnaryMethod } from "../api/methods.ts";
+import { type GrpcMetadata, METHODS, type StreamMethod, type UnaryMethod } from "../api/methods.ts";
 import type { EtcdRules } from "../releases.ts";
 import { isFailure, type MemberCore } from "./core.ts";
 import { asUnknownError } from "./responses.ts";
-
-type RequiredUser = "named" | "root";
-
-/** The required user, and the release rule that introduced the check (null: all releases). */
-const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [RequiredUser, keyof EtcdRules | null]>> = {
-  "KV/Compact": ["root", "anonymousRefused"],
-  "Lease/LeaseGrant": ["named", "anonymousRefused"],
-  "Lease/LeaseRevoke": ["named", "anonymousRefused"],
-  "Lease/LeaseTimeToLive": ["named", "anonymousRefused"],
-  "Lease/LeaseKeepAlive": ["named", "anonymousRefused"],
-  "Lease/LeaseLeases": ["named", "anonymousRefused"],
-  "Cluster/MemberList": ["named", "anonymousRefused"],
-  "Maintenance/Status": ["named", "anonymousRefused"],
-  "Maintenance/Alarm": ["root", "anonymousRefused"],
-  "Maintenance/MoveLeader": ["root", "maintenanceGuarded"],
-  "Maintenance/Downgrade": ["root", "maintenanceGuarded"],
-  "Maintenance/Defragment": ["root", null],
-  "Maintenance/Hash": ["root", null],
-  "Maintenance/HashKV": ["root", null],
-  "Maintenance/Snapshot": ["root", null],
-};
 
 /** Returns an error if the caller may not make this call. */
 export function checkAccess(
@@ -37,12 +16,12 @@ export function checkAccess(
   { token }: GrpcMetadata,
   body: object,
 ): EtcdError | null {
-  const [who, since] = GUARDS[method] ?? [];
-  if (!auth.enabled || who === undefined || (since !== null && since !== undefined && !rules[since])) return null;
+  const { needs, since } = METHODS[method].access ?? {};
+  if (!auth.enabled || needs === undefined || (since !== undefined && !rules[since])) return null;
   const isLook = method === "Maintenance/Alarm" && (body as AlarmRequest).action === "GET";
   const info = auth.infoOf(token);
   if (info !== null && isFailure(info)) return authError(info, rules);
-  const refused = who === "named" || isLook ? auth.checkAuthenticated(info) : auth.checkAdmin(info);
+  const refused = needs === "user" || isLook ? auth.checkAuthenticated(info) : auth.checkAdmin(info);
   return refused === null ? null : authError(refused, rules);
 }
 

@@ -91,7 +91,7 @@ export class Maintenance {
       errors,
       ...(state.rules.extendedStatus && {
         storageVersion: state.clusterVersion,
-        dbSizeQuota: config.quotaBytes,
+        dbSizeQuota: this.#core.state.quotaBytes,
         downgradeInfo: { enabled: state.downgrade !== null, targetVersion: state.downgrade ?? "" },
       }),
     });

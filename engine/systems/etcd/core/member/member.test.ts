@@ -4,6 +4,7 @@ import type { NodeId } from "../../../../raft/types.ts";
 import { LogCommand } from "../../../../replica/command.ts";
 import type { ServiceHost } from "../../../../replica/service.ts";
 import type { Stamp } from "../../../../sim/process.ts";
+import { MAX_REQUEST_BYTES, MAX_TXN_OPS } from "../api/check.ts";
 import { InternalRaftRequest } from "../api/messages.ts";
 import { create, encode } from "../api/proto.ts";
 import { BATCH_LIMIT } from "../mvcc/mvcc.ts";
@@ -22,6 +23,8 @@ class Bench {
     release: NEWEST,
     electionTimeout: 1 * SECOND,
     quotaBytes: DEFAULT_QUOTA_BYTES,
+    maxRequestBytes: MAX_REQUEST_BYTES,
+    maxTxnOps: MAX_TXN_OPS,
     leaseCheckpoints: false,
     progressEvery: PROGRESS_EVERY,
     authTokenTtl: AUTH_TOKEN_TTL,

@@ -21,6 +21,7 @@ import type { LogCommand } from "../../../../replica/command.ts";
 import { Deduplicator } from "../../../../replica/deduplicator.ts";
 import type { AppliedEntry, Service, ServiceHost, ServiceTicket } from "../../../../replica/service.ts";
 import type { CommandOf, ProcessId } from "../../../../sim/command.ts";
+import type { LaunchFlags } from "../../../../sim/launch.ts";
 import { type ConnectionId, type Env, predates, type Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
 import type { EtcdError } from "../api/errors.ts";
@@ -397,8 +398,13 @@ export class EtcdMember implements Service, MemberCore {
     this.#settle();
   }
 
+  configure({ quotaBytes = this.config.quotaBytes }: LaunchFlags): void {
+    this.state.quotaBytes = quotaBytes;
+  }
+
   checkpoint() {
     return {
+      quotaBytes: this.state.quotaBytes,
       state: this.state.checkpoint(),
       seen: this.#seen.checkpoint(),
       timers: { ...this.timers },
@@ -426,6 +432,7 @@ export class EtcdMember implements Service, MemberCore {
   resume(checkpoint: unknown): void {
     const saved = checkpoint as EtcdMemberCheckpoint;
     this.state.resume(saved.state);
+    this.state.quotaBytes = saved.quotaBytes;
     this.#seen.resume(saved.seen);
     Object.assign(this.timers, saved.timers);
     this.#wakeAt = this.#nextTimer();

@@ -7,7 +7,6 @@ import type { ConfChange } from "../../../../raft/conf-change.ts";
 import type { Reason } from "../../../../raft/events.ts";
 import type { ServiceTicket } from "../../../../replica/service.ts";
 import { predates, type Stamp } from "../../../../sim/process.ts";
-import { MAX_REQUEST_BYTES } from "../api/check.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import * as m from "../api/messages.ts";
 import type { GrpcMetadata, UnaryMethod } from "../api/methods.ts";
@@ -92,7 +91,7 @@ export class Proposals {
     const full = method !== "publish" && !core.state.hasRoom(request);
     if (full) return this.#raiseNoSpace(caller, etcdError("NoSpace"), stamp);
     const command = encodeGiven(m.InternalRaftRequest, request);
-    if (command.length > MAX_REQUEST_BYTES) return core.answer(caller, etcdError("RequestTooLarge"), stamp);
+    if (command.length > core.config.maxRequestBytes) return core.answer(caller, etcdError("RequestTooLarge"), stamp);
     const pending = this.#pendingFor(caller, method, stamp, instead);
     if (core.leader === null) this.#held.push({ proposal: command.slice(), pending });
     else this.#toLog(command, pending);

@@ -4,9 +4,9 @@
  * An unsynced watcher is still catching up on history. A victim is a watcher whose stream's send buffer was full.
  */
 import { type Micros, MS } from "../../../../base/units.ts";
+import { GRPC_OVERHEAD_BYTES } from "../../../../sim/commands/outside.ts";
 import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
 import { FROM_KEY } from "../api/bytes.ts";
-import { MAX_REQUEST_BYTES } from "../api/check.ts";
 import { codeName, type EtcdError } from "../api/errors.ts";
 import { eventBytes } from "../api/flow.ts";
 import { ResponseHeader, type WatchCreateRequest, type WatchRequest, WatchResponse } from "../api/messages.ts";
@@ -25,9 +25,6 @@ import { isFailure, type MemberCore, NO_TIME, earlierTime } from "./core.ts";
 import { type SendBufferCheckpoint, WatchSendBuffer } from "./watch-send-buffer.ts";
 
 const SYNC_EVERY: Micros = SYNC_EVERY_MS * MS;
-/** gRPC's receive limit: the request limit plus 512 KiB. Larger responses are fragmented if the watch allows it. */
-const FRAGMENT_BYTES = MAX_REQUEST_BYTES + 512 * 1024;
-
 /** The client or internal routine that owns a stream. */
 export type StreamOwner =
   | {
@@ -253,7 +250,7 @@ export class WatchService {
     let bytes = 0;
     for (const event of events) {
       const more = eventBytes(event);
-      if (bytes + more >= FRAGMENT_BYTES && bytes > 0) {
+      if (bytes + more >= this.#core.config.maxRequestBytes + GRPC_OVERHEAD_BYTES && bytes > 0) {
         parts.push([]);
         bytes = 0;
       }

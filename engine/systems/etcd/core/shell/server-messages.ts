@@ -11,6 +11,7 @@ export const SERVER_MESSAGES = {
   "server-no-folder": "The console has no restored folder {folder}. Add --name to start a machine from its own disk.",
   "server-damaged": "No member can start from {folder}: {why}.",
   "server-flag": "{flag} cannot be given here: the members are set up together, under Cluster, for a new run.",
+  "server-quota": "--quota-backend-bytes takes a whole number of bytes, not {quota}.",
   "server-force":
     "--force-new-cluster is not available here. Save a snapshot of the member that is left, restore it, and start from that folder.",
 } as const;

@@ -4,6 +4,8 @@
  */
 import type { ProcessId } from "../../../../../sim/command.ts";
 import type { Launch } from "../../../../../sim/launch.ts";
+import { predates } from "../../../../../sim/process.ts";
+import { DEFAULT_QUOTA_BYTES } from "../../member/config.ts";
 import type { EtcdRelease } from "../../releases.ts";
 import type { Variables } from "../../shell/expand.ts";
 import type { Files } from "../../shell/files.ts";
@@ -15,6 +17,7 @@ export interface StartContext {
   readonly env: Variables;
   readonly release: EtcdRelease;
   readonly machines: readonly ProcessId[];
+  readonly engine?: number;
 }
 
 export type Start =
@@ -31,23 +34,39 @@ export function isServer(word: string): boolean {
   return /(?:^|^\.\/|\bbin\/)etcd$/u.test(word);
 }
 
-export function startOf(args: readonly string[], { files, env, release, machines }: StartContext): Start {
+const QUOTA_FLAG = "quota-backend-bytes";
+
+export function startOf(args: readonly string[], context: StartContext): Start {
+  const { env, release } = context;
+  const takesQuota = !predates(10, context);
   const flags = flagsOf(args);
   if (flags === null) return refused("server-usage");
   if (flags.has("help") || flags.has("h")) return { said: { rule: "server-usage", figures: {} }, code: 0 };
   if (flags.has("version")) return { printed: `etcd Version: ${release}\n` };
   const given = (flag: string) => flags.get(flag) ?? env[`ETCD_${flag.toUpperCase().replaceAll("-", "_")}`];
   if (given("force-new-cluster") !== undefined) return refused("server-force");
-  const other = [...flags.keys()].find((flag) => !ACCEPTED_FLAGS.test(flag));
+  const other = [...flags.keys()].find((flag) => !ACCEPTED_FLAGS.test(flag) && !(takesQuota && flag === QUOTA_FLAG));
   if (other !== undefined) return refused("server-flag", { flag: `--${other}` });
+  const quota = takesQuota ? given(QUOTA_FLAG) : undefined;
+  if (quota !== undefined && !/^-?\d{1,15}$/.test(quota)) return refused("server-quota", { quota });
+  const start = startFrom(given, flags.has("data-dir"), context);
+  if (quota === undefined || !("launch" in start)) return start;
+  // As in etcd, 0 means the default, and a negative number turns the quota off.
+  return { ...start, launch: { ...start.launch, flags: { quotaBytes: Number(quota) || DEFAULT_QUOTA_BYTES } } };
+}
 
+function startFrom(
+  given: (flag: string) => string | undefined,
+  namesFolder: boolean,
+  { files, release, machines }: StartContext,
+): Start {
   const folder = given("data-dir") ?? `${given("name") ?? "default"}.etcd`;
   const restored = readRestored(files, folder, release);
   if (typeof restored === "string") return refused("server-damaged", { folder, why: restored });
   if (restored !== null) return fromFolder(restored, folder, machines);
 
   const address = given("initial-advertise-peer-urls")?.split(",")[0] ?? given("name");
-  if (address === undefined) return refused(flags.has("data-dir") ? "server-no-folder" : "server-usage", { folder });
+  if (address === undefined) return refused(namesFolder ? "server-no-folder" : "server-usage", { folder });
   const machine = machines.find((id) => id === machineAt(address));
   if (machine === undefined) return refused("server-no-machine", { address });
   return { launch: { machine, image: null }, folder: null };

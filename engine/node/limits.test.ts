@@ -1,0 +1,39 @@
+import { expect, it } from "vitest";
+import { TestGrpcClient } from "../harness/gateway/client.ts";
+import * as m from "../systems/etcd/core/api/messages.ts";
+import { create } from "../systems/etcd/core/api/proto.ts";
+import { startEtcd } from "./cluster.ts";
+import { readExploreLine, settingsOf } from "./explore/settings.ts";
+import { optionsOf, readCommandLine } from "./flags.ts";
+
+const put = (bytes: number) => (client: TestGrpcClient) =>
+  client.call("KV/Put", { key: "k", value: "v".repeat(bytes) });
+const txn = (count: number) => (client: TestGrpcClient) =>
+  client.call("KV/Txn", {
+    success: Array.from({ length: count }, (_, i) =>
+      create(m.RequestOp, { requestPut: create(m.PutRequest, { key: `k${i}` }) }),
+    ),
+  });
+
+it.each([
+  ["--quota-backend-bytes=100000", put(1_000), put(200_000), /database space exceeded/],
+  ["--max-request-bytes=1000", put(500), put(2_000), /request is too large/],
+  ["--max-request-bytes=4000000", put(3_000_000), put(5_000_000), /larger than max \(\d+ vs\. 4524288\)/],
+  ["--max-txn-ops=200", txn(200), txn(201), /too many operations/],
+])("%s sets the limit", async (flag, within, beyond, error) => {
+  const etcd = await startEtcd(optionsOf(readCommandLine([flag]).flags));
+  const client = new TestGrpcClient(etcd.endpoints[0] as string);
+  try {
+    await within(client);
+    await expect(beyond(client)).rejects.toThrow(error);
+  } finally {
+    client.session.destroy();
+    await etcd.stop();
+  }
+});
+
+it("explore passes the limits on to its reruns, and names the flag of a wrong one", () => {
+  const settings = (flag: string) => settingsOf(readExploreLine([flag, "--", "true"]));
+  expect(settings("--max-txn-ops=5")).toMatchObject({ cluster: { maxTxnOps: 5 }, clusterArgs: ["--max-txn-ops", "5"] });
+  expect(() => settings("--quota-backend-bytes=2GB")).toThrow("--quota-backend-bytes 2GB: The quota must be");
+});

@@ -1,0 +1,131 @@
+/** Faults and repairs: the action, and then what it means for a client or for the cluster's quorum. */
+import type { Fact } from "../facts.ts";
+import type { Localized } from "../story-data.ts";
+import { type Narrated, type Narration, type Narrations, quorumText } from "./narration.ts";
+
+interface Fault extends Pick<Narration, "related"> {
+  /** The title if the user did it, and otherwise. */
+  readonly titles: readonly [Localized, Localized];
+  readonly text?: Localized;
+  readonly claim?: Fact;
+}
+
+function fault({ byUser, quorum, account, process }: Narrated, { titles, text, claim, related }: Fault): Narration {
+  const status = quorum ? quorumText(quorum) : null;
+  // A replay follows the servers and a lab's programs, so nothing can be claimed about other processes.
+  const isFollowed =
+    process === null || account.servers.includes(process) || !["register", "store"].includes(account.subject);
+  const claims = [...(claim !== undefined && isFollowed ? [claim] : []), ...(status?.claims ?? [])];
+  return {
+    title: titles[byUser ? 0 : 1],
+    text: status?.text ?? text,
+    claims,
+    rank: "fault",
+    ...(related && { related }),
+  };
+}
+
+const isServer = ({ who, account }: Narrated): boolean => account.servers.includes(who);
+
+/** The subject of a sentence. It says so if the process was leading. */
+function subject({ who, name, event, account }: Narrated): Localized {
+  const wasLeader = account.spans.some(
+    ({ process, kind, ended }) => process === who && kind === "leader" && ended === event,
+  );
+  return wasLeader ? [`The leader, ${name},`, `领导者 ${name}`] : [name, name];
+}
+
+const onOrOff = (setting: unknown): Localized => (setting === "true" ? ["on", "已开启"] : ["off", "已关闭"]);
+
+export const FAULTS = {
+  crashed: (event) =>
+    fault(event, {
+      titles: [
+        [`You crashed ${event.name}.`, `你让 ${event.name} 宕机了。`],
+        [`${subject(event)[0]} crashes.`, `${subject(event)[1]} 宕机了。`],
+      ],
+      text: ["It loses everything that it had in memory.", "它内存里的一切都丢失了。"],
+      claim: { is: "down", who: event.who },
+      related: isServer(event) ? ["crash-the-leader"] : ["lease"],
+    }),
+  paused: (event) =>
+    fault(event, {
+      titles: [
+        [`You paused ${event.name}.`, `你让 ${event.name} 停顿了。`],
+        [`${subject(event)[0]} is paused.`, `${subject(event)[1]} 停顿了。`],
+      ],
+      text: ["It sends nothing and notices nothing.", "它发不出消息，也察觉不到任何事。"],
+      claim: { is: "frozen", who: event.who },
+      related: isServer(event) ? ["stale-read"] : ["pause-open-write"],
+    }),
+  restarted: (event) =>
+    fault(event, {
+      titles: [
+        [`You restarted ${event.name}.`, `你重启了 ${event.name}。`],
+        [`${event.name} restarts.`, `${event.name} 重启了。`],
+      ],
+      text: isServer(event)
+        ? ["It has only what was on its disk.", "它只剩下磁盘上的内容。"]
+        : ["It starts again at its first line.", "它从第一行重新开始执行。"],
+      claim: { is: "runs", who: event.who },
+    }),
+  resumed: (event) =>
+    fault(event, {
+      titles: [
+        [`You resumed ${event.name}.`, `你让 ${event.name} 恢复运行了。`],
+        [`${event.name} resumes.`, `${event.name} 恢复运行。`],
+      ],
+      text: ["It continues where it stopped, as if no time had passed.", "它从停下的地方继续执行，仿佛时间没有流逝。"],
+      claim: { is: "runs", who: event.who },
+    }),
+  "cut-off": (event) =>
+    fault(event, {
+      titles: [
+        [`You isolated ${event.name}.`, `你隔离了 ${event.name}。`],
+        [`${event.name} is isolated.`, `${event.name} 被隔离了。`],
+      ],
+      text: ["Its links to the servers are cut.", "它与服务器之间的连接断了。"],
+      claim: { is: "unreachable", who: event.who },
+      related: isServer(event) ? ["minority", "pre-vote"] : ["lease"],
+    }),
+  "mended-off": (event) =>
+    fault(event, {
+      titles: [
+        [`You reconnected ${event.name}.`, `你恢复了 ${event.name} 的连接。`],
+        [`${event.name} is reconnected.`, `${event.name} 恢复了连接。`],
+      ],
+      text: ["It can reach the servers again.", "它又能连上服务器了。"],
+      claim: { is: "not", fact: { is: "unreachable", who: event.who } },
+    }),
+  partitioned(event) {
+    const { groups } = event.figures;
+    return fault(event, {
+      titles: [
+        [`You partitioned the cluster: ${groups}.`, `你制造了分区：${groups}。`],
+        [`The cluster is partitioned: ${groups}.`, `集群出现分区：${groups}。`],
+      ],
+      related: ["minority", "stale-read"],
+    });
+  },
+  healed: (event) =>
+    fault(event, {
+      titles: [
+        ["You healed the partition.", "你恢复了网络。"],
+        ["The partition heals.", "网络恢复了。"],
+      ],
+      text: ["No link is cut any more.", "所有连接都已恢复。"],
+      claim: { is: "connected" },
+      related: ["log-repair"],
+    }),
+  "settings-changed"({ byUser, figures: { broken, preVote, checkQuorum } }) {
+    const [[vote, voteZh], [check, checkZh]] = [onOrOff(preVote), onOrOff(checkQuorum)];
+    return {
+      title: byUser
+        ? ["You changed Raft’s settings.", "你修改了 Raft 的设置。"]
+        : ["Raft’s settings change.", "Raft 的设置改变了。"],
+      text: broken
+        ? ["The servers now break a rule of Raft.", "从现在起，服务器会违反 Raft 的规则。"]
+        : [`PreVote is ${vote}. CheckQuorum is ${check}.`, `PreVote ${voteZh}，CheckQuorum ${checkZh}。`],
+    };
+  },
+} satisfies Narrations;

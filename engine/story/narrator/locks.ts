@@ -1,0 +1,168 @@
+/** Acquiring and losing a lab's lock, and writes to the file that it protects. */
+import type { Survival } from "../../labs/fold/events.ts";
+import { holdAt } from "../../trace/account.ts";
+import type { Localized } from "../story-data.ts";
+import { expiryCause, goalName, type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
+
+const SURVIVALS: Readonly<Record<Survival, Localized>> = {
+  "in-time": ["The pause ended before its lease ran out. That was luck.", "停顿在租约到期之前结束了。这只是运气。"],
+  "new-leader": [
+    "Its TTL would have run out during the pause, but a new leader restarted it.",
+    "它的 TTL 本会在停顿期间到期，但新的领导者重新计了时。",
+  ],
+  "no-quorum": [
+    "Its TTL is up, but without a quorum nobody could revoke the lease.",
+    "它的 TTL 已到期，但没有多数派，谁也无法撤销租约。",
+  ],
+  "no-leader": [
+    "Its TTL is up, but without a leader nobody could revoke the lease.",
+    "它的 TTL 已到期，但没有领导者，谁也无法撤销租约。",
+  ],
+  overdue: [
+    "Its TTL is up, but the servers have not revoked the lease yet.",
+    "它的 TTL 已到期，但服务器还没有撤销租约。",
+  ],
+};
+
+const LOSSES: Readonly<Record<string, Localized>> = {
+  revoked: ["Its lease or session has ended.", "它的租约或会话结束了。"],
+  deleted: ["Its key was deleted.", "它的键被删除了。"],
+  overwritten: ["Its value was overwritten.", "它的值被覆盖了。"],
+  forgotten: ["The servers have lost their record of it.", "服务器丢失了这条记录。"],
+};
+
+function loss(
+  { name, who, account, figures: { believes } }: Narrated,
+  title: Localized,
+  cause: Localized | undefined,
+): Narration {
+  const [goal, goalZh] = goalName(account);
+  const isStale = believes === 1 && account.subject !== "listing";
+  return {
+    title,
+    text: sentences(
+      cause,
+      isStale && [`${name} still thinks that it has ${goal}.`, `${name} 还以为${goalZh}在自己手里。`],
+    ),
+    claims: isStale ? [{ is: "believes", who }] : [],
+    rank: "change",
+    related: isStale ? ["pause-open-write", "lease"] : ["lease"],
+  };
+}
+
+export const LOCKS = {
+  "lock-taken": ({ name, who, account, nameOf, figures: { token, expired } }) => ({
+    title: [`${name} gets ${goalName(account)[0]}.`, `${name} 拿到了${goalName(account)[1]}。`],
+    text: sentences(
+      expired !== null && [`${nameOf(expired)}’s lease has expired.`, `${nameOf(expired)} 的租约已过期。`],
+      token !== null && [`${name}’s fencing token is ${token}.`, `${name} 的 fencing token 是 ${token}。`],
+      token === null && ["No other client claims it.", "没有别的客户端自认为持有它。"],
+    ),
+    claims: [
+      { is: "holds", who },
+      { is: "believes", who },
+      { is: "not", fact: { is: "overlap" } },
+    ],
+    rank: "change",
+    highlight: "lock",
+    related: ["fair-lock", "pause-open-write"],
+  }),
+  "lock-believed": ({ name, who, account }) => ({
+    title: [`${name} thinks it has ${goalName(account)[0]}.`, `${name} 以为${goalName(account)[1]}在自己手里。`],
+    text: ["The servers do not list it as the holder.", "服务器上记的持有者并不是它。"],
+    claims: [
+      { is: "believes", who },
+      { is: "not", fact: { is: "holds", who } },
+    ],
+    rank: "violation",
+  }),
+  "lock-other": ({ name }) => ({
+    title: [`${name} gets a different lock.`, `${name} 拿到了另一把锁。`],
+    rank: "routine",
+  }),
+  "lock-overlap"({ name, who, at, account, nameOf, figures: { first } }) {
+    const [[goal, goalZh], holder] = [goalName(account), holdAt(account, at)?.client ?? null];
+    return {
+      title: [
+        `${nameOf(first)} and ${name} both think they have ${goal}.`,
+        `${nameOf(first)} 和 ${name} 都以为${goalZh}在自己手里。`,
+      ],
+      text:
+        holder === null
+          ? undefined
+          : [`The servers list ${nameOf(holder)} as the holder.`, `服务器上记的持有者是 ${nameOf(holder)}。`],
+      claims: [
+        { is: "overlap" },
+        { is: "believes", who },
+        ...(holder === null ? [] : [{ is: "holds", who: holder } as const]),
+      ],
+      rank: "violation",
+      highlight: "lock",
+      related: ["pause-open-write", "fencing-token"],
+    };
+  },
+  "lock-let-go": ({ name, who, account }) => ({
+    title: [`${name} no longer claims ${goalName(account)[0]}.`, `${name} 不再认为${goalName(account)[1]}在自己手里。`],
+    claims: [{ is: "not", fact: { is: "believes", who } }],
+  }),
+  "lock-kept": ({ name, who, account, figures: { why } }) => ({
+    title: [
+      `${name} resumes, and still has ${goalName(account)[0]}.`,
+      `${name} 恢复运行，${goalName(account)[1]}还在它手里。`,
+    ],
+    text: SURVIVALS[why as Survival],
+    claims: [
+      { is: "runs", who },
+      { is: "holds", who },
+      ...(why === "no-quorum" ? [{ is: "not", fact: { is: "majority" } } as const] : []),
+    ],
+    rank: "fault",
+  }),
+  "lock-expired"(event) {
+    const [what, whatZh] =
+      event.figures["used"] === 1 && event.account.subject === "lock" ? ["lock", "锁"] : ["lease", "租约"];
+    return loss(event, [`${event.name}’s ${what} expires.`, `${event.name} 的${whatZh}过期了。`], expiryCause(event));
+  },
+  "lock-gone": (event) =>
+    loss(
+      event,
+      [`The servers no longer list ${event.name}.`, `服务器上已经没有 ${event.name} 的记录了。`],
+      LOSSES[String(event.figures["ending"])],
+    ),
+  "lab-woken": ({ name, figures: { what } }) => ({
+    title: [`${name} is woken: ${what}.`, `${name} 被唤醒：${what}。`],
+  }),
+  "lab-failed": ({ name, figures: { error } }) => ({
+    title: [`${name}’s program fails.`, `${name} 的程序出错了。`],
+    text: [String(error), String(error)],
+    rank: "violation",
+  }),
+  "resource-written": ({ name, who }) => ({
+    title: [`${name} writes the file.`, `${name} 写入了文件。`],
+    claims: [{ is: "wrote", who }],
+    rank: "routine",
+    highlight: "file",
+  }),
+  "update-lost": ({ name, who, nameOf, figures: { victim } }) => ({
+    title: [`${name} writes, and an update is lost.`, `${name} 写入，一次更新丢失了。`],
+    text: [
+      `${name} does not hold the lock, but the file accepts its write after ${nameOf(victim)}’s.`,
+      `${name} 并不持有锁，但文件在 ${nameOf(victim)} 的写入之后接受了它的写入。`,
+    ],
+    claims: [{ is: "wrote", who }, { is: "lost-update" }, { is: "not", fact: { is: "holds", who } }],
+    rank: "violation",
+    highlight: "file",
+    related: ["fencing-token", "pause-open-write"],
+  }),
+  "resource-refuses": ({ name, who, figures: { token, greatest } }) => ({
+    title: [`The file refuses ${name}’s write.`, `文件拒绝了 ${name} 的写入。`],
+    text: [
+      `It has seen token ${greatest}, and ${name} has ${token}.`,
+      `它见过 token ${greatest}，而 ${name} 的是 ${token}。`,
+    ],
+    claims: [{ is: "refused", who }],
+    rank: "violation",
+    highlight: "file",
+    related: ["fencing-token"],
+  }),
+} satisfies Narrations;

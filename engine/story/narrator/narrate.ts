@@ -1,0 +1,27 @@
+/** The one narrator: it words the account's events for sandboxes, stories, captions, the search and the command line. */
+import type { ProcessId } from "../../sim/command.ts";
+import { type Account, nameIn } from "../../trace/account.ts";
+import { FAULTS } from "./faults.ts";
+import { LOCKS } from "./locks.ts";
+import type { Narrated, Narration, Narrations } from "./narration.ts";
+import { RAFT } from "./raft.ts";
+import { REQUESTS } from "./requests.ts";
+import { STORE } from "./store.ts";
+
+const NARRATIONS = { ...FAULTS, ...RAFT, ...REQUESTS, ...LOCKS, ...STORE };
+
+/** The events that need no sentence in the dictionaries. */
+export type NarratedName = Exclude<keyof typeof NARRATIONS, "vote-refused" | "stepped-down" | "higher-term">;
+
+/** Null for a detail of the protocol, which only the sandbox's event log shows, from its dictionary. */
+export function narrate(
+  event: Omit<Narrated, "account" | "who" | "name" | "nameOf" | "byUser">,
+  account: Account,
+  byUser = false,
+): Narration | null {
+  const nameOf: Narrated["nameOf"] = (id) => nameIn(account, String(id ?? ""));
+  const who = event.process as ProcessId;
+  return (
+    (NARRATIONS as Narrations)[event.what]?.({ ...event, account, who, name: nameOf(who), nameOf, byUser }) ?? null
+  );
+}

@@ -1,0 +1,148 @@
+/** Elections, failovers, log repair and changes of membership. */
+import { holdAt } from "../../trace/account.ts";
+import type { Localized } from "../story-data.ts";
+import { type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
+
+const CAMPAIGN_CAUSES: Readonly<Record<string, Localized>> = {
+  "pre-votes-won": ["A majority granted its pre-vote.", "多数派同意了它的预投票。"],
+  "campaign-asked": ["It was told to start an election.", "它被要求发起选举。"],
+  "leadership-transfer": ["The leader is transferring leadership to it.", "领导者正把领导权移交给它。"],
+};
+
+function campaign({ who, quorum, figures: { rule, waited } }: Narrated, title: Localized): Narration {
+  const [after, afterZh] =
+    waited === undefined ? ["", ""] : [` after ${waited} ms without a heartbeat`, `${waited} ms 没有收到心跳，`];
+  const { needs, all = 1 } = quorum ?? {};
+  const text = sentences(
+    rule === "election-timeout"
+      ? [`Its election timer fired${after}.`, `${afterZh}它的选举计时器到期了。`]
+      : CAMPAIGN_CAUSES[String(rule)],
+    all > 1 && [
+      `It needs ${needs} votes of ${all}, including its own.`,
+      `${all} 票中它需要 ${needs} 票，其中一票是它自己的。`,
+    ],
+  );
+  return { title, text, claims: [{ is: "asks", who }], related: ["first-election", "split-vote", "vote-refused"] };
+}
+
+function stepsDown({ name, who }: Narrated, text: Localized): Narration {
+  const title = [`${name} steps down.`, `${name} 退为跟随者。`] as const;
+  return { title, text, claims: [{ is: "not", fact: { is: "leads", who } }], related: ["minority", "pre-vote"] };
+}
+
+export const RAFT = {
+  "election-started": (event) => campaign(event, [`${event.name} asks for votes.`, `${event.name} 开始拉票。`]),
+  "pre-election-started": (event) => ({
+    ...campaign(event, [`${event.name} asks for pre-votes.`, `${event.name} 发起预投票。`]),
+    related: ["pre-vote", "first-election"],
+  }),
+  "asks-again": ({ name, who }) => ({
+    title: [`${name} starts another election.`, `${name} 再次发起选举。`],
+    text: ["Its last election won no majority.", "上一次它没有得到多数票。"],
+    claims: [{ is: "asks", who }],
+    related: ["split-vote", "vote-refused"],
+  }),
+  "asks-in-vain": ({ name, who, quorum }) => ({
+    title: [`${name} cannot reach a quorum.`, `${name} 联系不上多数派。`],
+    text: [
+      `It needs ${quorum?.needs} votes, and can get only ${quorum?.together}. It will keep trying.`,
+      `它需要 ${quorum?.needs} 票，却最多只能得到 ${quorum?.together} 票。它会一直重试。`,
+    ],
+    claims: [{ is: "asks", who }],
+    related: ["minority", "pre-vote"],
+  }),
+  "vote-refused": ({ name, who, figures: { rule, for: candidate } }) =>
+    rule !== "log-up-to-date"
+      ? null
+      : {
+          title: [`${name} refuses to vote for ${candidate}.`, `${name} 拒绝给 ${candidate} 投票。`],
+          text: [
+            `${candidate}’s log is less up to date than its own (§5.4.1).`,
+            `${candidate} 的日志不如它的新（§5.4.1）。`,
+          ],
+          claims: [{ is: "refuses-vote", who, rule }],
+          related: ["vote-refused"],
+        },
+  "vote-ignored": ({ name, who, figures: { leader, for: candidate } }) => ({
+    title: [`${name} ignores ${candidate}’s vote request.`, `${name} 忽略了 ${candidate} 的投票请求。`],
+    text:
+      leader === who
+        ? [`${name} is itself the leader.`, `${name} 自己就是领导者。`]
+        : [
+            `It heard from the leader, ${leader}, less than an election timeout ago.`,
+            `不到一个选举超时之前，它还收到过领导者 ${leader} 的消息。`,
+          ],
+  }),
+  "became-leader"({ name, who, at, account, nameOf, figures: { term } }) {
+    const { client = null, leases = [] } = (account.subject === "lock" && holdAt(account, at)) || {};
+    const holder = client !== null && leases.some(({ span }) => span !== null) ? nameOf(client) : null;
+    return {
+      title: [`${name} leads term ${term}.`, `${name} 成为任期 ${term} 的领导者。`],
+      text:
+        holder === null
+          ? ["A majority voted for it.", "它得到了多数票。"]
+          : [
+              `It has the same log, so ${holder} keeps the lock. It cannot know how much of ${holder}’s lease was left, and restarts the full TTL.`,
+              `它有同一份日志，所以锁仍在 ${holder} 手里。它不知道 ${holder} 的租约还剩多久，于是重新计时。`,
+            ],
+      claims: [
+        { is: "leads", who, term: Number(term) },
+        ...(holder && client ? [{ is: "holds", who: client } as const] : []),
+      ],
+      rank: "change",
+      related: [term === 1 ? "first-election" : "crash-the-leader"],
+    };
+  },
+  "became-primary"({ name, who, at, account, nameOf }) {
+    const holder = holdAt(account, at)?.client ?? null;
+    return {
+      title: [`${name} becomes the primary.`, `${name} 成为主节点。`],
+      text:
+        holder === null
+          ? ["As far as it knows, the lock is free.", "在它看来，锁无人持有。"]
+          : [`It knows that the lock is ${nameOf(holder)}’s.`, `它知道锁在 ${nameOf(holder)} 手里。`],
+      claims: [{ is: "primary", who }, holder === null ? { is: "free" } : { is: "holds", who: holder }],
+      rank: "change",
+      related: ["redis-lock"],
+    };
+  },
+  "stepped-down": (event) =>
+    event.figures["rule"] !== "quorum-inactive"
+      ? null
+      : stepsDown(event, [
+          "It has not heard from a quorum for an election timeout.",
+          "整整一个选举超时，它都没有收到多数派的回应。",
+        ]),
+  // Every member adopts a higher term, but only a leader that does so is a notable event, and so has a quorum field.
+  "higher-term"(event) {
+    const { from, term } = event.figures;
+    if (event.quorum === undefined) return null;
+    return stepsDown(event, [
+      `It sees term ${term} from ${from}, which is higher than its own.`,
+      `它从 ${from} 得知任期 ${term}，比自己的任期新。`,
+    ]);
+  },
+  truncated: ({ name, figures: { count, index } }) => ({
+    title: [`${name} drops ${count === 1 ? "an entry" : `${count} entries`}.`, `${name} 丢弃了 ${count} 个条目。`],
+    text: [
+      `From index ${index} on, its log conflicts with the leader’s, which replaces it.`,
+      `从索引 ${index} 起，它的日志与领导者的不同，以领导者的为准。`,
+    ],
+    rank: "routine",
+    related: ["log-repair", "figure-8"],
+  }),
+  "conf-switched": ({ name, figures: { change, voters, learners } }) => ({
+    title: [
+      `${name} applies the membership change${change ? ` “${change}”` : ""}.`,
+      `${name} 应用了成员变更${change ? `“${change}”` : ""}。`,
+    ],
+    text: sentences(
+      [`The voters are ${voters}.`, `有投票权的成员是 ${voters}。`],
+      Boolean(learners) && [
+        `${learners} ${String(learners).includes(" ") ? "are now learners" : "is now a learner"}.`,
+        `${learners} 现在是学习者。`,
+      ],
+    ),
+    rank: "change",
+  }),
+} satisfies Narrations;

@@ -1,0 +1,127 @@
+/** Client requests: writes and reads of the Raft register, and commands typed at the etcd console. */
+import type { Localized } from "../story-data.ts";
+import type { Narrated, Narrations } from "./narration.ts";
+
+const RELATED_BY_COMMAND: Readonly<Record<string, readonly string[]>> = {
+  del: ["revisions", "watch"],
+  get: ["revisions", "stale-read"],
+  compact: ["revisions"],
+  grant: ["lease-and-leader"],
+  revoke: ["lease-and-leader"],
+};
+const relatedTo = ({ label }: Narrated["figures"]): readonly string[] =>
+  RELATED_BY_COMMAND[String(label).split(" ")[0] ?? ""] ?? ["one-put", "revisions"];
+
+const UNKNOWN: Localized = [
+  "The outcome is unknown: the request may still take effect.",
+  "结果未知：请求仍有可能生效。",
+];
+
+function queueText({ behind, member }: Narrated["figures"]): Localized | undefined {
+  if (behind === null) return member === null ? undefined : [`It goes to ${member}.`, `请求发往 ${member}。`];
+  const [en, zh] = behind === "" ? ["a read", "一次读取"] : [`“${behind}”`, `“${behind}”`];
+  return [
+    `It waits in the client behind ${en}, because the client sends one request at a time.`,
+    `客户端一次只发送一个请求，所以它排在${zh}之后等待。`,
+  ];
+}
+
+export const REQUESTS = {
+  "write-asked": ({ byUser, name, figures, figures: { value } }) => ({
+    title: byUser
+      ? [`You write “${value}”.`, `你写入“${value}”。`]
+      : [`Client ${name} writes “${value}”.`, `客户端 ${name} 写入“${value}”。`],
+    text: queueText(figures),
+    related: ["one-put", "minority"],
+  }),
+  "write-done": ({ figures: { value } }) => ({
+    title: [`“${value}” is committed.`, `“${value}”已提交。`],
+    text: ["The client gets an OK.", "客户端收到了成功的回复。"],
+    claims: [{ is: "call", does: "write", value: String(value), outcome: "done" }],
+    rank: "routine",
+    related: ["one-put"],
+  }),
+  "write-unknown": ({ figures: { value } }) => ({
+    title: [`The write of “${value}” gets no answer.`, `写入“${value}”没有得到答复。`],
+    text: UNKNOWN,
+    claims: [{ is: "call", does: "write", value: String(value), outcome: "unknown" }],
+    rank: "routine",
+    related: ["minority", "figure-8"],
+  }),
+  "read-asked": ({ byUser, name, figures }) => ({
+    title: byUser
+      ? ["You send a read.", "你发起读取。"]
+      : [`Client ${name} sends a read.`, `客户端 ${name} 发起读取。`],
+    text: queueText(figures),
+    related: ["stale-read"],
+  }),
+  "read-done": ({ figures: { value, member } }) => ({
+    title:
+      value === null
+        ? [`${member} answers the read: nothing has been written yet.`, `${member} 答复了读取：还没有写入过任何值。`]
+        : [`${member} answers the read with “${value}”.`, `${member} 答复了读取：“${value}”。`],
+    rank: "routine",
+    related: ["stale-read"],
+  }),
+
+  "call-sent": ({ byUser, figures, figures: { member, label } }) => ({
+    title: [
+      `${byUser ? "You ask" : "etcdctl asks"} ${member}: ${label}`,
+      `${byUser ? "你" : "etcdctl "}向 ${member} 请求：${label}`,
+    ],
+    rank: "routine",
+    related: relatedTo(figures),
+  }),
+  "call-proposed": ({ name, who, figures: { member, index } }) => ({
+    title:
+      member === who
+        ? [`${name} appends it to the log.`, `${name} 把它写入日志。`]
+        : [`${member} forwards it to ${name}, the leader.`, `${member} 把它转发给领导者 ${name}。`],
+    text: [`${name} leads. Entry ${index} is not committed yet.`, `${name} 是领导者。条目 ${index} 尚未提交。`],
+    claims: [{ is: "leads", who }],
+  }),
+  "call-committed"({ who, figures: { disks, label } }) {
+    const ids = String(disks).split(" ");
+    return {
+      title: [
+        `The entry is on ${ids.length === 1 ? "1 disk" : `${ids.length} disks`}, and is committed.`,
+        `${ids.length} 块磁盘已写入：已提交。`,
+      ],
+      text: [`It is stored on ${ids.join(", ").replace(/, (?=[^,]*$)/, " and ")}.`, `副本在 ${ids.join("、")} 上。`],
+      // The leader gives a lease its id, so a grant's entry says more than its request.
+      claims: String(label).startsWith("grant") ? [] : [{ is: "committed", who, entry: String(label) }],
+    };
+  },
+  "call-confirmed": ({ name }) => ({
+    title: [`${name} confirms that it is up to date.`, `${name} 确认自己的数据是最新的。`],
+    text: ["A read needs no log entry.", "读取不需要写日志。"],
+  }),
+  "call-told": ({ name, figures, figures: { revision, index } }) => ({
+    title: index === null ? [`${name} answers.`, `${name} 作出答复。`] : [`${name} answers: OK.`, `${name} 答复：OK。`],
+    text: revision ? [`Its answer is as of revision ${revision}.`, `答复对应的是 revision ${revision}。`] : undefined,
+    rank: "routine",
+    related: relatedTo(figures),
+  }),
+  "call-told-else": ({ name }) => ({
+    title: [`${name} answers: FAILURE.`, `${name} 答复：FAILURE。`],
+    text: ["A comparison was false, so the failure branch ran.", "比较条件不成立，执行的是失败分支。"],
+    rank: "routine",
+    related: ["transaction-lock"],
+  }),
+  "call-refused": ({ name, figures: { error, outcome } }) => ({
+    title: [`${name} answers: ${error}`, `${name} 答复：${error}`],
+    text: outcome === "unknown" ? UNKNOWN : undefined,
+    rank: "routine",
+  }),
+  "call-lost": ({ figures: { member } }) => ({
+    title: [`No answer will come from ${member}.`, `${member} 不会再答复了。`],
+    text: UNKNOWN,
+    rank: "routine",
+  }),
+  "call-given-up": () => ({
+    title: ["etcdctl stops waiting.", "etcdctl 不再等待。"],
+    text: UNKNOWN,
+    rank: "routine",
+    related: ["minority"],
+  }),
+} satisfies Narrations;

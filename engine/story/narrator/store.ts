@@ -1,0 +1,105 @@
+/** etcd's keys and leases, and the locks and faults of real clients. The command line prints the English titles. */
+import type { Localized } from "../story-data.ts";
+import { expiryCause, type Narrated, type Narration, type Narrations } from "./narration.ts";
+
+type Figures = Narrated["figures"];
+
+const otherClient = ({ by, name }: Figures): Localized =>
+  by === name ? [`another ${name} process`, `另一个 ${name} 进程`] : [String(by), `${by} `];
+
+/** @param cause how a real client lost its lock, or its place in the lock's queue */
+const loss =
+  (cause: (figures: Figures, other: Localized) => Localized) =>
+  ({ figures, figures: { name, lock, held } }: Pick<Narrated, "figures">): Narration => {
+    const [en, zh] = cause(figures, otherClient(figures));
+    return {
+      title: held
+        ? [`${name} lost ${lock}: ${en}.`, `${name} 失去了 ${lock}：${zh}。`]
+        : [`${name} lost its place in the queue for ${lock}: ${en}.`, `${name} 失去了在 ${lock} 队列中的位置：${zh}。`],
+      text: ["The servers cannot tell whether the client has noticed.", "服务器无法知道客户端是否已察觉。"],
+      rank: held ? "violation" : "change",
+    };
+  };
+
+const titled =
+  (rank: Narration["rank"], title: (figures: Figures) => Localized) =>
+  ({ figures }: Pick<Narrated, "figures">): Narration => ({ title: title(figures), ...(rank && { rank }) });
+
+export const REAL_CLIENTS = {
+  "outside-came": titled(undefined, ({ name }) => [`${name} connects.`, `${name} 连接上来了。`]),
+  "outside-acquired": titled("change", ({ name, lock }) => [`${name} acquired ${lock}.`, `${name} 拿到了 ${lock}。`]),
+  "outside-released": titled("change", ({ name, lock }) => [`${name} released ${lock}.`, `${name} 释放了 ${lock}。`]),
+  "outside-let-go": titled(undefined, ({ name, lock }) => [
+    `${name} released ${lock}, which it had already lost.`,
+    `${name} 释放了 ${lock}，但它早已失去了这把锁。`,
+  ]),
+  "outside-expired": loss(() => ["its lease expired", "它的租约过期了"]),
+  "outside-revoked": loss(({ name }, [by, byZh]) => [`${by} revoked ${name}'s lease`, `${byZh}撤销了它的租约`]),
+  "outside-deleted": loss(({ name }, [by, byZh]) => [`${by} deleted ${name}'s key`, `${byZh}删除了它的键`]),
+  "outside-overwritten": loss(({ name }, [by, byZh]) => [`${by} overwrote ${name}'s key`, `${byZh}覆盖了它的键`]),
+  "outside-forgotten": loss(() => ["the restored snapshot lacks its key", "恢复的快照里没有它的键"]),
+  "outside-stuck": titled("violation", ({ name, lock, by }) => [
+    `${lock} is stuck: ${by} put ${name}'s key without a lease, so it never expires.`,
+    `${lock} 卡住了：${by} 写入 ${name} 的键时没有带租约，它永远不会过期。`,
+  ]),
+  "outside-write": titled("violation", ({ name, lock, key }) => [
+    `${name} changed ${key} after losing ${lock}.`,
+    `${name} 失去 ${lock} 之后修改了 ${key}。`,
+  ]),
+  "outside-delayed": titled("fault", ({ name, method }) => [
+    `${name}’s ${method} request is delayed.`,
+    `${name} 的 ${method} 请求被延迟了。`,
+  ]),
+  "outside-delivered": titled("fault", ({ name, method }) => [
+    `${name}’s delayed ${method} request is delivered.`,
+    `${name} 被延迟的 ${method} 请求送达了。`,
+  ]),
+  "outside-reply-dropped": titled("fault", ({ name, method }) => [
+    `The reply to ${name}’s ${method} request is lost.`,
+    `${name} 的 ${method} 请求的响应丢失了。`,
+  ]),
+};
+
+/** @param name the lease's owner, or an empty string if that is unknown */
+function leaseExpiredTitle(name: string, { keys, count }: Figures): Localized {
+  const [whose, whoseZh] = name === "" ? ["A", "一个"] : [`${name}’s`, `${name} 的`];
+  return count === 0
+    ? [`${whose} lease expired. It had no keys.`, `${whoseZh}租约过期了，它没有关联任何键。`]
+    : [`${whose} lease expired, which deleted ${keys}.`, `${whoseZh}租约过期了，${keys} 随之被删除。`];
+}
+
+/** @param after the owner of the expired lease, or an empty string */
+function wroteNextTitle(name: string, key: Figures[string] | undefined, after: string): Localized {
+  const [whose, whoseZh] = after === "" ? ["the", ""] : [`${after}’s`, `${after} 的`];
+  return [
+    `${name} wrote ${key}, the first write after ${whose} lease expired.`,
+    `${whoseZh}租约过期后，${name} 第一个写入，写的是 ${key}。`,
+  ];
+}
+
+export const STORE = {
+  ...REAL_CLIENTS,
+  "lease-expired": (event) => ({
+    title: leaseExpiredTitle(event.name, event.figures),
+    text: expiryCause(event),
+    rank: "change",
+    related: ["lease-and-leader"],
+  }),
+  "wrote-next": ({ name, nameOf, figures: { key, after } }) => ({
+    title: wroteNextTitle(name, key, nameOf(after)),
+    rank: "change",
+  }),
+  "keys-changed"({ name, figures: { key, count, value, revision } }) {
+    const [more, moreZh] =
+      count === 1 ? ["", ""] : [` and changes ${Number(count) - 1} more`, `，并修改了另外 ${Number(count) - 1} 个键`];
+    const [who, whoZh] = name === "" ? ["The cluster", "集群"] : [name, `${name} `];
+    return {
+      title:
+        value === null
+          ? [`${who} deletes ${key}${more}.`, `${whoZh}删除了 ${key}${moreZh}。`]
+          : [`${who} puts ${key} = “${value}”${more}.`, `${whoZh}写入 ${key} = “${value}”${moreZh}。`],
+      text: [`That is revision ${revision}.`, `这是 revision ${revision}。`],
+      rank: "routine",
+    };
+  },
+} satisfies Narrations;

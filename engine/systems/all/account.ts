@@ -1,0 +1,51 @@
+/** Assembles the account from a run's view, in the page for a live run and in the engine for everything else. */
+import { byLengthThenCodeUnits } from "../../base/compare.ts";
+import { clientName } from "../../trace/names.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import { etcdAccount, etcdClientName } from "../etcd/account.ts";
+import type { Account } from "../../trace/account.ts";
+import { applyPart, type PartsShown } from "../../trace/part.ts";
+import type { Delta, SimulationView } from "../../trace/view.ts";
+
+type Source = Pick<SimulationView, "members" | "clients" | "spans" | "scenes" | keyof PartsShown>;
+
+/** The name that the page shows for a process. Numbered clients are named by letters, and the others by their ids. */
+export function nameOf({ etcd, lab }: PartsShown, id: ProcessId): string {
+  if (id === lab?.resource?.id) return "file";
+  const name = etcd === null ? id : etcdClientName(etcd, id);
+  return name === id && /^c\d+$/.test(id) ? clientName(id) : name;
+}
+
+export function accountOf(view: Source): Account {
+  const { members, clients, spans, scenes, lab, etcd } = view;
+  const store = lab === null && etcd !== null ? etcdAccount(etcd) : null;
+  return {
+    subject: lab?.goal ?? (etcd === null ? "register" : "store"),
+    servers: [...members.keys()].sort(byLengthThenCodeUnits),
+    clients: [...clients.keys()].sort(byLengthThenCodeUnits).map((id) => ({ id, name: nameOf(view, id) })),
+    spans: [...spans.values(), ...(store?.spans ?? [])],
+    holds: lab?.held ?? store?.holds ?? [],
+    overlaps: lab?.overlaps ?? [],
+    writes: lab?.resource?.writes ?? [],
+    requests: [...clients.values()].flatMap(({ requests }) => requests).sort((a, b) => a.askedAt - b.askedAt),
+    events: scenes,
+  };
+}
+
+/** The account in a fold's keyframe, with the parts of the view that it was made from. */
+export function accountIn({
+  members = [],
+  clients = [],
+  spans,
+  scenes = [],
+  parts = {},
+}: Delta): PartsShown & { account: Account } {
+  const byId = <Item extends { readonly id: unknown }>(items: readonly Item[]): Map<Item["id"], Item> =>
+    new Map(items.map((item) => [item.id, item]));
+  const shown = {
+    lab: parts.lab === undefined ? null : applyPart(null, parts.lab, true),
+    etcd: parts.etcd === undefined ? null : applyPart(null, parts.etcd, true),
+  } as PartsShown;
+  const view = { ...shown, members: byId(members), clients: byId(clients), spans: byId(spans?.changed ?? []), scenes };
+  return { ...shown, account: accountOf(view) };
+}

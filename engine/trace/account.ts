@@ -1,0 +1,61 @@
+/**
+ * The account of a run: what happened, as intervals and events. The fold derives each of these facts once. Live views,
+ * replays, exports, the catalogue and the search read them, and decide only how to draw or word them.
+ */
+import type { Micros } from "../base/units.ts";
+import type { ProcessId } from "../sim/command.ts";
+import type { Hold, LabGoal, Overlap, ResourceWrite } from "./lab-view.ts";
+import { BELIEFS, covers, type Span, type SpanKind } from "./spans.ts";
+import type { RegisterCall, RunScene } from "./view.ts";
+
+/** Each list is in order of time. A live run has the latest part of each, and a replay has all of it. */
+export interface Account {
+  /** `register` is the Raft sandbox's value, and `store` is etcd's keyspace. */
+  readonly subject: LabGoal | "register" | "store";
+  readonly servers: readonly ProcessId[];
+  readonly clients: readonly { readonly id: ProcessId; readonly name: string }[];
+  readonly spans: readonly Span[];
+  /** What the servers granted: locks, registrations and leases. */
+  readonly holds: readonly Hold[];
+  readonly overlaps: readonly Overlap[];
+  /** The writes to the file that the lock protects. */
+  readonly writes: readonly ResourceWrite[];
+  /** The writes and reads of the register. */
+  readonly requests: readonly RegisterCall[];
+  /** The notable events. */
+  readonly events: readonly RunScene[];
+}
+
+export function spansAt({ spans }: Pick<Account, "spans">, at: Micros, ...kinds: readonly SpanKind[]): Span[] {
+  return spans.filter((span) => covers(span, at) && kinds.includes(span.kind));
+}
+
+/** The hold on the lock at that time. A real client's lock is not included, because a run can have several of those. */
+export function holdAt({ subject, holds }: Account, at: Micros): Hold | undefined {
+  return subject === "lock" || subject === "lead" ? holds.findLast((hold) => covers(hold, at)) : undefined;
+}
+
+/** The leader that reaches a quorum, or else the running primary that was promoted last. */
+export function leaderAt(account: Pick<Account, "spans">, at: Micros): Span | undefined {
+  const paused = spansAt(account, at, "paused").map(({ process }) => process);
+  return spansAt(account, at, "leader", "primary").findLast(({ process }) => !paused.includes(process));
+}
+
+export function nameIn({ clients }: Pick<Account, "clients">, process: string): string {
+  return clients.find(({ id }) => id === process)?.name ?? process;
+}
+
+const TIMES: ReadonlySet<string> = new Set(["at", "from", "to", "expiresAt", "askedAt", "answeredAt"]);
+
+/** The account on a clock that shows 0 at `origin`, without the intervals that had ended before `since` on that clock. */
+export function onClock(account: Account, origin: Micros, since: Micros): Account {
+  const shift = (value: unknown, field = ""): unknown => {
+    if (typeof value === "number") return TIMES.has(field) ? value - origin : value;
+    if (typeof value !== "object" || value === null || field === "figures") return value;
+    if (Array.isArray(value)) return value.map((item) => shift(item));
+    return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, shift(item, name)]));
+  };
+  const spans = account.spans.filter(({ kind, to }) => to === null || to >= origin + since || BELIEFS.includes(kind));
+  const events = account.events.filter(({ at }) => at >= origin + since);
+  return shift({ ...account, spans, events }) as Account;
+}
