@@ -82,7 +82,29 @@ export interface LockEvent extends Timed {
   readonly key?: string;
 }
 
-export type RunEvent = FaultEvent | LockEvent | (Timed & { readonly type: "warning"; readonly message: string });
+/** A lease expired that held no recognised lock. `client` is empty if its owner is unknown. */
+export interface ExpiryEvent extends Timed {
+  readonly type: "lease-expired";
+  readonly client: string;
+  /** The keys that were deleted with it, in `revision`. */
+  readonly keys: readonly string[];
+  readonly revision: number;
+}
+
+/** The first write of one of an expired lease's keys, or by another client than its owner, `after`. */
+export interface NextWriteEvent extends Timed {
+  readonly type: "wrote-next";
+  readonly client: string;
+  readonly key: string;
+  readonly after: string;
+}
+
+export type RunEvent =
+  | FaultEvent
+  | LockEvent
+  | ExpiryEvent
+  | NextWriteEvent
+  | (Timed & { readonly type: "warning"; readonly message: string });
 
 export interface Injection extends Omit<FaultEvent, "type"> {
   /** Alias of `targets`. */

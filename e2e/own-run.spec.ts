@@ -64,11 +64,11 @@ test("a put has four scenes under the console, and a link that names a panel ope
   await page.getByText("Follow your last request").click();
   const life = page.getByRole("list", { name: "Your last request" }).getByRole("button");
   await expect(life).toHaveText([
-    /You ask n\d: put greeting=hello/,
-    /appends it to the log|forwards it to n\d, the leader/,
-    /disks, and is committed/,
+    /etcdctl asks n\d: put greeting=hello/,
+    /appends the put to its log|forwards the put to n\d/,
+    /The put is committed/,
     /answers: OK/,
   ]);
   await life.nth(1).click();
-  await expect(page.getByRole("heading", { name: "Your put is being replicated" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /(?:appends|forwards) the put/ })).toBeVisible();
 });

@@ -38,7 +38,6 @@ export const enFirst = {
   "stage.label": "The cluster",
   "stage.canvas": "Messages in flight",
 
-  "member.label.running": "{id}: {role}, term {term}",
   "member.hint.crash": "Press to crash it, M for its menu",
   "member.term": "term {term}",
 

@@ -1,9 +1,6 @@
 /** The English strings that load on demand: dialogs, panels, faults, refusals and stories. See `en-first.ts`. */
 export const enRest = {
   // Not needed at startup: nothing is written before the first election, and pre-vote is off by default.
-  "head.call-committed": "Your {call} is committed. {member} has yet to answer",
-  "head.call-proposed": "Your {call} is being replicated",
-  "head.call-sent": "Your {call} goes to {member}",
   "head.rivals": "Partition: {leader} leads, and {rival} still thinks it does",
   "head.sides": "Partition: {leader} leads one side, the other has no leader",
   "head.pre-campaign": "{candidate} asks for pre-votes for term {term}",
@@ -15,14 +12,10 @@ export const enRest = {
   "flight.response": "response",
   "flight.close": "close",
   "rule.votes-won": "{granted} granted, {refused} refused",
-  "member.label": "{id}: {role}, term {term}, {liveness}",
   "member.hint.restart": "Press to restart it, M for its menu",
   "liveness.running": "running",
   "liveness.crashed": "crashed",
 
-  "side.apart": "{count} of {all} on this side",
-  "side.nothing": "{count} of {all}: no quorum",
-  "side.decide": "{count} of {all}: quorum",
   "stage.summary.none": "No message is in flight.",
   "stage.summary": { one: "1 message in flight: {list}.", other: "{count} messages in flight: {list}." },
   "stage.summary.item": "{kind} {from} to {to}",
@@ -423,7 +416,6 @@ export const enRest = {
   "stage.lasso": "Partitions {inside} from {outside}",
   "stage.cuts": { one: "Cuts 1 link", other: "Cuts {count} links" },
   "stage.mends": { one: "Reconnects 1 link", other: "Reconnects {count} links" },
-  "member.label.down": "{id}: {liveness}, last in term {term}",
   "member.menu.label": "Actions for {id}",
   "member.menu.cut-off": "Isolate",
   "member.menu.reconnect": "Reconnect",
@@ -516,9 +508,6 @@ export const enRest = {
   "head.joint": "joint configuration: {outgoing} → {voters}",
   "head.learners": { one: "1 learner", other: "{count} learners" },
   "head.majority-joint": "No quorum: an election needs a majority of {outgoing} and a majority of {voters}",
-  "member.outside": "non-member",
-  "member.half.old": "old config",
-  "member.half.new": "new config",
   "member.menu.promote": "Promote to voter",
   "member.menu.remove": "Remove from the cluster",
   "member.menu.why.leads": "It is already the leader.",

@@ -9,7 +9,7 @@ import { runPlot } from "../../engine/story/run-plot.ts";
 import { languageOf, loadLang } from "../i18n/language.ts";
 import { SUBJECT_SPECS } from "../playback/live/subjects.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../playback/store/mirror.ts";
-import { accountFor } from "../playback/store/selectors.ts";
+import { accountFor, clusterOf } from "../playback/store/selectors.ts";
 import { headline } from "./cluster/headline.ts";
 import { fixFor, lockHeadline } from "./lock/headline.tsx";
 import { lockSummarySelector } from "./lock/summary.ts";
@@ -116,7 +116,7 @@ describe("in the Raft sandbox", () => {
   it("the headline keeps announcing a violated invariant", async () => {
     const settings = { preVote: false, checkQuorum: false, readOnly: "safe", broken: ["commit-without-majority"] };
     const { view } = await play(RAFT, 800, { type: "settings", settings }, ISOLATE, write("a", "n5"), 3_000);
-    expect(raftTitle(EN, view, headline(view).status, false)).toBe("Invariant violated.");
+    expect(raftTitle(EN, view, headline(clusterOf(view)), null)).toBe("Invariant violated.");
   });
 });
 

@@ -2,12 +2,15 @@
  * The contract between the views. For every story and case, the live view, the replay, the exported image and the
  * catalogue must say the same about holders, beliefs, the leader, faults and writes, and the oracle must agree.
  */
+import { headlineAt } from "../../app/features/export/headline.ts";
+import { memberModel } from "../../app/views/stage/cluster/model.ts";
+import { isDeepStrictEqual } from "node:util";
 import { expect, it } from "vitest";
 import { imageAt, plainClip, STILL_SECONDS } from "../../app/features/export/clip.ts";
 import { languageOf, loadLang } from "../../app/i18n/language.ts";
 import { rowsOf, standsForClient } from "../../app/playback/store/lock-facts.ts";
-import { applyDelta, EMPTY_MIRROR } from "../../app/playback/store/mirror.ts";
-import { accountFor } from "../../app/playback/store/selectors.ts";
+import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../app/playback/store/mirror.ts";
+import { accountFor, clusterOf } from "../../app/playback/store/selectors.ts";
 import { viewOf } from "../../app/playback/view.ts";
 import { cardModel, type ClientRow } from "../../app/views/lock/card-model.ts";
 import { noteLine } from "../../app/views/panels/note-text.ts";
@@ -16,8 +19,19 @@ import { STORY_MESSAGES } from "../../app/views/story/messages.ts";
 import { cardAt } from "../../app/views/story/stage/card-text.ts";
 import { programLanes } from "../../app/views/story/timeline/program-lanes.ts";
 import { liveLanes } from "../../app/views/timeline/live-lanes.ts";
-import { clientName, covers, inMicros, type Micros, MS } from "../../engine/index.ts";
-import { CARDS_MAX, programsAt } from "../../engine/replay.ts";
+import {
+  clientName,
+  covers,
+  inMicros,
+  type Micros,
+  MS,
+  type Account,
+  type ClusterState,
+  NO_STATUS,
+  present,
+  type SpanKind,
+} from "../../engine/index.ts";
+import { CARDS_MAX, programsAt, clusterAt } from "../../engine/replay.ts";
 import { ALL_STORIES } from "../../engine/story/catalog.ts";
 import type { CaseOutcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
@@ -29,7 +43,10 @@ import { type Snapshot, snapshotsOf } from "./oracle.ts";
 
 await loadLang("en");
 const EN = languageOf("en");
+const STRINGS = STORY_MESSAGES.en;
 const SAMPLES_MAX = 8;
+/** A live run keeps only its latest writes. */
+const WRITES_COMPARED = 20;
 /** The live timeline merges the lanes of more clients than this. */
 const LANES_MAX = 5;
 const INTERNAL_ID = /\bc\d+(?:#\d+)?\b|undefined|NaN/;
@@ -62,55 +79,83 @@ function readLanes(lanes: readonly TimelineLane[], at: Micros) {
     leaders: all.flatMap((band) =>
       band.kind === "leader" && covers(band, at) ? (band.label.split(" ")[0] ?? "") : [],
     ),
-    writes: (lanes.find(({ of }) => of === "file")?.bands ?? []).flatMap(({ kind, from, label }) =>
-      from <= at ? `${kind} ${label}` : [],
-    ),
+    writes: (lanes.find(({ of }) => of === "file")?.bands ?? [])
+      .flatMap(({ kind, from, label }) => (from <= at ? `${kind} ${label}` : []))
+      .slice(-WRITES_COMPARED),
   };
 }
+
+/** A replay does not record votes that were cast, and a live run shows those that were counted in its tally. */
+const membersOf = (cluster: ClusterState) =>
+  cluster.members.map((member) => ({ ...memberModel(member, cluster, STRINGS), note: null }));
 
 const squeezed = (text: string): string => text.replaceAll(/\s/g, "");
 const textOf = (svg: string): string =>
   squeezed(svg.replaceAll(/<[^>]*>/g, "").replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code))));
 
-it.each(ALL_STORIES)("every view gives the same account of $id", async (story) => {
+type Story = (typeof ALL_STORIES)[number];
+
+interface Tampering {
+  readonly replay?: (account: Account) => Account;
+  readonly live?: (view: Mirror) => Mirror;
+  readonly catalogue?: (account: Account) => Account;
+  readonly image?: (account: Account) => Account;
+}
+
+const same = <Value>(value: Value): Value => value;
+
+/** Lists each instant at which a view says something else than the replay's timeline does. */
+async function disagreementsIn(story: Story, tampering: Tampering = {}) {
   const { spec, startsAt } = story;
   const { script: _, ...asCase } = story;
   const end = inMicros(story.endsAt);
-  const replay = replayOf(story);
+  const recorded = replayOf(story);
+  const withAccount = (change = same<Account>) => ({ ...recorded, account: change(recorded.account) });
+  const replay = withAccount(tampering.replay);
   const { subject, clients } = replay.account;
-  const catalogue = spec.config.lab && (outcomeOf(asCase, replayOf) as CaseOutcome).account;
-  const clip = plainClip(["", ""], replay, { from: 0, to: end }, STILL_SECONDS);
+  const outcome = spec.config.lab && (outcomeOf(asCase, replayOf) as CaseOutcome).account;
+  const catalogue = outcome && lanesOf((tampering.catalogue ?? same)(outcome), end, "en");
+  const clip = plainClip(["", ""], withAccount(tampering.image), { from: 0, to: end }, STILL_SECONDS);
+  const lanes = programLanes(replay, "en");
+  const isCrowd = clients.length > Math.min(LANES_MAX, CARDS_MAX);
   const engine = inPageCoordinator();
-  let view = applyDelta(
-    EMPTY_MIRROR,
-    (await engine.open("run", spec, runPlot(ALL_SYSTEMS, story, []).commands, null)).delta,
-  );
+  const { commands } = runPlot(ALL_SYSTEMS, story, []);
+  let mirror = applyDelta(EMPTY_MIRROR, (await engine.open("run", spec, commands, null)).delta);
   const samples = samplesOf(snapshotsOf(story, [], end), end);
   expect(samples).not.toEqual([]);
 
+  const found: { who: string; at: Micros; said: unknown; expected: unknown }[] = [];
   for (const truth of samples) {
     const { at } = truth;
-    // An invariant violation stops a run once.
-    // oxlint-disable-next-line no-await-in-loop
-    while (view.at < startsAt + at)
-      view = applyDelta(view, (await engine.advance("run", startsAt + at, Infinity)).delta);
-    const account = accountFor(view);
-    const shown = readLanes(programLanes(replay, "en"), at);
-    const live = liveLanes(view, view.at + 1, EN, false);
-    const isCrowd = clients.length > Math.min(LANES_MAX, CARDS_MAX);
-    const others = {
-      ...(!isCrowd && { live: readLanes(live, view.at) }),
-      ...(!isCrowd && catalogue && { catalogue: readLanes(lanesOf(catalogue, end, "en"), at) }),
+    const compare = (who: string, said: unknown, expected: unknown): void => {
+      if (!isDeepStrictEqual(said, expected)) found.push({ who, at, said, expected });
     };
-    for (const [name, said] of Object.entries(others)) expect.soft(said, `${name} at ${at}`).toEqual(shown);
-    expect.soft(viewOf(account, view.at, [], null), `the SDK at ${at}`).toEqual(viewOf(replay.account, at, [], null));
+    // An invariant violation stops a run once.
+    while (mirror.at < startsAt + at)
+      // oxlint-disable-next-line no-await-in-loop
+      mirror = applyDelta(mirror, (await engine.advance("run", startsAt + at, Infinity)).delta);
+    const view = (tampering.live ?? same)(mirror);
+    const account = accountFor(view);
+    const shown = readLanes(lanes, at);
+    // The live timeline merges the lanes of a crowd, so the lanes of its account stand in for it.
+    const live = isCrowd ? lanesOf(account, view.at + 1, "en") : liveLanes(view, view.at + 1, EN, false);
+    compare("live", readLanes(live, view.at), isCrowd ? readLanes(lanesOf(replay.account, end, "en"), at) : shown);
+    if (catalogue)
+      compare(
+        "catalogue",
+        readLanes(catalogue, at),
+        isCrowd ? readLanes(lanesOf(replay.account, end, "en"), at) : shown,
+      );
+    compare("SDK", viewOf(account, view.at, [], null), viewOf(replay.account, at, [], null));
+    const members = membersOf(clusterAt(replay, at));
+    compare("live", membersOf(clusterOf(view)), members);
 
     const inState = (status: string) =>
       (subject === "register" ? truth.members : clients.map(({ id }) => id)).filter(
         (id) => truth.processes.get(id)?.status === status,
       );
-    expect.soft({ at, ...shown }, "oracle").toMatchObject({
-      at,
+    compare("oracle", shown, {
+      ...shown,
       leaders: truth.leader === null ? [] : [truth.leader],
       ...(subject !== "store" && { paused: inState("paused"), down: inState("down") }),
       ...((subject === "lock" || subject === "lead") && {
@@ -118,21 +163,60 @@ it.each(ALL_STORIES)("every view gives the same account of $id", async (story) =
         believers: [...truth.believers].sort(),
       }),
     });
-    expect
-      .soft(view.notes.map((note) => noteLine(note, account, EN)).filter((line) => INTERNAL_ID.test(line)))
-      .toEqual([]);
+    const lines = view.notes.map((note) => noteLine(note, account, EN));
+    compare(
+      "live",
+      lines.filter((line) => INTERNAL_ID.test(line)),
+      [],
+    );
 
-    const { lab } = view;
-    if (lab === null || isCrowd) continue;
     const image = textOf(imageAt(clip, at, { lang: "en", theme: "light" }));
+    const inImage = (text: string): void => compare("image", image.includes(squeezed(text)) ? text : null, text);
+    const { lab } = view;
+    if (lab === null) inImage(Object.values(headlineAt(replay, at, "en")).join(""));
+    if (lab === null || isCrowd) continue;
     for (const program of programsAt(replay, at)) {
       const { id } = program;
       const row = rowsOf(lab).find((one) => one.client?.id === id && standsForClient(one)) as ClientRow;
-      const cards = [cardModel(EN, lab, account, row, null), cardAt(STORY_MESSAGES.en, program, replay, at)];
+      const cards = { live: cardModel(EN, lab, account, row, null), replay: cardAt(STRINGS, program, replay, at) };
       const isTrue = shown.believers.includes(id) ? !shown.stale.includes(id) : undefined;
-      const said = { isTrue, isDown: shown.down.includes(id) };
-      expect.soft(cards, `${clientName(id)}'s cards at ${at}`).toMatchObject([said, said]);
-      expect.soft(image, `the image at ${at}`).toContain(squeezed(cards[1]?.text.join("") ?? ""));
+      for (const [name, card] of Object.entries(cards))
+        compare(name, [id, card.isTrue, card.isDown], [id, isTrue, shown.down.includes(id)]);
+      inImage(cards.replay.text.join(""));
     }
+    const written = account.writes.findLast(({ fate }) => fate !== "refused");
+    if (written !== undefined) inImage(STRINGS.update(clientName(written.client)));
   }
+  return found;
+}
+
+it.each(ALL_STORIES)("every view gives the same account of $id", async (story) => {
+  expect(await disagreementsIn(story)).toEqual([]);
+});
+
+const relabelled = (from: SpanKind, kind: SpanKind) => (account: Account) => ({
+  ...account,
+  spans: account.spans.map((span) => (span.kind === from ? { ...span, kind } : span)),
+});
+const withoutWrites = (account: Account): Account => ({ ...account, writes: [] });
+
+it.each<[string, string, Tampering, string]>([
+  [
+    "the holder of another lock is stale",
+    "neighbour-mended",
+    { replay: relabelled("other-lock", "stale-holder") },
+    "live",
+  ],
+  ["a stale holder is the holder", "pause-open-write", { replay: relabelled("stale-holder", "holder") }, "oracle"],
+  ["a pause is a crash", "pause-open-write", { catalogue: relabelled("paused", "down") }, "catalogue"],
+  ["nothing is written", "pause-open-write", { image: withoutWrites }, "image"],
+  ["the leader is stale", "crash-the-leader", { image: relabelled("leader", "stale-leader") }, "image"],
+  ["nobody leads", "crash-the-leader", { live: (view) => ({ ...view, status: NO_STATUS }) }, "live"],
+  ["nobody believes anything", "thundering-herd", { live: (view) => ({ ...view, spans: new Map() }) }, "live"],
+])("notices a view that says that %s", async (_, id, tampering, who) => {
+  const story = present(
+    ALL_STORIES.find((one) => one.id === id),
+    id,
+  );
+  expect((await disagreementsIn(story, tampering)).map((one) => one.who)).toContain(who);
 });

@@ -87,7 +87,7 @@ describe("a wrong answer is played out, and can be retried", () => {
   it.each<[string, (Command | "cut off A")[], RegExp]>([
     ["redis-lock", [{ type: "heal" }, crash("n1")], /n2 becomes the primary\. It knows that the lock is A’s/],
     ["lease-and-leader", [crash("n2"), crash("n3")], /You crashed n3\. Quorum is lost/],
-    ["kubernetes-lease", ["cut off A"], /A no longer claims the job.*B gets the job.*No other client claims it/],
+    ["kubernetes-lease", ["cut off A"], /A stops by itself.*B gets the job.*No other client claims it/],
     ["job-election", [crash("c1")], /You crashed A.*B gets the job\. A’s lease has expired/],
   ])("%s", async (id, commands, consequence) => {
     const { explorer, player, problems, told: narrationText } = await after(storyOf(id), ...commands);

@@ -2,13 +2,17 @@
 import type { CommandOf, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { NO_LEASE } from "../systems/etcd/core/api/ids.ts";
+import { Expiries } from "../systems/etcd/expiries.ts";
 import { slotOf } from "../systems/etcd/external/calls.ts";
 import type { LockEvent } from "../systems/etcd/external/claims.ts";
-import { LockTracker } from "../systems/etcd/external/tracker.ts";
+import { LockTracker, type StoreEvent } from "../systems/etcd/external/tracker.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";
+import { keyText } from "../systems/etcd/key-text.ts";
 import type { LockClaim, LockClients } from "../verify/state.ts";
 import { ClientLeases } from "./client-leases.ts";
-import type { LockNotice } from "./notices.ts";
+import type { ExpiryNotice, LockNotice } from "./notices.ts";
+
+type Untimed<Notice> = Notice extends unknown ? Omit<Notice, "time"> : never;
 
 export class ExternalClients implements LockClients {
   readonly ids = SLOTS;
@@ -18,13 +22,20 @@ export class ExternalClients implements LockClients {
   readonly #leases = new ClientLeases();
   readonly #instances = new Map<ProcessId, number | undefined>();
   readonly #tracker = new LockTracker((event) => this.#onLockEvent(event));
-  readonly #listener: (notice: Omit<LockNotice, "time">) => void;
+  readonly #expiries = new Expiries<string>();
+  readonly #listener: (notice: Untimed<LockNotice | ExpiryNotice>) => void;
+  /** Whether the current trace event has been reported as a lock's event, which says more than its keys do. */
+  #isReported = false;
   /** Cached, because predicates read the claims after every round. Null after a change. */
   #claims: readonly LockClaim[] | null = null;
 
-  constructor(listener: (notice: Omit<LockNotice, "time">) => void, canStop: ExternalClients["canStop"] = () => true) {
+  constructor(
+    listener: (notice: Untimed<LockNotice | ExpiryNotice>) => void,
+    canStop: ExternalClients["canStop"] = () => true,
+  ) {
     this.canStop = canStop;
     this.#listener = listener;
+    this.#tracker.onStoreEvent = (event) => this.#onStoreEvent(event);
   }
 
   /** The keys that have lost their lease and still exist. */
@@ -35,6 +46,7 @@ export class ExternalClients implements LockClients {
   }
 
   add(traced: TraceEvent): void {
+    this.#isReported = false;
     this.#tracker.add(traced);
     this.#leases.add(traced);
     if (traced.event.type === "command" && traced.event.command.type === "outside") this.#onInput(traced.event.command);
@@ -85,10 +97,22 @@ export class ExternalClients implements LockClients {
     this.#leases.forget(slot);
   }
 
+  #onStoreEvent(event: StoreEvent): void {
+    if (this.#isReported) return;
+    const [{ client }, keys] = [event, event.keys.map(keyText)];
+    if (event.type === "expired") {
+      this.#expiries.onExpiry(client, keys);
+      return this.#listener({ type: "lease-expired", client, keys, revision: event.revision });
+    }
+    const next = this.#expiries.onWrite(client, keys, true);
+    if (next !== null) this.#listener({ type: "wrote-next", client, key: next.key, after: next.after ?? "" });
+  }
+
   #onLockEvent({ type, claim: { name, lock, heldAt }, by, key }: LockEvent): void {
     this.#claims = null;
     const held = heldAt !== null;
     if (type === "waits" || type === "changed" || type === "let-go" || (type === "released" && !held)) return;
+    this.#isReported = true;
     const cause = by === undefined || type === "released" ? {} : { by };
     this.#listener({
       type: type === "write" ? "stale-write" : type,

@@ -1,3 +1,6 @@
+import { narrate } from "../story/narrator/narrate.ts";
+import { accountIn } from "../systems/all/account.ts";
+import { describeExpiry } from "../node/log.ts";
 import { describe, expect, it } from "vitest";
 import { bytesOf } from "../harness/gateway/client.ts";
 import { headless, lease, replayed } from "../harness/gateway/test-session.ts";
@@ -15,6 +18,22 @@ const claims = ({ run }: Test): string[] =>
   run.clients.claims().map(({ client, state, lock }) => `${client} ${state} ${lock}`);
 const watch = (test: Test, n: number, key: string) =>
   test.ask(n, "Watch/Watch", { createRequest: create(m.WatchCreateRequest, { key }) });
+
+it("without a recognised lock, the report and the page say whose lease expired, with which keys, and who wrote next", async () => {
+  const test = await headless();
+  await test.ask(1, "Lease/LeaseGrant", { id: lease(1), ttl: 3 });
+  await test.ask(1, "KV/Put", { key: "worker", lease: lease(1) });
+  await test.pass(4_000);
+  for (const key of ["counter", "other"]) await test.ask(2, "KV/Put", { key });
+  const sentences = [
+    "A’s lease expired. etcd deleted worker in revision 3.",
+    "B writes counter. It is the first write after A’s lease expired.",
+  ];
+  expect(test.notices.map((notice) => describeExpiry(notice as never))).toEqual(sentences);
+  const { account } = accountIn(replayed(test.run.record).keyframe());
+  const narrated = account.events.map((event) => narrate(event, account));
+  expect(narrated.map((one) => `${one?.title[0]} ${one?.text?.[0]}`)).toEqual(expect.arrayContaining(sentences));
+});
 
 describe("how a lock ends", () => {
   const ENDINGS: Record<string, readonly [(test: Test) => Promise<unknown>, string, note: string]> = {

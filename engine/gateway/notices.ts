@@ -21,4 +21,19 @@ export interface LockNotice extends Timed {
   readonly key?: string;
 }
 
-export type RunNotice = FaultNotice | LockNotice | (Timed & { readonly type: "warning"; readonly message: string });
+export type ExpiryNotice = Timed &
+  (
+    | {
+        readonly type: "lease-expired";
+        readonly client: string;
+        readonly keys: readonly string[];
+        readonly revision: number;
+      }
+    | { readonly type: "wrote-next"; readonly client: string; readonly key: string; readonly after: string }
+  );
+
+export type RunNotice =
+  | FaultNotice
+  | LockNotice
+  | ExpiryNotice
+  | (Timed & { readonly type: "warning"; readonly message: string });

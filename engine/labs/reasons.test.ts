@@ -1,4 +1,6 @@
 /** Checks the reported cause of each overlap against what the servers and programs did before it. */
+import { type LabConfig } from "./config.ts";
+import { systemOf } from "./systems.ts";
 import { describe, expect, it } from "vitest";
 import type { TraceEvent } from "../sim/events.ts";
 import type { MvccChange } from "../systems/etcd/core/mvcc/history.ts";
@@ -84,12 +86,19 @@ const hasGone = ({ gone }: TracedEvent): boolean => (gone as unknown[]).length >
 const wasLeftAlone = ({ trace }: Run, { event, from }: Overlap): boolean =>
   from - (trace.filter((one) => one.id < event && one.event.type === "pg-rows").at(-2)?.at ?? from) > 9_900_000;
 
+const POSTGRES = systemOf({ system: "pg-table" } as LabConfig);
+
 const IN_SQL: typeof HOLDS = {
   "same-session": (run, overlap) =>
     happened(run, overlap, "pg-sessions", (tracedEvent) => holdsOf(tracedEvent).includes(2)),
   "session-ended": (run, overlap) => happened(run, overlap, "pg-sessions", hasGone),
   released: (run, overlap) => !happened(run, overlap, "pg-sessions", hasGone) && run.view.variant === "autocommit",
-  forgotten: (run, { from }) => run.trace.some(({ at, event }) => event.type === "crashed" && at < from),
+  forgotten: ({ trace }, overlap) => {
+    const crash = trace.find(({ event }) => event.type === "crashed")?.id ?? Infinity;
+    return trace.some(
+      ({ id, event }) => crash < id && id < overlap.event && POSTGRES.roleIn?.(event as never) === "primary",
+    );
+  },
   deleted: (run, overlap) => happened(run, overlap, "pg-rows", hasGone),
   expired: wasLeftAlone,
   overwritten: (run, overlap) => !wasLeftAlone(run, overlap),

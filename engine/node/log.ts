@@ -1,10 +1,11 @@
 /** The lines that `lockstep etcd` prints during and after a run. */
-import type { LockEvent, Report, RunEvent } from "../../bin/etcd.mjs";
-import { REAL_CLIENTS } from "../story/narrator/store.ts";
+import type { ExpiryEvent, LockEvent, NextWriteEvent, Report, RunEvent } from "../../bin/etcd.mjs";
+import { EXPIRIES, REAL_CLIENTS } from "../story/narrator/store.ts";
+import { keyFigures } from "../systems/etcd/expiries.ts";
 
 /** The maximum number of lines for each event type that a busy client produces in bulk. */
 const ROUTINE_LINES_MAX = 20;
-const ROUTINE: readonly RunEvent["type"][] = ["acquired", "released", "stale-write"];
+const ROUTINE: readonly RunEvent["type"][] = ["acquired", "released", "stale-write", "lease-expired", "wrote-next"];
 /** The same for each fault line, which "whenever" can fire at every call. */
 const FAULT_LINES_MAX = 100;
 
@@ -24,8 +25,18 @@ export function eventLogger(log: (line: string) => void): (event: RunEvent) => v
 function describeEvent(event: RunEvent): string {
   if (event.type === "warning") return `warning: ${event.message}`;
   if ("lock" in event) return describeLockEvent(event);
+  if (!("fault" in event)) return describeExpiry(event);
   const targets = event.targets.length === 0 ? "" : ` (${event.targets.join(", ")})`;
   return `${event.type}: ${event.fault}${targets}`;
+}
+
+export function describeExpiry(event: ExpiryEvent | NextWriteEvent): string {
+  const figures =
+    event.type === "wrote-next"
+      ? { key: event.key, after: event.after }
+      : { ...keyFigures(event.keys), revision: event.revision };
+  const { title, text } = EXPIRIES[event.type]({ name: event.client, figures });
+  return `${title[0]} ${text?.[0]}`;
 }
 
 export function describeLockEvent({ type, client, lock, held, by = "", key = "" }: LockEvent): string {

@@ -1,9 +1,9 @@
 /** Chooses the events that a story narrates after a user's action, and turns them into scenes (asides). */
-import { type Micros, SECOND } from "../base/units.ts";
-import { holdAt } from "../trace/account.ts";
+import type { Micros } from "../base/units.ts";
 import type { RunScene } from "../trace/view.ts";
 import { always, violatedAt } from "./claims.ts";
 import { not } from "./facts.ts";
+import { HANDOVER, stopsByItself } from "./narrator/locks.ts";
 import { narrate } from "./narrator/narrate.ts";
 import type { Aside } from "./aside.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
@@ -11,9 +11,6 @@ import { hasSingleLock, serverStatus } from "./status.ts";
 
 /** Playback time for a vote. */
 const VOTE_SECONDS = 9;
-/** A lock is free, or unclaimed by its holder, for a moment in every handover. */
-const HANDOVER: Micros = SECOND / 4;
-const ACTED = { is: "acted" } as const;
 const HAS_LEADER = not({ is: "leaderless" });
 
 const CAMPAIGNS = ["election-started", "pre-election-started", "asks-again"];
@@ -45,9 +42,8 @@ export function withAsides(replay: Replay): Replay {
 
 /** Null if something else in the same instant has already made the text false. */
 function asideOf(event: RunScene, replay: Replay, show: Aside["show"], byUser = false): Aside | null {
-  const { title, text = ["", ""] as const, claims: facts = [] } = narrate(event, replay.account, byUser) ?? {};
-  // A text about one event has no state to claim, except that the user has changed the run.
-  const [{ at }, claims] = [event, (facts.length === 0 ? [ACTED] : facts).map((fact) => always(fact))];
+  const { title, text = ["", ""] as const, claims: facts = [], printed } = narrate(event, replay.account, byUser) ?? {};
+  const [{ at }, claims] = [event, [...facts, ...(printed ? [printed] : [])].map((fact) => always(fact))];
   if (title === undefined || violatedAt(claims, replay, { from: at, to: at }) !== null) return null;
   return { at, title, text, claims, show };
 }
@@ -58,9 +54,9 @@ function onceShown(event: RunScene, { store }: Replay): RunScene {
   return event.what.startsWith("call-") && line !== undefined ? { ...event, at: line.at } : event;
 }
 
-function changesLock({ what, at, process }: RunScene, { account }: Replay): boolean {
-  // A holder that gives up by itself, for example at its own deadline, stays listed for a while.
-  if (what === "lock-let-go") return holdAt(account, at + HANDOVER)?.client === process;
+function changesLock(event: RunScene, { account }: Replay): boolean {
+  const { what, at } = event;
+  if (what === "lock-let-go") return stopsByItself(event, account);
   if (what !== "lock-expired") return OF_LOCK.includes(what);
   // The next client's scene says that the lease has expired.
   return !account.events.some((next) => next.what === "lock-taken" && at <= next.at && next.at <= at + HANDOVER);

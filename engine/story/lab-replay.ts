@@ -1,7 +1,7 @@
 /** The lock-lab part of a replay. It has the same shape for every backing system. */
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { LabClientView, LabServerView, SessionView, VersionedRow } from "../trace/lab-view.ts";
+import type { LabClientView, HostRole, SessionView, VersionedRow } from "../trace/lab-view.ts";
 import type { Track } from "./track.ts";
 
 /**
@@ -20,8 +20,7 @@ export interface LabReplay {
 
 export interface HostSample {
   readonly id: ProcessId;
-  /** `alone` is a standalone server that takes no part in replication. */
-  readonly role: LabServerView["role"] | "alone";
+  readonly role: HostRole;
   /** The lock holder according to this server. Omitted where that is not tracked. */
   readonly keeps?: ProcessId | null;
   /** Set for a single server whose sessions hold the lock. A crowded lab keeps only the first two. */

@@ -1,4 +1,5 @@
 /** Tests all narrated stories together: their turns, and that facts are not reported where they are false. */
+import { sidesOf } from "../trace/quorum.ts";
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { N1, N2, N3, N5 } from "../scenario/stories/story.ts";
@@ -6,7 +7,7 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command } from "../sim/command.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "./catalog.ts";
 import { layOut } from "./chapter.ts";
-import { commitsDiffer, type Fact, firstAt, instantsOf, isStale, partitionsOf } from "./facts.ts";
+import { commitsDiffer, type Fact, firstAt, instantsOf, isStale, clusterAt } from "./facts.ts";
 import { recordReplay } from "./record-replay.ts";
 import { LEASE_AND_LEADER } from "./scripts/etcd/lease-and-leader.ts";
 import { REVISIONS } from "./scripts/etcd/revisions.ts";
@@ -74,7 +75,9 @@ describe("a fact that never holds is never found", () => {
   ])("in a store: $is", (fact) => expect(firstAt(fact, store, 0)).toBeNull());
 
   it("a network has two sides only once it is partitioned", () => {
-    expect([0, SECOND].map((at) => partitionsOf(split, at).map(({ length }) => length))).toEqual([[5], [2, 3]]);
+    expect(
+      [0, SECOND].map((at) => sidesOf(split.account.servers, clusterAt(split, at).cuts).map(({ length }) => length)),
+    ).toEqual([[], [2, 3]]);
   });
 
   it("a read is stale only with the rule off", () => {

@@ -194,6 +194,14 @@ export interface LabServerView {
   readonly role: "primary" | "replica";
 }
 
+/** `alone` is a server that takes no part in replication. */
+export type HostRole = LabServerView["role"] | "alone";
+
+export function hostRoleOf({ servers, independent }: LabView, id: ProcessId): HostRole | undefined {
+  const role = servers.find((server) => server.id === id)?.role;
+  return role && (independent || servers.length === 1) ? "alone" : role;
+}
+
 /** The row that optimistic clients read, and update only if its version is unchanged. */
 export interface VersionedRow {
   readonly value: string;

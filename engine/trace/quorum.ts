@@ -1,6 +1,7 @@
 /** The one definition of a cluster's configuration, quorum, leader and partitions, for the engine and for the page. */
 import { linkKey, type ProcessId } from "../sim/command.ts";
 import { isDown } from "../sim/sim-process.ts";
+import type { HostRole } from "./lab-view.ts";
 import type { ConfView, MemberView, QuorumView } from "./view.ts";
 
 export interface Cluster {
@@ -10,6 +11,24 @@ export interface Cluster {
 }
 
 type Member = Pick<MemberView, "id" | "liveness" | "role" | "term" | "conf">;
+
+/** The servers at one instant, as both playback modes give them to the stage. */
+export interface ClusterState extends Cluster {
+  readonly members: readonly (Member & MemberState)[];
+  /** Until a member has a configuration, and where the servers hold no elections, every member is a voter. */
+  readonly conf: ConfView;
+  /** The leader or primary that the account names. */
+  readonly leader: ProcessId | null;
+}
+
+export interface MemberState extends Pick<MemberView, "id" | "liveness" | "role" | "term" | "commit"> {
+  /** Set for a server that holds no elections. */
+  readonly host?: HostRole | undefined;
+  /** The votes that a candidate has counted. A live run shows them in its tally instead. */
+  readonly votes?: number;
+  /** A replay does not record it. */
+  readonly votedFor?: ProcessId | null;
+}
 
 export const majority = (voters: number): number => Math.floor(voters / 2) + 1;
 
@@ -21,6 +40,16 @@ export function halvesOf({ voters, votersOutgoing }: ConfView): readonly (readon
 /** Whether the members that satisfy `counts` are a majority of every voter set. */
 export function isQuorum(conf: ConfView, counts: (id: ProcessId) => boolean): boolean {
   return halvesOf(conf).every((half) => half.filter(counts).length >= majority(half.length));
+}
+
+/** A member's place in the configuration. `old` and `new` are voters in only one half of a joint configuration. */
+export type ConfPlace = "voter" | "old" | "new" | "learner" | "outside";
+
+export function placeIn(conf: ConfView, id: ProcessId): ConfPlace {
+  const [now, before] = [conf.voters.includes(id), conf.votersOutgoing.includes(id)];
+  if (now && (before || conf.votersOutgoing.length === 0)) return "voter";
+  if (now || before) return now ? "new" : "old";
+  return conf.learners.includes(id) || conf.learnersNext.includes(id) ? "learner" : "outside";
 }
 
 /** The configuration of the leader, or else of the most up-to-date member. Until there is one, every member votes. */
@@ -75,8 +104,12 @@ export function quorumOf(cluster: Cluster, conf: ConfView, around?: ProcessId | 
   return { leader, together: Math.max(0, ...sides), all: conf.voters.length, needs: majority(conf.voters.length) };
 }
 
-/** The sides of a partition, each in the order of `ids`. A link that works one way joins its ends. */
+/**
+ * The sides of a partition, in the order of their first members. Empty if the cluster is connected. A link that works
+ * one way joins its ends.
+ */
 export function sidesOf(ids: readonly ProcessId[], cuts: Cluster["cuts"]): ProcessId[][] {
+  if (cuts.size === 0) return [];
   const sides: ProcessId[][] = [];
   for (const id of ids) {
     if (sides.some((side) => side.includes(id))) continue;
@@ -86,7 +119,7 @@ export function sidesOf(ids: readonly ProcessId[], cuts: Cluster["cuts"]): Proce
         if (!cuts.has(linkKey({ from, to })) || !cuts.has(linkKey({ from: to, to: from }))) found.add(to);
     sides.push(ids.filter((one) => found.has(one)));
   }
-  return sides;
+  return sides.length > 1 ? sides : [];
 }
 
 /** Whether nothing that the process sends can reach another server. */

@@ -1,6 +1,6 @@
 /** Checks whether a quorum of servers can communicate at a given time, and lists the faults in the way. */
 import type { Micros } from "../base/units.ts";
-import { covers } from "../chart/chart.ts";
+import { covers, isFault } from "../chart/chart.ts";
 import type { AnswerPhrase, ExplanationStep } from "./answer.ts";
 import { cutStep, outageStep, serversOf } from "./obstacles.ts";
 import type { ChartReader } from "./reader.ts";
@@ -17,14 +17,13 @@ export function quorumAt(reader: ChartReader, at: Micros): QuorumStatus {
   const cuts = reader.chart.cuts.filter(
     (cut) => covers(cut, at) && servers.includes(cut.sender) && servers.includes(cut.receiver),
   );
-  const up = servers.filter((lane) => outages.every((band) => band.lane !== lane));
-  const reach = (a: number): number =>
-    up.filter(
-      (b) => !cuts.some((cut) => (cut.sender === a && cut.receiver === b) || (cut.sender === b && cut.receiver === a)),
-    ).length;
-  const count = Math.max(0, ...up.map(reach));
+  const {
+    together = 0,
+    all = 0,
+    needs = 0,
+  } = reader.chart.account.events.findLast((event) => event.at <= at && event.quorum && isFault(event))?.quorum ?? {};
   return {
-    lost: 2 * count <= servers.length ? { kind: "noMajorityLeft", count, of: servers.length } : undefined,
+    lost: together < needs ? { kind: "noMajorityLeft", count: together, of: all } : undefined,
     faults: [
       ...outages.map((band) => outageStep(reader, band)),
       ...cuts.slice(-1).map((cut) => cutStep(reader, cut, cut.sender)),

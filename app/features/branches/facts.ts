@@ -1,13 +1,12 @@
 /** Lists the facts about one branch at one time, the most serious first. */
+import { memberModel } from "../../views/stage/cluster/model.ts";
 import { clientName, type Micros } from "../../../engine/index.ts";
 import {
-  activeLeader,
   callsAt,
   type ForkComparison,
   hasFile,
-  hostsAt,
+  clusterAt,
   isStale,
-  primaryAt,
   programsAt,
   type Replay,
   rowAt,
@@ -121,27 +120,18 @@ function dataFacts(replay: Replay, at: Micros, { stage }: BranchStrings): Branch
 }
 
 function serverFacts(replay: Replay, at: Micros, { stage, nobody }: BranchStrings): BranchFact[] {
-  const hosts = hostsAt(replay, at);
-  if (hosts.length > 0)
-    return [
-      { id: "leader", kind: "leader", name: stage.lab.hosts.primary, is: primaryAt(replay, at) ?? nobody },
-      ...hosts.map(({ id, role, liveness }) =>
-        serverFact(id, liveness === "running" ? stage.lab.hosts[role] : stage.roles[liveness]),
-      ),
-    ];
-  const leader = activeLeader(replay, at);
+  const cluster = clusterAt(replay, at);
+  const members = cluster.members.map((member) => memberModel(member, cluster, stage));
+  const leader = members.find(({ id }) => id === cluster.leader);
+  const name = stage.roles[cluster.members.some(({ host }) => host !== undefined) ? "primary" : "leader"];
   return [
-    {
-      id: "leader",
-      kind: "leader",
-      name: stage.roles.leader,
-      is: leader === null ? nobody : `${leader.id} · ${stage.term(leader.term)}`,
-    },
-    ...serversAt(replay, at).map(({ id, role, liveness }) => {
-      if (liveness !== "running") return serverFact(id, stage.roles[liveness]);
-      const one = serverFact(id, stage.roles[role]);
-      return role === "leader" && leader?.id !== id ? { ...one, remark: stage.unheard } : one;
-    }),
+    { id: "leader", kind: "leader", name, is: leader ? [leader.id, leader.term ?? []].flat().join(" · ") : nobody },
+    ...members.map(
+      ({ id, role, look }): BranchFact => ({
+        ...serverFact(id, role),
+        ...(look === "isolated" && { remark: stage.lostQuorum }),
+      }),
+    ),
   ];
 }
 

@@ -11,8 +11,8 @@ it("an axis spans the longest run, unless that run is an outlier", () => {
 it("ticks are round numbers, even below one second", () => {
   expect(ticksOf(0.8 * SECOND).map(({ x, label }) => `${label} at ${x}`)).toEqual([
     "0 at 0%",
-    "0.2 s at 25%",
-    "0.4 s at 50%",
-    "0.6 s at 75%",
+    "0.2 at 25%",
+    "0.4 at 50%",
+    "0.6 at 75%",
   ]);
 });

@@ -10,10 +10,11 @@ export function axisFor(spans: readonly Micros[]): Micros {
   return Math.max(most, ...spans.filter((span) => span <= OUTLIER_FACTOR * most));
 }
 
+/** The labels are seconds without their unit, which differs by language. */
 export function ticksOf(axis: Micros): { readonly x: string; readonly label: string }[] {
   return ticksApart(0, axis * 0.88, axis / 6).map((at) => ({
     x: percent(at / axis),
-    label: at === 0 ? "0" : `${at / SECOND} s`,
+    label: String(at / SECOND),
   }));
 }
 

@@ -49,7 +49,7 @@ export function RunThumbnail({ outcome, axis }: { readonly outcome: RunOutcome; 
       lanes={lanesIn(outcome)}
       axis={linearAxis({ from: 0, to: endsAt }, 0, 1)}
       width={endsAt / axis}
-      end={`${seconds(endsAt)} s`}
+      end={seconds(endsAt)}
     />
   );
 }
@@ -65,7 +65,7 @@ interface ThumbnailProps {
   readonly lanes: readonly Lane[];
   readonly axis: TimeAxis;
   readonly width: number;
-  readonly end?: string;
+  readonly end?: number;
 }
 
 function Thumbnail({ lanes, axis, width, end }: ThumbnailProps) {
@@ -124,7 +124,8 @@ export function Axis({ axis }: { readonly axis: Micros }) {
           <svg key={x} x={x}>
             <path d="M0 6V24" />
             <text x="4" y="16">
-              {label}
+              <tspan>{label}</tspan> <tspan lang="en">s</tspan>
+              <tspan lang="zh-CN">秒</tspan>
             </text>
           </svg>
         ))}

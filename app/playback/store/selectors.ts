@@ -15,6 +15,11 @@ import {
   type ProcessLiveness,
   SECOND,
   type StepKind,
+  byLengthThenCodeUnits,
+  type ClusterState,
+  type ConfPlace,
+  placeIn,
+  hostRoleOf,
 } from "../../../engine/index.ts";
 import { memoized } from "../../shared/memoized.ts";
 import type { Mirror } from "./mirror.ts";
@@ -54,15 +59,17 @@ export const storedConfOf = (view: Pick<Mirror, "members">): ConfView | null =>
 /** The account of the run up to the view's time. It changes with every view, so read it from a throttled one. */
 export const accountFor: (view: Mirror) => Account = memoized(accountOf);
 
-/** A member's place in the configuration. `old` and `new` are voters in only one half of a joint configuration. */
-export type ConfPlace = "voter" | "old" | "new" | "learner" | "outside";
+export const clusterOf = memoized(
+  (view: Pick<Mirror, "members" | "cuts" | "status" | "lab">): ClusterState => ({
+    members: [...view.members.values()]
+      .map((member) => ({ ...member, host: view.lab ? hostRoleOf(view.lab, member.id) : undefined }))
+      .sort((a, b) => byLengthThenCodeUnits(a.id, b.id)),
+    cuts: view.cuts,
+    conf: confOf(view),
+    leader: view.status.leader,
+  }),
+);
 
-export const placeIn = (conf: ConfView, id: ProcessId): ConfPlace => {
-  const [now, before] = [conf.voters.includes(id), conf.votersOutgoing.includes(id)];
-  if (now && (before || conf.votersOutgoing.length === 0)) return "voter";
-  if (now || before) return now ? "new" : "old";
-  return conf.learners.includes(id) || conf.learnersNext.includes(id) ? "learner" : "outside";
-};
 export const confPlaceOf =
   (id: ProcessId) =>
   (view: Mirror): ConfPlace =>

@@ -1,13 +1,35 @@
+import { type Mirror } from "../../playback/store/mirror.ts";
+import { clusterOf } from "../../playback/store/selectors.ts";
 import { describe, expect, it } from "vitest";
-import { majority, type MemberView, type ProcessId, sidesOf } from "../../../engine/index.ts";
+import {
+  majority,
+  type MemberView,
+  type ProcessId,
+  sidesOf,
+  leaderOf,
+  newestConf,
+  NO_STATUS,
+  type LabView,
+} from "../../../engine/index.ts";
 import { memberView } from "../../playback/store/testing.ts";
-import { headline, headlineSelector } from "./headline.ts";
+import { headline as headlineOf, headlineSelector } from "./headline.ts";
 
 const id = (name: string): ProcessId => name as ProcessId;
 
 const cluster = (...members: readonly MemberView[]) => new Map(members.map((one) => [one.id, one]));
 const apart = (...pairs: readonly (readonly [string, string])[]): ReadonlySet<string> =>
   new Set(pairs.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]));
+
+function headline({
+  members,
+  cuts,
+  servers = [],
+}: Pick<Mirror, "members" | "cuts"> & Partial<Pick<LabView, "servers">>) {
+  const conf = newestConf(members.values());
+  const all = [...members.values()].map((one) => ({ ...one, conf: one.conf ?? conf }));
+  const leader = leaderOf({ members: all, cuts })?.id ?? null;
+  return headlineOf(clusterOf({ members, cuts, status: { ...NO_STATUS, leader }, lab: { servers } as LabView }));
+}
 
 describe("the headline", () => {
   it("names the leader of the highest term", () => {
@@ -100,7 +122,7 @@ describe("the headline", () => {
     expect(headline({ members, cuts: new Set() }).commit).toBe(9);
   });
   it("treats members as one group when they are connected through a third", () => {
-    expect(sidesOf([id("n1"), id("n2"), id("n3")], apart(["n1", "n3"]))).toEqual([["n1", "n2", "n3"]]);
+    expect(sidesOf([id("n1"), id("n2"), id("n3")], apart(["n1", "n3"]))).toEqual([]);
   });
   it("requires more than half for a majority", () => {
     expect([1, 2, 3, 4, 5, 9].map(majority)).toEqual([1, 2, 2, 3, 3, 5]);
@@ -126,6 +148,7 @@ it("an entry stays committed when the only member that knew of the commit restar
       members: cluster(memberView("n1", { commit }), memberView("n2", { commit: 5 })),
       cuts: new Set(),
       lab: null,
+      status: NO_STATUS,
       recovery: { lost: [], restoreCount: 0 },
     }).commit;
   expect([commitAt(10, 6), commitAt(20, 4), commitAt(30, 7)]).toEqual([6, 6, 7]);

@@ -1,19 +1,17 @@
 /** Derives the cluster's status for the headline: which member leads, or why none does. */
 import {
+  type ClusterState,
   type ConfView,
   hasQuorum,
   isDown,
-  type LabServerView,
-  leaderOf,
   majority,
-  type MemberView,
-  newestConf,
+  type MemberState,
   type ProcessId,
   share,
   sidesOf,
-  type SimulationView,
 } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
+import { clusterOf } from "../../playback/store/selectors.ts";
 
 export type ClusterStatus =
   | { readonly is: "leads" | "alone"; readonly leader: ProcessId; readonly term: number }
@@ -41,24 +39,26 @@ export interface Headline {
   readonly commit: number;
   /** The sides of a partition, the largest first. Empty if there is only one. */
   readonly groups: readonly (readonly ProcessId[])[];
+  /** A member that still acts as the leader on another side than the leader's. */
+  readonly rival: ProcessId | null;
 }
 
-type Server = Pick<LabServerView, "id" | "role">;
-type Facts = Pick<SimulationView, "members" | "cuts"> & { readonly servers?: readonly Server[] };
+const isUp = (member: MemberState): boolean => !isDown(member.liveness);
 
-const isUp = (member: MemberView): boolean => !isDown(member.liveness);
-
-function clusterStatusOf(all: readonly MemberView[], conf: ConfView, cuts: ReadonlySet<string>): ClusterStatus {
+function clusterStatusOf({ members: all, conf, cuts, leader: active }: ClusterState): ClusterStatus {
   if (all.length === 0) return { is: "starting" };
+  if (all.some(({ host }) => host !== undefined)) {
+    const primaries = all.flatMap((member) => (isUp(member) && member.host !== "replica" ? member.id : []));
+    return { is: "primaries", primaries, replicas: all.filter(isUp).length - primaries.length };
+  }
   const members = conf.voters.length;
   const needed = majority(members);
   const running = all.filter((member) => member.liveness === "running");
   const runs = (id: ProcessId): boolean => running.some((member) => member.id === id);
-  const cluster = { members: all, cuts };
-  const latest = (a: MemberView, b: MemberView): number => b.term - a.term;
-  const active = leaderOf(cluster);
-  const leader = active ?? all.filter((member) => isUp(member) && member.role === "leader").sort(latest)[0];
-  if (leader !== undefined) return { is: leader === active ? "leads" : "alone", leader: leader.id, term: leader.term };
+  const latest = (a: MemberState, b: MemberState): number => b.term - a.term;
+  const leaders = all.filter((member) => isUp(member) && member.role === "leader").sort(latest);
+  const leader = leaders.find(({ id }) => id === active) ?? leaders[0];
+  if (leader) return { is: leader.id === active ? "leads" : "alone", leader: leader.id, term: leader.term };
   if (!hasQuorum({ members: all.map((member) => ({ ...member, conf })), cuts })) {
     if (conf.votersOutgoing.length > 0) return { is: "majority-joint", ...halves(conf) };
     const up = conf.voters.filter(runs).length;
@@ -81,60 +81,37 @@ const halves = ({ voters, votersOutgoing }: ConfView): { readonly voters: string
   outgoing: votersOutgoing.join(" "),
 });
 
-function primariesOf(members: Facts["members"], servers: readonly Server[]): ClusterStatus {
-  const up = servers.filter(({ id }) => {
-    const member = members.get(id);
-    return member !== undefined && isUp(member);
-  });
-  const primaries = up.filter(({ role }) => role === "primary").map(({ id }) => id);
-  return { is: "primaries", primaries, replicas: up.length - primaries.length };
-}
-
-export function headline({ members, cuts, servers = [] }: Facts): Headline {
-  const all = [...members.values()];
-  const conf = newestConf(all);
-  const voters = all.filter(({ id }) => conf.voters.includes(id));
-  const groups = sidesOf([...members.keys()], cuts).sort((a, b) => b.length - a.length);
+export function headline(cluster: ClusterState): Headline {
+  const { members, conf, cuts } = cluster;
+  const ids = members.map(({ id }) => id);
+  const [status, groups] = [clusterStatusOf(cluster), sidesOf(ids, cuts).sort((a, b) => b.length - a.length)];
+  const others = groups.filter((side) => side.every((id) => id !== cluster.leader)).flat();
   return {
-    status: servers.length > 0 ? primariesOf(members, servers) : clusterStatusOf(all, conf, cuts),
-    up: voters.filter(isUp).length,
+    status,
+    up: members.filter((member) => conf.voters.includes(member.id) && isUp(member)).length,
     members: conf.voters.length,
     learners: new Set([...conf.learners, ...conf.learnersNext]).size,
-    absent: [...conf.voters, ...conf.learners].some((id) => !members.has(id)),
+    absent: [...conf.voters, ...conf.learners].some((id) => !ids.includes(id)),
     joint: conf.votersOutgoing.length > 0 ? halves(conf) : null,
-    commit: Math.max(0, ...all.map((member) => member.commit)),
-    groups: groups.length > 1 ? groups : [],
+    commit: Math.max(0, ...members.map((member) => member.commit)),
+    groups,
+    rival: members.find(({ id, role }) => role === "leader" && others.includes(id))?.id ?? null,
   };
 }
 
-const NO_SERVERS: readonly LabServerView[] = [];
-
 /** Returns the same object while the headline is unchanged. */
-export function headlineSelector(): (view: Pick<Mirror, "at" | "members" | "cuts" | "lab" | "recovery">) => Headline {
+export function headlineSelector(): (
+  view: Parameters<typeof clusterOf>[0] & Pick<Mirror, "at" | "recovery">,
+) => Headline {
   let last: Headline | null = null;
   let seen = 0;
   let restoreCount = 0;
-  const make = memoLast((members: Mirror["members"], cuts: Mirror["cuts"], servers: readonly LabServerView[]) =>
-    headline({ members, cuts, servers }),
-  );
-  return ({ at, members, cuts, lab, recovery }) => {
-    const next = make(members, cuts, lab?.servers ?? NO_SERVERS);
+  return (view) => {
+    const next = headline(clusterOf(view));
     // The only member that knew of a commit may restart without that knowledge. The entry is still committed.
-    const known = at < seen || recovery.restoreCount !== restoreCount ? 0 : (last?.commit ?? 0);
-    seen = at;
-    restoreCount = recovery.restoreCount;
+    const known = view.at < seen || view.recovery.restoreCount !== restoreCount ? 0 : (last?.commit ?? 0);
+    [seen, restoreCount] = [view.at, view.recovery.restoreCount];
     last = share(last, { ...next, commit: Math.max(next.commit, known) });
     return last;
-  };
-}
-
-/** Caches a function's last result while its arguments are identical. */
-function memoLast<In extends readonly unknown[], Out>(make: (...from: In) => Out): (...from: In) => Out {
-  let last: { readonly from: In; readonly out: Out } | null = null;
-  return (...from) => {
-    if (last !== null && last.from.length === from.length && last.from.every((part, i) => part === from[i]))
-      return last.out;
-    last = { from, out: make(...from) };
-    return last.out;
   };
 }

@@ -1,31 +1,10 @@
-/** Formats the stage's labels for messages, members and the cluster's status. */
+/** Formats the stage's labels for messages and the cluster's status. */
 import { shorten } from "../../shared/shorten.ts";
-import type {
-  Flight,
-  LabServerView,
-  LogCell,
-  MemberRole,
-  ProcessLiveness,
-  SimulationView,
-} from "../../../engine/index.ts";
+import type { Flight, LogCell, SimulationView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { cellAt, entryLabel } from "../../playback/store/entries.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
-import { isOver, requestScenes } from "../../playback/store/request-scenes.ts";
-import type { ConfPlace } from "../../playback/store/selectors.ts";
-import { sidesOf } from "../../playback/store/sides.ts";
 import type { ClusterStatus, Headline } from "./headline.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
-
-export interface NamedMember {
-  readonly id: string;
-  readonly role: MemberRole;
-  readonly term: number;
-  readonly liveness: ProcessLiveness;
-  readonly place: ConfPlace;
-  /** The role of a server that holds no elections. */
-  readonly server: LabServerView["role"] | null;
-}
 
 /** A message's short label on the stage. Null if its icon is enough. */
 export function flightLabel(language: Language, flight: Flight, broken: boolean): string | null {
@@ -79,57 +58,11 @@ export function carriedLabel(
   return entryCount > 1 ? `${shorten(label, 10)} +${entryCount - 1}` : label;
 }
 
-/**
- * A headline that takes priority over naming the leader: a partition, or the user's request in progress.
- * @param slow whether a request lasts long enough for its text to be read
- */
-export function statusText(language: Language, view: Mirror, leader: string, slow: boolean): string | null {
-  return partitionText(language, view, leader) ?? requestText(language, view, slow);
-}
-
-/** Null unless the cluster is partitioned into two sides. */
-export function partitionText(
-  { text }: Language,
-  view: Pick<Mirror, "memberIds" | "members" | "cuts">,
-  leader: string,
-): string | null {
-  const sides = sidesOf(view);
-  if (sides.length !== 2) return null;
-  const rival = sides
-    .find((side) => !side.some((id) => id === leader))
-    ?.find((id) => view.members.get(id)?.role === "leader");
-  return rival === undefined ? text("head.sides", { leader }) : text("head.rivals", { leader, rival });
-}
-
-/** The progress of the user's request, if it is `slow` enough to read. */
-export function requestText({ text }: Language, view: Mirror, slow: boolean): string | null {
-  const scenesOfRequest = slow ? requestScenes(view.scenes) : [];
-  const last = scenesOfRequest.at(-1);
-  if (last === undefined || isOver(scenesOfRequest)) return null;
-  const figures = { call: String(last.figures["label"]).split(" ")[0] ?? "", member: String(last.figures["member"]) };
-  if (last.what === "call-proposed" || last.what === "call-committed") return text(`head.${last.what}`, figures);
-  return text("head.call-sent", figures);
-}
-
-/** A learner is shown as one even before it has learned that itself. */
-export function displayRole(role: MemberRole, place: ConfPlace): MemberRole {
-  return place === "learner" && role === "follower" ? "learner" : role;
-}
-
-/** The label inside a member's circle. */
-export function roleLabel({ text }: Language, role: MemberRole, place: ConfPlace): string {
-  return place === "outside" ? text("member.outside") : text(`role.${displayRole(role, place)}`);
-}
-
-export function memberName(language: Language, facts: NamedMember): string {
-  const { text } = language;
-  const { id, term, liveness, place, server } = facts;
-  if (server !== null) return `${id}: ${text(liveness === "running" ? `role.${server}` : `liveness.${liveness}`)}`;
-  const half = place === "old" || place === "new" ? `, ${text(`member.half.${place}`)}` : "";
-  const role = roleLabel(language, facts.role, place) + half;
-  if (liveness === "running") return text("member.label.running", { id, role, term });
-  if (liveness === "paused") return text("member.label", { id, role, term, liveness: text("liveness.paused") });
-  return text("member.label.down", { id, term, liveness: text(`liveness.${liveness}`) });
+/** Null unless a leader is active and the cluster is partitioned into two sides. */
+export function partitionText({ text }: Language, { status, groups, rival }: Headline): string | null {
+  if (status.is !== "leads" || groups.length !== 2) return null;
+  const { leader } = status;
+  return rival === null ? text("head.sides", { leader }) : text("head.rivals", { leader, rival });
 }
 
 export function describeStatus({ text }: Language, status: ClusterStatus): string {

@@ -1,16 +1,15 @@
 /** Connects a member's circle to a live run: its view model, its timer, and the click and menu that inject faults. */
 import { type KeyboardEvent, memo, type MouseEvent, useEffect, useRef } from "react";
-import { isDown, type ProcessId } from "../../../engine/index.ts";
+import { useShallow } from "zustand/react/shallow";
+import { newMember, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { onSlowFrame } from "../../playback/live/slow-frames.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { confPlaceOf, livenessOf, roleOf } from "../../playback/store/selectors.ts";
+import { clusterOf } from "../../playback/store/selectors.ts";
 import { MemberButton } from "../stage/cluster/member.tsx";
-import { memberLook, type MemberModel } from "../stage/cluster/model.ts";
-import { STORY_MESSAGES } from "../story/messages.ts";
+import { memberModel, type MemberModel } from "../stage/cluster/model.ts";
+import { useStoryStrings } from "../story/messages.ts";
 import { interactionOf } from "./interaction.ts";
-import { displayRole, memberName, roleLabel } from "./labels.ts";
-import { CLUSTER_MESSAGES } from "./messages.ts";
 import { loadMenu } from "./open-menu.tsx";
 
 interface Props {
@@ -66,30 +65,13 @@ function isMenuKey({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): 
 }
 
 function useMemberModel(id: ProcessId): MemberModel {
-  const language = useLanguage();
-  const { text, lang } = language;
-  const role = useView(roleOf(id));
-  const liveness = useView(livenessOf(id));
-  const place = useView(confPlaceOf(id));
-  const term = useView(({ members }) => members.get(id)?.term ?? 0);
-  const vote = useView(({ members }) => members.get(id)?.votedFor ?? null);
-  const server = useView(({ lab }) => lab?.servers.find((one) => one.id === id)?.role ?? null);
-  const leads = useView(({ status }) => status.leader === id);
-  const look = memberLook(displayRole(role, place), liveness, leads);
-  const note = (): string | null => {
-    if (look === "isolated") return STORY_MESSAGES[lang].unheard;
-    if (place === "old" || place === "new") return text(`member.half.${place}`);
-    return role === "follower" && vote !== null && !isDown(liveness) ? CLUSTER_MESSAGES[lang].votedFor(vote) : null;
-  };
-  const running = server === null ? roleLabel(language, role, place) : text(`role.${server}`);
-  return {
-    id,
-    look: look === "follower" && place === "outside" ? "learner" : look,
-    role: liveness === "running" ? running : text(`liveness.${liveness}`),
-    term: server === null ? text("member.term", { term }) : null,
-    note: note(),
-    label: memberName(language, { id, role, term, liveness, place, server }),
-  };
+  const strings = useStoryStrings();
+  return useView(
+    useShallow((view) => {
+      const cluster = clusterOf(view);
+      return memberModel(cluster.members.find((member) => member.id === id) ?? newMember(id), cluster, strings);
+    }),
+  );
 }
 
 /** Draws the member's election timer outside React. */

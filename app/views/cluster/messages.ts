@@ -2,7 +2,6 @@ import { defineMessages } from "../../i18n/messages.ts";
 
 export const CLUSTER_MESSAGES = defineMessages({
   en: {
-    votedFor: (id: string) => `voted ${id}`,
     client: (name: string, member: string | null) =>
       `Client ${name}${member === null ? "" : `, connected to ${member}`}`,
     resource: "The shared resource",
@@ -22,7 +21,6 @@ export const CLUSTER_MESSAGES = defineMessages({
     oneSide: "All members are on one side. Move at least one to another side.",
   },
   zh: {
-    votedFor: (id) => `投给 ${id}`,
     client: (name, member) => `客户端 ${name}${member === null ? "" : `，连接到 ${member}`}`,
     resource: "共享资源",
     cancelWatch: "取消监听",

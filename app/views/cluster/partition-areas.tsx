@@ -1,9 +1,9 @@
 /** Draws the sides of a partition. Each says whether it has a quorum. */
-import { isQuorum, type ProcessId } from "../../../engine/index.ts";
-import { useText } from "../../i18n/use-text.ts";
+import { useShallow } from "zustand/react/shallow";
 import { useView } from "../../playback/live/use.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
-import { storedConfOf } from "../../playback/store/selectors.ts";
+import { clusterOf } from "../../playback/store/selectors.ts";
+import { sideModels } from "../stage/cluster/model.ts";
+import { useStoryStrings } from "../story/messages.ts";
 import type { PartitionArea, StageLayout } from "./geometry.ts";
 import css from "./grounds.module.css";
 
@@ -12,13 +12,17 @@ export default function PartitionAreas({ layout }: { readonly layout: StageLayou
 }
 
 function Side({ ground: { ids, x, y, width, height } }: { readonly ground: PartitionArea }) {
-  const text = useText();
-  const can = useView((view) => quorumOf(view, ids).can);
-  const label = useView((view) => text(`side.${can}`, quorumOf(view, ids)));
+  const strings = useStoryStrings();
+  const [label, hasQuorum] = useView(
+    useShallow((view) => {
+      const side = sideModels(clusterOf(view), strings).find((one) => one.ids[0] === ids[0]);
+      return [side?.label, side?.hasQuorum] as const;
+    }),
+  );
   return (
     <div
       className={css["ground"]}
-      data-can={can}
+      data-quorum={hasQuorum}
       style={{ left: x, top: y, width, height }}
       role="group"
       aria-label={ids.join(" ")}
@@ -26,17 +30,4 @@ function Side({ ground: { ids, x, y, width, height } }: { readonly ground: Parti
       {label}
     </div>
   );
-}
-
-/** Whether a side has a quorum. Only running voters count, and systems without elections have none. */
-export function quorumOf(view: Mirror, ids: readonly string[]) {
-  const conf = storedConfOf(view);
-  if (conf === null) return { can: "apart", count: ids.length, all: view.memberIds.length } as const;
-  const isHere = (id: ProcessId): boolean => ids.includes(id) && view.members.get(id)?.liveness === "running";
-  const voters = [...new Set([...conf.voters, ...conf.votersOutgoing])];
-  return {
-    can: isQuorum(conf, isHere) ? "decide" : "nothing",
-    count: voters.filter(isHere).length,
-    all: voters.length,
-  } as const;
 }

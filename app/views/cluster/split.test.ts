@@ -8,7 +8,9 @@ import { liveLanes } from "../timeline/live-lanes.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { closest, layoutRing } from "./geometry.ts";
-import { quorumOf } from "./partition-areas.tsx";
+import { sideModels } from "../stage/cluster/model.ts";
+import { MEMBERS_EN } from "../stage/cluster/strings.ts";
+import { clusterOf } from "../../playback/store/selectors.ts";
 import { layoutSplit } from "./split-layout.ts";
 
 const ids = (names: string) => names.split(" ") as ProcessId[];
@@ -31,9 +33,9 @@ beforeAll(async () => {
 describe("a partition", () => {
   it("has two sides, and the majority side has a quorum", () => {
     expect(sidesOf(view)).toEqual([FEW, MANY]);
-    expect([quorumOf(view, FEW), quorumOf(view, MANY)]).toEqual([
-      { can: "nothing", count: 2, all: 5 },
-      { can: "decide", count: 3, all: 5 },
+    expect(sideModels(clusterOf(view), MEMBERS_EN)).toEqual([
+      { ids: FEW, hasQuorum: false, count: 2, label: "2 of 5: no quorum" },
+      { ids: MANY, hasQuorum: true, count: 3, label: "3 of 5: quorum" },
     ]);
   });
   it("does not exist while one link still works in one direction", () => {

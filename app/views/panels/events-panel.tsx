@@ -27,13 +27,17 @@ export default function EventsPanel() {
 }
 
 const EventRow = memo(function EventRow({ note }: { readonly note: Note }) {
-  const { text, number } = useLanguage();
+  const { text, number, seconds } = useLanguage();
   const origin = useRunState(originOf);
   const pauseAt = usePauseAt();
   const time = number((note.at - origin) / SECOND, 3);
   return (
     <li>
-      <button type="button" aria-label={text("events.go", { time: `${time} s` })} onClick={() => pauseAt(note.at)}>
+      <button
+        type="button"
+        aria-label={text("events.go", { time: seconds(note.at - origin) })}
+        onClick={() => pauseAt(note.at)}
+      >
         {time}
       </button>
       <span>

@@ -1,9 +1,9 @@
 import { useState } from "react";
-import type { ConfView, ProcessId } from "../../../engine/index.ts";
+import { type ConfView, type ProcessId, placeIn } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { confOf, confPlaceOf, leaderId, memberIds, placeIn } from "../../playback/store/selectors.ts";
+import { confOf, confPlaceOf, leaderId, memberIds } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { membershipCommand, nextMemberId, stepsTo, type TargetRole, TARGET_ROLES, targetRoleOf } from "./membership.ts";

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ConfView, ProcessId } from "../../../engine/index.ts";
-import { placeIn } from "../../playback/store/selectors.ts";
+import { type ConfView, type ProcessId, placeIn } from "../../../engine/index.ts";
 import { membershipCommand, nextMemberId, stepsTo, type TargetRole } from "./membership.ts";
 
 const ids = (text: string): readonly ProcessId[] => text.split(" ").filter(Boolean) as readonly string[] as ProcessId[];

@@ -1,5 +1,11 @@
-import type { Command, ConfView, MembershipStep, ProcessId } from "../../../engine/index.ts";
-import { type ConfPlace, placeIn } from "../../playback/store/selectors.ts";
+import {
+  type Command,
+  type ConfView,
+  type MembershipStep,
+  type ProcessId,
+  type ConfPlace,
+  placeIn,
+} from "../../../engine/index.ts";
 
 export type TargetRole = "voter" | "learner" | "outside";
 export const TARGET_ROLES: readonly TargetRole[] = ["voter", "learner", "outside"];

@@ -3,9 +3,10 @@ import { isDown, linked, type MemberView, type Micros, type ProcessId, SECOND } 
 import type { Language } from "../../i18n/language.ts";
 import { cellAt } from "../../playback/store/entries.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { confOf, leaderId, placeIn } from "../../playback/store/selectors.ts";
-import { roleLabel } from "../cluster/labels.ts";
-import type { LogRow } from "../stage/log/model.ts";
+import { clusterOf, leaderId } from "../../playback/store/selectors.ts";
+import { memberModel } from "../stage/cluster/model.ts";
+import { type LogRow, logRow } from "../stage/log/model.ts";
+import { STORY_MESSAGES } from "../story/messages.ts";
 import { isCutShort } from "./log-entries.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
@@ -20,23 +21,21 @@ export function logRows(view: Mirror, language: Language, first: number, restart
   const members = view.memberIds.flatMap((id) => view.members.get(id) ?? []);
   const leader = members.find(({ id }) => id === leaderId(view));
   return members.map((member): LogRow => {
-    const { id, liveness, role, commit, lastIndex } = member;
+    const { id, liveness } = member;
     const log = view.logs.get(id) ?? { firstIndex: 1, cells: [] };
     const progress = leader === undefined || leader.id === id ? undefined : progressOf(id, leader, view);
-    const note = first > 1 && lastIndex < first ? notes.endsAt(lastIndex) : noteOn(member, leader, view, notes);
-    const place = placeIn(confOf(view), id);
-    return {
-      id,
-      role: isDown(liveness) ? "down" : role,
-      status: liveness === "running" ? roleLabel(language, role, place) : language.text(`liveness.${liveness}`),
-      commit,
-      firstIndex: log.firstIndex,
-      entries: log.cells,
-      hasSnapshot: !isCutShort(log),
-      fields: [progress?.match, progress?.next].map((index) => ({ text: String(index ?? "–") })),
-      ...(note !== null && { note }),
-      ...(isDown(liveness) && { action: { label: language.text("command.restart"), run: () => restart(id) } }),
-    };
+    return logRow(
+      member,
+      log,
+      { first, lang: language.lang },
+      {
+        status: memberModel(member, clusterOf(view), STORY_MESSAGES[language.lang]).role,
+        hasSnapshot: !isCutShort(log),
+        fields: [progress?.match, progress?.next].map((index) => ({ text: String(index ?? "–") })),
+        note: noteOn(member, leader, view, notes) ?? undefined,
+        ...(isDown(liveness) && { action: { label: language.text("command.restart"), run: () => restart(id) } }),
+      },
+    );
   });
 }
 

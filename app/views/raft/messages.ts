@@ -49,7 +49,6 @@ export const RAFT_MESSAGES = defineMessages({
     toStaleLeader: (id: string) => `Goes to ${id}, which can’t reach a majority`,
     toAnyone: "No leader: the client will try any member",
     notes: {
-      endsAt: (index: number) => `← ends at index ${index}`,
       was: (value: string) => `← was ${value}`,
       indexWas: (index: number, value: string) => `index ${index} was ${value}`,
       overwritten: (index: number) => `overwritten from index ${index}`,
@@ -107,7 +106,6 @@ export const RAFT_MESSAGES = defineMessages({
     toStaleLeader: (id) => `发往 ${id}，但它联系不上多数派`,
     toAnyone: "没有领导者：客户端会尝试任意成员",
     notes: {
-      endsAt: (index) => `← 止于索引 ${index}`,
       was: (value) => `← 原为 ${value}`,
       indexWas: (index, value) => `索引 ${index} 原为 ${value}`,
       overwritten: (index) => `索引 ${index} 起被覆盖`,

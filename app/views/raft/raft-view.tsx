@@ -1,4 +1,5 @@
 /** The two columns of the Raft view. The etcd and lock sandboxes show it when their cluster is expanded. */
+import { requestProgress } from "../panels/scenes/request-progress.ts";
 import { useMemo } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
@@ -45,9 +46,7 @@ export function RaftHeadline() {
   const language = useLanguage();
   const head = useView(useMemo(() => headlineSelector(), []));
   const isPast = useRunState(inPast);
-  const title = useRunState(({ view, playing, speed }) =>
-    raftTitle(language, view, head.status, !playing || speed === "auto" || Number(speed) < 0.1),
-  );
+  const title = useRunState((state) => raftTitle(language, state.view, head, requestProgress(language, state)));
   const details = head.status.is === "starting" ? language.text("app.opening") : headlineDetails(language, head);
   return (
     <div className={css["headline"]}>

@@ -2,17 +2,18 @@ import { linked, type ProcessId } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { cellAt } from "../../playback/store/entries.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import type { ClusterStatus } from "../cluster/headline.ts";
-import { describeStatus, statusText } from "../cluster/labels.ts";
+import type { Headline } from "../cluster/headline.ts";
+import { describeStatus, partitionText } from "../cluster/labels.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 import { votesMissing } from "./tally.ts";
 
 /**
  * The Raft view's headline. A violated invariant stays in it for the rest of the run. An election that can succeed
  * takes priority over a leader that has lost quorum.
- * @param slow whether a console request lasts long enough for its text to be read
+ * @param request the progress of the console's open request
  */
-export function raftTitle(language: Language, view: Mirror, status: ClusterStatus, slow: boolean): string {
+export function raftTitle(language: Language, view: Mirror, head: Headline, request: string | null): string {
+  const { status } = head;
   const messages = RAFT_MESSAGES[language.lang];
   if (view.violation !== null) return language.text("invariants.one-violated") + messages.stop;
   const open = view.candidacies.findLast(({ outcome }) => outcome === "open");
@@ -22,10 +23,11 @@ export function raftTitle(language: Language, view: Mirror, status: ClusterStatu
     return needs(open.candidate, votesMissing(open), open.term);
   }
   if (status.is !== "leads") return describeStatus(language, status) + messages.stop;
-  const news = statusText(language, view, status.leader, slow);
-  if (news === null && isRepairing(view, status.leader, status.term))
-    return messages.repairs(status.leader, status.term);
-  return (news ?? describeStatus(language, status)) + messages.stop;
+  const partition = partitionText(language, head);
+  if (partition !== null) return partition + messages.stop;
+  if (request !== null) return request;
+  if (isRepairing(view, status.leader, status.term)) return messages.repairs(status.leader, status.term);
+  return describeStatus(language, status) + messages.stop;
 }
 
 /** Whether a reachable follower has a conflicting entry, or lacks one from before the leader's term. */

@@ -1,4 +1,5 @@
 /** The cluster as a row of circles, for the header of the etcd and lock sandboxes. It expands into the Raft view. */
+import { requestProgress } from "../panels/scenes/request-progress.ts";
 import { use, useMemo } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
@@ -9,7 +10,7 @@ import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { headlineSelector } from "../cluster/headline.ts";
-import { describeStatus, headlineDetails, requestText } from "../cluster/labels.ts";
+import { describeStatus, headlineDetails } from "../cluster/labels.ts";
 import { Member } from "../cluster/member.tsx";
 import StageSummary from "../cluster/stage-summary.tsx";
 import { FRAME_MESSAGES } from "./messages.ts";
@@ -21,11 +22,7 @@ export function MiniCluster() {
   const player = usePlayer();
   const show = use(ShowPanel);
   const head = useView(useMemo(() => headlineSelector(), []));
-  const news = useRunState(({ view, playing, speed }) =>
-    head.status.is === "leads"
-      ? requestText(language, view, !playing || speed === "auto" || Number(speed) < 0.1)
-      : null,
-  );
+  const news = useRunState((state) => (head.status.is === "leads" ? requestProgress(language, state) : null));
   const kind = useView(leaderKind);
   const hasLeader = useView(leaderOrPrimary) !== null;
   return (

@@ -1,16 +1,11 @@
 /** Chooses the store's headline: a missing leader, then a fresh change, then a coming expiry, then the last change. */
-import {
-  etcdClientName,
-  type EtcdView,
-  KEYS_SHOWN,
-  type LeaseSpan,
-  type Micros,
-  type ProcessId,
-  SECOND,
-} from "../../../engine/index.ts";
+import { etcdClientName, type EtcdView, type Micros, type ProcessId, SECOND } from "../../../engine/index.ts";
+import { isAboutStore } from "../../../engine/narrator.ts";
 import type { Language } from "../../i18n/language.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { everLed, leaderId } from "../../playback/store/selectors.ts";
+import { accountFor, everLed, leaderId } from "../../playback/store/selectors.ts";
+import { shorten } from "../../shared/shorten.ts";
+import { noteText } from "../panels/note-text.ts";
 import { faultOf } from "./clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "./leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
@@ -56,42 +51,14 @@ function storeNews(view: Mirror, language: Language): HeadlineText {
   return { title, detail: headline.willDelete(expiring.keys.length) };
 }
 
-function latestNews({ notes }: Mirror, etcd: EtcdView, language: Language): News | null {
-  const { headline } = STORE_MESSAGES[language.lang];
-  const change = lastChange(etcd, language);
-  const at = notes.findLast(({ what }) => what === "etcd-compacted")?.at;
-  if (at === undefined || etcd.compactRevision < 1 || (change !== null && change.at > at)) return change;
-  return { title: headline.compacted(etcd.compactRevision), detail: headline.compactedDetail, at, isNotable: true };
-}
-
-function lastChange(etcd: EtcdView, language: Language): News | null {
-  const { headline } = STORE_MESSAGES[language.lang];
-  const { revision } = etcd;
-  const keys = [...etcd.keys.values()].filter(({ changes }) => changes.at(-1)?.revision === revision);
-  const [key] = keys;
-  const change = key?.changes.at(-1);
-  if (key === undefined || change === undefined) return null;
-  const count = keys.length < KEYS_SHOWN ? headline.keys : headline.manyKeys;
-  const what = keys.length === 1 ? shorten(key.id) : count(keys.length);
-  const notified = notifiedText(etcd, language);
-  const lease = etcd.leaseSpans.get(key.changes.at(-2)?.lease ?? "");
-  if (change.type === "delete" && lease?.to === change.at) {
-    const detail = headline.leaseDeleted(what, revision) + notified;
-    return { title: endingText(etcd, lease, language), detail, at: change.at, isNotable: true };
-  }
-  const title = keys.every(({ changes }) => changes.at(-1)?.type === "delete")
-    ? headline.deleted(what)
-    : keys.length === 1
-      ? headline.put(what, shorten(change.value) || headline.emptyValue)
-      : headline.changed(what);
-  const cause =
-    change.client === null ? headline.idle(revision) : headline.by(etcdClientName(etcd, change.client), revision);
-  return { title, detail: cause + notified, at: change.at, isNotable: change.client === etcd.console?.id };
-}
-
-function endingText(etcd: EtcdView, { ending, client }: LeaseSpan, language: Language): string {
-  const { headline } = STORE_MESSAGES[language.lang];
-  return (ending === "expired" ? headline.expired : headline.revoked)(nameOf(etcd, client, language));
+function latestNews(view: Mirror, etcd: EtcdView, language: Language): News | null {
+  const note = view.notes.findLast(isAboutStore);
+  if (note === undefined) return null;
+  const { what, at, process, figures } = note;
+  const quoted = { ...figures, key: shorten(String(figures["key"]), QUOTED_MAX) };
+  const { title, body } = noteText({ ...note, figures: quoted }, accountFor(view), language);
+  const detail = body + (figures["revision"] === etcd.revision ? notifiedText(etcd, language) : "");
+  return { title, detail, at, isNotable: what !== "keys-changed" || process === etcd.console?.id };
 }
 
 function notifiedText(etcd: EtcdView, { lang, list }: Language): string {
@@ -102,14 +69,4 @@ function notifiedText(etcd: EtcdView, { lang, list }: Language): string {
 
 function nameOf(etcd: EtcdView, client: ProcessId | null, { lang }: Language): string {
   return client === null ? STORE_MESSAGES[lang].unknownClient : etcdClientName(etcd, client);
-}
-
-function shorten(text: string): string {
-  // A direction override in a key or value would reverse the rest of the sentence.
-  const escaped = text.replaceAll(
-    /\p{Bidi_Control}/gu,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
-  const characters = Array.from(escaped);
-  return characters.length > QUOTED_MAX ? `${characters.slice(0, QUOTED_MAX - 1).join("")}…` : escaped;
 }

@@ -1,6 +1,7 @@
 /** Decides which leases are in danger of expiring. */
 import { type LeaseView, type Micros, SECOND } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
+import { memoized } from "../../shared/memoized.ts";
 import { faultOf } from "./clients.ts";
 
 /** An expiry that is further away than this is not announced. */
@@ -24,9 +25,7 @@ export function isUnrenewed(lease: LeaseView, view: Mirror): boolean {
 }
 
 /** Each lease's keys are deleted in a revision of their own, so only one lease can be next. */
-export function nextToExpire(view: Mirror): string | undefined {
-  return expiringLeases(view).find(({ keys }) => keys.length > 0)?.id;
-}
+export const nextToExpire = memoized((view: Mirror) => expiringLeases(view).find(({ keys }) => keys.length > 0)?.id);
 
 /** The unrenewed leases that expire soon, the earliest first. */
 export function expiringLeases(view: Mirror): LeaseView[] {

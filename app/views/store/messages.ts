@@ -1,7 +1,5 @@
 import { defineMessages } from "../../i18n/messages.ts";
 
-const keys = (count: number): string => `${count} ${count === 1 ? "key" : "keys"}`;
-
 const EN = {
   title: "Key-value store",
   revision: (revision: number) => `revision ${revision}`,
@@ -19,8 +17,6 @@ const EN = {
   searched: "Only the most recently changed keys are searched. Use get in the console for the others.",
   moreLeases: (count: number) => `Leases not shown: ${count}.`,
   moreWatches: (count: number) => `${count} more`,
-  noLease: "no lease",
-  keysWithoutRow: (count: number) => (count === 0 ? "no keys" : `${keys(count)}, not shown`),
   unknownClient: "a client",
   lease: {
     band: "lease",
@@ -66,19 +62,7 @@ const EN = {
         ? "No key is attached to it, so nothing will be deleted."
         : `Unless a keep-alive renews it, etcd will delete its ${count === 1 ? "key" : `${count} keys in one revision`}.`,
     revoking: "The leader revokes it through the Raft log, which deletes any keys attached to it.",
-    expired: (name: string) => `${name}’s lease expired.`,
-    revoked: (name: string) => `${name}’s lease was revoked.`,
-    leaseDeleted: (what: string, revision: number) => `etcd deleted ${what} in revision ${revision}.`,
-    put: (key: string, value: string) => `${key} is now ${value}.`,
-    deleted: (what: string) => `Deleted: ${what}.`,
-    changed: (what: string) => `One transaction changed ${what}.`,
-    by: (name: string, revision: number) => `${name} made this change in revision ${revision}.`,
     notified: (names: string) => ` Watch events went to ${names}.`,
-    keys,
-    manyKeys: (count: number) => `at least ${keys(count)}`,
-    emptyValue: "empty",
-    compacted: (revision: number) => `History is compacted to revision ${revision}.`,
-    compactedDetail: "Every key keeps its current value. Earlier revisions can no longer be read or watched.",
     idle: (revision: number) => `The store is at revision ${revision}.`,
     idleDetail: "Every change to the keys creates a new revision.",
   },
@@ -102,8 +86,6 @@ const ZH: StoreStrings = {
   searched: "只搜索了最近变更的键。其余的键请在控制台用 get 读取。",
   moreLeases: (count) => `另有 ${count} 个租约未显示。`,
   moreWatches: (count) => `另有 ${count} 个`,
-  noLease: "无租约",
-  keysWithoutRow: (count) => (count === 0 ? "没有键" : `${count} 个键，未显示`),
   unknownClient: "某客户端",
   lease: {
     band: "租约",
@@ -144,19 +126,7 @@ const ZH: StoreStrings = {
         ? "它没有绑定任何键，所以不会删除数据。"
         : `如果没有续约，etcd 会${count === 1 ? "删除它的键" : `在同一个 revision 中删除它的 ${count} 个键`}。`,
     revoking: "领导者通过 Raft 日志撤销它，同时删除绑定的键。",
-    expired: (name) => `${name} 的租约已过期。`,
-    revoked: (name) => `${name} 的租约被撤销了。`,
-    leaseDeleted: (what, revision) => `etcd 在 revision ${revision} 删除了 ${what}。`,
-    put: (key, value) => `${key} 现在是 ${value}。`,
-    deleted: (what) => `已删除 ${what}。`,
-    changed: (what) => `一个事务修改了 ${what}。`,
-    by: (name, revision) => `${name} 在 revision ${revision} 做了这次修改。`,
     notified: (names) => `监听事件已发给 ${names}。`,
-    keys: (count) => `${count} 个键`,
-    manyKeys: (count) => `至少 ${count} 个键`,
-    emptyValue: "空值",
-    compacted: (revision) => `历史已压缩到 revision ${revision}。`,
-    compactedDetail: "每个键都保留当前的值。更早的 revision 不能再读取或监听。",
     idle: (revision) => `存储当前的 revision 是 ${revision}。`,
     idleDetail: "每次修改键都会产生一个新的 revision。",
   },

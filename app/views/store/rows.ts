@@ -1,4 +1,4 @@
-/** Chooses the rows that the store shows, and groups keys by their lease. */
+/** Chooses the rows that the store shows. */
 import {
   etcdClientName,
   type EtcdView,
@@ -10,6 +10,7 @@ import {
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { keyCount } from "../panels/etcd/keyspace.ts";
+import type { KeyState } from "../stage/store/rows.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 
 export const KEY_ROWS_MAX = 40;
@@ -17,25 +18,15 @@ export const KEY_ROWS_MAX = 40;
 const OTHER_LEASES_MAX = 6;
 const WATCH_ROWS_MAX = 12;
 
-const [NO_LEASE, DELETED] = ["no lease", "deleted"];
-
-interface LeaseGroup {
-  /** The lease's id, if the group has one. */
-  readonly id: string;
-  readonly kind: "no-lease" | "lease" | "deleted";
-  /** Undefined for a lease that the view has dropped to stay small. */
-  readonly lease: LeaseView | undefined;
-  readonly keys: readonly KeyView[];
-}
-
 export interface KeyRows {
-  readonly groups: readonly LeaseGroup[];
+  readonly keys: readonly KeyState[];
+  /** The leases of those keys, and a few others. The view drops old leases to stay small. */
+  readonly leases: readonly LeaseView[];
   /** The number of keys that match the query, including those without a row. */
   readonly matches: number;
   readonly hiddenLeases: number;
 }
 
-const ascending = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 const modRevision = ({ changes }: KeyView): number => changes.at(-1)?.revision ?? 0;
 
 /** The most recently changed keys whose name, lease id or lease holder contains `query`. An exact match is always shown. */
@@ -50,21 +41,15 @@ export function keyRows(etcd: EtcdView, query: string): KeyRows {
   const shown = matches
     .toSorted((a, b) => Number(b.id === query) - Number(a.id === query) || modRevision(b) - modRevision(a))
     .slice(0, KEY_ROWS_MAX);
-  const byGroup = new Map<string, KeyView[]>();
-  for (const key of shown.sort((a, b) => ascending(a.id, b.id)))
-    byGroup.set(groupOf(key, etcd), [...(byGroup.get(groupOf(key, etcd)) ?? []), key]);
-  const others = [...etcd.leases.values()]
-    .filter(({ id }) => !byGroup.has(id) && leaseMatches(id))
+  const keys = shown.sort((a, b) => (a.id < b.id ? -1 : 1)).map((key) => ({ ...key, group: groupOf(key, etcd) }));
+  const hasRow = ({ id }: LeaseView): boolean => keys.some(({ group }) => group === id);
+  const all = [...etcd.leases.values()];
+  const others = all
+    .filter((lease) => !hasRow(lease) && leaseMatches(lease.id))
     .reverse()
     .sort((a, b) => Number(a.endedAt !== null) - Number(b.endedAt !== null));
-  for (const { id } of others.slice(0, OTHER_LEASES_MAX)) byGroup.set(id, []);
-  const groups = Array.from(byGroup, ([id, keys]): LeaseGroup => {
-    const kind = id === NO_LEASE ? "no-lease" : id === DELETED ? "deleted" : "lease";
-    return { id, kind, lease: etcd.leases.get(id), keys };
-  });
-  const rank = ({ kind }: LeaseGroup): number => ["no-lease", "lease", "deleted"].indexOf(kind);
-  groups.sort((a, b) => rank(a) - rank(b) || ascending(holder(a.lease), holder(b.lease)) || ascending(a.id, b.id));
-  return { groups, matches: matches.length, hiddenLeases: Math.max(0, others.length - OTHER_LEASES_MAX) };
+  const leases = [...all.filter(hasRow), ...others.slice(0, OTHER_LEASES_MAX)];
+  return { keys, leases, matches: matches.length, hiddenLeases: Math.max(0, others.length - OTHER_LEASES_MAX) };
 }
 
 /** Says which keys and leases have no row. It is empty if all have one. */
@@ -94,7 +79,7 @@ export function omissions(
 
 function groupOf(key: KeyView, etcd: EtcdView): string {
   const last = key.changes.at(-1);
-  return last?.type === "put" ? (last.lease ?? NO_LEASE) : (deletingLease(key, etcd)?.id ?? DELETED);
+  return last?.type === "put" ? (last.lease ?? "no-lease") : (deletingLease(key, etcd)?.id ?? "deleted");
 }
 
 /** The lease whose end deleted the key, while the view still has it. */

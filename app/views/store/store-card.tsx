@@ -14,6 +14,7 @@ import { useKeySearch } from "../panels/etcd/use-key-search.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { MiniCluster } from "../sandbox/mini-cluster.tsx";
 import { Card } from "../sandbox/parts.tsx";
+import { keyGroups } from "../stage/store/rows.ts";
 import { StoreGrid } from "../stage/store/store-grid.tsx";
 import { revisionAxis } from "./axis.ts";
 import type { MenuTarget } from "./client-menu.tsx";
@@ -21,7 +22,7 @@ import css from "./controls.module.css";
 import { STORE_MESSAGES } from "./messages.ts";
 import { Pager } from "./pager.tsx";
 import { keyRows, omissions, watchRows } from "./rows.ts";
-import { keyGroups, watchRow } from "./store-model.ts";
+import { leaseState, watchRow } from "./store-model.ts";
 
 const ClientMenu = lazyPanel(() => import("./client-menu.tsx"));
 /** The same element every time, so that it does not render again with the store. */
@@ -70,7 +71,8 @@ function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView 
   const rows = useMemo(() => keyRows({ ...etcd, keys }, query), [etcd, keys, query]);
   const watched = watchRows(etcd, query);
   const source = { view, etcd, lang: language.lang };
-  const groups = keyGroups(rows, source);
+  const leases = rows.leases.map((lease) => leaseState(lease, source));
+  const groups = keyGroups(rows.keys, leases, language.lang, true);
   const watches = watched.rows.map((watch) => watchRow(watch, source));
   const scroller = useScrollToAnnounced(etcd);
   return (

@@ -1,4 +1,4 @@
-/** Builds the store's view model from a live run. */
+/** Adds what only a live run knows to the store's leases and watches: their clients, and the faults of those. */
 import {
   etcdClientName,
   type EtcdView,
@@ -8,14 +8,11 @@ import {
 } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { leaseStatus } from "../stage/store/lease-card.ts";
-import type { CardModel, KeyGroup, WatchRow } from "../stage/store/model.ts";
+import type { LeaseState } from "../stage/store/rows.ts";
+import type { CardModel, WatchRow } from "../stage/store/model.ts";
 import { faultOf } from "./clients.ts";
 import { isUnrenewed, nextToExpire, timeLeft } from "./leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
-import type { KeyRows } from "./rows.ts";
-
-const ID_DIGITS = 4;
 
 interface Source {
   readonly view: Mirror;
@@ -23,29 +20,16 @@ interface Source {
   readonly lang: Lang;
 }
 
-export function keyGroups({ groups }: KeyRows, source: Source): KeyGroup[] {
-  const messages = STORE_MESSAGES[source.lang];
-  const next = nextToExpire(source.view);
-  return groups.map(({ id, kind, lease, keys }) => ({
-    id,
-    kind,
-    keys,
-    side: lease ? leaseCard(lease, source) : { "no-lease": messages.noLease, lease: id, deleted: "" }[kind],
-    placeholder: messages.keysWithoutRow(lease?.keys.length ?? 0),
-    isNext: id === next,
-  }));
-}
-
-function leaseCard(lease: LeaseView, source: Source): CardModel {
-  const { view, lang } = source;
-  const { id, ttl, grantedTo, renewedAt, endedAt } = lease;
-  const age = view.at - (endedAt ?? renewedAt);
+export function leaseState(lease: LeaseView, source: Source): LeaseState {
+  const { view } = source;
   return {
-    ...clientOf(grantedTo, source),
-    ...leaseStatus({ ...lease, left: timeLeft(lease, view.at), age, isUnrenewed: isUnrenewed(lease, view) }, lang),
-    lease: id,
-    aside: `…${id.slice(-ID_DIGITS)}`,
-    tooltip: `${id} · TTL ${ttl} s`,
+    ...lease,
+    left: timeLeft(lease, view.at),
+    age: view.at - (lease.endedAt ?? lease.renewedAt),
+    owner: clientOf(lease.grantedTo, source),
+    keyCount: lease.keys.length,
+    isUnrenewed: isUnrenewed(lease, view),
+    isNext: lease.id === nextToExpire(view),
   };
 }
 

@@ -1,4 +1,6 @@
 /** The store's headline, rows, suggestions and lanes, checked against real runs of the sandbox. */
+import { leaseState } from "./store-model.ts";
+import { keyGroups } from "../stage/store/rows.ts";
 import { beforeAll, describe, expect, it } from "vitest";
 import { type Command, KEYS_SHOWN, present, type ProcessId, type RunConfig, SECOND } from "../../../engine/index.ts";
 import { Run } from "../../../engine/scenario/run.ts";
@@ -99,10 +101,18 @@ describe("the store", () => {
     await sandbox.until(16);
     expect(sandbox.headline).toMatchObject({
       title: "api-3’s lease expired.",
-      detail: "etcd deleted 2 keys in revision 8. Watch events went to proxy.",
+      detail: "etcd deleted /jobs/backup, /services/api-3 in revision 8. Watch events went to proxy.",
     });
-    expect(keyRows(sandbox.etcd, "").groups.map(({ lease, keys }) => [lease?.grantedTo, keys.length])).toEqual([
-      [undefined, 2],
+    const { view, etcd } = sandbox;
+    const rows = keyRows(etcd, "");
+    const leases = rows.leases.map((lease) => leaseState(lease, { view, etcd, lang: "en" }));
+    expect(
+      keyGroups(rows.keys, leases, "en", true).map(({ side, keys }) => [
+        typeof side === "string" ? side : side.name,
+        keys.length,
+      ]),
+    ).toEqual([
+      ["no lease", 2],
       ["api-1", 1],
       ["api-2", 1],
       ["api-3", 2],
@@ -119,7 +129,7 @@ describe("the store", () => {
     expect(sandbox.etcd.compactRevision).toBe(9);
     await sandbox.accept("lease", "Grant a 10 s lease").until(27);
     await sandbox.accept("lease", "Put a key on your lease").until(28);
-    expect(sandbox.headline.title).toBe("/sessions/me is now online.");
+    expect(sandbox.headline.title).toBe("etcdctl puts /sessions/me = “online”.");
     await sandbox.accept("watch", "Watch /sessions/").until(40);
     const watch = watchRows(sandbox.etcd, "/sessions/me").rows.at(-1);
     expect(watch?.delivered.map(({ type }) => type)).toEqual(["put", "delete"]);
@@ -129,7 +139,7 @@ describe("the store", () => {
   it("escapes direction overrides, which would reverse the headline", async () => {
     const sandbox = await new Sandbox().until(5);
     await sandbox.do("put '\u202eabc' v").until(6);
-    expect(sandbox.headline.title).toBe(String.raw`\u202eabc is now v.`);
+    expect(sandbox.headline.title).toBe(String.raw`etcdctl puts \u202eabc = “v”.`);
   });
 
   it("does not count an event as received while the watcher is paused", async () => {
@@ -170,10 +180,10 @@ describe("the store", () => {
     const puts = (n: number) => Array.from({ length: 100 }, (_, i) => `put k/${n}/${i} v`).join("\n");
     for (const n of [0, 1, 2, 3]) sandbox.do(`txn <<'END'\n\n${puts(n)}\n\n\nEND`);
     const { etcd } = await sandbox.until(8);
-    const shown = (query: string) => keyRows(etcd, query).groups.flatMap(({ keys }) => keys.map((key) => key.id));
+    const shown = (query: string) => keyRows(etcd, query).keys.map((key) => key.id);
     expect(keyCount(etcd)).toBe(406);
     expect(shown("")).toHaveLength(KEY_ROWS_MAX);
-    expect(keyRows(etcd, "").groups.filter(({ lease }) => lease !== undefined)).toHaveLength(3);
+    expect(keyRows(etcd, "").leases).toHaveLength(3);
     expect(shown("")).not.toContain("k/1/77");
     expect(shown("k/1/77")).toEqual(["k/1/77"]);
     const axis = revisionAxis(10_000, 52);
@@ -195,7 +205,7 @@ describe("the store", () => {
     expect(values()).toEqual(["old", "v"]);
     expect(found("k/")).toHaveLength(KEYS_SHOWN);
     const keys = new Map(found("k/1").map((key) => [key.id, key]));
-    expect(keyRows({ ...etcd, keys }, "k/1").groups[0]?.keys[0]?.id).toBe("k/1");
+    expect(keyRows({ ...etcd, keys }, "k/1").keys[0]?.id).toBe("k/1");
 
     await sandbox.do(`compaction ${etcd.revision}`).until(10);
     expect(values()).toEqual(["v"]);

@@ -1,4 +1,5 @@
 /** English strings for the story views. Each story's own text is in its script. */
+import { MEMBERS_EN } from "../stage/cluster/strings.ts";
 import { LAB_EN } from "./stage/en.ts";
 
 export const EN = {
@@ -74,19 +75,7 @@ export const EN = {
   checksNumbers: "checks tokens",
   takesFrom: (token: string) => `accepts tokens ≥ ${token}`,
 
-  roles: {
-    leader: "leader",
-    follower: "follower",
-    learner: "learner",
-    candidate: "candidate",
-    "pre-candidate": "pre-vote",
-    crashed: "crashed",
-    panicked: "crashed",
-    paused: "paused",
-  },
-  term: (term: number) => `term ${term}`,
-  votes: (has: number, of: number) => `${has} of ${of} votes`,
-  unheard: "lost quorum",
+  ...MEMBERS_EN,
   clickServer: "Click a server to crash it.",
   crash: (id: string) => `Crash ${id}`,
   crashLeader: "Crash the leader",

@@ -1,8 +1,8 @@
 /** Facts about Raft servers and their logs. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { spansAt } from "../../trace/account.ts";
-import { majority, reachedBy, sidesOf } from "../../trace/quorum.ts";
+import { leaderAt, spansAt } from "../../trace/account.ts";
+import { type ClusterState, majority, type MemberState, reachedBy } from "../../trace/quorum.ts";
 import type { ConfView, FlightKind, LogCell, MemberRole, RegisterCall } from "../../trace/view.ts";
 import { type LogTail, type Replay, type ServerSample, valueAt } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";
@@ -187,18 +187,21 @@ export function majorityOf(replay: Replay, at: Micros): number {
   return majority(confAt(replay, at).voters.length);
 }
 
-/** The servers and their links, in the form that `trace/quorum.ts` reads. */
-export function clusterAt(replay: Replay, at: Micros) {
-  const conf = confAt(replay, at);
+export function clusterAt(replay: Replay, at: Micros): ClusterState {
+  const [conf, hosts] = [confAt(replay, at), hostsAt(replay, at)];
+  const roleOf = (id: ProcessId) => hosts.find((host) => host.id === id)?.role;
   return {
-    members: serversAt(replay, at).map((server) => ({ ...server, conf })),
+    members: serversAt(replay, at).map((server) => ({ ...server, conf, host: roleOf(server.id) })),
     cuts: new Set(valueAt(replay.cuts, at)),
+    conf,
+    leader: leaderAt(replay.account, at)?.process ?? null,
   };
 }
 
 /** The running voters that this server can exchange messages with, itself included. */
-export function reachableFrom(server: ServerSnapshot, replay: Replay, at: Micros): ServerSnapshot[] {
-  return reachedBy(server, clusterAt(replay, at)).filter(({ id, conf }) => conf.voters.includes(id));
+export function reachableFrom(server: ServerSnapshot, replay: Replay, at: Micros): MemberState[] {
+  const cluster = clusterAt(replay, at);
+  return reachedBy(server, cluster).filter(({ id }) => cluster.conf.voters.includes(id));
 }
 
 /** The leader that reaches a quorum in its term, or null. Any other server in the leader role is stale. */
@@ -221,15 +224,6 @@ export function isStale({ does, value, outcome, askedAt, answeredAt }: RegisterC
   const settled = writes.findLastIndex((write) => write.outcome === "done" && (write.answeredAt ?? askedAt) <= askedAt);
   const possible = writes.filter((write, i) => i >= settled || write.outcome !== "done");
   return settled >= 0 && possible.every((write) => write.value !== value);
-}
-
-/** The servers grouped by network partition. A fully connected cluster is one group. */
-export function partitionsOf(replay: Replay, at: Micros): ServerSnapshot[][] {
-  const { members, cuts } = clusterAt(replay, at);
-  return sidesOf(
-    members.map(({ id }) => id),
-    cuts,
-  ).map((side) => members.filter(({ id }) => side.includes(id)));
 }
 
 /** Whether two servers have committed different entries at the same log index. */

@@ -9,6 +9,8 @@ export type StoreFact =
   /** The last command has this text; its output has these lines, in this order. */
   | { readonly is: "typed"; readonly text: string }
   | { readonly is: "printed"; readonly lines: readonly string[] }
+  /** The last command has written to this stream. */
+  | { readonly is: "output"; readonly stream: "stdout" | "stderr" }
   /** Any command so far has printed this line. */
   | { readonly is: "ever-printed"; readonly text: string }
   /** The key's value (null if it does not exist) and the revision of its last change. */
@@ -23,6 +25,8 @@ export type StoreFact =
       readonly who?: ProcessId;
       readonly count?: number;
     }
+  /** A lease has expired, at any time so far. */
+  | { readonly is: "lease-expired" }
   /** The cause of the latest change to a lease's expiry, and the seconds that were left after it. */
   | { readonly is: "lease-set"; readonly by: StoreReplay["leases"][number]["by"]; readonly seconds: number };
 
@@ -34,6 +38,7 @@ export const STORE_EVALUATORS: Evaluators<StoreFact> = {
       .map(({ text }) => text)
       .join("\n")
       .includes(lines.join("\n")),
+  output: ({ stream }, replay, at) => lastCommand(replay, at).some((line) => line.stream === stream),
   "ever-printed": ({ text }, replay, at) =>
     storeAt(replay, "lines", at).some((line) => line.stream.startsWith("std") && line.text === text),
   key({ key, value, revision }, replay, at) {
@@ -52,6 +57,7 @@ export const STORE_EVALUATORS: Evaluators<StoreFact> = {
     );
     return count === undefined ? length > 0 : length === count;
   },
+  "lease-expired": (_, replay, at) => storeAt(replay, "leases", at).some(({ state }) => state === "expired"),
   "lease-set"({ by, seconds }, replay, at) {
     const last = storeAt(replay, "leases", at).at(-1);
     return last?.by === by && last.left !== null && Math.round(last.left / SECOND) === seconds;

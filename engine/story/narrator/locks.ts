@@ -1,6 +1,8 @@
 /** Acquiring and losing a lab's lock, and writes to the file that it protects. */
 import type { Survival } from "../../labs/fold/events.ts";
-import { holdAt } from "../../trace/account.ts";
+import { type Micros, SECOND } from "../../base/units.ts";
+import { type Account, holdAt } from "../../trace/account.ts";
+import type { Note } from "../../trace/view.ts";
 import type { Localized } from "../story-data.ts";
 import { expiryCause, goalName, type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
@@ -44,10 +46,21 @@ function loss(
       cause,
       isStale && [`${name} still thinks that it has ${goal}.`, `${name} 还以为${goalZh}在自己手里。`],
     ),
-    claims: isStale ? [{ is: "believes", who }] : [],
+    claims: [{ is: "not", fact: { is: "holds", who } }, ...(isStale ? [{ is: "believes", who } as const] : [])],
     rank: "change",
     related: isStale ? ["pause-open-write", "lease"] : ["lease"],
   };
+}
+
+/** A lock is free, or unclaimed by its holder, for a moment in every handover. */
+export const HANDOVER: Micros = SECOND / 4;
+
+/** Whether a client that has stopped believing stays the holder, as when it gives up at a deadline of its own. */
+export function stopsByItself({ at, process }: Note, account: Account): boolean {
+  const hold = holdAt(account, at + HANDOVER);
+  // A live run knows only the past, in which an ordinary release is still on its way.
+  const isKnown = hold?.to != null || (account.events.at(-1)?.at ?? 0) > at + HANDOVER;
+  return hold?.client === process && isKnown;
 }
 
 export const LOCKS = {
@@ -101,10 +114,21 @@ export const LOCKS = {
       related: ["pause-open-write", "fencing-token"],
     };
   },
-  "lock-let-go": ({ name, who, account }) => ({
-    title: [`${name} no longer claims ${goalName(account)[0]}.`, `${name} 不再认为${goalName(account)[1]}在自己手里。`],
-    claims: [{ is: "not", fact: { is: "believes", who } }],
-  }),
+  "lock-let-go"(event) {
+    const { name, who, account } = event;
+    const [goal, goalZh] = goalName(account);
+    const claims = [{ is: "not", fact: { is: "believes", who } } as const];
+    if (!stopsByItself(event, account))
+      return { title: [`${name} no longer claims ${goal}.`, `${name} 不再认为${goalZh}在自己手里。`], claims };
+    return {
+      title: [`${name} stops by itself.`, `${name} 自己停了下来。`],
+      text: [
+        `It no longer claims ${goal}, although the servers still list it as the holder.`,
+        `它不再认为${goalZh}在自己手里，尽管服务器上记的持有者还是它。`,
+      ],
+      claims: [...claims, { is: "holds", who }],
+    };
+  },
   "lock-kept": ({ name, who, account, figures: { why } }) => ({
     title: [
       `${name} resumes, and still has ${goalName(account)[0]}.`,

@@ -10,6 +10,8 @@ export interface Narration {
   readonly text?: Localized | undefined;
   /** The facts that the text states. A story shows it only while they hold, and tests check them against the run. */
   readonly claims?: readonly Fact[];
+  /** For an answer to the console: a further claim, which holds once the answer has been printed. */
+  readonly printed?: Fact;
   /** How much the event deserves a caption. Without a rank it gets none. */
   readonly rank?: "violation" | "fault" | "change" | "routine";
   /** The part of the stage that the event concerns. Default: its process. */

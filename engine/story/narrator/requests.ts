@@ -1,4 +1,5 @@
 /** Client requests: writes and reads of the Raft register, and commands typed at the etcd console. */
+import type { Fact } from "../facts.ts";
 import type { Localized } from "../story-data.ts";
 import type { Narrated, Narrations } from "./narration.ts";
 
@@ -9,8 +10,12 @@ const RELATED_BY_COMMAND: Readonly<Record<string, readonly string[]>> = {
   grant: ["lease-and-leader"],
   revoke: ["lease-and-leader"],
 };
-const relatedTo = ({ label }: Narrated["figures"]): readonly string[] =>
-  RELATED_BY_COMMAND[String(label).split(" ")[0] ?? ""] ?? ["one-put", "revisions"];
+const commandOf = ({ label }: Narrated["figures"]): string => String(label).split(" ")[0] ?? "";
+const relatedTo = (figures: Narrated["figures"]): readonly string[] =>
+  RELATED_BY_COMMAND[commandOf(figures)] ?? ["one-put", "revisions"];
+
+const ANSWERED: Fact = { is: "output", stream: "stdout" };
+const FAILED: Fact = { is: "output", stream: "stderr" };
 
 const UNKNOWN: Localized = [
   "The outcome is unknown: the request may still take effect.",
@@ -64,30 +69,30 @@ export const REQUESTS = {
     related: ["stale-read"],
   }),
 
-  "call-sent": ({ byUser, figures, figures: { member, label } }) => ({
-    title: [
-      `${byUser ? "You ask" : "etcdctl asks"} ${member}: ${label}`,
-      `${byUser ? "你" : "etcdctl "}向 ${member} 请求：${label}`,
-    ],
+  "call-sent": ({ figures, figures: { member, label } }) => ({
+    title: [`etcdctl asks ${member}: ${label}`, `etcdctl 向 ${member} 请求：${label}`],
     rank: "routine",
     related: relatedTo(figures),
   }),
-  "call-proposed": ({ name, who, figures: { member, index } }) => ({
+  "call-proposed": ({ name, who, figures, figures: { member, index } }) => ({
     title:
       member === who
-        ? [`${name} appends it to the log.`, `${name} 把它写入日志。`]
-        : [`${member} forwards it to ${name}, the leader.`, `${member} 把它转发给领导者 ${name}。`],
+        ? [`${name} appends the ${commandOf(figures)} to its log.`, `${name} 把 ${commandOf(figures)} 写入日志。`]
+        : [
+            `${member} forwards the ${commandOf(figures)} to ${name}.`,
+            `${member} 把 ${commandOf(figures)} 转发给 ${name}。`,
+          ],
     text: [`${name} leads. Entry ${index} is not committed yet.`, `${name} 是领导者。条目 ${index} 尚未提交。`],
     claims: [{ is: "leads", who }],
   }),
-  "call-committed"({ who, figures: { disks, label } }) {
+  "call-committed"({ who, figures, figures: { disks, label } }) {
     const ids = String(disks).split(" ");
     return {
-      title: [
-        `The entry is on ${ids.length === 1 ? "1 disk" : `${ids.length} disks`}, and is committed.`,
-        `${ids.length} 块磁盘已写入：已提交。`,
+      title: [`The ${commandOf(figures)} is committed.`, `${commandOf(figures)} 已提交。`],
+      text: [
+        `It is on the ${ids.length === 1 ? "disk" : "disks"} of ${ids.join(", ").replace(/, (?=[^,]*$)/, " and ")}.`,
+        `它已写入 ${ids.join("、")} 的磁盘。`,
       ],
-      text: [`It is stored on ${ids.join(", ").replace(/, (?=[^,]*$)/, " and ")}.`, `副本在 ${ids.join("、")} 上。`],
       // The leader gives a lease its id, so a grant's entry says more than its request.
       claims: String(label).startsWith("grant") ? [] : [{ is: "committed", who, entry: String(label) }],
     };
@@ -99,28 +104,33 @@ export const REQUESTS = {
   "call-told": ({ name, figures, figures: { revision, index } }) => ({
     title: index === null ? [`${name} answers.`, `${name} 作出答复。`] : [`${name} answers: OK.`, `${name} 答复：OK。`],
     text: revision ? [`Its answer is as of revision ${revision}.`, `答复对应的是 revision ${revision}。`] : undefined,
+    printed: ANSWERED,
     rank: "routine",
     related: relatedTo(figures),
   }),
   "call-told-else": ({ name }) => ({
     title: [`${name} answers: FAILURE.`, `${name} 答复：FAILURE。`],
     text: ["A comparison was false, so the failure branch ran.", "比较条件不成立，执行的是失败分支。"],
+    printed: { is: "printed", lines: ["FAILURE"] },
     rank: "routine",
     related: ["transaction-lock"],
   }),
   "call-refused": ({ name, figures: { error, outcome } }) => ({
     title: [`${name} answers: ${error}`, `${name} 答复：${error}`],
     text: outcome === "unknown" ? UNKNOWN : undefined,
+    printed: FAILED,
     rank: "routine",
   }),
   "call-lost": ({ figures: { member } }) => ({
     title: [`No answer will come from ${member}.`, `${member} 不会再答复了。`],
     text: UNKNOWN,
+    printed: FAILED,
     rank: "routine",
   }),
   "call-given-up": () => ({
     title: ["etcdctl stops waiting.", "etcdctl 不再等待。"],
     text: UNKNOWN,
+    printed: FAILED,
     rank: "routine",
     related: ["minority"],
   }),

@@ -1,8 +1,10 @@
 /** etcd's keys and leases, and the locks and faults of real clients. The command line prints the English titles. */
+import type { Note } from "../../trace/view.ts";
 import type { Localized } from "../story-data.ts";
-import { expiryCause, type Narrated, type Narration, type Narrations } from "./narration.ts";
+import { expiryCause, type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
 type Figures = Narrated["figures"];
+type Named = Pick<Narrated, "name" | "figures">;
 
 const otherClient = ({ by, name }: Figures): Localized =>
   by === name ? [`another ${name} process`, `另一个 ${name} 进程`] : [String(by), `${by} `];
@@ -60,34 +62,49 @@ export const REAL_CLIENTS = {
   ]),
 };
 
-/** @param name the lease's owner, or an empty string if that is unknown */
-function leaseExpiredTitle(name: string, { keys, count }: Figures): Localized {
-  const [whose, whoseZh] = name === "" ? ["A", "一个"] : [`${name}’s`, `${name} 的`];
-  return count === 0
-    ? [`${whose} lease expired. It had no keys.`, `${whoseZh}租约过期了，它没有关联任何键。`]
-    : [`${whose} lease expired, which deleted ${keys}.`, `${whoseZh}租约过期了，${keys} 随之被删除。`];
+function leaseEnd({ name, figures: { keys, count, revision } }: Named, [ended, endedZh]: Localized): Narration {
+  return {
+    title:
+      name === ""
+        ? [`A lease ${ended}.`, `一个租约${endedZh}。`]
+        : [`${name}’s lease ${ended}.`, `${name} 的租约${endedZh}。`],
+    text:
+      count === 0
+        ? ["It had no keys.", "它没有绑定任何键。"]
+        : [`etcd deleted ${keys} in revision ${revision}.`, `etcd 在 revision ${revision} 删除了 ${keys}。`],
+  };
 }
 
-/** @param after the owner of the expired lease, or an empty string */
-function wroteNextTitle(name: string, key: Figures[string] | undefined, after: string): Localized {
-  const [whose, whoseZh] = after === "" ? ["the", ""] : [`${after}’s`, `${after} 的`];
-  return [
-    `${name} wrote ${key}, the first write after ${whose} lease expired.`,
-    `${whoseZh}租约过期后，${name} 第一个写入，写的是 ${key}。`,
-  ];
-}
+/** The facts about an expiry that need no recognised lock. `name` and `after` are empty for an unknown client. */
+export const EXPIRIES = {
+  "lease-expired": (event: Named): Narration => leaseEnd(event, ["expired", "已过期"]),
+  "wrote-next": ({ name, figures: { key, after } }: Named): Narration => ({
+    title: [`${name} writes ${key}.`, `${name} 写入了 ${key}。`],
+    text: [
+      `It is the first write after ${after === "" ? "the" : `${after}’s`} lease expired.`,
+      `这是${after === "" ? "" : ` ${after} 的`}租约过期后的第一次写入。`,
+    ],
+    rank: "change",
+  }),
+};
 
 export const STORE = {
   ...REAL_CLIENTS,
-  "lease-expired": (event) => ({
-    title: leaseExpiredTitle(event.name, event.figures),
-    text: expiryCause(event),
-    rank: "change",
-    related: ["lease-and-leader"],
-  }),
-  "wrote-next": ({ name, nameOf, figures: { key, after } }) => ({
-    title: wroteNextTitle(name, key, nameOf(after)),
-    rank: "change",
+  "lease-expired"(event) {
+    const { title, text } = EXPIRIES["lease-expired"](event);
+    const cause = event.figures["fault"] !== null && expiryCause(event);
+    const claims = [{ is: "lease-expired" } as const];
+    return { title, text: sentences(text, cause), claims, rank: "change", related: ["lease-and-leader"] };
+  },
+  "lease-revoked": (event) => leaseEnd(event, ["was revoked", "被撤销了"]),
+  "wrote-next": ({ name, nameOf, figures }) =>
+    EXPIRIES["wrote-next"]({ name, figures: { ...figures, after: nameOf(figures["after"]) } }),
+  "etcd-compacted": ({ figures: { revision } }) => ({
+    title: [`History is compacted to revision ${revision}.`, `历史已压缩到 revision ${revision}。`],
+    text: [
+      "Every key keeps its current value. Earlier revisions can no longer be read or watched.",
+      "每个键都保留当前的值。更早的 revision 不能再读取或监听。",
+    ],
   }),
   "keys-changed"({ name, figures: { key, count, value, revision } }) {
     const [more, moreZh] =
@@ -103,3 +120,7 @@ export const STORE = {
     };
   },
 } satisfies Narrations;
+
+/** Whether the event changed keys, leases or the history, as opposed to a fault or a step of a protocol. */
+export const isAboutStore = ({ what, means }: Note): boolean =>
+  what in STORE && means === "news" && !["outside-came", "outside-reply-dropped"].includes(what);

@@ -2,7 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import { type LabSystem, namesOf } from "../../labs/catalog.ts";
 import { mainThreadOf, variableOf } from "../../labs/threads.ts";
-import type { LabClientView, LabView, Standing } from "../../trace/lab-view.ts";
+import { type LabClientView, type LabView, type Standing, hostRoleOf } from "../../trace/lab-view.ts";
 import { CARDS_MAX, type HostSample, type ProgramSample } from "../lab-replay.ts";
 
 export const isCrowded = (lab?: LabView): boolean => lab !== undefined && lab.clients.length > CARDS_MAX;
@@ -50,10 +50,10 @@ export function variablesOf({ variables }: LabClientView): Readonly<Record<strin
 }
 
 export function hostsOf(lab: LabView): HostSample[] {
-  const { servers, independent, copies, sessions } = lab;
+  const { servers, copies, sessions } = lab;
   return servers.map(({ id, role }) => ({
     id,
-    role: independent || servers.length === 1 ? "alone" : role,
+    role: hostRoleOf(lab, id) ?? role,
     ...(copies !== undefined && { keeps: copies[id] ?? null }),
     ...(sessions !== undefined &&
       servers.length === 1 && { sessions: isCrowded(lab) ? sessions.slice(0, 2) : sessions }),

@@ -49,7 +49,6 @@ export const enEtcd = {
   "note.etcd-lease-expired": "{process} finds that lease {lease} has expired, and revokes it.",
   "note.etcd-lease-extended": "The new leader {process} resets lease {lease} to its full TTL of {ttl} s.",
   "note.etcd-watch-cancelled": "{process} cancels a watch: {why}.",
-  "note.etcd-compacted": "The history before revision {revision} is compacted: it can no longer be read.",
   "note.etcd-alarm": "{process} raises the alarm {alarm}.",
   "note.etcd-member-added": "{member} joins the cluster as a voting member, with the id {id}.",
   "note.etcd-member-learner-added":

@@ -2,10 +2,6 @@
  * What the cluster knows of an expiry without knowing that a key is a lock: whose lease it was, which keys went with it,
  * and who wrote next.
  */
-export type ExpiryEvent<Client> =
-  | { readonly type: "lease-expired"; readonly client: Client | null; readonly keys: readonly string[] }
-  /** `after` is the client whose lease had expired. */
-  | { readonly type: "wrote-next"; readonly client: Client; readonly key: string; readonly after: Client | null };
 
 /** The expiries that no write has followed yet. */
 export type Vacated<Client> = readonly { readonly owner: Client | null; readonly keys: readonly string[] }[];
@@ -19,19 +15,21 @@ export class Expiries<Client> {
     this.vacated = vacated;
   }
 
-  onExpiry(owner: Client | null, keys: readonly string[]): ExpiryEvent<Client> {
+  onExpiry(owner: Client | null, keys: readonly string[]): void {
     if (keys.length > 0) this.vacated = [...this.vacated, { owner, keys }].slice(-VACATED_MAX);
-    return { type: "lease-expired", client: owner, keys };
   }
 
-  /** @param isRival whether the client competes with the others, so that any write of its own means that it went ahead */
-  onWrite(client: Client, keys: readonly string[], isRival: boolean): ExpiryEvent<Client> | null {
+  /**
+   * @param isRival whether the client competes with the others, so that any write of its own means that it went ahead
+   * @returns the key and the owner of the expired lease, if this is the first write after an expiry
+   */
+  onWrite(client: Client, keys: readonly string[], isRival: boolean): { key: string; after: Client | null } | null {
     for (const one of this.vacated) {
       const key =
         keys.find((written) => one.keys.includes(written)) ?? (isRival && client !== one.owner ? keys[0] : undefined);
       if (key === undefined) continue;
       this.vacated = this.vacated.filter((other) => other !== one);
-      return { type: "wrote-next", client, key, after: one.owner };
+      return { key, after: one.owner };
     }
     return null;
   }

@@ -3,7 +3,6 @@ import type { NoteCategories } from "../../sim/note-category.ts";
 
 export const ETCD_NOTES = {
   "etcd-alarm": "news",
-  "etcd-compacted": "news",
   "etcd-lease-expired": "news",
   "etcd-lease-extended": "news",
   "etcd-member-added": "news",

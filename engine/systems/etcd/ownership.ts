@@ -37,6 +37,8 @@ export interface OwnershipUpdate<Client> {
   /** Null for an entry that a member proposed, and for a snapshot. */
   readonly call: CallId | null;
   readonly endsLease: boolean;
+  /** The client that was granted the lease which the entry ends, if it is known. */
+  readonly lessee?: Client | undefined;
   readonly revision: number;
   /** The changes to the keys that the scope follows. */
   readonly changes: readonly OwnershipChange<Client>[];
@@ -96,6 +98,7 @@ export class Ownership<Client> {
     [state.index, state.revision] = [index, revision];
     state.proposals.delete(key);
     if (granted !== null && caller !== null) state.lessees.set(granted.lease, caller);
+    const lessee = endsLease ? state.lessees.get(ended) : undefined;
     if (endsLease) state.lessees.delete(ended);
     const followed = changes.flatMap((change): OwnershipChange<Client>[] => {
       const { tombstone, kv } = change;
@@ -109,7 +112,7 @@ export class Ownership<Client> {
       const isOwn = ending !== null && by !== null && before?.owner != null && this.#scope.actsFor?.(by, before.owner);
       return [{ key: kv.key, before, after, ending: isOwn === true ? "released" : ending, by }];
     });
-    return { call, endsLease, revision, changes: followed };
+    return { call, endsLease, lessee, revision, changes: followed };
   }
 
   #put(before: OwnedKey<Client> | null, { kv, main }: MvccChange, writer: Client | null): OwnedKey<Client> {

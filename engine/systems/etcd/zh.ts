@@ -39,7 +39,6 @@ export const zhEtcd = {
   "note.etcd-lease-expired": "{process} 发现租约 {lease} 到期，将其撤销。",
   "note.etcd-lease-extended": "新领导者 {process} 让租约 {lease} 重新拥有完整的 {ttl} 秒。",
   "note.etcd-watch-cancelled": "{process} 取消了一个监听：{why}。",
-  "note.etcd-compacted": "revision {revision} 之前的历史已压缩，不能再读取。",
   "note.etcd-alarm": "{process} 发出警报 {alarm}。",
   "note.etcd-member-added": "{member} 作为有投票权的成员加入集群，成员 ID 为 {id}。",
   "note.etcd-member-learner-added": "{member} 作为学习者加入集群，成员 ID 为 {id}：它接收所有条目，但没有投票权。",

@@ -1,15 +1,10 @@
 /** Places the servers of an exported image as the screen does, and draws the sides of a partition behind them. */
-import { serversAt } from "../../../../engine/replay.ts";
+import { sideModels } from "../../../views/stage/cluster/model.ts";
+import { serversAt, clusterAt } from "../../../../engine/replay.ts";
 import { path, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { layoutRing } from "../../../views/cluster/geometry.ts";
 import { layoutSplit } from "../../../views/cluster/split-layout.ts";
-import {
-  BACKGROUND_SCALE,
-  outlineOf,
-  ringOrder,
-  sideLabels,
-  sidesAt,
-} from "../../../views/story/stage/cluster/partition.ts";
+import { BACKGROUND_SCALE, outlineOf, ringOrder, sideLabels } from "../../../views/story/stage/cluster/partition.ts";
 import { type Ring, ringAt, ringOf } from "../../../views/story/stage/ring.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import type { DrawStyle } from "./style.ts";
@@ -33,8 +28,8 @@ const SANDBOX_RING = { width: 410, height: 450, scale: 1 };
 
 /** The ring of a story's stage. */
 export function storyRing(style: DrawStyle, { replay, at }: ReplayFrame, box: Rect): DrawnRing {
-  const sides = sidesAt(replay, at, style.lang);
-  const ids = ringOrder(replay, at);
+  const cluster = clusterAt(replay, at);
+  const [sides, ids] = [sideModels(cluster, style.strings), ringOrder(cluster)];
   const inside = {
     width: box.width - 56,
     height: box.height - 15 - (sides.length > 2 ? 34 : sides.length > 0 ? 18 : 0),
@@ -43,7 +38,7 @@ export function storyRing(style: DrawStyle, { replay, at }: ReplayFrame, box: Re
   const shifted = ids.map((id) => [id, { x: plain.placeOf(id).x + 28, y: plain.placeOf(id).y + 5 }] as const);
   const ring = ringAt(new Map(shifted), plain.radius, { ...inside, width: inside.width + 28 });
   const radius = ring.radius * ([4, 5].includes(ids.length) ? 1.2 : 1);
-  const fillOf = (hasQuorum: boolean): string => (hasQuorum ? style["keeping-wash"] : style.line);
+  const fillOf = (hasQuorum = false): string => (hasQuorum ? style["keeping-wash"] : style.line);
   const all = sideLabels(sides, ring).map((one) => ({ ...one, width: widthOf(one.label, LABEL) + 12 }));
   const below = all.filter(({ corner }) => corner === undefined);
   const rows = [below.slice(0, 2), below.slice(2)];
@@ -77,7 +72,7 @@ export function storyRing(style: DrawStyle, { replay, at }: ReplayFrame, box: Re
 /** The sandbox's ring, in which each side of a partition has an area of its own, the smallest first. */
 export function sandboxRing(style: DrawStyle, { replay, at }: ReplayFrame, { width, height }: Rect): DrawnRing {
   const scale = 0.85;
-  const sides = sidesAt(replay, at, style.lang).toSorted((a, b) => a.ids.length - b.ids.length);
+  const sides = sideModels(clusterAt(replay, at), style.strings).toSorted((a, b) => a.ids.length - b.ids.length);
   const ids = serversAt(replay, at).map(({ id }) => id);
   const groups = sides.map((side) => side.ids);
   const onScreen = layoutSplit(layoutRing(ids, [], SANDBOX_RING), groups);

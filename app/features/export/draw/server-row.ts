@@ -1,8 +1,8 @@
 /** Draws a lock run's servers in a row, for exported images. */
 import { clientName, isDown } from "../../../../engine/index.ts";
-import { hostsAt, serversAt } from "../../../../engine/replay.ts";
+import { clusterAt, hostsAt } from "../../../../engine/replay.ts";
 import { cellOf, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
-import { memberModel } from "../../../views/story/stage/server-state.ts";
+import { memberModel } from "../../../views/stage/cluster/model.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
 import { DISCS } from "./servers.ts";
 import type { DrawStyle } from "./style.ts";
@@ -31,15 +31,10 @@ export function drawServerRow(style: DrawStyle, moment: StageFrame, box: Rect): 
 }
 
 /** `owner` is the lock's holder according to that server, where the servers can disagree. */
-function serversOf({ strings }: DrawStyle, moment: StageFrame) {
-  const { replay, at } = moment;
-  const hosts = hostsAt(replay, at);
-  if (hosts.length === 0)
-    return serversAt(replay, at).map((server) => ({ ...memberModel(server, moment, strings), owner: undefined }));
-  return hosts.map(({ id, role, liveness, keeps }) => ({
-    id,
-    look: liveness !== "running" ? "down" : role === "primary" ? "leader" : "follower",
-    role: liveness === "running" ? strings.lab.hosts[role] : strings.roles[liveness],
-    owner: keeps === undefined || isDown(liveness) ? undefined : keeps === null ? "–" : clientName(keeps),
-  }));
+function serversOf({ strings }: DrawStyle, { replay, at }: StageFrame) {
+  const cluster = clusterAt(replay, at);
+  return cluster.members.map((member) => {
+    const keeps = isDown(member.liveness) ? undefined : hostsAt(replay, at).find(({ id }) => id === member.id)?.keeps;
+    return { ...memberModel(member, cluster, strings), owner: keeps === null ? "–" : keeps && clientName(keeps) };
+  });
 }

@@ -1,10 +1,13 @@
 /** Draws the ring of servers, with their links and messages, for exported images. */
+import { type MemberState } from "../../../../engine/index.ts";
+import { memberModel } from "../../../views/stage/cluster/model.ts";
 import {
   clampedRatio,
   reachableFrom,
   type ReplayMessage,
   serversAt,
   type ServerSnapshot,
+  clusterAt,
 } from "../../../../engine/replay.ts";
 import { circle, cross, path, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import type { Point } from "../../../views/stage/cluster/ring.ts";
@@ -15,7 +18,6 @@ import {
   isVisible,
   linkBetween,
   type ReplayFrame,
-  memberModel,
   timerLeft,
   visibleMessages,
 } from "../../../views/story/stage/server-state.ts";
@@ -36,7 +38,7 @@ export function drawServers(style: DrawStyle, moment: StageFrame, box: Rect, dra
     ({ kind }) => moment.replay.lab === undefined || (kind !== "request" && kind !== "response"),
   );
   const notes = servers.flatMap((server) => {
-    const { note, look } = memberModel(server, moment, style.strings);
+    const { note, look } = memberModel(server, clusterAt(moment.replay, moment.at), style.strings);
     const { x, y } = ring.placeOf(server.id);
     return note === null ? [] : { ...pillAt(note, x, y + radius + 1), color: style[DISCS[look]?.[2] ?? "ink-2"] };
   });
@@ -64,7 +66,7 @@ function shapeOf({ x, y, width, height }: Rect): Shape {
   return { x: x + width / 2, y: y + height / 2, halfWidth: width / 2, halfHeight: height / 2, radius: 0 };
 }
 
-function linkPath(ring: Ring, a: ServerSnapshot, b: ServerSnapshot, from = 0, to = 1): string {
+function linkPath(ring: Ring, a: MemberState, b: MemberState, from = 0, to = 1): string {
   const [start, end] = [ring.between(a.id, b.id, from), ring.between(a.id, b.id, to)];
   return `M${start?.x} ${start?.y}L${end?.x} ${end?.y}`;
 }
@@ -114,7 +116,7 @@ export const DISCS: Readonly<
 const THREE_LINES_RADIUS = 26;
 
 function drawServer(style: DrawStyle, server: ServerSnapshot, { x, y }: Point, r: number, moment: StageFrame): Shapes {
-  const { look, role, term } = memberModel(server, moment, style.strings);
+  const { look, role, term } = memberModel(server, clusterAt(moment.replay, moment.at), style.strings);
   const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
   const left = look === "leader" ? 1 : timerLeft(server, moment);
   const type = { size: Math.max(8, r * 0.3), fill: style[word], anchor: "middle", room: r * 1.6 } as const;

@@ -1,4 +1,5 @@
 /** Draws etcd's console and keys, for exported images. */
+import { GRID_MESSAGES } from "../../../views/stage/store/messages.ts";
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import type { KeyGroup } from "../../../views/stage/store/model.ts";
 import { CLUSTER_MESSAGES } from "../../../views/story/stage/cluster/messages.ts";
@@ -45,7 +46,7 @@ function rowsOf({ lang }: DrawStyle, { keys, side }: KeyGroup): { what: string; 
     const what = last.type === "put" ? `${id} = ${last.value}` : `${id}: ${strings.deleted}`;
     return { what, aside: lease ?? `revision ${last.revision}` };
   });
-  return rows.length > 0 || lease === null ? rows : [{ what: strings.noKeys, aside: lease }];
+  return rows.length > 0 || lease === null ? rows : [{ what: GRID_MESSAGES[lang].keysWithoutRow(0), aside: lease }];
 }
 
 function drawConsole(style: DrawStyle, moment: StageFrame, box: Rect): Shapes {

@@ -1,4 +1,5 @@
 /** Describes a chart's events, faults and answers in the page's language. */
+import { STORY_MESSAGES } from "../../../views/story/messages.ts";
 import type { AnswerPhrase, ChartReader } from "../../../../engine/explain.ts";
 import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
@@ -44,8 +45,10 @@ export class Narrator {
   }
 
   span(span: Micros): string {
-    const [value, unit] = span < SECOND ? [span / MS, "ms"] : [span / SECOND, "s"];
-    return `${value < 10 ? Number(value.toPrecision(2)) : Math.round(value)}\u00a0${unit}`;
+    const { seconds, millis } = STORY_MESSAGES[this.#language.lang];
+    const value = span / (span < SECOND ? MS : SECOND);
+    const rounded = value < 10 ? Number(value.toPrecision(2)) : Math.round(value);
+    return (span < SECOND ? millis(rounded) : seconds(String(rounded))).replace(" ", "\u00a0");
   }
 
   phrase(phrase: AnswerPhrase): string {

@@ -70,7 +70,7 @@ function draw(entries: readonly Entry[]): void {
     ...ticksOf(axis).map(({ x, label }) => {
       const tick = one("svg", timeScale).cloneNode(true) as Element;
       tick.setAttribute("x", x);
-      one("text", tick).textContent = label;
+      one("tspan", tick).textContent = label;
       return tick;
     }),
   );

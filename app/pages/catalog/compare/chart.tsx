@@ -120,7 +120,10 @@ function Table({ compared, root }: ChartProps) {
                 <td className="told">
                   <Bilingual render={(strings) => describeLanes(run, strings)} />
                 </td>
-                <td>{seconds(run.summary.unused)} s</td>
+                <td>
+                  {seconds(run.summary.unused)} <span lang="en">s</span>
+                  <span lang="zh-CN">秒</span>
+                </td>
                 <td>{run.summary.messages}</td>
                 <td>{run.summary.wakeUps}</td>
               </tr>

@@ -29,7 +29,7 @@ export const Writes = memo(function Writes({ resource }: { readonly resource: Re
 });
 
 const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) {
-  const { text, number } = useLanguage();
+  const { text, number, seconds } = useLanguage();
   const origin = useRunState(originOf);
   const pauseAt = usePauseAt();
   const { client, token, at, fate, greatest } = write;
@@ -37,11 +37,7 @@ const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) 
     fate === "refused" ? text("lock.write.refused", { greatest: greatest ?? "?" }) : text(`lock.write.${fate}`);
   return (
     <li data-outcome={fate}>
-      <button
-        type="button"
-        aria-label={text("events.go", { time: `${number((at - origin) / SECOND, 3)} s` })}
-        onClick={() => pauseAt(at)}
-      >
+      <button type="button" aria-label={text("events.go", { time: seconds(at - origin) })} onClick={() => pauseAt(at)}>
         {number((at - origin) / SECOND, 2)}
       </button>
       <Badge id={client} small />

@@ -136,17 +136,17 @@ describe("narration of an unscripted run", () => {
   it("describes the console's put in four scenes, and ignores other clients", () =>
     expect(titles(RUNS.put).slice(3)).toMatchInlineSnapshot(`
       [
-        "You ask n3: put a=1",
-        "n3 forwards it to n2, the leader.",
-        "The entry is on 3 disks, and is committed.",
+        "etcdctl asks n3: put a=1",
+        "n3 forwards the put to n2.",
+        "The put is committed.",
         "n3 answers: OK.",
       ]
     `));
   it("reports that a put without a quorum gets no response", () =>
     expect(titles(RUNS.unanswered).slice(5)).toMatchInlineSnapshot(`
       [
-        "You ask n2: put a=1",
-        "n2 appends it to the log.",
+        "etcdctl asks n2: put a=1",
+        "n2 appends the put to its log.",
         "n2 steps down.",
         "n2 cannot reach a quorum.",
         "etcdctl stops waiting.",

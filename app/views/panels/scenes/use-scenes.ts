@@ -23,11 +23,7 @@ export function useSceneText(): (scene: RunScene) => NoteText {
   const runId = useRunId();
   const actionTimes = useRunState((state) => state.actionTimes);
   return useCallback(
-    (scene) => {
-      // The console sends a request a little after the user has typed it.
-      const byUser = actionTimes.includes(scene.at) || scene.what === "call-sent";
-      return noteText(scene, accountFor(readRunState(runId).furthest), language, byUser);
-    },
+    (scene) => noteText(scene, accountFor(readRunState(runId).furthest), language, actionTimes.includes(scene.at)),
     [runId, language, actionTimes],
   );
 }

@@ -1,5 +1,14 @@
-/** The view model of a cluster's members, which a replay and a live run both produce. */
-import { isDown, type MemberRole, type ProcessId, type ProcessLiveness } from "../../../../engine/index.ts";
+/** Turns the state of a cluster into the view models of its members and partitions, for replays and live runs. */
+import {
+  type ClusterState,
+  isDown,
+  isQuorum,
+  type MemberState,
+  placeIn,
+  type ProcessId,
+  sidesOf,
+} from "../../../../engine/index.ts";
+import type { MemberStrings } from "./strings.ts";
 
 /** `isolated` is a leader that cannot reach a quorum. */
 export type MemberLook = "follower" | "learner" | "candidate" | "leader" | "isolated" | "paused" | "down";
@@ -17,9 +26,60 @@ export interface MemberModel {
   readonly label: string;
 }
 
-/** @param leads whether the account names this server as the leader or the primary */
-export function memberLook(role: MemberRole, liveness: ProcessLiveness, leads: boolean): MemberLook {
+export function memberModel(member: MemberState, cluster: ClusterState, strings: MemberStrings): MemberModel {
+  const { id, liveness, host } = member;
+  const [state, place] = [roleIn(member, cluster), placeIn(cluster.conf, id)];
+  const look = lookOf(member, cluster);
+  const role = strings.roles[liveness === "running" ? state : liveness];
+  const term = host === undefined ? strings.term(member.term) : null;
+  const half = place === "old" || place === "new" ? strings.halves[place] : null;
+  const details = isDown(liveness)
+    ? [role, term && strings.lastIn(term)]
+    : [strings.roles[state], half, term, liveness === "paused" && role];
+  const note = look === "isolated" ? strings.lostQuorum : (half ?? voteText(member, cluster, strings));
+  return { id, look, role, term, note, label: strings.label(id, details.filter(Boolean)) };
+}
+
+/** A learner is shown as one even before it has learned that itself. */
+function roleIn({ id, role, host }: MemberState, { conf }: ClusterState) {
+  const place = placeIn(conf, id);
+  return host ?? (place === "outside" || (place === "learner" && role === "follower") ? place : role);
+}
+
+function lookOf(member: MemberState, cluster: ClusterState): MemberLook {
+  const { id, role, liveness } = member;
   if (liveness !== "running") return isDown(liveness) ? "down" : "paused";
-  if (leads || role === "leader") return leads ? "leader" : "isolated";
-  return role === "pre-candidate" ? "candidate" : role;
+  if (id === cluster.leader) return "leader";
+  if (role === "leader") return "isolated";
+  if (role === "candidate" || role === "pre-candidate") return "candidate";
+  return ["learner", "outside"].includes(roleIn(member, cluster)) ? "learner" : "follower";
+}
+
+function voteText({ role, liveness, votes, votedFor }: MemberState, { conf }: ClusterState, strings: MemberStrings) {
+  if (role === "candidate" && liveness === "running" && votes) return strings.votes(votes, conf.voters.length);
+  return role === "follower" && !isDown(liveness) && votedFor ? strings.votedFor(votedFor) : null;
+}
+
+export interface SideModel {
+  readonly ids: readonly ProcessId[];
+  /** The number of its voters that are running. */
+  readonly count: number;
+  /** Undefined where the servers hold no elections. */
+  readonly hasQuorum: boolean | undefined;
+  readonly label: string;
+}
+
+/** The sides of a partition, in the order of their first members. Empty if the cluster is connected. */
+export function sideModels({ members, cuts, conf }: ClusterState, strings: MemberStrings): SideModel[] {
+  const voters = [...new Set([...conf.voters, ...conf.votersOutgoing])];
+  const elects = members.some((member) => member.host === undefined && member.conf !== null);
+  return sidesOf(
+    members.map(({ id }) => id),
+    cuts,
+  ).map((ids) => {
+    const isHere = (voter: ProcessId): boolean =>
+      ids.includes(voter) && members.some(({ id, liveness }) => id === voter && liveness === "running");
+    const [count, hasQuorum] = [voters.filter(isHere).length, elects ? isQuorum(conf, isHere) : undefined];
+    return { ids, count, hasQuorum, label: strings.side(count, voters.length, hasQuorum) };
+  });
 }

@@ -8,6 +8,7 @@ export const LOG_MESSAGES = defineMessages({
     snapshot: "snapshot",
     uncommitted: "not known to be committed",
     uncommittedShort: "uncommitted",
+    endsAt: (index: number) => (index === 0 ? "empty" : `← ends at index ${index}`),
     noOpMeaning: ": a new leader’s first entry",
   },
   zh: {
@@ -17,6 +18,7 @@ export const LOG_MESSAGES = defineMessages({
     snapshot: "快照",
     uncommitted: "尚不知是否已提交",
     uncommittedShort: "未提交",
+    endsAt: (index) => (index === 0 ? "空" : `← 止于索引 ${index}`),
     noOpMeaning: "：新领导者的第一个条目",
   },
 });

@@ -1,5 +1,14 @@
 /** The view model of the log grid: every member's log on one index axis. */
-import type { LogCell, MemberRole, ProcessId } from "../../../../engine/index.ts";
+import {
+  isDown,
+  type LogCell,
+  type LogView,
+  type MemberRole,
+  type MemberState,
+  type ProcessId,
+} from "../../../../engine/index.ts";
+import type { Lang } from "../../../i18n/lang.ts";
+import { LOG_MESSAGES } from "./messages.ts";
 
 export interface LogModel {
   /** The index in the first column. */
@@ -25,9 +34,25 @@ export interface LogRow {
   readonly hasSnapshot: boolean;
   readonly fields: readonly { readonly text: string; readonly isViolation?: boolean }[];
   /** Shown after the last entry, if there is room. */
-  readonly note?: string;
+  readonly note?: string | undefined;
   /** Shown before the note, or instead of the fields if there is no room. */
   readonly action?: { readonly label: string; readonly run: () => void };
+}
+
+/**
+ * A member's row, in both playback modes. A log that ends before the first column says where it ends.
+ *
+ * @param own what the view adds: a story shows terms and values, and the sandbox roles and the leader's indexes
+ */
+export function logRow(
+  { id, role, liveness, commit }: MemberState,
+  { firstIndex, cells }: LogView,
+  { first, lang }: { readonly first: number; readonly lang: Lang },
+  own: Pick<LogRow, "status" | "hasSnapshot" | "fields" | "note" | "action">,
+): LogRow {
+  const lastIndex = firstIndex + cells.length - 1;
+  const note = first > 1 && lastIndex < first ? LOG_MESSAGES[lang].endsAt(lastIndex) : own.note;
+  return { ...own, id, role: isDown(liveness) ? "down" : role, commit, firstIndex, entries: cells, note };
 }
 
 export interface LogCursor {

@@ -20,7 +20,11 @@ export const GRID_MESSAGES = defineMessages({
     prefix: "prefix",
     allKeys: "all keys",
     undelivered: "sent, but not received",
+    noLease: "no lease",
+    keysWithoutRow: (count: number) =>
+      count === 0 ? "no keys" : `${count} ${count === 1 ? "key" : "keys"}, not shown`,
     lease: {
+      of: (seconds: number) => `Lease of ${seconds} s`,
       left: (seconds: string) => `${seconds} s left`,
       renewed: "renewed",
       silent: (seconds: number) => `no keep-alive for ${seconds} s`,
@@ -50,7 +54,10 @@ export const GRID_MESSAGES = defineMessages({
     prefix: "前缀",
     allKeys: "所有键",
     undelivered: "已发出，尚未收到",
+    noLease: "无租约",
+    keysWithoutRow: (count) => (count === 0 ? "没有键" : `${count} 个键，未显示`),
     lease: {
+      of: (seconds) => `${seconds} 秒的租约`,
       left: (seconds) => `还剩 ${seconds} 秒`,
       renewed: "已续约",
       silent: (seconds) => `已 ${seconds} 秒未续约`,

@@ -24,7 +24,6 @@ export const LAB_EN = {
   programs: (count: number) => `${count} clients`,
   woken: (count: number) => `wake-ups: ${count}`,
   line: "The queue",
-  hosts: { primary: "primary", replica: "replica", alone: "server" },
   keeps: (who: string | null): string => (who === null ? "has no lock" : `has ${who}’s lock`),
   crashPrimary: "Crash the primary",
   crashServer: "Crash a server",

@@ -21,7 +21,7 @@ export function Hosts() {
       {hostsAt(replay, at).map((host, i, all) => {
         const { id, role, liveness, keeps } = host;
         const runs = liveness === "running";
-        const displayState = runs ? strings.lab.hosts[role] : strings.roles[liveness];
+        const displayState = strings.roles[runs ? role : liveness];
         const owner = isDown(liveness) ? undefined : keeps && clientName(keeps);
         const from = role === "alone" ? undefined : all[i - 1]?.id;
         const isCut = from !== undefined && holdsAt({ is: "unreachable", who: id, from }, replay, at);

@@ -1,9 +1,7 @@
 /** Derives how servers and messages appear at one moment, for both the stage and exported images. */
 import { isDown, linkKey, type Micros } from "../../../../engine/index.ts";
 import {
-  activeLeader,
   clampedRatio,
-  confAt,
   entryAt,
   type Replay,
   type ReplayMessage,
@@ -13,8 +11,6 @@ import {
   valueAt,
 } from "../../../../engine/replay.ts";
 import { shorten } from "../../../shared/shorten.ts";
-import { memberLook, type MemberModel } from "../../stage/cluster/model.ts";
-import type { EN } from "../en.ts";
 
 export interface ReplayFrame {
   readonly replay: Replay;
@@ -61,22 +57,6 @@ export function linkBetween(
   if (cuts.includes(linkKey({ from: a.id, to: b.id })) || cuts.includes(linkKey({ from: b.id, to: a.id })))
     return "cut";
   return isDown(a.liveness) || isDown(b.liveness) ? "down" : undefined;
-}
-
-export function memberModel(server: ServerSnapshot, { replay, at }: ReplayFrame, strings: typeof EN): MemberModel {
-  const { id, liveness, votes } = server;
-  const state = liveness === "running" ? server.role : liveness;
-  const look = memberLook(server.role, liveness, activeLeader(replay, at)?.id === id);
-  const [role, term] = [strings.roles[state], strings.term(server.term)];
-  const tally = state === "candidate" && votes > 0 ? strings.votes(votes, confAt(replay, at).voters.length) : null;
-  return {
-    id,
-    look,
-    role,
-    term,
-    note: look === "isolated" ? strings.unheard : tally,
-    label: `${id}: ${role}, ${term}`,
-  };
 }
 
 export function timerLeft({ place }: ServerSnapshot, moment: ReplayFrame): number {

@@ -1,6 +1,7 @@
 /** The animated servers, small inside the lock's capsule or filling the stage. A click crashes or restarts one. */
-import type { ProcessId } from "../../../../engine/index.ts";
-import { partitionsOf, reachableFrom, serversAt, type ServerSnapshot, targetOf } from "../../../../engine/replay.ts";
+import { memberModel } from "../../stage/cluster/model.ts";
+import { type ProcessId, sidesOf } from "../../../../engine/index.ts";
+import { clusterAt, reachableFrom, serversAt, type ServerSnapshot, targetOf } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
@@ -10,7 +11,7 @@ import { extra } from "../extra.ts";
 import { Message } from "./message.tsx";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
-import { isVisible, linkBetween, memberModel, timerLeft, visibleMessages } from "./server-state.ts";
+import { isVisible, linkBetween, timerLeft, visibleMessages } from "./server-state.ts";
 import { useHighlight } from "./use-highlight.ts";
 
 /** With more messages than this, labels would overlap. */
@@ -20,8 +21,8 @@ export function Servers({ open }: { readonly open: boolean }) {
   const [ref, size] = useSize();
   const moment = useReplayFrame();
   const { replay, at } = moment;
-  const servers = serversAt(replay, at);
-  const ids = open && extra ? extra.ringOrder(replay, at) : servers.map(({ id }) => id);
+  const [servers, cluster] = [serversAt(replay, at), clusterAt(replay, at)];
+  const ids = open && extra ? extra.ringOrder(cluster) : servers.map(({ id }) => id);
   const ring = size && ringOf(ids, size, open);
   const messages = visibleMessages(moment);
   return (
@@ -30,7 +31,7 @@ export function Servers({ open }: { readonly open: boolean }) {
       className={css["servers"]}
       data-small={open ? undefined : ""}
       data-crowded={messages.length > LABELLED_MAX ? "" : undefined}
-      data-split={open && partitionsOf(replay, at).length > 1 ? "" : undefined}
+      data-split={open && sidesOf(ids, cluster.cuts).length > 0 ? "" : undefined}
     >
       {ring === null ? null : (
         <>
@@ -101,13 +102,13 @@ function Server({
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const moment = useReplayFrame();
-  const { at, pending } = moment;
+  const { replay, at, pending } = moment;
   const highlighted = useHighlight();
   const { id } = server;
   const { x, y } = ring.placeOf(id);
   return (
     <MemberButton
-      member={memberModel(server, moment, strings)}
+      member={memberModel(server, clusterAt(replay, at), strings)}
       timer={timerLeft(server, moment)}
       small={small}
       data-highlighted={highlighted(id)}

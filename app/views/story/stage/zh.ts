@@ -25,7 +25,6 @@ export const LAB_ZH: typeof LAB_EN = {
   programs: (count) => `${count} 个客户端`,
   woken: (count) => `被唤醒 ${count} 次`,
   line: "队列",
-  hosts: { primary: "主节点", replica: "副本", alone: "服务器" },
   keeps: (who) => (who === null ? "没有锁" : `存有 ${who} 的锁`),
   crashPrimary: "让主节点宕机",
   crashServer: "让一台服务器宕机",

@@ -1,5 +1,6 @@
 /** Follows external clients and their locks through the trace. The page's view and `lockstep etcd` both read it. */
 import type { Micros } from "../../../base/units.ts";
+import type { Bytes } from "../core/api/bytes.ts";
 import { NO_LEASE } from "../core/api/ids.ts";
 import type { ResponseHeader } from "../core/api/messages.ts";
 import type { RelayEvent } from "../core/client/relay.ts";
@@ -32,7 +33,14 @@ export interface TrackerState {
   readonly ended: ReadonlyMap<number, true>;
 }
 
+/** An entry that ended a lease or put keys. Clients are named, and an unknown one has an empty name. */
+export type StoreEvent =
+  | { readonly type: "expired"; readonly client: string; readonly keys: readonly Bytes[]; readonly revision: number }
+  | { readonly type: "put"; readonly client: string; readonly keys: readonly Bytes[] };
+
 export class LockTracker {
+  /** Receives what happens to leases and keys, whether or not they belong to a lock. */
+  onStoreEvent: ((event: StoreEvent) => void) | null = null;
   readonly programs: Programs;
   readonly #calls: ExternalCalls;
   readonly #ownership: Ownership<ClientId>;
@@ -153,7 +161,7 @@ export class LockTracker {
   }
 
   #onApplied(
-    { call, endsLease, revision, changes }: OwnershipUpdate<ClientId>,
+    { call, endsLease, lessee, revision, changes }: OwnershipUpdate<ClientId>,
     event: Extract<EtcdEvent, { readonly type: "etcd-applied" }> | null,
     at: Micros,
   ): void {
@@ -162,11 +170,18 @@ export class LockTracker {
       if (isAcquire && change.by !== null) this.#waiters.onAcquire(change.by, change.key, at);
       this.#claims.onKeyChange(change, revision, isAcquire, at);
     }
-    if (call === null || endsLease || event === null) return;
+    if (event === null) return;
+    const changed = event.changes.map(({ kv }) => kv.key);
+    const nameOf = (client: ClientId | null | undefined): string => (client ? this.#nameOf(client) : "");
+    if (call === null && endsLease)
+      this.onStoreEvent?.({ type: "expired", client: nameOf(lessee), keys: changed, revision });
+    if (call === null || endsLease) return;
+    if (event.changes.some(({ tombstone }) => !tombstone))
+      this.onStoreEvent?.({ type: "put", client: nameOf(this.#calls.clientOf(call)), keys: changed });
     // Taking or releasing a lock of its own is not a write that the lost lock should have protected.
     const isOwnLock = (key: string): boolean =>
       changes.some((one) => one.key === key && (one.ending === "released" || this.#claims.at(key)?.askedAt === at));
-    const keys = event.changes.map(({ kv }) => kv.key).filter((key) => !isOwnLock(key));
+    const keys = changed.filter((key) => !isOwnLock(key));
     if (keys.length > 0) this.#claims.onWrite(this.#calls.clientOf(call), keys, at);
   }
 

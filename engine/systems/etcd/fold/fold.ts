@@ -7,12 +7,12 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../../sim/events.ts";
 import type { PartChange } from "../../../trace/part.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
-import type { NoteContent } from "../../../trace/view.ts";
+import type { Note, NoteContent } from "../../../trace/view.ts";
 import { type AccountWriter, notesOf, type PartFold } from "../../contract/fold.ts";
 import { leaseHex, memberHex } from "../core/api/ids.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import type { MvccChange } from "../core/mvcc/history.ts";
-import { Expiries, type Vacated } from "../expiries.ts";
+import { Expiries, keyFigures, type Vacated } from "../expiries.ts";
 import { ExternalFold, type ExternalState } from "../external/fold.ts";
 import { SLOTS } from "../external/view.ts";
 import { keyText, shortText } from "../key-text.ts";
@@ -21,7 +21,7 @@ import type { ConsoleView, EtcdMemberView, EtcdView } from "../view.ts";
 import { type KeysState, KeyTracker, NO_KEYS } from "./keys.ts";
 import { type LeasesState, LeaseTracker, NO_LEASES } from "./leases.ts";
 import { NO_REQUESTS, type RequestsState, RequestTracker } from "./requests.ts";
-import { expiryScene, requestScene } from "./scenes.ts";
+import { requestScene } from "./scenes.ts";
 import { ConsoleScreen, emptyConsole } from "./screen.ts";
 import { NO_WATCHES, type WatchesState, WatchTracker } from "./watches.ts";
 
@@ -291,7 +291,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     this.#noteChanges(traced, event, client);
     if (compacted !== null) {
       this.#keys.compact(compacted);
-      this.#note = note("etcd-compacted", { revision: compacted });
+      this.#note = { what: "etcd-compacted", means: "news", figures: { revision: compacted } };
     }
   }
 
@@ -303,27 +303,26 @@ export class EtcdFold implements PartFold<EtcdView> {
   ): void {
     const account = this.#account;
     if (account === null || this.#outside?.notedEvent === traced.id) return;
+    const report = (what: string, process: ProcessId | null, figures: Note["figures"], isNotable: boolean): void =>
+      account.note(
+        { what, means: "news", figures: { ...figures, revision }, process, at: traced.at, event: traced.id },
+        isNotable ? "both" : "log",
+      );
     const keys = changes.map(({ kv }) => keyText(kv.key));
     const lease = ended === null ? undefined : this.#leases.kept.get(leaseHex(ended));
-    if (lease?.state === "expired")
-      return account.note(expiryScene(traced, this.#expiries.onExpiry(lease.grantedTo, keys), account), "both");
+    if (lease !== undefined) {
+      const [owner, hasExpired] = [lease.grantedTo, lease.state === "expired"];
+      if (hasExpired) this.#expiries.onExpiry(owner, keys);
+      const fault = (owner && account.faultOf(owner)?.kind) ?? null;
+      return report(hasExpired ? "lease-expired" : "lease-revoked", owner, { ...keyFigures(keys), fault }, hasExpired);
+    }
     const isReal = client !== null && SLOTS.includes(client);
     const [put] = changes.filter(({ tombstone }) => !tombstone);
     const next = client === null || put === undefined ? null : this.#expiries.onWrite(client, keys, isReal);
-    if (next !== null) return account.note(expiryScene(traced, next, account), "both");
+    if (next !== null) return report("wrote-next", client, next, true);
     if (keys.length === 0) return;
-    const value = put === undefined ? null : shortText(put.kv.value, VALUE_QUOTED);
-    const figures = {
-      key: put === undefined ? (keys[0] ?? "") : keyText(put.kv.key),
-      count: keys.length,
-      value,
-      revision,
-    };
-    const where = isReal && this.#outside?.hasLocks === false ? "both" : "log";
-    account.note(
-      { what: "keys-changed", means: "news", figures, process: client, at: traced.at, event: traced.id },
-      where,
-    );
+    const [key = "", value] = put ? [keyText(put.kv.key), shortText(put.kv.value, VALUE_QUOTED)] : [keys[0], null];
+    report("keys-changed", client, { key, count: keys.length, value }, isReal && this.#outside?.hasLocks === false);
   }
 
   #change(change: MvccChange, at: Micros, client: ProcessId | null): void {

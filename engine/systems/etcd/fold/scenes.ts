@@ -1,8 +1,5 @@
-/** Turns expiries, and the stages of a console request (sent, proposed, committed, answered), into notable events. */
+/** Turns the stages of a console request (sent, proposed, committed, answered) into notable events. */
 import type { TraceEvent } from "../../../sim/events.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { AccountWriter } from "../../contract/fold.ts";
-import { type ExpiryEvent, keyFigures } from "../expiries.ts";
 import type { Note } from "../../../trace/view.ts";
 import type { RequestStage, RequestView } from "../view.ts";
 
@@ -30,17 +27,5 @@ export function requestScene(
   const disks = steps.flatMap((step) => (step.stage === "durable" ? [step.process] : [])).join(" ");
   const figures = { call, member, label, index: entry?.index ?? null, revision, error, disks, outcome };
   const what = `call-${phase === "told" && otherwise === true ? "told-else" : phase}`;
-  return { event, at, process, what, means: "news", figures };
-}
-
-export function expiryScene(
-  { id: event, at }: TraceEvent,
-  expiry: ExpiryEvent<ProcessId>,
-  account: AccountWriter,
-): Note {
-  const { type: what, client: process } = expiry;
-  const fault = (process && account.faultOf(process)?.kind) ?? null;
-  const figures =
-    expiry.type === "wrote-next" ? { key: expiry.key, after: expiry.after } : { ...keyFigures(expiry.keys), fault };
   return { event, at, process, what, means: "news", figures };
 }

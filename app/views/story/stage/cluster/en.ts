@@ -1,6 +1,5 @@
 /** English strings for stories without lock clients: requests, partitions and etcd's store. */
 export const CLUSTER_EN = {
-  side: (has: number, of: number, decides: boolean) => `${has} of ${of}: ${decides ? "quorum" : "no quorum"}`,
   client: "client",
   write: (value: string) => `write “${value}”`,
   read: "read",
@@ -12,9 +11,6 @@ export const CLUSTER_EN = {
   yes: "yes",
   notYet: "not yet",
   deleted: "deleted",
-  noKeys: "no keys",
   moreKeys: (count: number) => `${count} more ${count === 1 ? "key" : "keys"}`,
-  endsAt: (index: number) => (index === 0 ? "empty" : `ends at index ${index}`),
   watcher: "watch",
-  lease: (seconds: number) => `Lease of ${seconds} s`,
 };

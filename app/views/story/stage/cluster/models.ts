@@ -1,5 +1,5 @@
 /** Builds the view models of the logs and the console from a replay. */
-import { isDown, type Micros, nameIn } from "../../../../../engine/index.ts";
+import { type Micros, nameIn } from "../../../../../engine/index.ts";
 import {
   commitsDiffer,
   LOG_COLUMNS_MAX,
@@ -12,10 +12,9 @@ import {
   valueAt,
 } from "../../../../../engine/replay.ts";
 import type { TranscriptModel } from "../../../stage/console/model.ts";
-import type { LogModel } from "../../../stage/log/model.ts";
+import { type LogModel, logRow } from "../../../stage/log/model.ts";
 import type { StoryStrings } from "../../messages.ts";
 import { isEverHighlighted } from "../highlight.ts";
-import { CLUSTER_MESSAGES } from "./messages.ts";
 
 const LOG_COLUMNS_MIN = 4;
 const LINES_MAX = 100;
@@ -67,20 +66,10 @@ export function logModel(replay: Replay, at: Micros, strings: StoryStrings, widt
   const servers = serversAt(replay, at);
   const first = Math.max(1, ...servers.map((server) => lastIndexOf(logOf(server, replay, at)) - columns + 1));
   const rows = servers.map((server) => {
-    const { id, liveness, role, term, commit, value } = server;
-    const log = logOf(server, replay, at);
-    return {
-      id,
-      role: isDown(liveness) ? ("down" as const) : role,
-      // A small ring has no room for the terms, so they are here too.
-      status: strings.term(term),
-      commit,
-      firstIndex: log.first,
-      entries: log.cells,
-      hasSnapshot: true,
-      fields: [{ text: value ?? "", isViolation }],
-      ...(first > 1 && lastIndexOf(log) < first && { note: CLUSTER_MESSAGES[strings.lang].endsAt(lastIndexOf(log)) }),
-    };
+    const { first: firstIndex, cells } = logOf(server, replay, at);
+    // A small ring has no room for the terms, so they are here too.
+    const own = { status: strings.term(server.term), fields: [{ text: server.value ?? "", isViolation }] };
+    return logRow(server, { firstIndex, cells }, { first, lang: strings.lang }, { ...own, hasSnapshot: true });
   });
   return { first, columns, namesEveryTerm: true, fields: [strings.applied], rows };
 }

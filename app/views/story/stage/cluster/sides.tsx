@@ -1,14 +1,16 @@
+import { clusterAt } from "../../../../../engine/replay.ts";
+import { sideModels } from "../../../stage/cluster/model.ts";
 import { useReplayFrame } from "../../../../playback/replay/use.ts";
 import { useStoryStrings } from "../../messages.ts";
 import type { Ring } from "../ring.ts";
-import { BACKGROUND_SCALE, outlineOf, sideLabels, sidesAt } from "./partition.ts";
+import { BACKGROUND_SCALE, outlineOf, sideLabels } from "./partition.ts";
 import css from "./sides.module.css";
 
 /** During a partition, draws a background behind each side, labelled with whether it has a quorum. */
 export function Sides({ ring }: { readonly ring: Ring }) {
-  const { lang } = useStoryStrings();
+  const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
-  const sides = sidesAt(replay, at, lang);
+  const sides = sideModels(clusterAt(replay, at), strings);
   if (sides.length === 0) return null;
   return (
     <>

@@ -1,11 +1,10 @@
-/** Builds the view model of etcd's store from a replay. */
+/** Chooses the keys, leases, watches and revisions of a replay's store that fit a story's stage. */
 import type { Micros } from "../../../../../engine/index.ts";
 import { leaseLeft, type Replay, storeAt, type StoreReplay } from "../../../../../engine/replay.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { FIRST_CHANGE } from "../../../stage/store/axis.ts";
-import { leaseStatus } from "../../../stage/store/lease-card.ts";
-import type { CardModel, KeyGroup, StoreModel, WatchRow } from "../../../stage/store/model.ts";
-import { CLUSTER_MESSAGES } from "./messages.ts";
+import type { StoreModel, WatchRow } from "../../../stage/store/model.ts";
+import { keyGroups } from "../../../stage/store/rows.ts";
 
 type Change = StoreReplay["changes"][number];
 
@@ -63,8 +62,14 @@ export function storeModel(replay: Replay, at: Micros, lang: Lang, rows: number)
   const isShort = final < FIRST_CHANGE + columns && revision <= final;
   const room = rows - watches.length;
   const fits = isShort && leaseIds.size <= 1 && new Set(all.map(({ key }) => key)).size <= room;
-  const groups = fits ? fixedGroups(replay, at, lang, changes) : windowedGroups(replay, at, lang, changes, room);
-  const ids = groups.flatMap(({ keys }) => keys.map(({ id }) => id));
+  const [chosen, spare] = fits ? allKeys(replay) : importantKeys(replay, at, changes, room);
+  const groups = keyGroups(
+    chosen.map(([id, lease]) => ({ id, group: lease ?? "no-lease", changes: changes.filter(({ key }) => key === id) })),
+    leasesAt(replay, at).filter(({ id }) => id === spare || chosen.some(([, lease]) => lease === id)),
+    lang,
+    false,
+  );
+  const ids = chosen.map(([key]) => key);
   const last = isShort ? final : Math.max(revision, FIRST_CHANGE);
   const first = Math.max(FIRST_CHANGE, last - (hasCards && !isShort ? 2 : columns) + 1);
   const longest = Math.max(
@@ -101,54 +106,34 @@ function sinceRestore(changes: readonly Change[]): readonly Change[] {
   return changes.slice(before + 1);
 }
 
-function fixedGroups(replay: Replay, at: Micros, lang: Lang, changes: readonly Change[]): KeyGroup[] {
-  const all = replay.store?.changes ?? [];
-  const lease =
-    all.find((change) => change.lease !== null)?.lease ??
-    replay.store?.leases.find(({ isBackground }) => !isBackground)?.id;
-  const keys = [...new Set(all.map(({ key }) => key))].map((id) => rowOf(id, changes));
-  const isLeased = (id: string): boolean => all.some((change) => change.key === id && change.lease !== null);
-  const groups: KeyGroup[] = [
-    { id: "no-lease", kind: "no-lease", keys: keys.filter(({ id }) => !isLeased(id)), side: "" },
-    {
-      id: "lease",
-      kind: "lease",
-      keys: keys.filter(({ id }) => isLeased(id)),
-      side: leaseCard(replay, at, lang, lease),
-    },
-  ];
-  return groups.filter((group) => group.keys.length > 0 || (group.kind === "lease" && lease !== undefined));
+/** The keys that get a row, each with its lease, and a lease that gets a card although it has no key. */
+type Chosen = readonly [keys: readonly (readonly [key: string, lease: string | null])[], lease: string | undefined];
+
+function allKeys({ store }: Replay): Chosen {
+  const all = store?.changes ?? [];
+  const leaseOf = (id: string) => all.find(({ key, lease }) => key === id && lease !== null)?.lease ?? null;
+  const keys = [...new Set(all.map(({ key }) => key))].map((key) => [key, leaseOf(key)] as const);
+  return [keys, store?.leases.find(({ isBackground }) => !isBackground)?.id];
 }
 
-function windowedGroups(replay: Replay, at: Micros, lang: Lang, changes: readonly Change[], rows: number): KeyGroup[] {
+function importantKeys(replay: Replay, at: Micros, changes: readonly Change[], rows: number): Chosen {
   const ranked = rankedKeys(changes, replay);
-  const leases = new Map(storeAt(replay, "leases", at).map((lease) => [lease.id, lease]));
-  const unused = [...leases.values()].findLast(
+  const unused = leasesAt(replay, at).findLast(
     ({ id, isBackground, state }) => !isBackground && state === "alive" && ranked.every(({ lease }) => lease !== id),
   );
   // A deleted key stays beside the card of its lease, which says why it is gone.
   const leaseOf = (id: string) => changes.findLast(({ key, type }) => key === id && type === "put")?.lease ?? null;
-  const keys = ranked
-    .slice(0, rows - Number(unused !== undefined))
-    .map(({ key }) => ({ key, lease: leaseOf(key) }))
-    .toSorted((a, b) => (a.key < b.key ? -1 : 1));
-  return [...new Set([...keys.map(({ lease }) => lease), ...(unused ? [unused.id] : [])])].map((id) => ({
-    id: id ?? "no-lease",
-    kind: id === null ? "no-lease" : "lease",
-    keys: keys.filter(({ lease }) => lease === id).map(({ key }) => rowOf(key, changes)),
-    side: id === null ? "" : leaseCard(replay, at, lang, id),
-    placeholder: CLUSTER_MESSAGES[lang].noKeys,
-  }));
+  const keys = ranked.slice(0, rows - Number(unused !== undefined)).map(({ key }) => key);
+  return [keys.toSorted().map((key) => [key, leaseOf(key)]), unused?.id];
 }
 
-const rowOf = (id: string, changes: readonly Change[]) => ({ id, changes: changes.filter(({ key }) => key === id) });
-
-function leaseCard(replay: Replay, at: Micros, lang: Lang, id: string | undefined): CardModel | "" {
-  const lease = replay.store?.leases.findLast((one) => one.id === id && one.at <= at);
-  if (lease === undefined) return "";
-  const facts = { ...lease, left: leaseLeft(replay, at, id), age: at - lease.at, isUnrenewed: false };
-  const name = CLUSTER_MESSAGES[lang].lease(lease.ttl);
-  return { ...leaseStatus(facts, lang, 1), client: null, lease: lease.id, name, aside: "", fault: null };
+function leasesAt(replay: Replay, at: Micros) {
+  const latest = new Map(storeAt(replay, "leases", at).map((lease) => [lease.id, lease]));
+  return Array.from(latest.values(), (lease) => ({
+    ...lease,
+    left: leaseLeft(replay, at, lease.id),
+    age: at - lease.at,
+  }));
 }
 
 /** A built-in story has one row for all its watches. Of a user's run, the user's latest watches come first. */

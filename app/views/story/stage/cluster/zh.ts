@@ -1,7 +1,6 @@
 import type { CLUSTER_EN } from "./en.ts";
 
 export const CLUSTER_ZH: typeof CLUSTER_EN = {
-  side: (has, of, decides) => `${of} 台中的 ${has} 台：${decides ? "多数派" : "不足多数派"}`,
   client: "客户端",
   write: (value) => `写入“${value}”`,
   read: "读取",
@@ -13,9 +12,6 @@ export const CLUSTER_ZH: typeof CLUSTER_EN = {
   yes: "是",
   notYet: "还没有",
   deleted: "已删除",
-  noKeys: "没有键",
   moreKeys: (count) => `另有 ${count} 个键`,
-  endsAt: (index) => (index === 0 ? "空" : `止于索引 ${index}`),
   watcher: "监听",
-  lease: (seconds) => `${seconds} 秒的租约`,
 };

@@ -1,0 +1,28 @@
+/** The English strings of members and partitions. The stories' dictionaries include them, and have the Chinese. */
+export const MEMBERS_EN = {
+  roles: {
+    leader: "leader",
+    follower: "follower",
+    learner: "learner",
+    candidate: "candidate",
+    "pre-candidate": "pre-candidate",
+    outside: "non-member",
+    primary: "primary",
+    replica: "replica",
+    alone: "server",
+    crashed: "crashed",
+    panicked: "panicked",
+    paused: "paused",
+  },
+  halves: { old: "old config", new: "new config" },
+  term: (term: number) => `term ${term}`,
+  lastIn: (term: string) => `last in ${term}`,
+  label: (id: string, details: readonly unknown[]) => `${id}: ${details.join(", ")}`,
+  votes: (has: number, of: number) => `${has} of ${of} votes`,
+  votedFor: (id: string) => `voted ${id}`,
+  lostQuorum: "lost quorum",
+  side: (has: number, of: number, hasQuorum: boolean | undefined) =>
+    `${has} of ${of}${hasQuorum === undefined ? " on this side" : hasQuorum ? ": quorum" : ": no quorum"}`,
+};
+
+export type MemberStrings = typeof MEMBERS_EN;
