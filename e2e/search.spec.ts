@@ -31,7 +31,7 @@ test("the search finds a stale write in the fair lock, and its links replay it",
   await page.goto("/?sandbox=locks");
   await button(page, "Find a failure").click();
   await counterexample(page).getByText("overwrites").waitFor();
-  await expect(counterexample(page)).toContainText(/lease expires\.. takes the lock and writes, and . then overwrites/);
+  await expect(counterexample(page)).toContainText(/lock expires\.. takes the lock and writes, and . then overwrites/);
   await expect(page.getByRole("heading", { name: /^One .* can break this lock\.$/ })).toBeVisible();
   await expect(page.getByText("It is not a proof.")).toBeVisible();
   const [story, debug] = await sharedLinks(page);
@@ -178,7 +178,7 @@ test("a lab of terminals has nothing to search", { tag: "@long" }, async ({ page
 
 test("settings that fail without a fault give a counterexample without one", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox&story=late-release-published&find");
-  await expect(counterexample(page)).toContainText("Without any fault, A’s key expires.");
+  await expect(counterexample(page)).toContainText("No fault is needed with these settings. A’s lock expires.");
   await expect(page.getByText("The run without faults already violates it.")).toBeVisible();
   await button(page, "Open in the debugger").click();
   await expect(page.getByRole("heading", { name: "A and B both think they hold the lock" })).toBeVisible();

@@ -67,7 +67,6 @@ export {
   type Delta,
   type Flight,
   type FlightKind,
-  FAULTS_KEPT,
   LOG_WINDOW,
   newMember,
   NOTES_KEPT,
@@ -84,7 +83,7 @@ export {
   type ConfView,
   type ViolationView,
   type RunScene,
-  SCENES_KEPT,
+  latestScenes,
 } from "./trace/view.ts";
 export * from "./systems/all/views.ts";
 export { applyById, applyPart, type PartChanges, type PartId, type PartsShown } from "./trace/part.ts";
@@ -122,3 +121,4 @@ export * from "./trace/quorum.ts";
 export * from "./trace/spans.ts";
 export { etcdClientName } from "./systems/etcd/account.ts";
 export { accountOf, nameOf } from "./systems/all/account.ts";
+export { isFault } from "./sim/note-category.ts";

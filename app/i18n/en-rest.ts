@@ -13,7 +13,6 @@ export const enRest = {
   "flight.close": "close",
   "rule.votes-won": "{granted} granted, {refused} refused",
   "member.hint.restart": "Press to restart it, M for its menu",
-  "liveness.running": "running",
   "liveness.crashed": "crashed",
 
   "stage.summary.none": "No message is in flight.",
@@ -406,8 +405,6 @@ export const enRest = {
   "app.close": "Close",
   "app.dismiss": "Dismiss",
   "role.learner": "learner",
-  "liveness.paused": "paused",
-  "liveness.panicked": "panicked",
   "head.alone": "{leader} leads term {term}, but has lost quorum",
   "head.majority-down": "No quorum: {up} of {members} are up, {needed} are needed",
   "head.majority-apart": "No quorum: no {needed} of {members} can reach each other",

@@ -32,10 +32,7 @@ const zhRaft = {
   "role.candidate": "候选者",
   "role.leader": "领导者",
   "role.learner": "学习者",
-  "liveness.running": "运行中",
-  "liveness.paused": "已停顿",
   "liveness.crashed": "已宕机",
-  "liveness.panicked": "异常终止",
 
   "head.rivals": "分区：{leader} 是领导者，{rival} 还以为自己是",
   "head.sides": "分区：{leader} 领导一边，另一边没有领导者",

@@ -9,7 +9,8 @@ import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { Account } from "../trace/account.ts";
-import type { HoldLease } from "../trace/lab-view.ts";
+import type { Hold } from "../trace/lab-view.ts";
+import type { Span } from "../trace/spans.ts";
 import type { Note, ViolationView } from "../trace/view.ts";
 import type { ColumnTable } from "./table.ts";
 
@@ -39,34 +40,11 @@ export interface ChartLane {
   readonly used: boolean;
 }
 
-export interface ChartBand extends ChartInterval {
-  readonly lane: number;
-  /** `bands.ts` lists the spans of the account that each kind stands for. */
-  readonly kind: "leads" | "asks" | "primary" | "down" | "paused" | "apart" | "waits" | "believes";
-  /** The ids of the events that began and ended the band. */
-  readonly began: number;
-  readonly ended: number;
-  readonly term?: number;
-  /** For a `believes` band: true if the oracle does not track this lock. */
-  readonly unjudged?: boolean;
-}
-
-/** An interval in which the servers granted a lock (on the holder's lane) or a lease. */
-export interface Grant extends ChartInterval {
-  readonly lane: number;
-  readonly name: string;
-  readonly began: number;
-  readonly leases: readonly HoldLease[];
-  readonly expired: boolean;
-}
-
-/** An interval in which one direction of a link was cut. */
-export interface Cut extends ChartInterval {
-  readonly sender: number;
-  readonly receiver: number;
-  readonly began: number;
-  readonly ended: number;
-}
+/** A span or hold of the account, on its lane. */
+type OnLane<Item> = Omit<Item, "to"> & ChartInterval & { readonly lane: number };
+/** An explanation is about a whole leadership, belief or partition, so its parts are joined: see `bands.ts`. */
+export type ChartBand = OnLane<Span> & { readonly receiver: number };
+export type Grant = OnLane<Hold>;
 
 export const COLUMNS = {
   events: ["at", "cause", "lane", "type"],
@@ -86,7 +64,7 @@ export interface Chart extends Tables {
   readonly lanes: readonly ChartLane[];
   readonly bands: readonly ChartBand[];
   readonly grants: readonly Grant[];
-  readonly cuts: readonly Cut[];
+  readonly cuts: readonly ChartBand[];
   readonly account: Account;
   /** Sorted by event id. Outside the detail window, only faults are kept. */
   readonly notes: readonly Note[];
@@ -105,8 +83,4 @@ export function covers({ from, to }: ChartInterval, at: Micros): boolean {
 
 export function intersects(a: ChartInterval, b: ChartInterval): boolean {
   return a.from <= b.to && b.from < a.to;
-}
-
-export function isFault({ means }: Note): boolean {
-  return means === "harm" || means === "fault";
 }

@@ -1,4 +1,5 @@
 /** One replay of a recorded run that collects its chart. The pass can be interrupted, and resumed as the run grows. */
+import { isFault } from "../sim/note-category.ts";
 import type { Micros } from "../base/units.ts";
 import { accountIn } from "../systems/all/account.ts";
 import type { RunSpec } from "../scenario/config.ts";
@@ -8,7 +9,7 @@ import type { Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { Note } from "../trace/view.ts";
 import { bandsOf } from "./bands.ts";
-import { type Chart, type ChartInterval, covers, isFault, OPEN } from "./chart.ts";
+import { type Chart, type ChartInterval, covers, OPEN } from "./chart.ts";
 import { DetailBuilder } from "./detail.ts";
 import { LaneIndex } from "./lanes.ts";
 import type { ChartSystems, ChartTraits } from "./systems.ts";

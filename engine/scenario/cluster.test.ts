@@ -1,4 +1,5 @@
 /** Drives whole clusters with user commands and checks the view that the page receives. */
+import { isFault } from "../sim/note-category.ts";
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
@@ -419,7 +420,7 @@ it("a partition is noted with its groups, and listed among the faults", async ()
   const cluster = await started(19);
   cluster.order({ type: "partition", groups: [["n1", "n3"].map(id), ["n2", "n4", "n5"].map(id)] });
   await cluster.go(20_000);
-  expect(cluster.run.keyframe().faults?.at(0)).toMatchObject({
+  expect(cluster.run.keyframe().scenes?.filter(isFault).at(0)).toMatchObject({
     what: "partitioned",
     figures: { groups: "n1 n3 | n2 n4 n5" },
   });
@@ -430,7 +431,10 @@ it("cut links are not a partition while the members remain connected", async () 
   const links = [id("n1"), id("n2")].map((from) => ({ from, to: id("n3") }));
   cluster.order({ type: "cut", links: [...links, ...links.map(({ from, to }) => ({ from: to, to: from }))] });
   await cluster.go(20_000);
-  expect(cluster.run.keyframe().faults?.at(0)).toMatchObject({ what: "cut-many", figures: { count: 4 } });
+  expect(cluster.run.keyframe().scenes?.filter(isFault).at(0)).toMatchObject({
+    what: "cut-many",
+    figures: { count: 4 },
+  });
 });
 
 it("an isolated process is noted by name, and so is its return", async () => {
@@ -448,12 +452,12 @@ it("an isolated process is noted by name, and so is its return", async () => {
   await cluster.go(20_000);
   cluster.order({ type: "mend", links });
   await cluster.go(20_000);
-  expect(cluster.run.keyframe().faults?.map(({ what, process }) => `${process} ${what}`)).toEqual([
-    "n3 cut-off",
-    "n3 mended-off",
-    "c1 cut-off",
-    "c1 mended-off",
-  ]);
+  expect(
+    cluster.run
+      .keyframe()
+      .scenes?.filter(isFault)
+      .map(({ what, process }) => `${process} ${what}`),
+  ).toEqual(["n3 cut-off", "n3 mended-off", "c1 cut-off", "c1 mended-off"]);
 });
 
 it("two interleaved runs are independent", async () => {

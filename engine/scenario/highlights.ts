@@ -1,4 +1,5 @@
 /** Looks ahead in a run for important events, so that Auto speed can slow down before they happen. */
+import { isFault } from "../sim/note-category.ts";
 import type { Micros } from "../base/units.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { Note } from "../trace/view.ts";
@@ -48,7 +49,7 @@ export function nextHighlight(
   while (lookahead.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT })) {
     const delta = lookahead.fold.delta();
     for (const note of delta.notes ?? []) {
-      const isMarked = note.means === "harm" || note.means === "fault" || note.landmark === true;
+      const isMarked = isFault(note) || note.landmark === true;
       const seconds = HIGHLIGHTS[note.what] ?? (isMarked ? MARKED_SECONDS : undefined);
       if (seconds !== undefined && note.at > now && isWorthShowing(note, last, inLab)) return { note, seconds };
     }

@@ -1,4 +1,5 @@
 /** Chooses the events that a story narrates after a user's action, and turns them into scenes (asides). */
+import { isFault } from "../sim/note-category.ts";
 import type { Micros } from "../base/units.ts";
 import type { RunScene } from "../trace/view.ts";
 import { always, violatedAt } from "./claims.ts";
@@ -65,7 +66,7 @@ function changesLock(event: RunScene, { account }: Replay): boolean {
 /** The action itself, and then the election or failover that follows it. */
 function asidesOf({ at }: RecordedAction, replay: Replay): Aside[] {
   const { account } = replay;
-  const event = account.events.find((one) => one.at === at && (one.means === "harm" || one.means === "fault"));
+  const event = account.events.find((one) => one.at === at && isFault(one));
   const isAtClient = event !== undefined && replay.programs.some(({ id }) => id === event.process);
   const ofClient = isAtClient && asideOf(event, replay, "lock", true);
   if (ofClient) return [ofClient];

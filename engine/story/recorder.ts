@@ -35,7 +35,6 @@ export class ReplayRecorder {
   readonly #store: StoreRecorder;
   readonly #messages = new Map<MessageId, ReplayMessage>();
   readonly #cluster: TrackWriter<ClusterSample> = [];
-  readonly #cuts: TrackWriter<readonly string[]> = [];
   readonly #refusals: Replay["refusals"][number][] = [];
   readonly #own: TimeSpan | undefined;
   #file: ProcessId | undefined;
@@ -61,7 +60,7 @@ export class ReplayRecorder {
   }
 
   sample(frame: ViewSample, { logs }: State): void {
-    const { members, flights, notes, cuts } = frame;
+    const { members, flights, notes } = frame;
     const lab = frame.parts?.lab?.fields as LabView | undefined;
     this.#now = frame.at - this.#startsAt;
     this.#file = lab?.resource?.id;
@@ -72,7 +71,6 @@ export class ReplayRecorder {
       if (at === frame.at && what.startsWith("vote-") && by !== null)
         this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
     appendIfChanged(this.#cluster, this.#now, { hasQuorum: frame.status.hasQuorum, ...unusualConf(members) });
-    appendIfChanged(this.#cuts, this.#now, cuts);
     this.#programs.sample(frame, logs);
     if (lab === undefined) this.#store.sample(frame, this.#now);
   }
@@ -86,7 +84,6 @@ export class ReplayRecorder {
       ...this.#store.replay(),
       messages: [...this.#messages.values()],
       cluster: this.#cluster,
-      cuts: this.#cuts,
       refusals: this.#refusals,
     };
   }

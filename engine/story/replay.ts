@@ -86,8 +86,6 @@ export interface Replay {
   /** In order of sending. */
   readonly messages: readonly ReplayMessage[];
   readonly cluster: Track<ClusterSample>;
-  /** The directed links that are cut, as `linkKey` strings. */
-  readonly cuts: Track<readonly string[]>;
   readonly fenced: Track<boolean>;
   readonly queueChanges: readonly QueueChange[];
   readonly refusals: readonly { readonly at: Micros; readonly by: ProcessId; readonly rule: string }[];

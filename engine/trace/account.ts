@@ -3,7 +3,7 @@
  * replays, exports, the catalogue and the search read them, and decide only how to draw or word them.
  */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import { linkKey, type ProcessId } from "../sim/command.ts";
 import type { Hold, LabGoal, Overlap, ResourceWrite } from "./lab-view.ts";
 import { BELIEFS, covers, type Span, type SpanKind } from "./spans.ts";
 import type { RegisterCall, RunScene } from "./view.ts";
@@ -39,6 +39,11 @@ export function holdAt({ subject, holds }: Account, at: Micros): Hold | undefine
 export function leaderAt(account: Pick<Account, "spans">, at: Micros): Span | undefined {
   const paused = spansAt(account, at, "paused").map(({ process }) => process);
   return spansAt(account, at, "leader", "primary").findLast(({ process }) => !paused.includes(process));
+}
+
+/** The cut directions, as `linkKey` strings. */
+export function cutsAt(account: Pick<Account, "spans">, at: Micros): Set<string> {
+  return new Set(spansAt(account, at, "cut").map(({ process: from, other: to = from }) => linkKey({ from, to })));
 }
 
 export function nameIn({ clients }: Pick<Account, "clients">, process: string): string {

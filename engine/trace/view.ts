@@ -6,7 +6,7 @@
  */
 import type { Micros } from "../base/units.ts";
 import type { LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "../sim/command.ts";
-import type { NoteCategory } from "../sim/note-category.ts";
+import { isFault, type NoteCategory } from "../sim/note-category.ts";
 import type { Span } from "./spans.ts";
 import type { ProcessLiveness } from "./liveness.ts";
 import type { PartChanges, PartsShown, TableChange } from "./part.ts";
@@ -252,9 +252,7 @@ export interface SimulationView extends PartsShown {
   readonly candidacies: readonly Candidacy[];
   /** The latest notes, oldest first, at most `NOTES_KEPT`. */
   readonly notes: readonly Note[];
-  /** Notes about a fault or its repair, at most `FAULTS_KEPT`. */
-  readonly faults: readonly Note[];
-  /** The last `SCENES_KEPT`, oldest first. */
+  /** Oldest first, as far as `latestScenes` keeps them. */
   readonly scenes: readonly RunScene[];
 }
 
@@ -267,9 +265,14 @@ export interface LogView {
 export const NO_STATUS: ClusterStatus = { leader: null, since: 0, hasQuorum: false };
 export const LOG_WINDOW = 512;
 export const NOTES_KEPT = 200;
-export const FAULTS_KEPT = 500;
-export const SCENES_KEPT = 100;
+const FAULTS_KEPT = 500;
+const SCENES_KEPT = 100;
 export const CANDIDACIES_KEPT = 100;
+
+/** A live run keeps its latest events, and more of its faults, which the timeline shows for the whole run. */
+export function latestScenes(scenes: readonly RunScene[]): RunScene[] {
+  return [...scenes.slice(0, -SCENES_KEPT).filter(isFault).slice(-FAULTS_KEPT), ...scenes.slice(-SCENES_KEPT)];
+}
 
 /** `cells` replaces the log from index `from` on. */
 export interface LogChange {
@@ -303,7 +306,6 @@ export interface Delta {
   /** Replaces the candidacies from the first of these on. */
   readonly candidacies?: readonly Candidacy[];
   readonly notes?: readonly Note[];
-  readonly faults?: readonly Note[];
   readonly scenes?: readonly RunScene[];
   readonly parts?: PartChanges;
 }

@@ -63,13 +63,9 @@ export interface Sentences {
   stuckNoMajority: WithProcess;
   unaware: WithProcess;
 
-  crashes: WithProcess;
   freezes: WithSpan;
-  frozen: WithProcess;
-  wakes: WithProcess;
   cutFrom: WithTwoProcesses;
   messagesLost: WithTwoProcesses & { readonly count: number };
-  starts: WithProcess;
   silence: WithSpan;
   silenceFirst: WithSpan;
   triesAgain: WithSpan;
@@ -90,7 +86,6 @@ export interface Sentences {
   leaseRestarted: WithSpan;
   lockExpires: WithProcess;
   waiterExpires: WithProcess;
-  leaseExpires: None;
   letsGo: WithProcess;
   lockGone: WithProcess;
   asksForLock: WithProcess;
@@ -102,7 +97,6 @@ export interface Sentences {
   diskTakes: WithSpan;
   diskPending: WithSpan;
   travels: WithTwoProcesses & { readonly span: Micros };
-  becomesPrimary: WithProcess;
   ruleOff: { readonly rules: string };
   spreads: WithProcess & Entry;
   whyLeaderLacks: Entry;
@@ -113,9 +107,9 @@ export interface Sentences {
 export type AnswerPhrase =
   | { [Kind in keyof Sentences]: { readonly kind: Kind } & Sentences[Kind] }[keyof Sentences]
   /**
-   * Generic phrases: any event, the Raft rule that a note names, an invariant violation, and the cause of an overlap.
+   * Generic phrases: any event, only the first sentence about it, the Raft rule that a note names, an invariant violation, and the cause of an overlap.
    */
-  | { readonly kind: "event"; readonly event: number }
+  | { readonly kind: "event" | "title"; readonly event: number }
   | { readonly kind: "rule"; readonly note: Note }
   | { readonly kind: "breach"; readonly violation: ViolationView }
   | { readonly kind: "overlap"; readonly why: string };
@@ -153,6 +147,9 @@ export interface Explanation extends Pick<Reasons, "title" | "gist"> {
   readonly chains: readonly (readonly number[])[];
   readonly claim: OutcomeTest | null;
 }
+
+export const titleStep = (reader: ChartReader, event: number): ExplanationStep | undefined =>
+  stepAt(reader, event, { kind: "title", event });
 
 export function stepAt(
   reader: ChartReader,

@@ -12,9 +12,9 @@ export const SLACK: Micros = 2 * SECOND;
 type Count = (reader: ChartReader, until: Micros) => number;
 
 const STATES: Partial<Record<AnswerPhrase["kind"], ChartBand["kind"]>> = {
-  whyHolds: "believes",
-  whyBelieves: "believes",
-  whyWaits: "waits",
+  whyHolds: "holder",
+  whyBelieves: "holder",
+  whyWaits: "waiting",
   whyPrimary: "primary",
 };
 
@@ -44,14 +44,14 @@ export function claimOf(reader: ChartReader, title: AnswerPhrase, event: number,
 export function leaderAt(reader: ChartReader, at: Micros): ChartBand | undefined {
   const paused = reader.bandsAt(at, "paused").map(({ lane }) => lane);
   return reader
-    .bandsAt(at, "leads", "primary")
+    .bandsAt(at, "leader", "primary")
     .findLast(({ lane, kind }) => kind === "primary" || !paused.includes(lane));
 }
 
 /** Claims that the process is in this state over the same period. A belief must also be equally right or wrong. */
 function sameStateTest(reader: ChartReader, { kind, lane, from }: ChartBand, at: Micros): OutcomeTest {
   const isGranted = ({ chart }: ChartReader, when: Micros): boolean =>
-    kind === "believes" && chart.grants.some((grant) => grant.lane === lane && covers(grant, when));
+    kind === "holder" && chart.grants.some((grant) => grant.lane === lane && covers(grant, when));
   const isTwin = (band: ChartBand): boolean =>
     band.kind === kind && band.lane === lane && band.from <= from + SLACK && band.to > at;
   return {
@@ -70,13 +70,13 @@ function countOf(reader: ChartReader, title: AnswerPhrase, event: number): Count
     case "whyWon":
       return ({ chart }, until) =>
         chart.bands.filter(
-          (band) => band.kind === "leads" && band.lane === lane && band.term === title.term && band.from <= until,
+          (band) => band.kind === "leader" && band.lane === lane && band.term === title.term && band.from <= until,
         ).length;
     case "whyLockExpired":
     case "whyWaiterExpired":
     case "whyLeaseExpired":
       return ({ chart }, until) =>
-        chart.grants.filter((grant) => grant.expired && grant.lane === lane && grant.to <= until).length;
+        chart.grants.filter((grant) => grant.ending === "expired" && grant.lane === lane && grant.to <= until).length;
     case "whyUpdateLost":
       return ({ chart }, until) =>
         chart.account.writes.filter((write) => write.fate === "stale" && write.at <= until).length;

@@ -28,8 +28,8 @@ export function timeoutBefore(reader: ChartReader, event: number): Timeout | und
   if (!reader.notesIn(at, at).some((note) => isTimeout(note) && reader.cause(note.event) === woke)) return undefined;
   const { timers, bands } = reader.chart;
   const from = timers.from.findLast((set, row) => set < at && timers.lane[row] === lane) ?? at;
-  const leadership = bands.findLast((band) => band.kind === "leads" && band.from < at);
-  const retries = reader.bandsAt(at - 1, "asks").some((band) => band.lane === lane);
+  const leadership = bands.findLast((band) => band.kind === "leader" && band.from < at);
+  const retries = reader.bandsAt(at - 1, "candidate").some((band) => band.lane === lane);
   const isFirst = !reader.notesIn(Math.min(from, leadership?.to ?? 0), at - 1).some(isTimeout);
   const kind = retries ? "triesAgain" : isFirst ? "silenceFirst" : "silence";
   return {
@@ -126,8 +126,8 @@ function causesOf(reader: ChartReader, { at, process, figures }: Note): (Explana
 
 export function whySteppedDown(reader: ChartReader, note: Note): Reasons {
   const { at, lane } = reader.spot(note.event);
-  const from = reader.bandsAt(at - 1, "leads").find((band) => band.lane === lane)?.from ?? at;
-  const successor = reader.bandsAt(at, "leads").findLast((band) => band.lane !== lane);
+  const from = reader.bandsAt(at - 1, "leader").find((band) => band.lane === lane)?.from ?? at;
+  const successor = reader.bandsAt(at, "leader").findLast((band) => band.lane !== lane);
   const others = serversOf(reader, lane);
   const fault =
     longestObstacle(reader, lane, others, { from: at - 1, to: at }) ??
@@ -146,7 +146,7 @@ export function whySteppedDown(reader: ChartReader, note: Note): Reasons {
 }
 
 export function whyNoLeader(reader: ChartReader, at: Micros): Reasons {
-  const leadership = reader.chart.bands.findLast((band) => band.kind === "leads" && band.from <= at);
+  const leadership = reader.chart.bands.findLast((band) => band.kind === "leader" && band.from <= at);
   const notes = reader.notesIn(Math.min(leadership?.to ?? 0, at), at);
   const candidacy = notes.findLast(({ what }) => what === "became-candidate" || what === "became-pre-candidate");
   const { lost, faults } = quorumAt(reader, at);
@@ -224,7 +224,7 @@ export function whyPrimary(reader: ChartReader, { lane, began, from }: ChartBand
   const fault =
     before && longestObstacle(reader, before.lane, serversOf(reader, before.lane), { from: from - 1, to: from });
   const order = reader.messageOf(reader.cause(began));
-  const becomes = { kind: "becomesPrimary", who } as const;
+  const becomes = { kind: "title", event: began } as const;
   const steps = [fault, stepAt(reader, order?.sent ?? reader.cause(began)), stepAt(reader, began, becomes)];
   return {
     title: { kind: "whyPrimary", who },
@@ -236,7 +236,7 @@ export function whyPrimary(reader: ChartReader, { lane, began, from }: ChartBand
 
 /** Explains how a leader became stale without noticing. Empty if it is not stale. */
 export function staleLeaderSteps(reader: ChartReader, lane: number, at: Micros): (ExplanationStep | undefined)[] {
-  const leaderships = reader.bandsAt(at, "leads");
+  const leaderships = reader.bandsAt(at, "leader");
   const successor = leaderships.at(-1);
   if (successor === undefined || successor.lane === lane || leaderships.every((leadership) => leadership.lane !== lane))
     return [];

@@ -14,7 +14,7 @@ export function entryLostBy(reader: ChartReader, event: number): EntryCopy | und
 /** The committed entry, if any, that is missing from the first leader elected after an invariant violation. */
 export function entryLostInViolation(reader: ChartReader): EntryCopy | undefined {
   const leadership = reader.chart.bands.find(
-    ({ kind, from }) => kind === "leads" && from >= (reader.chart.violation?.at ?? Infinity),
+    ({ kind, from }) => kind === "leader" && from >= (reader.chart.violation?.at ?? Infinity),
   );
   const commit = leadership && reader.notesIn(0, leadership.from - 1).findLast(({ what }) => what === "committed");
   if (leadership === undefined || commit === undefined) return undefined;
@@ -31,7 +31,7 @@ export function entryLostInViolation(reader: ChartReader): EntryCopy | undefined
 function leadershipBehind(reader: ChartReader, event: number): ChartBand | undefined {
   const append = reader.messageOf(reader.cause(event));
   const begun = reader.chart.bands.find(({ began }) => began === event);
-  return begun ?? (append && reader.bandsAt(append.sentAt, "leads").find((band) => band.lane === append.from));
+  return begun ?? (append && reader.bandsAt(append.sentAt, "leader").find((band) => band.lane === append.from));
 }
 
 export function whyEntryLost(reader: ChartReader, lost: EntryCopy): Reasons | undefined {
@@ -46,7 +46,8 @@ export function whyEntryLost(reader: ChartReader, lost: EntryCopy): Reasons | un
   // An entry stored on a majority can be overwritten only by one from a later term: Figure 8 of the Raft paper.
   const isOutranked = isOnMost && rival !== undefined;
   const decisive =
-    reader.chart.bands.find((band) => !isOutranked && band.kind === "leads" && band.term === rival?.term) ?? leadership;
+    reader.chart.bands.find((band) => !isOutranked && band.kind === "leader" && band.term === rival?.term) ??
+    leadership;
   const stores = ({ began, lane, term, label }: EntryCopy) =>
     stepAt(reader, began, { kind: "appends", who: reader.id(lane), term, entry: label });
   const hindered = (until: number) =>
@@ -96,7 +97,7 @@ function replicationOf(reader: ChartReader, lost: EntryCopy, copies: readonly En
     return { isOnMost, isCommitted: false, spread: stepAt(reader, (copies.at(-1) ?? lost).began, phrase) };
   }
   const who = commit.process ?? "";
-  const isOld = reader.bandsAt(commit.at, "leads").some((band) => reader.id(band.lane) === who && band.term !== term);
+  const isOld = reader.bandsAt(commit.at, "leader").some((band) => reader.id(band.lane) === who && band.term !== term);
   return {
     isOnMost,
     isCommitted: true,

@@ -27,7 +27,7 @@ export function explain(reader: ChartReader, question: Question, now: Micros): E
 function reasonsFor(reader: ChartReader, question: Question, at: Micros): (Reasons & { about: Subject }) | undefined {
   if (question.about === "expiry") {
     const ended = reader.chart.grants.filter(
-      ({ expired, to, name }) => expired && to <= at && name === (question.name ?? name),
+      ({ ending, to, identity }) => ending === "expired" && to <= at && identity === (question.name ?? identity),
     );
     const grant = ended.sort((a, b) => a.to - b.to).at(-1);
     return grant && { ...whyExpired(reader, grant), about: { event: 0, at: grant.to } };
@@ -88,7 +88,7 @@ export function subjectOf(reader: ChartReader, question: Question, at: Micros): 
     case "process": {
       const bands = reader.chart.bands.filter((band) => reader.id(band.lane) === question.id && covers(band, at));
       // A client's view of the lock is more informative than its being paused or partitioned.
-      const ofLock = bands.find(({ kind }) => kind === "believes") ?? bands.find(({ kind }) => kind === "waits");
+      const ofLock = bands.find(({ kind }) => kind === "holder") ?? bands.find(({ kind }) => kind === "waiting");
       return (
         beginningOf(ofLock ?? bands.at(-1)) ??
         reader.notesIn(0, at).findLast(({ process }) => process === question.id) ??
@@ -98,7 +98,7 @@ export function subjectOf(reader: ChartReader, question: Question, at: Micros): 
     case "leader":
       return beginningOf(leaderAt(reader, at));
     case "holder": {
-      const beliefs = reader.bandsAt(at, "believes");
+      const beliefs = reader.bandsAt(at, "holder");
       return beginningOf(beliefs.findLast(({ lane }) => grantAt(reader, lane, at)) ?? beliefs.at(-1));
     }
     case "lost-write":
@@ -122,10 +122,10 @@ function lastEventOnLane(reader: ChartReader, id: string, at: Micros): Subject |
 function specificReasons(reader: ChartReader, event: number, at: Micros): Reasons | undefined {
   const [{ bands, grants }, { writes }] = [reader.chart, reader.chart.account];
   const band = bands.findLast(({ began }) => began === event);
-  if (band?.kind === "believes")
+  if (band?.kind === "holder")
     return (covers(band, at) ? whyStillBelieves(reader, band, at) : undefined) ?? whyBelieves(reader, band);
   if (band?.kind === "primary") return whyPrimary(reader, band);
-  if (band?.kind === "waits") return whyWaits(reader, band, covers(band, at) ? at : band.from);
+  if (band?.kind === "waiting") return whyWaits(reader, band, covers(band, at) ? at : band.from);
   const write = writes.find((one) => one.event === event && one.fate !== "accepted");
   if (write !== undefined) return whyStaleWrite(reader, write);
   const note = reader.note(event);
@@ -137,7 +137,7 @@ function specificReasons(reader: ChartReader, event: number, at: Micros): Reason
     case "stepped-down":
       return whySteppedDown(reader, note);
     case "became-follower":
-      return bands.some(({ kind, ended }) => kind === "leads" && ended === event)
+      return bands.some(({ kind, ended }) => kind === "leader" && ended === event)
         ? whySteppedDown(reader, note)
         : undefined;
     case "truncated": {
@@ -148,7 +148,8 @@ function specificReasons(reader: ChartReader, event: number, at: Micros): Reason
       const named = Object.values(note?.figures ?? {});
       const isBare = note === undefined && reader.messageOf(event) === undefined;
       const grant = grants.find(
-        ({ expired, to, name }) => expired && to === reader.at(event) && (isBare || named.includes(name)),
+        ({ ending, to, identity }) =>
+          ending === "expired" && to === reader.at(event) && (isBare || named.includes(identity)),
       );
       return grant && whyExpired(reader, grant, event);
     }

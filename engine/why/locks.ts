@@ -1,8 +1,9 @@
 /** Explains why a lock or lease ended, why a client holds the lock, and why a write was lost or refused. */
+import { spansAt } from "../trace/account.ts";
 import type { Micros } from "../base/units.ts";
 import { type ChartBand, covers, type Grant, intersects } from "../chart/chart.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
-import { type AnswerPhrase, type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
+import { type AnswerPhrase, type ExplanationStep, type Reasons, stepAt, titleStep } from "./answer.ts";
 import { lostMessageStep, longestObstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { ChartReader } from "./reader.ts";
 import { obstacleStep } from "./waiting.ts";
@@ -16,7 +17,8 @@ export function requestBefore(reader: ChartReader, event: number): number {
 
 /** The steps that explain how a grant ended, preceded by the fault that made its holder lose it. */
 function endOf(reader: ChartReader, grant: Grant): (ExplanationStep | undefined)[] {
-  const { lane, to, expired } = grant;
+  const { lane, to } = grant;
+  const expired = grant.ending === "expired";
   const who = reader.id(lane);
   const request = requestBefore(reader, reader.serverEventAt(to));
   const isUp = reader.bandsAt(to, "down").every((band) => band.lane !== lane);
@@ -30,11 +32,7 @@ function endOf(reader: ChartReader, grant: Grant): (ExplanationStep | undefined)
   const successor = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
   const gone = { kind: "lockGone", who } as const;
   const because = stepAt(reader, isUp ? request : 0) ?? earlyLossCause(reader, grant);
-  return [
-    because,
-    successor && stepAt(reader, successor.began, { kind: "becomesPrimary", who: reader.id(successor.lane) }),
-    { at: to, lane, phrase: gone },
-  ];
+  return [because, successor && titleStep(reader, successor.began), { at: to, lane, phrase: gone }];
 }
 
 /** The steps for a lock or lease expiry that lies on this causal chain. */
@@ -44,7 +42,7 @@ export function expiryAlong(
 ): readonly (ExplanationStep | undefined)[] | undefined {
   const [from, to] = [reader.at(chain.at(-1) ?? 0), reader.at(chain[0] ?? 0)];
   const grant = reader.chart.grants.find(
-    (one) => one.expired && from <= one.to && one.to <= to && timerBefore(reader, one.to) === chain.at(-1),
+    (one) => one.ending === "expired" && from <= one.to && one.to <= to && timerBefore(reader, one.to) === chain.at(-1),
   );
   return grant && whyExpired(reader, grant).steps.slice(-2);
 }
@@ -56,7 +54,7 @@ function timerBefore(reader: ChartReader, at: Micros): number {
 }
 
 /** The fault that kept a holder from renewing. Of the faults it had survived, only a cut that lost a message counts. */
-function renewalObstacle(reader: ChartReader, { lane, from, to, leases }: Grant): ExplanationStep | undefined {
+function renewalObstacle(reader: ChartReader, { lane, from, to, leases = [] }: Grant): ExplanationStep | undefined {
   const during = { from: leases.at(-1)?.from ?? from, to };
   const step = longestObstacle(reader, lane, serversOf(reader), during);
   const isCut = step?.phrase.kind === "cutFrom";
@@ -79,11 +77,11 @@ function earlyLossCause(reader: ChartReader, { lane, from, to }: Grant): Explana
 }
 
 function lastRenewal(reader: ChartReader, grant: Grant): ExplanationStep | undefined {
-  const { lane, leases } = grant;
+  const { lane, leases = [] } = grant;
   const last = leases.findLast(({ expiresAt }) => expiresAt !== null);
   if (last === undefined) return undefined;
   const [at, span] = [last.from, (last.expiresAt ?? 0) - last.from];
-  const leadership = reader.chart.bands.find(({ kind, from }) => kind === "leads" && from === at);
+  const leadership = reader.chart.bands.find(({ kind, from }) => kind === "leader" && from === at);
   if (leadership !== undefined)
     return { at, lane: leadership.lane, phrase: { kind: "leaseRestarted", who: reader.id(leadership.lane), span } };
   const kind = reader.chart.lanes[lane]?.kind === "leases" || wasUnused(reader, grant) ? "leaseCounted" : "lastRenewal";
@@ -93,7 +91,7 @@ function lastRenewal(reader: ChartReader, grant: Grant): ExplanationStep | undef
 /** Whether the lock passed to a waiter that never learned of it, such as one that had crashed. */
 function wasUnused({ chart }: ChartReader, grant: Grant): boolean {
   const isBelief = (band: ChartBand): boolean =>
-    band.kind === "believes" && band.lane === grant.lane && intersects(band, grant);
+    band.kind === "holder" && band.lane === grant.lane && intersects(band, grant);
   return chart.lanes[grant.lane]?.kind === "client" && !chart.bands.some(isBelief);
 }
 
@@ -103,7 +101,7 @@ export function expiryTitle(reader: ChartReader, grant: Grant): AnswerPhrase {
 }
 
 export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serverEventAt(grant.to)): Reasons {
-  const { lane, began, to } = grant;
+  const { lane, event: began, to } = grant;
   const renewal = lastRenewal(reader, grant);
   const from = renewal?.at ?? grant.from;
   const renewed = reader.serverEventAt(from);
@@ -118,12 +116,12 @@ export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serve
   } as const;
   if (reader.chart.lanes[lane]?.kind !== "leases") return { ...both, steps: [renewal, ...endOf(reader, grant)] };
   const asked = request || requestBefore(reader, began);
-  const noted = reader.notesIn(from, from).findLast(({ figures }) => Object.values(figures).includes(grant.name));
+  const noted = reader.notesIn(from, from).findLast(({ figures }) => Object.values(figures).includes(grant.identity));
   const steps = [
     stepAt(reader, asked),
     noted === undefined ? renewal : stepAt(reader, noted.event),
     longestObstacle(reader, reader.lane(asked), [reader.lane(end)], { from, to }),
-    stepAt(reader, end, { kind: "leaseExpires" }),
+    stepAt(reader, reader.notesIn(to, to).find(({ what }) => what === "lease-expired")?.event ?? end),
   ];
   return { ...both, steps };
 }
@@ -135,8 +133,7 @@ export function grantAt({ chart }: ChartReader, lane: number, at: Micros): Grant
 /** The first message that the client sent on the causal chain that led to this belief. */
 function firstRequestFor(reader: ChartReader, { lane, began }: ChartBand): number {
   const since =
-    reader.chart.bands.findLast((band) => band.lane === lane && band.kind === "believes" && band.began < began)?.to ??
-    0;
+    reader.chart.bands.findLast((band) => band.lane === lane && band.kind === "holder" && band.began < began)?.to ?? 0;
   return reader.chain(began, since).findLast((link) => reader.lane(link) === lane && reader.type(link) === "sent") ?? 0;
 }
 
@@ -148,6 +145,9 @@ export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
   const own = grantAt(reader, lane, from);
   if (own === undefined) {
     const why = account.overlaps.find(({ event }) => event === began)?.why;
+    const isUnjudged =
+      !["lock", "lead"].includes(account.subject) ||
+      spansAt(account, from, "other-lock").some(({ process }) => process === who);
     const wrong: AnswerPhrase = why === undefined ? { kind: "notGranted" } : { kind: "overlap", why };
     const woken = reader
       .notesAlong(reader.chain(began))
@@ -160,11 +160,11 @@ export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
     const steps = [
       fault,
       woken ? stepAt(reader, woken.event) : asks,
-      stepAt(reader, began, belief.unjudged ? undefined : { kind: "mistakes", who }),
+      stepAt(reader, began, isUnjudged ? undefined : { kind: "mistakes", who }),
     ];
     return {
       title: { kind: "whyBelieves", who },
-      gist: belief.unjudged ? { kind: "event", event: began } : wrong,
+      gist: isUnjudged ? { kind: "event", event: began } : wrong,
       steps,
       ends,
     };
@@ -177,7 +177,10 @@ export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
   if (before === undefined || before.lane === lane || !waited(before))
     return { title, gist: { kind: "wasFree" }, steps: [asks, gets], ends };
   const steps = endOf(reader, before);
-  const gist = { kind: before.expired ? "afterExpiry" : "afterOther", who: reader.id(before.lane) } as const;
+  const gist = {
+    kind: before.ending === "expired" ? "afterExpiry" : "afterOther",
+    who: reader.id(before.lane),
+  } as const;
   return { title, gist, steps: [...steps, gets], ends: [[began, steps.at(-1)?.at ?? from]] };
 }
 
@@ -216,9 +219,7 @@ export function whyStaleWrite(reader: ChartReader, write: ResourceWrite): Reason
   if (victim === undefined) return undefined;
   const [lane, other] = [reader.laneOf(who), victim.client];
   const lost = reader.chart.grants.findLast((grant) => grant.lane === lane && grant.to <= at);
-  const belief = reader.chart.bands.findLast(
-    (band) => band.lane === lane && band.kind === "believes" && band.from <= at,
-  );
+  const belief = reader.chart.bands.findLast((band) => band.lane === lane && band.kind === "holder" && band.from <= at);
   const hadIt = lost !== undefined && lost.to >= (belief?.from ?? 0);
   const before = hadIt ? endOf(reader, lost) : belief ? whyBelieves(reader, belief).steps.slice(-3) : [];
   const sentAt = reader.messageOf(reader.cause(event))?.sentAt ?? at;

@@ -2,9 +2,9 @@
  * Finds the fault that prevented something. Causal chains cannot show this: a leader's crash is not on the causal chain
  * of the next election, yet without it there would have been no election.
  */
-import { type ChartBand, type ChartInterval, covers, type Cut, intersects, OPEN } from "../chart/chart.ts";
+import { type ChartBand, type ChartInterval, covers, intersects, OPEN } from "../chart/chart.ts";
 import { cell } from "../chart/table.ts";
-import { type ExplanationStep, stepAt } from "./answer.ts";
+import { type ExplanationStep, stepAt, titleStep } from "./answer.ts";
 import type { ChartReader } from "./reader.ts";
 
 /** The crash, pause or cut that kept `lane` and `others` from communicating for the longest time. */
@@ -20,12 +20,12 @@ export function longestObstacle(
   const outages = bands.filter((band) => isOutage(band) && intersects(band, during));
   const own = [
     ...outages.filter((band) => band.lane === lane),
-    ...cuts.filter((cut) => joins(cut.sender, cut.receiver) && intersects(cut, during)),
+    ...cuts.filter((cut) => joins(cut.lane, cut.receiver) && intersects(cut, during)),
   ];
   const length = ({ from, to }: ChartInterval): number => Math.min(to, during.to) - Math.max(from, during.from);
   const found = own.length > 0 ? own : outages.filter((band) => others.includes(band.lane));
   const [longest] = found.sort((a, b) => length(b) - length(a) || b.from - a.from);
-  if (longest !== undefined) return "kind" in longest ? outageStep(reader, longest) : cutStep(reader, longest, lane);
+  if (longest !== undefined) return isOutage(longest) ? outageStep(reader, longest) : cutStep(reader, longest, lane);
   return lostMessageStep(reader, joins, during) ?? slownessStep(reader, [lane, ...others], during);
 }
 
@@ -37,18 +37,20 @@ export function outageStep(
   reader: ChartReader,
   { kind, lane, from, to, began }: ChartBand,
 ): ExplanationStep | undefined {
-  const who = reader.id(lane);
-  if (kind === "paused")
-    return stepAt(reader, began, to === OPEN ? { kind: "frozen", who } : { kind: "freezes", who, span: to - from });
-  return stepAt(reader, began, reader.note(began)?.what === "crashed" ? { kind: "crashes", who } : undefined);
+  if (kind !== "paused" || to === OPEN) return titleStep(reader, began);
+  return stepAt(reader, began, { kind: "freezes", who: reader.id(lane), span: to - from });
 }
 
 /** Describes a partition from its minority side, where the diagram marks it. */
-export function cutStep(reader: ChartReader, { began, from, sender, receiver }: Cut, near: number): ExplanationStep {
+export function cutStep(
+  reader: ChartReader,
+  { began, from, lane: sender, receiver }: ChartBand,
+  near: number,
+): ExplanationStep {
   const { bands, cuts, lanes } = reader.chart;
-  const sides = bands.filter((band) => band.kind === "apart" && band.began === began).map((band) => band.lane);
+  const sides = bands.filter((band) => band.kind === "isolated" && band.began === began).map((band) => band.lane);
   const lostBy = (lane: number): number[] =>
-    cuts.flatMap((cut) => (cut.sender === lane && covers(cut, from) && lanes[cut.receiver]?.used ? cut.receiver : []));
+    cuts.flatMap((cut) => (cut.lane === lane && covers(cut, from) && lanes[cut.receiver]?.used ? cut.receiver : []));
   const far = near === sender ? receiver : sender;
   const lane = sides.includes(near) || !sides.includes(far) ? near : far;
   const others = sides.includes(lane) ? lostBy(lane) : [far];
@@ -77,13 +79,9 @@ export function reconnectionStep(
 ): ExplanationStep | undefined {
   const { cuts, bands } = reader.chart;
   const ended = (one: ChartInterval): boolean => from <= one.to && one.to <= to;
-  const cut = cuts.findLast((one) => one.sender === sender && one.receiver === receiver && ended(one));
+  const cut = cuts.findLast((one) => one.lane === sender && one.receiver === receiver && ended(one));
   const outage = bands.findLast((band) => band.lane === receiver && isOutage(band) && ended(band));
-  if (outage !== undefined && outage.to > (cut?.to ?? 0))
-    return stepAt(reader, outage.ended, {
-      kind: outage.kind === "down" ? "starts" : "wakes",
-      who: reader.id(receiver),
-    });
+  if (outage !== undefined && outage.to > (cut?.to ?? 0)) return titleStep(reader, outage.ended);
   return cut && { at: cut.to, lane: receiver, phrase: { kind: "event", event: cut.ended } };
 }
 

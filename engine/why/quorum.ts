@@ -1,6 +1,7 @@
 /** Checks whether a quorum of servers can communicate at a given time, and lists the faults in the way. */
+import { isFault } from "../sim/note-category.ts";
 import type { Micros } from "../base/units.ts";
-import { covers, isFault } from "../chart/chart.ts";
+import { covers } from "../chart/chart.ts";
 import type { AnswerPhrase, ExplanationStep } from "./answer.ts";
 import { cutStep, outageStep, serversOf } from "./obstacles.ts";
 import type { ChartReader } from "./reader.ts";
@@ -15,7 +16,7 @@ export function quorumAt(reader: ChartReader, at: Micros): QuorumStatus {
   const servers = serversOf(reader);
   const outages = reader.bandsAt(at, "down", "paused").filter(({ lane }) => servers.includes(lane));
   const cuts = reader.chart.cuts.filter(
-    (cut) => covers(cut, at) && servers.includes(cut.sender) && servers.includes(cut.receiver),
+    (cut) => covers(cut, at) && servers.includes(cut.lane) && servers.includes(cut.receiver),
   );
   const {
     together = 0,
@@ -26,7 +27,7 @@ export function quorumAt(reader: ChartReader, at: Micros): QuorumStatus {
     lost: together < needs ? { kind: "noMajorityLeft", count: together, of: all } : undefined,
     faults: [
       ...outages.map((band) => outageStep(reader, band)),
-      ...cuts.slice(-1).map((cut) => cutStep(reader, cut, cut.sender)),
+      ...cuts.slice(-1).map((cut) => cutStep(reader, cut, cut.lane)),
     ],
   };
 }

@@ -1,6 +1,7 @@
 /** Query helpers over a chart's tables: events, causal chains, notes, messages and log entries. */
+import { isFault } from "../sim/note-category.ts";
 import type { Micros } from "../base/units.ts";
-import { type Chart, type ChartBand, covers, isFault, NO_LANE } from "../chart/chart.ts";
+import { type Chart, type ChartBand, covers, NO_LANE } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
 import type { FlightKind, Note } from "../trace/view.ts";
 

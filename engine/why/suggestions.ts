@@ -36,11 +36,11 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
     ({ at }) => at,
   );
   const expired = near(
-    grants.filter((grant) => grant.expired && grant.lane >= 0),
+    grants.filter((grant) => grant.ending === "expired" && grant.lane >= 0),
     ({ to }) => to,
   );
   const [cut, refusal, resigned] = [noted("truncated"), noted("vote-refused"), noted("stepped-down")];
-  const [belief, leadership, primary] = [begun("believes"), begun("leads"), begun("primary")];
+  const [belief, leadership, primary] = [begun("holder"), begun("leader"), begun("primary")];
   const victim = late && writeBefore(reader, late);
   const forgotten = entryLostInViolation(reader);
   const lost = !forgotten && cut && entryLostBy(reader, cut.event);
@@ -60,7 +60,7 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
       ),
     lost && of(lost.ended, lost.to, { kind: "whyEntryLost", entry: lost.label }),
     timers.size > 0 &&
-      reader.bandsAt(now, "leads").length === 0 && {
+      reader.bandsAt(now, "leader").length === 0 && {
         title: { kind: "whyNoLeader" },
         question: { about: "leader", at: now },
       },
@@ -71,7 +71,7 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
       }),
     expired && {
       title: expiryTitle(reader, expired),
-      question: { about: "expiry", at: expired.to, name: expired.name },
+      question: { about: "expiry", at: expired.to, name: expired.identity ?? "" },
     },
     leadership &&
       of(leadership.began, leadership.from, {

@@ -10,7 +10,7 @@ export function whyWaits(reader: ChartReader, { lane, began }: ChartBand, at: Mi
   const holder = reader.chart.grants.findLast((grant) => covers(grant, at) && grant.lane !== lane && grant.lane >= 0);
   const [who, other] = [reader.id(lane), reader.id(holder?.lane ?? -1)];
   // Servers that elect no leader, such as Redis, need no majority to expire a key.
-  const quorum = reader.chart.bands.some(({ kind }) => kind === "leads") ? quorumAt(reader, at) : undefined;
+  const quorum = reader.chart.bands.some(({ kind }) => kind === "leader") ? quorumAt(reader, at) : undefined;
   const own = obstacleStep(reader, lane, at, at);
   const holders = holder && obstacleStep(reader, holder.lane, holder.from, at);
   const stuck: AnswerPhrase | undefined = holders && { kind: quorum?.lost ? "stuckNoMajority" : "stuck", who: other };
@@ -40,7 +40,7 @@ export function obstacleStep(
       (band.kind === "down" ? intersects(band, { from: since, to: at }) : band.kind === "paused" && covers(band, at)),
   );
   if (outage !== undefined) return outageStep(reader, outage);
-  const own = cuts.filter((cut) => covers(cut, at) && cut.sender === lane);
+  const own = cuts.filter((cut) => covers(cut, at) && cut.lane === lane);
   const [last, isAlone] = [own.at(-1), serversOf(reader).every((server) => own.some((cut) => cut.receiver === server))];
   return last && isAlone ? cutStep(reader, last, lane) : undefined;
 }

@@ -69,12 +69,12 @@ function queued() {
   const at =
     Math.max(
       ...reader.chart.bands
-        .filter(({ kind }) => kind === "waits")
+        .filter(({ kind }) => kind === "waiting")
         .slice(0, 3)
         .map(({ from }) => from),
     ) +
     200 * MS;
-  const leader = reader.id(present(reader.bandsAt(at, "leads")[0], "a leader").lane);
+  const leader = reader.id(present(reader.bandsAt(at, "leader")[0], "a leader").lane);
   const [follower = "", other = ""] = ["n1", "n2", "n3"].filter((id) => id !== leader);
   return { at, leader, follower, other };
 }
@@ -83,7 +83,7 @@ describe("an answer", () => {
   it("names the slow disks that keep a leader from being elected, and counts only votes that arrived", async () => {
     const reader = new ChartReader(chartOf(runOf("crash-the-leader")));
     const { lane, from } = present(
-      reader.chart.bands.find(({ kind }) => kind === "leads"),
+      reader.chart.bands.find(({ kind }) => kind === "leader"),
       "a leader",
     );
     const slow = ["n1", "n2", "n3", "n4", "n5"].filter((id) => id !== reader.id(lane)).slice(0, 3);

@@ -1,8 +1,9 @@
 /** Describes a run of the search in sentences. Each clause rests on the run's faults, failures or account. */
+import { localize } from "../../i18n/messages.ts";
+import { narrate } from "../../../engine/narrator.ts";
 import {
   type Account,
   clientName,
-  type Hold,
   holdAt,
   type Micros,
   present,
@@ -51,19 +52,19 @@ export function faultClause(run: LabTrialRun, { fault, targets }: InjectedLabFau
   });
 }
 
+const HOLDING = /^lock-(?:taken|expired|gone)$/;
+
 const holdsAt = (account: Account, client: ProcessId | null, at: Micros): boolean =>
   holdAt(account, at)?.client === client;
 
-/** The hold that the client at fault lost before the failure, unless it had released it. */
-function lossBehind({ account }: LabTrialRun, { kind, client, other, at, cause }: LabFailure): Hold | undefined {
+/** How the client at fault lost the lock before the failure, unless it had released it. */
+function lossBehind({ account }: LabTrialRun, { kind, client, other, at, cause }: LabFailure, lang: Lang): string[] {
   const stale = kind === "overlap" && holdsAt(account, client, at) ? other : client;
-  const last = account.holds.findLast((hold) => hold.client === stale && hold.from <= at);
-  return cause !== "waits" && (last?.to ?? Infinity) <= at && last?.ending !== "released" ? last : undefined;
-}
-
-function lossClause(run: LabTrialRun, { client, ending }: Hold, lang: Lang): string {
-  const [messages, who] = [RUN_MESSAGES[lang], clientName(client ?? "")];
-  return ending === "expired" ? messages.expires(who, messages.leases[systemOf(run)]) : messages.loses(who);
+  const last = account.events.findLast(
+    (event) => event.process === stale && event.at <= at && HOLDING.test(event.what),
+  );
+  const { title } = (cause !== "waits" && last && last.what !== "lock-taken" && narrate(last, account)) || {};
+  return title === undefined ? [] : [localize(title, lang)];
 }
 
 function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): string {
@@ -90,26 +91,12 @@ function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): strin
   return (wantsLock ? messages.stillWaits : messages.unfinished)(who, secondsText(at - startsAt, lang));
 }
 
-/** Whether the client is the subject of the fault's clause, so that "its" can refer to it. */
-const isAbout = ({ kind, target, client }: LabFault, id: ProcessId | null | undefined): boolean =>
-  client === id && target === "client" && (kind === "pause" || kind === "partition" || kind === "crash");
-
-/** Two sentences: the faults, and the failure. A fault that is injected after the failure did not cause it. */
+/** The faults with the loss of the lock, and then the failure. A fault that is injected after the failure did not cause it. */
 export function describeFailure(run: LabTrialRun, failure: LabFailure, lang: Lang): readonly [string, string] {
   const messages = RUN_MESSAGES[lang];
   const faults = run.injected.filter(({ at }) => at <= failure.at).map((fault) => faultClause(run, fault, lang));
-  const loss = lossBehind(run, failure);
-  const isSubject = faults.length === 1 && run.injected.every(({ fault }) => isAbout(fault, loss?.client));
-  const losses =
-    loss === undefined
-      ? []
-      : [
-          loss.ending === "expired" && isSubject
-            ? messages.ownExpires(messages.leases[systemOf(run)])
-            : lossClause(run, loss, lang),
-        ];
-  const cause = faults.length > 0 ? [...faults, ...losses] : [losses.map(messages.withoutFault)[0] ?? messages.noFault];
-  return [messages.sentence(cause), messages.sentence([failureClause(run, failure, lang)])];
+  const cause = [messages.sentence(faults.length > 0 ? faults : [messages.noFault]), ...lossBehind(run, failure, lang)];
+  return [cause.join(LOCK_MESSAGES[lang].space), messages.sentence([failureClause(run, failure, lang)])];
 }
 
 /** As `describeFailure`, for a run that may have passed. */

@@ -1,6 +1,6 @@
 /** The player with the real engine, and frames that come when the test says so. */
 import { assert, describe, expect, it } from "vitest";
-import { type Account, BELIEFS, type Command, type ProcessId, SECOND } from "../../../engine/index.ts";
+import { type Account, BELIEFS, type Command, type ProcessId, SECOND, isFault } from "../../../engine/index.ts";
 import { COMPARISONS, LAB_STORIES } from "../../../engine/lab-stories.ts";
 import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
@@ -91,7 +91,9 @@ describe("a story with user actions", () => {
       await player.seek(instant(from));
       await player.dispatch(command);
       await runTo(21);
-      return state().view.faults.map(({ what }) => what);
+      return state()
+        .view.scenes.filter(isFault)
+        .map(({ what }) => what);
     };
     expect(await advanceReplay(first, 10, crash("n2"))).toEqual(["paused", "crashed", "resumed"]);
     expect(await advanceReplay(first, 1, crash("n3"))).toEqual(["crashed", "paused", "resumed"]);
@@ -160,8 +162,8 @@ describe("the whole run", () => {
 
   it("is kept after seeking back, and belongs to the displayed branch", async () => {
     const { player, runTo, state } = await open("");
-    const marks = ({ faults, scenes } = state().furthest) =>
-      [...faults, ...scenes.filter(({ what }) => what === "election-started")]
+    const marks = ({ scenes } = state().furthest) =>
+      [...scenes.filter(isFault), ...scenes.filter(({ what }) => what === "election-started")]
         .toSorted((a, b) => a.at - b.at)
         .map(({ what }) => what);
     await runTo(1);

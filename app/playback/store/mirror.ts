@@ -11,7 +11,6 @@ import {
   type Candidacy,
   type ClientView,
   type Delta,
-  FAULTS_KEPT,
   type Flight,
   isProcessId,
   type LogChange,
@@ -25,7 +24,7 @@ import {
   type PartId,
   type PartsShown,
   type ProcessId,
-  SCENES_KEPT,
+  latestScenes,
   share,
   type SimulationView,
 } from "../../../engine/index.ts";
@@ -54,7 +53,6 @@ export const EMPTY_MIRROR: Mirror = {
   spans: new Map(),
   candidacies: [],
   notes: [],
-  faults: [],
   scenes: [],
   ...NO_PARTS,
   memberIds: [],
@@ -81,9 +79,8 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     status: share(before.status, delta.status ?? before.status),
     spans: applyById(before.spans, delta.spans?.changed, delta.spans?.gone, whole),
     candidacies: applyCandidacies(before.candidacies, delta),
-    notes: applyNotes(before.notes, delta.notes, whole, NOTES_KEPT),
-    faults: applyNotes(before.faults, delta.faults, whole, FAULTS_KEPT),
-    scenes: applyNotes(before.scenes, delta.scenes, whole, SCENES_KEPT),
+    notes: applyNotes(before.notes, delta.notes, whole, (all) => all.slice(-NOTES_KEPT)),
+    scenes: applyNotes(before.scenes, delta.scenes, whole, latestScenes),
     ...applyParts(before, delta),
     memberIds: members === before.members ? before.memberIds : share(before.memberIds, sortedIds(members)),
     clientIds:
@@ -155,11 +152,11 @@ function applyNotes<Kind extends Note>(
   before: readonly Kind[],
   notes: readonly Kind[] | undefined,
   whole: boolean,
-  retained: number,
+  latest: (all: readonly Kind[]) => readonly Kind[],
 ): readonly Kind[] {
   if (whole) return share(before, notes ?? []);
   if (notes === undefined || notes.length === 0) return before;
-  return [...before, ...notes].slice(-retained);
+  return latest([...before, ...notes]);
 }
 
 /** False for other processes outside the cluster, such as a resource (r1) or a sentinel (s1). */

@@ -1,8 +1,10 @@
 /** Finds the faults that affect the store's clients. */
-import { type EtcdView, isDown, isIsolated, type ProcessId } from "../../../engine/index.ts";
+import { accountFor } from "../../playback/store/selectors.ts";
+import { type EtcdView, type ProcessId, spansAt } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 
-export type ClientFault = "crashed" | "paused" | "isolated";
+const FAULTS = ["down", "paused", "isolated"] as const;
+type ClientFault = (typeof FAULTS)[number];
 
 /** Whether the user can crash or pause this client. External clients are real processes, and the console is the user. */
 export function isSimulatedClient({ console, programs }: EtcdView, id: ProcessId): boolean {
@@ -10,9 +12,6 @@ export function isSimulatedClient({ console, programs }: EtcdView, id: ProcessId
 }
 
 export function faultOf(view: Mirror, id: ProcessId | null): ClientFault | null {
-  if (id === null) return null;
-  const liveness = view.clients.get(id)?.liveness ?? "running";
-  if (isDown(liveness)) return "crashed";
-  if (liveness === "paused") return "paused";
-  return isIsolated(id, view.memberIds, view.cuts) ? "isolated" : null;
+  const spans = spansAt(accountFor(view), view.at, ...FAULTS);
+  return FAULTS.find((fault) => spans.some(({ kind, process }) => kind === fault && process === id)) ?? null;
 }

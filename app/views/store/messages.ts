@@ -18,17 +18,13 @@ const EN = {
   moreLeases: (count: number) => `Leases not shown: ${count}.`,
   moreWatches: (count: number) => `${count} more`,
   unknownClient: "a client",
-  lease: {
-    band: "lease",
-    expiredBand: "expired",
-  },
   watch: {
     nothing: "no events yet",
     cancelled: "cancelled",
     received: "Last received:",
     sent: "Last sent:",
   },
-  fault: { crashed: "crashed", paused: "paused", isolated: "isolated" },
+  fault: { down: "crashed", paused: "paused", isolated: "isolated" },
   menu: {
     label: (name: string) => `Actions for ${name}`,
     renew: "Renew the lease once",
@@ -52,7 +48,7 @@ const EN = {
     noLeaderDetail: "No write can commit and no lease can expire until a quorum elects one.",
     expires: (name: string, time: string) => `${name}’s lease expires in ${time}.`,
     faulty: {
-      crashed: (name: string, time: string) => `${name} crashed. Its lease expires in ${time}.`,
+      down: (name: string, time: string) => `${name} crashed. Its lease expires in ${time}.`,
       paused: (name: string, time: string) => `${name} is paused. Its lease expires in ${time}.`,
       isolated: (name: string, time: string) => `${name} is isolated. Its lease expires in ${time}.`,
     },
@@ -87,17 +83,13 @@ const ZH: StoreStrings = {
   moreLeases: (count) => `另有 ${count} 个租约未显示。`,
   moreWatches: (count) => `另有 ${count} 个`,
   unknownClient: "某客户端",
-  lease: {
-    band: "租约",
-    expiredBand: "已过期",
-  },
   watch: {
     nothing: "还没有事件",
     cancelled: "已取消",
     received: "最近收到：",
     sent: "最近发出：",
   },
-  fault: { crashed: "已宕机", paused: "停顿中", isolated: "被隔离" },
+  fault: { down: "已宕机", paused: "停顿中", isolated: "被隔离" },
   menu: { label: (name) => `对 ${name} 的操作`, renew: "续约一次", revoke: "撤销租约", details: "查看详情" },
   tryNext: {
     heading: "接下来试试",
@@ -116,7 +108,7 @@ const ZH: StoreStrings = {
     noLeaderDetail: "在多数派选出领导者之前，写入无法提交，租约也不会过期。",
     expires: (name, time) => `${name} 的租约将在 ${time} 后过期。`,
     faulty: {
-      crashed: (name, time) => `${name} 已宕机，它的租约将在 ${time} 后过期。`,
+      down: (name, time) => `${name} 已宕机，它的租约将在 ${time} 后过期。`,
       paused: (name, time) => `${name} 停顿了，它的租约将在 ${time} 后过期。`,
       isolated: (name, time) => `${name} 被隔离，它的租约将在 ${time} 后过期。`,
     },

@@ -1,5 +1,5 @@
-/** A live run's lanes: those of its account, with the votes and the faults that only a live run keeps. */
-import type { Micros } from "../../../engine/index.ts";
+/** A live run's lanes: those of its account, with votes, and with the faults that no process's lane shows. */
+import { type Micros, isFault, nameIn } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { accountFor } from "../../playback/store/selectors.ts";
@@ -43,11 +43,11 @@ function merged(lanes: readonly TimelineLane[], { text }: Language): TimelineLan
 
 /** The faults that no process's lane shows, such as a cut link or a slow disk. Empty if there are none. */
 function networkLanes(run: Mirror, end: Micros, { find, lang }: Language): TimelineLane[] {
-  const { clients } = accountFor(run);
-  const notes = run.faults.filter(({ what }) => !ON_LANES.test(what));
+  const account = accountFor(run);
+  const notes = account.events.filter((event) => isFault(event) && !ON_LANES.test(event.what));
   const bands = notes.map(({ what, at, means, process, figures }, i): LaneBand => {
     const ids = process === null ? [figures["from"], figures["to"]].filter(Boolean) : [process];
-    const subject = ids.map((id) => clients.find((client) => client.id === id)?.name ?? id).join(" → ");
+    const subject = ids.map((id) => nameIn(account, String(id))).join(" → ");
     const label = `${subject} ${find(`fault.${what}`) ?? what}`.trim();
     return {
       ...markAt(means === "harm" ? "failure" : "signal", at, label),

@@ -8,7 +8,7 @@ import { Notes } from "./notes.ts";
 const [C1] = ["c1"] as readonly string[] as readonly [ProcessId];
 
 function oneClient(): { readonly clients: Clients; readonly emit: (event: AnyEvent) => void } {
-  const clients = new Clients(new Notes({ notes: [], faults: [] }), {
+  const clients = new Clients(new Notes([]), {
     clients: [newClient(C1)],
     owners: [],
   });

@@ -33,7 +33,7 @@ import { Conditions, type ConditionsView, startConditions } from "./conditions.t
 import { Flights, type FlightState } from "./flights.ts";
 import { Logs, type LogsState } from "./logs.ts";
 import { type MemberDraft, MemberViews } from "./members.ts";
-import { Notes, type NotesState } from "./notes.ts";
+import { Notes } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
 import { SceneDetector, type SceneDetectorState } from "./scene-detector.ts";
 import { Spans, SPANS_KEPT, type SpansState } from "./spans.ts";
@@ -58,7 +58,7 @@ export interface FoldState {
   readonly status: ClusterStatus;
   readonly spans: SpansState;
   readonly candidacies: readonly Candidacy[];
-  readonly notes: NotesState;
+  readonly notes: readonly Note[];
   readonly sceneDetector: SceneDetectorState;
   readonly counts: Counts;
   readonly parts: PartStates;
@@ -156,8 +156,8 @@ export class Fold {
   }
 
   /** The notes since the last call, for a reader that takes no deltas. */
-  takeNotes(): NotesState["notes"] {
-    return this.#notes.takeFresh().notes;
+  takeNotes(): readonly Note[] {
+    return this.#notes.takeFresh();
   }
 
   /** Sets the position that the reducer has reached and the current invariant violation. */
@@ -229,7 +229,7 @@ export class Fold {
     const { flights, landed } = this.#flights.takeChanges(this.#at);
     const logs = this.#logs.takeChanges();
     const clients = this.#clients.takeChanges();
-    const { notes, faults } = this.#notes.takeFresh();
+    const notes = this.#notes.takeFresh();
     const parts = fromEach(this.#parts, (fold) => fold.delta());
     const scenes = this.#sceneDetector.takeFresh();
     const lists = {
@@ -242,7 +242,6 @@ export class Fold {
       spans: this.#spans.kept.takeChanges(),
       candidacies: this.#candidacies.takeChanges(),
       notes,
-      faults,
       scenes,
       parts,
     };
@@ -272,7 +271,7 @@ export class Fold {
       status: this.#statuses.view,
       spans: { changed: this.#spans.kept.all() },
       candidacies: this.#candidacies.all,
-      ...this.#notes.state(),
+      notes: this.#notes.state(),
       scenes: this.#sceneDetector.state().scenes,
       parts: fromEach(this.#parts, (fold) => fold.keyframe()),
     };
@@ -280,7 +279,7 @@ export class Fold {
 
   /** Much cheaper than a keyframe, for a reader that looks after every instant and takes no deltas. */
   sample(): ViewSample {
-    const { notes } = this.#notes.takeFresh();
+    const notes = this.#notes.takeFresh();
     const [id, main] = this.#main ?? [];
     if (id !== undefined && main !== undefined && (main.delta() !== null || this.#sampledPart === undefined))
       this.#sampledPart = { [id]: main.keyframe() };
@@ -373,7 +372,7 @@ function startState(config: RunConfig, { clients }: Parts): FoldState {
     status: NO_STATUS,
     spans: { all: [], open: [] },
     candidacies: [],
-    notes: { notes: [], faults: [] },
+    notes: [],
     sceneDetector: { scenes: [], reported: [] },
     counts: { messages: 0, roles: 0 },
     parts: {},

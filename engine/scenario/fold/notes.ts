@@ -2,27 +2,19 @@
 import type { EntryId } from "../../raft/types.ts";
 import { commandNotes } from "../../sim/commands/handlers.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { FAULTS_KEPT, type Note, NOTES_KEPT, type NoteContent } from "../../trace/view.ts";
+import { type Note, NOTES_KEPT, type NoteContent } from "../../trace/view.ts";
 import { CLUSTER_NOTES } from "./cluster-notes.ts";
 
 const COMMAND_NOTES = new Map(Object.entries(commandNotes()));
 
-export interface NotesState {
-  readonly notes: readonly Note[];
-  readonly faults: readonly Note[];
-}
-
 export class Notes {
   #kept: Note[];
-  #faults: Note[];
   #fresh: Note[] = [];
-  #freshFaults: Note[] = [];
   readonly #listener: ((note: Note) => void) | undefined;
 
-  constructor({ notes, faults }: NotesState, listener?: (note: Note) => void) {
+  constructor(notes: readonly Note[], listener?: (note: Note) => void) {
     this.#listener = listener;
     this.#kept = [...notes];
-    this.#faults = [...faults];
   }
 
   add(traced: TraceEvent, what: keyof typeof CLUSTER_NOTES, figures: Note["figures"]): void {
@@ -44,26 +36,18 @@ export class Notes {
     this.#listener?.(note);
     this.#kept.push(note);
     this.#fresh.push(note);
-    if (means === "harm" || means === "fault") {
-      this.#faults.push(note);
-      this.#freshFaults.push(note);
-      if (this.#faults.length > 2 * FAULTS_KEPT) this.#faults = this.#faults.slice(-FAULTS_KEPT);
-    }
     // Trim in batches, because shifting an array copies it.
     if (this.#kept.length > 2 * NOTES_KEPT) this.#kept = this.#kept.slice(-NOTES_KEPT);
     if (this.#fresh.length > 2 * NOTES_KEPT) this.#fresh = this.#fresh.slice(-NOTES_KEPT);
   }
 
-  state(): NotesState {
-    return { notes: [...this.#kept], faults: [...this.#faults] };
+  state(): readonly Note[] {
+    return [...this.#kept];
   }
 
   /** Returns the notes added since the last call. */
-  takeFresh(): NotesState {
-    const fresh = { notes: this.#fresh, faults: this.#freshFaults };
-    this.#fresh = [];
-    this.#freshFaults = [];
-    return fresh;
+  takeFresh(): readonly Note[] {
+    return this.#fresh.splice(0);
   }
 }
 

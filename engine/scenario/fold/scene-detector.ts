@@ -3,12 +3,13 @@
  *
  * This is part of the trace reducer, so the events are the same after any replay or seek.
  */
+import { isFault } from "../../sim/note-category.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
 import { type Cluster, newestConf, quorumOf } from "../../trace/quorum.ts";
-import { type MemberView, type Note, type QuorumView, type RunScene, SCENES_KEPT } from "../../trace/view.ts";
+import { type MemberView, type Note, type QuorumView, type RunScene, latestScenes } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
 
 export interface SceneDetectorState {
@@ -35,15 +36,15 @@ const SCENE_NOTES = new Set([
 const CAMPAIGNS = new Set(["election-started", "pre-election-started"]);
 const NO_QUORUM = "in vain";
 
-const isFault = ({ means }: Note): boolean => means === "harm" || means === "fault";
 const isBehind = ({ what, figures }: Note): boolean => what === "vote-refused" && figures["rule"] === "log-up-to-date";
 
 export class SceneDetector {
-  readonly #scenes: RunScene[];
-  readonly #limit: number;
+  #scenes: RunScene[];
+  readonly #isComplete: boolean;
   #reported: readonly string[];
   #candidates: Note[] = [];
-  #fresh = 0;
+  /** The number of the last scene that was taken. */
+  #taken: number;
   /** Notes before this time belong to the warm-up and are ignored. */
   readonly #from: Micros;
   readonly #tick: Micros;
@@ -56,7 +57,8 @@ export class SceneDetector {
     isComplete = false,
   ) {
     this.#scenes = [...scenes];
-    this.#limit = isComplete ? Number.POSITIVE_INFINITY : SCENES_KEPT;
+    this.#isComplete = isComplete;
+    this.#taken = this.count;
     this.#reported = reported;
     this.#from = lab?.warmUp ?? 0;
     this.#tick = TIMINGS[timing].tick;
@@ -139,14 +141,13 @@ export class SceneDetector {
 
   #add({ event, at, process, what, means, figures }: Note, quorum: QuorumView | null = null): void {
     this.#scenes.push({ event, at, process, what, means, figures, quorum, n: this.count + 1 });
-    if (this.#scenes.length > this.#limit) this.#scenes.shift();
-    this.#fresh += 1;
+    if (!this.#isComplete) this.#scenes = latestScenes(this.#scenes);
   }
 
   /** Returns the scenes added since the last call. */
   takeFresh(): readonly RunScene[] {
-    const fresh = this.#fresh === 0 ? [] : this.#scenes.slice(-this.#fresh);
-    this.#fresh = 0;
+    const fresh = this.#scenes.slice(this.#scenes.findLastIndex(({ n }) => n <= this.#taken) + 1);
+    this.#taken = this.count;
     return fresh;
   }
 

@@ -1,7 +1,7 @@
 /** Facts about a lab's client programs, their lock, and the shared file that the lock protects. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { holdAt, leaderAt, spansAt } from "../../trace/account.ts";
+import { cutsAt, holdAt, leaderAt, spansAt } from "../../trace/account.ts";
 import type { VersionedRow } from "../../trace/lab-view.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";
 import { isIsolated } from "../../trace/quorum.ts";
@@ -109,8 +109,8 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   },
   left: ({ who, seconds }, replay, at) => secondsLeft(programAt(replay, who, at)?.lease ?? null, at) === seconds,
   sees: ({ who, whom }, replay, at) => observedBy(replay, who, at).whom.join() === whom.join(),
-  unreachable: ({ who, from }, { servers, cuts }, at) =>
-    isIsolated(who, from === undefined ? servers.map(({ id }) => id) : [from], new Set(valueAt(cuts, at))),
+  unreachable: ({ who, from }, { account }, at) =>
+    isIsolated(who, from ? [from] : account.servers, cutsAt(account, at)),
   primary: ({ who }, replay, at) =>
     who === undefined ? primaryAt(replay, at) !== null : primaryAt(replay, at) === who,
   primaries: ({ count }, replay, at) => primariesAt(replay, at).length === count,

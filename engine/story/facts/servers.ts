@@ -1,7 +1,7 @@
 /** Facts about Raft servers and their logs. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { leaderAt, spansAt } from "../../trace/account.ts";
+import { cutsAt, leaderAt, spansAt } from "../../trace/account.ts";
 import { type ClusterState, majority, type MemberState, reachedBy } from "../../trace/quorum.ts";
 import type { ConfView, FlightKind, LogCell, MemberRole, RegisterCall } from "../../trace/view.ts";
 import { type LogTail, type Replay, type ServerSample, valueAt } from "../replay.ts";
@@ -58,7 +58,7 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
       ({ process }) => process === last?.process,
     );
   },
-  connected: (_, { cuts }, at) => valueAt(cuts, at).length === 0,
+  connected: (_, { account }, at) => cutsAt(account, at).size === 0,
   "same-logs": (_, { servers }, at) => new Set(servers.map(({ log }) => JSON.stringify(valueAt(log, at)))).size === 1,
   roles: (fact, replay, at) =>
     matchingServers(fact, replay, at).filter(({ role, liveness }) => role === fact.role && liveness === "running")
@@ -127,11 +127,12 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
 };
 
 /** The times at which a `ServerFact` can change. */
-export function serverInstants({ servers, cluster, cuts, refusals, messages, account }: Replay): Micros[] {
-  const tracks = [cluster, cuts, ...servers.flatMap(({ samples, log }) => [samples, log])];
+export function serverInstants({ servers, cluster, refusals, messages, account }: Replay): Micros[] {
+  const tracks = [cluster, ...servers.flatMap(({ samples, log }) => [samples, log])];
   const firstSent = new Map(messages.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
   return [
     ...tracks.flat().map(([at]) => at),
+    ...account.spans.flatMap(({ kind, from, to }) => (kind === "cut" ? [Math.max(0, from), to ?? 0] : [])),
     ...firstSent.values(),
     ...account.requests.flatMap(({ askedAt, answeredAt }) => [askedAt, answeredAt ?? askedAt]),
     ...refusals.map(({ at }) => at),
@@ -192,7 +193,7 @@ export function clusterAt(replay: Replay, at: Micros): ClusterState {
   const roleOf = (id: ProcessId) => hosts.find((host) => host.id === id)?.role;
   return {
     members: serversAt(replay, at).map((server) => ({ ...server, conf, host: roleOf(server.id) })),
-    cuts: new Set(valueAt(replay.cuts, at)),
+    cuts: cutsAt(replay.account, at),
     conf,
     leader: leaderAt(replay.account, at)?.process ?? null,
   };

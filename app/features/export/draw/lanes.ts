@@ -6,7 +6,9 @@ import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../..
 import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 
-const DASHES = { dashed: "4 3", dotted: "2 4", none: "0 9999" };
+const DASHES = { dashed: "4 3", dotted: "2 4" };
+/** In pixels. The outline of a smaller box would cover its fill. */
+const OUTLINED_MIN = 3;
 
 export function drawLanes(
   style: DrawStyle,
@@ -30,7 +32,7 @@ export function drawLane(
   y: number,
   height: number,
 ): Shapes {
-  const placed = layoutLane(bands, axis, 1).map(({ x, width, ...rest }) => ({
+  const placed = distinguishable(layoutLane(bands, axis, 1)).map(({ x, width, ...rest }) => ({
     ...rest,
     look: BAND_LOOKS[rest.band.kind],
     box: { x, y: y - height / 2, width, height },
@@ -43,13 +45,24 @@ export function drawLane(
   ];
 }
 
+/** Of the narrow bands of one kind that would be drawn over each other, only the first is kept. */
+function distinguishable(placed: readonly PlacedBand[]): PlacedBand[] {
+  const reached = new Map<string, number>();
+  return placed.filter(({ band, x, width }) => {
+    if (width < OUTLINED_MIN && Math.abs(x - (reached.get(band.kind) ?? Infinity)) < OUTLINED_MIN) return false;
+    reached.set(band.kind, x);
+    return true;
+  });
+}
+
 function drawBoxBand(
   style: DrawStyle,
   polygon: PlacedBand["fill"],
   { edge, fill = "paper", line }: BandLook,
   box: Rect,
 ): Shapes {
-  const outline = stroke(style[edge], Math.min(1.4, box.height / 6), line && DASHES[line]);
+  if (Math.min(box.width, box.height) < OUTLINED_MIN) return rect(box, 0, style[edge]);
+  const outline = stroke(style[edge], Math.min(1.4, box.height / 6), line !== "none" && line && DASHES[line]);
   const color = fill === "hatching" ? HATCHING : style[fill];
   if (polygon === null) return rect(box, 3, color, outline);
   return [
@@ -68,7 +81,8 @@ function drawLineBand(
   const y = above ? top - 2.5 : top + height / 2;
   const r = Math.min(4, height / 2);
   return [
-    path(`M${x} ${y}h${width}`, stroke(style[edge], Math.min(1.8, height / 4), line && DASHES[line])),
+    line !== "none" &&
+      path(`M${x} ${y}h${width}`, stroke(style[edge], Math.min(1.8, height / 4), line && DASHES[line])),
     begins &&
       sign !== undefined &&
       sign !== "cross" &&

@@ -80,7 +80,7 @@ export function drawSteps(ctx: DrawContext, avoided: readonly Rect[]): void {
       ? [
           {
             count: i + 1,
-            hasMark: step.phrase.kind === "crashes",
+            hasMark: "event" in step.phrase && ctx.reader.note(step.phrase.event)?.what === "crashed",
             spot,
             places: captionCandidates(ctx, spot, hasCaptions ? narrator.phrase(step.phrase) : "", type),
           },

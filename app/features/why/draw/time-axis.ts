@@ -72,7 +72,7 @@ export function drawOverview(ctx: DrawContext): void {
   const { gfx, colors, overview, shown, narrator, ribbons, reader, now } = ctx;
   const x = overviewScale(ctx);
   const [{ y }, [from = 0, to = 0]] = [overview, x.domain()];
-  const kinds = reader.chart.bands.some(({ kind }) => kind === "believes") ? IN_OVERVIEW.holders : IN_OVERVIEW.leaders;
+  const kinds = reader.chart.bands.some(({ kind }) => kind === "holder") ? IN_OVERVIEW.holders : IN_OVERVIEW.leaders;
   const [left, right] = [x(shown.from), Math.max(x(shown.to), x(shown.from) + 3)];
   gfx.line(
     [

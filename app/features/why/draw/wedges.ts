@@ -94,10 +94,11 @@ export function drawGrants(ctx: DrawContext): void {
 
 function sawtoothOf(ctx: DrawContext, grant: Grant, floor: number): XY[] {
   const { band, x } = ctx;
-  if (grant.leases.length === 0) return edgeOf(ctx, grant, floor, () => band);
+  const { leases = [] } = grant;
+  if (leases.length === 0) return edgeOf(ctx, grant, floor, () => band);
   let reached = -Infinity;
-  return grant.leases.flatMap(({ from, expiresAt, span }, i) => {
-    const to = Math.min(grant.leases[i + 1]?.from ?? grant.to, ctx.reader.chart.endsAt);
+  return leases.flatMap(({ from, expiresAt, span }, i) => {
+    const to = Math.min(leases[i + 1]?.from ?? grant.to, ctx.reader.chart.endsAt);
     if (x(to) < reached) return [];
     reached = x(to) + TOOTH_MIN;
     if (expiresAt === null) return edgeOf(ctx, { from, to }, floor, () => band);

@@ -55,16 +55,12 @@ const says: PhraseStrings = {
     `${who} holds the lock and cannot release it. Without a quorum, the servers cannot expire it.`,
   unaware: ({ who }) => `${who} has lost the lock and has not found out yet.`,
 
-  crashes: ({ who }) => `${who} crashes.`,
   freezes: ({ who, span }) => `${who} is paused for ${span}. It can send nothing.`,
-  frozen: ({ who }) => `${who} is paused. It can send nothing.`,
-  wakes: ({ who }) => `${who} resumes.`,
   cutFrom: ({ who, other }) => `A partition separates ${who} from ${other}.`,
   messagesLost: ({ who, other, count }) =>
     count === 1
       ? `A message from ${who} does not reach ${other}.`
       : `${count} messages from ${who} do not reach ${other}.`,
-  starts: ({ who }) => `${who} starts.`,
   silence: ({ who, span }) => `${who} hears no leader for ${span}, and asks for votes.`,
   silenceFirst: ({ who, span }) => `${who} hears no leader for ${span}. Its timer fires first.`,
   triesAgain: ({ who, span }) => `${who} has not won after ${span}, and asks again.`,
@@ -93,7 +89,6 @@ const says: PhraseStrings = {
   leaseRestarted: ({ who, span }) => `The new leader ${who} restarts every lease. This one now has ${span} left.`,
   waiterExpires: ({ who }) => `${who}’s lease expires. It never used the lock.`,
   lockExpires: ({ who }) => `${who}’s TTL runs out. It loses the lock.`,
-  leaseExpires: () => "The lease expires. The leader revokes it and deletes its keys.",
   letsGo: ({ who }) => `${who} releases the lock.`,
   lockGone: ({ who }) => `The servers no longer have ${who}’s lock.`,
   asksForLock: ({ who }) => `${who} asks for the lock.`,
@@ -105,7 +100,6 @@ const says: PhraseStrings = {
   diskTakes: ({ who, span }) => `${who} waits ${span} for its disk.`,
   diskPending: ({ who, span }) => `${who} starts a disk write that is still unfinished ${span} later.`,
   travels: ({ who, other, span }) => `${who}’s message to ${other} takes ${span}.`,
-  becomesPrimary: ({ who }) => `${who} becomes the primary.`,
 };
 
 /** By the type of the trace event. */

@@ -4,7 +4,7 @@ import type { AnswerPhrase, ChartReader } from "../../../../engine/explain.ts";
 import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
-import { noteLine } from "../../../views/panels/note-text.ts";
+import { noteLine, noteText } from "../../../views/panels/note-text.ts";
 import { describeViolation } from "../../../views/panels/violation.ts";
 import type { FaultCheck } from "../dependencies.ts";
 import { EN } from "./en.ts";
@@ -53,7 +53,7 @@ export class Narrator {
 
   phrase(phrase: AnswerPhrase): string {
     const { find } = this.#language;
-    if (phrase.kind === "event") return this.event(phrase.event);
+    if ("event" in phrase) return this.event(phrase.event, phrase.kind === "title");
     if (phrase.kind === "overlap") return find(`lock.why.${phrase.why}`) ?? this.strings.says.notGranted({});
     if (phrase.kind === "rule") return this.#describeRule(phrase.note);
     if (phrase.kind === "breach") return describeViolation(this.#language, phrase.violation);
@@ -79,9 +79,10 @@ export class Narrator {
     return MESSAGE_EVENTS.has(type) || type in this.strings.events || this.#reader.note(event) !== undefined;
   }
 
-  event(event: number): string {
+  event(event: number, isBrief = false): string {
     const [note, type] = [this.#reader.note(event), this.#reader.type(event)];
-    if (note !== undefined) return noteLine(note, this.#reader.chart.account, this.#language);
+    const about = note && ([note, this.#reader.chart.account, this.#language] as const);
+    if (about) return isBrief ? noteText(...about).title : noteLine(...about);
     const who = this.name(this.#reader.lane(event));
     if (type in this.strings.events) return this.strings.events[type as keyof WhyStrings["events"]](who);
     return this.#describeMessage(event, type) ?? `${who}: ${type}`;

@@ -1,7 +1,7 @@
 /** The “What happened” panel, which narrates the user's run as numbered scenes, with follow-up questions and related stories. */
 import { TOPICS } from "virtual:stories/topics";
 import { useContext, useState } from "react";
-import { clientName, type Command, nameOf, type RunScene } from "../../../../engine/index.ts";
+import { clientName, type Command, nameOf, type RunScene, isFault } from "../../../../engine/index.ts";
 import { topicAndTitle } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
@@ -89,7 +89,6 @@ function Questions({ scenes }: { readonly scenes: readonly RunScene[] }) {
   const player = usePlayer();
   const { why, whatIf } = useMessages(MESSAGES);
   const actionTimes = useRunState((state) => state.actionTimes);
-  const isFault = ({ means }: RunScene): boolean => means === "harm" || means === "fault";
   const isUndoable = ({ what, at, means }: RunScene): boolean =>
     means === "harm" || (what === "settings-changed" && actionTimes.includes(at));
   const [fault, last] = [scenes.slice(-RECENT).findLast(isUndoable), scenes.at(-1)];

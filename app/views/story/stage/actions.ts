@@ -1,5 +1,5 @@
 /** Every action that a story's stage offers. The buttons and the narration test both read it from here. */
-import { clientName, type Command, isDown, type Micros } from "../../../../engine/index.ts";
+import { clientName, type Command, isDown, type Micros, cutsAt } from "../../../../engine/index.ts";
 import {
   activeLeader,
   cutOff,
@@ -13,7 +13,6 @@ import {
   type ServerSnapshot,
   type ShownScene,
   type StoryScript,
-  valueAt,
 } from "../../../../engine/replay.ts";
 import type { StoryText } from "../en.ts";
 
@@ -52,7 +51,7 @@ function serverFaults(strings: StoryText, replay: Replay, at: Micros, open: bool
       [strings.freeze, leader && { type: "pause", process: leader.id }],
     );
   if (open && away !== undefined) faults.push([strings.bringBack(away.id), toggleCommand(away)]);
-  if (valueAt(replay.cuts, at).length > 0) faults.push([strings.reconnect, { type: "heal" }]);
+  if (cutsAt(replay.account, at).size > 0) faults.push([strings.reconnect, { type: "heal" }]);
   return faults;
 }
 

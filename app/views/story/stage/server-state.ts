@@ -1,5 +1,5 @@
 /** Derives how servers and messages appear at one moment, for both the stage and exported images. */
-import { isDown, linkKey, type Micros } from "../../../../engine/index.ts";
+import { isDown, type Micros, cutsAt, linked } from "../../../../engine/index.ts";
 import {
   clampedRatio,
   entryAt,
@@ -53,9 +53,7 @@ export function linkBetween(
   b: ServerSnapshot,
   { replay, at }: ReplayFrame,
 ): "cut" | "down" | undefined {
-  const cuts = valueAt(replay.cuts, at);
-  if (cuts.includes(linkKey({ from: a.id, to: b.id })) || cuts.includes(linkKey({ from: b.id, to: a.id })))
-    return "cut";
+  if (!linked(cutsAt(replay.account, at), a.id, b.id)) return "cut";
   return isDown(a.liveness) || isDown(b.liveness) ? "down" : undefined;
 }
 
