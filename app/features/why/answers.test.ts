@@ -62,7 +62,7 @@ describe("an answer", () => {
       [
         "Why did n2 win term 5?",
         "Its election timer fired first, and its last entry is from a newer term.",
-        "n1 crashes.",
+        "The leader, n1, crashes.",
         "n2 hears no leader for …. Its timer fires first.",
         "n2 asks for votes. Its last entry is from term 2.",
         "n3 grants its vote: its own last entry is from term 1.",
@@ -110,7 +110,7 @@ describe("an answer", () => {
       [
         "Why is there no leader?",
         "No server asks for votes until its election timer fires.",
-        "n1 crashes.",
+        "The leader, n1, crashes.",
         "n2’s election timer fires next, in ….",
       ]
     `);
@@ -118,7 +118,7 @@ describe("an answer", () => {
   });
   it("for an expired lease begins with its last renewal", () => {
     expect(answerLines(runOf("lease-and-leader"), { about: "expiry" }).slice(2).join()).toMatch(
-      /keep-alive.*No renewal follows.*lease expires/u,
+      /keep-alive.*No renewal follows.*lease expired.*deleted worker/u,
     );
   });
   it("does not blame a partition that the holder survived, and blames the crash that lost the lock", () => {

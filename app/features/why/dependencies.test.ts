@@ -92,7 +92,7 @@ describe("an answer", () => {
       [
         "Why is there no leader?",
         "A server sends its vote only after writing it to disk, and some disks are slow.",
-        "n5 crashes.",
+        "The leader, n5, crashes.",
         "n2 starts a disk write that is still unfinished 1.8 s later.",
         "n1 starts a disk write that is still unfinished 1.7 s later.",
         "n3 starts a disk write that is still unfinished 1.7 s later.",
@@ -114,7 +114,7 @@ describe("an answer", () => {
         "B asks for the lock.",
         "A crashes.",
         "n2 crashes.",
-        "n3 is paused. It can send nothing.",
+        "n3 is paused.",
         "Replayed without any one of these faults, it does not happen: n2 crashed, n3 paused.",
       ]
     `);
@@ -128,7 +128,7 @@ describe("an answer", () => {
         "Why does A think it has the lock?",
         "A has lost the lock and has not found out yet.",
         "A gets the lock.",
-        "A is paused. It can send nothing.",
+        "A is paused.",
         "A’s TTL runs out. It loses the lock.",
         "Replayed without this fault, it does not happen: A paused.",
       ]
@@ -142,7 +142,7 @@ describe("an answer", () => {
       [
         "Why did A’s lock expire?",
         "No renewal reached the servers in time.",
-        "A is paused. It can send nothing.",
+        "A is paused.",
         "The new leader n3 restarts every lease. This one now has 16 s left.",
         "A’s TTL runs out. It loses the lock.",
         "Replayed without this fault, it does not happen: A paused.",
