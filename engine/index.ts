@@ -60,6 +60,7 @@ export { DRIFT_PPM_MAX } from "./sim/commands/clocks.ts";
 export { diskQuality, FSYNC_MAX, integer, LATENCY_MAX, linkQuality, processId } from "./sim/commands/ranges.ts";
 export { CommandSchema } from "./sim/commands/schema.ts";
 export {
+  isFault,
   type Ballot,
   CANDIDACIES_KEPT,
   type Candidacy,
@@ -121,4 +122,3 @@ export * from "./trace/quorum.ts";
 export * from "./trace/spans.ts";
 export { etcdClientName } from "./systems/etcd/account.ts";
 export { accountOf, nameOf } from "./systems/all/account.ts";
-export { isFault } from "./sim/note-category.ts";

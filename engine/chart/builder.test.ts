@@ -3,7 +3,7 @@ import { SECOND } from "../base/units.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { ALL_CHARTS } from "./all-systems.ts";
 import { ChartBuilder } from "./builder.ts";
-import { isFault } from "../sim/note-category.ts";
+import { isFault } from "../trace/view.ts";
 import { covers, OPEN } from "./chart.ts";
 import { DetailBuilder } from "./detail.ts";
 import type { LaneIndex } from "./lanes.ts";

@@ -1,5 +1,4 @@
 /** One replay of a recorded run that collects its chart. The pass can be interrupted, and resumed as the run grows. */
-import { isFault } from "../sim/note-category.ts";
 import type { Micros } from "../base/units.ts";
 import { accountIn } from "../systems/all/account.ts";
 import type { RunSpec } from "../scenario/config.ts";
@@ -7,7 +6,7 @@ import { RunExecution } from "../scenario/execution.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import type { Note } from "../trace/view.ts";
+import { isFault, type Note } from "../trace/view.ts";
 import { bandsOf } from "./bands.ts";
 import { type Chart, type ChartInterval, covers, OPEN } from "./chart.ts";
 import { DetailBuilder } from "./detail.ts";

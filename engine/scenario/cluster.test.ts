@@ -1,10 +1,9 @@
 /** Drives whole clusters with user commands and checks the view that the page receives. */
-import { isFault } from "../sim/note-category.ts";
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
 import type { Command, MembershipStep, ProcessId } from "../sim/command.ts";
-import type { Delta, Flight, MemberView, Note } from "../trace/view.ts";
+import { isFault, type Delta, type Flight, type MemberView, type Note } from "../trace/view.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { Run } from "./run.ts";
 

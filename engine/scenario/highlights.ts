@@ -1,8 +1,7 @@
 /** Looks ahead in a run for important events, so that Auto speed can slow down before they happen. */
-import { isFault } from "../sim/note-category.ts";
 import type { Micros } from "../base/units.ts";
 import type { Recorded } from "../sim/command.ts";
-import type { Note } from "../trace/view.ts";
+import { isFault, type Note } from "../trace/view.ts";
 import type { RunExecution } from "./execution.ts";
 import { NO_LIMIT } from "./position.ts";
 

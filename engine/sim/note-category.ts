@@ -5,9 +5,6 @@
  */
 export type NoteCategory = "harm" | "fault" | "news" | "quiet";
 
-/** Whether a note is about a fault or its repair. */
-export const isFault = ({ means }: { readonly means: NoteCategory }): boolean => means === "harm" || means === "fault";
-
 /** The category of each note, by note name. */
 export type NoteCategories = Readonly<Record<string, NoteCategory>>;
 

@@ -1,7 +1,6 @@
 /** Chooses the events that a story narrates after a user's action, and turns them into scenes (asides). */
-import { isFault } from "../sim/note-category.ts";
 import type { Micros } from "../base/units.ts";
-import type { RunScene } from "../trace/view.ts";
+import { isFault, type RunScene } from "../trace/view.ts";
 import { always, violatedAt } from "./claims.ts";
 import { not } from "./facts.ts";
 import { HANDOVER, stopsByItself } from "./narrator/locks.ts";

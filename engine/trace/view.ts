@@ -6,7 +6,7 @@
  */
 import type { Micros } from "../base/units.ts";
 import type { LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "../sim/command.ts";
-import { isFault, type NoteCategory } from "../sim/note-category.ts";
+import type { NoteCategory } from "../sim/note-category.ts";
 import type { Span } from "./spans.ts";
 import type { ProcessLiveness } from "./liveness.ts";
 import type { PartChanges, PartsShown, TableChange } from "./part.ts";
@@ -340,4 +340,9 @@ export function newMember(id: ProcessId): MemberView {
     fsyncs: 0,
     diskBytes: 0,
   };
+}
+
+/** Whether a note is about a fault or its repair. */
+export function isFault({ means }: { readonly means: NoteCategory }): boolean {
+  return means === "harm" || means === "fault";
 }

@@ -1,5 +1,5 @@
 /** Checks whether a quorum of servers can communicate at a given time, and lists the faults in the way. */
-import { isFault } from "../sim/note-category.ts";
+import { isFault } from "../trace/view.ts";
 import type { Micros } from "../base/units.ts";
 import { covers } from "../chart/chart.ts";
 import type { AnswerPhrase, ExplanationStep } from "./answer.ts";

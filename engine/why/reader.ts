@@ -1,9 +1,8 @@
 /** Query helpers over a chart's tables: events, causal chains, notes, messages and log entries. */
-import { isFault } from "../sim/note-category.ts";
 import type { Micros } from "../base/units.ts";
 import { type Chart, type ChartBand, covers, NO_LANE } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
-import type { FlightKind, Note } from "../trace/view.ts";
+import { isFault, type FlightKind, type Note } from "../trace/view.ts";
 
 export interface Spot {
   readonly at: Micros;
