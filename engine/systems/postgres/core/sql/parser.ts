@@ -59,7 +59,18 @@ const NEW_STATEMENT_PARSERS: typeof STATEMENT_PARSERS = {
   "alter table": alterTable,
 };
 
-export function parse(sql: string): Statement[] {
+/** A client that polls sends one query hundreds of times, and parsing it is most of what it costs. */
+const CACHE = { entries: 256, sqlLength: 1_000, parsed: new Map<string, readonly Statement[]>() };
+
+export function parse(sql: string): readonly Statement[] {
+  if (isEngine8() || sql.length > CACHE.sqlLength) return parseAnew(sql);
+  const statements = CACHE.parsed.get(sql) ?? parseAnew(sql);
+  if (CACHE.parsed.size >= CACHE.entries) CACHE.parsed.clear();
+  CACHE.parsed.set(sql, statements);
+  return statements;
+}
+
+function parseAnew(sql: string): Statement[] {
   const tokens = new SqlTokens(sql);
   const statements: Statement[] = [];
   while (tokens.next !== undefined) {
