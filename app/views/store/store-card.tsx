@@ -117,12 +117,16 @@ function useScrollToAnnounced({ keys, revision, console }: EtcdView) {
     .join();
   useLayoutEffect(() => {
     const box = scroller.current;
-    if (box === null || selector === "") return;
-    // The first row is scrolled to last, in case they do not all fit.
-    for (const row of [...box.querySelectorAll(selector)].reverse()) {
-      const [own, { top, bottom }] = [row.getBoundingClientRect(), box.getBoundingClientRect()];
-      box.scrollTop += Math.max(0, own.bottom - bottom) + Math.min(0, own.top - top);
-    }
+    if (box === null || selector === "") return undefined;
+    // Measuring here would lay out the page once for each render, and there can be several in a frame.
+    const frame = requestAnimationFrame(() => {
+      // The first row is scrolled to last, in case they do not all fit.
+      for (const row of [...box.querySelectorAll(selector)].reverse()) {
+        const [own, { top, bottom }] = [row.getBoundingClientRect(), box.getBoundingClientRect()];
+        box.scrollTop += Math.max(0, own.bottom - bottom) + Math.min(0, own.top - top);
+      }
+    });
+    return () => cancelAnimationFrame(frame);
   }, [selector]);
   return scroller;
 }
