@@ -2,6 +2,7 @@
  * The transaction lock with retries. The client that creates the key holds the lock; the others retry after a delay.
  */
 import { SECOND } from "../../../base/units.ts";
+import { predates } from "../../../sim/process.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import { Compare, PutRequest, RangeRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
 import type { RequestOf, ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
@@ -41,6 +42,9 @@ export const TRY: TxnStep = {
     const { succeeded, responses, header } = got.body as ResponseOf<"KV/Txn">;
     const found = responses[0]?.responseRange?.kvs[0];
     const revision = revisionOf(header);
+    const isMine = succeeded || found?.lease === l.lease;
+    // A response can be so late that the lease has expired meanwhile.
+    if (isMine && here.mono >= (l.deadline ?? Infinity) && !predates(10, here)) return { to: "lost" };
     if (succeeded) return { to: "work", set: { holder: here.self, ...believing(here, l.params, String(revision)) } };
     // The key has this client's lease, so an earlier attempt succeeded and its response was lost.
     if (found?.lease === l.lease) return { to: "work", set: believing(here, l.params, String(found.createRevision)) };
