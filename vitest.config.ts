@@ -31,12 +31,12 @@ const SLOW = [
   "engine/systems/etcd/{cluster,emergencies,fold/members}.test.ts",
   "engine/systems/postgres/{core/like,system}.test.ts",
   "engine/systems/redis/core/commands.test.ts",
-  "engine/verify/{fuzz/cluster,fuzz/etcd,search/lab-search}.test.ts",
+  "engine/verify/{fuzz/cluster,fuzz/etcd,search/lab-search,search/planted-bugs}.test.ts",
   "engine/worker/worker-host.test.ts",
   "scripts/{build/releases.test.mjs,check/work/work.test.ts,lib/platform.test.mjs}",
 ];
 /** Each of these is a stage of its own. */
-const SWEEPS = ["e2e/narration/narration.test.ts", "engine/verify/search/cases.test.ts"];
+const SWEEPS = ["e2e/narration/narration.test.ts", "engine/verify/search/{cases,report-cards}.test.ts"];
 
 export default defineConfig({
   test: {

@@ -8,6 +8,7 @@ import { pickLock } from "./lock-picker.ts";
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const counterexample = (page: Page) => page.getByRole("region", { name: "Smallest counterexample" });
 const cells = (page: Page, state: string) => page.locator(`td > [data-state=${state}]`);
+const LOST_INCREMENT = { name: /loses an increment\.$/ };
 
 async function finished(page: Page): Promise<void> {
   await expect(page.locator("[data-status=done]")).toBeVisible({ timeout: 0 });
@@ -15,7 +16,9 @@ async function finished(page: Page): Promise<void> {
 
 async function openSearch(page: Page, lock?: string): Promise<void> {
   await page.goto("/?sandbox=locks&find");
-  if (lock !== undefined) await pickLock(page, lock);
+  if (lock === undefined) return;
+  await pickLock(page, lock);
+  await expect(page.locator("[data-status=running]").or(cells(page, "does-not-apply").first()).first()).toBeVisible();
 }
 
 async function sharedLinks(page: Page): Promise<readonly [story: string, debug: string]> {
@@ -26,18 +29,24 @@ async function sharedLinks(page: Page): Promise<readonly [story: string, debug: 
   return links;
 }
 
-test("the search finds a stale write in the fair lock, and its links replay it", { tag: "@long" }, async ({ page }) => {
+test("fencing only the writes loses an increment, and the links replay it", { tag: "@long" }, async ({ page }) => {
   test.slow();
-  await page.goto("/?sandbox=locks");
-  await button(page, "Find a failure").click();
-  await counterexample(page).getByText("overwrites").waitFor();
-  await expect(counterexample(page)).toContainText(/lock expires\.. takes the lock and writes, and . then overwrites/);
-  await expect(page.getByRole("heading", { name: /^One .* can break this lock\.$/ })).toBeVisible();
+  await page.goto("/?sandbox=locks&find=writes");
+  await finished(page);
+  await expect(page.getByRole("heading", LOST_INCREMENT)).toBeVisible();
+  await expect(page.getByText(/^Counter at the end: \d+, should be \d+$/)).toBeVisible();
   await expect(page.getByText("It is not a proof.")).toBeVisible();
   const [story, debug] = await sharedLinks(page);
 
+  await button(page, /^Fence reads and writes/).click();
+  await expect(page.getByRole("heading", { name: /^Only a pause gives this lock two holders/ })).toBeVisible({
+    timeout: 0,
+  });
+  await expect(cells(page, "violated")).toHaveCount(0);
+  await expect(page.getByText("it still does if only the writes are fenced")).toBeVisible();
+
   await page.goto(debug);
-  await expect(page.getByRole("button", { name: "Invariant holds: no stale writes" })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Invariant holds/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption("max");
   await button(page, "Play").click();
   await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
@@ -45,9 +54,8 @@ test("the search finds a stale write in the fair lock, and its links replay it",
 
   await page.goto("about:blank");
   await page.goto(story);
-  await expect(page.getByRole("heading", { name: /^One .* can break this lock\.$/ })).toBeVisible();
-  await expect(page.getByText(/[A-Z]’s lock expires\./).first()).toBeVisible();
-  await expect(page.getByText("A stale write gets through.").first()).toBeVisible();
+  await expect(page.getByRole("heading", LOST_INCREMENT).first()).toBeVisible();
+  await expect(page.getByText(/[A-Z] reads \d\./).first()).toBeAttached();
 });
 
 test("Cancel keeps the results so far, and the sandbox's run survives a reload and Back", { tag: "@long" }, async ({
@@ -69,53 +77,53 @@ test("Cancel keeps the results so far, and the sandbox's run survives a reload a
   await expect(cells(page, "pending")).toHaveCount(0);
   await expect(cells(page, "not-tested").first()).toBeVisible();
   await page.locator("td > button").first().click();
-  await expect(button(page, "Watch this run")).toBeVisible();
+  await expect(button(page, "Watch it")).toBeVisible();
 
   await expect(page).toHaveURL(/find#s=/);
   await page.reload();
-  await expect(page.getByText(/fencing on$/)).toBeVisible();
   await pickLock(page, "SET NX PX");
-  await expect(page.getByRole("rowheader", { name: /SET\(lock, token/ })).toBeVisible();
+  await expect(page.getByText("this lock issues no token")).toBeVisible();
   await page.goBack();
   await expect(page.getByRole("switch")).toBeChecked();
   await expect(page.getByRole("heading", { name: "Lock queue" })).toBeVisible();
   await page.goForward();
-  await expect(page.getByRole("rowheader", { name: /SET\(lock, token/ })).toBeVisible();
+  await expect(page.getByText("this lock issues no token")).toBeVisible();
   await button(page, "Back to the sandbox").click();
   await expect(page.getByRole("heading", { name: "Lock queue" })).toBeVisible();
 });
 
-test("fencing does not fix a lock without tokens, and a cell opens in the debugger", { tag: "@long" }, async ({
+test("a lock without tokens is offered a program with them, a comparison, and its lines", { tag: "@long" }, async ({
   page,
 }) => {
   test.slow();
   await openSearch(page, "SET NX PX");
-  await button(page, /^Search again with fencing tokens/).click();
-  const comparison = page.getByRole("region", { name: "What fencing tokens change" });
-  await expect(comparison).toContainText(/Stale writes\s*not fixed/, { timeout: 0 });
-  await expect(comparison).toContainText("This lock gives its writes no token");
+  await finished(page);
+  await page.getByRole("button", { name: /^Client pause, Counter stays right: Violated/ }).click();
+  await expect(button(page, /That program issues a fencing token\.$/)).toBeVisible();
+
+  await page.getByRole("combobox", { name: "Compare with" }).selectOption("redis-token-counted");
+  await expect(page.getByText(/^The cards differ in \d+ cells/)).toBeVisible({ timeout: 0 });
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 
-  await page.getByRole("button", { name: /^Client pause, line 9: violated/ }).press("ArrowRight");
-  await expect(page.getByRole("button", { name: /^Client crash, line 9: safe/ })).toBeFocused();
+  await button(page, "By line").click();
+  await expect(page.getByRole("row", { name: /WAIT.*switched off by the settings/ })).toBeVisible();
+  await page
+    .getByRole("button", { name: /^Client pause, line \d+: Violated/ })
+    .first()
+    .press("ArrowRight");
+  await expect(
+    page.getByRole("button", { name: /^Client crash, line \d+: Held/ }).and(page.locator(":focus")),
+  ).toBeVisible();
   await page.keyboard.press("Enter");
-  const run = page.getByRole("region", { name: "Selected run" });
-  await expect(run).toContainText(/Client . crashes at line 9\./);
-  await run.getByRole("button", { name: "Open in the debugger" }).click();
+  await button(page, "Step through it").click();
   await expect(page.getByRole("heading", { name: /has crashed, but still holds the lock/ })).toBeVisible();
 });
 
-test("fencing fixes the fair lock's stale writes but not its overlaps", { tag: "@long" }, async ({ page }) => {
+test("a wider search adds pairs of faults", { tag: "@long" }, async ({ page }) => {
   test.slow();
-  await openSearch(page);
-  await button(page, /^Search again with fencing tokens/).click();
-  const comparison = page.getByRole("region", { name: "What fencing tokens change" });
-  await expect(comparison).toContainText(/Stale writes\s*fixed/, { timeout: 0 });
-  await expect(comparison).toContainText(/Overlapping holders\s*not fixed/);
-  await expect(page.getByRole("heading", { name: "Fencing stopped every stale write." })).toBeVisible();
-  await expect(page.getByRole("button", { name: /^Client pause, line \d+: fixed/ }).first()).toBeVisible();
+  await openSearch(page, "Version column");
   await button(page, "Widen the search").click();
-  await expect(page.getByText(/^[1-9][\d,]* of [\d,]+ possible pairs tried$/)).toBeVisible();
+  await expect(page.getByText(/with at most one fault, [1-9][\d,]* with two$/)).toBeVisible();
 });
 
 test("without Web Workers, the search says that it cannot run", { tag: "@long" }, async ({ page }) => {
@@ -143,8 +151,8 @@ for (const lock of LOCKS)
     await openSearch(page, lock);
     await finished(page);
     await expect(cells(page, "pending")).toHaveCount(0);
-    await cells(page, "violated").or(cells(page, "safe")).last().click();
-    await button(page, "Watch this run").click();
+    await cells(page, "violated").or(cells(page, "held")).last().click();
+    await button(page, "Watch it").click();
     await expect(page.getByText("The run starts.").first()).toBeVisible();
   });
 
@@ -154,7 +162,7 @@ for (const [theme, lang] of [
 ])
   test(`clean layout, and no axe violations: ${theme}, ${lang}`, { tag: "@long" }, async ({ page }) => {
     test.slow();
-    await page.goto(`/?sandbox=locks&find&theme=${theme}&lang=${lang}`);
+    await page.goto(`/?sandbox=locks&find=writes&theme=${theme}&lang=${lang}`);
     await finished(page);
     const sizes = [
       { width: 1920, height: 1080 },
@@ -166,20 +174,19 @@ for (const [theme, lang] of [
       await expectCleanLayout(page, `search ${lang}`);
       expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
     });
-    await page.setViewportSize({ width: 360, height: 740 });
-    await cells(page, "violated").last().scrollIntoViewIfNeeded();
-    await expect(page.getByRole("columnheader").last()).toBeInViewport();
   });
 
-test("a lab of terminals has nothing to search", { tag: "@long" }, async ({ page }) => {
+test("a lab of terminals has nothing to search, and is offered one that has", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox&story=pg-row-deadlock&find");
   await expect(page.getByRole("heading", { name: "There is nothing to search." })).toBeVisible();
+  await button(page, /three clients compete\.$/).click();
+  await expect(cells(page, "held").first()).toBeVisible();
 });
 
 test("settings that fail without a fault give a counterexample without one", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox&story=late-release-published&find");
-  await expect(counterexample(page)).toContainText("No fault is needed with these settings. A’s lock expires.");
-  await expect(page.getByText("The run without faults already violates it.")).toBeVisible();
-  await button(page, "Open in the debugger").click();
+  await expect(page.getByRole("heading", { name: /^Contention alone/ })).toBeVisible();
+  await expect(counterexample(page)).toContainText("No fault is needed with these settings.");
+  await button(page, "Step through it").click();
   await expect(page.getByRole("heading", { name: "A and B both think they hold the lock" })).toBeVisible();
 });

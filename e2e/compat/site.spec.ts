@@ -57,7 +57,9 @@ test("a link plays as a story, and opens in the editor", async ({ page }) => {
 test("the search for a failure starts from a link or a story", async ({ page }) => {
   for (const url of [`/?sandbox=locks&find${linkOf("e9-lock-fair-pause")}`, "/?sandbox&story=pause-open-write&find"]) {
     await page.goto(url);
-    await expect(page.getByRole("heading", { name: /can break this lock\.$/ }), url).toBeVisible({ timeout: 45_000 });
+    await expect(page.locator("[data-found]"), url).toBeVisible({
+      timeout: 45_000,
+    });
   }
 });
 

@@ -93,6 +93,9 @@ const squeezed = (text: string): string => text.replaceAll(/\s/g, "");
 const textOf = (svg: string): string =>
   squeezed(svg.replaceAll(/<[^>]*>/g, "").replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code))));
 
+const counterText = ({ value, expected }: { value: number; expected: number }): string =>
+  `${STRINGS.counter.file}${value === expected ? "" : `·${STRINGS.shouldBe(String(expected))}`}${value}`;
+
 type Story = (typeof ALL_STORIES)[number];
 
 interface Tampering {
@@ -185,7 +188,8 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}) {
       inImage(cards.replay.text.join(""));
     }
     const written = account.writes.findLast(({ fate }) => fate !== "refused");
-    if (written !== undefined) inImage(STRINGS.update(clientName(written.client)));
+    if (written !== undefined)
+      inImage(written.count ? counterText(written.count) : STRINGS.update(clientName(written.client)));
   }
   return found;
 }

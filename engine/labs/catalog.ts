@@ -57,6 +57,12 @@ export function isLock(id: LabSystem): boolean {
   return lockNamed(id).excludes ?? true;
 }
 
+/** Whether the program's critical section uses the lab's file or counter. */
+export function hasResource(program: string): boolean {
+  const declared = declarationOf(program);
+  return declared !== undefined && isLock(declared.lock.id) && !declared.hasOwnResource && !declared.observes;
+}
+
 export function goalOf(id: LabSystem): LabGoal {
   return lockNamed(id).goal ?? "lock";
 }

@@ -4,7 +4,7 @@ import { MEMBERS_MAX, type ProcessId, processIds } from "../sim/command.ts";
 import { SYSTEM_INFO } from "../systems/all/about.ts";
 import type { ClusterConfig, LabConsole, LabSetup, SystemInfo } from "../systems/contract/config.ts";
 import { type BadOption, badOption, type OptionSpecs } from "../systems/contract/options.ts";
-import { backingSystemOf, declarationOf, DECLARED, type LabSystem, SYSTEM_BY_PROGRAM } from "./catalog.ts";
+import { backingSystemOf, declarationOf, DECLARED, hasResource, type LabSystem, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
 
 export { backingSystemOf, LAB_SYSTEMS, type LabSystem } from "./catalog.ts";
@@ -27,7 +27,11 @@ export interface LabConfig {
   readonly variant: string;
   readonly lock: string;
   readonly servers: number;
+  /** What the lock protects. Default: a file that can only be written. */
+  readonly resource?: "counter";
+  /** Whether the resource checks the tokens of writes and, with `fencedReads`, those of a counter's reads. */
   readonly fenced: boolean;
+  readonly fencedReads?: boolean;
   readonly params: LockParams;
   readonly clients: readonly LabClientSpec[];
   /** The simulated time that one program step takes. */
@@ -36,6 +40,22 @@ export interface LabConfig {
   readonly warmUp: Micros;
   /** Server settings that differ from the defaults. */
   readonly setup?: LabSetup;
+}
+
+/** The requests whose tokens the resource checks. `reads` includes writes. */
+export type Fencing = "off" | "writes" | "reads";
+
+export const fencingOf = ({ fenced, fencedReads }: Pick<LabConfig, "fenced" | "fencedReads">): Fencing =>
+  fenced ? (fencedReads === true ? "reads" : "writes") : "off";
+
+export function withFencing(lab: LabConfig, fencing: Fencing): LabConfig {
+  const { fencedReads: _, ...rest } = lab;
+  return { ...rest, fenced: fencing !== "off", ...(fencing === "reads" && { fencedReads: true }) };
+}
+
+/** Whether this client increments the shared counter, rather than writing the file or data of its own. */
+export function usesCounter(lab: LabConfig, client: number): boolean {
+  return lab.resource === "counter" && hasResource(programOf(lab, client)) && paramsOf(lab, client).writes.length > 0;
 }
 
 export const LAB_CLIENTS_MAX = 50;

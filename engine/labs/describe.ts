@@ -1,18 +1,20 @@
-/** Describes a lock lab's messages for display: the backing system's protocol, and writes to the shared resource. */
+/** Describes a lock lab's messages for display: the backing system's protocol, and requests to the shared resource. */
 import { type DescribeData, plain } from "../systems/contract/describe.ts";
 import type { CallInfo, LockSystem } from "../systems/contract/system.ts";
-import type { WriteAnswer, WriteRequest } from "./resource.ts";
+import type { ResourceRequest, WriteAnswer } from "./resource.ts";
 
-type ResourceMessage = WriteRequest | WriteAnswer;
+type ResourceMessage = ResourceRequest | WriteAnswer;
 
 /** @param others describes the messages of the lab's backing system */
 export function describeLab(others: DescribeData): DescribeData {
   return (data) => {
     const message = data as ResourceMessage;
-    if (message.type === "resource-write")
-      return plain("request", 0, { value: message.token === null ? "write" : `write, token ${message.token}` });
+    if (message.type === "resource-write" || message.type === "resource-read") {
+      const verb = message.type === "resource-read" ? "read" : "write";
+      return plain("request", 0, { value: message.token === null ? verb : `${verb}, token ${message.token}` });
+    }
     if (message.type === "resource-answer")
-      return plain("response", 0, { value: message.taken ? "accepted" : "refused" });
+      return plain("response", 0, { value: message.taken ? (message.value ?? "accepted") : "refused" });
     return others(data);
   };
 }
@@ -20,5 +22,7 @@ export function describeLab(others: DescribeData): DescribeData {
 /** The name and number of a call, which story steps use to select a message. */
 export function callIn(system: LockSystem, data: unknown): CallInfo {
   const { type, n } = data as ResourceMessage;
-  return type === "resource-write" || type === "resource-answer" ? { name: type, number: n } : system.callIn(data);
+  return ["resource-write", "resource-read", "resource-answer"].includes(type)
+    ? { name: type, number: n }
+    : system.callIn(data);
 }

@@ -51,7 +51,15 @@ export type ResourceEvent =
       readonly token: string;
       readonly greatest: string;
     }
-  | { readonly type: "resource-fence"; readonly on: boolean };
+  | {
+      readonly type: "resource-read";
+      readonly client: ProcessId;
+      /** Null if fencing refused the read. */
+      readonly value: string | null;
+      readonly token: string | null;
+      readonly greatest: string | null;
+    }
+  | { readonly type: "resource-fence"; readonly on: boolean; readonly reads?: true };
 
 declare module "../sim/events.ts" {
   interface Events {

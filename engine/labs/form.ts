@@ -19,7 +19,13 @@ import {
 import type { LabField } from "./lock.ts";
 import type { LockParams } from "./program.ts";
 
-/** A lab for another program, with that program's defaults. The client count, fencing and a chosen release are kept. */
+/** A lock means nothing without a rival, and a queue needs a client behind the first waiter. */
+export const CONTENDERS = 3;
+
+/**
+ * A lab for another program, with that program's defaults. The client count, the resource with its fencing, and a
+ * chosen release are kept. A single client is what is left of a counterexample, so that count is not kept.
+ */
 export function withProgram(
   before: LabConfig,
   { lock, variant, params, release, observes, setup }: DeclaredProgram,
@@ -31,7 +37,9 @@ export function withProgram(
     variant,
     lock: params.lock ?? DEFAULT_PARAMS.lock,
     servers: lock.servers,
+    ...(before.resource && { resource: before.resource }),
     fenced: before.fenced,
+    ...(before.fencedReads && { fencedReads: true }),
     params: { ...DEFAULT_PARAMS, ...params },
     clients: observes === undefined ? [] : [{ startAt: 0, variant: observes }],
     stepTime: STEP_TIME,
@@ -39,7 +47,7 @@ export function withProgram(
     ...(setup !== undefined && { setup }),
     ...(chosen !== undefined && { setup: { ...setup, release: chosen } }),
   };
-  return withClients(lab, Math.max(before.clients.length, lab.clients.length + 1));
+  return withClients(lab, before.clients.length > 1 ? before.clients.length : CONTENDERS);
 }
 
 /** By default, clients start 0.1 s apart. */

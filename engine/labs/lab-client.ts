@@ -14,6 +14,7 @@ import type { ConnectionId, Env, Process, ProcessInput, Stamp } from "../sim/pro
 import { nearest, running } from "../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp } from "../systems/contract/driver.ts";
 import { declarationOf, namesOf } from "./catalog.ts";
+import { withCounter } from "./counter.ts";
 import type { LabEvent, Waits } from "./events.ts";
 import { withNestedLock } from "./nested-lock.ts";
 import type {
@@ -25,7 +26,7 @@ import type {
   StepContext,
   StepTransition,
 } from "./program.ts";
-import type { WriteAnswer, WriteRequest } from "./resource.ts";
+import type { WriteAnswer, ResourceRequest } from "./resource.ts";
 
 export interface LabClientConfig {
   /** The program id. */
@@ -35,6 +36,7 @@ export interface LabClientConfig {
   readonly startAt: Micros;
   readonly stepTime: Micros;
   readonly resource: ProcessId;
+  readonly usesCounter?: true;
   /** The servers that the client connects to. */
   readonly servers: readonly ProcessId[];
   readonly release: string;
@@ -75,7 +77,7 @@ interface State {
   connections: number;
   writes: number;
   /** Writes that wait for the connection. */
-  unsent: readonly WriteRequest[];
+  unsent: readonly ResourceRequest[];
   isOpen: boolean;
   failed: boolean;
 }
@@ -104,7 +106,8 @@ export class LabClient implements Process {
   constructor(config: LabClientConfig, program: AnyProgram, driver: Driver, env: Env) {
     this.#config = config;
     const lock = config.params.twice === true ? declarationOf(config.program)?.lock : undefined;
-    this.#program = lock === undefined ? program : withNestedLock(program, namesOf(lock.id).steps.work);
+    const own = config.usesCounter ? withCounter(program) : program;
+    this.#program = lock === undefined ? own : withNestedLock(own, namesOf(lock.id).steps.work);
     this.#driver = driver;
     this.#env = env;
     this.#emit = env.out.emit;
@@ -342,9 +345,14 @@ export class LabClient implements Process {
         return this.#setThread({ ...thread, doing: { type: "await", watch: act.watch, until: act.until } });
       case "sleep":
         return this.#setThread({ ...thread, doing: { type: "sleep", until: act.until } });
+      case "read":
       case "write": {
-        state.writes += 1;
-        this.#send({ type: "resource-write", n: state.writes, value: act.value, token: act.token });
+        const [n, { token }] = [(state.writes += 1), act];
+        this.#send(
+          act.do === "read"
+            ? { type: "resource-read", n, token }
+            : { type: "resource-write", n, value: act.value, token },
+        );
         return this.#setThread({ ...thread, doing: { type: "write", n: state.writes } });
       }
       case "decide":
@@ -471,7 +479,7 @@ export class LabClient implements Process {
 
   // ── the resource ──
 
-  #send(request: WriteRequest): void {
+  #send(request: ResourceRequest): void {
     const state = this.#state;
     if (state.connection !== null && state.isOpen) return this.#env.out.transmit(state.connection, request);
     state.unsent = [...state.unsent, request];
@@ -498,9 +506,12 @@ export class LabClient implements Process {
             this.#completeStep(thread, { type: "error", error: "the resource is gone", unknown: true }),
           );
     } else if (input.type === "received") {
-      const { n, taken } = input.data as WriteAnswer;
+      const { n, taken, value } = input.data as WriteAnswer;
       const thread = state.threads.find(({ doing }) => doing.type === "write" && doing.n === n);
-      if (thread !== undefined) this.#runGuarded(() => this.#completeStep(thread, { type: "written", taken }));
+      if (thread !== undefined)
+        this.#runGuarded(() =>
+          this.#completeStep(thread, { type: "written", taken, ...(value !== undefined && { value }) }),
+        );
     }
   }
 

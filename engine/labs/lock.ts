@@ -51,13 +51,19 @@ export interface LockVariant {
   readonly observes?: string;
   /** For an observer: the key in its program's `variables` that holds the observed value. */
   readonly observedVariable?: string;
+  /** The program writes to the lock's servers instead of the lab's file or counter. */
+  readonly hasOwnResource?: boolean;
+  /** The program never renews its lock, so its work must fit into the TTL. The field `renews` makes that a setting. */
+  readonly neverRenews?: boolean;
+  /** The full id of a program that mends a flaw of this one, or adds a fencing token. The report card offers it. */
+  readonly improvedBy?: string;
   /** The guarantees that fuzz runs check. If omitted, the program is not fuzzed. */
   readonly guarantees?: readonly Guarantee[];
   /** Every fuzzed program must have these properties, unless it lists them here. */
   readonly lacks?: readonly ("progress" | "safe-release" | "no-exception" | "token-order")[];
   /** Parameters that override those that a fuzz run picks at random. */
   readonly fuzz?: Partial<LockParams>;
-  /** A fuzz run picks one of these, and `guarantees` must hold with each. Default: `setup`. */
+  /** `guarantees` must hold with each. A fuzz run picks one, and the fault search tries all. Default: `setup`. */
   readonly fuzzSetups?: readonly LabSetup[];
   /** Replaces the lock's `fuzz.servers`, if the guarantees hold only for these server counts. */
   readonly fuzzServers?: Between;
@@ -83,12 +89,16 @@ export interface SpecialVariables {
   readonly version?: string;
   /** Changes with each increment that the client knows to be applied. Without it, only finished programs count. */
   readonly increments?: string;
+  /** An exception that the program catches, and with which it ends. */
+  readonly error?: string;
   /** For the goal `listing`: set once the client has registered. */
   readonly registration?: string;
 }
 
 /** The labels that `workSteps` gives its steps. */
-export const WORK_STEPS = { work: "work", write: "write" } as const;
+export const WORK_STEPS = { work: "work", check: "check", write: "write" } as const;
+/** The steps that come before `check` where the resource is a counter. */
+export const COUNTER_STEPS = { read: "counter-read", compute: "compute" } as const;
 
 /** What a lock with this goal has if it declares no `steps` or `variables`. */
 export const USUAL_NAMES: Readonly<Record<LabGoal, Required<Pick<LockDefinition, "steps" | "variables">>>> = {
@@ -119,6 +129,8 @@ export interface LockDefinition {
   readonly independent?: boolean;
   /** True if the programs or the servers' expiry read the wall clock. The fault search then tries clock jumps. */
   readonly readsWallClock?: boolean;
+  /** True if clients queue with keys under the lock's name. The fault search then tries a long queue and a similar name. */
+  readonly usesPrefix?: boolean;
   /** Statements that initialize the servers, in the system's own language, such as CREATE TABLE. */
   readonly initStatements?: readonly string[];
   /** The case that demonstrates the fix for an overlap, by the overlap's cause. Default: the fencing token case. */
@@ -138,7 +150,7 @@ export interface LockDefinition {
   readonly variants: Readonly<Record<string, LockVariant>>;
   /**
    * The ranges for fuzz runs. Defaults: `servers` servers, a TTL of 2 to 6 s, no drift, and renewals if a new lab has
-   * them.
+   * them. The fault search also tries the largest number of servers.
    */
   readonly fuzz?: { readonly servers?: Between; readonly ttlSeconds?: Between; readonly driftPpm?: Between };
 }

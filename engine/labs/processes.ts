@@ -6,7 +6,17 @@ import type { SimulatorConfig } from "../sim/simulator.ts";
 import { LOCK_SYSTEMS } from "../systems/all/running.ts";
 import { simulatorConfigOf } from "../systems/contract/cluster.ts";
 import { lockNamed } from "./catalog.ts";
-import { clientIds, clusterOf, type LabConfig, paramsOf, programOf, releaseOf, RESOURCE, serverIds } from "./config.ts";
+import {
+  clientIds,
+  clusterOf,
+  type LabConfig,
+  paramsOf,
+  programOf,
+  releaseOf,
+  RESOURCE,
+  serverIds,
+  usesCounter,
+} from "./config.ts";
 import { LabClient, type LabClientConfig } from "./lab-client.ts";
 import { Resource, type ResourceConfig } from "./resource.ts";
 import { driverOf, programNamed, systemOf } from "./systems.ts";
@@ -46,7 +56,10 @@ export const LAB_REGISTRY: LabRegistry = { sim: labSimulatorConfig, build: build
 const SNAPSHOT_ENTRIES = 10_000;
 
 function labSimulatorConfig(config: LabConfig, seed: number): SimulatorConfig {
-  const resource = RESOURCE_PROGRAM.spec(RESOURCE, { fenced: config.fenced });
+  const resource = RESOURCE_PROGRAM.spec(RESOURCE, {
+    fenced: config.fenced,
+    ...(config.fencedReads && { fencedReads: true }),
+  });
   return simulatorConfigOf(seed, clusterOf(config), [...serverSpecs(config), ...clientSpecs(config), resource]);
 }
 
@@ -70,6 +83,7 @@ function clientSpecs(config: LabConfig): readonly ProcessSpec[] {
       startAt: config.warmUp + (config.clients[i]?.startAt ?? 0),
       stepTime: config.stepTime,
       resource: RESOURCE,
+      ...(usesCounter(config, i) && { usesCounter: true }),
       servers: serversFor(config, i),
       release: releaseOf(config),
     };

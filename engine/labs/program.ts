@@ -81,6 +81,8 @@ export type StepAction<Request> =
   | { readonly do: "sleep"; readonly until: Micros }
   /** A write to the shared resource. */
   | { readonly do: "write"; readonly value: string; readonly token: string | null }
+  /** A read of the shared counter. */
+  | { readonly do: "read"; readonly token: string | null }
   | { readonly do: "decide" };
 
 /** The result of an action. */
@@ -93,7 +95,8 @@ export type ActionResult =
   | { readonly type: "watching"; readonly watch: number }
   | { readonly type: "event"; readonly event: object }
   | { readonly type: "time" }
-  | { readonly type: "written"; readonly taken: boolean }
+  /** The resource's answer. That to a read has the `value`. */
+  | { readonly type: "written"; readonly taken: boolean; readonly value?: string }
   | { readonly type: "done" };
 
 /** A thread's next step, and the changes to make before it. */

@@ -1,7 +1,7 @@
 /**
- * The shared resource that the lock protects: a register that any client can write. Without fencing it accepts every
- * write. With fencing it rejects a token smaller than the greatest it has seen. Tokens are compared as numbers, and a
- * write without a token is always accepted.
+ * The shared resource that the lock protects: a register that any client can read and write. Without fencing it serves
+ * every request. With fencing it rejects a token smaller than the greatest it has seen. Tokens are compared as numbers,
+ * and a request without a token is always served.
  */
 import type { ProcessId } from "../sim/command.ts";
 import type { ConnectionId, Env, Process, ProcessInput } from "../sim/process.ts";
@@ -9,6 +9,7 @@ import type { ResourceEvent } from "./events.ts";
 
 export interface ResourceConfig {
   readonly fenced: boolean;
+  readonly fencedReads?: boolean;
 }
 
 export interface WriteRequest {
@@ -18,15 +19,24 @@ export interface WriteRequest {
   readonly token: string | null;
 }
 
+export interface ReadRequest {
+  readonly type: "resource-read";
+  readonly n: number;
+  readonly token: string | null;
+}
+
+export type ResourceRequest = WriteRequest | ReadRequest;
+
 export interface WriteAnswer {
   readonly type: "resource-answer";
   readonly n: number;
   readonly taken: boolean;
   readonly greatest: string | null;
+  /** In the answer to a read. */
+  readonly value?: string;
 }
 
-interface State {
-  readonly fenced: boolean;
+interface State extends ResourceConfig {
   readonly value: string | null;
   readonly greatest: string | null;
   readonly peers: ReadonlyMap<ConnectionId, ProcessId>;
@@ -37,10 +47,10 @@ export class Resource implements Process {
   readonly #emit: ((event: ResourceEvent) => void) | null;
   #state: State;
 
-  constructor({ fenced }: ResourceConfig, env: Env) {
+  constructor(config: ResourceConfig, env: Env) {
     this.#env = env;
     this.#emit = env.out.emit;
-    this.#state = { fenced, value: null, greatest: null, peers: new Map() };
+    this.#state = { ...config, value: null, greatest: null, peers: new Map() };
   }
 
   step(input: ProcessInput): void {
@@ -49,10 +59,14 @@ export class Resource implements Process {
         return this.#onConnect(input.connection, input.from);
       case "closed":
         return this.#onClose(input.connection);
-      case "received":
-        return this.#write(input.connection, input.data as WriteRequest);
+      case "received": {
+        const request = input.data as ResourceRequest;
+        return request.type === "resource-read"
+          ? this.#read(input.connection, request)
+          : this.#write(input.connection, request);
+      }
       case "asked":
-        if (input.ask.type === "fence") this.#fence(input.ask.on);
+        if (input.ask.type === "fence") this.#fence(input.ask.on, input.ask.reads === true);
         return;
       default:
         return;
@@ -79,9 +93,22 @@ export class Resource implements Process {
     this.#state = { ...this.#state, peers };
   }
 
-  #fence(on: boolean): void {
-    this.#state = { ...this.#state, fenced: on };
-    this.#emit?.({ type: "resource-fence", on });
+  #fence(on: boolean, reads: boolean): void {
+    this.#state = { ...this.#state, fenced: on, fencedReads: reads };
+    this.#emit?.({ type: "resource-fence", on, ...(reads && { reads }) });
+  }
+
+  /** A fenced read shows its token to the resource, so that no earlier holder can write between it and the write. */
+  #read(connection: ConnectionId, { n, token }: ReadRequest): void {
+    const { fenced, fencedReads, greatest, peers } = this.#state;
+    const [client, value] = [peers.get(connection), this.#state.value ?? "0"];
+    if (client === undefined) return;
+    const isChecked = fenced && fencedReads === true && token !== null;
+    const taken = !(isChecked && isSmaller(token, greatest));
+    if (isChecked && taken) this.#state = { ...this.#state, greatest: token };
+    this.#emit?.({ type: "resource-read", client, value: taken ? value : null, token, greatest: this.#state.greatest });
+    const answer: WriteAnswer = { type: "resource-answer", n, taken, greatest: this.#state.greatest, value };
+    this.#env.out.transmit(connection, answer);
   }
 
   #write(connection: ConnectionId, { n, value, token }: WriteRequest): void {

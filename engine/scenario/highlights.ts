@@ -22,6 +22,9 @@ export const HIGHLIGHTS: Readonly<Record<string, number>> = {
   "lock-let-go": 3,
   "resource-written": 2,
   "update-lost": 5,
+  "counter-accepted": 2,
+  "counter-stale": 5,
+  "counter-refused": 5,
   "resource-refuses": 5,
 };
 const MARKED_SECONDS = 4;

@@ -4,7 +4,7 @@
  */
 import type { Micros } from "../base/units.ts";
 import { linkKey, type ProcessId } from "../sim/command.ts";
-import type { Hold, LabGoal, Overlap, ResourceWrite } from "./lab-view.ts";
+import type { CounterRead, Hold, LabGoal, Overlap, ResourceWrite } from "./lab-view.ts";
 import { BELIEFS, covers, type Span, type SpanKind } from "./spans.ts";
 import type { RegisterCall, RunScene } from "./view.ts";
 
@@ -20,6 +20,8 @@ export interface Account {
   readonly overlaps: readonly Overlap[];
   /** The writes to the file that the lock protects. */
   readonly writes: readonly ResourceWrite[];
+  /** Present if the lock protects a counter instead. */
+  readonly reads?: readonly CounterRead[];
   /** The writes and reads of the register. */
   readonly requests: readonly RegisterCall[];
   /** The notable events. */

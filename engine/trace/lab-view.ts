@@ -59,6 +59,7 @@ export interface LabClientView {
   readonly id: ProcessId;
   readonly liveness: ProcessLiveness;
   readonly program: string;
+  readonly usesCounter?: true;
   readonly threads: readonly ThreadView[];
   /** `working`: the client believes it holds the lock and is in its critical section. */
   readonly state: "not-started" | "acquiring" | "waiting" | "working" | "releasing" | "done" | "gave-up" | "failed";
@@ -174,9 +175,19 @@ export interface ResourceWrite {
   readonly fate: "accepted" | "stale" | "refused";
   /** For a rejected write, the largest token that the resource had seen. */
   readonly greatest: string | null;
+  /** For a counter: the value written, and the number of accepted writes, which it should equal. */
+  readonly count?: { readonly value: number; readonly expected: number };
+}
+
+export interface CounterRead extends Pick<ResourceWrite, "client" | "token" | "at" | "event"> {
+  /** Null if fencing refused the read. */
+  readonly value: number | null;
 }
 
 export interface ResourceView {
+  /** Present if the resource is a counter. */
+  readonly counter?: { readonly reads: readonly CounterRead[]; readonly value: number; readonly accepted: number };
+  readonly fencedReads?: boolean;
   readonly id: ProcessId;
   /** Whether it refuses tokens smaller than the greatest one seen. */
   readonly fenced: boolean;

@@ -51,8 +51,12 @@ export class Layers {
   }
 
   /** Whether no fault is active. A crashed client is ignored, because the others must make progress without it. */
-  get isHealed(): boolean {
-    return this.#layers.every(({ command }) => command.type === "crash" && !this.#members.has(command.process));
+  isHealed(acceptsJumps: boolean): boolean {
+    return this.#layers.every(({ command }) =>
+      command.type === "clock"
+        ? acceptsJumps && command.driftPpm === 0
+        : command.type === "crash" && !this.#members.has(command.process),
+    );
   }
 
   /**

@@ -50,6 +50,7 @@ export interface Sentences {
   neverCommitted: None;
   committedYetLost: None;
   staleWrite: WithTwoProcesses;
+  staleRead: WithTwoProcesses;
   staleToken: WithProcess;
   afterExpiry: WithProcess;
   afterOther: WithProcess;

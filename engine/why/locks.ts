@@ -218,6 +218,15 @@ export function whyStaleWrite(reader: ChartReader, write: ResourceWrite): Reason
   const victim = writeBefore(reader, write);
   if (victim === undefined) return undefined;
   const [lane, other] = [reader.laneOf(who), victim.client];
+  const read = reader.chart.account.reads?.findLast((one) => one.client === who && one.event < event);
+  // The writer of a stale count may well hold the lock. What matters is the write that came after its read.
+  if (taken && read !== undefined)
+    return {
+      title: { kind: "whyUpdateLost", who: other },
+      gist: { kind: "staleRead", who, other },
+      steps: [read, victim, write].map((one) => stepAt(reader, one.event)),
+      ends: [[event], [victim.event]],
+    };
   const lost = reader.chart.grants.findLast((grant) => grant.lane === lane && grant.to <= at);
   const belief = reader.chart.bands.findLast((band) => band.lane === lane && band.kind === "holder" && band.from <= at);
   const hadIt = lost !== undefined && lost.to >= (belief?.from ?? 0);

@@ -19,7 +19,7 @@ import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest
 const notIn = (recordings) => (file) =>
   !existsSync(join(ROOT, "engine/harness/recordings", recordings, basename(file)));
 const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.test(readText(file));
-const CASES = "engine/verify/search/cases";
+const SEARCHES = ["engine/verify/search/cases", "engine/verify/search/report-cards"];
 const NARRATION = "e2e/narration/narration";
 const transcripts = externalData("etcd-raft");
 
@@ -52,7 +52,7 @@ export const STAGES = [
   fuzzing("lock labs", { quick: 4, full: 12, long: 1_000 }, "--labs"),
   { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=shared") },
   { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
-  { name: "fault search", full: vitest(CASES), long: vitestWith({ SEARCH_CASES: "all" }, CASES) },
+  { name: "fault search", full: vitest(...SEARCHES), long: vitestWith({ SEARCH_CASES: "all" }, ...SEARCHES) },
   { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION) },
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
   { name: "tooling", alias: "unit and world tests", full: vitest("--project=tooling") },

@@ -121,6 +121,13 @@ describe("an answer", () => {
       /keep-alive.*No renewal follows.*lease expired.*deleted worker/u,
     );
   });
+  it("for a lost increment blames the read, because the writer holds the lock", () => {
+    const run = runOf("fence-the-read");
+    const { event } = present(chartOf(run).account.writes.at(-1), "B's write");
+    expect(answerLines(run, { about: "event", event }).join()).toMatch(
+      /B read the counter before A wrote it.*B reads 0.*A writes 1.*B writes 1/u,
+    );
+  });
   it("does not blame a partition that the holder survived, and blames the crash that lost the lock", () => {
     const run = runOf("redlock-majority-forgets-published");
     expect(answerLines(run, { about: "expiry" }).join()).not.toContain("cuts");

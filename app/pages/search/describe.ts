@@ -29,7 +29,7 @@ export function secondsText(time: Micros, lang: Lang): string {
   return `${Number((time / SECOND).toFixed(Math.abs(time) < SECOND ? 3 : 1))} ${lang === "en" ? "s" : "秒"}`;
 }
 
-export const labOf = ({ trial }: LabTrialRun) => present(trial.spec.config.lab, "the lab of a trial");
+export const labOf = ({ trial }: Pick<LabTrialRun, "trial">) => present(trial.spec.config.lab, "the lab of a trial");
 
 export const systemOf = (run: LabTrialRun) => backingSystemOf(labOf(run).system);
 
@@ -59,7 +59,7 @@ const holdsAt = (account: Account, client: ProcessId | null, at: Micros): boolea
 
 /** How the client at fault lost the lock before the failure, unless it had released it. */
 function lossBehind({ account }: LabTrialRun, { kind, client, other, at, cause }: LabFailure, lang: Lang): string[] {
-  const stale = kind === "overlap" && holdsAt(account, client, at) ? other : client;
+  const stale = kind !== "no-progress" && holdsAt(account, client, at) ? other : client;
   const last = account.events.findLast(
     (event) => event.process === stale && event.at <= at && HOLDING.test(event.what),
   );
@@ -68,7 +68,7 @@ function lossBehind({ account }: LabTrialRun, { kind, client, other, at, cause }
 }
 
 function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): string {
-  const [{ account, injected }, startsAt] = [run, labOf(run).warmUp];
+  const [{ account }, startsAt] = [run, labOf(run).warmUp];
   const messages = RUN_MESSAGES[lang];
   const { kind, at, client, other, cause } = failure;
   const [who, second] = [clientName(client), clientName(other ?? "")];
@@ -78,11 +78,10 @@ function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): strin
     return signal === undefined ? messages.bothBelieve(second, who) : messages.mistakes(second, signal, who);
   }
   if (kind === "stale-write") {
-    if (cause === "miscount") return messages.miscounts;
-    if (other === null || other === client) return messages.writesStale(who);
-    const since = injected[0]?.at ?? startsAt;
-    const hasTakenLock = account.holds.some((hold) => hold.client === other && since <= hold.from && hold.from <= at);
-    return (hasTakenLock ? messages.isOvertaken : messages.overwrites)(who, second);
+    if (cause === "undercount" || cause === "overcount") return messages[cause];
+    const { value = 0, expected = 0 } = account.writes.find((write) => write.at === at && write.count)?.count ?? {};
+    const isGap = holdsAt(account, client, at) && other !== client;
+    return messages[isGap ? "writesBetween" : "writesLate"](who, second, value, expected);
   }
   if (cause === "threw") return messages.threw(who);
   if (cause === "unlisted") return messages.unlisted(who);
@@ -95,15 +94,22 @@ function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): strin
 export function describeFailure(run: LabTrialRun, failure: LabFailure, lang: Lang): readonly [string, string] {
   const messages = RUN_MESSAGES[lang];
   const faults = run.injected.filter(({ at }) => at <= failure.at).map((fault) => faultClause(run, fault, lang));
-  const cause = [messages.sentence(faults.length > 0 ? faults : [messages.noFault]), ...lossBehind(run, failure, lang)];
+  const { setup = "given" } = run.trial;
+  const pool = setup === "configured" && labOf(run).setup?.options?.["pool"];
+  const setting = pool ? [messages.withPool(String(pool))] : setup === "second-lock" ? [messages.withNeighbour] : [];
+  const cause = [
+    messages.sentence([...setting, ...(faults.length > 0 ? faults : [messages.noFault])]),
+    ...lossBehind(run, failure, lang),
+  ];
   return [cause.join(LOCK_MESSAGES[lang].space), messages.sentence([failureClause(run, failure, lang)])];
 }
 
 /** As `describeFailure`, for a run that may have passed. */
 export function describeRun(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang): readonly string[] {
   if (failure !== undefined) return describeFailure(run, failure, lang);
-  const { sentence, passed } = RUN_MESSAGES[lang];
-  return [sentence(run.injected.map((fault) => faultClause(run, fault, lang))), sentence([passed])];
+  const { sentence, passed, withoutFault } = RUN_MESSAGES[lang];
+  const faults = run.injected.map((fault) => faultClause(run, fault, lang));
+  return [sentence(faults.length > 0 ? faults : [withoutFault]), sentence([passed])];
 }
 
 /** The end of the part of a run that is worth showing: a little after its failure, or after its last event. */

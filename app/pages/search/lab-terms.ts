@@ -1,6 +1,6 @@
-/** The names that depend on the lab: what its main server is called, and what its clients must not get wrong. */
+/** The names that depend on the lab: what its main server is called. */
 import { lockNamed } from "../../../engine/index.ts";
-import { backingSystemOf, type FailureKind, type LabConfig, type LabFaultKind } from "../../../engine/lab-stories.ts";
+import { backingSystemOf, type CardRow, type LabConfig } from "../../../engine/lab-stories.ts";
 import type { SearchMessages, ServerRole } from "./messages.ts";
 
 export function serverRoleOf({ system }: LabConfig): ServerRole {
@@ -10,10 +10,7 @@ export function serverRoleOf({ system }: LabConfig): ServerRole {
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export const faultTitle = (messages: SearchMessages, lab: LabConfig, kind: LabFaultKind): string =>
+export const faultTitle = (messages: SearchMessages, lab: LabConfig, kind: CardRow): string =>
   capitalized(messages.faultName(kind, serverRoleOf(lab)));
-
-export const invariantOf = (messages: SearchMessages, lab: LabConfig, kind: FailureKind) =>
-  kind === "stale-write" && lockNamed(lab.system).goal === "version" ? messages.counter : messages.invariants[kind];
 
 export const isLock = ({ system }: LabConfig): boolean => lockNamed(system).excludes !== false;

@@ -1,18 +1,11 @@
-import type { FailureKind, LabFaultKind } from "../../../engine/lab-stories.ts";
+import type { CardCell, CardRow, FailureKind, UntestedReason } from "../../../engine/lab-stories.ts";
 import { defineMessages } from "../../i18n/messages.ts";
-import type { CellState } from "./matrix-model.ts";
-
-interface InvariantStrings {
-  /** The name of the failure, for its tab. */
-  readonly failure: string;
-  readonly name: string;
-  readonly statement: (progressBound: string) => string;
-  /** A clause for the last caption of a story. */
-  readonly outcome: string;
-}
 
 /** Which server a "leader crash" hits in this lab. */
 export type ServerRole = "leader" | "primary" | "server";
+
+type Offer = (program: string) => readonly [title: string, about: string];
+type Cause = (system: string) => string;
 
 const count = (n: number, noun: string): string => `${n.toLocaleString("en")} ${noun}${n === 1 ? "" : "s"}`;
 
@@ -20,67 +13,130 @@ const EN = {
   title: "Find a failure",
   headlines: {
     running: "Searching for a failure…",
-    done: "No failure was found.",
+    done: "No run violated a property.",
+    onlyPause: "Only a pause gives this lock two holders, and fencing covers it.",
+    untested: "Nothing can be tested with these settings.",
     cancelled: "The search was cancelled.",
     failed: "The search could not run.",
     empty: "There is nothing to search.",
   },
+  causes: {
+    none: () => "Contention alone",
+    "second-lock": () => "A lock with a similar name",
+    configured: () => "A connection pool",
+    pair: () => "A pair of faults",
+    pause: () => "A client’s pause",
+    crash: () => "A client’s crash",
+    partition: () => "A partition",
+    "lost-reply": () => "A lost reply",
+    "delayed-request": () => "A slow request",
+    failover: (system) => `A failover of ${system}`,
+    restart: (system) => `A restart of ${system}`,
+    "clock-jump": () => "A jump of a client’s clock",
+    "server-clock": (system) => `A jump of ${system}’s clock`,
+  } satisfies Record<string, Cause> as Record<
+    Exclude<CardRow, "leader-crash"> | "second-lock" | "configured" | "pair" | "failover" | "restart" | "server-clock",
+    Cause
+  >,
+  /** By `LabFailure.cause`. `overlap` stands for the other causes of an overlap. */
   effects: {
-    breaks: "break this lock",
-    overlaps: "let two clients claim the lock",
-    stalls: "stall a client",
-    miscounts: "corrupt the count",
-    throws: "make a client throw",
-  },
-  withNone: (effect: string) => `It takes no fault to ${effect}.`,
-  withOne: (fault: string, effect: string) => `One ${fault} can ${effect}.`,
-  withTwo: (effect: string) => `Two faults together can ${effect}.`,
-  fencingHelps: "Fencing stopped every stale write.",
-  faultName: (kind: LabFaultKind, role: ServerRole): string =>
+    overlap: "gives this lock to two clients",
+    outlives: "leaves a client working without its lock",
+    deleted: "lets one client delete another’s lock",
+    "lost-increment": "loses an increment",
+    undercount: "loses an increment",
+    overcount: "applies an increment twice",
+    waits: "leaves a client waiting for ever",
+    threw: "makes a client throw",
+    unlisted: "drops a running service for good",
+  } as Readonly<Record<string, string>>,
+  mistakes: (signal: string) => `makes a waiter take ${signal} for its turn`,
+  causesEffect: (cause: string, effect: string) => `${cause} ${effect}.`,
+  faultName: (kind: CardRow, role: ServerRole): string =>
     ({
+      none: "none",
       pause: "client pause",
       crash: "client crash",
-      partition: "network partition",
+      partition: "partition",
       "lost-reply": "lost reply",
       "delayed-request": "delayed request",
       "leader-crash": `${role} crash`,
       "clock-jump": "clock jump",
     })[kind],
-  invariants: {
-    "stale-write": {
-      failure: "Stale writes",
-      name: "No stale writes:",
-      statement: () => "a client that does not hold the lock never overwrites a later holder’s data.",
-      outcome: "a stale write gets through",
-    },
-    overlap: {
-      failure: "Overlapping holders",
-      name: "Mutual exclusion:",
-      statement: () => "two clients never believe at the same time that they hold the lock.",
-      outcome: "two clients claim the lock",
-    },
-    "no-progress": {
-      failure: "Lack of progress",
-      name: "Progress:",
-      statement: (bound) =>
-        `no client ends with an exception, or is stuck for ${bound} after the faults end while no other client has a turn.`,
-      outcome: "a client makes no progress",
-    },
-  } as Readonly<Record<FailureKind, InvariantStrings>>,
-  /** Replaces the stale-write invariant where clients increment a versioned row. */
-  counter: {
-    failure: "Wrong counts",
-    name: "Exact count:",
-    statement: () => "each increment is applied exactly once.",
-    outcome: "the count is wrong",
-  } as InvariantStrings,
-  invariantsLabel: "Kind of failure",
-  casesOf: (violated: number, cases: number) => `${violated} of ${count(cases, "case")}`,
-  violate: (violated: number, isFenced: boolean, isComplete: boolean) =>
-    ` ${violated === 1 ? "violates" : "violate"} the invariant${isFenced ? " with fencing" : ""}${isComplete ? "" : " so far"}`,
-  baselineFails: "The run without faults already violates it.",
-  planning: "Running the program once without faults…",
-  progress: (done: number, runs: number) => `${done.toLocaleString("en")} of ${count(runs, "run")}`,
+  card: "Report card",
+  outOf: (violated: number, all: number) => `${violated} of ${all}`,
+  breakIt: "kinds of fault break it",
+  needsNoFault: "It fails without any fault",
+  fault: "Fault",
+  property: "Property",
+  properties: {
+    "stale-write": "Counter stays right",
+    overlap: "One holder at a time",
+    "no-progress": "Others make progress",
+  },
+  /** Clauses for the last caption of a story. */
+  outcomes: {
+    "stale-write": "the counter is wrong",
+    overlap: "two clients claim the lock",
+    "no-progress": "a client makes no progress",
+  },
+  verdicts: {
+    held: "Held",
+    violated: "Violated",
+    unavoidable: "Unavoidable",
+    pending: "Searching",
+    "not-tested": "Not tested",
+    "does-not-apply": "Does not apply",
+  },
+  detail: ({ verdict, reason, runs, failures }: CardCell): string => {
+    if (verdict === "violated") return `${failures} of ${count(runs, "run")}`;
+    if (verdict === "unavoidable") return "with a lease";
+    if (reason !== undefined)
+      return { unfinished: "stopped", "not-injected": "no fault", "no-risk": "no rival" }[reason];
+    return verdict === "held" ? count(runs, "run") : "";
+  },
+  colon: ":",
+  whyUnavoidable: "any lock with a lease lets a paused holder go on believing that it has the lock.",
+  whyUntested: (reason: UntestedReason, property: FailureKind): string => {
+    if (reason === "unfinished") return "The search was stopped before these runs.";
+    if (reason === "not-injected") return "No step of the program allows this fault.";
+    return {
+      overlap: "No rival competed for the lock.",
+      "stale-write": "Fewer than two clients tried to increment the counter.",
+      "no-progress": "No rival finished after the fault.",
+    }[property];
+  },
+  fencing: "Fencing",
+  fencings: { reads: "Fencing: reads and writes", writes: "Fencing: writes only", off: "Fencing: off" },
+  noToken: "this lock issues no token, so the counter has nothing to check.",
+  needsReads: "without it the counter goes wrong, and it still does if only the writes are fenced.",
+  needsFencing: "without it the counter goes wrong.",
+  errors: "Errors",
+  endsWith: (runs: number, errors: string) => `in ${count(runs, "run")} a client ends with an error (${errors}).`,
+  unfinished: "Unfinished",
+  neverEnds: (runs: number) => `in ${count(runs, "run")} a client never ends.`,
+  arrangement: "Arrangement",
+  byFault: "By fault",
+  byLine: "By line",
+  compareWith: "Compare with",
+  nothing: "no other lock",
+  hasDefaults: "The second lock has its default settings.",
+  differences: (cells: number) =>
+    cells === 0
+      ? "The two cards have the same verdicts."
+      : `The cards differ in ${count(cells, "cell")}, which are underlined.`,
+  fixes: {
+    fence: () => ["Fence reads and writes", "A former holder then cannot write after the next one’s read."],
+    wait: () => ["Add replicas and WAIT", "Waiting for a replica makes this failure rarer."],
+    deadline: () => ["Check a local deadline", "The client stops before its lease can end, unless it is paused."],
+    tokens: (program) => [`Search ${program}`, "That program issues a fencing token."],
+    mended: (program) => [`Search ${program}`, "That program mends known flaws of this one."],
+    other: (program) => [`Search ${program}`, "A different lock, which a quorum of servers keeps."],
+    defaults: (program) => [`Search ${program}`, "With its default settings, three clients compete."],
+  } satisfies Record<string, Offer> as Record<
+    "fence" | "wait" | "deadline" | "tokens" | "mended" | "other" | "defaults",
+    Offer
+  >,
   progressLabel: "Search progress",
   cancel: "Cancel",
   cancelled: "Cancelled.",
@@ -88,67 +144,47 @@ const EN = {
   threw: (detail: string) => `The search stopped with an error: ${detail}`,
   nothingToSearch: "No client of this lab runs a lock program, so there is no line to test. Choose a lock.",
   noWorker: "The search needs Web Workers, which this browser blocks.",
-  matrix: "Results by line and fault",
   corner: "The fault is injected as a client reaches…",
-  states: {
-    pending: "pending",
-    safe: "safe",
-    violated: "violated",
-    "not-tested": "not tested",
-    "no-request": "no request or reply on this line",
+  skipped: {
+    off: "switched off by the settings",
     "not-reached": "line not reached",
     "no-step": "runs with the previous step",
-  } as Readonly<Record<CellState, string>>,
-  withPair: "2 faults",
-  fixed: "fixed",
-  cell: (fault: string, place: string, state: string, violations: number, runs: number) =>
-    `${fault}, ${place}: ${state}, ${violations} of ${count(runs, "run")} failed`,
+    fault: "this fault is not tried on this line",
+  },
   line: (line: number) => `line ${line}`,
-  clickHint: "Click a cell to see one of its runs.",
-  smallest: "Smallest counterexample",
-  smallestSoFar: "Smallest so far",
+  examples: { violated: "Smallest counterexample", unavoidable: "An unavoidable overlap", held: "One of these runs" },
   size: (clients: number, faults: number) => `${count(clients, "client")}, ${count(faults, "fault")}`,
-  noCounterexample: "No counterexample",
-  noneYet: "No run has violated this invariant so far.",
-  none: "No run violated this invariant.",
   watch: "Watch it",
-  watchRun: "Watch this run",
-  debug: "Open in the debugger",
+  debug: "Step through it",
   share: "Share",
   shareTitle: "Share this run",
   storyLink: "As a story, with captions",
   debuggerLink: "In the debugger, stopped at the fault",
   notOpened: (detail: string) => `This run could not be opened: ${detail}`,
-  loadingRun: "Repeating the run…",
   selectedRun: "Selected run",
   runTitle: (faults: readonly string[]) => faults.join(" and ") || "No fault",
   faultAt: (fault: string, place: string) => `${fault} ${place}`,
-  withFencing: "Search again with fencing tokens",
-  withoutFencing: "Search again without fencing tokens",
-  showFenced: "Show the results with fencing",
-  showUnfenced: "Show the results without fencing",
-  fencingRule: "The file rejects tokens below the highest seen.",
-  noFencingRule: "The file accepts every write.",
-  comparison: "What fencing tokens change",
-  comparing: "The comparison appears when both searches have finished.",
-  change: (before: number, after: number) => `${before} → ${count(after, "case")}`,
-  verdicts: { none: "none found", fixed: "fixed", fewer: "partly fixed", same: "not fixed" },
-  noToken: "This lock gives its writes no token, so the file has nothing to check.",
-  badToken: (token: string) => `The stale write’s token, ${token}, was not below the highest seen, so it was accepted.`,
+  finalCount: (value: number, expected: number) =>
+    `Counter at the end: ${value}${value === expected ? "" : `, should be ${expected}`}`,
   searched: "What was searched",
-  facts: { runs: "Runs", faults: "Faults", pairs: "Pairs", setup: "Setup", notTried: "Not tried" },
-  runsFact: (done: number, runs: number, cases: number, untested: number) =>
-    `${done < runs ? `${done.toLocaleString("en")} of ` : ""}${runs.toLocaleString("en")} in ${count(cases, "case")}` +
-    (untested > 0 ? `; in ${untested} the fault could not be injected` : ""),
-  faultsFact: (victims: string, durations: string) => `one per run, at a line of ${victims}; most last ${durations}`,
-  or: (items: readonly string[]) => new Intl.ListFormat("en-GB", { type: "disjunction" }).format(items),
-  pairsFact: (tried: number, possible: number) =>
-    `${tried.toLocaleString("en")} of ${count(possible, "possible pair")} tried`,
-  setupFact: (clients: number, servers: number, seed: number, isFenced: boolean) =>
-    `${count(clients, "client")}, ${count(servers, "server")}, seed ${seed}, fencing ${isFenced ? "on" : "off"}`,
+  facts: { runs: "Runs", rivals: "Rivals", setup: "Setup", faults: "Faults", notTried: "Not tried" },
+  runsFact: (runs: number, pairs: number) =>
+    `${runs.toLocaleString("en")} with at most one fault${pairs > 0 ? `, ${pairs.toLocaleString("en")} with two` : ""}`,
+  rivalsFact: (competed: number, runs: number) =>
+    `A rival competed in ${competed.toLocaleString("en")} of ${count(runs, "run")}.`,
+  setups: {
+    "long-hold": "a long hold with late rivals",
+    replicas: "replicas",
+    configured: "other server settings",
+    queue: "faults in the queue",
+    "second-lock": "a second lock",
+  },
+  setupFact: (clients: number, servers: number, ttl: string, others: readonly string[]) =>
+    `${count(clients, "client")}, ${count(servers, "server")}, ${ttl} TTL${others.length > 0 ? `; also ${others.join(", ")}` : ""}`,
+  faultsFact: "They end as a rival acquires, reads, writes or releases.",
   notTriedFact: (hasPairs: boolean) =>
-    `${hasPairs ? "three or more faults" : "combined faults"}, other seeds, clock drift, disk loss`,
-  notProof: "“Safe” means no violation in these runs. It is not a proof.",
+    `${hasPairs ? "Three or more faults" : "Combined faults"}, other seeds, clock drift, disk loss`,
+  notProof: "“Held” means no violation in these runs. It is not a proof.",
   back: "Back to the sandbox",
   widen: "Widen the search",
   widenAbout: "Also tries pairs of faults.",
@@ -158,24 +194,44 @@ const ZH: typeof EN = {
   title: "寻找反例",
   headlines: {
     running: "正在寻找反例…",
-    done: "没有发现故障。",
+    done: "没有运行违反这些性质。",
+    onlyPause: "只有停顿会造成两个持有者，而 fencing 挡得住。",
+    untested: "在这些设置下什么也测不了。",
     cancelled: "搜索已取消。",
     failed: "搜索无法进行。",
     empty: "没有可搜索的内容。",
   },
-  effects: {
-    breaks: "让这把锁失效",
-    overlaps: "让两个客户端都声称持有锁",
-    stalls: "让客户端卡住",
-    miscounts: "让计数出错",
-    throws: "让客户端抛出异常",
+  causes: {
+    none: () => "仅仅是竞争",
+    "second-lock": () => "一把名字相近的锁",
+    configured: () => "连接池",
+    pair: () => "两个故障叠加",
+    pause: () => "一次客户端停顿",
+    crash: () => "一次客户端宕机",
+    partition: () => "一次网络分区",
+    "lost-reply": () => "一次响应丢失",
+    "delayed-request": () => "一个缓慢的请求",
+    failover: (system) => `${system} 的一次故障转移`,
+    restart: (system) => `${system} 的一次重启`,
+    "clock-jump": () => "客户端的一次时钟跳变",
+    "server-clock": (system) => `${system} 的一次时钟跳变`,
   },
-  withNone: (effect) => `不注入故障也能${effect}。`,
-  withOne: (fault, effect) => `一次${fault}就能${effect}。`,
-  withTwo: (effect) => `两个故障叠加就能${effect}。`,
-  fencingHelps: "fencing token 挡住了每一次过期写入。",
+  effects: {
+    overlap: "把这把锁交给两个客户端",
+    outlives: "让客户端在失去锁之后继续工作",
+    deleted: "让一个客户端删掉别人的锁",
+    "lost-increment": "丢失一次自增",
+    undercount: "丢失一次自增",
+    overcount: "让一次自增生效两次",
+    waits: "让客户端永远等下去",
+    threw: "让客户端抛出异常",
+    unlisted: "让运行中的服务从此不在注册表里",
+  },
+  mistakes: (signal) => `让等待者把${signal}误当成轮到自己`,
+  causesEffect: (cause, effect) => `${cause}就会${effect}。`,
   faultName: (kind, role) =>
     ({
+      none: "无故障",
       pause: "客户端停顿",
       crash: "客户端宕机",
       partition: "网络分区",
@@ -184,39 +240,65 @@ const ZH: typeof EN = {
       "leader-crash": `${{ leader: "领导者", primary: "主节点", server: "服务器" }[role]}宕机`,
       "clock-jump": "时钟跳变",
     })[kind],
-  invariants: {
-    "stale-write": {
-      failure: "过期写入",
-      name: "没有过期写入：",
-      statement: () => "不持有锁的客户端不会覆盖后来持有者的数据。",
-      outcome: "过期写入生效了",
-    },
-    overlap: {
-      failure: "持有者重叠",
-      name: "互斥：",
-      statement: () => "不会有两个客户端同时认为自己持有锁。",
-      outcome: "两个客户端都声称持有锁",
-    },
-    "no-progress": {
-      failure: "没有进展",
-      name: "进展：",
-      statement: (bound) => `客户端不会因异常而结束，也不会在故障结束后、无人取得进展的情况下卡住 ${bound}。`,
-      outcome: "有客户端没有进展",
-    },
+  card: "成绩单",
+  outOf: (violated, all) => `${all} 类故障中有 ${violated} 类`,
+  breakIt: "能让它出错",
+  needsNoFault: "没有故障也会出错",
+  fault: "故障",
+  property: "性质",
+  properties: { "stale-write": "计数正确", overlap: "只有一个持有者", "no-progress": "其他客户端有进展" },
+  outcomes: { "stale-write": "计数出错了", overlap: "两个客户端都声称持有锁", "no-progress": "有客户端没有进展" },
+  verdicts: {
+    held: "成立",
+    violated: "违反",
+    unavoidable: "无法避免",
+    pending: "搜索中",
+    "not-tested": "未测试",
+    "does-not-apply": "不适用",
   },
-  counter: {
-    failure: "计数错误",
-    name: "计数准确：",
-    statement: () => "每次自增恰好生效一次。",
-    outcome: "计数出错了",
+  detail: ({ verdict, reason, runs, failures }) => {
+    if (verdict === "violated") return `${failures} / ${runs} 次`;
+    if (verdict === "unavoidable") return "租约的固有局限";
+    if (reason !== undefined)
+      return { unfinished: "已停止", "not-injected": "未能注入", "no-risk": "没有竞争者" }[reason];
+    return verdict === "held" ? `${runs} 次` : "";
   },
-  invariantsLabel: "问题类型",
-  casesOf: (violated, cases) => `${cases} 种情形中有 ${violated} 种`,
-  violate: (_violated, isFenced, isComplete) =>
-    `${isFenced ? "在开启 fencing 时" : ""}违反不变式${isComplete ? "" : "（截至目前）"}`,
-  baselineFails: "没有故障的运行就已经违反了它。",
-  planning: "正在不注入故障地运行一次程序…",
-  progress: (done, runs) => `已运行 ${done} / ${runs} 次`,
+  colon: "：",
+  whyUnavoidable: "任何带租约的锁，都会让停顿的持有者继续以为锁在自己手里。",
+  whyUntested: (reason, property) => {
+    if (reason === "unfinished") return "搜索在这些运行之前就停止了。";
+    if (reason === "not-injected") return "程序中没有哪一步能注入这种故障。";
+    return {
+      overlap: "没有竞争者来抢锁。",
+      "stale-write": "尝试自增的客户端不足两个。",
+      "no-progress": "故障之后没有竞争者完成工作。",
+    }[property];
+  },
+  fencing: "fencing",
+  fencings: { reads: "fencing：读取和写入", writes: "fencing：仅写入", off: "fencing：关" },
+  noToken: "这把锁不发放 token，计数器无从检查。",
+  needsReads: "不用它，计数会出错；只检查写入，仍然会出错。",
+  needsFencing: "不用它，计数会出错。",
+  errors: "错误",
+  endsWith: (runs, errors) => `${runs} 次运行中有客户端因错误而结束（${errors}）。`,
+  unfinished: "未结束",
+  neverEnds: (runs) => `${runs} 次运行中有客户端一直没有结束。`,
+  arrangement: "排列方式",
+  byFault: "按故障",
+  byLine: "按代码行",
+  compareWith: "对比",
+  nothing: "不对比",
+  hasDefaults: "第二把锁使用它的默认设置。",
+  differences: (cells) => (cells === 0 ? "两张成绩单的结论相同。" : `两张成绩单有 ${cells} 格不同，已加下划线。`),
+  fixes: {
+    fence: () => ["对读取和写入都检查 token", "下一个持有者读取之后，先前的持有者就写不进去了。"],
+    wait: () => ["加上副本和 WAIT", "等待副本确认能让这种失败更少见。"],
+    deadline: () => ["检查本地期限", "只要没有停顿，客户端会在租约结束之前停下。"],
+    tokens: (program) => [`搜索 ${program}`, "那个程序会发放 fencing token。"],
+    mended: (program) => [`搜索 ${program}`, "那个程序修复了这个程序的已知缺陷。"],
+    other: (program) => [`搜索 ${program}`, "换一把由多数派服务器保存的锁。"],
+    defaults: (program) => [`搜索 ${program}`, "在默认设置下，有三个客户端竞争。"],
+  },
   progressLabel: "搜索进度",
   cancel: "取消",
   cancelled: "已取消。",
@@ -224,64 +306,43 @@ const ZH: typeof EN = {
   threw: (detail) => `搜索因错误而停止：${detail}`,
   nothingToSearch: "这个实验里没有客户端运行锁程序，因此没有可测试的代码行。请选择一把锁。",
   noWorker: "搜索需要 Web Worker，但这个浏览器禁用了它。",
-  matrix: "按代码行和故障列出的结果",
   corner: "客户端执行到这一行时注入故障",
-  states: {
-    pending: "等待中",
-    safe: "安全",
-    violated: "违反",
-    "not-tested": "未测试",
-    "no-request": "这一行没有请求或响应",
+  skipped: {
+    off: "已被设置关闭",
     "not-reached": "未执行到这一行",
     "no-step": "随上一步一起执行",
+    fault: "这一行不尝试这种故障",
   },
-  withPair: "双故障",
-  fixed: "已修复",
-  cell: (fault, place, state, violations, runs) =>
-    `${fault}，${place}：${state}，${runs} 次运行中 ${violations} 次失败`,
   line: (line) => `第 ${line} 行`,
-  clickHint: "点击单元格可查看它的一次运行。",
-  smallest: "最小反例",
-  smallestSoFar: "目前最小的反例",
+  examples: { violated: "最小反例", unavoidable: "一次无法避免的重叠", held: "其中一次运行" },
   size: (clients, faults) => `${clients} 个客户端，${faults} 个故障`,
-  noCounterexample: "没有反例",
-  noneYet: "目前还没有运行违反这个不变式。",
-  none: "没有运行违反这个不变式。",
   watch: "观看",
-  watchRun: "观看这次运行",
-  debug: "在调试器中打开",
+  debug: "单步执行",
   share: "分享",
   shareTitle: "分享这次运行",
   storyLink: "作为带字幕的场景",
   debuggerLink: "在调试器中，停在故障处",
   notOpened: (detail) => `无法打开这次运行：${detail}`,
-  loadingRun: "正在重现这次运行…",
   selectedRun: "选中的运行",
   runTitle: (faults) => faults.join("；") || "没有故障",
   faultAt: (fault, place) => `${place}：${fault}`,
-  withFencing: "开启 fencing token 再搜索",
-  withoutFencing: "关闭 fencing token 再搜索",
-  showFenced: "显示开启 fencing token 的结果",
-  showUnfenced: "显示关闭 fencing token 的结果",
-  fencingRule: "文件会拒绝小于已见最大值的 token。",
-  noFencingRule: "文件接受所有写入。",
-  comparison: "fencing token 改变了什么",
-  comparing: "两次搜索都完成后会显示对比。",
-  change: (before, after) => `${before} → ${after} 种情形`,
-  verdicts: { none: "未发现", fixed: "已修复", fewer: "部分修复", same: "未修复" },
-  noToken: "这把锁的写入不带 token，文件无从检查。",
-  badToken: (token) => `过期写入的 token 为 ${token}，不小于已见的最大值，因此被接受。`,
+  finalCount: (value, expected) => `计数器最终为 ${value}${value === expected ? "" : `，本应是 ${expected}`}`,
   searched: "搜索范围",
-  facts: { runs: "运行", faults: "故障", pairs: "故障对", setup: "设置", notTried: "未尝试" },
-  runsFact: (done, runs, cases, untested) =>
-    `${cases} 种情形，共 ${done < runs ? `${done} / ` : ""}${runs} 次${untested > 0 ? `；其中 ${untested} 次未能注入故障` : ""}`,
-  faultsFact: (victims, durations) => `每次一个，由 ${victims} 触发；多数持续 ${durations}`,
-  or: (items) => new Intl.ListFormat("zh-CN", { type: "disjunction" }).format(items).replace("或", " 或 "),
-  pairsFact: (tried, possible) => `${possible} 种可能的组合中尝试了 ${tried} 种`,
-  setupFact: (clients, servers, seed, isFenced) =>
-    `${clients} 个客户端，${servers} 台服务器，种子 ${seed}，fencing ${isFenced ? "开" : "关"}`,
+  facts: { runs: "运行", rivals: "竞争", setup: "设置", faults: "故障", notTried: "未尝试" },
+  runsFact: (runs, pairs) => `${runs} 次，每次至多一个故障${pairs > 0 ? `；另有 ${pairs} 次注入两个故障` : ""}`,
+  rivalsFact: (competed, runs) => `${runs} 次运行中，${competed} 次有竞争者。`,
+  setups: {
+    "long-hold": "长时间持锁且竞争者晚到",
+    replicas: "副本",
+    configured: "其他服务器设置",
+    queue: "排队时的故障",
+    "second-lock": "第二把锁",
+  },
+  setupFact: (clients, servers, ttl, others) =>
+    `${clients} 个客户端，${servers} 台服务器，TTL ${ttl}${others.length > 0 ? `；另试了${others.join("、")}` : ""}`,
+  faultsFact: "在竞争者拿到锁、读取、写入或释放时结束。",
   notTriedFact: (hasPairs) => `${hasPairs ? "三个及以上的故障" : "组合故障"}、其他种子、时钟漂移、磁盘丢失`,
-  notProof: "“安全”只表示这些运行中没有违反不变式，并不是证明。",
+  notProof: "“成立”只表示这些运行中没有违反，并不是证明。",
   back: "返回沙盒",
   widen: "扩大搜索",
   widenAbout: "同时尝试成对的故障。",

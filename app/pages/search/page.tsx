@@ -1,6 +1,14 @@
 /** "Find a failure": chooses the lab to search, and keeps it in the URL. The sandbox's run waits, paused, behind it. */
 import { useEffect, useState } from "react";
-import { type LabConfig, labRunConfig } from "../../../engine/lab-stories.ts";
+import {
+  type LabConfig,
+  labRunConfig,
+  type Fencing,
+  fencingOf,
+  searchedLab,
+  withFencing,
+  withLab,
+} from "../../../engine/lab-stories.ts";
 import { present } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -15,7 +23,7 @@ import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
 import { OpenInSandbox } from "./run-actions.tsx";
 import { SearchView } from "./search-view.tsx";
-import { type LabSpec, Searches, withFencing, withLab } from "./searches.ts";
+import type { LabSpec } from "./search.ts";
 
 export { prepareWorker } from "./worker.ts";
 
@@ -24,12 +32,16 @@ interface Props {
   readonly onDebug: (fragment: string) => Promise<void>;
 }
 
-/** The lab in the URL's link, or else the sandbox's lab with its fencing switch as it is now. */
-function initialSpec({ spec, view }: RunState): LabSpec {
+const FENCINGS: readonly Fencing[] = ["off", "writes"];
+
+/** The lab in the URL's link, or else the sandbox's. Reads and writes are fenced unless `find` names another setting. */
+function initialSpec(state: RunState): LabSpec {
   const link = decodeLink(location.hash);
-  if (link.ok && link.value.spec.config.lab !== undefined) return withLab(link.value.spec, link.value.spec.config.lab);
-  const lab = present(spec.config.lab, "a lab in the lock sandbox");
-  return withLab(spec, { ...lab, fenced: view.lab?.resource?.fenced ?? lab.fenced });
+  const { spec } = link.ok && link.value.spec.config.lab !== undefined ? link.value : state;
+  const lab = searchedLab(present(spec.config.lab, "a lab in the lock sandbox"));
+  // An older engine knows no counter, and a search has no recorded run to stay true to.
+  const { engine: _, ...current } = spec;
+  return withLab(current, withFencing(lab, FENCINGS.find((one) => one === queryParam("find")) ?? "reads"));
 }
 
 /** Keeps the sandbox's run paused. If it was playing, it continues afterwards, unless another run has replaced it. */
@@ -55,35 +67,32 @@ function usePausedRun(): void {
 export default function SearchPage({ onBack, onDebug }: Props) {
   const messages = useMessages(SEARCH_MESSAGES);
   const player = usePlayer();
-  const [searches, setSearches] = useState(() => new Searches(initialSpec(readRunState(player.runId))));
-  const [spec, setSpec] = useState(searches.spec);
+  const [spec, setSpec] = useState(() => initialSpec(readRunState(player.runId)));
   usePausedRun();
-  useEffect(() => {
-    searches.start(searches.spec.config.lab.fenced, "singles");
-    return () => searches.cancel();
-  }, [searches]);
   useEffect(() => {
     let isCurrent = true;
     fragmentAt(player, { spec, commands: [] }, spec.config.lab.warmUp).then(
-      (fragment) => isCurrent && queryParam("find") !== null && replaceUrl(`#${fragment}`),
+      (fragment) => {
+        if (!isCurrent || queryParam("find") === null) return;
+        const fencing = fencingOf(spec.config.lab);
+        replaceUrl(
+          `${location.search.replace(/\bfind(?:=\w*)?/, fencing === "reads" ? "find" : `find=${fencing}`)}#${fragment}`,
+        );
+      },
       (error: unknown) => player.reportError(error),
     );
     return () => void (isCurrent = false);
   }, [player, spec]);
 
-  const chooseLab = (lab: LabConfig): void => {
-    const next = new Searches(withLab({ seed: spec.seed, config: labRunConfig(lab) }, lab));
-    setSearches(next);
-    setSpec(next.spec);
-  };
+  const chooseLab = (lab: LabConfig): void =>
+    setSpec(withLab({ seed: spec.seed, config: labRunConfig(lab) }, searchedLab(lab)));
   return (
     <OpenInSandbox value={onDebug}>
       <main ref={focusOnMount} className={css["main"]} aria-label={messages.title} tabIndex={-1}>
         <SearchView
-          searches={searches}
           spec={spec}
           picker={<LockMenu lab={spec.config.lab} onChange={chooseLab} />}
-          onFencing={(fenced) => setSpec(withFencing(spec, fenced))}
+          onLab={chooseLab}
           onBack={onBack}
         />
         <Notices />

@@ -2,27 +2,28 @@ import { useMessages } from "../../i18n/store.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
-import type { Results } from "./results.ts";
+import type { Pass } from "./search.ts";
 import { NoWorker } from "./worker.ts";
 
 interface Props {
-  readonly results: Results;
+  readonly pass: Pass;
   readonly onCancel: () => void;
   readonly onRestart: () => void;
 }
 
 /** The state of a search that has not finished. One button is Cancel and then Start again, so it keeps the focus. */
-export function Progress({ results: { status, plan, trials, error }, onCancel, onRestart }: Props) {
+export function Progress({ pass: { status, plan, jobs, error }, onCancel, onRestart }: Props) {
   const messages = useMessages(SEARCH_MESSAGES);
   if (status === "done") return null;
   if (status === "empty") return <p>{messages.nothingToSearch}</p>;
   const isRunning = status === "running";
-  const count = plan === null ? "" : messages.progress(trials.length, plan.runs);
+  const done = jobs.filter(Boolean).length;
+  const count = plan === null ? "" : `${Math.floor((100 * done) / plan.jobs.length)}%`;
   const detail = error instanceof Error ? error.message : String(error);
   return (
     <div className={css["progress"]}>
       {isRunning ? (
-        <progress aria-label={messages.progressLabel} max={plan?.runs} value={plan ? trials.length : undefined} />
+        <progress aria-label={messages.progressLabel} max={plan?.jobs.length} value={plan ? done : undefined} />
       ) : null}
       {status === "failed" ? (
         <p role="alert">{error instanceof NoWorker ? messages.noWorker : messages.threw(detail)}</p>

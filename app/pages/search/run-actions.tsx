@@ -35,7 +35,7 @@ function debuggerFragment(playback: Playback, { run, failure }: Omit<RunProps, "
   return fragmentAt(playback, run.recording, run.injected[0]?.at ?? failure?.at ?? labOf(run).warmUp);
 }
 
-export function RunActions({ run, failure, title, isPrimary }: RunProps & { readonly isPrimary: boolean }) {
+export function RunActions({ run, failure, title }: RunProps) {
   const [messages, lang, playback] = [useMessages(SEARCH_MESSAGES), useLang(), usePlayback()];
   const openInSandbox = use(OpenInSandbox);
   // The dialog keeps its run, even if the search finds a smaller one meanwhile.
@@ -49,9 +49,9 @@ export function RunActions({ run, failure, title, isPrimary }: RunProps & { read
     useSelectedClient.setState(run.injected[0]?.fault.client ?? failure?.client ?? null, true);
   };
   return (
-    <div className={css["actions"]} data-primary={isPrimary ? "" : undefined}>
-      <Button {...(isPrimary && { look: "solid" })} onClick={attempt(watch)}>
-        <Icon name="play" /> {isPrimary ? messages.watch : messages.watchRun}
+    <div className={css["actions"]} data-primary>
+      <Button look="solid" onClick={attempt(watch)}>
+        <Icon name="play" /> {messages.watch}
       </Button>
       <button type="button" className={css["link"]} onClick={attempt(debug)}>
         {messages.debug}

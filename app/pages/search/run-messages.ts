@@ -57,11 +57,15 @@ const EN = {
     "timed-out": "a timeout",
     changed: "an update of another key",
   } as Readonly<Record<string, string>>,
-  isOvertaken: (who: string, other: string) =>
-    `${other} takes the lock and writes, and ${who} then overwrites ${other}’s update with stale data`,
-  overwrites: (who: string, other: string) => `${who} overwrites ${other}’s update without holding the lock`,
-  writesStale: (who: string) => `${who} overwrites newer data without holding the lock`,
-  miscounts: "an increment is lost or applied twice, so the counter is wrong",
+  writesBetween: (holder: string, stale: string, value: number, expected: number) =>
+    `${stale} writes between ${holder}’s read and its write, so ${holder} writes ${value} although the counter should be ${expected}`,
+  writesLate: (stale: string, other: string, value: number, expected: number) =>
+    `${other} increments the counter, and ${stale} then writes ${value} although it should be ${expected}`,
+  undercount: "an increment is lost, so the counter is too low",
+  overcount: "an increment is applied twice, so the counter is too high",
+  withPool: (mode: string) => `the clients connect through a pool in ${mode} mode`,
+  withNeighbour: "a client holds another lock whose name begins with this one’s",
+  withoutFault: "no fault is injected",
   stillWaits: (who: string, time: string) => `${who} is still waiting for the lock at ${time}`,
   unfinished: (who: string, time: string) => `${who} has still not finished at ${time}`,
   unlisted: (who: string) => `${who} keeps running, but stays missing from the registry`,
@@ -69,7 +73,7 @@ const EN = {
   starts: "the run starts",
   setup: (clients: number, system: string) =>
     `${clients === 1 ? "One client runs" : `${clients} clients run`} against ${system}.`,
-  passed: "no invariant is violated in this run",
+  passed: "this run does not violate the property",
   marks: {
     "lost-reply": () => "reply lost",
     "delayed-request": (duration) => `request delayed by ${duration}`,
@@ -107,17 +111,22 @@ const ZH: typeof EN = {
     "timed-out": "超时",
     changed: "另一个键的更新",
   },
-  isOvertaken: (who, other) => `${other} 拿到锁并写入之后，${who} 用过期数据覆盖了这次更新`,
-  overwrites: (who, other) => `${who} 在不持有锁时覆盖了 ${other} 的更新`,
-  writesStale: (who) => `${who} 在不持有锁时覆盖了更新的数据`,
-  miscounts: "一次自增丢失或被重复执行，计数器的值因此出错",
+  writesBetween: (holder, stale, value, expected) =>
+    `${stale} 在 ${holder} 读取之后、写入之前写入，于是 ${holder} 写入 ${value}，而计数器本应是 ${expected}`,
+  writesLate: (stale, other, value, expected) =>
+    `${other} 自增之后，${stale} 写入 ${value}，而计数器本应是 ${expected}`,
+  undercount: "一次自增丢失了，计数器的值偏小",
+  overcount: "一次自增生效了两次，计数器的值偏大",
+  withPool: (mode) => `客户端通过 ${mode} 模式的连接池连接`,
+  withNeighbour: "另一个客户端持有名字以这把锁开头的另一把锁",
+  withoutFault: "没有注入故障",
   stillWaits: (who, time) => `到 ${time} 时，${who} 仍在等待锁`,
   unfinished: (who, time) => `到 ${time} 时，${who} 仍未完成`,
   unlisted: (who) => `${who} 仍在运行，却一直不在注册表中`,
   threw: (who) => `${who} 的程序因异常而结束`,
   starts: "运行开始",
   setup: (clients, system) => `${clients} 个客户端使用 ${system}。`,
-  passed: "这次运行没有违反任何不变式",
+  passed: "这次运行没有违反这个性质",
   marks: {
     "lost-reply": () => "响应丢失",
     "delayed-request": (duration) => `请求延迟 ${duration}`,

@@ -1,49 +1,41 @@
-import { clientName } from "../../../engine/index.ts";
-import type { LabPlan } from "../../../engine/lab-stories.ts";
+import type { SearchResults } from "../../../engine/lab-stories.ts";
 import { useLang } from "../../i18n/store.ts";
 import { secondsText } from "./describe.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
-import type { Findings } from "./results.ts";
-import type { LabSpec } from "./searches.ts";
-
-interface Props {
-  readonly spec: LabSpec;
-  readonly plan: LabPlan;
-  readonly findings: Findings;
-  readonly cases: number;
-}
+import { type LabSpec, runsOf } from "./search.ts";
 
 /** "What was searched", and what was not. */
-export function Scope({ spec, plan, findings: { singles, pairs }, cases }: Props) {
+export function Scope({ spec, results }: { readonly spec: LabSpec; readonly results: SearchResults }) {
   const lang = useLang();
   const messages = SEARCH_MESSAGES[lang];
-  const { clients, servers, fenced } = spec.config.lab;
-  const untested = singles.trials.filter(({ status }) => status === "not-tested").length;
-  const pairsTried = pairs?.trials.filter(({ status }) => status !== "not-tested").length ?? 0;
+  const { plan, pairs = [] } = results;
+  const { clients, servers, params } = spec.config.lab;
+  const runs = [...plan.baselines, ...runsOf(results)].filter(({ status }) => status !== "not-tested");
+  const competed = runs.filter(({ atRisk }) => atRisk.includes("overlap")).length;
+  const setups = new Set(
+    plan.baselines.flatMap(({ trial: { setup } }) => (setup && setup !== "given" ? messages.setups[setup] : [])),
+  );
   const facts = [
-    ["runs", messages.runsFact(singles.trials.length, plan.runs, cases, untested)],
-    [
-      "faults",
-      messages.faultsFact(
-        messages.or(plan.victims.map(clientName)),
-        messages.or(plan.durations.map((span) => secondsText(span, lang))),
-      ),
-    ],
-    ...(pairs?.plan ? [["pairs", messages.pairsFact(pairsTried, pairs.plan.possibleRuns)] as const] : []),
-    ["setup", messages.setupFact(clients.length, servers, spec.seed, fenced)],
-    ["notTried", messages.notTriedFact(pairsTried > 0)],
+    ["runs", messages.runsFact(runs.length, pairs.filter(({ status }) => status !== "not-tested").length)],
+    plan.checked.includes("overlap") && (["rivals", messages.rivalsFact(competed, runs.length)] as const),
+    ["setup", messages.setupFact(clients.length, servers, secondsText(params.ttl, lang), [...setups])],
+    ["faults", messages.faultsFact],
+    ["notTried", messages.notTriedFact(pairs.length > 0)],
   ] as const;
   return (
     <section className={css["facts"]} aria-label={messages.searched}>
       <h3>{messages.searched}</h3>
       <dl>
-        {facts.map(([name, text]) => (
-          <div key={name}>
-            <dt>{messages.facts[name]}</dt>
-            <dd>{text}</dd>
-          </div>
-        ))}
+        {facts.map(
+          (fact) =>
+            fact && (
+              <div key={fact[0]}>
+                <dt>{messages.facts[fact[0]]}</dt>
+                <dd>{fact[1]}</dd>
+              </div>
+            ),
+        )}
       </dl>
       <p>{messages.notProof}</p>
     </section>

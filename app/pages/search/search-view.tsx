@@ -1,111 +1,85 @@
-/** The layout of a search: its conclusion on the left, and its matrix and one run on the right. */
-import { type ReactNode, useState } from "react";
-import { useStore } from "zustand";
-import type { FailureKind, LabTrial } from "../../../engine/lab-stories.ts";
-import { useMessages } from "../../i18n/store.ts";
+/** The layout of a search: its conclusion on the left, and its report card and one run on the right. */
+import { type ReactNode, useCallback, useMemo, useState } from "react";
+import {
+  failureIn,
+  type Fencing,
+  fencingOf,
+  headlineCell,
+  type LabConfig,
+  reportCardOf,
+  withFencing,
+} from "../../../engine/lab-stories.ts";
+import { useLang, useMessages } from "../../i18n/store.ts";
+import { Select } from "../../shared/ui/select.tsx";
+import { useAsync } from "../../shared/ui/use-async.ts";
 import { Headline } from "../../views/sandbox/parts.tsx";
-import { Counterexample, headlineOf } from "./counterexample.tsx";
-import { Fencing } from "./fencing.tsx";
-import { isLock } from "./lab-terms.ts";
+import { CompareWith, ComparedCards } from "./compare.tsx";
+import { Counterexample } from "./counterexample.tsx";
+import { Fixes } from "./fixes.tsx";
+import { headlineOf } from "./headline.ts";
 import { Matrix } from "./matrix.tsx";
-import { cellIdOf, cellsOf, matrixOf, tallyOf } from "./matrix-model.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
 import { Progress } from "./progress.tsx";
-import { checkedBy, counterexampleOf, type Findings, NO_RESULTS, worstFailureOf } from "./results.ts";
-import { RunView, TrialView } from "./run-view.tsx";
+import { CardNotes, CardSummary, ReportCard, type Selection, selectionOf } from "./report-card.tsx";
+import { RunView } from "./run-view.tsx";
 import { Scope } from "./scope.tsx";
-import { type LabSpec, type Searches, sideOf } from "./searches.ts";
-import { Summary } from "./summary.tsx";
+import { type LabSpec, useSearch } from "./search.ts";
+import { repeatTrial } from "./worker.ts";
 
 interface Props {
-  readonly searches: Searches;
-  /** The searches' lab, with fencing as in the search that is shown. */
   readonly spec: LabSpec;
   readonly picker: ReactNode;
-  readonly onFencing: (fenced: boolean) => void;
+  readonly onLab: (lab: LabConfig) => void;
   readonly onBack: () => void;
 }
 
-/** What the user has chosen. It applies only while these searches are shown. */
-interface Choice {
-  readonly searches: Searches;
-  readonly kind: FailureKind;
-  readonly cell?: { readonly id: string; readonly trial: LabTrial } | undefined;
-}
-
-export function SearchView({ searches, spec, picker, onFencing, onBack }: Props) {
-  const messages = useMessages(SEARCH_MESSAGES);
+export function SearchView({ spec, picker, onLab, onBack }: Props) {
+  const [messages, lang] = [useMessages(SEARCH_MESSAGES), useLang()];
   const { lab } = spec.config;
-  const sides = useStore(searches.store);
-  const [lastChoice, setChoice] = useState<Choice | null>(null);
-  const choice = lastChoice?.searches === searches ? lastChoice : null;
-  const findings: Findings = sides[sideOf(lab.fenced)] ?? { singles: NO_RESULTS };
-  const { singles, pairs } = findings;
-  const { plan } = singles;
-  const part = singles.status === "done" && pairs !== undefined ? "pairs" : "singles";
-  const current = findings[part] ?? singles;
+  const [search, findings, results] = useSearch(spec);
+  const [isByLine, setByLine] = useState(false);
+  const [other, setOther] = useState("");
+  // The user's choice applies only while its search is shown.
+  const [choice, setChoice] = useState<{ readonly spec: LabSpec; readonly selection: Selection } | null>(null);
+  const part = findings.singles.status === "done" && findings.pairs !== undefined ? "pairs" : "singles";
+  const pass = findings[part] ?? findings.singles;
 
-  const worst = worstFailureOf(findings);
-  const kind = choice?.kind ?? worst ?? checkedBy(plan)[0] ?? "stale-write";
-  const counterexample = counterexampleOf(findings, kind);
-  const before = lab.fenced ? sides.unfenced : undefined;
-  const headline = (): string => {
-    if (counterexample !== undefined) return headlineOf(messages, counterexample, kind);
-    const isFixed = singles.status === "done" && before?.singles.counterexamples[kind] !== undefined;
-    if (isFixed && kind === "stale-write") return messages.fencingHelps;
-    const run = worst && counterexampleOf(findings, worst);
-    return run ? headlineOf(messages, run, worst) : messages.headlines[current.status];
-  };
-
-  const matrices = new Map(checkedBy(plan).flatMap((each) => (plan ? [[each, matrixOf(findings, plan, each)]] : [])));
-  const tallies = new Map([...matrices].map(([each, matrix]) => [each, tallyOf(matrix)]));
-  const cellsBefore = before?.singles.plan
-    ? cellsOf(matrixOf({ singles: before.singles }, before.singles.plan, kind))
-    : [];
-  const firstFault = counterexample?.trial.faults[0];
-
-  const switchFencing = (): void => {
-    if (sides[sideOf(!lab.fenced)] === undefined) searches.start(!lab.fenced, "singles");
-    setChoice({ searches, kind: "stale-write" });
-    onFencing(!lab.fenced);
-  };
+  const card = useMemo(() => (results === null ? [] : reportCardOf(results)), [results]);
+  const worst = headlineCell(card);
+  const selection = choice?.spec === spec ? choice.selection : worst && selectionOf(worst);
+  const select = (next: Selection): void => setChoice({ spec, selection: next });
+  const { example, property = "overlap" } = selection ?? {};
+  const failure = example && failureIn(example, property);
+  const run = useAsync(
+    useCallback(async () => example && (await repeatTrial(example.trial, failure)), [example, failure]),
+  );
+  const shown = run instanceof Error ? undefined : run;
   return (
     <>
       <div className={css["side"]}>
         <div className={css["conclusion"]}>
           <div role="status">
-            <Headline title={headline()} />
+            <Headline title={headlineOf(card, findings.singles, lang)} />
           </div>
           {picker}
-          {plan && (
-            <Counterexample
-              run={counterexample}
-              kind={kind}
-              isFinal={(singles.counterexamples[kind] ? singles : current).status === "done"}
-            />
-          )}
-          {isLock(lab) && matrices.has("stale-write") ? (
-            <Fencing
-              lab={lab}
-              unfenced={sides.unfenced?.singles}
-              fenced={sides.fenced?.singles}
-              onSwitch={switchFencing}
-            />
-          ) : null}
+          {shown && <Counterexample run={shown} property={property} />}
+          {run instanceof Error ? <p role="alert">{messages.notOpened(run.message)}</p> : null}
+          <Fixes {...{ lab, card, onLab }} pass={findings.singles} selection={selection} />
+          <CompareWith lab={lab} value={other} onChange={setOther} />
         </div>
         <div className={css["scope"]}>
-          {plan && <Scope {...{ spec, plan, findings }} cases={tallies.get(kind)?.cases ?? 0} />}
+          {results && <Scope spec={spec} results={results} />}
           <div className={css["actions"]}>
             <button type="button" className={css["link"]} onClick={onBack}>
               {messages.back}
             </button>
-            {singles.status === "done" && pairs === undefined ? (
+            {findings.singles.status === "done" && findings.pairs === undefined ? (
               <button
                 type="button"
                 className={css["link"]}
                 title={messages.widenAbout}
-                onClick={() => searches.start(lab.fenced, "pairs")}
+                onClick={() => search.start("pairs")}
               >
                 {messages.widen}
               </button>
@@ -114,40 +88,46 @@ export function SearchView({ searches, spec, picker, onFencing, onBack }: Props)
         </div>
       </div>
       <div className={css["results"]}>
-        <section className={css["card"]} aria-label={messages.matrix} data-status={current.status}>
+        <section className={css["card"]} aria-label={messages.card} data-status={pass.status}>
           <header>
-            {plan && (
-              <Summary
-                {...{ lab, plan, tallies, kind }}
-                isComplete={current.status === "done"}
-                onKind={(next) => setChoice({ searches, kind: next })}
-              />
+            <h3>{messages.card}</h3>
+            {pass.status === "done" ? (
+              <CardSummary card={card} />
+            ) : (
+              <Progress pass={pass} onCancel={() => search.cancel()} onRestart={() => search.start(part)} />
             )}
-            {plan === null && singles.status === "running" ? <h3>{messages.planning}</h3> : null}
-            <Progress
-              results={current}
-              onCancel={() => searches.cancel()}
-              onRestart={() => searches.start(lab.fenced, part)}
-            />
+            {lab.resource === "counter" && results?.plan.hasTokens !== false ? (
+              <Select
+                bare
+                label={messages.fencing}
+                value={fencingOf(lab)}
+                options={Object.entries(messages.fencings).map(([value, text]) => ({ value, text }))}
+                onChange={(fencing) => onLab(withFencing(lab, fencing as Fencing))}
+              />
+            ) : null}
+            <div className={css["tabs"]} role="group" aria-label={messages.arrangement}>
+              {[false, true].map((value) => (
+                <button
+                  key={String(value)}
+                  type="button"
+                  aria-pressed={value === isByLine}
+                  onClick={() => setByLine(value)}
+                >
+                  {value ? messages.byLine : messages.byFault}
+                </button>
+              ))}
+            </div>
           </header>
-          {plan && (
-            <Matrix
-              lab={lab}
-              kinds={plan.kinds}
-              matrix={matrices.get(kind) ?? []}
-              violatedBefore={new Set(cellsBefore.flatMap(({ id, state }) => (state === "violated" ? id : [])))}
-              selected={choice?.cell?.id ?? (firstFault && cellIdOf(firstFault))}
-              onSelect={({ id, example }) =>
-                setChoice({ searches, kind, cell: example && { id, trial: example.trial } })
-              }
-            />
+          {results === null ? null : isByLine ? (
+            <Matrix {...{ lab, results, selection }} onSelect={select} />
+          ) : other === "" ? (
+            <ReportCard {...{ lab, card, selection }} onSelect={select} />
+          ) : (
+            <ComparedCards {...{ spec, card, other, selection }} isDue={!results.isRunning} onSelect={select} />
           )}
+          {results && <CardNotes {...{ lab, card, results }} />}
         </section>
-        {choice?.cell ? (
-          <TrialView trial={choice.cell.trial} kind={kind} />
-        ) : (
-          counterexample && <RunView run={counterexample} kind={kind} isDescribed={false} />
-        )}
+        {shown && <RunView run={shown} property={property} isChosen={choice?.spec === spec} />}
       </div>
     </>
   );

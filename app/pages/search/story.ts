@@ -8,7 +8,7 @@ import { localize } from "../../i18n/messages.ts";
 import type { SharedRecording } from "../../playback/link.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
 import { describeRun, faultClause, labOf, shownUntil, systemOf } from "./describe.ts";
-import { faultTitle, invariantOf } from "./lab-terms.ts";
+import { faultTitle } from "./lab-terms.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import { RUN_MESSAGES } from "./run-messages.ts";
 
@@ -57,10 +57,10 @@ function momentsOf(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang
     .slice(-STEPS_MAX);
   const outcome: Moment = {
     at: endsAt,
-    heading: sentence([failure === undefined ? passed : invariantOf(search, lab, failure.kind).outcome]),
+    heading: sentence([failure === undefined ? passed : search.outcomes[failure.kind]]),
     ...(failure && {
       text: describeRun(run, failure, lang).join(LOCK_MESSAGES[lang].space).slice(0, ANNOTATION_LIMITS.text),
-      highlight: failure.cause === "overwrite" ? "file" : clientName(failure.client),
+      highlight: failure.cause === "lost-increment" ? "file" : clientName(failure.client),
     }),
   };
   return [

@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Select } from "../../shared/ui/select.tsx";
-import { languagesFor } from "../panels/code/listings.ts";
+import { languagesFor, listingId } from "../panels/code/listings.ts";
 import css from "./debugger.module.css";
 import { LINE_MESSAGES } from "./line-messages.ts";
 import { Listing } from "./listing.tsx";
@@ -31,7 +31,7 @@ export function Debugger() {
   const selected = clients.find(({ id }) => id === selectedId) ?? holder ?? clients[0];
   if (selected === undefined) return null;
 
-  const { program } = selected;
+  const program = listingId(selected);
   const language = languageOf(program, wanted);
   const languages = languagesFor(program);
   // The notes would push most of the pseudo-code out of view, whereas a full listing scrolls anyway.

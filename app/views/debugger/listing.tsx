@@ -1,9 +1,12 @@
 /** The selected client's program, with the position of every client that runs it. */
+import { DEBUGGER_MESSAGES } from "./messages.ts";
+import { useMessages } from "../../i18n/store.ts";
+import { listingId, programIn } from "../panels/code/listings.ts";
 import { useCallback, useMemo } from "react";
 import { clientName, type LabClientView } from "../../../engine/index.ts";
-import { linesOfMove, type ListingLanguage, movesOf } from "../../../engine/lab-stories.ts";
+import { linesOfMove, type ListingLanguage, movesOf, paramsOf, switchedOffIn } from "../../../engine/lab-stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { type CodeLine, CodePane, type Marker } from "../panels/code/code-pane.tsx";
 import { breakpointKey, linesOf } from "./position.ts";
 import { toggleBreakpoint, useSession } from "./session.ts";
@@ -18,20 +21,25 @@ interface Props {
 
 export function Listing({ clients, selected, language, showsNotes }: Props) {
   const { find } = useLanguage();
+  const { off } = useMessages(DEBUGGER_MESSAGES);
   const player = usePlayer();
   const positionOf = usePositionOf();
   const breakpoints = useSession((session) => session.breakpoints);
-  const { program } = selected;
+  const program = listingId(selected);
+  const lab = useRunState(({ spec }) => spec.config.lab);
+  const place = clients.findIndex(({ id }) => id === selected.id);
   const source = linesOf(program, language);
   const lines = useMemo((): readonly CodeLine[] => {
     const stops = new Set(movesOf(source).flatMap((move) => linesOfMove(source, move)));
-    return source.map(({ text, differs, notes }, i) => ({
-      text: text.replaceAll("\t", "  "),
+    const isOff = lab && switchedOffIn(programIn(program), linesOf(program, "pseudo"), paramsOf(lab, place));
+    return source.map((line, i) => ({
+      text: line.text.replaceAll("\t", "  "),
       isStop: stops.has(i),
-      differs,
-      notes: notes.flatMap((note) => find(`lab.note.${note}`) ?? []),
+      differs: line.differs,
+      ...(isOff?.(line) && { offLabel: off }),
+      notes: line.notes.flatMap((note) => find(`lab.note.${note}`) ?? []),
     }));
-  }, [source, find]);
+  }, [source, find, lab, program, place, off]);
   const markersOf = (client: LabClientView): Marker[] => {
     const name = clientName(client.id);
     const background = client.threads.filter((thread) => thread.name !== "main" && thread.step !== null);
@@ -50,7 +58,9 @@ export function Listing({ clients, selected, language, showsNotes }: Props) {
     <CodePane
       lines={lines}
       language={language}
-      markers={[selected, ...clients.filter((one) => one !== selected && one.program === program)].flatMap(markersOf)}
+      markers={[selected, ...clients.filter((one) => one !== selected && listingId(one) === program)].flatMap(
+        markersOf,
+      )}
       showsNotes={showsNotes}
       hasBreakpoint={(line) => breakpoints.has(breakpointKey(program, language, line))}
       onBreakpoint={toggle}

@@ -67,6 +67,7 @@ export const DEBUGGER_MESSAGES = defineMessages({
     did: (name: string, action: string) => `${name} ${action}.`,
     ranLine: (line: number) => `ran line ${line}`,
     ranStep: "ran one step",
+    off: "off",
     noListing: "This program has no listing yet.",
     checked: (name: string, question: string, isTrue: boolean) =>
       `${name} checked whether ${question}: ${isTrue ? "yes" : "no"}.`,
@@ -121,6 +122,7 @@ export const DEBUGGER_MESSAGES = defineMessages({
     did: (name, action) => `${name} ${action}。`,
     ranLine: (line) => `执行了第 ${line} 行`,
     ranStep: "执行了一步",
+    off: "已关闭",
     noListing: "这个程序还没有代码清单。",
     checked: (name, question, isTrue) => `${name} 检查${question}：${isTrue ? "是" : "否"}。`,
     written: (isAccepted) => `写入被${isAccepted ? "接受" : "拒绝"}。`,

@@ -1,7 +1,7 @@
 /** Works out the listing line that a client runs next, and what stepping it would do. */
 import { type BreakpointHit, isDown, type LabClientView, type ProcessId } from "../../../engine/index.ts";
 import { isBlocked, linesOfMove, type ListingLanguage, mainThreadOf } from "../../../engine/lab-stories.ts";
-import { languagesFor, listingOf } from "../panels/code/listings.ts";
+import { languagesFor, listingOf, listingId } from "../panels/code/listings.ts";
 
 /** One move of a client can pass several lines. `index` counts those that the user has stepped over. */
 export interface Cursor {
@@ -49,7 +49,7 @@ export const breakpointKey = (program: string, wanted: ListingLanguage, line: nu
   `${program} ${languageOf(program, wanted)} ${line}`;
 
 export function positionOf(client: LabClientView, view: DebuggerView, hit: BreakpointHit | null): Position {
-  const { id, program, liveness, state, held } = client;
+  const [{ id, liveness, state, held }, program] = [client, listingId(client)];
   const main = mainThreadOf(client);
   const nowhere = { line: undefined, stops: [], index: 0, isDerived: false };
   if (isDown(liveness)) return { ...nowhere, status: "crashed" };

@@ -5,7 +5,7 @@ import { linesOfMove, type ListingLanguage, mainThreadOf, moveKey, movesOf } fro
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { registerLineSteps } from "../../playback/live/line-steps.ts";
 import { readRunState, runsStore } from "../../playback/store/run-state.ts";
-import { listingOf } from "../panels/code/listings.ts";
+import { listingOf, listingId, programIn } from "../panels/code/listings.ts";
 import { breakpointKey, type DebuggerView, linesOf, type Position, positionOf } from "./position.ts";
 import { type Report, reportOfLine } from "./report.ts";
 import { useSelectedClient } from "./selection.ts";
@@ -81,7 +81,7 @@ export function stepClient(player: LivePlayback, id: ProcessId): Promise<void> {
     const { cursors, report, history, language } = useSession.getState();
     const { status, line, index, isDerived } = positionIn(player, before);
     if (IMMOBILE.has(status)) return useSession.setState({ report: { kind: "immobile", client: before, status } });
-    const lines = linesOf(before.program, language);
+    const lines = linesOf(listingId(before), language);
     const finish = (next: Report, position?: Undo["position"]): void => {
       const undo = { client: id, cursors, report, ...(position && { position }) };
       useSession.setState({ report: next, history: [...history.slice(-HISTORY_MAX), undo] });
@@ -134,7 +134,7 @@ function stepAnyClient(player: LivePlayback): Promise<void> {
     const { client, line } = mover;
     useSelectedClient.setState(client.id, true);
     useSession.setState({
-      report: reportOfLine(linesOf(client.program, language), line, client, readRunState(player.runId).view.lab),
+      report: reportOfLine(linesOf(listingId(client), language), line, client, readRunState(player.runId).view.lab),
       history: [...history.slice(-HISTORY_MAX), { client: client.id, cursors, report, ...(position && { position }) }],
     });
   });
@@ -163,7 +163,7 @@ export function stepBack(player: LivePlayback, selected: ProcessId): Promise<voi
         await player.stepBack(`main:${selected}`);
       const earlier = clientIn(player, selected) ?? client;
       const main = mainThreadOf(earlier);
-      if (main !== undefined) moveCursor(earlier, linesOfMove(linesOf(earlier.program, language), main).length - 1);
+      if (main !== undefined) moveCursor(earlier, linesOfMove(linesOf(listingId(earlier), language), main).length - 1);
     }
     const now = clientIn(player, selected) ?? client;
     useSession.setState({ report: { kind: "back", client: now, line: positionIn(player, now).line } });
@@ -201,7 +201,7 @@ function sendBreakpoints(player: LivePlayback): Promise<void> {
     const lines = listingOf(program, ownLanguage as ListingLanguage);
     return movesOf(lines)
       .filter((move) => !move.isWithinLine && linesOfMove(lines, move).includes(line))
-      .map((move) => moveKey(program, move));
+      .map((move) => moveKey(programIn(program), move));
   });
   return player.setBreakpoints(moves);
 }
@@ -222,7 +222,7 @@ function stopWithinMove(player: LivePlayback): void {
     const { stops, index, isDerived, status } = positionIn(player, client);
     if (!isDerived || status === "paused") continue;
     const next = stops.findIndex(
-      (line, i) => i > index && breakpoints.has(breakpointKey(client.program, language, line)),
+      (line, i) => i > index && breakpoints.has(breakpointKey(listingId(client), language, line)),
     );
     if (next < 0) continue;
     player.pause();

@@ -1,3 +1,4 @@
+import { listingId } from "../panels/code/listings.ts";
 import type { LabClientView } from "../../../engine/index.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { useThrottledPart } from "../../playback/live/use-throttled.ts";
@@ -19,5 +20,5 @@ export function useQuestion(client: LabClientView): Question | null {
   const position = usePositionOf()(client);
   const language = useSession((session) => session.language);
   const isMoving = useRunState((state) => state.playing) && client.liveness === "running";
-  return isMoving ? null : questionOf(client.program, language, position);
+  return isMoving ? null : questionOf(listingId(client), language, position);
 }

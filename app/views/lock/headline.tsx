@@ -65,7 +65,9 @@ export function lockHeadline(language: Language, summary: LockSummary): readonly
   const title =
     staleWriter === null
       ? language.text("lock.verdict.went-wrong")
-      : language.text("lock.verdict.stale-write", { id: clientName(staleWriter) });
+      : summary.hasCounter
+        ? LOCK_MESSAGES[language.lang].counter.lost
+        : language.text("lock.verdict.stale-write", { id: clientName(staleWriter) });
   return [
     title,
     verdict.is === "over" && summary.overlap !== null ? detail : state + LOCK_MESSAGES[language.lang].stop,

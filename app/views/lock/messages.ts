@@ -87,6 +87,15 @@ const EN = {
   hasExpired: "It has expired.",
   heldBy: (who: string) => `${who} holds it.`,
   file: "Shared file",
+  counter: {
+    file: "Shared counter",
+    fencing: { off: "No fencing", writes: "Fence writes", reads: "Fence reads and writes" },
+    holds: "Invariant holds: the counter is right",
+    violated: (count: number) => `Invariant violated: ${count === 1 ? "1 increment" : `${count} increments`} lost`,
+    staleWrites: (count: number) => `${count} lost`,
+    lost: "An increment was lost",
+    overwrote: (who: string) => `The counter changed between ${who}’s read and its write.`,
+  },
   fencing: "Check fencing tokens",
   shortFencing: "Fencing",
   on: "on",
@@ -105,7 +114,7 @@ const EN = {
   noToken: (who: string) =>
     `${who} wrote after it had lost the lock. Its write has no token, so fencing cannot stop it.`,
   refused: (who: string, token: string, seen: string) =>
-    `The file refused ${who}’s write: token ${token} is lower than ${seen}.`,
+    `${who}’s write was refused: token ${token} is lower than ${seen}.`,
 };
 
 const ZH: typeof EN = {
@@ -178,6 +187,15 @@ const ZH: typeof EN = {
   hasExpired: "它已过期。",
   heldBy: (who) => `锁由 ${who} 持有。`,
   file: "共享文件",
+  counter: {
+    file: "共享计数器",
+    fencing: { off: "不用 fencing", writes: "只检查写入", reads: "检查读取和写入" },
+    holds: "不变式成立：计数正确",
+    violated: (count) => `不变式被违反：丢失了 ${count} 次自增`,
+    staleWrites: (count) => `丢失 ${count} 次`,
+    lost: "一次自增丢失了",
+    overwrote: (who) => `在 ${who} 读取之后、写入之前，计数器变了。`,
+  },
   fencing: "检查 fencing token",
   shortFencing: "fencing",
   on: "开",
@@ -194,7 +212,7 @@ const ZH: typeof EN = {
   addFencing: "回到之前并开启 fencing",
   overwrote: (who) => `${who} 在失去锁之后写入了文件。`,
   noToken: (who) => `${who} 在失去锁之后写入了文件。这次写入没有 token，fencing 无法阻止它。`,
-  refused: (who, token, seen) => `文件拒绝了 ${who} 的写入：token ${token} 小于 ${seen}。`,
+  refused: (who, token, seen) => `${who} 的写入被拒绝：token ${token} 小于 ${seen}。`,
 };
 
 export const LOCK_MESSAGES = defineMessages({ en: EN, zh: ZH });

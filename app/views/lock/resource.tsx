@@ -1,11 +1,12 @@
-/** The file that the lock protects, its fencing switch, and the invariant about its writes. */
+/** The file or counter that the lock protects, its fencing, and the invariant about its writes. */
 import { type ReactNode, use } from "react";
 import { clientName, type LabView, type ResourceView } from "../../../engine/index.ts";
-import type { LabConfig } from "../../../engine/lab-stories.ts";
+import { fencingOf, type LabConfig } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { Select } from "../../shared/ui/select.tsx";
 import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
 import { fileAfter } from "../stage/lock/model.ts";
 import { SharedFile } from "../stage/lock/shared-file.tsx";
@@ -17,26 +18,43 @@ import { fenceBefore, pauseBeforeWrite, type StaleWriteStep, staleWriteStep } fr
 export function Resource({ resource }: { readonly resource: ResourceView }) {
   const [messages, story, text] = [useMessages(LOCK_MESSAGES), useMessages(STORY_MESSAGES), useText()];
   const player = usePlayer();
-  const { id, fenced, greatest, writes } = resource;
+  const { id, fenced, greatest, writes, counter } = resource;
+  const fence = (fencing: string) =>
+    void player.dispatch({ type: "fence", process: id, on: fencing !== "off", reads: fencing === "reads" });
   return (
     <SharedFile
       {...fileAfter(writes)}
       isFenced={fenced}
       minToken={greatest}
-      strings={{ ...story, file: messages.file, checksNumbers: "" }}
+      strings={{
+        ...story,
+        ...(counter && story.counter),
+        file: (counter ? messages.counter : messages).file,
+        checksNumbers: "",
+      }}
       className={css["resource"]}
     >
-      <button
-        type="button"
-        role="switch"
-        aria-checked={fenced}
-        aria-label={messages.fencing}
-        title={text("lab.fence.what")}
-        onClick={() => void player.dispatch({ type: "fence", process: id, on: !fenced })}
-      >
-        <span data-long>{messages.fencing}</span>
-        <span data-short>{messages.shortFencing}</span> <b>{fenced ? messages.on : messages.off}</b>
-      </button>
+      {counter ? (
+        <Select
+          bare
+          label={messages.fencing}
+          value={fencingOf(resource)}
+          options={Object.entries(messages.counter.fencing).map(([value, name]) => ({ value, text: name }))}
+          onChange={fence}
+        />
+      ) : (
+        <button
+          type="button"
+          role="switch"
+          aria-checked={fenced}
+          aria-label={messages.fencing}
+          title={text("lab.fence.what")}
+          onClick={() => void player.dispatch({ type: "fence", process: id, on: !fenced })}
+        >
+          <span data-long>{messages.fencing}</span>
+          <span data-short>{messages.shortFencing}</span> <b>{fenced ? messages.on : messages.off}</b>
+        </button>
+      )}
     </SharedFile>
   );
 }
@@ -49,7 +67,8 @@ interface InvariantProps {
 }
 
 export function Invariant({ lab, config, resource, children }: InvariantProps) {
-  const messages = useMessages(LOCK_MESSAGES);
+  const all = useMessages(LOCK_MESSAGES);
+  const messages = resource.counter ? all.counter : all;
   const show = use(ShowPanel);
   const hasDrawers = use(HasDrawers);
   const canPause = config.params.writes.length > 0 && (lab.queue[0]?.expiresAt ?? null) !== null;
@@ -99,8 +118,13 @@ function Suggestion({ step, resource }: { readonly step: StaleWriteStep; readonl
     case "refused":
       return <p>{messages.refused(name, step.write.token ?? "", step.write.greatest ?? "")}</p>;
     case "stale":
+      if (resource.counter !== undefined) {
+        const why = messages.counter.overwrote(name);
+        if (step.write.token === null || fencingOf(resource) === "reads") return <p>{why}</p>;
+        return offer(messages.addFencing, () => fenceBefore(player, resource, step.write), why);
+      }
       if (step.write.token === null) return <p>{messages.noToken(name)}</p>;
       if (resource.fenced) return <p>{messages.overwrote(name)}</p>;
-      return offer(messages.addFencing, () => fenceBefore(player, resource.id, step.write), messages.overwrote(name));
+      return offer(messages.addFencing, () => fenceBefore(player, resource, step.write), messages.overwrote(name));
   }
 }

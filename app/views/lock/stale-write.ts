@@ -1,5 +1,11 @@
 /** Guides the user through the classic failure: a holder pauses before its write, and fencing then stops that write. */
-import type { LabClientView, LabView, ProcessId, ResourceWrite } from "../../../engine/index.ts";
+import {
+  type LabClientView,
+  type LabView,
+  type ProcessId,
+  type ResourceWrite,
+  type ResourceView,
+} from "../../../engine/index.ts";
 import { sampleOf } from "../../../engine/lab-stories.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
@@ -48,10 +54,14 @@ export async function pauseBeforeWrite(player: LivePlayback, id: ProcessId): Pro
   player.play();
 }
 
-/** Goes back to just before a write arrives, and makes the resource check tokens from then on. */
-export async function fenceBefore(player: LivePlayback, resource: ProcessId, { at }: ResourceWrite): Promise<void> {
+/** Goes back to just before a write arrives, or before the latest read of a counter, and turns fencing on. */
+export async function fenceBefore(
+  player: LivePlayback,
+  { id, counter }: ResourceView,
+  { at }: ResourceWrite,
+): Promise<void> {
   player.pause();
-  await player.seek(at - 1);
-  await player.dispatch({ type: "fence", process: resource, on: true });
+  await player.seek((counter?.reads.findLast((read) => read.at < at)?.at ?? at) - 1);
+  await player.dispatch({ type: "fence", process: id, on: true, ...(counter && { reads: true }) });
   player.play();
 }

@@ -16,6 +16,7 @@ export interface LockSummary {
   readonly refused: number;
   /** The client whose write first lost an update. */
   readonly staleWriter: ProcessId | null;
+  readonly hasCounter: boolean;
   readonly lab: string;
 }
 
@@ -41,6 +42,7 @@ export function lockSummarySelector(): (state: Pick<RunState, "view" | "playing"
       lost: lab.resource?.lostUpdates ?? 0,
       refused: lab.resource?.refused ?? 0,
       staleWriter: lab.resource?.writes.find(({ fate }) => fate === "stale")?.client ?? null,
+      hasCounter: lab.resource?.counter !== undefined,
       lab: lab.lab,
     };
     const isNews = summary !== null && last !== null && summary.verdict.is !== last.verdict.is;

@@ -69,6 +69,8 @@ export const EN = {
   token: (token: string) => `token ${token}`,
   file: "the file",
   empty: "empty",
+  counter: { file: "the counter", empty: "0", writeFile: "write n + 1" },
+  shouldBe: (count: string) => `should be ${count}`,
   update: (who: string) => `${who}’s update`,
   lost: "lost",
   refused: "refused",

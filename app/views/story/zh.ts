@@ -67,6 +67,8 @@ export const ZH: typeof EN = {
   frozenHere: (seconds) => `已在这里停顿 ${seconds} 秒`,
   token: (token) => `token ${token}`,
   file: "文件",
+  counter: { file: "计数器", empty: "0", writeFile: "写入 n + 1" },
+  shouldBe: (count) => `本应是 ${count}`,
   empty: "空",
   update: (who) => `${who} 的更新`,
   lost: "丢失",

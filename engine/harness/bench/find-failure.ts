@@ -1,28 +1,59 @@
-/** Measures "Find a failure" for the sandbox's first lock, etcd's fair lock, from the click on its button. */
+/** Measures "Find a failure", from the click on its button. */
 import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
 import type { BrowserFixture } from "./browser.ts";
 
 const VISITS = 3;
+const SELECTORS = { counterexample: "[data-found]", card: "[data-status=done]" } as const;
+/** The slowest program of each system, by a case that uses it. */
+const CASES = [
+  "kubernetes-lease",
+  "pg-table-pause-fenced",
+  "pg-advisory-pause-fenced",
+  "redisson-watchdog",
+  "three-clients-zookeeper",
+];
 
-const SELECTORS = { counterexample: "[data-found]", matrix: "[data-status=done]" } as const;
+interface Visit {
+  readonly query?: string;
+  /** The number of cores that the page is told. Default: the machine's. */
+  readonly cores?: number;
+}
 
-export async function measureSearch(
+async function timeUntil(
   { site, newPage }: BrowserFixture,
   until: keyof typeof SELECTORS,
-): Promise<Measurement> {
+  { query = "sandbox=locks", cores }: Visit = {},
+): Promise<number> {
+  const { page, context } = await newPage();
+  if (cores !== undefined)
+    await page.addInitScript(`Object.defineProperty(navigator, "hardwareConcurrency", { value: ${cores} })`);
+  await page.goto(`${site.address}?${query}`);
+  const button = page.getByRole("button", { name: "Find a failure" });
+  await button.waitFor();
+  const elapsed = stopwatch();
+  await button.click();
+  await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, SELECTORS[until], {
+    timeout: 180_000,
+  });
+  const time = elapsed();
+  await context.close();
+  return time;
+}
+
+/** For the sandbox's first lock, etcd's fair lock. */
+export async function measureSearch(fixture: BrowserFixture, until: keyof typeof SELECTORS): Promise<Measurement> {
   const times: number[] = [];
-  for (let i = 0; i < VISITS; i += 1) {
-    const { page, context } = await newPage();
-    await page.goto(`${site.address}?sandbox=locks`);
-    const button = page.getByRole("button", { name: "Find a failure" });
-    await button.waitFor();
-    const elapsed = stopwatch();
-    await button.click();
-    await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, SELECTORS[until], {
-      timeout: 120_000,
-    });
-    times.push(elapsed());
-    await context.close();
-  }
+  for (let i = 0; i < VISITS; i += 1) times.push(await timeUntil(fixture, until));
   return { value: median(times), note: `cold cache, ${spread(times)}` };
+}
+
+export async function measureSlowestCard(fixture: BrowserFixture): Promise<Measurement> {
+  const times: number[] = [];
+  for (const id of CASES) times.push(await timeUntil(fixture, "card", { query: `sandbox&story=${id}` }));
+  return { value: Math.max(...times), note: CASES.map((id, i) => `${id} ${Math.round(times[i] ?? 0)} ms`).join(", ") };
+}
+
+export async function measureSecondWorker(fixture: BrowserFixture): Promise<Measurement> {
+  const [one, two] = [await timeUntil(fixture, "card", { cores: 1 }), await timeUntil(fixture, "card", { cores: 2 })];
+  return { value: one / two, note: `${Math.round(one)} ms with one worker, ${Math.round(two)} ms with two` };
 }

@@ -7,7 +7,7 @@ import type { Log } from "./build.ts";
 import { type Benchmark, type Measure, SAME_RATE, SAME_TIME, shared, timesBaseline, type Trial } from "./definition.ts";
 import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
-import { measureSearch } from "./find-failure.ts";
+import { measureSearch, measureSecondWorker, measureSlowestCard } from "./find-failure.ts";
 import { linkTo } from "./link.ts";
 import { measureCatalogue } from "./list.ts";
 import type { RecordedRun } from "./recordings.ts";
@@ -76,7 +76,9 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     { ...wait("why", 50, diagramAnswers), unit: "ms, p95" },
     // The baseline has no search to compare with.
     { ...wait("search-counterexample", 2_000, (fixture) => measureSearch(fixture, "counterexample")), budget: null },
-    { ...wait("search-matrix", 15_000, (fixture) => measureSearch(fixture, "matrix")), budget: null },
+    { ...wait("search-matrix", 10_000, (fixture) => measureSearch(fixture, "card")), budget: null },
+    { ...wait("search-slowest", 25_000, measureSlowestCard), budget: null },
+    { ...wait("search-second-worker", 1.6, measureSecondWorker), unit: "× one worker", better: "higher", budget: null },
     {
       name: "main-thread-idle",
       unit: "% busy",

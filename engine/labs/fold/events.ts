@@ -1,9 +1,10 @@
 /** Adds a lock's notable events to the account, each with its cause. `story/narrator` words them. */
+import { present } from "../../base/assert.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { AccountWriter } from "../../systems/contract/fold.ts";
-import type { Hold, LabClientView, Overlap, ResourceWrite } from "../../trace/lab-view.ts";
+import type { Hold, LabClientView, Overlap, ResourceView, ResourceWrite } from "../../trace/lab-view.ts";
 import type { Note } from "../../trace/view.ts";
 
 /** Why a holder still has the lock after a pause. */
@@ -53,17 +54,26 @@ export class LockEvents {
     );
   }
 
-  /** Consecutive writes by one client with the same token and fate are one notable event. */
-  onWrite(writes: readonly ResourceWrite[]): void {
+  /** Consecutive writes to the file by one client with the same token and fate are one notable event. */
+  onWrite({ writes, counter }: ResourceView): void {
     const [last, write] = [writes.at(-2), writes.at(-1) as ResourceWrite];
-    const { client, at, event, fate, token, greatest } = write;
-    const isRepeat = last?.client === client && last.fate === fate && last.token === token;
+    const { client, at, event, fate, token, greatest, count } = write;
+    const isRepeat = counter === undefined && last?.client === client && last.fate === fate && last.token === token;
     const victim = writes.findLast((other) => other.fate !== "refused" && other.client !== client)?.client ?? null;
     this.#add(
-      WRITE_EVENTS[fate],
+      counter === undefined ? WRITE_EVENTS[fate] : `counter-${fate}`,
       { process: client, at, event },
-      { token, greatest, victim },
+      { token, greatest, victim, ...count },
       isRepeat ? "log" : "both",
+    );
+  }
+
+  onRead({ counter, greatest }: ResourceView): void {
+    const { client, at, event, token, value } = present(counter?.reads.at(-1), "a read");
+    this.#add(
+      value === null ? "counter-refused" : "counter-read",
+      { process: client, at, event },
+      { token, greatest, value },
     );
   }
 

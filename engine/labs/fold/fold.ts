@@ -29,7 +29,16 @@ import {
 } from "../../trace/lab-view.ts";
 import type { PartChange } from "../../trace/part.ts";
 import { declarationOf, goalOf, isLock, lockNamed, namesOf } from "../catalog.ts";
-import { clientIds, consoleOf, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "../config.ts";
+import {
+  clientIds,
+  consoleOf,
+  type LabConfig,
+  lockOf,
+  programOf,
+  RESOURCE,
+  serverIds,
+  usesCounter,
+} from "../config.ts";
 import { oracleOf, systemOf } from "../systems.ts";
 import { mainThreadOf, variableOf } from "../threads.ts";
 import { changesOf } from "./changes.ts";
@@ -142,7 +151,12 @@ export class LabFold implements PartFold<LabView> {
       at: 0,
       servers: [],
       primaries: [],
-      clients: new Map(clientIds(config).map((id, i) => [id, clientFrom(newClient(id, programOf(config, i)))])),
+      clients: new Map(
+        clientIds(config).map((id, i) => [
+          id,
+          clientFrom({ ...newClient(id, programOf(config, i)), ...(usesCounter(config, i) && { usesCounter: true }) }),
+        ]),
+      ),
       watches: new Map(),
       woken: new Map(),
       acquireSignals: new Map(),
@@ -150,7 +164,7 @@ export class LabFold implements PartFold<LabView> {
       believed: [],
       held: [],
       overlaps: [],
-      resource: newResource(config.fenced),
+      resource: newResource(config),
       tenures: {},
       writtenTenure: 0,
       notifications: 0,
@@ -557,7 +571,8 @@ export class LabFold implements PartFold<LabView> {
       this.#historyLimits.writes,
     );
     this.#state.writtenTenure = Math.max(writer, written);
-    if (resource.writes !== this.#state.resource.writes) this.#events?.onWrite(resource.writes);
+    if (resource.writes !== this.#state.resource.writes) this.#events?.onWrite(resource);
+    if (traced.event.type === "resource-read") this.#events?.onRead(resource);
     if (resource !== this.#state.resource) this.#set({ resource });
   }
 

@@ -1,13 +1,23 @@
-/** Folds the writes to the resource that a lock protects, and detects lost updates. */
+/** Folds the requests to the resource that a lock protects, and detects lost updates. */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { ResourceView } from "../../trace/lab-view.ts";
-import { RESOURCE } from "../config.ts";
+import { type LabConfig, RESOURCE } from "../config.ts";
 import { isSmaller } from "../resource.ts";
 
-export function newResource(fenced: boolean): ResourceView {
-  return { id: RESOURCE, fenced, writer: null, greatest: null, writes: [], lostUpdates: 0, refused: 0 };
+export function newResource({ resource, fenced, fencedReads }: LabConfig): ResourceView {
+  return {
+    id: RESOURCE,
+    fenced,
+    writer: null,
+    greatest: null,
+    writes: [],
+    lostUpdates: 0,
+    refused: 0,
+    ...(fencedReads && { fencedReads }),
+    ...(resource === "counter" && { counter: { reads: [], value: 0, accepted: 0 } }),
+  };
 }
 
 /** The lock's owner and the tenure times that decide whether a write is a lost update. */
@@ -21,7 +31,7 @@ export interface Tenures {
 }
 
 /**
- * A write is a lost update if its client does not own the lock, and it overwrites the owner's value or arrives after a
+ * A write to the file is a lost update if its client does not own the lock, and it overwrites the owner's value or arrives after a
  * write from a later tenure. Fencing tokens play no part in this, because they are what is being tested.
  */
 function isLostUpdate(client: ProcessId, lastWriter: ProcessId | null, { owner, writer, written }: Tenures): boolean {
@@ -37,7 +47,14 @@ export function resourceAfter(
 ): ResourceView {
   switch (event.type) {
     case "resource-fence":
-      return { ...resource, fenced: event.on };
+      return { ...resource, fenced: event.on, ...(resource.counter && { fencedReads: event.reads === true }) };
+    case "resource-read": {
+      const { client, token, value, greatest } = event;
+      if (resource.counter === undefined) return resource;
+      const read = { client, token, at, event: id, value: value === null ? null : Number(value) };
+      const reads = [...resource.counter.reads, read].slice(-writesKept);
+      return { ...resource, greatest, counter: { ...resource.counter, reads } };
+    }
     case "resource-refused": {
       const { client, token, greatest } = event;
       const write = { client, token, at, event: id, fate: "refused", greatest } as const;
@@ -48,10 +65,28 @@ export function resourceAfter(
       const { client, token } = event;
       const { writer, greatest, lostUpdates, writes } = resource;
       const isOld = token !== null && isSmaller(token, greatest);
-      const lostUpdate = isLostUpdate(client, writer, tenures);
-      const write = { client, token, at, event: id, fate: lostUpdate ? "stale" : "accepted", greatest: null } as const;
+      const counter = resource.counter && {
+        ...resource.counter,
+        value: Number(event.value),
+        accepted: resource.counter.accepted + 1,
+      };
+      // An increment is lost if the counter has changed since it was read, whoever holds the lock.
+      const lostUpdate = counter
+        ? counter.value - 1 !== resource.counter?.value
+        : isLostUpdate(client, writer, tenures);
+      const count = counter && { count: { value: counter.value, expected: counter.accepted } };
+      const write = {
+        client,
+        token,
+        at,
+        event: id,
+        fate: lostUpdate ? "stale" : "accepted",
+        greatest: null,
+        ...count,
+      } as const;
       return {
         ...resource,
+        ...(counter && { counter }),
         writer: client,
         greatest: token === null || isOld ? greatest : token,
         lostUpdates: lostUpdates + (lostUpdate ? 1 : 0),

@@ -45,7 +45,7 @@ export function workSteps<L extends WorkLocals, Request>({
   done,
   lost,
 }: ExitSteps): Readonly<Record<string, ProgramStep<L, Request>>> {
-  const { work, write } = WORK_STEPS;
+  const { work, check, write } = WORK_STEPS;
   const isOver = ({ params, deadline }: L, { mono }: StepContext): boolean =>
     params.ownDeadline && deadline !== null && mono >= deadline;
   const gone = { to: lost, set: { believes: false } as Partial<L> } satisfies StepTransition<L>;
@@ -57,13 +57,13 @@ export function workSteps<L extends WorkLocals, Request>({
       },
       then: (l, _got, here) => {
         if (isOver(l, here)) return gone;
-        if (nextWrite(l) <= here.mono) return { to: "check" };
+        if (nextWrite(l) <= here.mono) return { to: check };
         if (here.mono < l.workUntil) return { to: work };
         // The work is done. The client stops using the lock, whether or not its release reaches the servers.
         return { to: done, set: { held: l.held + 1, believes: false, state: "releasing" } as Partial<L> };
       },
     },
-    check: {
+    [check]: {
       act: () => ({ do: "decide" }),
       then: (l, _got, here) => (isOver(l, here) ? gone : { to: write }),
     },

@@ -21,7 +21,12 @@ declare module "../command.ts" {
     /** Runs one step of a suspended program. */
     "step-client": { client: ProcessId };
     /** Turns fencing on or off: the shared resource rejects any token smaller than the largest it has seen. */
-    fence: { process: ProcessId; on: boolean };
+    fence: {
+      process: ProcessId;
+      on: boolean;
+      /** Whether a counter checks the tokens of reads too. */
+      reads?: boolean;
+    };
   }
 }
 

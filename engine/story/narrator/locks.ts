@@ -178,6 +178,38 @@ export const LOCKS = {
     highlight: "file",
     related: ["fencing-token", "pause-open-write"],
   }),
+  "counter-read": ({ name, figures: { value } }) => ({
+    title: [`${name} reads ${value}.`, `${name} 读到 ${value}。`],
+    rank: "routine",
+    highlight: "file",
+  }),
+  "counter-accepted": ({ name, who, figures: { value } }) => ({
+    title: [`${name} writes ${value}.`, `${name} 写入 ${value}。`],
+    claims: [{ is: "wrote", who }],
+    rank: "routine",
+    highlight: "file",
+  }),
+  "counter-stale": ({ name, who, nameOf, figures: { value, expected, victim } }) => ({
+    title: [`${name} writes ${value}, and an increment is lost.`, `${name} 写入 ${value}，一次自增丢失了。`],
+    text: [
+      `${nameOf(victim)} wrote after ${name} had read the counter. It should be ${expected}.`,
+      `${name} 读取计数器之后，${nameOf(victim)} 写入过。计数器本应是 ${expected}。`,
+    ],
+    claims: [{ is: "wrote", who }, { is: "lost-update" }],
+    rank: "violation",
+    highlight: "file",
+    related: ["fence-the-read"],
+  }),
+  "counter-refused": ({ name, figures: { token, greatest } }) => ({
+    title: [`The counter refuses ${name}’s request.`, `计数器拒绝了 ${name} 的请求。`],
+    text: [
+      `It has seen token ${greatest}, and ${name} has ${token}.`,
+      `它见过 token ${greatest}，而 ${name} 的是 ${token}。`,
+    ],
+    rank: "change",
+    highlight: "file",
+    related: ["fencing-token"],
+  }),
   "resource-refuses": ({ name, who, figures: { token, greatest } }) => ({
     title: [`The file refuses ${name}’s write.`, `文件拒绝了 ${name} 的写入。`],
     text: [

@@ -11,7 +11,7 @@ type Source = Pick<SimulationView, "members" | "clients" | "spans" | "scenes" | 
 
 /** The name that the page shows for a process. Numbered clients are named by letters, and the others by their ids. */
 export function nameOf({ etcd, lab }: PartsShown, id: ProcessId): string {
-  if (id === lab?.resource?.id) return "file";
+  if (id === lab?.resource?.id) return lab.resource.counter ? "counter" : "file";
   const name = etcd === null ? id : etcdClientName(etcd, id);
   return name === id && /^c\d+$/.test(id) ? clientName(id) : name;
 }
@@ -27,6 +27,7 @@ export function accountOf(view: Source): Account {
     holds: lab?.held ?? store?.holds ?? [],
     overlaps: lab?.overlaps ?? [],
     writes: lab?.resource?.writes ?? [],
+    ...(lab?.resource?.counter && { reads: lab.resource.counter.reads }),
     requests: [...clients.values()].flatMap(({ requests }) => requests).sort((a, b) => a.askedAt - b.askedAt),
     events: scenes,
   };

@@ -9,8 +9,9 @@ import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { scenarioOf } from "../lab-story.ts";
 import { run } from "../run.ts";
 import { LabExecution } from "./lab-execution.ts";
-import { contendersOf } from "./lab-monitor.ts";
-import { faultsAt } from "./lab-plan.ts";
+import { faultsAt, shorterThan } from "./lab-plan.ts";
+import { contendersOf } from "./lab-setups.ts";
+import type { LabTrialResult } from "./lab-types.ts";
 import { timingOf } from "./lab-timing.ts";
 
 const REPAIRS = ["resume", "restart", "heal", "mend"];
@@ -58,11 +59,23 @@ function failuresOf(story: LabStory) {
 function missedIn(story: LabStory, kind: string | undefined, failures: readonly string[]) {
   const missing = new Set(failures);
   const { spec } = scenarioOf(story);
+  const note = ({ failures: found, troubles }: LabTrialResult): void => {
+    for (const failure of found) missing.delete(failure.kind);
+    if (troubles.some(({ error }) => error !== null)) missing.delete("no-progress");
+  };
   const survey = new LabExecution(ALL_SYSTEMS, spec, { recordsVisits: true });
-  for (const failure of survey.run([]).failures) missing.delete(failure.kind);
-  for (const fault of faultsAt(story.lab, survey.recorder?.visits ?? [], survey.simulation.now)) {
+  note(survey.run([]));
+  for (const fault of faultsAt(
+    { name: "given", lab: story.lab },
+    survey.recorder?.visits ?? [],
+    survey.simulation.now,
+  )) {
     if (missing.size === 0 || fault.kind !== kind) continue;
-    for (const failure of new LabExecution(ALL_SYSTEMS, spec).run([fault]).failures) missing.delete(failure.kind);
+    const probe = new LabExecution(ALL_SYSTEMS, spec);
+    note(probe.run([fault]));
+    const history = probe.monitor.history(probe.simulation.now);
+    for (const shorter of probe.injected.flatMap((one) => shorterThan(one, story.lab, history)))
+      note(new LabExecution(ALL_SYSTEMS, spec).run([shorter]));
   }
   return [...missing].map((failure) => `${story.id}: ${failure}`);
 }

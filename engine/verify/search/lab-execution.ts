@@ -12,7 +12,7 @@ import type { Fault } from "../fault.ts";
 import { Simulation, type SimulationCheckpoint } from "../simulation.ts";
 import { faultOf } from "./lab-faults.ts";
 import { LabMonitor, type MonitorCheckpoint } from "./lab-monitor.ts";
-import type { InjectedLabFault, LabFault, LabTrialResult } from "./lab-types.ts";
+import type { InjectedLabFault, LabFault, LabTrialResult, SetupName } from "./lab-types.ts";
 import { visitKey, VisitRecorder } from "./lab-visits.ts";
 
 /** Every run must fit into a link. */
@@ -62,6 +62,7 @@ export class LabExecution {
       from?.simulation,
     );
     this.simulation.injector.listener = onStateChange;
+    this.simulation.injector.acceptsJumps = true;
     this.monitor = new LabMonitor(this.#lab, this.simulation.injector, from?.monitor);
     this.recorder = recordsVisits ? new VisitRecorder(this.simulation.callIn, this.#lab.stepTime) : null;
   }
@@ -89,13 +90,14 @@ export class LabExecution {
   }
 
   /** Injects the faults in order, and runs to the end. */
-  run(faults: readonly LabFault[]): LabTrialResult {
-    const trial = { spec: this.#spec, faults };
+  run(faults: readonly LabFault[], setup?: SetupName): LabTrialResult {
+    const trial = { spec: this.#spec, faults, ...(setup && { setup }) };
     const isReached = faults.every((fault) => this.#inject(fault));
     this.#runUntil();
-    if (!isReached || this.injected.length < faults.length) return { trial, status: "not-tested", failures: [] };
-    const failures = this.monitor.failures(this.simulation.now);
-    return { trial, status: failures.length > 0 ? "failed" : "passed", failures };
+    if (!isReached || this.injected.length < faults.length)
+      return { trial, status: "not-tested", failures: [], atRisk: [], troubles: [] };
+    const verdicts = this.monitor.verdicts(this.simulation.now, this.injected);
+    return { trial, status: verdicts.failures.some((one) => !one.isUnavoidable) ? "failed" : "passed", ...verdicts };
   }
 
   #inject(planned: LabFault): boolean {

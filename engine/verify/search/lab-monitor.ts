@@ -1,7 +1,7 @@
 /** Follows a trial with the ordinary checkers, and decides when it is over and how it failed. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import { declarationOf, goalOf, isLock, namesOf } from "../../labs/catalog.ts";
-import { clientIds, type LabConfig, programOf } from "../../labs/config.ts";
+import { goalOf, isLock, namesOf } from "../../labs/catalog.ts";
+import type { LabConfig } from "../../labs/config.ts";
 import { LabFold, WHOLE_HISTORY } from "../../labs/fold/fold.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
@@ -10,13 +10,13 @@ import type { LabView } from "../../trace/lab-view.ts";
 import type { Checker } from "../checkers/checker.ts";
 import { counterChecker } from "../checkers/counter.ts";
 import { listingChecker } from "../checkers/listing.ts";
-import { checkLock, exceptionChecker } from "../checkers/locks.ts";
+import { exceptionChecker } from "../checkers/locks.ts";
 import { ProgressChecker } from "../checkers/progress.ts";
 import type { Injector } from "../injector.ts";
+import { contendersOf } from "./lab-setups.ts";
 import { timingOf } from "./lab-timing.ts";
-import type { FailureKind, LabFailure } from "./lab-types.ts";
-
-const FINAL_STATES: ReadonlySet<string> = new Set(["done", "gave-up", "failed"]);
+import type { FailureKind, InjectedLabFault, LabFailure, LabTrialResult } from "./lab-types.ts";
+import { FINAL_STATES, overlapIn, propertiesAtRisk, staleWriteIn, troublesIn } from "./lab-verdicts.ts";
 
 export interface MonitorCheckpoint {
   readonly fold: unknown;
@@ -24,16 +24,8 @@ export interface MonitorCheckpoint {
   readonly events: readonly TraceEvent[];
 }
 
-/** The clients that use the lock, as opposed to observers and terminals. */
-export function contendersOf(lab: LabConfig): ProcessId[] {
-  return clientIds(lab).filter((_, i) => {
-    const declared = declarationOf(programOf(lab, i));
-    return declared !== undefined && declared.observes === undefined;
-  });
-}
-
 export function checkedIn({ system }: LabConfig): FailureKind[] {
-  if (isLock(system)) return ["overlap", "stale-write", "no-progress"];
+  if (isLock(system)) return ["stale-write", "overlap", "no-progress"];
   return goalOf(system) === "version" ? ["stale-write", "no-progress"] : ["no-progress"];
 }
 
@@ -109,10 +101,17 @@ export class LabMonitor {
     return this.#fold.view();
   }
 
-  failures(end: Micros): LabFailure[] {
+  verdicts(end: Micros, injected: readonly InjectedLabFault[]): Omit<LabTrialResult, "trial" | "status"> {
     const history = this.history(end);
-    const safety = isLock(this.#lab.system) ? [overlapIn(history), staleWriteIn(history)] : [this.#miscount(end)];
-    return [...safety, this.#stall(end)].filter((one) => one !== null).sort((a, b) => a.at - b.at);
+    const run = { lab: this.#lab, history, injected, events: this.#events };
+    const safety = isLock(this.#lab.system) ? [overlapIn(run), staleWriteIn(history)] : [this.#miscount(end)];
+    return {
+      failures: [...safety, this.#stall(end, injected.length > 0)]
+        .filter((one) => one !== null)
+        .sort((a, b) => a.at - b.at),
+      atRisk: propertiesAtRisk(run).filter((kind) => checkedIn(this.#lab).includes(kind)),
+      troubles: troublesIn(run),
+    };
   }
 
   #check(traced: TraceEvent): void {
@@ -129,9 +128,10 @@ export class LabMonitor {
     this.#progress.restartAt(at);
   }
 
-  #stall(end: Micros): LabFailure | null {
+  /** After a fault, an exception is a fair way to end. It counts only through the clients that it blocks. */
+  #stall(end: Micros, hasFault: boolean): LabFailure | null {
     const results = {
-      threw: this.#exception.result(end),
+      threw: hasFault ? "holds" : this.#exception.result(end),
       waits: this.#progress.result(end),
       unlisted: this.#listings?.result(end),
     };
@@ -145,27 +145,9 @@ export class LabMonitor {
     const last = this.#events.findLast(
       ({ event }) => event.type === "program-knows" || ("state" in event && event.state === "done"),
     );
-    if (typeof this.#counter.result(end) === "string" || !last?.process) return null;
-    return { kind: "stale-write", at: last.at, client: last.process, other: null, cause: "miscount" };
+    const result = this.#counter.result(end);
+    if (typeof result === "string" || !last?.process) return null;
+    const cause = Number(result.figures?.["value"]) < Number(result.figures?.["added"]) ? "undercount" : "overcount";
+    return { kind: "stale-write", at: last.at, client: last.process, other: null, cause };
   }
-}
-
-function overlapIn({ overlaps: [first] }: LabView): LabFailure | null {
-  if (first === undefined) return null;
-  return { kind: "overlap", at: first.from, client: first.first, other: first.second, cause: first.why };
-}
-
-function staleWriteIn(history: LabView): LabFailure | null {
-  const result = checkLock({ is: "lost-update" }, history);
-  if (typeof result === "string" || !result.process) return null;
-  const earlier = history.resource?.writes.findLast(
-    ({ fate, event }) => fate !== "refused" && event < (result.event ?? 0),
-  );
-  return {
-    kind: "stale-write",
-    at: result.at,
-    client: result.process,
-    other: earlier?.client ?? null,
-    cause: "overwrite",
-  };
 }

@@ -1,11 +1,12 @@
-/** Chooses the faults to try from the visits of a run. */
+/** Chooses the faults to try from what happens in a run: where they begin, and when they end. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
-import { lockNamed } from "../../labs/catalog.ts";
+import { isLock, lockNamed } from "../../labs/catalog.ts";
 import { clientIds, type LabConfig, programOf } from "../../labs/config.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { contendersOf } from "./lab-monitor.ts";
+import type { LabView } from "../../trace/lab-view.ts";
+import { contendersOf, type LabSetupChoice } from "./lab-setups.ts";
 import { type LabTiming, timingOf } from "./lab-timing.ts";
-import type { LabFault, LabFaultKind } from "./lab-types.ts";
+import type { InjectedLabFault, LabFault, LabFaultKind, Milestone } from "./lab-types.ts";
 import { type Visit, visitKey } from "./lab-visits.ts";
 import { planCases } from "./plan.ts";
 
@@ -13,9 +14,10 @@ import { planCases } from "./plan.ts";
 const LONG_STEP: Micros = 500 * MS;
 /** A crashed leader that is back after this time has usually not been replaced. */
 const QUICK_RESTART: Micros = 1 * SECOND;
-const VICTIMS_MAX = 3;
+/** The first holder, and a waiter that has another behind it. */
+const VICTIMS = 2;
 
-/** The kinds in the order of the matrix's columns, each with a weight for how often it breaks a lock. */
+/** The kinds in the order in which they are shown, each with a weight for how often it breaks a lock. */
 const WEIGHTS: Readonly<Record<LabFaultKind, number>> = {
   pause: 6,
   crash: 4,
@@ -26,6 +28,12 @@ const WEIGHTS: Readonly<Record<LabFaultKind, number>> = {
   "clock-jump": 0,
 };
 
+export const FAULT_KINDS = Object.keys(WEIGHTS) as readonly LabFaultKind[];
+
+/** A waiter's place in the queue must expire while the holder still works, so its faults have to begin this early. */
+const QUEUED_BY: Micros = 1 * SECOND;
+const OF_WAITERS: readonly LabFaultKind[] = ["pause", "crash", "partition"];
+
 interface Site {
   readonly visit: Visit;
   readonly after: Micros;
@@ -33,37 +41,72 @@ interface Site {
 
 type Variant = Pick<LabFault, "target" | "duration">;
 
-export function kindsOf({ system }: LabConfig): LabFaultKind[] {
-  const kinds = Object.keys(WEIGHTS) as LabFaultKind[];
-  return kinds.filter((kind) => kind !== "clock-jump" || lockNamed(system).readsWallClock === true);
-}
+export const programOfClient = (lab: LabConfig, id: ProcessId): string => programOf(lab, clientIds(lab).indexOf(id));
 
-export function programOfClient(lab: LabConfig, client: ProcessId): string {
-  return programOf(lab, clientIds(lab).indexOf(client));
-}
-
-/** The first clients to arrive, which stand for a holder, a waiter and one behind it, and a client of each program. */
-export function victimsOf(lab: LabConfig): ProcessId[] {
+/** The clients that get faults: the first ones to start, and one of each program. Other setups have at most one. */
+export function victimsOf({ name, lab }: LabSetupChoice): ProcessId[] {
   const startOf = (id: ProcessId): Micros => lab.clients[clientIds(lab).indexOf(id)]?.startAt ?? 0;
   const contenders = contendersOf(lab).sort((a, b) => startOf(a) - startOf(b));
   const programs = contenders.map((id) => programOfClient(lab, id));
-  return contenders.filter((_, i) => i < VICTIMS_MAX || programs.indexOf(programs[i] ?? "") === i);
+  if (name === "queue") return contenders.slice(1, 2);
+  if (name !== "given") return name === "second-lock" ? [] : contenders.slice(0, 1);
+  return contenders.filter((_, i) => i < VICTIMS || programs.indexOf(programs[i] ?? "") === i);
 }
 
-/** Every fault at every site, most promising first. */
-export function faultsAt(lab: LabConfig, visits: readonly Visit[], endedAt: Micros): LabFault[] {
-  const victims = victimsOf(lab);
-  const timing = timingOf(lab);
+/** Every fault at every site, most promising first. A fault with a duration has its longest: see `shorterThan`. */
+export function faultsAt(setup: LabSetupChoice, visits: readonly Visit[], endedAt: Micros): LabFault[] {
+  const { name, lab } = setup;
+  const [victims, timing] = [victimsOf(setup), timingOf(lab)];
   const sites = distinctVisits(visits.filter(({ client }) => victims.includes(client))).flatMap((visit): Site[] => {
     const wait = (visit.leftAt ?? endedAt) - visit.at;
+    // What comes before the hold is the same as in the given lab.
+    if (name === "long-hold" && !visit.believes) return [];
+    if (name === "queue") return visit.believes || visit.at > QUEUED_BY + lab.warmUp ? [] : [{ visit, after: 0 }];
     return [0, ...(wait > LONG_STEP ? [Math.floor(wait / 2 / MS) * MS] : [])].map((after) => ({ visit, after }));
   });
-  return planCases(sites, kindsOf(lab), priorityOf).flatMap(({ site: { visit, after }, kind }) => {
-    const { client, step, nth, request } = visit;
-    const where = { client, program: programOfClient(lab, client), step, nth, after };
-    const message = isOnMessage(kind) && request !== null && { request };
-    return variantsOf(kind, lab, timing).map((variant) => ({ kind, ...where, ...variant, ...message }));
+  const priority = (site: Site, kind: LabFaultKind) => priorityOf(site, kind, lab);
+  return planCases(sites, name === "queue" ? OF_WAITERS : FAULT_KINDS, priority).flatMap(
+    ({ site: { visit, after }, kind }) => {
+      const { client, step, nth, request } = visit;
+      const where = { client, program: programOfClient(lab, client), step, nth, after };
+      const message = isOnMessage(kind) && request !== null && { request };
+      return variantsOf(kind, lab, timing)
+        .filter(({ target }) =>
+          name === "replicas" ? target === "leader" : name !== "configured" || kind !== "clock-jump",
+        )
+        .map((variant) => ({ kind, ...where, ...variant, ...message }));
+    },
+  );
+}
+
+/**
+ * The same fault, ended just after each change in a rival's state that happened during it. A fixed duration misses a
+ * narrow window, such as that between a rival's read and its write. One that ends before any change is tried too.
+ */
+export function shorterThan({ fault, at }: InjectedLabFault, lab: LabConfig, history: LabView): LabFault[] {
+  const { kind, target, client, duration } = fault;
+  if (target !== "client" || duration === null || kind === "clock-jump") return [];
+  const times: Readonly<
+    Record<Milestone, readonly { readonly client: ProcessId | null; readonly at: Micros | null }[]>
+  > = {
+    acquired: history.believed.map((hold) => ({ ...hold, at: hold.from })),
+    read: history.resource?.counter?.reads ?? [],
+    wrote: history.resource?.writes ?? [],
+    released: history.held.map((hold) => ({ ...hold, at: hold.ending === "released" ? hold.to : null })),
+  };
+  const ends = Object.entries(times).flatMap(([until, changes]) => {
+    const end = changes.find((one) => one.client !== client && (one.at ?? 0) > at)?.at ?? Infinity;
+    return end - at < duration ? { ...fault, duration: end - at + 1, until: until as Milestone } : [];
   });
+  const { short, medium } = timingOf(lab);
+  // Without a lock that changes hands, as in a registry, the TTL is all there is to go by.
+  const fixed =
+    ends.length === 0 || !isLock(lab.system)
+      ? [short, medium]
+      : ends.every((one) => one.duration > short)
+        ? [short]
+        : [];
+  return [...ends, ...fixed.filter((time) => time < duration).map((time) => ({ ...fault, duration: time }))];
 }
 
 /** A loop repeats a step many times. Its first and last visits stand for the rest, with and without the lock. */
@@ -82,22 +125,26 @@ function isOnMessage(kind: LabFaultKind): boolean {
   return kind === "lost-reply" || kind === "delayed-request";
 }
 
-function priorityOf({ visit, after }: Site, kind: LabFaultKind): number | null {
+function priorityOf({ visit, after }: Site, kind: LabFaultKind, lab: LabConfig): number | null {
+  // A lock that declares no use of the wall clock gets jumps only during a wait, to check that.
+  if (kind === "clock-jump" && lockNamed(lab.system).readsWallClock !== true && after === 0) return null;
   if (isOnMessage(kind) && (after > 0 || visit.request === null)) return null;
   if (kind === "lost-reply" && !visit.awaitsReply) return null;
+  // The network and the servers cannot tell apart the steps between two requests.
+  if ((kind === "partition" || kind === "leader-crash") && after === 0 && visit.request === null) return null;
   return (visit.believes ? 20 : 0) + 2 * WEIGHTS[kind] + (visit.request === null ? 0 : 1);
 }
 
-function variantsOf(kind: LabFaultKind, lab: LabConfig, { short, medium, long, jump }: LabTiming): Variant[] {
+function variantsOf(kind: LabFaultKind, lab: LabConfig, { long, jump }: LabTiming): Variant[] {
   const on = (target: LabFault["target"], ...durations: (Micros | null)[]): Variant[] =>
     [...new Set(durations)].map((duration) => ({ target, duration }));
   const isReplicated = lab.servers > 1 && lockNamed(lab.system).independent !== true;
   switch (kind) {
     case "pause":
     case "delayed-request":
-      return on("client", short, medium, long);
+      return on("client", long);
     case "partition":
-      return [...on("client", medium, long), ...(isReplicated ? on("leader", long) : [])];
+      return [...on("client", long), ...(isReplicated ? on("leader", long) : [])];
     case "crash":
     case "lost-reply":
       return on("client", null);

@@ -1,126 +1,141 @@
 /**
- * Searches a lock lab for failures. It runs the lab once without faults, takes a checkpoint at each site, and continues
- * from there with each fault.
+ * Searches a lock lab for failures. It runs each setup once without faults, takes a checkpoint at each site, and
+ * continues from there with each fault. A job's results depend only on its index, so any worker can take any job.
  */
 import { present } from "../../base/assert.ts";
 import { rngFor } from "../../base/rng.ts";
-import { assertLab, type LabConfig } from "../../labs/config.ts";
+import { assertLab, type Fencing, fencingOf, withFencing } from "../../labs/config.ts";
 import type { RunSpec } from "../../scenario/config.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
-import { Counterexamples } from "./lab-counterexamples.ts";
 import { type LabCheckpoint, LabExecution } from "./lab-execution.ts";
 import { checkedIn } from "./lab-monitor.ts";
-import { faultsAt, kindsOf, programOfClient, victimsOf } from "./lab-plan.ts";
+import { FAULT_KINDS, faultsAt, programOfClient, shorterThan, victimsOf } from "./lab-plan.ts";
+import { type LabSetupChoice, searchedLab, setupsOf, withLab } from "./lab-setups.ts";
 import { timingOf } from "./lab-timing.ts";
-import type { LabCell, LabFault, LabPlan, LabSearchRequest, LabSearchUpdate, LabTrialResult } from "./lab-types.ts";
+import type { LabFault, LabPlan, LabSearchRequest, LabTrialResult } from "./lab-types.ts";
 import { type Visit, visitKey } from "./lab-visits.ts";
-import { runSearch } from "./search.ts";
 
-/** About this many pairs are sampled, and at least one for each single fault. */
+/** About this many pairs are sampled, and at least one for each job. */
 const PAIRS = 2_000;
+const WEAKER: Readonly<Record<Fencing, readonly Fencing[]>> = { off: [], writes: ["off"], reads: ["writes", "off"] };
 
-/** Computes without yielding to the event loop. To cancel it, terminate its worker. */
-export async function searchLab(
-  registry: SystemRegistry,
-  { spec, pairs = false }: LabSearchRequest,
-  emit: (update: LabSearchUpdate) => void,
-): Promise<void> {
-  const { lab } = spec.config;
-  if (lab === undefined) throw new RangeError("Only a run with a lock lab can be searched.");
-  assertLab(lab);
-  const survey = new LabExecution(registry, spec, { recordsVisits: true });
-  const baseline = survey.run([]);
-  const visits = survey.recorder?.visits ?? [];
-  const singles = faultsAt(lab, visits, survey.simulation.now);
-  const pairsEach = pairs ? Math.ceil(PAIRS / Math.max(1, singles.length)) : null;
-  emit({ is: "plan", plan: planOf(lab, baseline, visits, singles, pairsEach) });
+const keyOf = ({ client, step, nth }: Visit | LabFault): string => `${visitKey(client, step)} ${nth}`;
 
-  const counterexamples = new Counterexamples(registry, emit);
-  counterexamples.offer(baseline);
-  const fork = forksOf(registry, spec, visits, singles);
-  const trials =
-    pairsEach === null ? singles.map((fault) => [fault] as const) : pairsOf(spec, singles, pairsEach, fork);
-  await runSearch(trials, {
-    run(faults): LabTrialResult {
-      if (pairs && faults.length < 2) return { trial: { spec, faults }, status: "not-tested", failures: [] };
-      return fork(faults[0]).run(faults);
-    },
-    onResult({ outcome }) {
-      emit({ is: "result", result: outcome });
-      counterexamples.offer(outcome);
-    },
-  });
-}
+/** One setup's run without faults, from which the runs with faults branch off. */
+class Survey {
+  readonly setup: LabSetupChoice;
+  readonly spec: RunSpec;
+  readonly baseline: LabTrialResult;
+  readonly visits: readonly Visit[];
+  readonly faults: readonly LabFault[];
+  readonly hasTokens: boolean;
+  readonly #registry: SystemRegistry;
+  #checkpoints: Map<string, LabCheckpoint> | null = null;
 
-type Fork = (at: LabFault, recordsVisits?: boolean) => LabExecution;
-
-function forksOf(registry: SystemRegistry, spec: RunSpec, visits: readonly Visit[], faults: readonly LabFault[]): Fork {
-  const keyOf = ({ client, step, nth }: Visit | LabFault): string => `${visitKey(client, step)} ${nth}`;
-  const wanted = new Set(faults.map(keyOf));
-  const checkpoints = new Map<string, LabCheckpoint>();
-  const execution = new LabExecution(registry, spec);
-  for (const visit of visits.filter((one) => wanted.has(keyOf(one)))) {
-    execution.runTo(visit);
-    checkpoints.set(keyOf(visit), execution.checkpoint());
+  constructor(registry: SystemRegistry, spec: RunSpec, setup: LabSetupChoice) {
+    [this.#registry, this.setup, this.spec] = [registry, setup, withLab(spec, setup.lab)];
+    const execution = new LabExecution(registry, this.spec, { recordsVisits: true });
+    this.baseline = execution.run([], setup.name);
+    this.visits = execution.recorder?.visits ?? [];
+    this.faults = faultsAt(setup, this.visits, execution.simulation.now);
+    this.hasTokens = execution.monitor.history(execution.simulation.now).believed.some(({ token }) => token !== null);
   }
-  return (at, recordsVisits = false) =>
-    new LabExecution(registry, spec, { from: present(checkpoints.get(keyOf(at)), "a checkpoint"), recordsVisits });
-}
 
-/**
- * Draws second faults from the run with the first fault, so that they also land on error paths. If no step follows the
- * first fault, it is yielded alone.
- */
-function* pairsOf(
-  spec: RunSpec,
-  singles: readonly LabFault[],
-  count: number,
-  fork: Fork,
-): Generator<readonly [LabFault, ...LabFault[]]> {
-  const lab = present(spec.config.lab, "a lock lab");
-  const rng = rngFor(spec.seed, "fault-pairs");
-  for (const first of singles) {
-    const survey = fork(first, true);
-    survey.run([first]);
-    const injectedAt = survey.injected[0]?.at ?? survey.simulation.now;
-    const later = (survey.recorder?.visits ?? []).filter(({ at }) => at > injectedAt);
-    const seconds = faultsAt(lab, later, survey.simulation.now);
-    for (let i = 0; i < count; i += 1) yield [first, ...seconds.splice(rng.below(Math.max(1, seconds.length)), 1)];
+  fork(at: LabFault, recordsVisits = false): LabExecution {
+    this.#checkpoints ??= this.#takeCheckpoints();
+    const from = present(this.#checkpoints.get(keyOf(at)), "a checkpoint");
+    return new LabExecution(this.#registry, this.spec, { from, recordsVisits });
+  }
+
+  #takeCheckpoints(): Map<string, LabCheckpoint> {
+    const wanted = new Set(this.faults.map(keyOf));
+    const execution = new LabExecution(this.#registry, this.spec);
+    return new Map(
+      this.visits
+        .filter((visit) => wanted.has(keyOf(visit)))
+        .map((visit) => {
+          execution.runTo(visit);
+          return [keyOf(visit), execution.checkpoint()];
+        }),
+    );
   }
 }
 
-/** @param pairsEach the number of second faults for each first one, or null for single faults */
-function planOf(
-  lab: LabConfig,
-  baseline: LabTrialResult,
-  visits: readonly Visit[],
-  singles: readonly LabFault[],
-  pairsEach: number | null,
-): LabPlan {
-  const victims = victimsOf(lab);
-  const cells = new Map<string, LabCell>();
-  for (const { program, step, kind } of singles) {
-    const key = `${program} ${step} ${kind}`;
-    cells.set(key, { program, step, kind, runs: (cells.get(key)?.runs ?? 0) + (pairsEach ?? 1) });
+export class LabSearch {
+  readonly plan: LabPlan;
+  readonly #registry: SystemRegistry;
+  readonly #jobs: readonly (readonly [Survey, LabFault])[];
+  readonly #hasPairs: boolean;
+
+  constructor(registry: SystemRegistry, { spec, pairs = false }: LabSearchRequest) {
+    if (spec.config.lab === undefined) throw new RangeError("Only a run with a lock lab can be searched.");
+    assertLab(spec.config.lab);
+    const lab = searchedLab(spec.config.lab);
+    const surveys = setupsOf(lab).map((setup) => new Survey(registry, spec, setup));
+    [this.#registry, this.#hasPairs] = [registry, pairs];
+    // The setups take turns, so that the most promising faults of each come early.
+    this.#jobs = surveys
+      .flatMap((survey) => survey.faults.map((fault, i) => ({ survey, fault, turn: i / survey.faults.length })))
+      .sort((a, b) => a.turn - b.turn)
+      .map(({ survey, fault }) => [survey, fault]);
+    const isShortened = surveys.length > 0 && surveys[0]?.setup.lab !== lab;
+    const reached = surveys.flatMap(({ setup, visits }) =>
+      visits
+        .filter(({ client }) => victimsOf(setup).includes(client))
+        .map(({ client, step }) => ({ program: programOfClient(setup.lab, client), step })),
+    );
+    this.plan = {
+      baselines: [
+        ...(isShortened ? [new LabExecution(registry, withLab(spec, lab)).run([], "given")] : []),
+        ...surveys.map(({ baseline }) => baseline),
+      ],
+      kinds: FAULT_KINDS,
+      checked: checkedIn(lab),
+      reached: [...new Map(reached.map((one) => [`${one.program} ${one.step}`, one])).values()],
+      jobs: this.#jobs.map(([, { program, step, kind }]) => ({ program, step, kind })),
+      hasTokens: surveys.some(({ hasTokens }) => hasTokens),
+      progressBound: timingOf(lab).progressBound,
+    };
   }
-  const reached = new Map(
-    visits
-      .filter(({ client }) => victims.includes(client))
-      .map(({ client, step }) => ({ program: programOfClient(lab, client), step }))
-      .map((one) => [`${one.program} ${one.step}`, one]),
-  );
-  const { short, medium, long, progressBound } = timingOf(lab);
-  const runs = singles.length * (pairsEach ?? 1);
-  return {
-    baseline,
-    kinds: kindsOf(lab),
-    checked: checkedIn(lab),
-    reached: [...reached.values()],
-    cells: [...cells.values()],
-    runs,
-    possibleRuns: pairsEach === null ? runs : Math.max(runs, (singles.length * (singles.length - 1)) / 2),
-    victims,
-    durations: [...new Set([short, medium, long])],
-    progressBound,
-  };
+
+  run(job: number): LabTrialResult[] {
+    const [survey, fault] = present(this.#jobs[job], `job ${job}`);
+    return this.#hasPairs ? this.#runPairs(survey, fault, job) : this.#runSingles(survey, fault);
+  }
+
+  #runSingles(survey: Survey, longest: LabFault): LabTrialResult[] {
+    const { name, lab } = survey.setup;
+    const probe = survey.fork(longest);
+    const last = probe.run([longest], name);
+    const [injected] = probe.injected;
+    const shorter = injected ? shorterThan(injected, lab, probe.monitor.history(probe.simulation.now)) : [];
+    const results = shorter.map((fault) => {
+      const execution = survey.fork(fault);
+      const result = execution.run([fault], name);
+      // A write that lands between a rival's read and its write is the one that weaker fencing lets through.
+      const isSaved = fault.until === "read" && execution.monitor.history(execution.simulation.now).resource?.refused;
+      return isSaved ? { ...result, failsWith: this.#failsWith(survey, fault) } : result;
+    });
+    return [...results, last];
+  }
+
+  #failsWith({ spec, setup: { lab } }: Survey, fault: LabFault): Fencing[] {
+    return WEAKER[fencingOf(lab)].filter((fencing) => {
+      const { failures } = new LabExecution(this.#registry, withLab(spec, withFencing(lab, fencing))).run([fault]);
+      return failures.some(({ kind }) => kind === "stale-write");
+    });
+  }
+
+  /** Draws second faults from the run with the first fault, so that they also land on error paths. */
+  #runPairs(survey: Survey, first: LabFault, job: number): LabTrialResult[] {
+    const probe = survey.fork(first, true);
+    probe.run([first]);
+    const injectedAt = probe.injected[0]?.at ?? probe.simulation.now;
+    const later = (probe.recorder?.visits ?? []).filter(({ at }) => at > injectedAt);
+    const seconds = faultsAt({ ...survey.setup, name: "given" }, later, probe.simulation.now);
+    const rng = rngFor(survey.spec.seed, `fault-pairs ${job}`);
+    return Array.from({ length: Math.min(seconds.length, Math.ceil(PAIRS / this.#jobs.length)) }, () =>
+      survey.fork(first).run([first, ...seconds.splice(rng.below(seconds.length), 1)], survey.setup.name),
+    );
+  }
 }

@@ -6,7 +6,7 @@ import { TraceHash } from "../../trace/hash.ts";
 import { LabExecution } from "./lab-execution.ts";
 import type { LabTrial, LabTrialRun } from "./lab-types.ts";
 
-export function runTrial(registry: SystemRegistry, { spec, faults }: LabTrial): LabTrialRun {
+export function runTrial(registry: SystemRegistry, { spec, faults, setup }: LabTrial): LabTrialRun {
   const hash = new TraceHash();
   const fold = new Fold(spec.config, registry.parts(spec.config, null, spec.engine), undefined, true);
   const execution = new LabExecution(registry, spec, {
@@ -15,7 +15,7 @@ export function runTrial(registry: SystemRegistry, { spec, faults }: LabTrial): 
       fold.add(traced);
     },
   });
-  const result = execution.run(faults);
+  const result = execution.run(faults, setup);
   const { sim, commands } = execution.simulation;
   fold.settle(sim.now, sim.n, null);
   return {

@@ -1,5 +1,6 @@
 /** The requests and results of a fault search in a lock lab. All are plain JSON, because they cross to a worker. */
 import type { Micros } from "../../base/units.ts";
+import type { Fencing } from "../../labs/config.ts";
 import type { RunSpec } from "../../scenario/config.ts";
 import type { RunToShare } from "../../scenario/run-file.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -8,7 +9,13 @@ import type { FaultKind } from "./plan.ts";
 
 export type LabFaultKind = Exclude<FaultKind, "lease-expiry">;
 
-export type FailureKind = "overlap" | "stale-write" | "no-progress";
+/** The three properties, each named by its failure. */
+export type FailureKind =
+  /** Two clients believe at once that they hold the lock. */
+  | "overlap"
+  /** The counter is wrong, or a former holder overwrites the file. */
+  | "stale-write"
+  | "no-progress";
 
 export interface LabSearchRequest {
   /** `config.lab` is required. */
@@ -16,6 +23,22 @@ export interface LabSearchRequest {
   /** Whether to try pairs of faults instead of single ones. */
   readonly pairs?: boolean;
 }
+
+/** A change in a rival's state, just after which a fault ends. */
+export type Milestone = "acquired" | "read" | "wrote" | "released";
+
+export type SetupName =
+  /** The lab as given, with enough clients. */
+  | "given"
+  /** Two rivals wait behind a holder that works for long, and the first of them gets the faults. */
+  | "queue"
+  /** The first holder works for long, and further rivals arrive after a TTL and after its work. */
+  | "long-hold"
+  | "replicas"
+  /** Other server settings that the program declares, such as a connection pool. */
+  | "configured"
+  /** A client takes another lock whose name begins with this one's. */
+  | "second-lock";
 
 export interface LabFault {
   readonly kind: LabFaultKind;
@@ -35,6 +58,8 @@ export interface LabFault {
   readonly after: Micros;
   /** How long the fault lasts, or for a clock jump its signed size. Null for a client crash and a lost reply. */
   readonly duration: Micros | null;
+  /** The change in a rival's state for which `duration` was chosen. */
+  readonly until?: Milestone;
   /** For a lost reply or a delayed request, the request's name in its system. */
   readonly request?: string;
 }
@@ -42,6 +67,7 @@ export interface LabFault {
 /** One run of the search. */
 export interface LabTrial {
   readonly spec: RunSpec;
+  readonly setup?: SetupName | undefined;
   /** None, one or two. */
   readonly faults: readonly LabFault[];
 }
@@ -56,18 +82,34 @@ export interface LabFailure {
   readonly other: ProcessId | null;
   /**
    * - For `overlap`: the message key `Overlap.why`.
-   * - For `stale-write`: `overwrite`, or `miscount` if an increment of a versioned row was lost or applied twice.
-   * - For `no-progress`: `waits`; `threw` if the client's program ended with an exception; or `unlisted` if a running
-   *   service stays missing from its registry.
+   * - For `stale-write`: `overwrite` of the file; `lost-increment` of the counter; or, for a versioned row,
+   *   `undercount` or `overcount`.
+   * - For `no-progress`: `waits`; `threw` if a program ended with an exception although there was no fault; or
+   *   `unlisted` if a running service stays missing from its registry.
    */
   readonly cause: string;
+  /** Set for an overlap that no lock with a lease can prevent: the holder was paused when its lease or session ended. */
+  readonly isUnavoidable?: true;
+}
+
+/** A client that ended with an error or never ended. That alone violates no property. */
+export interface ClientTrouble {
+  readonly client: ProcessId;
+  /** Null if it never ended. */
+  readonly error: string | null;
 }
 
 export interface LabTrialResult {
   readonly trial: LabTrial;
+  /** `failed`: a failure is not unavoidable. `not-tested`: a fault could not be injected. */
   readonly status: "passed" | "failed" | "not-tested";
-  /** The first failure of each kind, in order of time. */
+  /** At most one failure of each kind, in order of time. */
   readonly failures: readonly LabFailure[];
+  /** The properties that the run could have violated. */
+  readonly atRisk: readonly FailureKind[];
+  readonly troubles: readonly ClientTrouble[];
+  /** Set for a sample of the runs that fencing saved: the weaker settings with which the counter is wrong. */
+  readonly failsWith?: readonly Fencing[];
 }
 
 export interface InjectedLabFault {
@@ -87,41 +129,25 @@ export interface LabTrialRun extends LabTrialResult {
   readonly recording: RunToShare;
 }
 
-export interface LabCell {
-  readonly program: string;
-  readonly step: string;
-  readonly kind: LabFaultKind;
-  /** The number of planned runs whose first fault is this one. */
-  readonly runs: number;
-}
+/** The runs of one fault at one site. Their number depends on what the rivals do during the fault. */
+export type LabJob = Pick<LabFault, "program" | "step" | "kind">;
 
 export interface LabPlan {
-  /** The run without faults. If it fails, the lock needs no fault to break. */
-  readonly baseline: LabTrialResult;
-  /** The faults that apply to this lock, in the order of the matrix's columns. */
+  /** The runs without faults, at least one for each setup. */
+  readonly baselines: readonly LabTrialResult[];
+  /** The faults, in the order in which they are shown. */
   readonly kinds: readonly LabFaultKind[];
   /** The failures that are checked. A service registry, for example, has no exclusion. */
   readonly checked: readonly FailureKind[];
   /**
-   * The steps that the baseline reached. A step has a cell for a delayed request only if it sends one, and for a lost
+   * The steps that the baselines reached. A step has a job for a delayed request only if it sends one, and for a lost
    * reply only if it waits for one.
    */
-  readonly reached: readonly { readonly program: string; readonly step: string }[];
-  readonly cells: readonly LabCell[];
-  readonly runs: number;
-  /** For pairs: the number of pairs of single faults, of which `runs` are sampled. Otherwise equal to `runs`. */
-  readonly possibleRuns: number;
-  /** The clients that get faults. With many clients, these are the first three and one of each program. */
-  readonly victims: readonly ProcessId[];
-  /** The durations of the timed faults, ascending. */
-  readonly durations: readonly Micros[];
+  readonly reached: readonly Pick<LabFault, "program" | "step">[];
+  /** The most promising first. */
+  readonly jobs: readonly LabJob[];
+  /** Whether the holders have fencing tokens. Without them, fencing changes nothing. */
+  readonly hasTokens: boolean;
   /** A client makes no progress if, after all faults have ended, it waits this long while no client gets the lock. */
   readonly progressBound: Micros;
 }
-
-export type LabSearchUpdate =
-  /** Always the first update. */
-  | { readonly is: "plan"; readonly plan: LabPlan }
-  | { readonly is: "result"; readonly result: LabTrialResult }
-  /** The smallest counterexample so far for one kind of failure. It replaces the earlier one of that kind. */
-  | { readonly is: "counterexample"; readonly failure: FailureKind; readonly run: LabTrialRun };

@@ -160,7 +160,13 @@ function factsOf(style: DrawStyle, { replay, at, highlight }: StageFrame): Fact[
     : refused
       ? ` · ${update(refused)} ${strings.refused}`
       : "";
-  if (hasFile(replay))
+  if (replay.account.reads !== undefined) {
+    const { value = 0, expected = 0 } = last?.count ?? {};
+    const name = [strings.counter.file, value === expected ? [] : strings.shouldBe(String(expected))]
+      .flat()
+      .join(" · ");
+    facts.push({ part: "file", name, is: String(value), isAnomaly: value !== expected });
+  } else if (hasFile(replay))
     facts.push({
       part: "file",
       name: strings.file + remark,

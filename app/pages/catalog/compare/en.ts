@@ -37,7 +37,7 @@ export const COMPARE_EN = {
   notRun: "not run",
   which: "Choosing a lock",
   whichAbout:
-    "First ask what two simultaneous holders would cost. If the cost is only duplicate work, use the system that you already run. If it is corrupted data, the storage must check a fencing token or a version, whichever lock you use.",
+    "First ask what two simultaneous holders would cost. If the cost is only duplicate work, use the system that you already run. If it is corrupted data, the storage must check a version, or a fencing token on reads and writes, whichever lock you use.",
   duty: "Your client must: ",
   within: "Compare: ",
   others: "All comparisons",

@@ -21,6 +21,8 @@ export interface CodeLine {
   readonly isStop: boolean;
   /** The line differs between the published and the fixed program. */
   readonly differs: boolean;
+  /** Set if the settings switch the line off. */
+  readonly offLabel?: string;
   readonly notes: readonly string[];
 }
 
@@ -111,8 +113,9 @@ const Line = memo(function Line({ index, line, tokens, here, showsNotes, isBreak
       className={css["line"]}
       aria-current={here.includes(":selected") ? "step" : undefined}
       data-here={markers.length > 0 ? "" : undefined}
+      data-off={line.offLabel && ""}
       data-differs={line.differs && showsNotes ? "" : undefined}
-      style={{ "--indent": indentOf(line.text) }}
+      style={{ "--indent": indentOf(line.text), ...(line.offLabel && { "--off": `"${line.offLabel}"` }) }}
     >
       {line.isStop ? (
         <button

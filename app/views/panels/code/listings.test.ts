@@ -1,8 +1,11 @@
 /** Every program has a listing, and each of its steps maps to a line in every language. */
+import { withCounter } from "../../../../engine/labs/counter.ts";
+import { DEFAULT_PARAMS } from "../../../../engine/labs/config.ts";
+import { declarationOf, hasResource, switchedOffIn } from "../../../../engine/lab-stories.ts";
 import { describe, expect, it } from "vitest";
 import { PROGRAMS, programNamed } from "../../../../engine/labs/systems.ts";
 import { FILE_NAMES, variantsIn } from "../../../../engine/labs/listings/listings.ts";
-import { languagesFor, LISTING_FILES, listingOf } from "./listings.ts";
+import { languagesFor, LISTING_FILES, listingId, listingOf } from "./listings.ts";
 
 const variants = variantsIn(LISTING_FILES);
 const cases = [...variants.keys()].flatMap((program) =>
@@ -31,6 +34,25 @@ describe("listings", () => {
     expect(lines.length).toBeLessThanOrEqual(50);
     expect(lines.filter((text) => text.length > 88)).toEqual([]);
     expect(lines.filter((text) => /(?:\/\/|#) ?@|^(?:import |package |#!)/u.test(text))).toEqual([]);
+  });
+  it.each(cases.filter(([program]) => hasResource(program)))(
+    "%s in %s reads, works and writes the counter",
+    (program, language) => {
+      const lines = listingOf(listingId({ program, usesCounter: true }), language);
+      const named = new Set(lines.flatMap(({ steps }) => steps));
+      expect([...named].toSorted()).toEqual(Object.keys(withCounter(programNamed(program)).steps).toSorted());
+      expect(lines.find(({ steps }) => steps.includes("write"))?.text).toMatch(/counter|plus one/);
+    },
+  );
+  it.each([
+    ["redlock-published", {}, ["if past(deadline): abort()"]],
+    ["redlock-published", { ownDeadline: true }, []],
+    ["redis-token-published", { replicas: 1 }, ["keep_alive(lock, token)  # background"]],
+    ["redis-token-published", { beatFirst: 0 }, ["if WAIT(replicas) < replicas: abort()"]],
+  ])("%s with %j shows the lines that do not run as off", (program, change, expected) => {
+    const lines = listingOf(program, "pseudo");
+    const isOff = switchedOffIn(program, lines, { ...DEFAULT_PARAMS, ...declarationOf(program)?.params, ...change });
+    expect(lines.filter(isOff).map(({ text }) => text.trim())).toEqual(expected);
   });
   it.each(paired)("%s in %s annotates differing lines with the bug or the fix", (program, language) => {
     const lines = listingOf(program, language);

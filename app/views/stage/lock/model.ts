@@ -11,7 +11,7 @@ export interface CardModel {
   readonly isDown: boolean;
 }
 
-export type FileWrite = Pick<ResourceWrite, "client" | "fate">;
+export type FileWrite = Pick<ResourceWrite, "client" | "fate" | "count">;
 
 export interface FileModel {
   /** The last accepted write. */

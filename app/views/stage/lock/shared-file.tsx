@@ -1,4 +1,4 @@
-/** The shared file that the lock protects. */
+/** The shared file or counter that the lock protects. */
 import type { ReactNode } from "react";
 import { clientName } from "../../../../engine/index.ts";
 import css from "./lock.module.css";
@@ -6,7 +6,8 @@ import type { FileModel } from "./model.ts";
 
 interface Props extends FileModel {
   readonly strings: Readonly<
-    Record<"file" | "empty" | "lost" | "checksNumbers", string> & Record<"update" | "takesFrom", (of: string) => string>
+    Record<"file" | "empty" | "lost" | "checksNumbers", string> &
+      Record<"update" | "takesFrom" | "shouldBe", (of: string) => string>
   >;
   /** Lays out the title (`small`), the contents (`b`) and the note (`span`). */
   readonly className: string | undefined;
@@ -15,19 +16,22 @@ interface Props extends FileModel {
 }
 
 export function SharedFile({ last, lost, isFenced, minToken, strings, className, highlighted, children }: Props) {
+  const isWrong = last?.count?.value !== last?.count?.expected;
   return (
     <div
       className={`${css["file"]} ${className}`}
       role="group"
       aria-label={strings.file}
-      data-lost-update={lost && ""}
+      data-lost-update={lost || isWrong ? "" : undefined}
       data-highlighted={highlighted}
       data-fenced={isFenced ? "" : undefined}
     >
       <small>{strings.file}</small>
-      <b>{last ? strings.update(clientName(last.client)) : strings.empty}</b>
+      <b>{last?.count?.value ?? (last ? strings.update(clientName(last.client)) : strings.empty)}</b>
       <span>
-        {lost ? (
+        {isWrong ? (
+          strings.shouldBe(String(last?.count?.expected))
+        ) : lost ? (
           <>
             <s>{strings.update(clientName(lost.client))}</s> {strings.lost}
           </>

@@ -98,7 +98,8 @@ const WRITE_KINDS = { accepted: "accepted", stale: "stale-write", refused: "fail
 
 /** Each write lasts until the next one that is accepted. The row of a version check has its values instead. */
 export function fileBands({ account, end, messages }: BandSource): LaneBand[] {
-  const { writes, spans, clients } = account;
+  const { writes, reads, spans, clients } = account;
+  if (reads !== undefined) return counterBands({ account, end, messages });
   const values = spans.filter(({ kind, process }) => kind === "value" && clients.every(({ id }) => id !== process));
   return [
     ...values.map(({ kind, from, to, began, text = "" }) => ({ kind, from, to: to ?? end, began, label: text })),
@@ -110,6 +111,25 @@ export function fileBands({ account, end, messages }: BandSource): LaneBand[] {
       label: messages.fates[fate](nameIn(account, client)),
     })),
   ];
+}
+
+/** Each band extends to the next request, to make room for its label. */
+function counterBands({ account, end, messages }: BandSource): LaneBand[] {
+  const reads = (account.reads ?? []).map(
+    ({ value, ...read }) =>
+      ({ ...read, kind: value === null ? "failure" : "undecided", value, verb: "reads" }) as const,
+  );
+  const writes = account.writes.map(
+    ({ fate, count, ...write }) =>
+      ({ ...write, kind: WRITE_KINDS[fate], value: count?.value, verb: "writesValue" }) as const,
+  );
+  return [...reads, ...writes]
+    .sort((a, b) => a.event - b.event)
+    .map(({ kind, client, at, event, value, verb }, i, all) => {
+      const name = nameIn(account, client);
+      const label = typeof value === "number" ? messages[verb](name, value) : messages.fates.refused(name);
+      return { kind, from: at, to: Math.max(at + 1, all[i + 1]?.at ?? end), began: event, label };
+    });
 }
 
 const REQUEST_KINDS = { undecided: "undecided", committed: "accepted", lost: "failure" } as const;

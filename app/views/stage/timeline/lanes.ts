@@ -29,7 +29,11 @@ export function lanesOf(account: Account, end: Micros, lang: Lang): TimelineLane
   if (subject === "register")
     return [...extraLane("writes", source.messages.writes, requestBands(source)), ...servers.map((id) => laneOf(id))];
   const own = clients.map(({ id, name }) => laneOf(id, name));
-  const file = extraLane("file", source.messages[subject === "version" ? "count" : "file"], fileBands(source));
+  const file = extraLane(
+    "file",
+    source.messages[subject === "version" || account.reads ? "count" : "file"],
+    fileBands(source),
+  );
   return [...(subject === "store" ? activeLanes(own) : own), ...file, clusterLane(source)];
 }
 

@@ -32,6 +32,8 @@ const EN = {
     working: "works",
     listed: "still the holder",
   },
+  reads: (who: string, value: number) => `${who} reads ${value}`,
+  writesValue: (who: string, value: number) => `${who} writes ${value}`,
   fates: {
     accepted: (who: string) => `${who}’s update`,
     stale: (who: string) => `${who}: stale write`,
@@ -84,6 +86,8 @@ const ZH: typeof EN = {
     working: "工作中",
     listed: "仍记在它名下",
   },
+  reads: (who, value) => `${who} 读到 ${value}`,
+  writesValue: (who, value) => `${who} 写入 ${value}`,
   fates: {
     accepted: (who) => `${who} 的更新`,
     stale: (who) => `${who}：过期写入`,

@@ -8,10 +8,10 @@ import type { StoryText } from "../en.ts";
 /** Overrides the strings about a lock with those for this run's goal, such as leadership or a row version. */
 export function stringsFor<All extends StoryText>(
   strings: All,
-  { account: { subject } }: Pick<Replay, "account">,
+  { account: { subject, reads } }: Pick<Replay, "account">,
 ): All {
   const own = strings.lab.prizes[subject === "register" || subject === "store" ? "lock" : subject];
-  return { ...strings, ...own, says: { ...strings.says, ...own.says } };
+  return { ...strings, ...own, ...(reads && strings.counter), says: { ...strings.says, ...own.says } };
 }
 
 /** The names of the actual holders, or an empty string. */

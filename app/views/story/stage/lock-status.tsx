@@ -41,8 +41,8 @@ export function LockStatusBadge() {
 
 /** The shared file that the lock protects. */
 export function SharedFile() {
-  const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
+  const strings = stringsFor(useStoryStrings(), replay);
   const highlighted = useHighlight();
   const file = fileAt(replay, at);
   return (

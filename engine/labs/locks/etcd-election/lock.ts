@@ -7,11 +7,12 @@ export const LOCK = {
   system: "etcd",
   rank: 40,
   goal: "lead",
+  usesPrefix: true,
   servers: 3,
   params: { lock: "leader", ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
-    published: { guarantees: [] },
+    published: { improvedBy: "etcd-election-mended", guarantees: [] },
     mended: { guarantees: ["fairness", "fencing"] },
     observer: { fields: [], observes: "mended", observedVariable: "leader" },
   },

@@ -5,17 +5,23 @@ export const LOCK = {
   id: "etcd-fair",
   system: "etcd",
   rank: 10,
+  usesPrefix: true,
   servers: 3,
   params: {},
   fields: ["ttl", "work", "renews", "beatFirst", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
     // If the response to its put is lost, its token stays 0.
-    published: { guarantees: ["fencing"], lacks: ["token-order"] },
+    published: { improvedBy: "etcd-fair-mended", guarantees: ["fencing"], lacks: ["token-order"] },
     mended: { params: { ownDeadline: true }, guarantees: ["fairness", "fencing", "exclusion"] },
     // The guarded and noting programs write to etcd itself, where a write can block beyond their deadline.
-    guarded: { params: { ownDeadline: true }, guarantees: ["fairness", "fencing"] },
+    guarded: { hasOwnResource: true, params: { ownDeadline: true }, guarantees: ["fairness", "fencing"] },
     herd: { params: { ownDeadline: true }, guarantees: ["fairness", "fencing", "exclusion"] },
-    "published-noting": { guarantees: ["fencing"], lacks: ["token-order"] },
-    "mended-noting": { params: { ownDeadline: true }, guarantees: ["fairness", "fencing"] },
+    "published-noting": {
+      hasOwnResource: true,
+      improvedBy: "etcd-fair-mended-noting",
+      guarantees: ["fencing"],
+      lacks: ["token-order"],
+    },
+    "mended-noting": { hasOwnResource: true, params: { ownDeadline: true }, guarantees: ["fairness", "fencing"] },
   },
 } as const satisfies Lock;

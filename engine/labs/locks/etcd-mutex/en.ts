@@ -42,7 +42,7 @@ export const EN = {
   "labstory.fifty-mutex.about": "Each watches the key before its own: 49 events.",
   "labstory.found-pause-mutex": "Found by fuzzing: one pause is enough",
   "labstory.found-pause-mutex.about":
-    "The shortest failure that random tests found for the Lock API: after one pause, two clients claim the lock. Fencing protects the resource.",
+    "The shortest failure that random tests found for the Lock API: after one pause, two clients claim the lock. Fencing protects the file.",
   "lab.variant.etcd-mutex.3.4": "as in 3.4",
   "lab.variant.etcd-mutex.3.5": "since 3.5",
 };

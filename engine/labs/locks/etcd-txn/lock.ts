@@ -10,11 +10,12 @@ export const LOCK = {
   params: { lock: "lock", ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1 * SECOND },
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
-    published: { guarantees: ["fairness", "fencing"], lacks: ["no-exception"] },
+    published: { improvedBy: "etcd-txn-watch", guarantees: ["fairness", "fencing"], lacks: ["no-exception"] },
     retry: {
       fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
+      params: { ownDeadline: true },
       guarantees: ["fairness", "fencing", "exclusion"],
     },
-    watch: { guarantees: ["fairness", "fencing", "exclusion"] },
+    watch: { params: { ownDeadline: true }, guarantees: ["fairness", "fencing", "exclusion"] },
   },
 } as const satisfies Lock;

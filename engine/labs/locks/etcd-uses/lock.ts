@@ -21,7 +21,7 @@ export const LOCK = {
   },
   fields: ["ttl", "work", "renews", "beatFirst", "beatEvery"],
   variants: {
-    published: {},
+    published: { improvedBy: "etcd-uses-mended" },
     mended: {},
     follower: { fields: [], observes: "publisher", observedVariable: "known", params: CONFIGURATION },
     publisher: { fields: ["work", "rounds"], params: CONFIGURATION },

@@ -18,8 +18,8 @@ export const LOCK = {
     releaseOnCancel: { kind: "switch", usual: false },
   },
   variants: {
-    published: { guarantees: ["exclusion"], fuzz: FUZZ_PARAMS },
-    "carries-on": { guarantees: [], fuzz: FUZZ_PARAMS },
+    published: { improvedBy: "kube-lease-fenced", guarantees: ["exclusion"], fuzz: FUZZ_PARAMS },
+    "carries-on": { improvedBy: "kube-lease-fenced", guarantees: [], fuzz: FUZZ_PARAMS },
     fenced: { guarantees: ["exclusion", "fencing"], fuzz: FUZZ_PARAMS },
   },
   fuzz: { ttlSeconds: [5, 7], driftPpm: [-500_000, 500_000] },

@@ -23,8 +23,13 @@ export const LOCK = {
   },
   variants: {
     // Behind a transaction pool its unlock can reach another session, and the lock is then never released.
-    published: { guarantees: [], lacks: ["progress"], fuzzSetups: withEachPool({ keepalives: true }) },
-    xact: { guarantees: [], fuzzSetups: withEachPool({}) },
+    published: {
+      improvedBy: "pg-advisory-mended",
+      guarantees: [],
+      lacks: ["progress"],
+      fuzzSetups: withEachPool({ keepalives: true }),
+    },
+    xact: { improvedBy: "pg-advisory-mended", guarantees: [], fuzzSetups: withEachPool({}) },
     mended: {
       fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],
       params: { ownDeadline: true },

@@ -18,8 +18,8 @@ export const LOCK = {
   fuzz: { servers: [1, 3] },
   fixedBy: { released: "pg-row-queue", "session-ended": "pg-row-pause-fenced", forgotten: "pg-row-pause-fenced" },
   variants: {
-    published: { guarantees: [], fuzzSetups: withEachPool({ keepalives: true }) },
-    autocommit: { fields: ["work", "retry"], guarantees: [] },
+    published: { improvedBy: "pg-row-mended", guarantees: [], fuzzSetups: withEachPool({ keepalives: true }) },
+    autocommit: { improvedBy: "pg-row-mended", fields: ["work", "retry"], guarantees: [] },
     mended: {
       fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],
       options: {},

@@ -24,7 +24,7 @@ export const LOCK = {
     forgotten: "pg-table-synchronous",
   },
   variants: {
-    published: { guarantees: [], lacks: ["safe-release"] },
+    published: { neverRenews: true, improvedBy: "pg-table-mended", guarantees: [], lacks: ["safe-release"] },
     mended: {
       fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],
       params: { ownDeadline: true },

@@ -23,8 +23,8 @@ export const LOCK = {
   params: { lock: "counter", work: 1 * SECOND, retry: 500 * MS },
   fields: ["work", "retry", "rounds"],
   variants: {
-    published: { guarantees: [], fuzz: FUZZ_PARAMS },
-    unchecked: { guarantees: [], fuzz: FUZZ_PARAMS },
+    published: { improvedBy: "pg-version-mended", guarantees: [], fuzz: FUZZ_PARAMS },
+    unchecked: { improvedBy: "pg-version-mended", guarantees: [], fuzz: FUZZ_PARAMS },
     mended: { guarantees: ["count"], fuzz: FUZZ_PARAMS, fuzzSetups: withEachPool({}) },
   },
 } as const satisfies Lock;

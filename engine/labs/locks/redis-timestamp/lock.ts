@@ -11,9 +11,9 @@ export const LOCK = {
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
   fields: ["ttl", "work", "retry", "limit", "ownDeadline", "twice"],
   variants: {
-    published: { guarantees: [], lacks: ["safe-release"] },
-    mended: { guarantees: [] },
-    "if-live": { guarantees: [], lacks: ["safe-release"] },
+    published: { neverRenews: true, improvedBy: "redis-token-counted", guarantees: [], lacks: ["safe-release"] },
+    mended: { neverRenews: true, improvedBy: "redis-token-counted", guarantees: [] },
+    "if-live": { neverRenews: true, improvedBy: "redis-token-counted", guarantees: [], lacks: ["safe-release"] },
     observer: { fields: ["retry"], observes: "mended" },
   },
   fuzz: { servers: [1, 3] },

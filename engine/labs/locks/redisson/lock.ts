@@ -19,14 +19,20 @@ export const LOCK = {
   system: "redis",
   rank: 85,
   readsWallClock: true,
+  variables: { error: "exception" },
   servers: 1,
   params: { lock: "lock", ttl: 30 * SECOND, work: 40 * SECOND },
   fields: ["ttl", "work", "limit"],
   options: COMMON,
   variants: {
-    watchdog: { guarantees: [] },
-    "lease-time": { guarantees: [], params: { ttl: 10 * SECOND } },
-    fair: { guarantees: [], options: OPTIONS, fuzz: { options: { fairLockWaitTimeout: 2 * SECOND } } },
+    watchdog: { improvedBy: "redisson-fenced", guarantees: [] },
+    "lease-time": { neverRenews: true, improvedBy: "redisson-fenced", guarantees: [], params: { ttl: 10 * SECOND } },
+    fair: {
+      improvedBy: "redisson-fenced",
+      guarantees: [],
+      options: OPTIONS,
+      fuzz: { options: { fairLockWaitTimeout: 2 * SECOND } },
+    },
     // The fencing counter is only as durable as the server that stores it.
     fenced: { guarantees: ["fencing"], fuzzServers: [1, 1], fuzzSetups: [{ durable: true }] },
   },

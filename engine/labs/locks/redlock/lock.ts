@@ -12,6 +12,6 @@ export const LOCK = {
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
   fields: ["ttl", "work", "retry", "limit", "ownDeadline", "twice"],
   variants: {
-    published: { guarantees: [] },
+    published: { neverRenews: true, guarantees: [] },
   },
 } as const satisfies Lock;

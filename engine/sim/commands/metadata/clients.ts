@@ -51,7 +51,7 @@ export const CLIENTS_METADATA = {
     strings: { "command.step-client": ["Step a client", "单步执行程序"] },
   },
   fence: {
-    range: { process: processId(), on: v.boolean() },
+    range: { process: processId(), on: v.boolean(), reads: v.exactOptional(v.boolean()) },
     generators: "only lock labs have a resource",
     strings: { "command.fence": ["Toggle fencing", "开关 fencing token 检查"] },
   },

@@ -2,6 +2,7 @@
 import type { ScriptedStory } from "../../story.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";
 import { FAIR_LOCK } from "./fair-lock.ts";
+import { FENCE_THE_READ } from "./fence-the-read.ts";
 import { FENCING_TOKEN } from "./fencing-token.ts";
 import { JOB_ELECTION } from "./job-election.ts";
 import { LEASE } from "./lease.ts";
@@ -15,6 +16,7 @@ import { VERSION_COLUMN } from "./version-column.ts";
 export const LOCK_STORIES: readonly ScriptedStory[] = [
   TWO_OWNERS,
   FENCING_TOKEN,
+  FENCE_THE_READ,
   LEASE,
   FAIR_LOCK,
   TRANSACTION_LOCK,

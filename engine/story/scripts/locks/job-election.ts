@@ -107,8 +107,8 @@ export const JOB_ELECTION: ScriptedStory = {
         when: not(believes(A)),
         title: ["A stops before B starts.", "A 先停下，B 才开始。"],
         text: [
-          "For a moment nobody runs the job, and never both. A paused client cannot stop itself, though. Against that, writes still need a fencing token.",
-          "有一小会儿没人跑任务，但从未同时跑。不过停顿的客户端没法叫停自己，所以写入仍然需要 fencing token。",
+          "For a moment nobody runs the job, and never both. A paused client cannot stop itself, though. Against that, the storage must check a fencing token.",
+          "有一小会儿没人跑任务，但从未同时跑。不过停顿的客户端没法叫停自己，所以存储端仍要检查 fencing token。",
         ],
         claims: [all(not(believes(A)), not(believes(B))), believes(B), always(runs(A)), never(believes(A)), NEVER_TWO],
         show: "lock",

@@ -1,0 +1,82 @@
+/** Starts and cancels the search of one lab, and keeps what it has found. */
+import { useEffect, useMemo } from "react";
+import { useStore } from "zustand";
+import { createStore } from "zustand/vanilla";
+import type { RunSpec } from "../../../engine/index.ts";
+import type { LabConfig, LabPlan, LabTrialResult, SearchResults } from "../../../engine/lab-stories.ts";
+import { searchInPool } from "./worker.ts";
+
+export type LabSpec = RunSpec & { readonly config: { readonly lab: LabConfig } };
+
+/** One pass over the jobs, with single faults or with pairs. */
+export interface Pass {
+  /** `empty`: no client runs a program that could get a fault. */
+  readonly status: "running" | "done" | "cancelled" | "failed" | "empty";
+  readonly error?: unknown;
+  readonly plan: LabPlan | null;
+  readonly jobs: SearchResults["jobs"];
+}
+
+/** `pairs` exists once the user has widened the search. */
+export interface Findings {
+  readonly singles: Pass;
+  readonly pairs?: Pass;
+}
+
+const STARTING: Pass = { status: "running", plan: null, jobs: [] };
+/** Results are shown in batches, because the whole card is judged again for each. */
+const BATCH_MS = 200;
+
+export class Search {
+  readonly store = createStore<Findings>(() => ({ singles: STARTING }));
+  readonly #spec: LabSpec;
+  #abort = new AbortController();
+
+  constructor(spec: LabSpec) {
+    this.#spec = spec;
+  }
+
+  start(part: keyof Findings): void {
+    const { signal } = this.#abort;
+    const jobs: (readonly LabTrialResult[] | undefined)[] = [];
+    let [pass, shownAt] = [STARTING, 0];
+    const show = (change: Partial<Pass>): void => {
+      if (pass.status !== "running") return;
+      [pass, shownAt] = [{ ...pass, ...change, jobs: [...jobs] }, performance.now()];
+      this.store.setState({ [part]: pass });
+    };
+    const onJob = (job: number, results: readonly LabTrialResult[]): void => {
+      jobs[job] = results;
+      if (performance.now() - shownAt > BATCH_MS) show({});
+    };
+    show({});
+    signal.addEventListener("abort", () => show({ status: "cancelled" }));
+    searchInPool({ spec: this.#spec, pairs: part === "pairs" }, (plan) => show({ plan }), onJob, signal).then(
+      () => show(pass.plan?.jobs.length === 0 ? { status: "empty", plan: null } : { status: "done" }),
+      (error: unknown) => show({ status: "failed", error }),
+    );
+  }
+
+  /** Ends the running pass, and keeps its results. */
+  cancel(): void {
+    this.#abort.abort();
+    this.#abort = new AbortController();
+  }
+}
+
+/** @param isDue false while the search has to wait for another, which would otherwise share the cores with it */
+export function useSearch(spec: LabSpec, isDue = true): readonly [Search, Findings, SearchResults | null] {
+  const search = useMemo(() => new Search(spec), [spec]);
+  useEffect(() => {
+    if (isDue) search.start("singles");
+    return () => search.cancel();
+  }, [search, isDue]);
+  const findings = useStore(search.store);
+  const results = useMemo(() => {
+    const { plan, jobs, status } = findings.singles;
+    return plan && { plan, jobs, pairs: findings.pairs && runsOf(findings.pairs), isRunning: status === "running" };
+  }, [findings]);
+  return [search, findings, results];
+}
+
+export const runsOf = ({ jobs }: Pick<Pass, "jobs">): LabTrialResult[] => jobs.flatMap((runs = []) => runs);

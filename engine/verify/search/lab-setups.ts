@@ -1,0 +1,102 @@
+/** The labs that a search tries. One lab hides failures: its rivals may have left, or its holder may be done too soon. */
+import { isEqual } from "../../base/share.ts";
+import { type Micros, MS, SECOND } from "../../base/units.ts";
+import { declarationOf, hasResource, isLock } from "../../labs/catalog.ts";
+import { clientIds, type LabClientSpec, type LabConfig, lockOf, paramsOf, programOf } from "../../labs/config.ts";
+import { CONTENDERS, withServers } from "../../labs/form.ts";
+import type { RunSpec } from "../../scenario/config.ts";
+import { labRunConfig } from "../../scenario/labs.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { LabSetup } from "../../systems/contract/config.ts";
+import { timingOf } from "./lab-timing.ts";
+import type { SetupName } from "./lab-types.ts";
+
+/** Enough for a failover or an election, and then for a rival to acquire the lock and read. */
+const WORK_PAST_EXPIRY: Micros = 8 * SECOND;
+/** Longer work only makes a run slower, unless it outlasts the lock. The long hold covers the rest. */
+const WORK_MAX: Micros = 2 * SECOND;
+const STAGGER: Micros = 100 * MS;
+
+export interface LabSetupChoice {
+  readonly name: SetupName;
+  readonly lab: LabConfig;
+}
+
+/** The spec for another lab. It keeps the network and the disks, unless the number of servers differs. */
+export function withLab(spec: RunSpec, lab: LabConfig): RunSpec & { readonly config: { readonly lab: LabConfig } } {
+  return { ...spec, config: { ...(lab.servers === spec.config.lab?.servers ? spec.config : labRunConfig(lab)), lab } };
+}
+
+/** The clients that use the lock, as opposed to observers, terminals and the clients of other locks. */
+export function contendersOf(lab: LabConfig): ProcessId[] {
+  return clientIds(lab).filter((id, i) => {
+    const declared = declarationOf(programOf(lab, i));
+    return declared !== undefined && declared.observes === undefined && lockOf(lab, id) === lab.lock;
+  });
+}
+
+/** The lab with the counter as its resource, and with enough contenders. It is unchanged if it has none. */
+export function searchedLab(lab: LabConfig): LabConfig {
+  const contenders = contendersOf(lab).map((id) => clientIds(lab).indexOf(id));
+  const last = lab.clients[contenders.at(-1) ?? -1];
+  if (last === undefined) return lab;
+  const { server: _, ...model } = last;
+  const added = Array.from({ length: CONTENDERS - contenders.length }, (_, i) => ({
+    ...model,
+    startAt: last.startAt + (i + 1) * STAGGER,
+  }));
+  const counts = contenders.some((i) => hasResource(programOf(lab, i)));
+  return { ...lab, ...(counts && { resource: "counter" }), clients: [...lab.clients, ...added] };
+}
+
+/** The settings that differ from the servers' defaults. A pool's size matters only with a pool. */
+function effectOf({ options = {}, ...rest }: LabSetup = {}): object {
+  const { pool = "none", poolSize: _, ...others } = options;
+  return { ...rest, ...others, pool };
+}
+
+/** @param given a result of `searchedLab` */
+export function setupsOf(given: LabConfig): LabSetupChoice[] {
+  const [first = -1, second = first] = contendersOf(given).map((id) => clientIds(given).indexOf(id));
+  const [holder, rival, declared] = [
+    given.clients[first],
+    given.clients[second],
+    declarationOf(programOf(given, first)),
+  ];
+  if (holder === undefined || rival === undefined || declared === undefined) return [];
+  const { ttl, beatFirst } = paramsOf(given, first);
+  const renews = declared.fields.includes("renews") ? beatFirst !== null : declared.neverRenews !== true;
+  const isShortened = isLock(given.system) && given.params.work > WORK_MAX && (renews || given.params.work < ttl);
+  const usual = isShortened ? { ...given, params: { ...given.params, work: WORK_MAX } } : given;
+
+  const { medium } = timingOf(usual);
+  const at = (client: LabClientSpec, startAt: Micros, params: LabClientSpec["params"] = {}): LabClientSpec => ({
+    ...client,
+    startAt,
+    params: { ...client.params, ...params },
+  });
+  const work = renews ? medium + WORK_PAST_EXPIRY : Math.round(0.8 * ttl);
+  const brief = { work: Math.min(SECOND, usual.params.work) };
+  // A rival that gives up at once competes only if it arrives when the lock can be had.
+  const arrivals = [STAGGER, medium + SECOND, work + SECOND];
+  const clients = [at(holder, 0, { work }), ...arrivals.map((startAt) => at(rival, startAt, brief))];
+  const long = isLock(given.system) ? { ...usual, clients } : usual;
+  const neighbour = at(rival, STAGGER / 2, { ...brief, lock: `${given.lock}2`, writes: [] });
+  const servers = (declared.fuzzServers ?? declared.lock.fuzz?.servers)?.[1] ?? given.servers;
+  const others = (declared.fuzzSetups ?? []).filter((setup) => !isEqual(effectOf(setup), effectOf(given.setup)));
+  const choices: (LabSetupChoice | false)[] = [
+    { name: "given", lab: usual },
+    long !== usual && { name: "long-hold", lab: long },
+    servers > given.servers && { name: "replicas", lab: withServers(long, servers) },
+    ...others.map((setup) => ({ name: "configured", lab: { ...usual, setup: { ...given.setup, ...setup } } }) as const),
+    declared.lock.usesPrefix === true && {
+      name: "queue",
+      lab: { ...usual, clients: [at(holder, 0, { work }), ...[1, 2].map((n) => at(rival, n * STAGGER, brief))] },
+    },
+    declared.lock.usesPrefix === true && {
+      name: "second-lock",
+      lab: { ...usual, clients: [at(holder, 0), neighbour, at(rival, STAGGER)] },
+    },
+  ];
+  return choices.filter((choice) => choice !== false);
+}

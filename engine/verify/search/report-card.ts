@@ -1,0 +1,114 @@
+/** Turns a search's results into verdicts. A pass must be earned: a property holds only if a run put it at risk. */
+import type { FailureKind, LabFailure, LabFaultKind, LabJob, LabPlan, LabTrialResult } from "./lab-types.ts";
+
+export const PROPERTIES: readonly FailureKind[] = ["stale-write", "overlap", "no-progress"];
+
+export type CardRow = LabFaultKind | "none";
+
+export type Verdict =
+  | "violated"
+  /** Every overlap is one that no lock with a lease can prevent. */
+  | "unavoidable"
+  | "held"
+  /** Some of its runs are still to come. */
+  | "pending"
+  | "not-tested"
+  /** The program does not promise this property. */
+  | "does-not-apply";
+
+export type UntestedReason =
+  /** The search was stopped before all runs were made. */
+  | "unfinished"
+  /** No step allows this fault, or it never struck. */
+  | "not-injected"
+  /** No rival competed, incremented or finished, whichever the property needs. */
+  | "no-risk";
+
+export interface CardCell {
+  readonly verdict: Verdict;
+  readonly reason?: UntestedReason;
+  /** The runs in which the property was at risk, and those of them with the verdict's failure. */
+  readonly runs: number;
+  readonly failures: number;
+  /** A run with that failure, or else one in which the property was at risk, or else any. */
+  readonly example: LabTrialResult | undefined;
+}
+
+/** A search in any state. */
+export interface SearchResults {
+  readonly plan: LabPlan;
+  /** By job. A job that has not been run has no entry. */
+  readonly jobs: readonly (readonly LabTrialResult[] | undefined)[];
+  /** Pairs of faults are only a sample, so they can violate a cell, but no cell waits for them. */
+  readonly pairs?: readonly LabTrialResult[] | undefined;
+  readonly isRunning: boolean;
+}
+
+export const failureIn = ({ failures }: LabTrialResult, kind: FailureKind): LabFailure | undefined =>
+  failures.find((failure) => failure.kind === kind);
+
+/** @param includes selects the cell's jobs. Null stands for the runs without faults. */
+export function cellOf(
+  { plan, jobs, pairs = [], isRunning }: SearchResults,
+  kind: FailureKind,
+  includes: ((job: LabJob) => boolean) | null,
+): CardCell {
+  if (!plan.checked.includes(kind)) return { verdict: "does-not-apply", runs: 0, failures: 0, example: undefined };
+  const own = includes === null ? [plan.baselines] : plan.jobs.flatMap((job, i) => (includes(job) ? [jobs[i]] : []));
+  const all = [
+    ...own.flatMap((runs = []) => runs),
+    ...pairs.filter(({ trial }) => trial.faults[0] && includes?.(trial.faults[0])),
+  ];
+  const tested = all.filter((run) => run.atRisk.includes(kind) || failureIn(run, kind));
+  const failing = tested.filter((run) => failureIn(run, kind));
+  const violating = failing.filter((run) => !failureIn(run, kind)?.isUnavoidable);
+  const cell = (verdict: Verdict, failed: readonly LabTrialResult[], reason?: UntestedReason): CardCell => ({
+    verdict,
+    ...(reason && { reason }),
+    runs: tested.length,
+    failures: failed.length,
+    example: failed[0] ?? tested[0] ?? all.find(({ status }) => status !== "not-tested"),
+  });
+  if (violating.length > 0) return cell("violated", violating);
+  if (own.includes(undefined)) return isRunning ? cell("pending", failing) : cell("not-tested", failing, "unfinished");
+  if (failing.length > 0) return cell("unavoidable", failing);
+  if (tested.length > 0) return cell("held", []);
+  return cell("not-tested", [], all.some(({ status }) => status !== "not-tested") ? "no-risk" : "not-injected");
+}
+
+export interface PlacedCell extends CardCell {
+  readonly row: CardRow;
+  readonly property: FailureKind;
+}
+
+/** Every kind of fault against every property, row by row. */
+export function reportCardOf(results: SearchResults): PlacedCell[] {
+  return (["none", ...results.plan.kinds] as const).flatMap((row) =>
+    PROPERTIES.map((property) => ({
+      row,
+      property,
+      ...cellOf(results, property, row === "none" ? null : ({ kind }) => kind === row),
+    })),
+  );
+}
+
+/** Most locks share the failures at the end of this list, so an earlier one says more about this lock. */
+const BY_SPECIFICITY: readonly CardRow[] = [
+  "none",
+  "lost-reply",
+  "crash",
+  "leader-crash",
+  "clock-jump",
+  "partition",
+  "delayed-request",
+  "pause",
+];
+const BY_DIRECTNESS: readonly FailureKind[] = ["overlap", "no-progress", "stale-write"];
+
+/** The cell that the headline is about: the most specific violation, or else an unavoidable overlap. */
+export function headlineCell(card: readonly PlacedCell[]): PlacedCell | undefined {
+  const rank = ({ row, property }: PlacedCell): number =>
+    BY_SPECIFICITY.indexOf(row) * PROPERTIES.length + BY_DIRECTNESS.indexOf(property);
+  const failed = card.filter(({ failures }) => failures > 0).sort((a, b) => rank(a) - rank(b));
+  return failed.find(({ verdict }) => verdict === "violated") ?? failed[0];
+}

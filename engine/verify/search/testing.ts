@@ -1,0 +1,38 @@
+/** Searches for tests. */
+import { present } from "../../base/assert.ts";
+import { declarationOf } from "../../labs/catalog.ts";
+import { type Fencing, type LabConfig, withFencing } from "../../labs/config.ts";
+import { withProgram } from "../../labs/form.ts";
+import { labOf } from "../../labs/stories/parts.ts";
+import { labRunConfig } from "../../scenario/labs.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { LabSearch } from "./lab-search.ts";
+import type { LabJob } from "./lab-types.ts";
+import type { SearchResults } from "./report-card.ts";
+
+/** The lab that the page searches when the program is chosen. */
+export function defaultLab(program: string, fencing: Fencing = "reads"): LabConfig {
+  return withFencing(withProgram(labOf("etcd-fair", "mended", []), present(declarationOf(program), program)), fencing);
+}
+
+export const searchOf = (lab: LabConfig, pairs = false): LabSearch =>
+  new LabSearch(ALL_SYSTEMS, { spec: { seed: 1, config: labRunConfig(lab) }, pairs });
+
+/** @param includes the jobs to run. Default: all */
+export function resultsOf(search: LabSearch, includes: (job: LabJob) => boolean = () => true): SearchResults {
+  const { plan } = search;
+  return { plan, jobs: plan.jobs.map((job, i) => (includes(job) ? search.run(i) : undefined)), isRunning: false };
+}
+
+/** The violations, each as its fault, its property and the setups in which it occurs. */
+export function violationsIn({ plan, jobs }: SearchResults): Record<string, string> {
+  const setups = new Map<string, Set<string>>();
+  for (const { trial, failures } of [...plan.baselines, ...jobs.flatMap((runs = []) => runs)])
+    for (const { kind } of failures.filter(({ isUnavoidable }) => !isUnavoidable)) {
+      const cell = `${trial.faults[0]?.kind ?? "none"} ${kind}`;
+      setups.set(cell, (setups.get(cell) ?? new Set()).add(trial.setup ?? "given"));
+    }
+  return Object.fromEntries(
+    [...setups.keys()].sort().map((cell) => [cell, [...(setups.get(cell) ?? [])].sort().join(" ")]),
+  );
+}
