@@ -38,5 +38,9 @@ export function headlineOf(card: readonly PlacedCell[], { status, plan }: Pass, 
   if (example && failure && verdict === "violated") return failureTitle(example.trial, failure, lang);
   if (status !== "done") return headlines[status];
   if (card.every(({ runs }) => runs === 0)) return headlines.untested;
-  return verdict === "unavoidable" && plan?.hasTokens === true ? headlines.onlyPause : headlines.done;
+  // Fencing gets the credit only if a pause put the counter at risk.
+  const isCovered = card.some(
+    (cell) => cell.row === "pause" && cell.property === "stale-write" && cell.verdict === "held",
+  );
+  return verdict === "unavoidable" && plan?.hasTokens === true && isCovered ? headlines.onlyPause : headlines.done;
 }
