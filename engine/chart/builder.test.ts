@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { ALL_CHARTS } from "./all-systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { ChartBuilder } from "./builder.ts";
 import { isFault } from "../trace/view.ts";
 import { covers, OPEN } from "./chart.ts";
@@ -14,7 +14,14 @@ const WHOLE = chartOf(RUN);
 
 describe("a chart", () => {
   it("orders lanes as clients, resource, servers, and has none for an unstarted server", () => {
-    expect(WHOLE.lanes.filter(({ used }) => used).map(({ name }) => name)).toEqual(["A", "B", "r1", "n1", "n2", "n3"]);
+    expect(WHOLE.lanes.filter(({ used }) => used).map(({ name }) => name)).toEqual([
+      "A",
+      "B",
+      "file",
+      "n1",
+      "n2",
+      "n3",
+    ]);
   });
 
   it("ends each message at its arrival, even if the receiver handles it later", () => {
@@ -27,7 +34,7 @@ describe("a chart", () => {
   });
 
   it("is the same if building was interrupted while the run advanced", () => {
-    const builder = new ChartBuilder(ALL_CHARTS);
+    const builder = new ChartBuilder(ALL_SYSTEMS);
     expect(builder.chart(RUN, () => true)).toBeTypeOf("number");
     chartOf({ ...RUN, until: 12 * SECOND }, builder);
     expect(chartOf(RUN, builder)).toEqual(WHOLE);
@@ -49,7 +56,7 @@ describe("a chart", () => {
   });
 
   it("is rebuilt when earlier commands change", () => {
-    const builder = new ChartBuilder(ALL_CHARTS);
+    const builder = new ChartBuilder(ALL_SYSTEMS);
     chartOf({ ...RUN, commands: [] }, builder);
     expect(chartOf(RUN, builder).bands).toEqual(WHOLE.bands);
     expect(chartOf({ ...RUN, commands: [] }, builder).notes.filter(isFault)).toEqual([]);
@@ -60,7 +67,7 @@ describe("a chart", () => {
     (around) => {
       const { detail, events, first, bands, grants, account, notes } = chartOf(
         { ...RUN, around },
-        new ChartBuilder(ALL_CHARTS, 500),
+        new ChartBuilder(ALL_SYSTEMS, 500),
       );
       expect(covers(detail, around)).toBe(true);
       expect(events.size).toBeLessThan(550);

@@ -4,17 +4,17 @@
 import type { Micros } from "../base/units.ts";
 import type { Chart, ChartRequest } from "./chart.ts";
 import { ChartPass } from "./pass.ts";
-import type { ChartSystems } from "./systems.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 
 /** The maximum number of trace events in a chart's detail window, about 40 MB. */
 export const DETAIL_MAX = 600_000;
 
 export class ChartBuilder {
-  readonly #systems: ChartSystems;
+  readonly #systems: SystemRegistry;
   readonly #maxEvents: number;
   #last: { readonly pass: ChartPass; readonly request: ChartRequest } | null = null;
 
-  constructor(systems: ChartSystems, maxEvents = DETAIL_MAX) {
+  constructor(systems: SystemRegistry, maxEvents = DETAIL_MAX) {
     this.#systems = systems;
     this.#maxEvents = maxEvents;
   }

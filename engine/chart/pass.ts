@@ -1,17 +1,17 @@
 /** One replay of a recorded run that collects its chart. The pass can be interrupted, and resumed as the run grows. */
 import type { Micros } from "../base/units.ts";
-import { accountIn } from "../systems/all/account.ts";
+import { accountIn, nameOf } from "../systems/all/account.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import { RunExecution } from "../scenario/execution.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
-import type { Recorded } from "../sim/command.ts";
+import type { ProcessId, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { isFault, type Note } from "../trace/view.ts";
 import { bandsOf } from "./bands.ts";
 import { type Chart, type ChartInterval, covers, OPEN } from "./chart.ts";
 import { DetailBuilder } from "./detail.ts";
 import { LaneIndex } from "./lanes.ts";
-import type { ChartSystems, ChartTraits } from "./systems.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 
 /** The fold keeps only its latest notes, so it is read often enough that none is dropped. */
 const FOLD_EVERY = 80;
@@ -25,16 +25,14 @@ export class ChartPass {
   readonly #detail: DetailBuilder;
   readonly #notes: Note[] = [];
   readonly #commands: number[] = [];
-  readonly #traits: ChartTraits;
   #unfolded = 0;
 
   /** @param maxEvents the maximum number of events kept in detail, starting at time `from` */
-  constructor({ registry, traitsOf }: ChartSystems, spec: RunSpec, from: Micros, maxEvents: number) {
+  constructor(registry: SystemRegistry, spec: RunSpec, from: Micros, maxEvents: number) {
     const { lab } = spec.config;
     const { clients, describe } = registry.parts(spec.config, null);
     this.detailed = { from, to: OPEN };
     this.#maxEvents = maxEvents;
-    this.#traits = traitsOf(spec.config);
     this.#lanes = new LaneIndex(registry.sim(spec).processes, lab === undefined ? null : clients);
     this.#detail = new DetailBuilder(this.#lanes, describe);
     this.live = new RunExecution(spec, null, registry, { hashes: false, isComplete: true });
@@ -55,14 +53,14 @@ export class ChartPass {
   }
 
   chart(): Chart {
-    const { account } = accountIn(this.live.fold.keyframe());
+    const { account, ...parts } = accountIn(this.live.fold.keyframe());
     const bands = bandsOf(account, this.#lanes);
     return {
       ...this.#detail.tables(),
       endsAt: this.live.sim.now,
       violation: this.live.checks.violation,
       detail: this.detailed,
-      lanes: this.#lanes.all,
+      lanes: this.#lanes.all.map((lane) => ({ ...lane, name: nameOf(parts, lane.id as ProcessId) })),
       account,
       ...bands,
       notes: [...this.#notes],
@@ -76,8 +74,6 @@ export class ChartPass {
     this.#unfolded += 1;
     if (event.type === "command") this.#commands.push(traced.id);
     if (event.type === "sent" || event.type === "spawned") this.#lanes.use(lane);
-    const name = this.#traits.nameIn?.(event);
-    if (name) this.#lanes.use(lane, name);
     if (!covers(this.detailed, at)) return;
     this.#detail.add(traced, lane);
     if (this.#detail.size === this.#maxEvents) this.detailed = { ...this.detailed, to: at + 1 };

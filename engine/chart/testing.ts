@@ -8,7 +8,6 @@ import { ALL_STORIES } from "../story/catalog.ts";
 import { runPlot } from "../story/run-plot.ts";
 import type { RecordedAction } from "../story/replay.ts";
 import { plotOf } from "../story/story-data.ts";
-import { ALL_CHARTS } from "./all-systems.ts";
 import { ChartBuilder } from "./builder.ts";
 import type { Chart, ChartRequest } from "./chart.ts";
 
@@ -24,7 +23,7 @@ export function runOf(id: string, future?: string, own: readonly RecordedAction[
   return { spec: plot.spec, commands, until: endsAt, around: 0 };
 }
 
-export function chartOf(request: ChartRequest, builder = new ChartBuilder(ALL_CHARTS)): Chart {
+export function chartOf(request: ChartRequest, builder = new ChartBuilder(ALL_SYSTEMS)): Chart {
   const chart = builder.chart(request);
   assert(typeof chart !== "number", "a chart without a time limit is complete");
   return chart;

@@ -2,7 +2,6 @@
 import { markMessages } from "../scenario/marks.ts";
 import { rerunCommands } from "../scenario/rerun.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
-import { ALL_CHARTS } from "./all-systems.ts";
 import { DETAIL_MAX } from "./builder.ts";
 import type { Chart, ChartRequest } from "./chart.ts";
 import { ChartPass } from "./pass.ts";
@@ -26,7 +25,7 @@ export function chartWithout(
     .filter(({ at }) => at <= until);
   const rerun = rerunCommands(ALL_SYSTEMS, { spec, commands: edited, at: until, eventsMax: EVENTS_MAX });
   if (rerun === null) return null;
-  const pass = new ChartPass(ALL_CHARTS, spec, around, DETAIL_MAX);
+  const pass = new ChartPass(ALL_SYSTEMS, spec, around, DETAIL_MAX);
   pass.run(rerun.commands, until, () => false);
   return pass.chart();
 }

@@ -3,7 +3,7 @@ import { transfer } from "comlink";
 import type { Micros } from "../base/units.ts";
 import { ChartBuilder } from "../chart/builder.ts";
 import { type Chart, type ChartRequest, COLUMNS, type Tables } from "../chart/chart.ts";
-import type { ChartSystems } from "../chart/systems.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { deadlineIn, SLICE_MS, yieldToEventLoop } from "./time-slices.ts";
 
 export interface ChartApi {
@@ -16,7 +16,7 @@ export interface ChartApi {
   forgetChart(): Promise<void>;
 }
 
-export function createChartApi(systems: ChartSystems): ChartApi {
+export function createChartApi(systems: SystemRegistry): ChartApi {
   let current = new ChartBuilder(systems);
   return {
     async chart(wanted, budgetMs) {

@@ -1,5 +1,5 @@
 /** The worker API for the space-time diagram. Only the worker bundle with all systems provides it. */
-import { ALL_CHARTS } from "../chart/all-systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Chart } from "../chart/chart.ts";
 import { traceText } from "../chart/trace-text.ts";
 import { chartWithout } from "../chart/without.ts";
@@ -13,7 +13,7 @@ export interface Charting extends ChartApi {
 
 export function createCharting(): Charting {
   return {
-    ...createChartApi(ALL_CHARTS),
+    ...createChartApi(ALL_SYSTEMS),
     async without(...wanted) {
       // Without a worker, this code runs on the page's main thread.
       await yieldToEventLoop();

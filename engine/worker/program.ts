@@ -3,8 +3,7 @@
  * page's own copy and compresses to almost nothing.
  */
 import { runProgram } from "./run-program.ts";
-import { REGISTER_CHARTS } from "../chart/systems.ts";
 import { createChartApi } from "./chart-api.ts";
 import { REGISTER_ONLY } from "../scenario/registry.ts";
 
-runProgram(REGISTER_ONLY, createChartApi(REGISTER_CHARTS));
+runProgram(REGISTER_ONLY, createChartApi(REGISTER_ONLY));

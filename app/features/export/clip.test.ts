@@ -108,6 +108,12 @@ describe("an author's caption", () => {
   ];
   const clip = ownClip({ ...releasedRun("e8-raft-own"), story: { title, captions } });
 
+  it("is labelled in the reader's language", async () => {
+    const shown = textsOf(imageAt(await clip, inMicros(1), { ...LIGHT, lang: "zh-CN" })).join("");
+    expect(shown).toContain("字幕并非 Lockstep 撰写");
+    expect(shown).not.toContain("not written");
+  });
+
   it.each([undefined, NARROW])("is complete, escaped and labelled", async (frame) => {
     const svg = imageAt(await clip, inMicros(1), LIGHT, frame);
     const shown = textsOf(svg).join("").replaceAll(" ", "");

@@ -1,11 +1,11 @@
 /** From a run to the sentences that a reader gets, and to the drawing. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { ALL_CHARTS } from "../../../engine/chart/all-systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { ChartBuilder } from "../../../engine/chart/builder.ts";
 import { chartOf, runOf, traceOf } from "../../../engine/chart/testing.ts";
 import { chartWithout } from "../../../engine/chart/without.ts";
 import { ChartReader, type ChartRequest, explain, type Question, suggestionsAt } from "../../../engine/explain.ts";
-import { MS, present, SECOND } from "../../../engine/index.ts";
+import { DEFAULT_CONFIG, MS, present, SECOND } from "../../../engine/index.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
 import { drawDiagram } from "./draw/diagram.ts";
@@ -25,7 +25,7 @@ function answerLines(run: ChartRequest, question: Question): string[] {
   );
 }
 
-async function inquiryInto(run: ChartRequest, builder = new ChartBuilder(ALL_CHARTS)): Promise<DiagramModel> {
+async function inquiryInto(run: ChartRequest, builder = new ChartBuilder(ALL_SYSTEMS)): Promise<DiagramModel> {
   const position = { at: 0, end: run.until, origin: 0, playing: false, isOver: false, event: null };
   const source = {
     recording: async () => ({ ...run, n: 0, at: 0, hash: "" }),
@@ -55,6 +55,18 @@ function drawn({ state }: DiagramModel, title = ""): string {
     drawDiagram(scene, gfx, INK, frame),
   );
 }
+
+it("a lane has the name that the narrator uses", () => {
+  const names = (run: ChartRequest) => {
+    const reader = new ChartReader(chartOf(run));
+    const narrator = new Narrator(reader, languageOf("en"), 0);
+    return reader.chart.lanes.flatMap(({ kind }, lane) => (kind === "server" ? [] : narrator.name(lane)));
+  };
+  const config = { ...DEFAULT_CONFIG, system: "etcd", clients: 0, etcd: { console: true } } as const;
+  expect(names({ spec: { seed: 1, config }, commands: [], until: SECOND, around: 0 })).toEqual(["etcdctl", "leases"]);
+  expect(names(runOf("fence-the-read"))).toEqual(["A", "B", "counter", "leases"]);
+  expect(names(runOf("pause-open-write"))).toEqual(["A", "B", "file", "leases"]);
+});
 
 describe("an answer", () => {
   it("for Figure 8's election names the timer and the logs", () => {
@@ -221,7 +233,7 @@ describe("the diagram", () => {
 
   it("fetches the detail that a question needs when the run is too long", async () => {
     const run = runOf("pause-open-write");
-    const model = await inquiryInto(run, new ChartBuilder(ALL_CHARTS, 2_000));
+    const model = await inquiryInto(run, new ChartBuilder(ALL_SYSTEMS, 2_000));
     await model.ask({ about: "lost-write", at: run.until });
     expect(model.state.charted?.reader.chart.detail.from).toBeGreaterThan(0);
     expect(model.state.answer?.steps).toHaveLength(4);

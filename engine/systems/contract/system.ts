@@ -25,8 +25,6 @@ export interface System {
 export interface ClusterSystem extends System {
   /** The clients and all members, including those that can be spawned later. */
   readonly cluster: (config: ClusterConfig) => readonly ProcessSpec[];
-  /** The client's display name from this event on, for its lane. */
-  readonly nameIn?: (event: AnyEvent) => string | null;
 }
 
 /** A system that can back a lock lab. */

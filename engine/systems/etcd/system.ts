@@ -17,6 +17,5 @@ export const ETCD: ClusterSystem & LockSystem = {
   driver: (config, env) => new EtcdDriver(config.servers, env),
   terminal: TERMINAL,
   callIn,
-  nameIn: (event) => (event.type === "outside-opened" ? event.name : null),
   leases: () => new EtcdLeaseFacts(),
 };

@@ -145,6 +145,7 @@ export const EN = {
   because: (rule: string) => `Because ${rule}.`,
   entry: (label: string) => (label === "" ? "a no-op entry" : `“${label}”`),
   resource: "file",
+  counter: "counter",
   leases: "leases",
   /** The owner of a key that belongs to none of the run's clients. */
   stranger: "An unknown owner",

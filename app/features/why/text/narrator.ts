@@ -31,7 +31,8 @@ export class Narrator {
 
   name(lane: number): string {
     const { kind, name = "" } = this.#reader.chart.lanes[lane] ?? {};
-    return kind === "resource" || kind === "leases" ? this.strings[kind] : name;
+    if (kind === "resource") return name === "counter" ? this.strings.counter : this.strings.resource;
+    return kind === "leases" ? this.strings.leases : name;
   }
 
   names(lanes: readonly number[]): string {

@@ -119,6 +119,7 @@ export const ZH: typeof EN = {
   because: (rule) => `因为${rule}。`,
   entry: (label) => (label === "" ? "一条空日志" : `“${label}”`),
   resource: "文件",
+  counter: "计数器",
   leases: "租约",
   stranger: "未知的持有者",
   many: (count) => `${count} 个进程`,
