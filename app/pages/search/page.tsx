@@ -24,6 +24,7 @@ import css from "./page.module.css";
 import { OpenInSandbox } from "./run-actions.tsx";
 import { SearchView } from "./search-view.tsx";
 import type { LabSpec } from "./search.ts";
+import { endIdleWorkers } from "./worker.ts";
 
 export { prepareWorker } from "./worker.ts";
 
@@ -69,6 +70,7 @@ export default function SearchPage({ onBack, onDebug }: Props) {
   const player = usePlayer();
   const [spec, setSpec] = useState(() => initialSpec(readRunState(player.runId)));
   usePausedRun();
+  useEffect(() => endIdleWorkers, []);
   useEffect(() => {
     let isCurrent = true;
     fragmentAt(player, { spec, commands: [] }, spec.config.lab.warmUp).then(

@@ -20,16 +20,31 @@ async function startWorker(): Promise<Engine> {
   return await connectProgram("systems", await loadProgram(), () => Promise.reject(new NoWorker()));
 }
 
-let spare: Promise<Engine> | null = null;
+/** Workers that wait for a search. One that has searched before is about twice as fast, because its code is optimised. */
+const idle = new Set<Promise<Engine>>();
 
 /** Starts a worker of the next search ahead of time. */
 export function prepareWorker(): void {
-  spare ??= startWorker();
-  spare.catch(() => (spare = null));
+  if (idle.size > 0) return;
+  const worker = startWorker();
+  idle.add(worker);
+  worker.catch(() => idle.delete(worker));
+}
+
+export function endIdleWorkers(): void {
+  for (const worker of idle) worker.then(({ dispose }) => dispose()).catch(() => undefined);
+  idle.clear();
+}
+
+function takeWorker(): Promise<Engine> {
+  const [worker = startWorker()] = idle;
+  idle.delete(worker);
+  return worker;
 }
 
 /** Beyond this, planning the search in each worker takes longer than the further workers save. */
 const WORKERS_MAX = 8;
+const FIRST_JOBS = 4;
 
 /** Runs a search in one worker for each core. If `signal` aborts, the workers end and the promise may never settle. */
 export async function searchInPool(
@@ -39,27 +54,38 @@ export async function searchInPool(
   signal: AbortSignal,
 ): Promise<void> {
   let next = 0;
+  let onBegun = (): void => undefined;
+  const hasBegun = new Promise<void>((resolve) => (onBegun = resolve));
   const work = async (starting: Promise<Engine>): Promise<void> => {
     const { coordinator, dispose } = await starting;
     const searching = coordinator as typeof coordinator & Searching;
     signal.addEventListener("abort", dispose);
     try {
-      if (signal.aborted) return;
+      signal.throwIfAborted();
       const plan = await searching.planSearch(request);
       if (next === 0) onPlan(plan);
       const takeJobs = async (): Promise<void> => {
-        // oxlint-disable-next-line no-await-in-loop -- a worker runs one job at a time
-        for (let job = next++; job < plan.jobs.length; job = next++) onJob(job, await searching.runJob(job));
+        for (let job = next++; job < plan.jobs.length; job = next++) {
+          // oxlint-disable-next-line no-await-in-loop -- a worker runs one job at a time
+          onJob(job, await searching.runJob(job));
+          if (job >= FIRST_JOBS) onBegun();
+        }
+        onBegun();
       };
       // With a second job queued, the worker does not wait while the page renders.
       await Promise.all([takeJobs(), takeJobs()]);
-    } finally {
+      idle.add(starting);
+    } catch (error) {
       dispose();
+      throw error;
+    } finally {
+      signal.removeEventListener("abort", dispose);
     }
   };
   const size = Math.min(WORKERS_MAX, navigator.hardwareConcurrency || 1);
-  const workers = Array.from({ length: size }, (_, i) => (i === 0 && spare) || startWorker());
-  spare = null;
+  // The first jobs usually fail. While the workers are cold, one core is left to the compiler and to that run's replay.
+  const late = size > 1 && idle.size < size ? [hasBegun.then(takeWorker)] : [];
+  const workers = [...Array.from({ length: size - late.length }, takeWorker), ...late];
   // Starts the worker of `repeatTrial` meanwhile. If it fails, that call will say so.
   computeOnWorker(async () => undefined).catch(() => undefined);
   await Promise.all(workers.map(work));

@@ -55,6 +55,26 @@ function effectOf({ options = {}, ...rest }: LabSetup = {}): object {
   return { ...rest, ...others, pool };
 }
 
+function isRenewing(lab: LabConfig, client: number): boolean {
+  const declared = declarationOf(programOf(lab, client));
+  return declared?.fields.includes("renews") ? paramsOf(lab, client).beatFirst !== null : declared?.neverRenews !== true;
+}
+
+/** Returns the same object if no work is long. A client's own work still lasts until the last client has arrived. */
+function withShortWork(lab: LabConfig): LabConfig {
+  const shortened = (work: Micros, client: number, max: Micros): Micros =>
+    isRenewing(lab, client) || work < paramsOf(lab, client).ttl ? Math.min(work, max) : work;
+  const lastStart = Math.max(...lab.clients.map(({ startAt }) => startAt));
+  const clients = lab.clients.map((client, i) => {
+    const { params, startAt } = client;
+    const max = Math.max(WORK_MAX, lastStart - startAt + SECOND);
+    return params?.work === undefined ? client : { ...client, params: { ...params, work: shortened(params.work, i, max) } };
+  });
+  const first = clientIds(lab).findIndex((id) => contendersOf(lab).includes(id));
+  const short = { ...lab, clients, params: { ...lab.params, work: shortened(lab.params.work, first, WORK_MAX) } };
+  return isEqual(short, lab) ? lab : short;
+}
+
 /** @param given a result of `searchedLab` */
 export function setupsOf(given: LabConfig): LabSetupChoice[] {
   const [first = -1, second = first] = contendersOf(given).map((id) => clientIds(given).indexOf(id));
@@ -64,10 +84,8 @@ export function setupsOf(given: LabConfig): LabSetupChoice[] {
     declarationOf(programOf(given, first)),
   ];
   if (holder === undefined || rival === undefined || declared === undefined) return [];
-  const { ttl, beatFirst } = paramsOf(given, first);
-  const renews = declared.fields.includes("renews") ? beatFirst !== null : declared.neverRenews !== true;
-  const isShortened = isLock(given.system) && given.params.work > WORK_MAX && (renews || given.params.work < ttl);
-  const usual = isShortened ? { ...given, params: { ...given.params, work: WORK_MAX } } : given;
+  const [{ ttl }, renews] = [paramsOf(given, first), isRenewing(given, first)];
+  const usual = isLock(given.system) ? withShortWork(given) : given;
 
   const { medium } = timingOf(usual);
   const at = (client: LabClientSpec, startAt: Micros, params: LabClientSpec["params"] = {}): LabClientSpec => ({

@@ -8,15 +8,18 @@ import { ownerOf, type PgServerState, PostgresOracle } from "../../../systems/po
 import type { LabConfig } from "../../config.ts";
 
 /** Tolerates an invalid value, because a psql user may have created a different table with this name. */
-function wallIn(until: string | null | undefined): Micros {
+function wallIn(until: string): Micros {
   try {
-    return Number(instantFrom(until ?? ""));
+    return Number(instantFrom(until));
   } catch {
     return 0;
   }
 }
 
 class TableOracle extends PostgresOracle {
+  /** The last expiry that was parsed. Most events leave the row as it is. */
+  #expiry = { text: "", wall: 0 };
+
   override queue(now: Micros): readonly QueueEntry[] {
     return this.facts.places.filter(({ expiresAt }) => (expiresAt ?? 0) > now);
   }
@@ -32,7 +35,8 @@ class TableOracle extends PostgresOracle {
   protected queueOn({ row, clock }: PgServerState, now: Micros): readonly QueueEntry[] {
     const [, identity = null, until] = row ?? [];
     if (identity === null) return [];
-    const expiresAt = new ProcessClock(clock).instantOf(wallIn(until) - clock.wallOffset);
+    if (this.#expiry.text !== until) this.#expiry = { text: until ?? "", wall: wallIn(until ?? "") };
+    const expiresAt = new ProcessClock(clock).instantOf(this.#expiry.wall - clock.wallOffset);
     const same = this.facts.places.find((place) => place.identity === identity && place.expiresAt === expiresAt);
     return [
       same ?? { identity, owner: ownerOf(identity), order: null, expiresAt, renewedAt: now, span: expiresAt - now },

@@ -16,7 +16,11 @@ import type { LockMode } from "./modes.ts";
 import type { PgNotice } from "./protocol.ts";
 import type { DatabaseState, PgSession, Query, Transaction, Wait } from "./state.ts";
 
-export const SUSPENDED = new Error("the statement waits");
+/**
+ * Thrown when a statement has to wait. It has no stack trace: to capture one while the bundle loads, V8 parses the
+ * whole bundle twice more, which doubles a worker's start-up time.
+ */
+export const SUSPENDED = Object.create(Error.prototype) as Error;
 
 export type LockSpec = Omit<PgLockRequest, "pid" | "by">;
 

@@ -1,4 +1,5 @@
 /** Derives a server's trace events from its state. */
+import { isEqual } from "../../../base/share.ts";
 import { type ReportedRow, type ReportedSession, rowName } from "./events.ts";
 import { isVisible, type PgTable } from "./heap.ts";
 import { microsOf } from "./interval.ts";
@@ -79,9 +80,11 @@ export function difference<Item, Key>(
   after: readonly Item[],
   keyOf: (item: Item) => Key,
 ): { changed: Item[]; gone: Key[] } | null {
-  const known = new Set(before.map((item) => JSON.stringify(item)));
+  if (isEqual(before, after)) return null;
+  const known = new Map<Key, Item[]>(before.map((item) => [keyOf(item), []]));
+  for (const item of before) known.get(keyOf(item))?.push(item);
   const keys = new Set(after.map(keyOf));
-  const changed = after.filter((item) => !known.has(JSON.stringify(item)));
+  const changed = after.filter((item) => !known.get(keyOf(item))?.some((one) => isEqual(one, item)));
   const gone = before.map(keyOf).filter((key) => !keys.has(key));
   return changed.length + gone.length === 0 ? null : { changed, gone };
 }

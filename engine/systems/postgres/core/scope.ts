@@ -39,10 +39,18 @@ export function queryNamed(scope: SqlScope | undefined, name: string): Plan | un
   return scope && (scope.queries?.get(name) ?? queryNamed(scope.outer, name));
 }
 
-export function columnsOf({ tables }: SqlScope): (NamedColumn & TypedExpression & { readonly as: string })[] {
-  return tables
-    .flatMap(({ as, columns }) => columns.map(({ name, type }) => ({ name, type, as })))
-    .map((column, at) => ({ ...column, of: (row) => row[at] ?? null }));
+type ScopeColumn = NamedColumn & TypedExpression & { readonly as: string };
+
+/** @param only if given, only the columns with this name */
+export function columnsOf({ tables }: SqlScope, only?: string): ScopeColumn[] {
+  const found: ScopeColumn[] = [];
+  let count = 0;
+  for (const { as, columns } of tables)
+    for (const { name, type } of columns) {
+      const at = count++;
+      if (only === undefined || name === only) found.push({ name, type, as, of: (row) => row[at] ?? null });
+    }
+  return found;
 }
 
 export function ungrouped({ as, name }: { readonly as: string; readonly name: string }): never {
@@ -51,9 +59,7 @@ export function ungrouped({ as, name }: { readonly as: string; readonly name: st
 
 export function columnIn(scope: SqlScope, table: string | null, name: string): TypedExpression {
   const { tables, outer, aggregated } = scope;
-  const [found, another] = columnsOf(scope).filter(
-    (column) => column.name === name && (table ?? column.as) === column.as,
-  );
+  const [found, another] = columnsOf(scope, name).filter(({ as }) => (table ?? as) === as);
   if (another !== undefined) fail("42702", `column reference "${name}" is ambiguous`);
   if (found !== undefined) return aggregated ? ungrouped(found) : found;
   if (/^(ctid|xmin|xmax)$/.test(name)) unsupported("system columns");
