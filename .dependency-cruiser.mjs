@@ -50,7 +50,7 @@ export const MAY = {
   "engine/annotate.ts": ["engine/story"],
   "engine/narrator.ts": ["engine/story"],
   "engine/explain.ts": ["engine/chart", "engine/why"],
-  "engine/outcomes.ts": ["engine/story"],
+  "engine/outcomes.ts": ["engine/story", "engine/verify"],
   "engine/stories.ts": ["engine/scenario"],
   "engine/lab-stories.ts": stories,
   "engine/console.ts": ["engine/systems/etcd/core"],

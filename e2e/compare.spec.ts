@@ -22,14 +22,20 @@ test("a comparison opened from the list shows the locks on one axis, a verdict f
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
-test("the matrix states the settings behind its verdicts, and a dead client leaves a version column safe", async ({
-  page,
-}) => {
+test("the table shows each lock’s report card, and a row opens the same search", async ({ page }) => {
   await page.goto("/compare/");
-  const cell = (id: string) => page.getByRole("cell").filter({ has: page.locator(`a[href$="/${id}/"]`) });
   await expect(page.locator('.chart [data-id="pg-row-pause"]')).toContainText("idle timeout set to 10 s");
-  await expect(cell("pg-table-failover")).toContainText(/(?<!a)synchronous replication/);
-  await expect(cell("pg-version-holder-dies").locator("[data-tone]")).toHaveAttribute("data-tone", "well");
+  const row = page.locator('.cards [data-id="pg-version-mended"]');
+  const failover = page.locator('.cards [data-id="redis-token-counted"] td').nth(6);
+  await expect(failover).toContainText(/Violated.*two holders/);
+  await expect(row.locator("[data-verdict=violated]")).toHaveCount(0);
+  const held = await row.locator("[data-verdict=held]").count();
+  await row.getByRole("link").click();
+  const card = page.locator("[data-status=done]");
+  await expect(card.locator("tr:has([data-state=held]):not(:has([data-state=not-tested]))")).toHaveCount(held, {
+    timeout: 60_000,
+  });
+  await expect(card.locator("[data-state=does-not-apply]")).toHaveCount(8);
 });
 
 test("a comparison has its own URL, keeps its language, and links to its cases", async ({ page }) => {

@@ -99,17 +99,37 @@ test("at its end a story lists each reason why two clients believed they held th
   await expect(page.getByText(/^A and C both claimed the lock.*another waiter’s exit/)).toBeVisible();
 });
 
-test("the user causes a stale write, and then prevents it with fencing", { tag: "@long" }, async ({ page }) => {
+test("the user loses an increment, and learns that reads must be fenced too", { tag: "@long" }, async ({ page }) => {
+  const fencing = page.getByRole("combobox", { name: "Check fencing tokens" });
+  const lost = page.getByRole("button", { name: "Invariant violated: 1 increment lost" });
   await page.goto("/?sandbox=locks");
   await page.getByRole("button", { name: "Pause A just before its write" }).click();
   await expect(page.getByText("A is paused before its write.")).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
   await page.getByRole("button", { name: "Let A write" }).click();
-  await expect(page.getByRole("button", { name: "Invariant violated: 1 stale write" })).toBeVisible();
-  await page.getByRole("button", { name: "Go back and turn fencing on" }).click();
-  await expect(page.getByText(/^The file refused A’s write: token 2 is lower than \d/)).toBeVisible();
+  await expect(lost).toBeVisible();
+
+  await page.getByRole("button", { name: "Go back and fence writes" }).click();
+  await expect(fencing).toHaveValue("writes");
   await expect(page.getByRole("button", { name: "Invariant holds" })).toBeVisible();
-  await expect(page.getByRole("switch", { name: "Check fencing tokens" })).toBeChecked();
+  await page.getByRole("button", { name: "Let A write earlier" }).click();
+  await expect(lost).toBeVisible();
+  await expect(fencing).toHaveValue("writes");
+
+  await page.getByRole("button", { name: "Go back and fence reads too" }).click();
+  await expect(page.getByText(/^A’s write was refused: token 2 is lower than \d/)).toBeVisible();
+  await expect(page.getByRole("heading", { name: /exited|went wrong|two/i })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Invariant holds" })).toBeVisible();
+  await expect(fencing).toHaveValue("reads");
+});
+
+test("a lab can protect the file in place of the counter", { tag: "@long" }, async ({ page }) => {
+  await page.goto("/?sandbox=locks");
+  await expect(page.getByRole("group", { name: "Shared counter" })).toBeVisible();
+  await openPanel(page, "Lab");
+  await page.getByRole("combobox", { name: "The lock protects" }).selectOption("file");
+  await page.getByRole("button", { name: "Start this lab" }).click();
+  await expect(page.getByRole("group", { name: "Shared file" })).toBeVisible();
 });
 
 test("the settings accept OpenShift's election timing", { tag: "@long" }, async ({ page }) => {

@@ -97,6 +97,7 @@ export type {
   Overlap,
   QueuePlace,
   ResourceView,
+  CounterRead,
   ResourceWrite,
   LabServerView,
   ThreadView,

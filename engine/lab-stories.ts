@@ -24,6 +24,7 @@ export {
   without,
   withParams,
   withProgram,
+  withResource,
   withServers,
 } from "./labs/form.ts";
 export type { LabField } from "./labs/lock.ts";
@@ -42,13 +43,12 @@ export {
 export { linesOfMove, movesOf, verdictOf } from "./labs/listings/stops.ts";
 export { isBlocked, mainThreadOf, type Move, moveKey } from "./labs/threads.ts";
 export { ALL_STORIES } from "./story/catalog.ts";
-export { declarationOf } from "./labs/catalog.ts";
+export { declarationOf, type DeclaredProgram, hasResource, usualProgramOf } from "./labs/catalog.ts";
 export { sampleOf } from "./story/recorders/program-sample.ts";
 export { STEP_SPAN } from "./scenario/debug-request.ts";
 export type * from "./verify/search/lab-types.ts";
 export * from "./verify/search/report-card.ts";
 export { searchedLab, withLab } from "./verify/search/lab-setups.ts";
-export { type Fencing, fencingOf, paramsOf, programOf, withFencing } from "./labs/config.ts";
+export { type Fencing, FENCINGS, fencingOf, paramsOf, programOf, withFencing } from "./labs/config.ts";
 export { withCounterLines } from "./labs/listings/counter.ts";
 export { switchedOffIn } from "./labs/listings/switched-off.ts";
-export { hasResource } from "./labs/catalog.ts";

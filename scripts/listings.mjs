@@ -8,6 +8,9 @@ import { dirname, join, relative } from "node:path";
 import { argv } from "node:process";
 import { exitWith, UserError } from "../bin/errors.mjs";
 import { readListings } from "../engine/harness/listing-files.ts";
+import { hasResource } from "../engine/labs/catalog.ts";
+import { withCounterLines } from "../engine/labs/listings/counter.ts";
+import { shownLines } from "../engine/labs/listings/lines.ts";
 import { FILE_NAMES, languagesOf, sourceOf, variantsIn } from "../engine/labs/listings/listings.ts";
 import { COMPILERS } from "./listings/compilers.mjs";
 import { digest, remove, ROOT } from "./lib/files.mjs";
@@ -84,21 +87,42 @@ async function fetchLibraries({ name, pins, fetch }) {
 }
 
 /**
- * Writes each variant as a whole file, including those that are stored as diffs.
+ * Writes each variant as a whole file, including those that are stored as diffs, and again with the counter.
  *
  * @param {Compiler} compiler
  * @param {string} folder
  * @returns {readonly string[]} their paths in the folder
  */
-function writeSources({ language, plant }, folder) {
-  const variants = [...variantsIn(files).values()].filter(
-    (each) => languagesOf(each).includes(language) && each.heavy?.includes(language) !== true,
+function writeSources({ language, plant, declareCounter }, folder) {
+  const variants = [...variantsIn(files)].filter(
+    ([, each]) => languagesOf(each).includes(language) && each.heavy?.includes(language) !== true,
   );
-  const byPath = new Map(variants.map((each) => [`${each.folder}/${each.variant}/${FILE_NAMES[language]}`, each]));
-  for (const [path, variant] of byPath) {
-    const source = sourceOf(files, variant, language);
+  /** @type {Map<string, string>} */
+  const sources = new Map();
+  for (const [program, variant] of variants) {
+    const [source, path] = [sourceOf(files, variant, language), `${variant.folder}/${variant.variant}`];
+    sources.set(`${path}/${FILE_NAMES[language]}`, source);
+    if (hasResource(program))
+      sources.set(`${path}-counter/${FILE_NAMES[language]}`, declareCounter(withCounter(source, language)));
+  }
+  for (const [path, source] of sources) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), planted ? plant(source) : source);
   }
-  return [...byPath.keys()];
+  return [...sources.keys()];
+}
+
+/**
+ * The file with the lines that the page shows for a counter.
+ *
+ * @param {string} source
+ * @param {Compiler["language"]} language
+ */
+function withCounter(source, language) {
+  const lines = source
+    .split("\n")
+    .map((text) => ({ steps: [], notes: [], text: "", ...shownLines(text)[0], differs: false }));
+  return withCounterLines(lines, language)
+    .map(({ text, steps }) => (steps.length > 0 && language !== "cli" ? `${text} //@ ${steps.join(" ")}` : text))
+    .join("\n");
 }

@@ -43,7 +43,7 @@ export interface ComparedRuns {
   readonly canSwitch: boolean;
 }
 
-const SETTINGS = ["fence", "unfence", "rule", "poll", "unpoll"] as const;
+const SETTINGS = ["fence", "fenceReads", "unfence", "rule", "poll", "unpoll"] as const;
 const FAULTS = ["crash", "pause", "cut", "drop"] as const;
 
 /** A command's category, by which branches are named. `poll` turns pre-vote on, and `rule` disables a safety rule. */
@@ -64,7 +64,7 @@ const KINDS: Partial<Record<Command["type"], ActionKind>> = {
 };
 
 export function kindOf(command: Command): ActionKind {
-  if (command.type === "fence") return command.on ? "fence" : "unfence";
+  if (command.type === "fence") return command.on ? (command.reads ? "fenceReads" : "fence") : "unfence";
   if (command.type === "settings" && (command.settings.broken?.length ?? 0) > 0) return "rule";
   if (command.type === "settings" && command.settings.preVote !== undefined)
     return command.settings.preVote ? "poll" : "unpoll";

@@ -66,7 +66,7 @@ const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => 
     await pause(page);
     await check("with a stale holder");
     await press(page, "Let A write");
-    await expect(page.getByRole("heading", { name: "A’s stale write lost an update" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "An increment was lost" })).toBeVisible();
     // The story pauses at its end.
     await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
     await check("after a stale write");

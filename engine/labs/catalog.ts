@@ -45,6 +45,17 @@ export const SYSTEM_BY_PROGRAM: ReadonlyMap<string, BackingSystem> = new Map([
   ...TERMINALS.map(({ id, system }) => [id, system] as const),
 ]);
 
+/** The program that a lock starts with: one that works, if it has one. */
+export function usualProgramOf(id: string): DeclaredProgram {
+  const programs = DECLARED.filter(({ lock }) => lock.id === id);
+  return (
+    programs.find(({ variant }) => variant === "mended") ??
+    programs.find(({ guarantees }) => guarantees?.includes("exclusion")) ??
+    programs.find(({ guarantees }) => guarantees?.includes("fairness")) ??
+    present(programs[0], `a program of ${id}`)
+  );
+}
+
 export function lockNamed(id: LabSystem): LockDefinition {
   return present(LOCKS[id], `lock ${id}`);
 }

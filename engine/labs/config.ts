@@ -43,7 +43,8 @@ export interface LabConfig {
 }
 
 /** The requests whose tokens the resource checks. `reads` includes writes. */
-export type Fencing = "off" | "writes" | "reads";
+export const FENCINGS = ["off", "writes", "reads"] as const;
+export type Fencing = (typeof FENCINGS)[number];
 
 export const fencingOf = ({ fenced, fencedReads }: Pick<LabConfig, "fenced" | "fencedReads">): Fencing =>
   fenced ? (fencedReads === true ? "reads" : "writes") : "off";

@@ -5,7 +5,7 @@
  */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { OptionValues } from "../systems/contract/options.ts";
-import { backingSystemOf, declarationOf, type DeclaredProgram } from "./catalog.ts";
+import { backingSystemOf, declarationOf, type DeclaredProgram, hasResource } from "./catalog.ts";
 import {
   chosenRelease,
   DEFAULT_PARAMS,
@@ -23,12 +23,12 @@ import type { LockParams } from "./program.ts";
 export const CONTENDERS = 3;
 
 /**
- * A lab for another program, with that program's defaults. The client count, the resource with its fencing, and a
+ * A lab for another program, with that program's defaults and the shared counter. The client count, the fencing and a
  * chosen release are kept. A single client is what is left of a counterexample, so that count is not kept.
  */
 export function withProgram(
   before: LabConfig,
-  { lock, variant, params, release, observes, setup }: DeclaredProgram,
+  { id, lock, variant, params, release, observes, setup }: DeclaredProgram,
 ): LabConfig {
   const chosen =
     release === undefined && backingSystemOf(before.system) === lock.system ? chosenRelease(before) : undefined;
@@ -37,7 +37,7 @@ export function withProgram(
     variant,
     lock: params.lock ?? DEFAULT_PARAMS.lock,
     servers: lock.servers,
-    ...(before.resource && { resource: before.resource }),
+    ...(hasResource(id) && { resource: "counter" }),
     fenced: before.fenced,
     ...(before.fencedReads && { fencedReads: true }),
     params: { ...DEFAULT_PARAMS, ...params },
@@ -48,6 +48,11 @@ export function withProgram(
     ...(chosen !== undefined && { setup: { ...setup, release: chosen } }),
   };
   return withClients(lab, before.clients.length > 1 ? before.clients.length : CONTENDERS);
+}
+
+/** The file has no reads to fence. */
+export function withResource(lab: LabConfig, resource: "file" | "counter"): LabConfig {
+  return resource === "counter" ? { ...lab, resource } : omit(lab, ["resource", "fencedReads"]);
 }
 
 /** By default, clients start 0.1 s apart. */

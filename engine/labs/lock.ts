@@ -57,6 +57,8 @@ export interface LockVariant {
   readonly neverRenews?: boolean;
   /** The full id of a program that mends a flaw of this one, or adds a fencing token. The report card offers it. */
   readonly improvedBy?: string;
+  /** A case with a known bug that the search does not reach. The report card says so, and links to it. */
+  readonly beyondSearch?: string;
   /** The guarantees that fuzz runs check. If omitted, the program is not fuzzed. */
   readonly guarantees?: readonly Guarantee[];
   /** Every fuzzed program must have these properties, unless it lists them here. */
@@ -129,6 +131,8 @@ export interface LockDefinition {
   readonly independent?: boolean;
   /** True if the programs or the servers' expiry read the wall clock. The fault search then tries clock jumps. */
   readonly readsWallClock?: boolean;
+  /** The lock has no expiry of its own. Its programs get one by setting a timeout for idle sessions. */
+  readonly lastsForSession?: boolean;
   /** True if clients queue with keys under the lock's name. The fault search then tries a long queue and a similar name. */
   readonly usesPrefix?: boolean;
   /** Statements that initialize the servers, in the system's own language, such as CREATE TABLE. */

@@ -11,7 +11,13 @@ import { commandsOf, type RuleStory, type StoryCommand, type StoryVariant } from
 import type { Story } from "./story-data.ts";
 
 export function fromLabStory({ id, lab, seed, steps, endsAt }: LabStory): Story {
-  const branches = lab.fenced ? {} : { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...steps] };
+  const fence = at(0, {
+    type: "fence",
+    process: RESOURCE,
+    on: true,
+    ...(lab.resource === "counter" && { reads: true }),
+  });
+  const branches = lab.fenced ? {} : { fence: [fence, ...steps] };
   return { id, spec: { seed, config: labRunConfig(lab) }, startsAt: lab.warmUp, steps, endsAt, branches };
 }
 

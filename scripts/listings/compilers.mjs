@@ -16,6 +16,7 @@ import { run, runPackage, TOOLS, which } from "../lib/process.mjs";
  * @property {readonly string[]} pins
  * @property {(cwd: string) => Promise<Exit>} [fetch] in a folder that has the pins
  * @property {(cwd: string, files: readonly string[]) => Promise<Exit>} compile in a folder below that one
+ * @property {(source: string) => string} declareCounter adds the declarations of `counter` and `process`
  * @property {(source: string) => string} plant makes a mistake that it must find
  */
 
@@ -31,6 +32,8 @@ export const COMPILERS = [
     missing: async () => ((await versionOf("go", "version", /go1\.(\d+)/)) >= 21 ? null : "Go 1.21 or later"),
     pins: ["go.mod", "go.sum"],
     compile: (cwd) => run("go", ["build", "-trimpath", "./..."], kept(cwd)),
+    declareCounter: (source) =>
+      `${source}\nvar counter interface { Read(...any) int; Write(int, ...any) }\nvar process func(...any)\n`,
     plant: misspellCalls,
   },
   {
@@ -41,6 +44,12 @@ export const COMPILERS = [
     pins: ["pom.xml"],
     fetch: (cwd) => run("mvn", ["-B", "-q", CLASSPATH, "-Dmdep.outputFile=classpath"], kept(cwd)),
     compile: javac,
+    declareCounter: (source) =>
+      source.replace(
+        /\}\s*$/,
+        "interface Counter { int read(Object... token); void write(int value, Object... token); }\n" +
+          "static Counter counter;\nstatic void process(Object... item) {}\n}\n",
+      ),
     plant: misspellCalls,
   },
   {
@@ -51,6 +60,9 @@ export const COMPILERS = [
     // Only types are needed, and ZooKeeper's package would build its C client.
     fetch: (cwd) => run("npm", ["ci", "--ignore-scripts", "--no-audit", "--no-fund"], kept(cwd)),
     compile: tsc,
+    declareCounter: (source) =>
+      `${source}\ndeclare const counter: { read(token?: unknown): Promise<number>; write(n: number, token?: unknown): Promise<void> };\n` +
+      "declare function process(item?: unknown): Promise<void>;\n",
     plant: misspellCalls,
   },
   {
@@ -59,6 +71,7 @@ export const COMPILERS = [
     missing: async () => unlessOnPath("bash"),
     pins: [],
     compile: bash,
+    declareCounter: (source) => source,
     plant: (source) => source.replace("\n", "\nif true; then\n"),
   },
 ];

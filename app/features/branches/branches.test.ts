@@ -99,3 +99,16 @@ it("truncates long branches at the same instant, and does not report the truncat
   expect(fork).toMatchObject({ isTruncated: true, divergesAt: null });
   expect(comparisonOf(fork, MESSAGES.en).difference.headline).toBe("Nothing differs.");
 });
+
+it("names branches by their fencing, or by another action if both have the same", () => {
+  const fence = (second: number, reads = false) => ({
+    at: second * 1e6,
+    command: { type: "fence", process: "r1", on: true, reads },
+  });
+  const resume = (second: number) => ({ at: second * 1e6, command: { type: "resume", process: "c1" } });
+  const name = (own: object[], other: object[]) =>
+    nameOf({ commands: own } as never, { commands: other } as never, 0, MESSAGES.en);
+  expect(name([fence(2)], [fence(1, true)])).toBe("With fencing");
+  expect(name([fence(1, true)], [fence(2)])).toBe("With reads fenced too");
+  expect(name([resume(3), fence(4)], [fence(1), resume(2)])).toMatch(/^c1 comes back at 3/);
+});

@@ -76,6 +76,7 @@ export const EN = {
     drop: ["A message is lost", "Without the lost message"],
     ask: ["A request", "Without the request"],
     fence: ["With fencing", "Without fencing"],
+    fenceReads: ["With reads fenced too", "Without fenced reads"],
     unfence: ["Without fencing", "With fencing"],
     rule: ["Without the rule", "With the rule"],
     poll: ["With pre-vote", "Without pre-vote"],

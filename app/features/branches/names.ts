@@ -1,5 +1,6 @@
 /** Names a branch after the first action that distinguishes it, unless the user has named it. */
 import {
+  both,
   type Both,
   type Branch,
   type Micros,
@@ -25,7 +26,7 @@ export function namesOf([one, other]: Both<NamedBranch>, origin: Micros, strings
 
 export function nameOf(branch: NamedBranch, other: NamedBranch, origin: Micros, strings: BranchStrings): string {
   if (branch.name !== undefined) return branch.name;
-  const [own, lacks] = [firstUniqueCommand(branch, other), firstUniqueCommand(other, branch)];
+  const [own, lacks] = differenceOf(branch, other);
   const isLab = (branch.spec ?? other.spec)?.config.lab !== undefined;
   const describe = ({ command }: Recorded, form: 0 | 1): string =>
     strings.actions[kindOf(command)][form]?.replace(
@@ -40,6 +41,20 @@ export function nameOf(branch: NamedBranch, other: NamedBranch, origin: Micros, 
   if (own === undefined) return strings.sameActions;
   return strings.actionAt(describe(own, 0), formatTime(strings, own.at - origin));
 }
+
+/** The action that only the branch has, and the one that it lacks. Fencing counts by its last setting, not by its time. */
+function differenceOf(branch: NamedBranch, other: NamedBranch): Both<Recorded | undefined> {
+  const [own, theirs] = [branch, other].map(({ commands }) => commands.findLast(isFence));
+  if (own === undefined || theirs === undefined)
+    return [firstUniqueCommand(branch, other), firstUniqueCommand(other, branch)];
+  if (kindOf(own.command) !== kindOf(theirs.command)) return [own, theirs];
+  const [one, another] = both([branch, other], ({ commands }) => ({
+    commands: commands.filter((each) => !isFence(each)),
+  }));
+  return [firstUniqueCommand(one, another), firstUniqueCommand(another, one)];
+}
+
+const isFence = ({ command }: Recorded): boolean => command.type === "fence";
 
 function firstUniqueCommand({ commands }: NamedBranch, other: NamedBranch): Recorded | undefined {
   const theirs = new Set(other.commands.map(keyOf));

@@ -69,6 +69,7 @@ export const ZH: typeof EN = {
     drop: ["丢了一条消息", "没有丢消息"],
     ask: ["发出请求", "没有这个请求"],
     fence: ["有 fencing", "没有 fencing"],
+    fenceReads: ["读取也检查", "不检查读取"],
     unfence: ["没有 fencing", "有 fencing"],
     rule: ["去掉规则", "遵守规则"],
     poll: ["有预投票", "没有预投票"],

@@ -6,6 +6,7 @@ import {
   clientName,
   holdAt,
   type Micros,
+  lockNamed,
   present,
   type ProcessId,
   SECOND,
@@ -58,11 +59,15 @@ const holdsAt = (account: Account, client: ProcessId | null, at: Micros): boolea
   holdAt(account, at)?.client === client;
 
 /** How the client at fault lost the lock before the failure, unless it had released it. */
-function lossBehind({ account }: LabTrialRun, { kind, client, other, at, cause }: LabFailure, lang: Lang): string[] {
+function lossBehind(run: LabTrialRun, { kind, client, other, at, cause }: LabFailure, lang: Lang): string[] {
+  const { account } = run;
   const stale = kind !== "no-progress" && holdsAt(account, client, at) ? other : client;
   const last = account.events.findLast(
     (event) => event.process === stale && event.at <= at && HOLDING.test(event.what),
   );
+  // The setting that ended the session is the lesson here, and the narrator does not know it.
+  if (last?.what === "lock-expired" && cause !== "waits" && lockNamed(labOf(run).system).lastsForSession === true)
+    return [RUN_MESSAGES[lang].idleTimeout(clientName(stale ?? ""))];
   const { title } = (cause !== "waits" && last && last.what !== "lock-taken" && narrate(last, account)) || {};
   return title === undefined ? [] : [localize(title, lang)];
 }

@@ -3,13 +3,19 @@ import { headlineOf } from "./headline.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 
 it.each([
-  ["held", "onlyPause"],
-  ["not-tested", "done"],
-] as const)("with an unavoidable overlap and a counter that is %s, the headline is %s", (verdict, headline) => {
-  const card = [
-    { row: "pause", property: "stale-write", verdict, runs: 0, failures: 0 },
-    { row: "pause", property: "overlap", verdict: "unavoidable", runs: 1, failures: 1 },
-  ];
-  const pass = { status: "done", plan: { hasTokens: true } };
-  expect(headlineOf(card as never, pass as never, "en")).toBe(SEARCH_MESSAGES.en.headlines[headline]);
-});
+  ["held", "mended", "onlyPause"],
+  ["not-tested", "mended", "done"],
+  ["held", "by-text", "beyond"],
+] as const)(
+  "with an unavoidable overlap and a counter that is %s, %s gets the headline %s",
+  (verdict, variant, headline) => {
+    const card = [
+      { row: "pause", property: "stale-write", verdict, runs: 0, failures: 0 },
+      { row: "pause", property: "overlap", verdict: "unavoidable", runs: 1, failures: 1 },
+    ];
+    const pass = { status: "done", plan: { hasTokens: true } };
+    expect(headlineOf(card as never, pass as never, { system: "zookeeper", variant } as never, "en")).toBe(
+      SEARCH_MESSAGES.en.headlines[headline],
+    );
+  },
+);

@@ -3,6 +3,7 @@ import {
   backingSystemOf,
   failureIn,
   headlineCell,
+  type LabConfig,
   type LabFailure,
   type LabTrial,
   type PlacedCell,
@@ -10,6 +11,7 @@ import {
 import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
 import { labOf } from "./describe.ts";
+import { caseBeyondSearch } from "./lab-terms.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import { RUN_MESSAGES } from "./run-messages.ts";
 import type { Pass } from "./search.ts";
@@ -31,13 +33,14 @@ export function failureTitle(trial: LabTrial, failure: LabFailure, lang: Lang): 
   return causesEffect(causes[causeOf()](system), effect ?? "");
 }
 
-export function headlineOf(card: readonly PlacedCell[], { status, plan }: Pass, lang: Lang): string {
+export function headlineOf(card: readonly PlacedCell[], { status, plan }: Pass, lab: LabConfig, lang: Lang): string {
   const { headlines } = SEARCH_MESSAGES[lang];
   const { example, property = "overlap", verdict } = headlineCell(card) ?? {};
   const failure = example && failureIn(example, property);
   if (example && failure && verdict === "violated") return failureTitle(example.trial, failure, lang);
   if (status !== "done") return headlines[status];
   if (card.every(({ runs }) => runs === 0)) return headlines.untested;
+  if (caseBeyondSearch(lab) !== undefined) return headlines.beyond;
   // Fencing gets the credit only if a pause put the counter at risk.
   const isCovered = card.some(
     (cell) => cell.row === "pause" && cell.property === "stale-write" && cell.verdict === "held",

@@ -1,6 +1,6 @@
 /** The names that depend on the lab: what its main server is called. */
 import { lockNamed } from "../../../engine/index.ts";
-import { backingSystemOf, type CardRow, type LabConfig } from "../../../engine/lab-stories.ts";
+import { backingSystemOf, type CardRow, declarationOf, type LabConfig } from "../../../engine/lab-stories.ts";
 import type { SearchMessages, ServerRole } from "./messages.ts";
 
 export function serverRoleOf({ system }: LabConfig): ServerRole {
@@ -12,5 +12,9 @@ export const capitalized = (text: string): string => text.charAt(0).toUpperCase(
 
 export const faultTitle = (messages: SearchMessages, lab: LabConfig, kind: CardRow): string =>
   capitalized(messages.faultName(kind, serverRoleOf(lab)));
+
+/** The case that shows a bug of the lab's program which the search does not reach. */
+export const caseBeyondSearch = ({ system, variant }: LabConfig): string | undefined =>
+  declarationOf(`${system}-${variant}`)?.beyondSearch;
 
 export const isLock = ({ system }: LabConfig): boolean => lockNamed(system).excludes !== false;

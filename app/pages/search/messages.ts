@@ -15,6 +15,7 @@ const EN = {
     running: "Searching for a failure…",
     done: "No run violated a property.",
     onlyPause: "Only a pause gives this lock two holders, and fencing covers it.",
+    beyond: "This program has a known bug that the search does not reach.",
     untested: "Nothing can be tested with these settings.",
     cancelled: "The search was cancelled.",
     failed: "The search could not run.",
@@ -92,13 +93,16 @@ const EN = {
     if (verdict === "violated") return `${failures} of ${count(runs, "run")}`;
     if (verdict === "unavoidable") return "with a lease";
     if (reason !== undefined)
-      return { unfinished: "stopped", "not-injected": "no fault", "no-risk": "no rival" }[reason];
+      return { unfinished: "stopped", "not-injected": "no fault", "no-counter": "no counter", "no-risk": "no rival" }[
+        reason
+      ];
     return verdict === "held" ? count(runs, "run") : "";
   },
   colon: ":",
   whyUnavoidable: "any lock with a lease lets a paused holder go on believing that it has the lock.",
   whyUntested: (reason: UntestedReason, property: FailureKind): string => {
     if (reason === "unfinished") return "The search was stopped before these runs.";
+    if (reason === "no-counter") return "These clients do not use the shared counter.";
     if (reason === "not-injected") return "No step of the program allows this fault.";
     return {
       overlap: "No rival competed for the lock.",
@@ -111,6 +115,9 @@ const EN = {
   noToken: "this lock issues no token, so the counter has nothing to check.",
   needsReads: "without it the counter goes wrong, and it still does if only the writes are fenced.",
   needsFencing: "without it the counter goes wrong.",
+  known: "Known bug",
+  knownAbout: "the search does not reach it.",
+  knownCase: "Watch the case",
   errors: "Errors",
   endsWith: (runs: number, errors: string) => `in ${count(runs, "run")} a client ends with an error (${errors}).`,
   unfinished: "Unfinished",
@@ -196,6 +203,7 @@ const ZH: typeof EN = {
     running: "正在寻找反例…",
     done: "没有运行违反这些性质。",
     onlyPause: "只有停顿会造成两个持有者，而 fencing 挡得住。",
+    beyond: "这个程序有一个已知缺陷，搜索触及不到它。",
     untested: "在这些设置下什么也测不了。",
     cancelled: "搜索已取消。",
     failed: "搜索无法进行。",
@@ -260,13 +268,16 @@ const ZH: typeof EN = {
     if (verdict === "violated") return `${failures} / ${runs} 次`;
     if (verdict === "unavoidable") return "租约的固有局限";
     if (reason !== undefined)
-      return { unfinished: "已停止", "not-injected": "未能注入", "no-risk": "没有竞争者" }[reason];
+      return { unfinished: "已停止", "not-injected": "未能注入", "no-counter": "无计数器", "no-risk": "没有竞争者" }[
+        reason
+      ];
     return verdict === "held" ? `${runs} 次` : "";
   },
   colon: "：",
   whyUnavoidable: "任何带租约的锁，都会让停顿的持有者继续以为锁在自己手里。",
   whyUntested: (reason, property) => {
     if (reason === "unfinished") return "搜索在这些运行之前就停止了。";
+    if (reason === "no-counter") return "这些客户端不使用共享计数器。";
     if (reason === "not-injected") return "程序中没有哪一步能注入这种故障。";
     return {
       overlap: "没有竞争者来抢锁。",
@@ -279,6 +290,9 @@ const ZH: typeof EN = {
   noToken: "这把锁不发放 token，计数器无从检查。",
   needsReads: "不用它，计数会出错；只检查写入，仍然会出错。",
   needsFencing: "不用它，计数会出错。",
+  known: "已知缺陷",
+  knownAbout: "搜索触及不到它。",
+  knownCase: "观看案例",
   errors: "错误",
   endsWith: (runs, errors) => `${runs} 次运行中有客户端因错误而结束（${errors}）。`,
   unfinished: "未结束",

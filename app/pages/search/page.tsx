@@ -3,11 +3,13 @@ import { useEffect, useState } from "react";
 import {
   type LabConfig,
   labRunConfig,
-  type Fencing,
+  FENCINGS,
   fencingOf,
   searchedLab,
   withFencing,
   withLab,
+  withProgram,
+  declarationOf,
 } from "../../../engine/lab-stories.ts";
 import { present } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
@@ -33,16 +35,21 @@ interface Props {
   readonly onDebug: (fragment: string) => Promise<void>;
 }
 
-const FENCINGS: readonly Fencing[] = ["off", "writes"];
-
-/** The lab in the URL's link, or else the sandbox's. Reads and writes are fenced unless `find` names another setting. */
+/**
+ * The lab in the URL's link, or else the defaults of the URL's `program`, or else the sandbox's lab. Reads and writes
+ * are fenced unless `find` names another setting.
+ */
 function initialSpec(state: RunState): LabSpec {
   const link = decodeLink(location.hash);
-  const { spec } = link.ok && link.value.spec.config.lab !== undefined ? link.value : state;
-  const lab = searchedLab(present(spec.config.lab, "a lab in the lock sandbox"));
+  const isLinked = link.ok && link.value.spec.config.lab !== undefined;
+  const { spec } = isLinked ? link.value : state;
+  const given = present(spec.config.lab, "a lab in the lock sandbox");
+  const program = isLinked ? undefined : declarationOf(queryParam("program") ?? "");
+  const lab = searchedLab(program === undefined ? given : withProgram(given, program));
   // An older engine knows no counter, and a search has no recorded run to stay true to.
   const { engine: _, ...current } = spec;
-  return withLab(current, withFencing(lab, FENCINGS.find((one) => one === queryParam("find")) ?? "reads"));
+  const base = program === undefined ? current : { seed: spec.seed, config: labRunConfig(lab) };
+  return withLab(base, withFencing(lab, FENCINGS.find((one) => one === queryParam("find")) ?? "reads"));
 }
 
 /** Keeps the sandbox's run paused. If it was playing, it continues afterwards, unless another run has replaced it. */
@@ -72,13 +79,18 @@ export default function SearchPage({ onBack, onDebug }: Props) {
   usePausedRun();
   useEffect(() => endIdleWorkers, []);
   useEffect(() => {
+    const value = queryParam("program");
+    if (value !== null && declarationOf(value) === undefined)
+      player.report({ kind: "parameter", name: "program", value: value.slice(0, 40) });
+  }, [player]);
+  useEffect(() => {
     let isCurrent = true;
     fragmentAt(player, { spec, commands: [] }, spec.config.lab.warmUp).then(
       (fragment) => {
         if (!isCurrent || queryParam("find") === null) return;
         const fencing = fencingOf(spec.config.lab);
         replaceUrl(
-          `${location.search.replace(/\bfind(?:=\w*)?/, fencing === "reads" ? "find" : `find=${fencing}`)}#${fragment}`,
+          `${location.search.replace(/&program=[^&]*/, "").replace(/\bfind(?:=\w*)?/, fencing === "reads" ? "find" : `find=${fencing}`)}#${fragment}`,
         );
       },
       (error: unknown) => player.reportError(error),

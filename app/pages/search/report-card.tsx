@@ -11,7 +11,8 @@ import {
   type Verdict,
 } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { faultTitle } from "./lab-terms.ts";
+import { runUrl } from "../../shared/url/location.ts";
+import { caseBeyondSearch, faultTitle } from "./lab-terms.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./report-card.module.css";
 import { runsOf } from "./search.ts";
@@ -140,6 +141,7 @@ export function CardNotes({ lab, card, results }: Pick<Props, "lab" | "card"> & 
   const errors = [...new Set(troubled(true).map(({ error }) => error?.replace(/^Error: /, "").split(":")[0]))];
   const reasons = card.flatMap((cell) => (cell.reason ? messages.whyUntested(cell.reason, cell.property) : []));
   const isFenced = results.plan.hasTokens && fencingOf(lab) !== "off";
+  const known = caseBeyondSearch(lab);
   const notes = [
     has("unavoidable") && [messages.verdicts.unavoidable, messages.whyUnavoidable],
     reasons.length > 0 && [messages.verdicts["not-tested"], [...new Set(reasons)].join(" ")],
@@ -154,6 +156,12 @@ export function CardNotes({ lab, card, results }: Pick<Props, "lab" | "card"> & 
   ];
   return (
     <ul className={css["notes"]}>
+      {known === undefined ? null : (
+        <li>
+          <b>{messages.known + messages.colon}</b> {messages.knownAbout}{" "}
+          <a href={runUrl({ sandbox: "", story: known })}>{messages.knownCase}</a>
+        </li>
+      )}
       {notes.map(
         (note) =>
           note && (

@@ -60,7 +60,7 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
       <div className={css["side"]}>
         <div className={css["conclusion"]}>
           <div role="status">
-            <Headline title={headlineOf(card, findings.singles, lang)} />
+            <Headline title={headlineOf(card, findings.singles, lab, lang)} />
           </div>
           {picker}
           {shown && <Counterexample run={shown} property={property} />}

@@ -144,8 +144,18 @@ describe("a search that has run only the pauses before the write", () => {
   });
 
   it("has the violation as its headline, although it was cancelled", () => {
-    expect(headlineOf(reportCardOf(results), { ...results, status: "cancelled" }, "en")).toBe(
+    expect(headlineOf(reportCardOf(results), { ...results, status: "cancelled" }, labOf(REDIS), "en")).toBe(
       "A client’s pause loses an increment.",
     );
   });
 });
+
+it.each(["pg-row-mended", "pg-advisory-mended"])(
+  "%s: a paused holder loses its session to the idle timeout",
+  (program) => {
+    const { run, failure } = failing(labOf(program), "overlap", [fault("pause", "write", 30, { program })]);
+    expect(describeFailure(run, failure, "en")[0]).toMatch(
+      /The server’s idle timeout ends A’s session, and with it the lock\.$/,
+    );
+  },
+);

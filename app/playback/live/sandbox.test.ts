@@ -1,10 +1,18 @@
 /** The player with the real engine, and frames that come when the test says so. */
 import { assert, describe, expect, it } from "vitest";
 import { type Account, BELIEFS, type Command, type ProcessId, SECOND, isFault } from "../../../engine/index.ts";
-import { COMPARISONS, LAB_STORIES } from "../../../engine/lab-stories.ts";
+import { COMPARISONS, LAB_STORIES, labRunConfig } from "../../../engine/lab-stories.ts";
 import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
+import { defaultLab } from "../../../engine/verify/search/testing.ts";
+import {
+  fenceBefore,
+  pauseBeforeWrite,
+  resumeAfterRead,
+  type StaleWriteStep,
+  staleWriteStep,
+} from "../../views/lock/stale-write.ts";
 import { leaseFill } from "../../views/stage/timeline/bands.ts";
 import { linkFragment } from "../link.ts";
 import { accountFor, originOf, subjectOf } from "../store/selectors.ts";
@@ -240,3 +248,34 @@ describe("what if", () => {
     expect(state().view.at).toBe(SECOND);
   });
 });
+
+it.each(["etcd-fair-mended", "zookeeper-mended", "redis-token-counted", "pg-row-mended", "redisson-fenced"])(
+  "%s: the guided exercise leads from a lost increment to fenced reads",
+  async (program) => {
+    const { player, state, runTo, instant } = await open("?sandbox=locks");
+    await player.restart({ seed: 1, config: labRunConfig(defaultLab(program, "off")) });
+    const lab = () => state().view.lab!;
+    /** Runs until the exercise offers this step. */
+    const until = async <Is extends StaleWriteStep["is"]>(is: Is) => {
+      for (let second = Math.ceil((state().view.at - instant(0)) / SECOND); second < 120; second += 0.5) {
+        await runTo(second);
+        const step = staleWriteStep(lab(), true);
+        if (step?.is === is) return step as StaleWriteStep & { is: Is };
+      }
+      throw new Error(`the exercise never came to ${is}`);
+    };
+    await pauseBeforeWrite(player, (await until("pause")).client);
+    const { client } = await until("resume");
+    await player.dispatch({ type: "resume", process: client });
+    await fenceBefore(player, lab().resource!, (await until("stale")).write);
+    const gap = await until("gap");
+    expect(lab().resource).toMatchObject({ lostUpdates: 0, refused: 1 });
+    await resumeAfterRead(player, lab().resource!, gap.read, client, "writes");
+    const unseen = await until("unseen");
+    expect(lab().resource).toMatchObject({ lostUpdates: 1, refused: 0, fenced: true });
+    await resumeAfterRead(player, lab().resource!, unseen.read, unseen.client, "reads");
+    await until("refused");
+    await runTo(120);
+    expect(lab().resource).toMatchObject({ lostUpdates: 0, refused: 1, counter: { value: 2, accepted: 2 } });
+  },
+);

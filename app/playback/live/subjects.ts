@@ -23,4 +23,4 @@ const ETCD: RunSpec = {
 export const SUBJECT_SPECS: Readonly<Record<Exclude<SandboxKind, "labs">, RunSpec>> = { raft: FIRST_SPEC, etcd: ETCD };
 /** etcd's timeouts are in seconds, and the Raft paper's are in milliseconds. */
 export const SUBJECT_SPEEDS = { raft: DEFAULT_SPEED, etcd: 1 } as const;
-export const FIRST_LOCK_STORY = "three-clients-mended";
+export const FIRST_LOCK_STORY = "three-clients-counter";

@@ -3,7 +3,7 @@
  * lock again, it pauses the run and offers what to do next.
  */
 import { useEffect, useMemo } from "react";
-import { clientName, lockNamed } from "../../../engine/index.ts";
+import { clientName, lockNamed, SECOND } from "../../../engine/index.ts";
 import { type LabConfig, LAB_STORIES } from "../../../engine/lab-stories.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
@@ -105,7 +105,8 @@ function detailText({ text, find, seconds, lang }: Language, summary: LockSummar
   }
   if (overlap === null) return find(`lock.none.${lab}`) === null ? text("lock.overlap.none") : "";
   const [first, second] = [clientName(overlap.first), clientName(overlap.second)];
-  const span = seconds((overlap.to ?? overlap.from) - overlap.from, 1);
+  const length = (overlap.to ?? overlap.from) - overlap.from;
+  const span = seconds(length, length < SECOND / 10 ? 3 : 1);
   const damage =
     lost > 0
       ? text("lock.lost-updates", { count: lost })

@@ -1,7 +1,14 @@
 /** Chooses the lock and its client program. A choice starts a new run with that program's defaults. */
 import { DropdownMenu as Menu } from "radix-ui";
 import { useState } from "react";
-import { DECLARED, type LabConfig, labRunConfig, withProgram } from "../../../engine/lab-stories.ts";
+import {
+  DECLARED,
+  type LabConfig,
+  labRunConfig,
+  withProgram,
+  type DeclaredProgram,
+  usualProgramOf,
+} from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
@@ -12,20 +19,7 @@ import css from "./picker.module.css";
 
 const LOCKS = [...new Map(DECLARED.map(({ lock }) => [lock.id, lock])).values()];
 
-type DeclaredProgram = (typeof DECLARED)[number];
-
 const programsOf = (id: string) => DECLARED.filter(({ lock }) => lock.id === id);
-
-/** A lock starts with a program that works, if it has one. */
-function defaultProgramOf(id: string): DeclaredProgram | undefined {
-  const programs = programsOf(id);
-  return (
-    programs.find(({ variant }) => variant === "mended") ??
-    programs.find(({ guarantees }) => guarantees?.includes("exclusion")) ??
-    programs.find(({ guarantees }) => guarantees?.includes("fairness")) ??
-    programs[0]
-  );
-}
 
 export function LockPicker() {
   const player = usePlayer();
@@ -76,7 +70,7 @@ export function LockMenu({ lab, onChange }: { readonly lab: LabConfig; readonly 
                 title={group}
                 entries={locks.filter((lock) => groupOf(lock) === group)}
                 value={lab.system}
-                onChange={(id) => choose(defaultProgramOf(id))}
+                onChange={(id) => choose(usualProgramOf(id))}
               />
             ))}
           </div>

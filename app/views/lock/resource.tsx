@@ -1,7 +1,7 @@
 /** The file or counter that the lock protects, its fencing, and the invariant about its writes. */
 import { type ReactNode, use } from "react";
-import { clientName, type LabView, type ResourceView } from "../../../engine/index.ts";
-import { fencingOf, type LabConfig } from "../../../engine/lab-stories.ts";
+import { clientName, type LabView, type ProcessId, type ResourceView } from "../../../engine/index.ts";
+import { FENCINGS, fencingOf, type LabConfig } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -13,7 +13,7 @@ import { SharedFile } from "../stage/lock/shared-file.tsx";
 import { STORY_MESSAGES } from "../story/messages.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";
-import { fenceBefore, pauseBeforeWrite, type StaleWriteStep, staleWriteStep } from "./stale-write.ts";
+import { fenceBefore, pauseBeforeWrite, resumeAfterRead, type StaleWriteStep, staleWriteStep } from "./stale-write.ts";
 
 export function Resource({ resource }: { readonly resource: ResourceView }) {
   const [messages, story, text] = [useMessages(LOCK_MESSAGES), useMessages(STORY_MESSAGES), useText()];
@@ -39,7 +39,7 @@ export function Resource({ resource }: { readonly resource: ResourceView }) {
           bare
           label={messages.fencing}
           value={fencingOf(resource)}
-          options={Object.entries(messages.counter.fencing).map(([value, name]) => ({ value, text: name }))}
+          options={FENCINGS.map((value) => ({ value, text: text(`lab.fence.${value}`) }))}
           onChange={fence}
         />
       ) : (
@@ -104,7 +104,7 @@ function Suggestion({ step, resource }: { readonly step: StaleWriteStep; readonl
       <p>{why}</p>
     </>
   );
-  const resume = async (client: Extract<StaleWriteStep, { is: "resume" }>["client"]): Promise<void> => {
+  const resume = async (client: ProcessId): Promise<void> => {
     await player.dispatch({ type: "resume", process: client });
     player.play();
   };
@@ -117,14 +117,25 @@ function Suggestion({ step, resource }: { readonly step: StaleWriteStep; readonl
       return offer(messages.resume(name), () => resume(step.client), messages.resumeNow(name, clientName(step.other)));
     case "refused":
       return <p>{messages.refused(name, step.write.token ?? "", step.write.greatest ?? "")}</p>;
-    case "stale":
-      if (resource.counter !== undefined) {
-        const why = messages.counter.overwrote(name);
-        if (step.write.token === null || fencingOf(resource) === "reads") return <p>{why}</p>;
-        return offer(messages.addFencing, () => fenceBefore(player, resource, step.write), why);
-      }
-      if (step.write.token === null) return <p>{messages.noToken(name)}</p>;
-      if (resource.fenced) return <p>{messages.overwrote(name)}</p>;
-      return offer(messages.addFencing, () => fenceBefore(player, resource, step.write), messages.overwrote(name));
+    case "outdated":
+      return <p>{messages.counter.outdated(name, clientName(step.other))}</p>;
+    case "gap":
+      return offer(
+        messages.counter.tryEarlier(name),
+        () => resumeAfterRead(player, resource, step.read, step.write.client, "writes"),
+        messages.counter.whyEarlier(name, clientName(step.read.client)),
+      );
+    case "unseen":
+      return offer(
+        messages.counter.fenceReads,
+        () => resumeAfterRead(player, resource, step.read, step.client, "reads"),
+        messages.counter.unseen(name),
+      );
+    case "stale": {
+      const why = (resource.counter ? messages.counter : messages).overwrote(name);
+      if (step.write.token === null) return <p>{resource.counter ? why : messages.noToken(name)}</p>;
+      if (resource.fenced) return <p>{why}</p>;
+      return offer(messages.addFencing, () => fenceBefore(player, resource, step.write), why);
+    }
   }
 }

@@ -1,19 +1,28 @@
-/** Guides the user through the classic failure: a holder pauses before its write, and fencing then stops that write. */
+/**
+ * Guides the user through the classic failure: a holder pauses before its write, and fencing then stops that write.
+ * With a counter, the same write then comes just after the next holder's read, which only fenced reads stop.
+ */
 import {
+  type CounterRead,
   type LabClientView,
   type LabView,
+  type Micros,
   type ProcessId,
   type ResourceWrite,
   type ResourceView,
 } from "../../../engine/index.ts";
-import { sampleOf } from "../../../engine/lab-stories.ts";
+import { type Fencing, fencingOf, sampleOf } from "../../../engine/lab-stories.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 
 export type StaleWriteStep =
   | { readonly is: "pause" | "wait"; readonly client: ProcessId }
-  | { readonly is: "resume"; readonly client: ProcessId; readonly other: ProcessId }
-  | { readonly is: "stale" | "refused"; readonly write: ResourceWrite };
+  | { readonly is: "resume" | "outdated"; readonly client: ProcessId; readonly other: ProcessId }
+  | { readonly is: "stale" | "refused"; readonly write: ResourceWrite }
+  /** A write was refused, but would not have been just after `read`. */
+  | { readonly is: "gap"; readonly write: ResourceWrite; readonly read: CounterRead }
+  /** `write` lost an increment, because `client` wrote just after `read` with a lower token. */
+  | { readonly is: "unseen"; readonly client: ProcessId; readonly write: ResourceWrite; readonly read: CounterRead };
 
 const isAtWrite = (client: LabClientView, lab: LabView): boolean => sampleOf(client, lab, 0).write === "ready";
 
@@ -30,10 +39,27 @@ export function staleWriteStep(lab: LabView, canPause: boolean): StaleWriteStep 
     return canPause ? { is: "wait", client: paused.id } : null;
   }
   const write = writes.findLast(({ fate }) => fate !== "accepted");
-  if (write !== undefined) return { is: write.fate === "stale" ? "stale" : "refused", write };
+  if (write !== undefined && lab.resource) return stepAfter(write, lab.resource);
+  const [read, last] = [lab.resource?.counter?.reads.at(-1), writes.at(-1)];
+  if (read && last && read.at < last.at && read.client !== last.client)
+    return { is: "outdated", client: read.client, other: last.client };
   const holder = lab.clients.find(({ standing, liveness }) => standing === "holder" && liveness === "running");
   const hasRival = lab.clients.some(({ standing }) => standing === "waiting");
   return holder !== undefined && canPause && hasRival ? { is: "pause", client: holder.id } : null;
+}
+
+function stepAfter(write: ResourceWrite, resource: ResourceView): StaleWriteStep {
+  const plain = { is: write.fate === "stale" ? "stale" : "refused", write } as const;
+  const reads = resource.counter?.reads.filter(({ at }) => at < write.at) ?? [];
+  const own = reads.findLast(({ client }) => client === write.client);
+  if (own === undefined || write.token === null || fencingOf(resource) === "reads") return plain;
+  if (write.fate === "refused") {
+    const read = reads.find(({ at }) => at > own.at);
+    return read === undefined ? plain : { is: "gap", write, read };
+  }
+  const between = resource.writes.find(({ at, fate }) => fate !== "refused" && at > own.at && at < write.at);
+  const isUnseen = between !== undefined && Number(between.token) < Number(write.token);
+  return isUnseen ? { is: "unseen", client: between.client, write, read: own } : plain;
 }
 
 /** More than the steps that a client's threads take between acquiring the lock and its first write. */
@@ -54,14 +80,29 @@ export async function pauseBeforeWrite(player: LivePlayback, id: ProcessId): Pro
   player.play();
 }
 
-/** Goes back to just before a write arrives, or before the latest read of a counter, and turns fencing on. */
-export async function fenceBefore(
-  player: LivePlayback,
-  { id, counter }: ResourceView,
-  { at }: ResourceWrite,
-): Promise<void> {
+async function fenceAt(player: LivePlayback, { id }: ResourceView, at: Micros, fencing: Fencing): Promise<void> {
   player.pause();
-  await player.seek((counter?.reads.findLast((read) => read.at < at)?.at ?? at) - 1);
-  await player.dispatch({ type: "fence", process: id, on: true, ...(counter && { reads: true }) });
+  await player.seek(at);
+  await player.dispatch({ type: "fence", process: id, on: true, ...(fencing === "reads" && { reads: true }) });
+}
+
+/** Goes back to just before a write arrives, and fences writes. */
+export async function fenceBefore(player: LivePlayback, resource: ResourceView, { at }: ResourceWrite): Promise<void> {
+  await fenceAt(player, resource, at - 1, "writes");
+  player.play();
+}
+
+/** Goes back to just before a read, sets the fencing, and resumes the paused client just after that read. */
+export async function resumeAfterRead(
+  player: LivePlayback,
+  resource: ResourceView,
+  { at }: CounterRead,
+  client: ProcessId,
+  fencing: Fencing,
+): Promise<void> {
+  await fenceAt(player, resource, at - 1, fencing);
+  await player.runTo(at + 1);
+  const isPaused = readRunState(player.runId).view.lab?.clients.find(({ id }) => id === client)?.liveness === "paused";
+  if (isPaused) await player.dispatch({ type: "resume", process: client });
   player.play();
 }

@@ -17,12 +17,14 @@ interface Visit {
   readonly query?: string;
   /** The number of cores that the page is told. Default: the machine's. */
   readonly cores?: number;
+  /** Times a third search, with other fencing, whose workers have already optimised their code. */
+  readonly isWarm?: boolean;
 }
 
 async function timeUntil(
   { site, newPage }: BrowserFixture,
   until: keyof typeof SELECTORS,
-  { query = "sandbox=locks", cores }: Visit = {},
+  { query = "sandbox=locks", cores, isWarm }: Visit = {},
 ): Promise<number> {
   const { page, context } = await newPage();
   if (cores !== undefined)
@@ -30,12 +32,17 @@ async function timeUntil(
   await page.goto(`${site.address}?${query}`);
   const button = page.getByRole("button", { name: "Find a failure" });
   await button.waitFor();
-  const elapsed = stopwatch();
-  await button.click();
-  await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, SELECTORS[until], {
-    timeout: 180_000,
-  });
-  const time = elapsed();
+  const timeOf = async (act: () => Promise<unknown>): Promise<number> => {
+    const elapsed = stopwatch();
+    await act();
+    await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, SELECTORS[until], {
+      timeout: 180_000,
+    });
+    return elapsed();
+  };
+  const fencing = page.getByRole("combobox", { name: "Fencing" });
+  let time = await timeOf(() => button.click());
+  for (const value of isWarm ? ["writes", "reads"] : []) time = await timeOf(() => fencing.selectOption(value));
   await context.close();
   return time;
 }
@@ -53,7 +60,8 @@ export async function measureSlowestCard(fixture: BrowserFixture): Promise<Measu
   return { value: Math.max(...times), note: CASES.map((id, i) => `${id} ${Math.round(times[i] ?? 0)} ms`).join(", ") };
 }
 
-export async function measureSecondWorker(fixture: BrowserFixture): Promise<Measurement> {
-  const [one, two] = [await timeUntil(fixture, "card", { cores: 1 }), await timeUntil(fixture, "card", { cores: 2 })];
+export async function measureSecondWorker(fixture: BrowserFixture, isWarm = false): Promise<Measurement> {
+  const timeWith = (cores: number): Promise<number> => timeUntil(fixture, "card", { cores, isWarm });
+  const [one, two] = [await timeWith(1), await timeWith(2)];
   return { value: one / two, note: `${Math.round(one)} ms with one worker, ${Math.round(two)} ms with two` };
 }

@@ -78,7 +78,14 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     { ...wait("search-counterexample", 2_000, (fixture) => measureSearch(fixture, "counterexample")), budget: null },
     { ...wait("search-matrix", 10_000, (fixture) => measureSearch(fixture, "card")), budget: null },
     { ...wait("search-slowest", 25_000, measureSlowestCard), budget: null },
-    { ...wait("search-second-worker", 1.6, measureSecondWorker), unit: "× one worker", better: "higher", budget: null },
+    ...[false, true].map(
+      (isWarm): Benchmark => ({
+        ...wait(`search-second-worker${isWarm ? "-warm" : ""}`, 1.6, (fixture) => measureSecondWorker(fixture, isWarm)),
+        unit: "× one worker",
+        better: "higher",
+        budget: null,
+      }),
+    ),
     {
       name: "main-thread-idle",
       unit: "% busy",

@@ -1,4 +1,5 @@
 /** The outcome of a story's run, as plain data for the story catalogue. Times are relative to the story's start. */
+import type { LabSystem } from "../../labs/catalog.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Anomaly } from "../../scenario/stories/story.ts";
 import type { LabSetup } from "../../systems/contract/config.ts";
@@ -46,7 +47,7 @@ export type StoryEnding =
 interface Run {
   readonly id: string;
   readonly subject: "lock" | "raft" | "etcd";
-  readonly program: { readonly lock: string; readonly variant: string; readonly system: string } | null;
+  readonly program: { readonly lock: LabSystem; readonly variant: string; readonly system: string } | null;
   readonly endsAt: Micros;
 }
 

@@ -4,7 +4,8 @@
  */
 import { present } from "../../base/assert.ts";
 import { rngFor } from "../../base/rng.ts";
-import { assertLab, type Fencing, fencingOf, withFencing } from "../../labs/config.ts";
+import { isLock } from "../../labs/catalog.ts";
+import { assertLab, type Fencing, fencingOf, usesCounter, withFencing } from "../../labs/config.ts";
 import type { RunSpec } from "../../scenario/config.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import { type LabCheckpoint, LabExecution } from "./lab-execution.ts";
@@ -93,6 +94,7 @@ export class LabSearch {
       checked: checkedIn(lab),
       reached: [...new Map(reached.map((one) => [`${one.program} ${one.step}`, one])).values()],
       jobs: this.#jobs.map(([, { program, step, kind }]) => ({ program, step, kind })),
+      hasCounter: !isLock(lab.system) || lab.clients.some((_, i) => usesCounter(lab, i)),
       hasTokens: surveys.some(({ hasTokens }) => hasTokens),
       progressBound: timingOf(lab).progressBound,
     };

@@ -57,7 +57,9 @@ function effectOf({ options = {}, ...rest }: LabSetup = {}): object {
 
 function isRenewing(lab: LabConfig, client: number): boolean {
   const declared = declarationOf(programOf(lab, client));
-  return declared?.fields.includes("renews") ? paramsOf(lab, client).beatFirst !== null : declared?.neverRenews !== true;
+  return declared?.fields.includes("renews")
+    ? paramsOf(lab, client).beatFirst !== null
+    : declared?.neverRenews !== true;
 }
 
 /** Returns the same object if no work is long. A client's own work still lasts until the last client has arrived. */
@@ -68,7 +70,9 @@ function withShortWork(lab: LabConfig): LabConfig {
   const clients = lab.clients.map((client, i) => {
     const { params, startAt } = client;
     const max = Math.max(WORK_MAX, lastStart - startAt + SECOND);
-    return params?.work === undefined ? client : { ...client, params: { ...params, work: shortened(params.work, i, max) } };
+    return params?.work === undefined
+      ? client
+      : { ...client, params: { ...params, work: shortened(params.work, i, max) } };
   });
   const first = clientIds(lab).findIndex((id) => contendersOf(lab).includes(id));
   const short = { ...lab, clients, params: { ...lab.params, work: shortened(lab.params.work, first, WORK_MAX) } };

@@ -146,6 +146,8 @@ export interface LabPlan {
   readonly reached: readonly Pick<LabFault, "program" | "step">[];
   /** The most promising first. */
   readonly jobs: readonly LabJob[];
+  /** Whether any client increments a counter: the shared one, or a versioned row. */
+  readonly hasCounter: boolean;
   /** Whether the holders have fencing tokens. Without them, fencing changes nothing. */
   readonly hasTokens: boolean;
   /** A client makes no progress if, after all faults have ended, it waits this long while no client gets the lock. */

@@ -21,6 +21,8 @@ export type UntestedReason =
   | "unfinished"
   /** No step allows this fault, or it never struck. */
   | "not-injected"
+  /** The clients write data of their own, or nothing. */
+  | "no-counter"
   /** No rival competed, incremented or finished, whichever the property needs. */
   | "no-risk";
 
@@ -70,6 +72,7 @@ export function cellOf(
     example: failed[0] ?? tested[0] ?? all.find(({ status }) => status !== "not-tested"),
   });
   if (violating.length > 0) return cell("violated", violating);
+  if (kind === "stale-write" && !plan.hasCounter) return cell("not-tested", [], "no-counter");
   if (own.includes(undefined)) return isRunning ? cell("pending", failing) : cell("not-tested", failing, "unfinished");
   if (failing.length > 0) return cell("unavoidable", failing);
   if (tested.length > 0) return cell("held", []);

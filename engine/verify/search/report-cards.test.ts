@@ -1,15 +1,10 @@
-/**
- * `report-cards.json` has each program's violations with its default settings, by cell, with the setups that show them.
- * The long tier searches every program again.
- */
-import { readFileSync } from "node:fs";
+/** The long tier searches every program again. After an intended change, run `scripts/report-cards.mjs`. */
 import { expect, it } from "vitest";
+import { LAB_STORIES } from "../../labs/all-stories.ts";
 import { DECLARED } from "../../labs/catalog.ts";
-import { defaultLab, resultsOf, searchOf, violationsIn } from "./testing.ts";
+import { RECORDED_CARDS as CARDS } from "./recorded-cards.ts";
+import { cardOf } from "./testing.ts";
 
-const CARDS: Record<string, Record<string, string>> = JSON.parse(
-  readFileSync(new URL("report-cards.json", import.meta.url), "utf8"),
-);
 const SEARCHED = DECLARED.filter(({ observes }) => observes === undefined);
 const SAMPLE = ["redis-token-counted", "pg-version-published"];
 
@@ -21,7 +16,7 @@ it.each(process.env["SEARCH_CASES"] === "all" ? Object.keys(CARDS) : SAMPLE)(
   "%s has its card",
   { timeout: 600_000 },
   (id) => {
-    expect(violationsIn(resultsOf(searchOf(defaultLab(id))))).toEqual(CARDS[id]);
+    expect(cardOf(id)).toEqual(CARDS[id]);
   },
 );
 
@@ -30,7 +25,8 @@ it.each(SEARCHED.filter(({ guarantees = [] }) => guarantees.length > 0))(
   ({ id, guarantees = [], fuzzSetups, setup, improvedBy }) => {
     // A program that needs other server settings than its defaults promises nothing for those.
     const isDeclared = (setups: string) => fuzzSetups === undefined || setup !== undefined || /configured/.test(setups);
-    const red = Object.keys(CARDS[id]!).filter((cell) => isDeclared(CARDS[id]![cell]!));
+    const { violations } = CARDS[id]!;
+    const red = Object.keys(violations).filter((cell) => isDeclared(violations[cell]!));
     const forbidden = [
       ...(guarantees.includes("fencing") || guarantees.includes("count") ? [/stale-write/] : []),
       ...(guarantees.includes("exclusion") ? [/^(?!clock-jump).* overlap/] : []),
@@ -44,5 +40,20 @@ it.each(SEARCHED.filter(({ improvedBy }) => improvedBy !== undefined))(
   "the program that improves $id exists",
   ({ improvedBy }) => {
     expect(Object.keys(CARDS)).toContain(improvedBy);
+  },
+);
+
+it.each(SEARCHED.filter(({ beyondSearch }) => beyondSearch !== undefined))(
+  "the bug of $id is still beyond the search, and its case runs that program",
+  ({ id, beyondSearch }) => {
+    const { system, variant } = LAB_STORIES.find((story) => story.id === beyondSearch)!.lab;
+    expect([`${system}-${variant}`, CARDS[id]!.violations]).toEqual([id, {}]);
+  },
+);
+
+it.each(SEARCHED.filter(({ improvedBy, beyondSearch }) => improvedBy !== undefined && beyondSearch === undefined))(
+  "the card of $id differs from that of the program that improves it",
+  ({ id, improvedBy }) => {
+    expect(CARDS[id]).not.toEqual(CARDS[improvedBy!]);
   },
 );

@@ -1,4 +1,4 @@
-/** Searches for tests. */
+/** Searches for tests, and for recording the report cards. */
 import { present } from "../../base/assert.ts";
 import { declarationOf } from "../../labs/catalog.ts";
 import { type Fencing, type LabConfig, withFencing } from "../../labs/config.ts";
@@ -8,7 +8,8 @@ import { labRunConfig } from "../../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { LabSearch } from "./lab-search.ts";
 import type { LabJob } from "./lab-types.ts";
-import type { SearchResults } from "./report-card.ts";
+import type { RecordedCard } from "./recorded-cards.ts";
+import { reportCardOf, type SearchResults } from "./report-card.ts";
 
 /** The lab that the page searches when the program is chosen. */
 export function defaultLab(program: string, fencing: Fencing = "reads"): LabConfig {
@@ -22,6 +23,13 @@ export const searchOf = (lab: LabConfig, pairs = false): LabSearch =>
 export function resultsOf(search: LabSearch, includes: (job: LabJob) => boolean = () => true): SearchResults {
   const { plan } = search;
   return { plan, jobs: plan.jobs.map((job, i) => (includes(job) ? search.run(i) : undefined)), isRunning: false };
+}
+
+export function cardOf(program: string): RecordedCard {
+  const results = resultsOf(searchOf(defaultLab(program)));
+  const card = reportCardOf(results);
+  const rows = card.map(({ row }) => [row, card.flatMap((cell) => (cell.row === row ? cell.verdict : []))]);
+  return { verdicts: Object.fromEntries(rows), violations: violationsIn(results) };
 }
 
 /** The violations, each as its fault, its property and the setups in which it occurs. */

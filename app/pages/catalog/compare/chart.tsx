@@ -68,7 +68,7 @@ function detailsOf(row: ComparisonRow, compared: ComparisonResult, strings: Cata
   return parts.filter(Boolean).join(" · ");
 }
 
-export function Verdicts({ row: { run, fenced }, root }: { readonly row: ComparisonRow; readonly root: string }) {
+function Verdicts({ row: { run, fenced }, root }: { readonly row: ComparisonRow; readonly root: string }) {
   if (fenced === null)
     return (
       <div className="verdicts">

@@ -5,9 +5,9 @@ import { COMPARISONS, LAB_SYSTEMS } from "../../../../engine/lab-stories.ts";
 import type { RunOutcome } from "../../../../engine/outcomes.ts";
 import { describeEnding } from "../entry.ts";
 import { Bilingual, type CatalogStrings, ENGLISH, type Translate } from "../messages.tsx";
-import { Chart, lockName, Verdicts } from "./chart.tsx";
+import { CardsTable } from "./cards-table.tsx";
+import { Chart, lockName } from "./chart.tsx";
 import { comparisonResultOf, type ComparisonResult, hasBadEnding, summaryOf, systemsOf } from "./compared.ts";
-import { describeCell } from "./settings.ts";
 
 interface Page {
   readonly path: string;
@@ -19,9 +19,6 @@ interface Page {
 }
 
 type All = { readonly all: readonly ComparisonResult[] };
-
-/** The faults that every lock is tested with. The first is shown as a chart. */
-const FAULTS = ["pause", "holder-dies", "leader-dies", "power-cut"];
 
 const nameOf =
   (id: string): Translate =>
@@ -83,13 +80,10 @@ function ComparisonPage({ compared }: { readonly compared: ComparisonResult }) {
 }
 
 function Overview({ all }: All) {
-  const faults = FAULTS.map((fault) =>
-    present(
-      all.find(({ id }) => id === fault),
-      `comparison ${fault}`,
-    ),
+  const first = present(
+    all.find(({ id }) => id === "pause"),
+    "the comparison of pauses",
   );
-  const first = present(faults[0], "a fault");
   return (
     <main className="compare">
       <Top name="all" compared={first} about={({ compare }) => compare.pauseAbout}>
@@ -99,7 +93,7 @@ function Overview({ all }: All) {
       </Top>
       <Chart compared={first} root="../" />
       <Section id="faults" about={({ compare }) => compare.faultsAbout}>
-        <Matrix all={faults} />
+        <CardsTable />
       </Section>
       <Section id="which" about={({ compare }) => compare.whichAbout}>
         <Advice />
@@ -151,60 +145,6 @@ function Section({
       </p>
       {children}
     </section>
-  );
-}
-
-/** A table of locks by faults. It lists the locks of the first comparison, and uses each lock's first row. */
-function Matrix({ all }: All) {
-  const locks = new Set(all[0]?.rows.map(({ run }) => run.program?.lock));
-  const cell = ({ id, rows }: ComparisonResult, lock?: string) => {
-    const row = rows.find(({ run }) => run.program?.lock === lock);
-    if (row === undefined)
-      return (
-        <td key={id}>
-          <Bilingual render={({ compare }) => compare.notRun} />
-        </td>
-      );
-    return (
-      <td key={id}>
-        <Verdicts row={row} root="../" />
-        {describeCell(row.run, ENGLISH.compare) !== "" && (
-          <small className="settings">
-            <Bilingual render={({ compare }) => describeCell(row.run, compare)} />
-          </small>
-        )}
-      </td>
-    );
-  };
-  return (
-    <div className="wide">
-      <table aria-labelledby="faults">
-        <thead>
-          <tr>
-            <th scope="col">
-              <Bilingual render={({ compare }) => compare.lock} />
-            </th>
-            {all.map(({ id }) => (
-              <th key={id} scope="col">
-                <a href={`${id}/`}>
-                  <Bilingual render={nameOf(id)} />
-                </a>
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {Array.from(locks, (lock) => (
-            <tr key={lock}>
-              <th scope="row">
-                <Bilingual render={(strings) => lockName(strings, lock)} />
-              </th>
-              {all.map((compared) => cell(compared, lock))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
   );
 }
 

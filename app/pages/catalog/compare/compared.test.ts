@@ -5,7 +5,7 @@ import { outcomeOf } from "../../../../engine/story/outcome/run.ts";
 import { replayOf } from "../../../../scripts/test/replays.ts";
 import { comparisonResultOf, hasBadEnding, summaryOf } from "./compared.ts";
 import { COMPARE_EN } from "./en.ts";
-import { describeCell } from "./settings.ts";
+import { describeDurability, describeExpiry } from "./settings.ts";
 
 function summarize(...rows: ([string] | [string, string])[]) {
   const stories = rows.flat();
@@ -68,7 +68,7 @@ it.each([
   ["failover-forgets", "asynchronous replication"],
   ["power-cut-redis", "no persistence"],
   ["power-cut-redis-durable", "fsync on every write"],
-  ["leader-dies", ""],
-])("the cell of %s states the setting that its verdict depends on", (story, setting) => {
-  expect(describeCell(caseOf(story).run, COMPARE_EN)).toBe(setting);
+])("the row of %s states the setting that its verdict depends on", (story, setting) => {
+  const { run } = caseOf(story);
+  expect([describeExpiry(run, COMPARE_EN), describeDurability(run, COMPARE_EN)]).toContain(setting);
 });

@@ -8,7 +8,7 @@ export const COMPARE_EN = {
   oneAxis: "Each row is a separate run. All share one time axis.",
   fence: (lost: number, saved: number, of: number): string =>
     saved === of
-      ? "No lock saves the file. A fencing token does."
+      ? "No lock stops the stale write. A fencing token does."
       : `${lost} of ${of} ${lost === 1 ? "loses" : "lose"} an update. A fencing token saves ${saved < lost ? saved : lost === 1 ? "it" : "each"}.`,
   wrong: (count: number, of: number, where: string, how: string) =>
     `${count === of ? all(of) : `${count} of ${of}`} ${count === 1 ? "goes" : "go"} wrong${where && `, on ${where}`}${how && `: ${how}`}.`,
@@ -30,11 +30,13 @@ export const COMPARE_EN = {
   servers: "servers",
   asTable: "Show as a table",
   columns: ["Run", "What happens, in seconds", "No live holder", "Messages", "Wake-ups"],
-  faults: "Other faults",
+  faults: "Every fault, on every lock",
   faultsAbout:
-    "Each result comes from one run, and links to it. Other settings can give other results: a column’s title links to them. Waiting times depend on each lock’s TTL.",
+    "Each row is a lock’s report card: a search of hundreds of runs for two holders, a wrong counter, or a client that makes no progress. It has the default settings, and fences reads and writes where the lock has tokens. A cell shows the worst of the three verdicts. “Unavoidable” means that a paused holder outlives its lease, and “Held” is not a proof. Open a lock to repeat its search and watch the failures.",
+  noFault: "No fault",
+  properties: { "stale-write": "wrong count", overlap: "two holders", "no-progress": "no progress" },
+  comma: ", ",
   lock: "Lock",
-  notRun: "not run",
   which: "Choosing a lock",
   whichAbout:
     "First ask what two simultaneous holders would cost. If the cost is only duplicate work, use the system that you already run. If it is corrupted data, the storage must check a version, or a fencing token on reads and writes, whichever lock you use.",

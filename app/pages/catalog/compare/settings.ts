@@ -1,13 +1,12 @@
 /** The settings that a verdict depends on. Another story of the same lock may use others, and end differently. */
+import { lockNamed } from "../../../../engine/index.ts";
 import type { COMPARE_EN } from "./en.ts";
 import { type LabCase, outagesOf } from "./compared.ts";
 
-/** These locks have no expiry of their own. Their programs get one by setting a timeout for idle sessions. */
-const SESSION_LOCKS: ReadonlySet<string | undefined> = new Set(["pg-row", "pg-advisory"]);
-
 export function describeExpiry({ account, program }: LabCase, strings: typeof COMPARE_EN): string | null {
   const span = account.holds.flatMap(({ leases = [] }) => leases).find((lease) => lease.span !== null)?.span ?? null;
-  if (SESSION_LOCKS.has(program?.lock)) return span === null ? strings.noExpiry : strings.idleTimeout(span);
+  if (program && lockNamed(program.lock).lastsForSession === true)
+    return span === null ? strings.noExpiry : strings.idleTimeout(span);
   return span === null ? null : strings.expires(span);
 }
 
@@ -20,11 +19,4 @@ export function describeDurability(run: LabCase, strings: typeof COMPARE_EN): st
   if (program?.system !== "redis") return null;
   if (servers > 1 && program.lock !== "redlock") return strings.asynchronous;
   return setup.durable === true ? strings.durable : strings.volatile;
-}
-
-/** A matrix cell has room only for the settings that a reader would not expect. */
-export function describeCell(run: LabCase, strings: typeof COMPARE_EN): string {
-  const expiry =
-    SESSION_LOCKS.has(run.program?.lock) && outagesOf(run).length === 0 ? describeExpiry(run, strings) : null;
-  return [expiry, describeDurability(run, strings)].filter(Boolean).join(" · ");
 }

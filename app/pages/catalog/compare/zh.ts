@@ -7,7 +7,7 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   oneAxis: "每一行是一次独立的运行，共用同一条时间线。",
   fence: (lost, saved, of) =>
     saved === of
-      ? "哪种锁都保不住文件，fencing token 可以。"
+      ? "哪种锁都挡不住过期写入，fencing token 可以。"
       : `${of} 种里有 ${lost} 种丢了更新，加上 fencing token 后${saved < lost ? `有 ${saved} 种` : "就"}不丢了。`,
   wrong: (count, of, where, how) =>
     `${of} 种${count === of ? "全部" : `里有 ${count} 种`}出错${where && `（${where}）`}${how && `：${how}`}。`,
@@ -28,11 +28,13 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   servers: "服务器",
   asTable: "以表格查看",
   columns: ["运行", "经过（秒）", "没有存活的持锁者", "消息数", "唤醒次数"],
-  faults: "还会出什么事",
+  faults: "每种故障，每种锁",
   faultsAbout:
-    "每个结论都来自一次运行，点击即可打开。换一种配置，结局可能不同，详见各列标题。等多久取决于各自的过期时间。",
+    "每一行是一把锁的成绩单：在几百次运行中搜索两个持有者、错误的计数，或者没有进展的客户端。搜索使用默认设置；如果锁有 token，读取和写入都会检查它。每格显示三个结论中最差的一个。“无法避免”指停顿的持有者错过了租约到期；“成立”并不是证明。点开一把锁，可以重新搜索并观看故障。",
+  noFault: "无故障",
+  properties: { "stale-write": "计数错误", overlap: "两个持有者", "no-progress": "没有进展" },
+  comma: "、",
   lock: "锁",
-  notRun: "未运行",
   which: "如何选择锁",
   whichAbout:
     "先想清楚出现两个持有者的代价。如果只是重复干活，手头有什么就用什么；如果会损坏数据，那么无论用哪种锁，存储端都必须检查版本号，或者在读取和写入时都检查 token。",

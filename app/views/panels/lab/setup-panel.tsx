@@ -35,6 +35,7 @@ import { Check, Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import { FaultForm } from "./fault-form.tsx";
 import { DurationField, Field, formatField, inSeconds, OptionFields, optionName, optionValue } from "./fields.tsx";
+import { ResourceFields } from "./resource-fields.tsx";
 import css from "./lab.module.css";
 import { variantName } from "./names.ts";
 
@@ -71,12 +72,7 @@ function Form({ lab: initial, seed }: { readonly lab: LabConfig; readonly seed: 
         values={lab.params.options}
         onChange={(part) => setLab(withOptions(lab, part))}
       />
-      <Check
-        label={text("lab.fence")}
-        what={text("lab.fence.what")}
-        checked={lab.fenced}
-        onChange={(fenced) => setLab({ ...lab, fenced })}
-      />
+      <ResourceFields lab={lab} onChange={setLab} />
       <ClientForm lab={lab} onChange={setLab} />
       <Overrides lab={lab} onChange={setLab} />
       {problem === null ? null : (

@@ -8,7 +8,7 @@ import css from "./lab.module.css";
 
 /** The normal case, then failures and their fixes. */
 const RECOMMENDED = [
-  "three-clients-mended",
+  "three-clients-counter",
   "pause-open-write",
   "pause-fenced-write",
   "lost-heartbeat-published",

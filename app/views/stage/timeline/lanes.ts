@@ -31,7 +31,7 @@ export function lanesOf(account: Account, end: Micros, lang: Lang): TimelineLane
   const own = clients.map(({ id, name }) => laneOf(id, name));
   const file = extraLane(
     "file",
-    source.messages[subject === "version" || account.reads ? "count" : "file"],
+    source.messages[subject === "version" ? "count" : account.reads ? "counter" : "file"],
     fileBands(source),
   );
   return [...(subject === "store" ? activeLanes(own) : own), ...file, clusterLane(source)];

@@ -4,6 +4,7 @@ import { defineMessages } from "../../../i18n/messages.ts";
 const EN = {
   file: "file",
   count: "count",
+  counter: "counter",
   writes: "writes",
   network: "network",
   leader: (id: string, term: number) => `${id} leads term ${term}`,
@@ -58,6 +59,7 @@ const EN = {
 const ZH: typeof EN = {
   file: "文件",
   count: "计数",
+  counter: "计数器",
   writes: "写入",
   network: "网络",
   leader: (id, term) => `领导者 ${id}（任期 ${term}）`,

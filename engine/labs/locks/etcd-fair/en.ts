@@ -22,6 +22,8 @@ export const EN = {
   "lab.compare.lost-place": "A waiter loses its place in the queue",
   "labstory.three-clients-published": "Three clients, one lock (program from an article)",
   "labstory.three-clients-published.about": "They hold the lock in turn. Each leaves its lease behind for up to 15 s.",
+  "labstory.three-clients-counter": "Three clients, one lock, one counter",
+  "labstory.three-clients-counter.about": "Each holder reads the shared counter, works, and writes it plus one.",
   "labstory.three-clients-mended": "Three clients, one lock (fixed program)",
   "labstory.three-clients-mended.about": "They hold the lock in revision order, and revoke their leases immediately.",
   "labstory.no-heartbeat": "No lease renewal",

@@ -22,6 +22,8 @@ export const ZH: typeof EN = {
   "lab.compare.lost-place": "等待者失去位置",
   "labstory.three-clients-published": "三个客户端，一把锁（文章中的程序）",
   "labstory.three-clients-published.about": "它们依次持有；释放后，租约最多还会留 15 秒。",
+  "labstory.three-clients-counter": "三个客户端，一把锁，一个计数器",
+  "labstory.three-clients-counter.about": "每个持有者读取共享计数器，完成工作，再把它加一写回。",
   "labstory.three-clients-mended": "三个客户端，一把锁（修正后的程序）",
   "labstory.three-clients-mended.about": "它们按 revision 依次持有，并立即撤销租约。",
   "labstory.no-heartbeat": "没有人续约",

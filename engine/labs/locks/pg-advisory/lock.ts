@@ -6,6 +6,7 @@ import type { Lock } from "../../lock.ts";
 export const LOCK = {
   id: "pg-advisory",
   system: "postgres",
+  lastsForSession: true,
   rank: 92,
   servers: 1,
   initStatements: [

@@ -6,6 +6,7 @@ import type { Lock } from "../../lock.ts";
 export const LOCK = {
   id: "pg-row",
   system: "postgres",
+  lastsForSession: true,
   rank: 91,
   servers: 1,
   initStatements: [

@@ -108,6 +108,10 @@ export const FENCING_TOKEN: ScriptedStory = {
           "2 is less than 3, so B’s update stays. This needs no clock, only storage that compares two numbers as it writes.",
           "2 小于 3，B 的更新保住了。这不依赖任何时钟，只要存储端在写入的同时比较两个数。",
         ],
+        note: [
+          "If a write depends on an earlier read, the storage must check the read’s token too.",
+          "如果写入依赖之前的读取，存储端连读取的 token 也要检查。",
+        ],
         claims: [always(wrote(B)), NO_LOST_UPDATE],
         show: "lock",
         pace: [{ to: 9.01, seconds: 7 }],

@@ -174,6 +174,7 @@ function neighbour(variant: "published" | "mended"): LabStory {
 export const STORIES: readonly LabStory[] = [
   threeClients("published"),
   threeClients("mended"),
+  { ...threeClients("mended"), id: "three-clients-counter", lab: { ...fairLab("mended", THREE), resource: "counter" } },
   {
     id: "no-heartbeat",
     lab: fairLab("published", THREE, { params: { ...DEFAULT_PARAMS, beatFirst: null } }),

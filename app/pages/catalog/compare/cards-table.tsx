@@ -1,0 +1,95 @@
+/** The report cards of all locks in one table. Each row links to the search that made it. */
+import { present } from "../../../../engine/index.ts";
+import {
+  type CardRow,
+  declarationOf,
+  type DeclaredProgram,
+  LAB_SYSTEMS,
+  PROPERTIES,
+  usualProgramOf,
+  type Verdict,
+} from "../../../../engine/lab-stories.ts";
+import { RECORDED_CARDS } from "../../../../engine/outcomes.ts";
+import { variantName } from "../../../views/panels/lab/names.ts";
+import { capitalized } from "../../search/lab-terms.ts";
+import { SEARCH_MESSAGES } from "../../search/messages.ts";
+import { Bilingual } from "../messages.tsx";
+import { lockName } from "./chart.tsx";
+
+/** A cell shows the first of these that one of its properties has. A pass needs every property to have been tested. */
+const WORST_FIRST: readonly Verdict[] = ["violated", "not-tested", "unavoidable", "held"];
+const TONES: Partial<Record<Verdict, string>> = { violated: "wrong", held: "well" };
+
+/** Each lock's usual program, and its own program that improves on that. */
+const COMPARED_PROGRAMS: readonly DeclaredProgram[] = LAB_SYSTEMS.map(usualProgramOf)
+  .filter(({ lock }) => lock.excludes !== false || lock.goal === "version")
+  .flatMap((program) => {
+    const improved = declarationOf(program.improvedBy ?? "");
+    return improved?.lock === program.lock ? [program, improved] : [program];
+  });
+
+const verdictsOf = (id: string) => present(RECORDED_CARDS[id], `the report card of ${id}`).verdicts;
+
+export function CardsTable() {
+  const faults = Object.keys(verdictsOf(COMPARED_PROGRAMS[0]?.id ?? "")) as CardRow[];
+  return (
+    <div className="wide">
+      <table className="cards" aria-labelledby="faults">
+        <thead>
+          <tr>
+            <th scope="col">
+              <Bilingual render={({ compare }) => compare.lock} />
+            </th>
+            {faults.map((fault) => (
+              <th key={fault} scope="col">
+                <Bilingual
+                  render={({ compare, sandbox }) =>
+                    fault === "none"
+                      ? compare.noFault
+                      : capitalized(SEARCH_MESSAGES[sandbox.lang].faultName(fault, "server"))
+                  }
+                />
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {COMPARED_PROGRAMS.map(({ id, lock, variant }) => (
+            <tr key={id} data-id={id}>
+              <th scope="row">
+                <a href={`../?sandbox=locks&find&program=${id}`}>
+                  <Bilingual render={(strings) => lockName(strings, lock.id)} />
+                  <small>
+                    <Bilingual render={({ sandbox }) => variantName(sandbox, lock.id, variant)} />
+                  </small>
+                </a>
+              </th>
+              {faults.map((fault) => (
+                <Cell key={fault} verdicts={verdictsOf(id)[fault]} />
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function Cell({ verdicts }: { readonly verdicts: readonly Verdict[] }) {
+  const verdict = WORST_FIRST.find((one) => verdicts.includes(one)) ?? "does-not-apply";
+  const properties = !["violated", "unavoidable"].includes(verdict)
+    ? []
+    : PROPERTIES.filter((_, i) => verdicts[i] === verdict);
+  return (
+    <td>
+      <span className="ending" data-tone={TONES[verdict]} data-verdict={verdict}>
+        <Bilingual render={({ sandbox }) => SEARCH_MESSAGES[sandbox.lang].verdicts[verdict]} />
+        {properties.length > 0 && (
+          <small>
+            <Bilingual render={({ compare }) => properties.map((one) => compare.properties[one]).join(compare.comma)} />
+          </small>
+        )}
+      </span>
+    </td>
+  );
+}

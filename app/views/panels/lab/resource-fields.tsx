@@ -1,0 +1,47 @@
+/** Chooses what the lock protects, and which requests that resource fences. */
+import {
+  FENCINGS,
+  type Fencing,
+  fencingOf,
+  hasResource,
+  type LabConfig,
+  programOf,
+  withFencing,
+  withResource,
+} from "../../../../engine/lab-stories.ts";
+import { useText } from "../../../i18n/use-text.ts";
+import { Select } from "../../../shared/ui/select.tsx";
+import css from "./lab.module.css";
+
+const RESOURCES = ["counter", "file"] as const;
+
+interface Props {
+  readonly lab: LabConfig;
+  readonly onChange: (lab: LabConfig) => void;
+}
+
+export function ResourceFields({ lab, onChange }: Props) {
+  const text = useText();
+  const resource = lab.resource ?? "file";
+  if (!lab.clients.some((_, i) => hasResource(programOf(lab, i)))) return null;
+  return (
+    <>
+      <Select
+        label={text("lab.resource")}
+        value={resource}
+        options={RESOURCES.map((value) => ({ value, text: text(`lab.resource.${value}`) }))}
+        onChange={(value) => onChange(withResource(lab, value as typeof resource))}
+      />
+      <Select
+        label={text("lab.fence")}
+        value={fencingOf(lab)}
+        options={FENCINGS.filter((value) => value !== "reads" || resource === "counter").map((value) => ({
+          value,
+          text: text(`lab.fence.${value}`),
+        }))}
+        onChange={(value) => onChange(withFencing(lab, value as Fencing))}
+      />
+      <p className={css["quiet"]}>{text("lab.fence.what")}</p>
+    </>
+  );
+}
