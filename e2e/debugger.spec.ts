@@ -40,7 +40,7 @@ test("make C get the lock before A by stepping", { tag: "@long" }, async ({ page
   await stepButton(page, "A").click();
   await expect(sentence(page)).toContainText("A stopped waiting");
   await page.getByRole("button", { name: "Play", exact: true }).press("Enter");
-  await expect(stepButton(page, "A")).toContainText("finish line 10");
+  await expect(stepButton(page, "A")).toContainText("finish line 12");
 });
 
 test("a breakpoint stops at the deciding comparison, and Step back goes back by line", async ({ page }) => {

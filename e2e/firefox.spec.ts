@@ -84,9 +84,9 @@ const STALE_WRITE_THEN_FENCING: readonly Step[] = [
   { see: "A is paused before its write" },
   { select: "Speed", value: "10" },
   { click: "Let A write" },
-  { see: "Invariant violated: 1 stale write" },
-  { click: "Go back and turn fencing on" },
-  { see: "The file refused A’s write: token 2 is lower than \\d" },
+  { see: "Invariant violated: 1 increment lost" },
+  { click: "Go back and fence writes" },
+  { see: "Let A write earlier" },
   { see: "Invariant holds" },
 ];
 

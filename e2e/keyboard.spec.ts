@@ -4,7 +4,7 @@ import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader } from "./cluster.ts";
 
 /** Presses Tab until the control has the focus, and fails if Tab never reaches it. */
-async function tabTo(page: Page, role: "button" | "textbox" | "switch", name: string | RegExp): Promise<void> {
+async function tabTo(page: Page, role: "button" | "textbox" | "combobox", name: string | RegExp): Promise<void> {
   const wanted = page.getByRole(role, { name, exact: typeof name === "string" });
   for (let i = 0; i < 80; i += 1) {
     // oxlint-disable-next-line no-await-in-loop
@@ -46,10 +46,10 @@ test("locks: step a client, and make the resource check fencing tokens", { tag: 
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "button", "Locks");
   await page.keyboard.press("Enter");
-  const fencing = page.getByRole("switch", { name: "Check fencing tokens" });
-  await tabTo(page, "switch", "Check fencing tokens");
-  await page.keyboard.press("Space");
-  await expect(fencing).toBeChecked();
+  const fencing = page.getByRole("group", { name: "Shared counter" });
+  await tabTo(page, "combobox", "Check fencing tokens");
+  await page.keyboard.press("ArrowDown");
+  await expect(fencing).toHaveAttribute("data-fenced");
 
   await tabTo(page, "button", /^Step A/);
   await page.keyboard.press("Enter");

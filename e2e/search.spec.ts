@@ -63,8 +63,9 @@ test("Cancel keeps the results so far, and the sandbox's run survives a reload a
 }) => {
   test.slow();
   await page.goto("/?sandbox=locks");
-  await page.getByRole("switch", { name: "Check fencing tokens" }).click();
-  await expect(page.getByRole("switch")).toBeChecked();
+  const fencing = page.getByRole("combobox", { name: "Check fencing tokens" });
+  await fencing.selectOption("writes");
+  await expect(page.getByRole("group", { name: "Shared counter" })).toHaveAttribute("data-fenced");
   await button(page, "Find a failure").click();
   // The page itself clicks, because the search may end before a slow test runner does.
   await page.waitForFunction(() => {
@@ -84,7 +85,7 @@ test("Cancel keeps the results so far, and the sandbox's run survives a reload a
   await pickLock(page, "SET NX PX");
   await expect(page.getByText("this lock issues no token")).toBeVisible();
   await page.goBack();
-  await expect(page.getByRole("switch")).toBeChecked();
+  await expect(fencing).toHaveValue("writes");
   await expect(page.getByRole("heading", { name: "Lock queue" })).toBeVisible();
   await page.goForward();
   await expect(page.getByText("this lock issues no token")).toBeVisible();

@@ -19,7 +19,7 @@ import { isLock } from "./lab-terms.ts";
 import { SEARCH_MESSAGES, type SearchMessages } from "./messages.ts";
 import css from "./page.module.css";
 import type { Selection } from "./report-card.tsx";
-import type { Pass } from "./search.ts";
+import { hasThrown, type Pass } from "./search.ts";
 
 const FAIR_LOCK = "etcd-fair-mended";
 const EXPIRIES = ["expired", "lease-ended", "session-ended"];
@@ -63,7 +63,7 @@ interface Props {
   readonly onLab: (lab: LabConfig) => void;
 }
 
-export function Fixes({ lab, card, pass: { status, plan }, selection, onLab }: Props) {
+export function Fixes({ lab, card, pass: { status, plan, jobs }, selection, onLab }: Props) {
   const [messages, language] = [useMessages(SEARCH_MESSAGES), useLanguage()];
   const isUntestable = status === "empty" || (status === "done" && card.every(({ runs }) => runs === 0));
   const own = status === "empty" ? FAIR_LOCK : `${lab.system}-${lab.variant}`;
@@ -72,6 +72,10 @@ export function Fixes({ lab, card, pass: { status, plan }, selection, onLab }: P
     : selection && plan
       ? fixesFor(lab, selection, plan.hasTokens)
       : [];
+  // These flaws turn no cell red, so no selected run leads to their fix.
+  const { improvedBy, beyondSearch } = declarationOf(own) ?? {};
+  if (fixes.length === 0 && improvedBy !== undefined && (beyondSearch !== undefined || hasThrown({ jobs })))
+    fixes.push(["mended", withOther(lab, improvedBy)]);
   return fixes.map(([kind, next]) => {
     const [title, about] = messages.fixes[kind](programName(language, next.system, next.variant));
     return (

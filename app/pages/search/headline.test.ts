@@ -13,7 +13,7 @@ it.each([
       { row: "pause", property: "stale-write", verdict, runs: 0, failures: 0 },
       { row: "pause", property: "overlap", verdict: "unavoidable", runs: 1, failures: 1 },
     ];
-    const pass = { status: "done", plan: { hasTokens: true } };
+    const pass = { status: "done", plan: { hasTokens: true }, jobs: [] };
     expect(headlineOf(card as never, pass as never, { system: "zookeeper", variant } as never, "en")).toBe(
       SEARCH_MESSAGES.en.headlines[headline],
     );

@@ -14,7 +14,7 @@ import { labOf } from "./describe.ts";
 import { caseBeyondSearch } from "./lab-terms.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import { RUN_MESSAGES } from "./run-messages.ts";
-import type { Pass } from "./search.ts";
+import { hasThrown, type Pass } from "./search.ts";
 
 export function failureTitle(trial: LabTrial, failure: LabFailure, lang: Lang): string {
   const { causes, effects, mistakes, causesEffect } = SEARCH_MESSAGES[lang];
@@ -33,7 +33,12 @@ export function failureTitle(trial: LabTrial, failure: LabFailure, lang: Lang): 
   return causesEffect(causes[causeOf()](system), effect ?? "");
 }
 
-export function headlineOf(card: readonly PlacedCell[], { status, plan }: Pass, lab: LabConfig, lang: Lang): string {
+export function headlineOf(
+  card: readonly PlacedCell[],
+  { status, plan, jobs }: Pass,
+  lab: LabConfig,
+  lang: Lang,
+): string {
   const { headlines } = SEARCH_MESSAGES[lang];
   const { example, property = "overlap", verdict } = headlineCell(card) ?? {};
   const failure = example && failureIn(example, property);
@@ -41,6 +46,7 @@ export function headlineOf(card: readonly PlacedCell[], { status, plan }: Pass, 
   if (status !== "done") return headlines[status];
   if (card.every(({ runs }) => runs === 0)) return headlines.untested;
   if (caseBeyondSearch(lab) !== undefined) return headlines.beyond;
+  if (hasThrown({ jobs })) return headlines.throws;
   // Fencing gets the credit only if a pause put the counter at risk.
   const isCovered = card.some(
     (cell) => cell.row === "pause" && cell.property === "stale-write" && cell.verdict === "held",

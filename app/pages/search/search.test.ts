@@ -159,3 +159,15 @@ it.each(["pg-row-mended", "pg-advisory-mended"])(
     );
   },
 );
+
+it.each([
+  ["etcd-txn-published", true],
+  ["etcd-txn-retry", false],
+])("%s throws when it is cut off: %s", (program, throws) => {
+  const lab = searchedLab(defaultLab(program));
+  const run = runTrial(ALL_SYSTEMS, { spec: specOf(lab), faults: [fault("partition", "compute", 20, { program })] });
+  const card = [
+    { row: "partition", property: "overlap", verdict: "held", runs: 1, failures: 0, example: run },
+  ] as const;
+  expect(headlineOf(card, { status: "done", plan: null, jobs: [[run]] }, lab, "en").includes("throw")).toBe(throws);
+});

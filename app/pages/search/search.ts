@@ -80,3 +80,7 @@ export function useSearch(spec: LabSpec, isDue = true): readonly [Search, Findin
 }
 
 export const runsOf = ({ jobs }: Pick<Pass, "jobs">): LabTrialResult[] => jobs.flatMap((runs = []) => runs);
+
+/** Whether a fault made a client end with an exception that its program did not catch. */
+export const hasThrown = (pass: Pick<Pass, "jobs">): boolean =>
+  runsOf(pass).some(({ troubles }) => troubles.some(({ isUncaught }) => isUncaught));

@@ -275,7 +275,7 @@ it.each(["etcd-fair-mended", "zookeeper-mended", "redis-token-counted", "pg-row-
     expect(lab().resource).toMatchObject({ lostUpdates: 1, refused: 0, fenced: true });
     await resumeAfterRead(player, lab().resource!, unseen.read, unseen.client, "reads");
     await until("refused");
-    await runTo(120);
+    await runTo(180);
     expect(lab().resource).toMatchObject({ lostUpdates: 0, refused: 1, counter: { value: 2, accepted: 2 } });
   },
 );

@@ -59,7 +59,7 @@ describe("a pass is earned", () => {
     const { plan } = searchOf(withParams(defaultLab("redis-token-counted"), { writes: [] }));
     expect(cellOf({ plan, jobs: [], isRunning: false }, "stale-write", null)).toMatchObject({
       verdict: "not-tested",
-      reason: "no-risk",
+      reason: "no-counter",
     });
   });
 

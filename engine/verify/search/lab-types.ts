@@ -97,6 +97,8 @@ export interface ClientTrouble {
   readonly client: ProcessId;
   /** Null if it never ended. */
   readonly error: string | null;
+  /** Set if the error is an exception that the program did not catch. */
+  readonly isUncaught?: true;
 }
 
 export interface LabTrialResult {

@@ -92,6 +92,8 @@ export function troublesIn({ lab, history }: FinishedRun): ClientTrouble[] {
     const { id: client, state, liveness } = view;
     if (!contenders.includes(client) || isDown(liveness)) return [];
     const error = view.error ?? variableOf(view, namesOf(lab.system).variables.error) ?? null;
-    return error !== null || !FINAL_STATES.has(state) ? [{ client, error }] : [];
+    return error !== null || !FINAL_STATES.has(state)
+      ? [{ client, error, ...(view.error && { isUncaught: true }) }]
+      : [];
   });
 }

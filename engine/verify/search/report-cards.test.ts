@@ -51,9 +51,12 @@ it.each(SEARCHED.filter(({ beyondSearch }) => beyondSearch !== undefined))(
   },
 );
 
-it.each(SEARCHED.filter(({ improvedBy, beyondSearch }) => improvedBy !== undefined && beyondSearch === undefined))(
-  "the card of $id differs from that of the program that improves it",
-  ({ id, improvedBy }) => {
-    expect(CARDS[id]).not.toEqual(CARDS[improvedBy!]);
-  },
-);
+it.each(
+  // A program whose only flaw is an exception after a fault violates no property. Its headline says so.
+  SEARCHED.filter(
+    ({ improvedBy, beyondSearch, lacks }) =>
+      improvedBy !== undefined && beyondSearch === undefined && !lacks?.includes("no-exception"),
+  ),
+)("the card of $id differs from that of the program that improves it", ({ id, improvedBy }) => {
+  expect(CARDS[id]).not.toEqual(CARDS[improvedBy!]);
+});
