@@ -1,6 +1,7 @@
 /** `lockstep open FILE`: serves the site, and the run file at a URL that only the opened page knows. */
 import { randomBytes } from "node:crypto";
 import { createReadStream } from "node:fs";
+import { loadEngine } from "./engine.mjs";
 import { UserError } from "./errors.mjs";
 import { fileAt, respond, siteHandler } from "./server.mjs";
 
@@ -20,7 +21,7 @@ const BYTES_MAX = 256 * 2 ** 20;
 const REASONS = { ENOENT: "does not exist", EISDIR: "is a folder", EACCES: "is not readable" };
 
 /**
- * Reads the file as text. The page validates the run, and names any field that is wrong.
+ * Reads the file as text, and checks its syntax. The page validates the run, and names any field that is wrong.
  *
  * @param {string} path
  */
@@ -35,9 +36,16 @@ export async function readRunFile(path) {
     const { code = "", message } = /** @type {NodeJS.ErrnoException} */ (error);
     throw new UserError(`${path} ${REASONS[code] ?? `cannot be read (${message})`}. Give the path of a run file.`);
   }
-  if (/"lockstep"\s*:\s*"?\d/.test(text)) return text;
+  if (!/"lockstep"\s*:\s*"?\d/.test(text))
+    throw new UserError(
+      `${path} is not a Lockstep run file. lockstep explore and lockstep etcd print the path of theirs.`,
+    );
+  const error = (await loadEngine()).jsonErrorIn(text);
+  if (error === null) return text;
   throw new UserError(
-    `${path} is not a Lockstep run file. lockstep explore and lockstep etcd print the path of theirs.`,
+    error.isCut
+      ? `${path} is truncated: it ends in line ${error.line}. Copy or save it again.`
+      : `${path} is not valid JSON: see line ${error.line}, column ${error.column}.`,
   );
 }
 

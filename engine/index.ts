@@ -123,3 +123,4 @@ export * from "./trace/quorum.ts";
 export * from "./trace/spans.ts";
 export { etcdClientName } from "./systems/etcd/account.ts";
 export { accountOf, nameOf } from "./systems/all/account.ts";
+export { jsonErrorIn } from "./base/json-syntax.ts";

@@ -73,4 +73,8 @@ test("a wrong file is refused before anything is served", ({ installed }) => {
   expect(errorOf("gone.json")).toEqual([1, expect.stringContaining("gone.json does not exist")]);
   expect(errorOf(".")).toEqual([1, expect.stringContaining(". is a folder")]);
   expect(errorOf("package.json")).toEqual([1, expect.stringContaining("package.json is not a Lockstep run file")]);
+  writeFileSync(join(installed.folder, "cut.json"), '{"lockstep": 1,\n "seed": ');
+  writeFileSync(join(installed.folder, "edited.json"), '{"lockstep": 1,\n "seed": 1,}');
+  expect(errorOf("cut.json")).toEqual([1, expect.stringContaining("cut.json is truncated")]);
+  expect(errorOf("edited.json")).toEqual([1, expect.stringContaining("line 2, column 12")]);
 });

@@ -1,5 +1,5 @@
 /** Encodes and decodes run files: a link's body as plain JSON, with higher limits. Files are as untrusted as links. */
-import { bodyOf, FILE_LIMITS, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
+import { bodyOf, FILE_LIMITS, jsonErrorIn, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
 import { hasStory } from "./fragment.ts";
 import { type LinkResult, refuse, parseRun, type SharedRun, tooLarge } from "./link.ts";
 
@@ -17,14 +17,15 @@ export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (file.size > FILE_LIMITS.bytes) return tooLarge(FILE_LIMITS.bytes);
   const text = await textOf(file);
   if (!/"lockstep"\s*:\s*"?\d/.test(text)) return refuse({ why: "not-a-link" });
-  const { parts, open } = outlineOf(text);
-  if (parts > PARTS_MAX) return refuse({ why: "too-large", of: "commands", limit: FILE_LIMITS.commands });
+  if (partsIn(text) > PARTS_MAX) return refuse({ why: "too-large", of: "commands", limit: FILE_LIMITS.commands });
   const json = parseObject(text);
-  // A file that still has its last line was edited, not truncated.
-  if (json instanceof Error)
+  if (json === null) {
+    const { line, column, isCut } = jsonErrorIn(text) ?? {};
+    // A file that still has its last line was edited, not truncated.
     return refuse(
-      open > 0 && !/\n}\s*$/.test(text) ? { why: "cut" } : { why: "damaged", detail: json.message.slice(0, 200) },
+      isCut && !/\n}\s*$/.test(text) ? { why: "cut" } : { why: "damaged", detail: `line ${line}, column ${column}` },
     );
+  }
   const { lockstep: form, ...body } = json;
   if (form === RUN_FILE_FORM) return parseRun(body, FILE_LIMITS);
   if (Number.isInteger(form) && Number(form) > RUN_FILE_FORM) return refuse({ why: "newer" });
@@ -46,28 +47,22 @@ async function textOf(file: Blob): Promise<string> {
   return new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
 }
 
-function parseObject(text: string): Readonly<Record<string, unknown>> | Error {
+function parseObject(text: string): Readonly<Record<string, unknown>> | null {
   try {
     return JSON.parse(text) as Record<string, unknown>;
-  } catch (error) {
-    return error as Error;
+  } catch {
+    return null;
   }
 }
 
-/** Counts the JSON's elements, and the brackets that are still open at its end. */
-function outlineOf(text: string): { readonly parts: number; readonly open: number } {
-  let [parts, open, quoted] = [0, 0, false];
+/** Counts the JSON's containers and elements. */
+function partsIn(text: string): number {
+  let [parts, quoted] = [0, false];
   for (let i = 0; i < text.length && parts <= PARTS_MAX; i += 1) {
     const sign = text[i];
     if (sign === "\\") i += 1;
     else if (sign === '"') quoted = !quoted;
-    else if (quoted) continue;
-    else if (sign === "}" || sign === "]") open -= 1;
-    else if (sign === ",") parts += 1;
-    else if (sign === "{" || sign === "[") {
-      open += 1;
-      parts += 1;
-    }
+    else if (!quoted && (sign === "," || sign === "{" || sign === "[")) parts += 1;
   }
-  return { parts, open };
+  return parts;
 }
