@@ -34,7 +34,9 @@ export function KeyTable({ model, onKey, onCard }: StoreActions & { readonly mod
                 <th scope="row">
                   {onKey === undefined ? (
                     <span className={css["name"]} title={key.id}>
-                      <code>{key.id}</code>
+                      <code>
+                        <bdi dir="ltr">{key.id}</bdi>
+                      </code>
                     </span>
                   ) : (
                     <button
@@ -44,7 +46,9 @@ export function KeyTable({ model, onKey, onCard }: StoreActions & { readonly mod
                       aria-label={key.id}
                       onClick={() => onKey(key.id)}
                     >
-                      <code>{key.id}</code>
+                      <code>
+                        <bdi dir="ltr">{key.id}</bdi>
+                      </code>
                     </button>
                   )}
                 </th>

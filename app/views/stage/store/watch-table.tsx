@@ -46,7 +46,11 @@ function Target({ target }: Pick<WatchRow, "target">) {
   const isPrefix = target.endsWith("*");
   return (
     <span className={css["name"]} title={target}>
-      {target === "*" ? null : <code>{isPrefix ? target.slice(0, -1) : target}</code>}{" "}
+      {target === "*" ? null : (
+        <code>
+          <bdi dir="ltr">{isPrefix ? target.slice(0, -1) : target}</bdi>
+        </code>
+      )}{" "}
       {isPrefix ? <small>{target === "*" ? messages.allKeys : messages.prefix}</small> : null}
     </span>
   );
