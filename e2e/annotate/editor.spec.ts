@@ -50,7 +50,7 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
   await button(page, "Done editing").click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(MARKUP);
   await expect(page.getByRole("list", { name: "Scenes" }).getByRole("button")).toHaveText(["1Before", `2${MARKUP}`]);
-  await expect(page.getByText("These are the author’s words.")).toBeVisible();
+  await expect(page.getByText("These captions came with the run.")).toBeVisible();
   await button(page, /^Present/).click();
   await expect(page.locator("[data-stands='1']")).toContainText("Caption not written by Lockstep");
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);

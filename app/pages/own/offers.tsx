@@ -10,9 +10,13 @@ const MESSAGES = defineMessages({
   en: {
     present: "Present",
     slides: "One slide per scene",
-    authored: "These are the author’s words. The stage shows what the simulation did.",
+    authored: "These captions came with the run. The stage shows what the simulation did.",
   },
-  zh: { present: "演示", slides: "每一步一张幻灯片", authored: "以上文字由作者撰写，画面显示的是模拟的实际结果。" },
+  zh: {
+    present: "演示",
+    slides: "每一步一张幻灯片",
+    authored: "以上文字随这次运行一同提供，画面显示的是模拟的实际结果。",
+  },
 });
 
 export function PresentOffer() {
