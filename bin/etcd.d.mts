@@ -44,6 +44,8 @@ export interface Timed {
 export interface Call extends Timed {
   /** The client's name in fault lines. */
   readonly client: string;
+  /** Numbers the run's connections, from 1. */
+  readonly connection: number;
   /** Without its service, such as Txn, Range, LeaseGrant, LeaseKeepAlive, Watch or Lock. */
   readonly method: string;
   /** The first key or lock name in the request. */

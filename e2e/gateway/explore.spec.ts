@@ -45,20 +45,20 @@ test("finds the example's bug, and writes a story that the page accepts", { tag:
   const failure = found.results.at(-1);
   expect(found).toMatchObject({ status: 1, error: null });
   expect(failure).toMatchObject({ status: "failed", reproduce: expect.stringContaining(`--fault "${failure.fault}"`) });
-  expect(failure.summary).toContain("alice changed /guests/list after losing /guests/lock.");
+  expect(failure.summary.join("\n")).toContain("alice changed /guests/list after losing /guests/lock.");
   expect(found.stderr).toContain(`lockstep.mjs open ${failure.runFile}`);
   const again = spawnSync("sh", ["-c", failure.reproduce], { cwd: installed.folder, encoding: "utf8" });
   expect([again.status, again.stdout]).toEqual([1, expect.stringContaining("FAIL: expected alice and bob")]);
   expect(readFileSync(join(installed.folder, "junit.xml"), "utf8")).toContain('failures="1"');
   expect(await decodeFile(new Blob([readFileSync(failure.runFile)]))).toMatchObject({
     ok: true,
-    value: { story: { captions: expect.arrayContaining([expect.objectContaining({ heading: failure.summary[0] })]) } },
+    value: { story: { captions: expect.arrayContaining([expect.objectContaining({ heading: failure.summary[1] })]) } },
   });
 });
 
 for (const [name, body, flags, error] of [
   ["fails", 'await put("a"); process.exit(3);', [], "exited with code 3 without any fault"],
-  ["never connects", "", [], "no client connected"],
+  ["never connects", "", [], "add --ports 2379,0,0"],
   ["hangs", "setInterval(() => {}, 1000);", ["--timeout", "200ms"], "did not finish within 0.2 s"],
   ["is a cached go test", String.raw`console.log("ok  \tlock\t(cached)");`, [], "Add -count=1"],
   ["leaves a file behind", 'if (run > 1) process.exit(1); await put("a");', [], "files that an earlier run left"],
@@ -68,6 +68,92 @@ for (const [name, body, flags, error] of [
     const { status, stderr } = explore(installed, ...flags, "--", ...program(installed, body));
     expect([status, stderr]).toEqual([2, expect.stringContaining(error)]);
   });
+
+/** `withLock(work)` polls for a lock of 2 s, with a new connection for each request. */
+const LOCK = `import { request } from "node:http";
+  import { setTimeout as sleep } from "node:timers/promises";
+  const post = (path, body) => new Promise((resolve) => {
+    const reply = async (response) => resolve(JSON.parse((await response.toArray()).join("")));
+    request(url.replace("kv/put", path), { method: "POST", agent: false }, reply).end(JSON.stringify(body));
+  });
+  async function withLock(poll, work) {
+    const [key, value] = [btoa("job"), btoa(Math.random())];
+    for (;;) {
+      const { ID: lease } = await post("lease/grant", { TTL: 2 });
+      const put = { compare: [{ key, target: "CREATE" }], success: [{ requestPut: { key, value, lease } }] };
+      if (lease && (await post("kv/txn", put)).succeeded) break;
+      await sleep(poll);
+    }
+    await work();
+    await post("kv/txn", { compare: [{ key, target: "VALUE", value }], success: [{ requestDeleteRange: { key } }] });
+  }
+  const increment = async () => {
+    const n = Number(fs.readFileSync("counter", "utf8"));
+    await sleep(400);
+    fs.writeFileSync("counter", String(n + 1));
+  };
+  const check = () => {
+    console.log("ok so far\\n".repeat(30));
+    if (fs.readFileSync("counter", "utf8") !== "2") throw new Error("an update is lost");
+  };`;
+
+test("finds a pause between calls with a slow poller, and saves the whole output", ({ installed }) => {
+  const body = `${LOCK}
+    if (process.argv[2]) await withLock(1800, increment);
+    else {
+      fs.writeFileSync("counter", "0");
+      const exit = (name) => new Promise((resolve) => spawn(process.execPath, ["app.mjs", name]).on("exit", resolve));
+      await Promise.all(["a", "b"].map(exit));
+      check();
+    }`;
+  const { status, results } = explore(installed, "--max-runs", "3", "--", ...program(installed, body));
+  const { fault, summary, errorLines, outputFile, repeated } = results.at(-1);
+  expect([status, fault, repeated]).toEqual([1, expect.stringMatching(/^\d+ms after/), { failed: 2, of: 2 }]);
+  expect(summary.join("\n")).toMatch(/was working.*lost job: its lease expired.*acquired job.*released job/s);
+  expect(errorLines).toContain("Error: an update is lost");
+  expect(readFileSync(outputFile, "utf8").match(/ok so far/g)).toHaveLength(30);
+});
+
+test("singles out one of two workers in one process", { tag: "@long" }, ({ installed }) => {
+  const body = `${LOCK}
+    fs.writeFileSync("counter", "0");
+    await Promise.all([withLock(50, increment), withLock(50, increment)]);
+    check();`;
+  const { status, results, coverage } = explore(installed, "--max-runs", "12", "--", ...program(installed, body));
+  expect([status, coverage.notTested]).toEqual([1, [expect.stringContaining("a pause of one worker of app")]]);
+  expect(results.at(-1).fault).toMatch(/(?:delay the reply|isolate the caller).* or until another client has held/);
+  expect(results.at(-1).summary.join("\n")).toMatch(/app \(worker 1\) lost job.*app \(worker 2\) acquired job/s);
+});
+
+test("warns if no two clients compete", { tag: "@long" }, ({ installed }) => {
+  const found = explore(installed, "--max-runs", "1", "--", ...program(installed, 'await put("a").catch(() => null);'));
+  expect(found).toMatchObject({ status: 0, warnings: [expect.stringContaining("no two clients competed")] });
+});
+
+test("a clean run that hangs shows its progress, and its output after Ctrl+C", async ({ installed }) => {
+  const args = [installed.program, "explore", "--", "sh", "-c", "echo waiting for a password; sleep 600"];
+  const child = spawn(process.execPath, args, { stdio: ["ignore", "ignore", "pipe"] });
+  let printed = "";
+  child.stderr.setEncoding("utf8").on("data", (text) => (printed += text));
+  try {
+    await expect
+      .poll(() => printed, { timeout: 60_000 })
+      .toContain("no client has connected yet; last output: waiting");
+  } finally {
+    child.kill("SIGINT");
+  }
+  expect(await once(child, "close")).toEqual([2, null]);
+  expect(printed).toMatch(/interrupted by SIGINT.*\| waiting for a password/s);
+});
+
+test("--list-faults checks the faults that it is given", ({ installed }) => {
+  const statusOf = (...args: string[]) => installed.lockstep("etcd", "--list-faults", ...args).status;
+  expect([
+    statusOf("--faults", "gone.txt"),
+    statusOf("--fault", "crash the ledaer"),
+    statusOf("--fault", "heal"),
+  ]).toEqual([2, 2, 0]);
+});
 
 test("stops if the command does not exist", ({ installed }) => {
   const { status, stderr } = explore(installed, "--", "no-such-command");
@@ -105,6 +191,10 @@ test("a hang is a failure, also at a key that is random in each run", { tag: "@l
     1,
     { fault: "when app calls Put, drop the reply", commandExitCode: null },
   ]);
+  const again = spawnSync("sh", ["-c", results.at(-1).reproduce.replace("--timeout 5s", "--timeout 1s")], {
+    cwd: installed.folder,
+  });
+  expect(again.status).toBe(124);
 });
 
 test("in a project with the package, the printed line uses npx and reproduces the failure", { tag: "@long" }, ({

@@ -1,4 +1,5 @@
 /** Tracks external clients and their locks, for fault conditions and for the run's report. */
+import type { Micros } from "../base/units.ts";
 import type { CommandOf, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { NO_LEASE } from "../systems/etcd/core/api/ids.ts";
@@ -11,6 +12,7 @@ import { keyText } from "../systems/etcd/key-text.ts";
 import type { LockClaim, LockClients } from "../verify/state.ts";
 import { ClientLeases } from "./client-leases.ts";
 import type { ExpiryNotice, LockNotice } from "./notices.ts";
+import { Takeovers } from "./takeovers.ts";
 
 type Untimed<Notice> = Notice extends unknown ? Omit<Notice, "time"> : never;
 
@@ -22,6 +24,8 @@ export class ExternalClients implements LockClients {
   readonly #leases = new ClientLeases();
   readonly #instances = new Map<ProcessId, number | undefined>();
   readonly #tracker = new LockTracker((event) => this.#onLockEvent(event));
+  readonly #takeovers = new Takeovers();
+  #now: Micros = 0;
   readonly #expiries = new Expiries<string>();
   readonly #listener: (notice: Untimed<LockNotice | ExpiryNotice>) => void;
   /** Whether the current trace event has been reported as a lock's event, which says more than its keys do. */
@@ -47,6 +51,8 @@ export class ExternalClients implements LockClients {
 
   add(traced: TraceEvent): void {
     this.#isReported = false;
+    this.#now = traced.at;
+    this.#takeovers.add(traced);
     this.#tracker.add(traced);
     this.#leases.add(traced);
     if (traced.event.type === "command" && traced.event.command.type === "outside") this.#onInput(traced.event.command);
@@ -85,6 +91,15 @@ export class ExternalClients implements LockClients {
     return [...new Set([...this.#leases.of(slot), ...locks])];
   }
 
+  workerAt(connection: number): ReturnType<ClientLeases["workerAt"]> {
+    const holding = this.claims().flatMap(({ state, lease }) => (state === "holds" ? (lease ?? []) : []));
+    return this.#leases.workerAt(connection, holding);
+  }
+
+  lastTakenOver(milestone: "acquired" | "released"): Micros | null {
+    return this.#takeovers.latest[milestone];
+  }
+
   /** A process with several claims, as with threads, counts as holding if any of them does. */
   lockStateOf(slot: ProcessId): LockClaim["state"] | null {
     const own = this.claims().filter(({ client }) => client === slot);
@@ -102,6 +117,7 @@ export class ExternalClients implements LockClients {
     const [{ client }, keys] = [event, event.keys.map(keyText)];
     if (event.type === "expired") {
       this.#expiries.onExpiry(client, keys);
+      for (const key of keys) this.#takeovers.onLost(key, this.#now);
       return this.#listener({ type: "lease-expired", client, keys, revision: event.revision });
     }
     const next = this.#expiries.onWrite(client, keys, true);
@@ -113,6 +129,9 @@ export class ExternalClients implements LockClients {
     const held = heldAt !== null;
     if (type === "waits" || type === "changed" || type === "let-go" || (type === "released" && !held)) return;
     this.#isReported = true;
+    if (type === "acquired") this.#takeovers.onAcquired(lock);
+    else if (type === "released") this.#takeovers.onReleased(lock);
+    else if (held && type !== "write" && type !== "stuck") this.#takeovers.onLost(lock, this.#now);
     const cause = by === undefined || type === "released" ? {} : { by };
     this.#listener({
       type: type === "write" ? "stale-write" : type,

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { headless, replayed, SPEC } from "../harness/gateway/test-session.ts";
+import { headless, lease, replayed, SPEC } from "../harness/gateway/test-session.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { create } from "../systems/etcd/core/api/proto.ts";
 import { FILE_LIMITS, runFileOf } from "../scenario/run-file.ts";
@@ -61,13 +61,13 @@ it("injects every kind of fault, and the record replays", async () => {
       .replace("TIME", "5ms")
       .replace("PERCENT", "9%");
   const triggerOf = (form: string, i: number): string =>
-    /request|reply|lease/.test(form) ? "when A calls Put" : `at ${i + 1}s`;
+    /request|reply|lease|caller/.test(form) ? "when A calls Put" : `at ${i + 1}s`;
   const lines = vocabulary(SPEC.config)["FAULT"]?.map((form, i) => `${triggerOf(form, i)}, ${fill(form)}`) ?? [];
   const test = await headless(
     [...lines, "every 1500ms, heal", "whenever n3 is down for 1500ms, restart n3"].join("\n"),
   );
   await test.lock(2, 60);
-  await test.ask(1, "KV/Put", { key: "k" });
+  await test.ask(1, "KV/Put", { key: "k", lease: lease(2) });
   await test.pass((lines.length + 5) * 1_000);
   expect([lines.length > 10, test.run.injector.untriggered]).toEqual([true, []]);
   expect(replayed(test.run.record).hash).toBe(test.run.record.hash);

@@ -3,6 +3,7 @@ import { MalformedBytes } from "../base/bytes.ts";
 import type { OutsideInput } from "../sim/commands/outside.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { type Bytes, toArray } from "../systems/etcd/core/api/bytes.ts";
+import type { LeaseId } from "../systems/etcd/core/api/ids.ts";
 import type * as m from "../systems/etcd/core/api/messages.ts";
 import {
   type AnyMethod,
@@ -12,6 +13,7 @@ import {
   type RequestOf,
   withoutService,
 } from "../systems/etcd/core/api/methods.ts";
+import { namedLease } from "../systems/etcd/core/api/named-lease.ts";
 import { decode } from "../systems/etcd/core/api/proto.ts";
 import { keyText } from "../systems/etcd/key-text.ts";
 
@@ -23,6 +25,9 @@ export interface RequestSummary {
   readonly key: string | null;
   readonly isWrite: boolean;
   readonly ttl: number | null;
+  /** `Call` leaves out these two. */
+  readonly lease: LeaseId | null;
+  readonly body: object;
 }
 
 /** A keep-alive changes neither a key nor a lease's stored state, and repeating it is harmless. */
@@ -81,6 +86,8 @@ export class RequestReader {
       key: key === "" ? null : keyText(key),
       isWrite: method === "KV/Txn" ? writes(body as m.TxnRequest) : WRITES.has(method),
       ttl: method === "Lease/LeaseGrant" ? (body as m.LeaseGrantRequest).ttl : null,
+      lease: namedLease(method, body),
+      body,
     };
   }
 }
@@ -95,7 +102,10 @@ function bodyOf(method: AnyMethod, bytes: Bytes): object | null {
 }
 
 /** Returns "" if the request has no key. */
-function keyOf(method: AnyMethod, body: Partial<m.LeaderKey & m.WatchRequest & RequestOf<"Election/Resign">>): Bytes {
+export function keyOf(
+  method: AnyMethod,
+  body: Partial<m.LeaderKey & m.WatchRequest & RequestOf<"Election/Resign">>,
+): Bytes {
   if (method === "KV/Txn") return firstKeyOf(body as m.TxnRequest);
   if (!hasKey(withoutService(method))) return "";
   return body.key ?? body.name ?? body.createRequest?.key ?? body.leader?.name ?? "";

@@ -1,7 +1,7 @@
 /** Runs the user's command, and returns the exit code that a shell would. */
 import type { ChildProcess } from "node:child_process";
 import { constants } from "node:os";
-import { setTimeout } from "node:timers";
+import { clearTimeout, setTimeout } from "node:timers";
 import spawn from "cross-spawn";
 import { withoutEndpointConflict } from "./etcdctl-env.ts";
 import type { ProcessTree } from "./process-tree.ts";
@@ -9,6 +9,8 @@ import { SignalRelay, SIGNALS } from "./signals.ts";
 
 /** How long the command may take to exit after a second signal. */
 const GRACE_MS = 3_000;
+/** The exit code of the `timeout` command. */
+const TIMED_OUT = 124;
 
 export interface ChildOptions {
   readonly env: Readonly<Record<string, string>>;
@@ -17,12 +19,14 @@ export interface ChildOptions {
   /** Adopts the command, so that faults may signal it and its descendants. */
   readonly tree: ProcessTree;
   readonly log: (line: string) => void;
+  /** In seconds. Null for no limit. */
+  readonly timeout: number | null;
 }
 
 /** Without a command, this waits for a signal. */
 export async function runChild(
   command: readonly string[],
-  { env, keepsStdoutFree, tree, log }: ChildOptions,
+  { env, keepsStdoutFree, tree, log, timeout }: ChildOptions,
 ): Promise<number> {
   const [program, ...args] = command;
   if (program === undefined)
@@ -39,10 +43,19 @@ export async function runChild(
     log(`${program} will be killed if it has not exited in ${GRACE_MS / 1_000} s`);
     setTimeout(() => child.kill("SIGKILL"), GRACE_MS);
   });
+  let hasTimedOut = false;
+  const onTimeout = (): void => {
+    log(`${program} did not finish within ${timeout} s`);
+    hasTimedOut = true;
+    tree.killAll();
+    child.kill("SIGKILL");
+  };
+  const timer = timeout === null ? undefined : setTimeout(onTimeout, timeout * 1_000);
   const exitCode = await exitOf(child, program, log);
+  clearTimeout(timer);
   relay.close();
   await childEnv.remove();
-  return exitCode;
+  return hasTimedOut ? TIMED_OUT : exitCode;
 }
 
 export function exitOf(child: ChildProcess, program: string, log: (line: string) => void): Promise<number> {

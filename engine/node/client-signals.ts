@@ -30,7 +30,6 @@ export class ClientSignals implements ClientProcesses {
   readonly #isMember = new WeakMap<ClientProcess, boolean>();
   readonly #paused = new Map<ProcessId, readonly number[]>();
 
-  /** @param processesAt the processes with an open connection, whose pids therefore cannot have been reused */
   constructor(
     tree: ProcessTree | null,
     processesAt: (slot: ProcessId) => readonly ClientProcess[],

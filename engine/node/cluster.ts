@@ -85,8 +85,10 @@ export class HeadlessCluster implements Etcd {
       onClientFault: (slot) => this.#checkSharing(slot),
       onCall:
         options.onCall &&
-        (({ client, method, key, isWrite, ttl, lock }) =>
-          this.#calls.push({ time: this.#run.time, seconds: this.#seconds, client, method, key, isWrite, ttl, lock })),
+        (({ client, connection, method, key, isWrite, ttl, lock }) => {
+          const times = { time: this.#run.time, seconds: this.#seconds };
+          this.#calls.push({ ...times, client, connection, method, key, isWrite, ttl, lock });
+        }),
       processes: this.#signals,
     });
     this.#run.warmUp();
@@ -109,6 +111,11 @@ export class HeadlessCluster implements Etcd {
 
   get leader(): string | null {
     return this.#run.state.leader;
+  }
+
+  /** The names of the clients that have connected so far. */
+  get clients(): string[] {
+    return [...this.#run.clients.names];
   }
 
   get record(): RunToShare {

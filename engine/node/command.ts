@@ -12,7 +12,15 @@ import { UsageError } from "./usage.ts";
 import { runChild } from "./child.ts";
 import { stopObstacles } from "./client-signals.ts";
 import { HeadlessCluster } from "./cluster.ts";
-import { type CommandLine, faultSources, type Flags, helpText, optionsOf, readCommandLine } from "./flags.ts";
+import {
+  type CommandLine,
+  faultSources,
+  type Flags,
+  helpText,
+  optionsOf,
+  readCommandLine,
+  timeoutIn,
+} from "./flags.ts";
 import { lockstepLines } from "./launcher.ts";
 import { eventLogger, findings, lastLine, whyUntested } from "./log.ts";
 import { checkOptions } from "./options.ts";
@@ -34,6 +42,10 @@ export async function etcdCommand(args: readonly string[], version: string): Pro
     const line = readCommandLine(args);
     const { help, "list-faults": lists } = line.flags;
     if (!help && !lists && !line.flags.version) return await run(line);
+    if (lists && !help) {
+      const { seed, ports } = checkOptions(optionsOf(line.flags));
+      readFaults(faultSources(line), gatewaySpec(seed, ports).config);
+    }
     await write(process.stdout, help ? helpText() : lists ? listOfFaults() : version);
     return 0;
   } catch (error) {
@@ -47,6 +59,8 @@ async function run(line: CommandLine): Promise<number> {
   const { flags, command } = line;
   const options = checkOptions({ ...optionsOf(flags), onEvent: eventLogger(log) });
   const { faults, warnings } = checkedFaults(line, gatewaySpec(options.seed, options.ports).config);
+  const timeout = flags.timeout === undefined ? null : timeoutIn(flags.timeout);
+  if (timeout !== null && command.length === 0) throw new UsageError("--timeout limits a command, and none is given.");
   limitHeapGrowth();
   const tree = ProcessTree.forCommand();
   const cluster = await HeadlessCluster.start(options, faults, command.length === 0 ? null : tree);
@@ -59,6 +73,7 @@ async function run(line: CommandLine): Promise<number> {
     keepsStdoutFree: flags.json === true,
     tree,
     log,
+    timeout,
   });
   const report = await cluster.stop();
   for (const finding of findings(report)) log(finding);
@@ -119,7 +134,8 @@ function withoutAliases(key: string, value: unknown): unknown {
 
 function listOfFaults(): string {
   const lists = Object.entries(vocabulary(DEFAULT_CONFIG)).map(([rule, forms]) => [rule, ...forms].join("\n  "));
-  const intro = `A line is "TRIGGER, FAULT" or "TRIGGER, FAULT for TIME". A TIME is 200ms, 1.5s or 2min, and an ID is n1, n2 …
+  const intro = `A line is "TRIGGER, FAULT" or "TRIGGER, FAULT for TIME", optionally with "or until TAKEOVER".
+A TIME is 200ms, 1.5s or 2min, and an ID is n1, n2 …
 A METHOD is an etcd call such as Txn, Range, LeaseKeepAlive or Watch. NTH is 1st, 2nd … In a CALL, * matches any text.
 Case, articles and the comma are optional. docs/guides/fault-injection.md lists the synonyms.`;
   return [intro, ...lists].join("\n\n");

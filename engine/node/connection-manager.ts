@@ -86,9 +86,15 @@ export class ConnectionManager {
     for (const connection of this.#entries.keys()) this.#drop(connection);
   }
 
-  /** The process at the other end of each of the slot's open connections. */
+  /**
+   * The process at the other end of each of the slot's open connections. A client that opens one for each request has
+   * none while it works, so the slot's last process counts while it runs. That is a new object each time, because its
+   * pid may have been reused and must be checked again.
+   */
   processesAt(slot: ProcessId): ClientProcess[] {
-    return [...this.#entries.values()].flatMap(({ client, program }) => (client === slot ? [program] : []));
+    const open = [...this.#entries.values()].flatMap(({ client, program }) => (client === slot ? [program] : []));
+    const last = this.#slots.get(slot);
+    return open.length === 0 && last && last.pid !== process.pid && isRunning(last) ? [{ ...last }] : open;
   }
 
   /** Whether a fault on this slot may hit more than one process. */

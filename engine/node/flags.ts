@@ -23,10 +23,11 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
 
   --fault LINE    a fault such as "after 2s, kill the leader"; repeatable
   --faults FILE   a file with one fault per line; repeatable
-  --list-faults   print the syntax of fault lines
+  --list-faults   print the syntax of fault lines, after checking any that are given
   --strict        exit 3 if the command succeeded but a fault never triggered, no client connected or
                   the recording hit its size limit; exit 2 at once if a fault can never trigger
   --json          print a report on standard output; the command's output goes to standard error
+  --timeout TIME  kill the command after this time, such as 90s, and exit 124
   --seed N        random seed for the cluster's timeouts, delays and ids (default: 1)
   --members N     cluster size, 1 to 9 (default: 3)
   --ports A,B,C   one port per member (default: free ports)
@@ -51,6 +52,7 @@ export const FLAGS = {
   "list-faults": SWITCH,
   strict: SWITCH,
   json: SWITCH,
+  timeout: TEXT,
   seed: TEXT,
   members: TEXT,
   ports: TEXT,
@@ -172,4 +174,15 @@ export function checkWritable(file: string, flag: string): void {
   } catch (error) {
     throw fail(reasonOf(error));
   }
+}
+
+const TIMEOUT_MAX = 24 * 3_600;
+const SECONDS_PER: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, min: 60, h: 3_600 };
+
+/** The value of `--timeout`, in seconds. */
+export function timeoutIn(text: string): number {
+  const [, number, unit = "s"] = /^(\d+(?:\.\d+)?)(ms|s|m|min|h)?$/.exec(text) ?? [];
+  const seconds = Number(number) * (SECONDS_PER[unit] ?? Number.NaN);
+  if (seconds > 0 && seconds <= TIMEOUT_MAX) return seconds;
+  throw new UsageError(`--timeout ${text}: use a time such as 90s or 5m, above zero and up to 24h.`);
 }

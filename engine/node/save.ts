@@ -1,5 +1,6 @@
 /** Saves a finished run as a link or a run file, as `--page`, `--out` and `--mask` ask. */
 import { createWriteStream, mkdtempSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
@@ -28,11 +29,31 @@ export async function saveRun(
     link = page === undefined ? null : replaysOf(record).link(page, { masked });
     if (link === null && page !== undefined) warn("the run is too long for a link");
     if (link !== null && out === undefined) return { runFile: null, link };
-    const runFile = resolve(out ?? join(mkdtempSync(join(tmpdir(), "lockstep-")), `run${RUN_FILE_ENDING}`));
+    const runFile = resolve(out ?? temporaryRunFile());
     await pipeline(runFilePieces(record, masked), createWriteStream(runFile, { mode: 0o600 }));
     return { runFile, link };
   } catch (error) {
     warn(`the run was not saved: ${reasonOf(error)}`);
     return { runFile: null, link };
   }
+}
+
+/** Writes a command's output beside its run file, if there is one. Returns the path, or null. */
+export async function saveOutput(
+  text: string,
+  runFile: string | null,
+  warn: (problem: string) => void,
+): Promise<string | null> {
+  try {
+    const path = `${(runFile ?? temporaryRunFile()).replace(/(?:\.lockstep)?\.json$/, "")}.output.txt`;
+    await writeFile(path, text, { mode: 0o600 });
+    return path;
+  } catch (error) {
+    warn(`the output was not saved: ${reasonOf(error)}`);
+    return null;
+  }
+}
+
+function temporaryRunFile(): string {
+  return join(mkdtempSync(join(tmpdir(), "lockstep-")), `run${RUN_FILE_ENDING}`);
 }

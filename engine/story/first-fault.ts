@@ -18,7 +18,9 @@ const ROUTINE: ReadonlySet<Command["type"]> = new Set([
 ]);
 
 function isFault(command: Command): boolean {
-  return command.type === "outside" ? ["delay", "drop-reply"].includes(command.input.do) : !ROUTINE.has(command.type);
+  return command.type === "outside"
+    ? ["delay", "drop-reply", "delay-reply", "isolate"].includes(command.input.do)
+    : !ROUTINE.has(command.type);
 }
 
 /** The run's own annotation, or else one that starts just before its first fault. */

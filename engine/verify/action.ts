@@ -2,6 +2,7 @@
 import type { Command, LinkEnds, LinkQuality, ProcessId } from "../sim/command.ts";
 import type { CommandTemplate } from "../sim/commands/entry.ts";
 import { between } from "../sim/commands/links.ts";
+import type { OutsideInput } from "../sim/commands/outside.ts";
 import type { ClientCall } from "./client-call.ts";
 import type { Action, MessageAction } from "./fault.ts";
 import type { State } from "./state.ts";
@@ -11,6 +12,8 @@ export interface ResolvedAction {
   readonly targets: readonly ProcessId[];
   /** Empty if the action has no target in this state. */
   readonly commands: readonly Command[];
+  /** Ends a fault on a call or a connection. */
+  readonly repair?: Command;
 }
 
 /** @param call the call that fired the trigger, if one did */
@@ -21,10 +24,8 @@ export function resolveAction(
   call?: ClientCall,
 ): ResolvedAction {
   if (action.do === "commands") return { targets: [], commands: action.commands };
-  if (action.do === "delay-request" || action.do === "drop-reply") {
-    if (call === undefined) return { targets: [], commands: [] };
-    return { targets: [call.process], commands: [callCommand(action.do === "drop-reply" ? action.do : "delay", call)] };
-  }
+  if (!("target" in action))
+    return call === undefined ? { targets: [], commands: [] } : resolveOnCall(action, call, state);
   // A fault that comes later than its call must not hit another process that has taken over the slot.
   const caller = call && state.clients.instanceOf?.(call.process) === call.instance ? call.process : undefined;
   const isResume = action.do === "each" && action.command.type === "resume";
@@ -76,11 +77,34 @@ export function resolveAction(
   }
 }
 
-export function callCommand(
-  fault: "delay" | "deliver" | "drop-reply",
-  { process, connection, call }: ClientCall,
-): Command {
-  return { type: "outside", client: process, input: { do: fault, connection, call } };
+function resolveOnCall(
+  action: Extract<Action, { do: "delay-request" | "delay-reply" | "drop-reply" | "isolate-worker" }>,
+  { process, connection, call, lease }: ClientCall,
+  { clients }: State,
+): ResolvedAction {
+  const send = (input: OutsideInput): Command => ({ type: "outside", client: process, input });
+  const fault = (input: OutsideInput, end?: OutsideInput): ResolvedAction => ({
+    targets: [process],
+    commands: [send(input)],
+    ...(end && { repair: send(end) }),
+  });
+  const letThrough = { do: "let-through", connection } as const;
+  switch (action.do) {
+    case "drop-reply":
+      return fault({ do: "drop-reply", connection, call });
+    case "delay-request":
+      return fault({ do: "delay", connection, call }, { do: "deliver", connection, call });
+    case "delay-reply":
+      return fault({ do: "delay-reply", connection, call, leases: [] }, letThrough);
+    case "isolate-worker": {
+      if (action.by === "lease")
+        return lease === null
+          ? { targets: [], commands: [] }
+          : fault({ do: "delay-reply", connection, call, leases: [lease] }, letThrough);
+      const { others = [], leases = [] } = clients.workerAt?.(connection) ?? {};
+      return fault({ do: "isolate", connection, others, leases }, letThrough);
+    }
+  }
 }
 
 /** The member to which a leader among `stopping` transfers leadership first, or null if there is no need or no way. */

@@ -14,6 +14,8 @@ export interface ClientCall {
   /** Without its service. */
   readonly method: string;
   readonly key: string | null;
+  /** The lease that the request names. */
+  readonly lease: string | null;
   readonly lock: LockClaim["state"] | null;
 }
 

@@ -16,8 +16,17 @@ export type Trigger =
   | { readonly on: "previous"; readonly delay: Micros }
   /** With `repeats`, fires again each time the predicate goes from false to true. */
   | { readonly on: "state"; readonly predicate: Predicate; readonly heldFor?: Micros; readonly repeats?: boolean }
-  /** Fires when an external client sends the `nth` request that matches (default: the first), or each with `repeats`. */
-  | { readonly on: "call"; readonly call: CallPattern; readonly nth?: number; readonly repeats?: boolean }
+  /**
+   * Fires when an external client sends the `nth` request that matches (default: the first), or each with `repeats`.
+   * With `delay`, it fires that long after the request.
+   */
+  | {
+      readonly on: "call";
+      readonly call: CallPattern;
+      readonly nth?: number;
+      readonly repeats?: boolean;
+      readonly delay?: Micros;
+    }
   /** Fires when a lock client is about to run this step, for the first time after `from`. */
   | { readonly on: "step"; readonly client: ProcessId; readonly step: string; readonly from: Micros };
 
@@ -37,9 +46,14 @@ export type Action =
       readonly only?: "outgoing" | "incoming";
     }
   | { readonly do: "expire-lease"; readonly target: FaultTarget }
-  /** These two act on the call that fired the trigger. */
-  | { readonly do: "delay-request"; readonly delay: Micros }
+  /** These act on the call that fired the trigger. */
+  | { readonly do: "delay-request" | "delay-reply"; readonly delay: Micros }
   | { readonly do: "drop-reply" }
+  /**
+   * `connection` holds back everything on the caller's connection, and on the others that use one of its leases. `lease`
+   * holds back only the call's reply and the requests that name its lease, for workers that share a connection.
+   */
+  | { readonly do: "isolate-worker"; readonly by: "connection" | "lease" }
   | { readonly do: "slow-links"; readonly target: FaultTarget; readonly latency: Micros }
   | MessageAction;
 
@@ -49,11 +63,22 @@ export type MessageAction =
   | { readonly do: "drop-message"; readonly message: MessageMatch; readonly reset?: true }
   | { readonly do: "hold-message"; readonly message: MessageMatch; readonly until: Micros };
 
+/** A change in a rival's state, just after which a fault ends. A fixed duration misses narrow windows. */
+export type Milestone = "acquired" | "read" | "wrote" | "released";
+
+/** Real clients may keep their data outside etcd, so a time into the rival's hold stands for its reads and writes. */
+export interface Takeover {
+  readonly milestone: Extract<Milestone, "acquired" | "released">;
+  readonly delay: Micros;
+}
+
 export interface Fault {
   readonly trigger: Trigger;
   readonly action: Action;
   /** Default: the fault lasts until another one repairs it. */
   readonly duration?: Micros;
+  /** Ends the fault before its time, once another client has taken over a lock that was lost during it. */
+  readonly until?: Takeover;
   /** Retry while the action is impossible, such as crashing the leader during an election. Default: skip it. */
   readonly waits?: true;
   /**
@@ -96,7 +121,9 @@ export function mainCommand(action: Action): { readonly type: Command["type"]; r
     cut: "cut",
     "expire-lease": "expire-lease",
     "delay-request": "outside",
+    "delay-reply": "outside",
     "drop-reply": "outside",
+    "isolate-worker": "outside",
     "slow-links": "link",
     "drop-message": "drop",
     "hold-message": "hold",

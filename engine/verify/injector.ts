@@ -11,9 +11,9 @@ import type { TraceEvent } from "../sim/events.ts";
 import { NEVER } from "../sim/sim-process.ts";
 import type { SimulatorConfig } from "../sim/simulator.ts";
 import type { System } from "../systems/contract/system.ts";
-import { callCommand, type ResolvedAction, resolveAction, successorOf } from "./action.ts";
+import { type ResolvedAction, resolveAction, successorOf } from "./action.ts";
 import type { ClientCall } from "./client-call.ts";
-import { clientStopOf, type Fault, type MessageAction } from "./fault.ts";
+import { clientStopOf, type Fault, type MessageAction, type Takeover } from "./fault.ts";
 import { Layers } from "./layers.ts";
 import { SentMessages } from "./messages.ts";
 import { isStateBoundary, type State } from "./state.ts";
@@ -86,6 +86,7 @@ export class Injector {
   readonly #intercepting = new Map<Fault, MessageAction>();
   /** The injections with a duration that have not ended. */
   readonly #active = new Map<object, readonly [Fault, readonly ProcessId[]]>();
+  readonly #awaitingTakeover = new Set<Takeover & { readonly since: Micros; readonly end: () => void }>();
   #messages: SentMessages | null = null;
   #origin: Micros | null = null;
 
@@ -145,9 +146,14 @@ export class Injector {
    * @param send submits the request. With `flush`, it also runs the round in which the request leaves its client.
    */
   onCall(call: ClientCall, send: (flush: boolean) => void): void {
-    const due = [...this.#awaitingCall].filter(({ trigger }) => trigger.onCall(call, this.#host.now));
-    // A client that is stopped first would not send the request.
-    const stops = due.filter(({ fault }) => clientStopOf(fault.action) !== null);
+    const { now } = this.#host;
+    const matched = [...this.#awaitingCall].filter(({ trigger }) => trigger.onCall(call, now));
+    const due = matched.filter(({ trigger }) => trigger.dueAt === now);
+    for (const armed of matched) if (!due.includes(armed)) this.#queue(armed);
+    // A client that is stopped or cut off first would not send the request.
+    const stops = due.filter(
+      ({ fault: { action } }) => clientStopOf(action) !== null || action.do === "isolate-worker",
+    );
     for (const armed of due) this.#watching.delete(armed);
     for (const armed of due) if (!stops.includes(armed)) this.#fire(armed);
     send(stops.length > 0);
@@ -171,6 +177,7 @@ export class Injector {
   afterRound(): void {
     this.#layers.afterRound();
     if (this.#handovers.size > 0) this.#finishHandovers();
+    if (this.#awaitingTakeover.size > 0) this.#endAfterTakeovers();
     if (this.#messages !== null) this.#intercept(this.#messages);
     this.#fireDueFaults();
   }
@@ -193,13 +200,14 @@ export class Injector {
     const resolved = resolveAction(action, state, config.network, call);
     const successor = action.do === "shut-down" ? successorOf(resolved.targets, state) : null;
     if (successor !== null) return this.#handOver(fault, resolved, successor);
-    const why = this.#apply(fault, resolved.targets, resolved.commands, now + (duration ?? NEVER), call?.process);
-    if (why === null && action.do === "delay-request" && call !== undefined) {
-      this.#endAt(now + action.delay, () => {
-        this.#host.command(callCommand("deliver", call));
-        this.#emit("end", fault, resolved.targets);
+    const { targets, commands, repair } = resolved;
+    const endsAt = now + ("delay" in action ? action.delay : (duration ?? NEVER));
+    const why = this.#apply(fault, targets, commands, repair === undefined ? endsAt : NEVER, call?.process);
+    if (why === null && repair !== undefined && endsAt < NEVER)
+      this.#endFault(fault, endsAt, () => {
+        this.#host.command(repair);
+        this.#emit("end", fault, targets);
       });
-    }
     return why;
   }
 
@@ -232,10 +240,36 @@ export class Injector {
 
   #keepUntil(endsAt: Micros, owner: object, fault: Fault, targets: readonly ProcessId[]): void {
     if (this.#layers.has(owner)) this.#active.set(owner, [fault, targets]);
-    this.#endAt(endsAt, () => {
+    this.#endFault(fault, endsAt, () => {
       this.#layers.remove(owner);
       this.#emitEnds();
     });
+  }
+
+  /** Runs `end` once: at `endsAt`, or earlier after the takeover that the fault waits for. */
+  #endFault({ until }: Fault, endsAt: Micros, end: () => void): void {
+    if (until === undefined) return this.#endAt(endsAt, end);
+    let hasEnded = false;
+    const awaited = {
+      ...until,
+      since: this.#host.now,
+      end: (): void => {
+        this.#awaitingTakeover.delete(awaited);
+        if (!hasEnded) end();
+        hasEnded = true;
+      },
+    };
+    this.#awaitingTakeover.add(awaited);
+    this.#endAt(endsAt, awaited.end);
+  }
+
+  #endAfterTakeovers(): void {
+    const { state, now } = this.#host;
+    for (const awaited of this.#awaitingTakeover) {
+      if ((state.clients.lastTakenOver?.(awaited.milestone) ?? -1) < awaited.since) continue;
+      this.#awaitingTakeover.delete(awaited);
+      this.#endAt(now + awaited.delay, awaited.end);
+    }
   }
 
   #endAt(at: Micros, run: () => void): void {

@@ -43,6 +43,10 @@ export interface LockClients {
   instanceOf?(client: ProcessId): number | undefined;
   /** The live leases that an external client was granted, renews or holds a lock with. */
   leasesOf?(client: ProcessId): readonly string[];
+  /** The other connections and the live leases of the worker that uses an external client's connection. */
+  workerAt?(connection: number): { readonly others: number[]; readonly leases: string[] };
+  /** When the lock was lost that a rival has acquired, or released, most recently after such a loss. */
+  lastTakenOver?(milestone: "acquired" | "released"): Micros | null;
   /** Whether the real process behind an external client can be paused or killed. Default: true. */
   canStop?(client: ProcessId, how: "pause" | "crash"): boolean;
 }

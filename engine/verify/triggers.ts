@@ -49,7 +49,7 @@ export class ArmedTrigger {
     this.#matchingCalls += 1;
     if (trigger.repeats !== true && this.#matchingCalls !== (trigger.nth ?? 1)) return false;
     this.call = call;
-    this.dueAt = now;
+    this.dueAt = now + (trigger.delay ?? 0);
     return true;
   }
 

@@ -73,6 +73,15 @@ export function actionForms({ network, disk }: RunConfig): Forms<Action> {
       do: "delay-request",
       delay: requireDurationInRange(delay, MS),
     }),
+    "delay the reply by TIME | delay/hold [back] [its] reply/response [back] by/for TIME": (delay: Micros) => ({
+      do: "delay-reply",
+      delay: requireDurationInRange(delay, MS),
+    }),
+    "isolate the caller's connection | isolate/cut [off] [its] connection": () => ({
+      do: "isolate-worker",
+      by: "connection",
+    }),
+    "isolate the caller's lease | isolate/cut [off] [its] lease": () => ({ do: "isolate-worker", by: "lease" }),
     "drop the reply | drop/lose [its] reply/response": () => ({ do: "drop-reply" }),
     "expire the lease of CLIENT | expire [all] leases of CLIENT | expire OWNER lease/leases": expire,
     "compact | compact [etcd] history/store/keyspace/revisions": () => ({

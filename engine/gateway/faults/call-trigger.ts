@@ -19,10 +19,11 @@ const PLAIN = /^[\w/*](?:[\w/*.-]*[\w/*])?$/;
 /** A fault line cannot contain these, even in quotes. */
 const UNWRITABLE = /[\n\r\u2028\u2029\u200b-\u200d\u2060\ufeff]/gu;
 
-export function callTrigger({ client, lock, method, key, nth }: CallSelector): string {
+/** @param afterMs how long after the call the trigger fires */
+export function callTrigger({ client, lock, method, key, nth }: CallSelector, afterMs = 0): string {
   const on = key === undefined || key === null ? "" : ` on ${quoted(key)}`;
   const caller = client === "*" ? ROLES[lock ?? "any"] : quoted(client);
-  return `when ${caller} calls ${method}${on}${nth === 1 ? "" : ` for the ${ordinal(nth)} time`}`;
+  return `${afterMs > 0 ? `${afterMs}ms after` : "when"} ${caller} calls ${method}${on}${nth === 1 ? "" : ` for the ${ordinal(nth)} time`}`;
 }
 
 /** Prefers single quotes, because a fault line is usually in double quotes on a command line. */

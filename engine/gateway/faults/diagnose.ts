@@ -14,8 +14,8 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
     'Only a member can be stopped. Write "pause CLIENT" or "kill CLIENT"',
   ],
   [
-    /\b(?:drop|lose|delay|duplicate|reorder) (?:\S+ ){0,3}(?:repl(?:y|ies)|responses?|requests?|keep-?alives?|watch)\b(?<!(?:drop|lose) (?:the )?(?:reply|response)|delay (?:the )?request)/,
-    'The faults on one call are "when CALL, delay the request by TIME" and "when CALL, drop the reply"',
+    /\b(?:drop|lose|delay|duplicate|reorder) (?:\S+ ){0,3}(?:repl(?:y|ies)|responses?|requests?|keep-?alives?|watch)\b(?<!(?:drop|lose) (?:the )?(?:reply|response)|delay (?:the )?(?:request|reply|response))/,
+    'The faults on one call are "when CALL, delay the request by TIME", "when CALL, delay the reply by TIME" and "when CALL, drop the reply"',
   ],
   [/\brevoke (?:\S+ ){0,2}leases?\b|\bexpire (?:the )?leases?$/, 'Write "expire the lease of CLIENT"'],
   [/\bdefrag/, "Defragmentation is not supported as a fault. Run it with etcdctl"],
@@ -38,6 +38,7 @@ const EXPECTED: readonly (readonly [rule: string, description: string])[] = [
   ["FAULT", 'a fault such as "crash the leader"'],
   ["TRIGGER", 'a trigger such as "at 2s"'],
   ["TIME", "a duration such as 500ms, 2s or 1m"],
+  ["TAKEOVER", 'an event such as "another client releases the lock"'],
   ["METHOD", "a method such as Txn, Range, Put, LeaseKeepAlive or Watch"],
   ["NTH", 'a count such as "the 2nd time"'],
   ["PERCENT", "a percentage such as 10%"],

@@ -211,7 +211,7 @@ it.each([
   ["when a client holds the lock, drop the reply", "does not say which reply"],
   ["when a client calls Put, heal\n1s later, delay the request by 1s", "does not say which request"],
   ["when a client calls Put, drop the reply for 1s", "A dropped reply has no duration"],
-  ["when a client calls Put, delay the reply by 1s", "The faults on one call are"],
+  ["when a client calls Put, duplicate the reply", "The faults on one call are"],
   ["drop the next reply", "The faults on one call are"],
   ["kill the holder for 5s", "cannot start a killed client again"],
   ["restart the holder", "cannot start a client"],

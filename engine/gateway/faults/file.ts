@@ -82,10 +82,13 @@ export function readCondition(text: string, config: RunConfig): Predicate {
 
 /** "The caller" carries over to the "TIME later" lines that follow. The request and its reply are gone by then. */
 function requireCall({ trigger, action }: Fault, label: string, origin: Trigger | undefined): void {
-  if (trigger.on === "call") return;
-  const needsCaller = targetsOf(action).includes("caller") && origin?.on !== "call";
-  if (!needsCaller && action.do !== "delay-request" && action.do !== "drop-reply") return;
-  const what = needsCaller ? "caller" : action.do === "drop-reply" ? "reply" : "request";
+  const isOnCaller =
+    targetsOf(action).includes("caller") || (action.do === "isolate-worker" && action.by === "connection");
+  const isOnCall =
+    ["delay-request", "delay-reply", "drop-reply"].includes(action.do) ||
+    (action.do === "isolate-worker" && action.by === "lease");
+  if (isOnCall ? trigger.on === "call" && !trigger.delay : !isOnCaller || origin?.on === "call") return;
+  const what = isOnCaller ? "caller" : action.do === "delay-request" ? "request" : "reply";
   throw new FaultProblem(
     `"${label}" does not say which ${what}. Give it a call as its trigger, such as "when a client calls Txn".`,
   );

@@ -1,7 +1,7 @@
 /** The grammar of a fault line. docs/guides/fault-injection.md describes it for users. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { RunConfig } from "../../scenario/config.ts";
-import { type Action, clientStopOf, type Fault, mainCommand, type Trigger } from "../../verify/fault.ts";
+import { type Action, clientStopOf, type Fault, mainCommand, type Takeover, type Trigger } from "../../verify/fault.ts";
 import type { CallPattern } from "../../verify/client-call.ts";
 import { isLasting } from "../../verify/layers.ts";
 import type { Predicate } from "../../verify/predicate.ts";
@@ -11,9 +11,9 @@ import { CONDITION_FORMS, CONJUNCTION_FORMS } from "./conditions.ts";
 import { type Forms, FREE_TEXT, oneOf, type GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
 import { CLIENT_FORMS, listForms, MEMBER_FORMS, POSSESSIVE_FORMS } from "./targets.ts";
-import { memberId, parseName, parsePercent, parseTime, requireDurationInRange } from "./values.ts";
+import { memberId, parseName, parsePercent, parseTime, requireDurationInRange, TIME_MAX } from "./values.ts";
 
-export type FaultEffect = Pick<Fault, "action" | "duration">;
+export type FaultEffect = Pick<Fault, "action" | "duration" | "until">;
 
 export interface Grammar {
   readonly LINE: GrammarRule<Fault>;
@@ -53,10 +53,43 @@ const TRIGGER_FORMS: Forms<Trigger> = {
     call,
     nth,
   }),
+  "TIME after CALL": (delay: Micros, call: CallPattern) => ({ on: "call", call, nth: 1, delay }),
+  "TIME after CALL for the NTH time": (delay: Micros, call: CallPattern, nth: number) => ({
+    on: "call",
+    call,
+    nth,
+    delay,
+  }),
   "whenever CALL | every/each time CALL": (call: CallPattern) => ({ on: "call", call, repeats: true }),
 };
 
-const EFFECT_FORMS: Forms<FaultEffect> = { FAULT: (action: Action) => ({ action }), "FAULT for TIME": withDuration };
+const EFFECT_FORMS: Forms<FaultEffect> = {
+  FAULT: (action: Action) => ({ action }),
+  "FAULT for TIME": withDuration,
+  "FAULT for TIME [,] or until TAKEOVER": (action: Action, duration: Micros, until: Takeover) => ({
+    ...withDuration(action, duration),
+    until,
+  }),
+  "FAULT [,] [or] until TAKEOVER": (action: Action, until: Takeover) => ({
+    ...("delay" in action ? { action } : withDuration(action, TIME_MAX)),
+    until,
+  }),
+};
+
+const TAKEOVER_FORMS: Forms<Takeover> = {
+  "another client acquires the lock | another client/worker acquires/gets/takes/holds the lock": () => ({
+    milestone: "acquired",
+    delay: 0,
+  }),
+  "another client has held the lock for TIME | another worker has held the lock for TIME": (delay: Micros) => ({
+    milestone: "acquired",
+    delay,
+  }),
+  "another client releases the lock | another client/worker [has] releases/released the lock": () => ({
+    milestone: "released",
+    delay: 0,
+  }),
+};
 
 const LINE_FORMS: Forms<Fault> = {
   "TRIGGER [,/:/-/->] [then] EFFECT": (trigger: Trigger, effect: FaultEffect) => faultOf(trigger, effect),
@@ -83,6 +116,7 @@ export function grammarOf(config: RunConfig): Grammar {
     ...grammar,
     TRIGGER: rule(TRIGGER_FORMS),
     FAULT: rule(actionForms(config)),
+    TAKEOVER: rule(TAKEOVER_FORMS),
     ATOM: rule(CONDITION_FORMS),
     MEMBER: rule(listForms("ONEMEMBER", "MEMBER")),
     TARGET: rule(listForms("ONETARGET", "TARGET")),
@@ -113,6 +147,7 @@ export function vocabulary(config: RunConfig): Readonly<Record<string, readonly 
     CALL: standard(CALL_FORMS),
     CALLER: standard(CALLER_FORMS).map((form) => form.replace("CALLERNAME", "NAME")),
     FAULT: standard(actionForms(config)),
+    TAKEOVER: standard(TAKEOVER_FORMS),
     MEMBER: standard(MEMBER_FORMS),
     CLIENT: standard(CLIENT_FORMS),
     TARGET: ["MEMBER", "CLIENT"],
@@ -121,6 +156,7 @@ export function vocabulary(config: RunConfig): Readonly<Record<string, readonly 
 
 const ONE_OFF_NAMES: Partial<Record<Action["do"], string>> = {
   "delay-request": "A request with a delay",
+  "delay-reply": "A reply with a delay",
   "drop-reply": "A dropped reply",
   "expire-lease": "The expiry of a lease",
 };
@@ -129,7 +165,7 @@ function withDuration(action: Action, duration: Micros): FaultEffect {
   const { type } = mainCommand(action);
   if (clientStopOf(action) === "crash")
     throw new FaultProblem('Lockstep cannot start a killed client again. Leave out "for …", or write "pause … for …".');
-  if (isLasting({ type })) return { action, duration };
+  if (isLasting({ type }) || action.do === "isolate-worker") return { action, duration };
   throw new FaultProblem(
     `${ONE_OFF_NAMES[action.do] ?? (type === "compact" ? "A compaction" : `A ${type}`)} has no duration. Leave out "for …"${type === "restart" ? ', or write "crash … for …"' : ""}.`,
   );

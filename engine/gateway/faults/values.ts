@@ -14,7 +14,7 @@ const UNITS = new Map(
     "h hr hrs hour hours": HOUR,
   }).flatMap(([names, unit]) => names.split(" ").map((name) => [name, unit] as const)),
 );
-const TIME_MAX = 24 * HOUR;
+export const TIME_MAX = 24 * HOUR;
 
 function numberIn(word: string): number | null {
   if (new RegExp(`^${NUMBER}$`).test(word)) return Number(word);

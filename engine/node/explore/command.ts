@@ -60,7 +60,10 @@ async function explore(settings: Settings): Promise<number> {
   const summary = findings.planned === 0 ? [] : summaryLines(findings, seconds);
   if (summary.length > 0) await write(stream, summary.map((line) => `lockstep: ${line}`).join("\n"));
   if (findings.error !== null)
-    await write(process.stderr, [`lockstep: ${findings.error}`, ...outputBlock(errorOutput)].join("\n"));
+    await write(
+      process.stderr,
+      [`lockstep: ${findings.error}`, ...(errorOutput ? outputBlock(errorOutput) : [])].join("\n"),
+    );
   if (json) await write(process.stdout, jsonReport(findings, seconds));
   return findings.exitCode;
 }

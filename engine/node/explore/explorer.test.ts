@@ -17,15 +17,19 @@ const RUNS = {
 } as const;
 
 /** Searches two cases with a command whose runs end as scripted. */
-async function search(script: readonly (keyof typeof RUNS)[], { jobs = 1, stopsAtFailure = false } = {}) {
+async function search(
+  script: readonly (keyof typeof RUNS)[],
+  { jobs = 1, stopsAtFailure = false, confirmations = 1 } = {},
+) {
   const clean = twoWorkers();
-  const seen = { results: [] as string[], limits: [] as number[], concurrent: [] as number[], error: "" };
+  const seen = { results: [] as string[], limits: [] as number[], concurrent: [] as number[], error: "", tally: "" };
   let running = 0;
   await new Explorer({
     clean,
     timeout: 10,
     jobs,
     stopsAtFailure,
+    confirmations,
     runs: () => seen.limits.length,
     warn: () => undefined,
     async runTrial({ fault, limit }) {
@@ -35,12 +39,15 @@ async function search(script: readonly (keyof typeof RUNS)[], { jobs = 1, stopsA
       await setImmediate();
       running -= 1;
       const report = { clients: run.connects ? ["alice"] : [], injected: run.injects ? [{}] : [], events: [] };
-      return { ...run, limit, report, calls: clean.calls, faultedCalls: [], output: [] } as unknown as Trial;
+      return { ...run, limit, report, calls: clean.calls, output: run } as unknown as Trial;
     },
     stop: (error) => (seen.error = error),
     isStopped: () => seen.error !== "",
     onStart: () => undefined,
-    onResult: ({ status, reason }) => seen.results.push(reason === null ? status : `${status}: ${reason}`),
+    onResult({ status, reason, repeated }) {
+      seen.results.push(reason === null ? status : `${status}: ${reason}`);
+      seen.tally ||= repeated ? `${repeated.failed} of ${repeated.of}` : "";
+    },
   }).search(casesOf(clean, DEFAULT_KINDS).slice(0, 2));
   return seen;
 }
@@ -73,6 +80,19 @@ it.each([
     results: ["unconfirmed: the command then failed without a fault too"],
     error: expect.stringContaining("now it exited with code 1 without any fault"),
   });
+});
+
+it.each([
+  [["fail", "fail", "pass", "fail"], "3 of 4", "unconfirmed: it passed when it was rerun with the same fault"],
+  [["fail", "fail", "fail", "fail"], "4 of 4", "failed"],
+  [
+    ["fail", "fail", "fail", "fail", "pass", "fail"],
+    "4 of 4",
+    "unconfirmed: the command then failed without a fault too",
+  ],
+] as const)("with three confirmations, %j fails in %s runs", async (script, tally, result) => {
+  const seen = await search(script, { confirmations: 3 });
+  expect([seen.tally, seen.results[0]]).toEqual([tally, result]);
 });
 
 it("stops at a cached go test, which does not count as passed", async () => {

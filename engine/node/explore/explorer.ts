@@ -1,9 +1,10 @@
 /** Runs the cases of a plan, and decides whether a failure was caused by its fault. */
 import { type RunOutcome, runSearch } from "../../verify/search/search.ts";
-import { selectorOf, VaryingNames } from "./calls.ts";
+import { selectorOf, VaryingNames } from "./account/calls.ts";
 import { type Case, type CleanRun, faultLine } from "./cases.ts";
 import { Gate } from "./gate.ts";
 import { endingOf } from "./narrative.ts";
+import type { Output } from "./output.ts";
 import type { Result } from "./results.ts";
 import type { Trial, TrialRequest } from "./trial.ts";
 
@@ -19,13 +20,15 @@ export interface ExplorerOptions {
   readonly timeout: number;
   readonly jobs: number;
   readonly stopsAtFailure: boolean;
+  /** How often a failure must repeat, and the command must then pass without the fault. */
+  readonly confirmations: number;
   /** The number of runs so far. */
   readonly runs: () => number;
   readonly warn: (warning: string) => void;
   /** Resolves to null if the search was stopped. */
   readonly runTrial: (request: TrialRequest) => Promise<Trial | null>;
   /** Ends the search and its runs. */
-  readonly stop: (error: string, output: readonly string[]) => void;
+  readonly stop: (error: string, output: Output) => void;
   readonly isStopped: () => boolean;
   /** @param activity the fault line, or the purpose of a rerun */
   readonly onStart: (activity: string) => void;
@@ -44,6 +47,7 @@ export class Explorer {
   readonly #gate = new Gate();
   /** Why each unconfirmed failure is unconfirmed. */
   readonly #doubts = new Map<Case, string>();
+  readonly #tallies = new Map<Case, Result["repeated"]>();
   #hasConfirmed = false;
 
   constructor(options: ExplorerOptions) {
@@ -59,7 +63,7 @@ export class Explorer {
         const doubt = this.#doubts.get(planned) ?? "the search ended before a rerun could confirm it";
         const reason = status === "unconfirmed" ? doubt : outcome.reason;
         onResult(
-          { ...outcome, planned, status, reason, seconds: trial.seconds },
+          { ...outcome, planned, status, reason, seconds: trial.seconds, repeated: this.#tallies.get(planned) },
           outcome.status === "failed" ? trial : null,
         );
       },
@@ -93,18 +97,32 @@ export class Explorer {
 
   /** A failure is confirmed if it repeats, and if the command still passes without the fault afterwards. */
   async #confirm(planned: Case): Promise<Outcome | null> {
-    let rerun: Outcome | null = null;
-    for (let attempt = 0; attempt < RERUN_ATTEMPTS && (rerun === null || rerun.status === "not-tested"); attempt += 1) {
-      rerun = await this.#run(planned, "confirming: ");
+    const { confirmations } = this.#options;
+    const reruns: Outcome[] = [];
+    while (reruns.length < confirmations) {
+      const rerun = await this.#rerun(planned);
       if (rerun === null) return null;
+      reruns.push(rerun);
     }
-    if (rerun?.status === "passed")
+    const tested = reruns.filter(({ status }) => status !== "not-tested");
+    const failed = tested.filter(({ status }) => status === "failed").length;
+    this.#tallies.set(planned, { failed: failed + 1, of: tested.length + 1 });
+    const outcome = reruns.find(({ status }) => status !== "failed") ?? reruns[0] ?? null;
+    if (outcome?.status === "passed")
       this.#doubts.set(planned, `it passed when it was rerun with the same fault${this.#jobsHint}`);
-    if (rerun?.status === "not-tested") this.#doubts.set(planned, `in the reruns, ${rerun.reason}`);
-    const passes = await this.#passesWithoutFault();
+    if (outcome?.status === "not-tested") this.#doubts.set(planned, `in the reruns, ${outcome.reason}`);
+    let passes: boolean | null = true;
+    for (let i = 0; i < confirmations && passes === true; i += 1) passes = await this.#passesWithoutFault();
     if (passes === false) this.#doubts.set(planned, "the command then failed without a fault too");
     if (passes !== true) return null;
-    this.#hasConfirmed ||= rerun?.status === "failed";
+    this.#hasConfirmed ||= outcome?.status === "failed";
+    return outcome;
+  }
+
+  async #rerun(planned: Case): Promise<Outcome | null> {
+    let rerun = await this.#run(planned, "confirming: ");
+    for (let attempt = 1; attempt < RERUN_ATTEMPTS && rerun?.status === "not-tested"; attempt += 1)
+      rerun = await this.#run(planned, "confirming: ");
     return rerun;
   }
 
@@ -135,7 +153,7 @@ export class Explorer {
     if (isStopped() || (stopsAtFailure && this.#hasConfirmed)) return null;
     onStart(activity);
     const trial = await runTrial({ fault, limit: timeout + faultSeconds });
-    if (trial === null || !trial.hasCachedGoTest || trial.report.clients.length > 0 || trial.exitCode !== 0)
+    if (trial === null || !trial.output.hasCachedGoTest || trial.report.clients.length > 0 || trial.exitCode !== 0)
       return trial;
     stop(CACHED, trial.output);
     return null;
@@ -143,11 +161,11 @@ export class Explorer {
 }
 
 function whyNotTested(trial: Trial): string | null {
-  const { report, exitCode, faultedCalls } = trial;
+  const { report, exitCode, faulted } = trial;
   if (report.injected.length > 0) return null;
   if (exitCode !== 0) return `the command ${endingOf(trial)} before the fault was injected`;
   if (report.clients.length === 0) return "no client connected";
-  if (faultedCalls.length === 0) return "the call did not occur";
+  if (faulted === undefined) return "the call did not occur";
   return (
     report.events.findLast((event) => event.type === "warning")?.message ?? "the fault does not apply to that call"
   );

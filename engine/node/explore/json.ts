@@ -1,4 +1,5 @@
 /** The report of `lockstep explore --json`. docs/guides/testing-lock-code.md lists the fields. */
+import { coverageOf } from "./coverage.ts";
 import type { Findings, Result } from "./results.ts";
 
 export function jsonReport(findings: Findings, seconds: number): string {
@@ -12,9 +13,16 @@ export function jsonReport(findings: Findings, seconds: number): string {
     runs,
     seconds,
     commandSeconds,
-    calls: findings.calls.map(({ client, method, key, lock, count }) => ({ client, method, key, lock, count })),
+    calls: (findings.clean?.calls.sites ?? []).map(({ client, method, key, lock, count }) => ({
+      client,
+      method,
+      key,
+      lock,
+      count,
+    })),
     results: findings.results.map(resultFields),
     untried,
+    coverage: coverageOf(findings),
   });
 }
 

@@ -1,15 +1,17 @@
 /** The JUnit report, with a test case for each planned fault. Only what makes the exit code non-zero is red. */
+import { untestable } from "./coverage.ts";
 import type { Findings, Result } from "./results.ts";
 import { failureText } from "./text.ts";
 
 const SUITE = "lockstep explore";
 
 export function junitReport(findings: Findings, seconds: number): string {
-  const { results, untried, error } = findings;
+  const { results, untried, error, clean } = findings;
   const cases = [
     ...(error === null ? [] : [testCase("the search", 0, `<error message="${escaped(error)}"/>`)]),
     ...results.map((result) => testCase(result.fault, result.seconds, verdictOf(result))),
     ...untried.map((fault) => testCase(fault, 0, '<skipped message="not tried"/>')),
+    ...(clean === null ? [] : untestable(clean)).map((what) => testCase(what, 0, '<skipped message="not tested"/>')),
   ];
   // Jenkins fails a build whose report has no test case.
   if (cases.length === 0) cases.push(testCase("the search", 0, '<skipped message="this shard has no faults"/>'));

@@ -1,67 +1,52 @@
-/** Describes a failed run in a few sentences. Each states an event of the run, and none claims a cause. */
-import type { Call, LockEvent, RunEvent } from "../../../bin/etcd.mjs";
-import { describeLockEvent } from "../log.ts";
+/** Describes a failed run in a few sentences. Each states a fact that the cluster saw, and none guesses at the code. */
+import type { Call, RunEvent } from "../../../bin/etcd.mjs";
+import { certainLock, type TracedCall } from "./account/calls.ts";
+import type { RunAccount } from "./account/types.ts";
 import type { Case } from "./cases.ts";
+import { endSentences } from "./end-sentences.ts";
+import { factMoments, type Moment } from "./fact-sentences.ts";
 import type { TestResult } from "./test-process.ts";
-import type { Trial } from "./trial.ts";
 
-const LOCK_EVENTS_MAX = 5;
-/** If no lock was lost, this many ordinary events show what went on during the fault. */
-const ROUTINE_EVENTS_MAX = 2;
-const BLOCKING_METHODS = ["Watch", "Lock", "Campaign", "Observe"];
 const LOCK_STATES = { holds: " while it held the lock", waits: " while it waited", lost: " after it lost the lock" };
-
-export interface Moment {
-  /** Seconds since the first connection. */
-  readonly time: number;
-  readonly sentence: string;
-}
 
 export interface Narrative {
   /** The fault, and then the events that followed it. */
   readonly moments: readonly Moment[];
-  /** How the command ended, and which clients were blocked if it hung. */
+  /** How the command ended, who still waited for what, and what the account cannot tell. */
   readonly ending: readonly string[];
 }
 
-type Observed = Pick<Trial, "faultedCalls" | "lastCalls" | "exitCode" | "limit"> & {
-  readonly report: Pick<Trial["report"], "events">;
-};
+interface Observed extends Pick<TestResult, "exitCode" | "limit"> {
+  /** The call that triggered the fault. */
+  readonly faulted: Call | undefined;
+  readonly report: { readonly events: readonly RunEvent[] };
+}
 
-export function narrativeOf(planned: Case, trial: Observed): Narrative {
-  const [call = planned.site, repeat] = trial.faultedCalls;
-  const [injected, ...later] = trial.report.events.slice(
-    trial.report.events.findIndex(({ type }) => type === "injected"),
-  );
-  const targets = injected?.type === "injected" ? injected.targets.join(" and ") : "";
-  const ended = later.find(({ type }) => type === "ended");
-  const isPaused = ({ client, time }: LockEvent): boolean =>
-    planned.kind === "pause" && client === call.client && time < (ended?.time ?? Infinity);
+type Caller = Pick<Call, "client" | "method" | "key" | "lock" | "time"> & Partial<TracedCall>;
+
+export function narrativeOf(planned: Case, trial: Observed, account: RunAccount): Narrative {
+  const { faulted = planned.site.first, report } = trial;
+  const call: Caller =
+    account.log.find(
+      ({ time, connection, method }) =>
+        time === faulted.time && connection === faulted.connection && method === faulted.method,
+    ) ?? faulted;
+  const [injected] = report.events.flatMap((event) => (event.type === "injected" ? event : []));
+  const [began, ended] = [injected?.time ?? call.time, report.events.find(({ type }) => type === "ended")?.time];
+  const [worker, targets] = [call.worker ?? call.client, injected?.targets.join(" and ") ?? ""];
+  const lasted = ended === undefined ? null : planned.until === undefined ? planned.seconds : ended - began;
   const recovery = recoverySentence(planned, call, targets);
-
-  const moments = later.flatMap((event) =>
-    event === ended && recovery !== null ? [{ ...event, sentence: recovery }] : [],
-  );
-  const following: Moment[] = notableEvents(later).map((event) => {
-    const during = event.type === "expired" && isPaused(event) ? " while it was paused" : "";
-    return { time: event.time, sentence: `${describeLockEvent(event)}${during}.` };
-  });
-  if (planned.kind === "lost-reply" && repeat !== undefined)
-    following.push({ time: repeat.time, sentence: `${call.client} called ${callText(repeat)} again.` });
-  const blocked =
-    trial.exitCode === null ? trial.lastCalls.filter(({ method }) => BLOCKING_METHODS.includes(method)) : [];
+  const isHang = trial.exitCode === null;
+  const fault = { began, ended: ended ?? Infinity, worker, paused: planned.kind === "pause" ? call.client : null };
+  const moments = [
+    { time: began, sentence: faultSentence(planned, call, targets, lasted) + effectSentence(planned, call) },
+    ...(ended === undefined || recovery === null ? [] : [{ time: ended, sentence: recovery }]),
+    ...(planned.kind === "lost-reply" ? retryOf(call, account) : []),
+    ...factMoments(account, fault, isHang),
+  ];
   return {
-    moments: [
-      { time: injected?.time ?? call.time, sentence: faultSentence(planned, call, targets) },
-      ...moments,
-      ...following,
-    ]
-      .map(({ time, sentence }) => ({ time, sentence }))
-      .sort((a, b) => a.time - b.time),
-    ending: [
-      `The command ${endingOf(trial)}.`,
-      ...blocked.slice(0, 3).map((last) => `${last.client}'s last call, apart from renewals, was ${callText(last)}.`),
-    ],
+    moments: moments.sort((a, b) => a.time - b.time),
+    ending: [`The command ${endingOf(trial)}.`, ...endSentences(account, isHang)],
   };
 }
 
@@ -73,45 +58,68 @@ export function callText({ method, key }: Pick<Call, "method" | "key">): string 
   return key === null ? method : `${method} on ${key.replace(/\p{C}/gu, "?")}`;
 }
 
-type Caller = Pick<Call, "client" | "method" | "key" | "lock">;
-
-function faultSentence({ kind, seconds }: Case, call: Caller, targets: string): string {
-  const called = `${call.client} called ${callText(call)}${call.lock === null ? "" : LOCK_STATES[call.lock]}`;
+/** @param lasted null if the fault had not ended when the command did */
+function faultSentence({ kind, afterMs }: Case, call: Caller, targets: string, lasted: number | null): string {
+  const { client, worker = client, workers } = call;
+  const lock = certainLock(call);
+  const state = lock === null ? "" : LOCK_STATES[lock];
+  const called =
+    afterMs === undefined
+      ? `${worker} called ${callText(call)}${state}`
+      : `${worker} was working, ${afterMs} ms after its ${callText(call)}`;
+  const time =
+    lasted === null ? "until the end" : `${kind.startsWith("delayed") ? "by" : "for"} ${Number(lasted.toFixed(1))} s`;
   switch (kind) {
     case "pause":
-      return `${called}, and was paused for ${seconds} s.`;
+      return `${called}, and ${workers === undefined ? "was paused" : "its process was paused, with all its workers,"} ${time}.`;
     case "delayed-request":
-      return `${called}, and the request was delayed by ${seconds} s.`;
+      return `${called}, and the request was delayed ${time}.`;
+    case "delayed-reply":
+      return `${called}, and the reply was delayed ${time}.`;
+    case "isolated-connection":
+      return `${called}, and its connection was then isolated ${time}.`;
+    case "isolated-lease":
+      return `${called}, and its reply and its lease's renewals were then held back ${time}.`;
     case "lost-reply":
       return `${called}, and the reply was dropped.`;
     case "leader-crash":
-      return `${called}, and the leader ${targets} crashed for ${seconds} s.`;
+      return `${called}, and the leader ${targets} was down ${time}.`;
     case "crash":
-      return `${called}, and was killed.`;
+      return `${called}, and ${workers === undefined ? "" : "its process "}was killed.`;
     case "lease-expiry":
-      return `${called}, and its lease was forced to expire.`;
+      return `${called}, and ${workers === undefined ? "its lease was" : "its process's leases were"} forced to expire.`;
   }
 }
 
-function recoverySentence({ kind }: Case, { client, method }: Caller, targets: string): string | null {
-  if (kind === "pause") return `${client} resumed.`;
-  if (kind === "delayed-request") return `The delay of ${client}'s ${method} ended.`;
-  return kind === "leader-crash" ? `${targets} restarted.` : null;
+/** A client cannot see the effect of a call whose reply is missing, and the reader must. */
+function effectSentence({ kind, afterMs }: Case, { effect }: Caller): string {
+  const lacksReply =
+    ["lost-reply", "delayed-reply", "isolated-connection", "isolated-lease"].includes(kind) && afterMs === undefined;
+  if (!lacksReply || effect === undefined) return "";
+  const lease = effect.ttl === null ? "" : ` on a lease of ${effect.ttl} s`;
+  return ` The request had taken effect: it ${effect.isDelete ? "deleted" : "put"} ${effect.key}${lease}.`;
 }
 
-/** The losses and stale writes, each loss with the acquisition that followed it. */
-function notableEvents(events: readonly RunEvent[]): LockEvent[] {
-  const all = events.filter((event) => "lock" in event);
-  const [vacated, described] = [new Set<string>(), new Set<string>()];
-  const notable = all.filter((event, i) => {
-    const before = all[i - 1];
-    // Deleting another client's key is a stale write too, and is described once.
-    const isRepeat = event.type === "stale-write" && before?.by === event.client && before.time === event.time;
-    if (event.type === "released" || isRepeat) return false;
-    if (event.type === "acquired") return vacated.delete(event.lock);
-    if (event.type !== "stale-write" && event.held) vacated.add(event.lock);
-    const id = `${event.type} ${event.client} ${event.lock} ${event.held}`;
-    return !described.has(id) && described.add(id);
-  });
-  return notable.length === 0 ? all.slice(0, ROUTINE_EVENTS_MAX) : notable.slice(0, LOCK_EVENTS_MAX);
+/** The same call is a retry only if it is certain to be the same worker's. */
+function retryOf(call: Caller, { log }: RunAccount): Moment[] {
+  const isOwn = ({ worker }: TracedCall): boolean =>
+    worker === call.worker && (call.workers === undefined || worker !== call.client);
+  const retry = log.find(
+    (other) => other.time > call.time && other.method === call.method && other.key === call.key && isOwn(other),
+  );
+  if (retry === undefined) return [];
+  const result = call.effect === undefined ? "" : retry.effect ? ", which took effect too" : ", which changed nothing";
+  return [{ time: retry.time, sentence: `${retry.worker} called ${callText(retry)} again${result}.` }];
+}
+
+function recoverySentence({ kind }: Case, { client, worker = client, method }: Caller, targets: string): string | null {
+  const sentences: Partial<Record<Case["kind"], string>> = {
+    pause: `${client} resumed.`,
+    "delayed-request": `The delayed ${method} of ${worker} reached etcd.`,
+    "delayed-reply": `The delayed reply reached ${worker}.`,
+    "isolated-connection": `${worker} reached etcd again.`,
+    "isolated-lease": `The reply reached ${worker}.`,
+    "leader-crash": `${targets} restarted.`,
+  };
+  return sentences[kind] ?? null;
 }

@@ -2,11 +2,12 @@ import { describe, expect, it } from "vitest";
 import { callTrigger } from "../../gateway/faults/call-trigger.ts";
 import { readFaults } from "../../gateway/faults/file.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
-import { type CallList, selectorOf, VaryingNames } from "./calls.ts";
+import { type CallList, selectorOf, VaryingNames } from "./account/calls.ts";
 import { type Case, casesOf, defaultTimeout, isInShard } from "./cases.ts";
-import { clientPattern, keyPattern } from "./patterns.ts";
+import { clientPattern, keyPattern } from "./account/patterns.ts";
 import { DEFAULT_KINDS } from "./priority.ts";
-import { call, lineOf, listOf, lockEvent, twoWorkers } from "./testing.ts";
+import { whySlow } from "./text.ts";
+import { call, lineOf, listOf, take, twoWorkers } from "./testing.ts";
 
 const triggersOf = ({ sites }: CallList): string[] =>
   sites.map((site) => callTrigger(selectorOf(site, { client: false, key: false })));
@@ -22,6 +23,7 @@ describe("patterns", () => {
     ["/runs/1735208972123/receipts/alice", "/runs/*/receipts/alice"],
     ["/tmp/TestLock123456/001/2026-12-26T10:09:32", "/tmp/*/*/*"],
     ["a\0\u00ff\"b'", "a*b*"],
+    [String.raw`boss/\x00`, "boss/*"],
     ["x".repeat(5_000), `${"x".repeat(100)}*`],
   ])("key %#", (key, pattern) => expect(keyPattern(key)).toBe(pattern));
 
@@ -98,7 +100,7 @@ describe("the plan", () => {
       "when the holder calls LeaseKeepAlive, pause the caller for 6s",
       "when the holder calls Range on /data, pause the caller for 6s",
       "when a client calls Txn on /lock, pause the caller for 6s",
-      "when a client calls Watch on /lock, delay the request by 6s",
+      "when a client calls Watch on /lock, delay the request by 3s",
       "when the holder calls Put on /data, drop the reply",
       "when the holder calls Put on /data, delay the request by 6s",
       "when a client calls Txn on /lock, drop the reply",
@@ -106,7 +108,7 @@ describe("the plan", () => {
   });
 
   it("delays a watch past the release that it waits for", () => {
-    const slow = { ...clean, events: [lockEvent(0, "acquired", "alice"), lockEvent(19.5, "released", "alice")] };
+    const slow = { ...clean, takes: [take("alice", 0, 19.5)] };
     expect(casesOf(slow, DEFAULT_KINDS).map(lineOf)).toContain(
       "when a client calls Watch on /lock, delay the request by 21s",
     );
@@ -119,7 +121,28 @@ describe("the plan", () => {
     [3_600, 3],
   ])("with a TTL of %s pauses for %d s", (ttl, seconds) => {
     const calls = listOf([call("etcdctl", "LeaseGrant", null, { ttl }), call("app", "Put", "/key")]);
-    expect(casesOf({ ...clean, calls }, ["pause"]).map((planned) => planned.seconds)).toEqual([seconds, seconds]);
+    expect(casesOf({ ...clean, calls, takes: [] }, ["pause"]).map((planned) => planned.seconds)).toEqual([
+      seconds,
+      seconds,
+    ]);
+  });
+
+  it("pauses for the TTL of the contended lock, and not for that of another lease", () => {
+    const takes = [take("alice", 0, 9, 30, "/members/alice"), ...twoWorkers("alice", "bob", 2).takes];
+    const { calls } = twoWorkers("alice", "bob", 30);
+    expect(new Set(casesOf({ ...clean, calls, takes }, ["pause"]).map(({ seconds }) => seconds))).toEqual(new Set([3]));
+  });
+
+  it("with a long TTL, tries every quick fault before any that waits it out, and says why it takes long", () => {
+    const slow = twoWorkers("alice", "bob", 60);
+    const cases = casesOf(slow, DEFAULT_KINDS);
+    const firstSlow = cases.findIndex(({ expected }) => expected > 60);
+    expect(cases.slice(0, firstSlow).map(lineOf)).toContain("when a client calls Txn on /lock, drop the reply");
+    expect(cases.slice(0, firstSlow).length).toBeGreaterThan(
+      0.8 * cases.filter(({ expected }) => expected < 60).length,
+    );
+    expect(whySlow(cases, slow, 1).join()).toMatch(/TTL of 60 s.*shorter TTL is faster, but hides/);
+    expect(whySlow(cases.slice(0, 3), slow, 1)).toEqual([]);
   });
 
   it("allows a run the time to wait out a lease and start over", () => {
@@ -129,7 +152,7 @@ describe("the plan", () => {
   it.each([1, 2, 3, 7])("is split into %d shards that agree although another worker won the lock", (count) => {
     const shardsOf = (planned: Case): number[] =>
       Array.from({ length: count }, (_, i) => i + 1).filter((index) => isInShard(planned, { index, count }));
-    const [here, there] = [clean, twoWorkers("bob", "alice", 9)].map((run) =>
+    const [here, there] = [clean, twoWorkers("bob", "alice", 7)].map((run) =>
       casesOf(run, DEFAULT_KINDS).map(shardsOf),
     );
     expect(here?.filter((shards) => shards.length !== 1)).toEqual([]);

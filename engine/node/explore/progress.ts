@@ -1,6 +1,6 @@
 /** The progress line. A terminal shows it in place, and a log gets it now and then. */
 import { performance } from "node:perf_hooks";
-import { shortened } from "./output-tail.ts";
+import { shortened } from "./output.ts";
 
 const PLAIN_INTERVAL_MS = 15_000;
 const ERASE_LINE = "\r\u001b[K";

@@ -1,6 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
 import { decodeFile } from "../../../app/shared/link/run-file.ts";
-import type { RunEvent } from "../../../bin/etcd.mjs";
 import { SECOND } from "../../base/units.ts";
 import { HeadlessRun } from "../../gateway/headless-run.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
@@ -9,12 +8,12 @@ import { runFilePieces } from "../report.ts";
 import { type Case, casesOf } from "./cases.ts";
 import { jsonReport } from "./json.ts";
 import { junitReport } from "./junit.ts";
-import { type Narrative, narrativeOf } from "./narrative.ts";
-import { OutputTail } from "./output-tail.ts";
+import type { Narrative } from "./narrative.ts";
+import { Output } from "./output.ts";
 import { Progress } from "./progress.ts";
 import { Findings, type Result } from "./results.ts";
 import { storyOf } from "./story.ts";
-import { call, lockEvent, twoWorkers } from "./testing.ts";
+import { twoWorkers } from "./testing.ts";
 import { summaryLines } from "./text.ts";
 
 const [pause] = casesOf(twoWorkers(), ["pause"]) as [Case];
@@ -22,49 +21,8 @@ const faultEvent = (time: number, type: "injected" | "ended") =>
   ({ time, seconds: time + 1, type, fault: "when alice calls Put, drop the reply", targets: ["alice"] }) as const;
 const sentencesOf = ({ moments, ending }: Narrative): string[] => [...moments.map((one) => one.sentence), ...ending];
 
-function narrate(planned: Case, events: readonly RunEvent[], more: object = {}): Narrative {
-  const faultedCalls = [call("alice", "LeaseKeepAlive", null, { lock: "holds" })];
-  return narrativeOf(planned, { faultedCalls, lastCalls: [], exitCode: 1, limit: 20, report: { events }, ...more });
-}
-
-const blindUnlock = narrate(pause, [
-  lockEvent(0.1, "acquired", "alice"),
-  faultEvent(0.5, "injected"),
-  lockEvent(5.2, "expired", "alice"),
-  lockEvent(5.2, "acquired", "bob"),
-  faultEvent(6.5, "ended"),
-  lockEvent(6.6, "deleted", "bob", { by: "alice" }),
-  lockEvent(6.6, "stale-write", "alice", { key: "/lock" }),
-  lockEvent(6.7, "acquired", "carol"),
-  lockEvent(7, "released", "carol"),
-  lockEvent(7.1, "acquired", "alice"),
-]);
-
-describe("the narrative", () => {
-  it("has the fault, the losses and the acquisitions that followed them", () => {
-    expect(sentencesOf(blindUnlock)).toEqual([
-      "alice called LeaseKeepAlive while it held the lock, and was paused for 6 s.",
-      "alice lost /lock: its lease expired while it was paused.",
-      "bob acquired /lock.",
-      "alice resumed.",
-      "bob lost /lock: alice deleted bob's key.",
-      "carol acquired /lock.",
-      "The command exited with code 1.",
-    ]);
-  });
-
-  it("names the repeated call after a lost reply, and the blocked client of a hang", () => {
-    const faultedCalls = [call("alice", "Txn", "/lock"), call("alice", "Txn", "/lock", { time: 0.2 })];
-    const lastCalls = [call("alice", "Watch", "/lock"), call("bob", "LeaseRevoke")];
-    const hang = { faultedCalls, lastCalls, exitCode: null };
-    expect(sentencesOf(narrate({ ...pause, kind: "lost-reply" }, [faultEvent(0.1, "injected")], hang))).toEqual([
-      "alice called Txn on /lock, and the reply was dropped.",
-      "alice called Txn on /lock again.",
-      "The command did not finish within 20 s.",
-      "alice's last call, apart from renewals, was Watch on /lock.",
-    ]);
-  });
-});
+const moments = [0.5, 5.2, 5.2, 6.5, 6.6, 6.7].map((time, i) => ({ time, sentence: `Event ${i}.` }));
+const blindUnlock: Narrative = { moments, ending: ["The command exited with code 1."] };
 
 describe("the story", () => {
   const run = new HeadlessRun(ALL_SYSTEMS, gatewaySpec(1, [1, 2, 3]), { faults: [], onNotice: () => undefined });
@@ -99,6 +57,8 @@ describe("the reports", () => {
     narrative: blindUnlock,
     exitCode: 1,
     output,
+    errorLines: [],
+    outputFile: null,
     reproduce: [{ shell: null, line: "again" }] as const,
     runFile: "run.json",
     link: null,
@@ -130,6 +90,20 @@ describe("the reports", () => {
     });
   });
 
+  it("list what a search without a failure covered, and what it could not", () => {
+    const workers = new Map([["alice", "connections" as const]]);
+    const passed = Object.assign(findingsOf("passed", "passed"), {
+      clean: { ...twoWorkers(), workers },
+    });
+    expect(summaryLines(passed, 1).slice(0, 3)).toEqual([
+      "passed: 2 pauses at a call",
+      "without faults, /lock was taken by alice, bob; no two clients ever competed",
+      "not tested: a pause of one worker of alice, because a pause stops the whole process",
+    ]);
+    expect(JSON.parse(jsonReport(passed, 1)).coverage).toMatchObject({ passed: { pause: 2 }, competed: false });
+    expect(junitReport(passed, 1)).toMatch(/name="a pause of one worker.*<skipped/);
+  });
+
   it("have a skipped case in JUnit for an empty shard, because Jenkins rejects a report without one", () => {
     expect(junitReport(new Findings(), 1)).toMatch(/tests="1" failures="0" errors="0" skipped="1".*<skipped /s);
   });
@@ -143,7 +117,7 @@ describe("the reports", () => {
 });
 
 it("the output's tail is short and plain, and remembers a cached go test", () => {
-  const tail = new OutputTail();
+  const tail = new Output();
   for (const chunk of [
     "ok  \tlock\t(cac",
     "hed)\n",
@@ -153,6 +127,22 @@ it("the output's tail is short and plain, and remembers a cached go test", () =>
   ])
     tail.add(chunk);
   expect([tail.hasCachedGoTest, tail.lines.length, tail.lines.at(-3)]).toEqual([true, 15, "FAIL"]);
+});
+
+it.each([
+  ["TAP", "not ok 1 - it\n  error: |-\n    2 != 3\n  stack: |-", ["not ok 1 - it", "  error: |-", "    2 != 3"]],
+  ["pytest", "    except Error as e:\nE   assert 1 == 2", ["E   assert 1 == 2"]],
+  [
+    "Go",
+    "--- FAIL: TestLock\n    lock_test.go:9: counter = 1",
+    ["--- FAIL: TestLock", "    lock_test.go:9: counter = 1"],
+  ],
+  ["Java", "java.lang.IllegalStateException: two\n\tat Error.main", ["java.lang.IllegalStateException: two"]],
+])("the error of %s is found above a long footer, and the whole output is kept", (_runner, error, expected) => {
+  const output = new Output();
+  const text = `${"starting\n".repeat(9_000)}${error}\n${"# fail 1\n# duration_ms 3\n".repeat(20)}`;
+  for (const chunk of text.match(/.{1,999}/gs) ?? []) output.add(chunk);
+  expect([output.errorLines, output.text === text]).toEqual([expected, true]);
 });
 
 it.each([

@@ -2,8 +2,7 @@
 import type { Saved } from "../save.ts";
 import type { ShellLine } from "../shell.ts";
 import type { CaseResult } from "../../verify/search/search.ts";
-import type { Site } from "./calls.ts";
-import type { Case } from "./cases.ts";
+import type { Case, CleanRun } from "./cases.ts";
 import type { Narrative } from "./narrative.ts";
 
 export const EXIT = { nothingFound: 0, failure: 1, couldNotRun: 2 } as const;
@@ -12,7 +11,10 @@ export interface Failure extends Saved {
   readonly narrative: Narrative;
   /** Null if the command hung. */
   readonly exitCode: number | null;
+  /** The last lines of the output, those that state an error, and the file that has all of it. */
   readonly output: readonly string[];
+  readonly errorLines: readonly string[];
+  readonly outputFile: string | null;
   /** The command that injects the same fault, for each shell that needs its own line. */
   readonly reproduce: readonly [ShellLine, ...ShellLine[]];
 }
@@ -27,12 +29,17 @@ export interface Result {
   /** The number of the case's first run. The clean run is number 1. */
   readonly run: number;
   readonly seconds: number;
+  /** In how many of its runs with the fault a failure occurred, once it has been rerun. */
+  readonly repeated?: { readonly failed: number; readonly of: number } | undefined;
   readonly failure: Failure | null;
 }
 
 /** It is filled in as the search proceeds, so that an interrupted search has a report too. */
 export class Findings {
-  calls: readonly Site[] = [];
+  /** What the clean run showed. Null until it has passed. */
+  clean: CleanRun | null = null;
+  /** Whether two clients competed in any run. */
+  hasCompeted = false;
   /** The number of cases in this shard. */
   planned = 0;
   /** Whether the search has cases, but all belong to other shards. */

@@ -3,21 +3,34 @@ import { performance } from "node:perf_hooks";
 import { stopObstacles } from "../client-signals.ts";
 import { lockstepLines } from "../launcher.ts";
 import { count } from "../log.ts";
-import { saveRun } from "../save.ts";
+import { saveOutput, saveRun } from "../save.ts";
 import { shellLine } from "../shell.ts";
-import { type Case, CASES_MAX, casesOf, type CleanRun, defaultTimeout, isInShard, TTL_MAX } from "./cases.ts";
+import { accountOf, hasCompetition } from "./account/reader.ts";
+import {
+  type Case,
+  CASES_MAX,
+  casesOf,
+  type CleanRun,
+  contendedTakes,
+  defaultTimeout,
+  isInShard,
+  TTL_MAX,
+} from "./cases.ts";
 import { CACHED, Explorer } from "./explorer.ts";
 import { endingOf, narrativeOf } from "./narrative.ts";
+import type { Output } from "./output.ts";
 import type { Progress } from "./progress.ts";
 import { type Failure, Findings, type Result } from "./results.ts";
 import type { Settings } from "./settings.ts";
-import { storyOf } from "./story.ts";
-import { callTable, durationText, estimatedSeconds, failureText } from "./text.ts";
+import { OUTPUT_LINES, storyOf } from "./story.ts";
+import { callTable, durationText, estimatedSeconds, failureText, progressLine, whySlow, workerLines } from "./text.ts";
 import { runTrial, type Trial, type TrialRequest } from "./trial.ts";
 
 /** In seconds. It leaves time to download and compile dependencies. */
 const CLEAN_RUN_LIMIT = 600;
 const LAG_WARNING = 0.5;
+/** A clean run shows its progress after this many seconds. */
+const QUIET_START = 3;
 
 export interface Printer {
   /** Prints a line with the program's name. */
@@ -28,8 +41,8 @@ export interface Printer {
 
 export class SearchSession {
   readonly findings = new Findings();
-  /** The end of the output of the run that stopped the search. */
-  errorOutput: readonly string[] = [];
+  /** The output of the run that stopped the search, or that was interrupted. */
+  errorOutput: Pick<Output, "lines" | "errorLines"> | undefined;
   readonly #settings: Settings;
   readonly #printer: Printer;
   readonly #aborter = new AbortController();
@@ -47,7 +60,7 @@ export class SearchSession {
   }
 
   /** Kills the running commands. Only the first error is reported. */
-  readonly stop = (error: string, output: readonly string[] = []): void => {
+  readonly stop = (error: string, output?: Output): void => {
     if (this.#aborter.signal.aborted) return;
     this.findings.error = error;
     this.errorOutput = output;
@@ -60,6 +73,8 @@ export class SearchSession {
     const { findings } = this;
     const cases = this.#plan(clean);
     await this.#search(clean, cases);
+    if (!findings.hasCompeted && findings.count("failed") === 0)
+      this.#warn("no two clients competed for a key in any run, so this search did not test a lock");
     if (findings.count("not-tested") === findings.results.length && !findings.isEmptyShard)
       this.stop("No fault could be tested, so this search says nothing about the command.");
   }
@@ -67,32 +82,42 @@ export class SearchSession {
   async #runClean(): Promise<CleanRun | null> {
     const { command, timeout } = this.#settings;
     this.#printer.log(`running without faults: ${shellLine(command)}`);
-    const trial = await this.#runTrial({ fault: null, limit: timeout ?? CLEAN_RUN_LIMIT });
+    const trial = await this.#runTrial({
+      fault: null,
+      limit: timeout ?? CLEAN_RUN_LIMIT,
+      onProgress: (progress) => {
+        if (this.seconds >= QUIET_START) this.#printer.progress.show(progressLine(progress, this.seconds));
+      },
+    });
     if (trial === null) return null;
     const problem = problemOf(trial);
     if (problem !== null) this.stop(problem, trial.output);
-    else if (trial.hasCachedGoTest)
+    else if (trial.output.hasCachedGoTest)
       this.#warn("go test printed a cached result for some packages, which are not searched; add -count=1");
-    return problem === null ? { calls: trial.calls, events: trial.report.events, seconds: trial.seconds } : null;
+    return problem === null ? { ...accountOf(trial.observed), seconds: trial.seconds } : null;
   }
 
   #plan(clean: CleanRun): Case[] {
     const { kinds, shard } = this.#settings;
     const { findings } = this;
     const [{ sites, total }, { log, print }] = [clean.calls, this.#printer];
-    findings.calls = sites;
+    findings.clean = clean;
     log(
       `the command passed in ${clean.seconds.toFixed(1)} s, with ${count(total, "call", "calls")} (${sites.length} distinct):`,
     );
     print(callTable(sites).join("\n"));
+
+    for (const line of workerLines(clean)) log(line);
 
     const { pause: obstacle } = stopObstacles(true);
     if (obstacle !== undefined) this.#warn(`no client is paused: ${obstacle}`);
     const all = casesOf(clean, obstacle === undefined ? kinds : kinds.filter((kind) => kind !== "pause"));
     const own = shard === null ? all : all.filter((planned) => isInShard(planned, shard));
     if (own.length > CASES_MAX) this.#warn(`the ${own.length - CASES_MAX} least promising faults are left out`);
-    if (clean.calls.ttls().some((ttl) => ttl > TTL_MAX))
-      this.#warn(`no fault outlasts a TTL above ${TTL_MAX} s; use a shorter TTL in the test, or add --expire-leases`);
+    if (contendedTakes(clean).some(({ ttl }) => ttl > TTL_MAX))
+      this.#warn(
+        `no fault outlasts a TTL above ${TTL_MAX} s; add --expire-leases, or use a shorter TTL, which can hide other bugs`,
+      );
     findings.planned = Math.min(own.length, CASES_MAX);
     findings.isEmptyShard = own.length === 0 && all.length > 0;
     if (shard !== null) log(`shard ${shard.index}/${shard.count} has ${own.length} of the ${all.length} faults`);
@@ -100,7 +125,7 @@ export class SearchSession {
   }
 
   async #search(clean: CleanRun, cases: readonly Case[]): Promise<void> {
-    const { jobs, maxRuns, flags } = this.#settings;
+    const { jobs, maxRuns, confirmations, flags } = this.#settings;
     const { findings } = this;
     const chosen = cases.slice(0, maxRuns);
     const remaining = new Set(chosen);
@@ -110,11 +135,13 @@ export class SearchSession {
     const until = flags.all ? "" : "; the search stops at the first confirmed failure";
     if (chosen.length > 0)
       this.#printer.log(`${count(chosen.length, "fault", "faults")} to try, in about ${estimate()}${until}`);
+    for (const line of whySlow(chosen, clean, jobs)) this.#printer.log(line);
 
     const explorer = new Explorer({
       clean,
       timeout: this.#settings.timeout ?? defaultTimeout(clean),
       jobs,
+      confirmations,
       stopsAtFailure: flags.all !== true,
       runs: () => findings.runs,
       warn: (warning) => this.#warn(warning),
@@ -145,10 +172,12 @@ export class SearchSession {
     });
     if (trial === null) return null;
     const { lag, violation } = trial.report;
+    this.findings.hasCompeted ||= !signal.aborted && hasCompetition(trial.observed);
     this.findings.commandSeconds += trial.seconds;
     if (lag >= LAG_WARNING)
       this.#warn("the cluster's clock fell behind the wall clock, so leases and faults lasted longer than stated");
     if (violation !== null) this.#warn(`the simulated cluster failed: ${violation}`);
+    if (this.findings.isInterrupted) this.errorOutput ??= { lines: trial.output.lines, errorLines: [] };
     return signal.aborted ? null : trial;
   }
 
@@ -164,15 +193,22 @@ export class SearchSession {
 
   async #describe({ planned, fault, status }: Omit<Result, "failure">, trial: Trial): Promise<Failure> {
     const { flags, command, clusterArgs } = this.#settings;
-    const { exitCode, output, record } = trial;
-    const [narrative, [injection]] = [narrativeOf(planned, trial), trial.report.injected];
+    const { exitCode, record, limit, output } = trial;
+    const [{ lines, errorLines }, [injection]] = [output, trial.report.injected];
+    const narrative = narrativeOf(planned, trial, accountOf(trial.observed, this.findings.clean?.workers));
     // The command's output may contain the values that --mask hides.
-    const story = injection && storyOf(planned.kind, narrative, injection, record, flags.mask ? [] : output);
+    const message = flags.mask ? [] : errorLines.length > 0 ? errorLines : lines.slice(-OUTPUT_LINES);
+    const story = injection && storyOf(planned.kind, narrative, injection, record, message);
     const out = status === "failed" && this.findings.count("failed") === 0 ? flags.out : undefined;
-    const saved = await saveRun({ ...record, story }, { ...flags, out }, (problem) => this.#warn(problem));
-    const masking = flags.mask ? ["--mask"] : [];
-    const reproduce = lockstepLines("etcd", "--fault", fault, ...clusterArgs, ...masking, "--", ...command);
-    return { narrative, exitCode, output, reproduce, ...saved };
+    const warn = (problem: string): void => this.#warn(problem);
+    const saved = await saveRun({ ...record, story }, { ...flags, out }, warn);
+    const outputFile = await saveOutput(output.text, saved.runFile, warn);
+    const own = [
+      ...(flags.mask ? ["--mask"] : []),
+      ...(exitCode === null ? ["--timeout", `${Math.ceil(limit)}s`] : []),
+    ];
+    const reproduce = lockstepLines("etcd", "--fault", fault, ...clusterArgs, ...own, "--", ...command);
+    return { narrative, exitCode, output: lines, errorLines, outputFile, reproduce, ...saved };
   }
 
   #warn(warning: string): void {
@@ -183,14 +219,15 @@ export class SearchSession {
 
 /** Why a search cannot be planned from this run, or null if it can. */
 function problemOf(trial: Trial): string | null {
-  const { exitCode, calls, report, hasCachedGoTest } = trial;
+  const { exitCode, calls, report, output } = trial;
   if (exitCode === 126 || exitCode === 127) return `The command could not be run: it ${endingOf(trial)}.`;
   const isAlone = report.clients.length === 0;
-  const advice = "The test must take etcd's address from ETCD_ENDPOINTS or ETCD_URLS.";
+  const advice =
+    "The test can take etcd's address from ETCD_ENDPOINTS or ETCD_URLS. If it uses localhost:2379, add --ports 2379,0,0.";
   if (exitCode !== 0) {
     const next = exitCode === null ? "Fix the test, or raise --timeout." : "Fix the test first.";
     return `The command ${endingOf(trial)} without any fault. ${isAlone ? `No client connected. ${advice}` : next}`;
   }
-  if (isAlone) return hasCachedGoTest ? CACHED : `The command passed, but no client connected. ${advice}`;
+  if (isAlone) return output.hasCachedGoTest ? CACHED : `The command passed, but no client connected. ${advice}`;
   return calls.total === 0 ? "The command connected, but made no etcd call at which to inject a fault." : null;
 }

@@ -24,10 +24,18 @@ it.each([
   ["--all --", "Name the command to test"],
 ])("%s is refused", (line, message) => expect(() => read(line)).toThrow(message));
 
-it("has one job and the four faults that a correct test survives by default", () => {
+it("has one job and the faults that a correct test survives by default", () => {
   expect(read("go test --all")).toMatchObject({
     command: ["go", "test", "--all"],
-    kinds: ["pause", "delayed-request", "lost-reply", "leader-crash"],
+    kinds: [
+      "pause",
+      "delayed-request",
+      "lost-reply",
+      "leader-crash",
+      "delayed-reply",
+      "isolated-connection",
+      "isolated-lease",
+    ],
     jobs: 1,
     timeout: null,
     clusterArgs: [],

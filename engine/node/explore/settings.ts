@@ -1,6 +1,6 @@
 /** Flags and help text of `lockstep explore`. The flags of the cluster and the run file are those of `lockstep etcd`. */
 import type { EtcdOptions } from "../../../bin/etcd.mjs";
-import { checkWritable, FLAGS as ETCD_FLAGS, optionsOf, readCommandLine } from "../flags.ts";
+import { checkWritable, FLAGS as ETCD_FLAGS, optionsOf, readCommandLine, timeoutIn } from "../flags.ts";
 import { lockstepLine } from "../launcher.ts";
 import { checkOptions, numberIn } from "../options.ts";
 import { UsageError } from "../usage.ts";
@@ -15,12 +15,14 @@ export const helpText = (): string => `Usage: lockstep explore [flags] -- COMMAN
 
 Runs the command against a simulated etcd cluster, then reruns it with one fault at each distinct etcd call,
 most promising first: it pauses the caller, delays the request, drops the reply or crashes the leader.
+It also pauses a holder between its calls, and isolates single workers of a process that has several.
 A run fails if the command exits with a non-zero code or hangs. A failure is confirmed if it repeats, and
 the command then passes without the fault. The command finds the members in ETCDCTL_ENDPOINTS and
-ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
+ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…). For localhost:2379, add --ports 2379,0,0.
 
   --all             continue after the first confirmed failure
   --max-runs N      try only the N most promising faults; the clean run and reruns do not count
+  --confirm N       a failure must repeat N times, and the command then pass N times (default: 1)
   --jobs N          concurrent runs, for tests that share no files or ports (default: 1)
   --timeout TIME    a run hangs if the command takes longer than TIME plus the fault's duration
                     (default: twice the clean run + the lease TTL + 10s; 10m for the clean run)
@@ -43,8 +45,8 @@ const FLAGS = {
   ...SHARED,
   all: { type: "boolean" },
   "max-runs": { type: "string" },
+  confirm: { type: "string" },
   jobs: { type: "string" },
-  timeout: { type: "string" },
   shard: { type: "string" },
   "kill-clients": { type: "boolean" },
   "expire-leases": { type: "boolean" },
@@ -64,8 +66,7 @@ const CLUSTER_FLAGS = [
   ...LIMIT_FLAGS,
 ] as const;
 const JOBS_MAX = 64;
-const TIMEOUT_MAX = 24 * 3_600;
-const SECONDS_PER: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, min: 60, h: 3_600 };
+const CONFIRMATIONS_MAX = 100;
 
 export type ExploreLine = ReturnType<typeof readExploreLine>;
 
@@ -78,6 +79,7 @@ export interface Settings {
   readonly kinds: readonly Kind[];
   readonly jobs: number;
   readonly maxRuns: number;
+  readonly confirmations: number;
   /** In seconds. Null for the default. */
   readonly timeout: number | null;
   readonly shard: Shard | null;
@@ -98,7 +100,8 @@ export function settingsOf({ flags, command }: ExploreLine): Settings {
   if (flags.junit !== undefined) checkWritable(flags.junit, "--junit");
   const limits = {
     maxRuns: flags["max-runs"] === undefined ? Infinity : countIn("--max-runs", flags["max-runs"], Infinity),
-    timeout: flags.timeout === undefined ? null : secondsIn(flags.timeout),
+    confirmations: flags.confirm === undefined ? 1 : countIn("--confirm", flags.confirm, CONFIRMATIONS_MAX),
+    timeout: flags.timeout === undefined ? null : timeoutIn(flags.timeout),
     shard: flags.shard === undefined ? null : shardIn(flags.shard),
   };
   if (command.length === 0 || command[0] === "") throw new UsageError(`Name the command to test, as in: ${example()}`);
@@ -124,13 +127,6 @@ function countIn(flag: string, text: string, max: number): number {
   throw new UsageError(
     `${flag} ${text}: use a whole number ${max === Infinity ? "of 1 or more" : `from 1 to ${max}`}.`,
   );
-}
-
-function secondsIn(text: string): number {
-  const [, number, unit = "s"] = /^(\d+(?:\.\d+)?)(ms|s|m|min|h)?$/.exec(text) ?? [];
-  const seconds = Number(number) * (SECONDS_PER[unit] ?? Number.NaN);
-  if (seconds > 0 && seconds <= TIMEOUT_MAX) return seconds;
-  throw new UsageError(`--timeout ${text}: use a time such as 90s or 5m, above zero and up to 24h.`);
 }
 
 function shardIn(text: string): Shard {

@@ -3,16 +3,19 @@ import type { Injection } from "../../../bin/etcd.mjs";
 import { SECOND } from "../../base/units.ts";
 import type { RunToShare } from "../../scenario/run-file.ts";
 import type { Narrative } from "./narrative.ts";
-import { shortened } from "./output-tail.ts";
+import { shortened } from "./output.ts";
 import type { Kind } from "./priority.ts";
 
 const [HEADING_MAX, TEXT_MAX] = [100, 400];
 /** In milliseconds, like all times here. */
 const [LEAD_IN, LEAD_OUT] = [300, 100];
-const OUTPUT_LINES = 4;
+export const OUTPUT_LINES = 4;
 const FAULT_NAMES: Record<Kind, string> = {
   pause: "a pause",
   "delayed-request": "a delayed request",
+  "delayed-reply": "a delayed reply",
+  "isolated-connection": "an isolated connection",
+  "isolated-lease": "an isolated lease",
   "lost-reply": "a lost reply",
   "leader-crash": "a leader crash",
   crash: "a client crash",
@@ -22,7 +25,7 @@ const FAULT_NAMES: Record<Kind, string> = {
 /**
  * The story's clock is that of the fault lines and of the report.
  *
- * @param output the end of the command's output
+ * @param output the lines of the command's output that say why it failed
  * @returns undefined if the recording was full before the fault
  */
 export function storyOf(
@@ -35,9 +38,10 @@ export function storyOf(
   const origin = Math.max(0, Math.round((fault.seconds - fault.time) * SECOND) / SECOND);
   const recorded = record.at / SECOND - origin;
   if (fault.time > recorded) return undefined;
-  const details = [...ending.slice(1), ...output.slice(-OUTPUT_LINES)].join("\n");
+  const details = output.slice(0, OUTPUT_LINES).join("\n");
   const scenes = [
     ...moments.filter(({ time }) => time <= recorded).map(({ time, sentence }) => ({ time, ...captionOf(sentence) })),
+    ...ending.slice(1).map((sentence) => ({ time: recorded, ...captionOf(sentence) })),
     { time: recorded, heading: ending[0], ...(details !== "" && { text: shortened(details, TEXT_MAX) }) },
   ];
   let previous = -1;
@@ -55,7 +59,12 @@ export function storyOf(
   };
 }
 
+/** A long sentence is split after its first clause that fits the heading. */
 function captionOf(sentence: string): { readonly heading: string; readonly text?: string } {
   if (sentence.length <= HEADING_MAX) return { heading: sentence };
-  return { heading: shortened(sentence, HEADING_MAX), text: shortened(sentence, TEXT_MAX) };
+  const [heading = shortened(sentence, HEADING_MAX)] = /^.{10,99}?[.,:](?= )/s.exec(sentence) ?? [];
+  return {
+    heading,
+    text: shortened(sentence.startsWith(heading) ? sentence.slice(heading.length + 1) : sentence, TEXT_MAX),
+  };
 }

@@ -6,7 +6,7 @@ import spawn from "cross-spawn";
 import { exitOf } from "../child.ts";
 import { withoutEndpointConflict } from "../etcdctl-env.ts";
 import type { ProcessTree } from "../process-tree.ts";
-import { OutputTail } from "./output-tail.ts";
+import type { Output } from "./output.ts";
 
 /** A process that escaped from the tree may keep the command's output open. */
 const DRAIN_MS = 500;
@@ -17,6 +17,9 @@ export interface TestOptions {
   /** In seconds. */
   readonly limit: number;
   readonly signal: AbortSignal;
+  readonly output: Output;
+  /** Called before any process is killed, and possibly again. */
+  readonly onEnd: () => void;
 }
 
 export interface TestResult {
@@ -24,25 +27,25 @@ export interface TestResult {
   readonly exitCode: number | null;
   readonly seconds: number;
   readonly limit: number;
-  readonly output: readonly string[];
-  readonly hasCachedGoTest: boolean;
+  readonly output: Output;
 }
 
 export async function runTest(
   command: readonly string[],
-  { env, tree, limit, signal }: TestOptions,
+  { env, tree, limit, signal, output, onEnd }: TestOptions,
 ): Promise<TestResult> {
   const [program = "", ...args] = command;
   const childEnv = withoutEndpointConflict(command, { ...process.env, ...env, ...tree.env });
-  const [tail, startedMs] = [new OutputTail(), performance.now()];
+  const startedMs = performance.now();
   const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], env: childEnv.env });
   tree.adopt(child);
   const streams = [child.stdout, child.stderr].filter((stream) => stream !== null);
-  for (const stream of streams) stream.setEncoding("utf8").on("data", tail.add);
+  for (const stream of streams) stream.setEncoding("utf8").on("data", output.add);
 
   let wasKilled = false;
   const killAll = (): void => {
     wasKilled = true;
+    onEnd();
     tree.killAll();
     child.kill("SIGKILL");
   };
@@ -52,7 +55,7 @@ export async function runTest(
   process.on("exit", killAll);
   if (signal.aborted) killAll();
 
-  const code = await exitOf(child, program, tail.add);
+  const code = await exitOf(child, program, output.add);
   const result = { exitCode: wasKilled ? null : code, seconds: (performance.now() - startedMs) / 1_000, limit };
   clearTimeout(timer);
   killAll();
@@ -63,5 +66,5 @@ export async function runTest(
   await Promise.allSettled(streams.filter(({ closed }) => !closed).map((stream) => once(stream, "close", drained)));
   for (const stream of streams) stream.destroy();
   await childEnv.remove();
-  return { ...result, output: tail.lines, hasCachedGoTest: tail.hasCachedGoTest };
+  return { ...result, output };
 }

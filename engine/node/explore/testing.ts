@@ -1,12 +1,29 @@
 /** Builds calls and plans for tests. */
-import type { Call, RunEvent } from "../../../bin/etcd.mjs";
-import { CallList, selectorOf } from "./calls.ts";
+import type { Call } from "../../../bin/etcd.mjs";
+import { CallList, selectorOf, type TracedCall } from "./account/calls.ts";
 import { type Case, type CleanRun, faultLine } from "./cases.ts";
 
 const WRITES = ["Txn", "Put", "DeleteRange", "LeaseGrant", "LeaseRevoke"];
 
-export function call(client: string, method: string, key: string | null = null, more: Partial<Call> = {}): Call {
-  return { client, method, key, isWrite: WRITES.includes(method), ttl: null, lock: null, time: 0, seconds: 1, ...more };
+export function call(
+  client: string,
+  method: string,
+  key: string | null = null,
+  more: Partial<TracedCall> = {},
+): TracedCall {
+  const times = { time: 0, seconds: 1 };
+  const caller = { client, worker: client, connection: 1 };
+  return {
+    ...caller,
+    method,
+    key,
+    isWrite: WRITES.includes(method),
+    ttl: null,
+    lock: null,
+    lease: null,
+    ...times,
+    ...more,
+  };
 }
 
 export function listOf(calls: Iterable<Call>): CallList {
@@ -15,11 +32,17 @@ export function listOf(calls: Iterable<Call>): CallList {
   return list;
 }
 
-export function lockEvent(time: number, type: string, client: string, more: object = {}): RunEvent {
-  return { time, seconds: time + 1, type, client, lock: "/lock", held: true, ...more } as RunEvent;
+export function take(
+  client: string,
+  time: number,
+  releasedAt: number,
+  ttl = 5,
+  lock = "/lock",
+): CleanRun["takes"][number] {
+  return { client, worker: client, time, releasedAt, ttl, lock };
 }
 
-/** Two workers take the lock in turn, and the second watches it meanwhile. */
+/** Two processes take the lock in turn, and the second watches it meanwhile. */
 export function twoWorkers(first = "alice", second = "bob", ttl = 5): CleanRun {
   const work = (client: string): Call[] => [
     call(client, "LeaseKeepAlive", null, { lock: "holds" }),
@@ -31,7 +54,9 @@ export function twoWorkers(first = "alice", second = "bob", ttl = 5): CleanRun {
   const wait = [call(second, "Watch", "/lock"), call(second, "Txn", "/lock", { lock: "waits" })];
   return {
     calls: listOf([...ask(first), ...ask(second), ...work(first), ...wait, ...work(second)]),
-    events: [lockEvent(0, "acquired", first), lockEvent(1, "released", first)],
+    takes: [take(first, 0, 1, ttl), take(second, 1, 2, ttl)],
+    locks: ["/lock"],
+    workers: new Map(),
     seconds: 2,
   };
 }

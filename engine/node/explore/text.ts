@@ -2,14 +2,19 @@
 import { lockstepLines } from "../launcher.ts";
 import { count } from "../log.ts";
 import { labelled } from "../shell.ts";
-import type { Site } from "./calls.ts";
-import type { Case } from "./cases.ts";
+import { certainLock, type Site } from "./account/calls.ts";
+import { type Case, type CleanRun, lockTtl } from "./cases.ts";
+import { coverageLines, coverageOf } from "./coverage.ts";
 import { callText } from "./narrative.ts";
+import { CHEAP_SECONDS } from "./priority.ts";
 import type { Failure, Findings, Result } from "./results.ts";
+import type { TrialProgress } from "./trial.ts";
 
+/** In seconds. */
+const LONG_SEARCH = 300;
 const LISTED_CALLS_MAX = 40;
 const LISTED_UNTESTED_MAX = 10;
-const LOCK_STATES = { holds: "holding the lock", waits: "waiting", lost: "after losing the lock" };
+const LOCK_STATES = { holds: "holding the lock", waits: "waiting", lost: "after losing the lock", none: "" };
 
 export function callTable(sites: readonly Site[]): string[] {
   const rows = sites
@@ -17,7 +22,11 @@ export function callTable(sites: readonly Site[]): string[] {
     .map((site) => [
       site.client,
       callText(site),
-      [site.lock === null ? "" : LOCK_STATES[site.lock], site.count > 1 ? `${site.count} times` : ""]
+      [
+        LOCK_STATES[certainLock(site.first) ?? "none"],
+        site.method === "Txn" && !site.isWrite ? "read-only" : "",
+        site.count > 1 ? `${site.count} times` : "",
+      ]
         .filter(Boolean)
         .join(", "),
     ]);
@@ -31,8 +40,38 @@ export function callTable(sites: readonly Site[]): string[] {
 /** Assumes that each fault adds its whole duration to the clean run's time. */
 export function estimatedSeconds(cases: readonly Case[], cleanSeconds: number, jobs: number): number {
   return (
-    cases.reduce((sum, { seconds }) => sum + cleanSeconds + seconds, 0) / Math.max(1, Math.min(jobs, cases.length))
+    cases.reduce((sum, { expected }) => sum + cleanSeconds + expected, 0) / Math.max(1, Math.min(jobs, cases.length))
   );
+}
+
+export function progressLine({ clients, calls, lastLine }: TrialProgress, seconds: number): string {
+  const state =
+    clients.length === 0
+      ? "no client has connected yet"
+      : `${count(clients.length, "client", "clients")} made ${count(calls, "call", "calls")}`;
+  return `lockstep: still running after ${durationText(Math.floor(seconds))}; ${state}${lastLine === undefined ? "" : `; last output: ${lastLine}`}`;
+}
+
+export function workerLines({ workers }: CleanRun): string[] {
+  return [...workers].map(
+    ([name, kind]) =>
+      `${name} has several workers, which are told apart by their ${kind}; a pause stops them all, ` +
+      `so the search also isolates one worker's ${kind === "leases" ? "lease" : "connection"}, and delays its reply`,
+  );
+}
+
+/** Says why the estimate is long, if it is. */
+export function whySlow(cases: readonly Case[], clean: CleanRun, jobs: number): string[] {
+  const slow = cases.filter(({ expected }) => expected > CHEAP_SECONDS).length;
+  if (estimatedSeconds(cases, clean.seconds, jobs) < LONG_SEARCH) return [];
+  const parallel = jobs === 1 ? ["if your runs share no files or ports, --jobs 4 tries four at once"] : [];
+  if (slow === 0)
+    return [`each fault takes a whole run of the command, which took ${durationText(clean.seconds)}`, ...parallel];
+  return [
+    `${slow} of them wait out the lock's TTL of ${lockTtl(clean)} s in real time, so the quick ones go first`,
+    "a shorter TTL is faster, but hides the bugs that need a client to time out while another's key still lives",
+    ...parallel,
+  ];
 }
 
 export function durationText(seconds: number): string {
@@ -40,8 +79,9 @@ export function durationText(seconds: number): string {
   return seconds < 5_400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3_600).toFixed(1)} h`;
 }
 
-export function failureText({ status, fault, run, reason }: Result, failure: Failure): string {
-  const { narrative, output, reproduce, runFile, link } = failure;
+export function failureText({ status, fault, run, reason, repeated }: Result, failure: Failure): string {
+  const { narrative, output, errorLines, outputFile, reproduce, runFile, link } = failure;
+  const tally = repeated === undefined ? "" : ` in ${repeated.failed} of ${repeated.of} runs`;
   const times = narrative.moments.map(({ time }) => `${time.toFixed(3)} s`);
   const width = Math.max(...times.map(({ length }) => length));
   return [
@@ -49,19 +89,28 @@ export function failureText({ status, fault, run, reason }: Result, failure: Fai
     "",
     ...narrative.moments.map(({ sentence }, i) => `  ${times[i]?.padStart(width)}  ${sentence}`),
     ...narrative.ending.map((sentence) => `  ${sentence}`),
-    ...outputBlock(output),
+    ...outputBlock({ lines: output, errorLines }),
     "",
     status === "failed"
-      ? "Confirmed: the command failed again with this fault, and then passed without it."
-      : `Not confirmed: ${reason}.`,
+      ? `Confirmed: the command failed with this fault${tally}, and then passed without it.`
+      : `Not confirmed: ${reason}.${tally && ` It failed${tally}.`}`,
     ...labelled("Reproduce", reproduce),
+    ...(failure.exitCode === null ? ["           The command will hang, until --timeout ends it."] : []),
+    ...(outputFile === null ? [] : [`Output:    ${outputFile}`]),
     ...(runFile === null ? [] : [`Run file:  ${runFile}`, ...labelled("Watch it", lockstepLines("open", runFile))]),
     ...(link === null ? [] : [`Link:      ${link}`]),
   ].join("\n");
 }
 
-export function outputBlock(output: readonly string[]): string[] {
-  return output.length === 0 ? [] : ["", "  The end of its output:", ...output.map((line) => `  | ${line}`)];
+export function outputBlock({
+  lines,
+  errorLines,
+}: Readonly<Record<"lines" | "errorLines", readonly string[]>>): string[] {
+  const [title, shown] =
+    errorLines.length > 0
+      ? (["The errors in its output", errorLines] as const)
+      : (["The end of its output", lines] as const);
+  return shown.length === 0 ? [] : ["", `  ${title}:`, ...shown.map((line) => `  | ${line}`)];
 }
 
 export function summaryLines(findings: Findings, seconds: number): string[] {
@@ -77,7 +126,10 @@ export function summaryLines(findings: Findings, seconds: number): string[] {
   ];
   const tried = `${results.length} of ${count(planned, "fault", "faults")} tried`;
   const isClean = findings.exitCode === 0 && unconfirmed === 0;
+  const coverage = coverageOf(findings);
   return [
+    ...(coverage !== null && failed === 0 ? coverageLines(coverage) : []),
+    ...(coverage?.notTested ?? []).map((what) => `not tested: ${what}`),
     ...untested.slice(0, LISTED_UNTESTED_MAX).map(({ fault, reason }) => `not tested: ${fault} (${reason})`),
     `${tried} in ${count(runs, "run", "runs")} and ${durationText(seconds)}: ${counts.join(", ")}`,
     ...(isClean

@@ -1,4 +1,5 @@
 /** One run of the command on a fresh cluster, with one fault or none. */
+import { clearInterval, setInterval } from "node:timers";
 import type { Call, Report } from "../../../bin/etcd.mjs";
 import type { CallSelector } from "../../gateway/faults/call-trigger.ts";
 import { readFaults } from "../../gateway/faults/file.ts";
@@ -7,64 +8,67 @@ import type { RunToShare } from "../../scenario/run-file.ts";
 import { HeadlessCluster } from "../cluster.ts";
 import { checkOptions } from "../options.ts";
 import { ProcessTree } from "../process-tree.ts";
-import { CallList, isSelected } from "./calls.ts";
+import { CallList, isSelected } from "./account/calls.ts";
 import type { Settings } from "./settings.ts";
+import { Output } from "./output.ts";
 import { runTest, type TestResult } from "./test-process.ts";
 
-/** The number of clients whose last call is kept. */
-const LAST_CALLS_MAX = 32;
+const PROGRESS_MS = 1_000;
 
 export interface TrialRequest {
   readonly fault: { readonly line: string; readonly selector: CallSelector } | null;
   /** In seconds. */
   readonly limit: number;
+  /** Called every second while the command runs. */
+  readonly onProgress?: (progress: TrialProgress) => void;
+}
+
+export interface TrialProgress {
+  readonly clients: readonly string[];
+  readonly calls: number;
+  readonly lastLine: string | undefined;
 }
 
 export interface Trial extends TestResult {
   readonly calls: CallList;
-  /** The call that triggered the fault, and the same call if its client made it again. */
-  readonly faultedCalls: readonly Call[];
-  /** Each client's last call, apart from lease renewals. */
-  readonly lastCalls: readonly Call[];
+  /** The call that triggered the fault. */
+  readonly faulted: Call | undefined;
+  /** The run up to when the command ended, before the processes that it left behind were killed. */
+  readonly observed: RunToShare;
   readonly report: Pick<Report, "clients" | "injected" | "events" | "lag" | "violation">;
   readonly record: RunToShare;
 }
 
 export async function runTrial(
   settings: Pick<Settings, "command" | "cluster">,
-  { fault, limit }: TrialRequest,
+  { fault, limit, onProgress }: TrialRequest,
   signal: AbortSignal,
 ): Promise<Trial> {
-  const [calls, lastCalls] = [new CallList(), new Map<string, Call>()];
-  const faultedCalls: Call[] = [];
-  let matches = 0;
+  const [calls, output] = [new CallList(), new Output()];
+  let [faulted, matches]: [Call | undefined, number] = [undefined, 0];
   const onCall = (call: Call): void => {
     calls.add(call);
-    if (call.method !== "LeaseKeepAlive" && (lastCalls.size < LAST_CALLS_MAX || lastCalls.has(call.client)))
-      lastCalls.set(call.client, call);
-    const [first, repeat] = faultedCalls;
-    if (first === undefined) {
-      if (fault !== null && isSelected(fault.selector, call)) matches += 1;
-      if (matches === fault?.selector.nth) faultedCalls.push(call);
-    } else if (
-      repeat === undefined &&
-      (["client", "method", "key"] as const).every((part) => first[part] === call[part])
-    )
-      faultedCalls.push(call);
+    if (fault !== null && isSelected(fault.selector, call) && (matches += 1) === fault.selector.nth) faulted = call;
   };
 
   const options = checkOptions({ ...settings.cluster, onCall });
   const faults = readFaults(fault?.line ?? "", gatewaySpec(options.seed, options.ports).config);
   const tree = ProcessTree.forCommand();
   const cluster = await HeadlessCluster.start(options, faults, tree);
+  const showProgress = (): void =>
+    onProgress?.({ clients: cluster.clients, calls: calls.total, lastLine: output.lastLine });
+  const timer = setInterval(showProgress, PROGRESS_MS);
+  let observed: RunToShare | undefined;
   try {
-    const result = await runTest(settings.command, { env: cluster.env, tree, limit, signal });
-    const report = await cluster.stop();
-    return { ...result, calls, faultedCalls, lastCalls: [...lastCalls.values()], report, record: cluster.record };
+    const onEnd = (): void => void (observed ??= cluster.record);
+    const result = await runTest(settings.command, { env: cluster.env, tree, limit, signal, output, onEnd });
+    const [report, { record }] = [await cluster.stop(), cluster];
+    return { ...result, calls, faulted, report, record, observed: observed ?? record };
   } catch (error) {
     await cluster.stop();
     throw error;
   } finally {
+    clearInterval(timer);
     tree.close();
   }
 }

@@ -20,6 +20,8 @@ export const REQUEST_BYTES_MAX = 10 * 1024 * 1024;
 /** The depth to which a client's parent processes are recorded, counting itself. */
 export const LINEAGE_MAX = 8;
 export const ENDED_MAX = 1_000;
+/** The most connections, and leases, that are isolated as those of one worker. */
+export const WORKER_LINKS_MAX = 100;
 export const NAME_LENGTH_MAX = 80;
 export const TOKEN_LENGTH_MAX = 4_096;
 
@@ -47,6 +49,16 @@ export function outsideInput() {
     v.strictObject({ do: v.picklist(["half-close", "cancel"]), connection, call }),
     // Faults on one call. `delay` holds back its next request until `deliver`, and `drop-reply` loses its next response.
     v.strictObject({ do: v.picklist(["delay", "deliver", "drop-reply"]), connection, call }),
+    // These last until `let-through`. `others` and `leases` are those of the connection's worker. `delay-reply` also
+    // holds back the requests that name one of its leases.
+    v.strictObject({ do: v.literal("delay-reply"), connection, call, leases: list(name, WORKER_LINKS_MAX) }),
+    v.strictObject({
+      do: v.literal("isolate"),
+      connection,
+      others: list(connection, WORKER_LINKS_MAX),
+      leases: list(name, WORKER_LINKS_MAX),
+    }),
+    v.strictObject({ do: v.literal("let-through"), connection }),
     v.strictObject({ do: v.literal("window"), connection, call, taken: integer(1) }),
     v.strictObject({
       do: v.literal("open"),

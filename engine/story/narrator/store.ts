@@ -56,6 +56,22 @@ export const REAL_CLIENTS = {
     `${name}’s delayed ${method} request is delivered.`,
     `${name} 被延迟的 ${method} 请求送达了。`,
   ]),
+  "outside-reply-delayed": titled("fault", ({ name }) => [
+    `A reply to ${name} is held back.`,
+    `发给 ${name} 的一个响应被扣下了。`,
+  ]),
+  "outside-reply-delivered": titled("fault", ({ name }) => [
+    `The delayed reply reaches ${name}.`,
+    `被延迟的响应送达了 ${name}。`,
+  ]),
+  "outside-isolated": titled("fault", ({ name }) => [
+    `One worker of ${name} is cut off from etcd.`,
+    `${name} 的一个工作者与 etcd 的连接被隔离了。`,
+  ]),
+  "outside-rejoined": titled("fault", ({ name }) => [
+    `That worker of ${name} reaches etcd again.`,
+    `${name} 的那个工作者又能连上 etcd 了。`,
+  ]),
   "outside-reply-dropped": titled("fault", ({ name, method }) => [
     `The reply to ${name}’s ${method} request is lost.`,
     `${name} 的 ${method} 请求的响应丢失了。`,
@@ -79,9 +95,9 @@ function leaseEnd({ name, figures: { keys, count, revision } }: Named, [ended, e
 export const EXPIRIES = {
   "lease-expired": (event: Named): Narration => leaseEnd(event, ["expired", "已过期"]),
   "wrote-next": ({ name, figures: { key, after } }: Named): Narration => ({
-    title: [`${name} writes ${key}.`, `${name} 写入了 ${key}。`],
+    title: [`${name} wrote ${key}.`, `${name} 写入了 ${key}。`],
     text: [
-      `It is the first write after ${after === "" ? "the" : `${after}’s`} lease expired.`,
+      `It was the first write after ${after === "" ? "the" : `${after}’s`} lease expired.`,
       `这是${after === "" ? "" : ` ${after} 的`}租约过期后的第一次写入。`,
     ],
     rank: "change",

@@ -4,9 +4,10 @@ import { isLock, lockNamed } from "../../labs/catalog.ts";
 import { clientIds, type LabConfig, programOf } from "../../labs/config.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { LabView } from "../../trace/lab-view.ts";
+import type { Milestone } from "../fault.ts";
 import { contendersOf, type LabSetupChoice } from "./lab-setups.ts";
 import { type LabTiming, timingOf } from "./lab-timing.ts";
-import type { InjectedLabFault, LabFault, LabFaultKind, Milestone } from "./lab-types.ts";
+import type { InjectedLabFault, LabFault, LabFaultKind } from "./lab-types.ts";
 import { type Visit, visitKey } from "./lab-visits.ts";
 import { planCases } from "./plan.ts";
 

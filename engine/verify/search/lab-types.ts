@@ -5,9 +5,10 @@ import type { RunSpec } from "../../scenario/config.ts";
 import type { RunToShare } from "../../scenario/run-file.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Account } from "../../trace/account.ts";
+import type { Milestone } from "../fault.ts";
 import type { FaultKind } from "./plan.ts";
 
-export type LabFaultKind = Exclude<FaultKind, "lease-expiry">;
+export type LabFaultKind = Exclude<FaultKind, "lease-expiry" | "delayed-reply" | `isolated-${string}`>;
 
 /** The three properties, each named by its failure. */
 export type FailureKind =
@@ -23,9 +24,6 @@ export interface LabSearchRequest {
   /** Whether to try pairs of faults instead of single ones. */
   readonly pairs?: boolean;
 }
-
-/** A change in a rival's state, just after which a fault ends. */
-export type Milestone = "acquired" | "read" | "wrote" | "released";
 
 export type SetupName =
   /** The lab as given, with enough clients. */

@@ -9,6 +9,9 @@ export type FaultKind =
   | "partition"
   | "lost-reply"
   | "delayed-request"
+  | "delayed-reply"
+  | "isolated-connection"
+  | "isolated-lease"
   | "leader-crash"
   | "clock-jump"
   | "lease-expiry";

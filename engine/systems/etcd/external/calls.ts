@@ -7,8 +7,14 @@ import type { MvccChange } from "../core/mvcc/history.ts";
 import { contains } from "../core/mvcc/span.ts";
 import type { Intent } from "./intent.ts";
 
-/** One operating system process. Several can use a slot, one after the other. */
+/**
+ * One operating system process. Several can use a slot, one after the other. For one worker of a process, a line break
+ * and the end of the worker's name follow.
+ */
 export type ClientId = `${ProcessId} ${string}`;
+
+/** What to add to the process's name for the worker that made a call. Empty if that is unknown. */
+export type WorkerOf = (connection: number, call: number) => string;
 
 export interface PendingCall {
   readonly client: ClientId;
@@ -30,9 +36,16 @@ const ENTRIES_MAX = 20_000;
 
 export class ExternalCalls {
   readonly #state: CallsState;
+  readonly #workerOf: WorkerOf | undefined;
 
-  constructor(state?: CallsState) {
+  constructor(state?: CallsState, workerOf?: WorkerOf) {
     this.#state = copyOf(state);
+    this.#workerOf = workerOf;
+  }
+
+  workerAt(process: ClientId, connection: number, call: number): ClientId {
+    const worker = this.#workerOf?.(connection, call) ?? "";
+    return worker === "" ? process : `${process}\n${worker}`;
   }
 
   onOpen(connection: number, client: ClientId): void {
@@ -46,13 +59,14 @@ export class ExternalCalls {
   /** The page's console is a client too, but has no connection through the gateway. */
   clientOf(call: CallId): ClientId {
     const slot = clientOf(call);
-    const client = this.clientAt(Number.parseInt(suffixOf(call), 10));
-    return client !== undefined && slotOf(client) === slot ? client : `${slot} `;
+    const [connection = 0, number = 0] = suffixOf(call).split("#").map(Number);
+    const client = this.clientAt(connection);
+    return client !== undefined && slotOf(client) === slot ? this.workerAt(client, connection, number) : `${slot} `;
   }
 
   onRequest(connection: number, call: number, pending: PendingCall): void {
     const { clients, services } = this.#state;
-    setBounded(clients, connection, pending.client);
+    setBounded(clients, connection, processOf(pending.client));
     if (pending.intents.length === 0) return;
     setBounded(this.#state.pending, `${connection}#${call}`, pending);
     if (pending.intents.some((intent) => intent.is === "join" || "byService" in intent))
@@ -95,6 +109,11 @@ export class ExternalCalls {
   state(): CallsState {
     return copyOf(this.#state);
   }
+}
+
+export function processOf(client: ClientId): ClientId {
+  const end = client.indexOf("\n");
+  return end < 0 ? client : (client.slice(0, end) as ClientId);
 }
 
 export function slotOf(client: ClientId): ProcessId {

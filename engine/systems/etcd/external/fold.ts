@@ -17,6 +17,10 @@ const CALL_FAULTS = {
   "outside-delayed": "harm",
   "outside-delivered": "fault",
   "outside-reply-dropped": "news",
+  "outside-reply-delayed": "harm",
+  "outside-reply-delivered": "fault",
+  "outside-isolated": "harm",
+  "outside-rejoined": "fault",
 } as const;
 /** Auto speed slows down for any other lock event. */
 const ROUTINE: readonly LockEvent["type"][] = ["acquired", "released", "let-go"];
@@ -60,14 +64,10 @@ export class ExternalFold {
     this.#tracker.add(traced);
     if (event.type === "outside-opened" && nameOf() !== before)
       this.#note("outside-came", process, { name: nameOf() ?? event.name });
-    if (
-      event.type === "outside-delayed" ||
-      event.type === "outside-delivered" ||
-      event.type === "outside-reply-dropped"
-    ) {
-      const figures = { name: nameOf() ?? "", method: withoutService(event.method) };
-      this.#note(event.type, process, figures, event.type === "outside-reply-dropped", CALL_FAULTS[event.type]);
-    }
+    if (!(event.type in CALL_FAULTS)) return;
+    const method = "method" in event ? withoutService(event.method) : "";
+    const means = CALL_FAULTS[event.type as keyof typeof CALL_FAULTS];
+    this.#note(event.type, process, { name: nameOf() ?? "", method }, event.type === "outside-reply-dropped", means);
   }
 
   state(): ExternalState {

@@ -8,7 +8,15 @@ import type { EtcdEvent } from "../core/events.ts";
 import type { CommandOf, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { type OwnershipUpdate, Ownership, type OwnershipState } from "../ownership.ts";
-import { ExternalCalls, type CallsState, type ClientId, setBounded, slotOf } from "./calls.ts";
+import {
+  ExternalCalls,
+  type CallsState,
+  type ClientId,
+  processOf,
+  setBounded,
+  slotOf,
+  type WorkerOf,
+} from "./calls.ts";
 import { type ExternalClaim, Claims, type ClaimsState, type LockEvent } from "./claims.ts";
 import { intentsOf } from "./intent.ts";
 import { Programs, type ProgramsState } from "./programs.ts";
@@ -54,8 +62,9 @@ export class LockTracker {
   readonly #ended: Map<number, true>;
   readonly #listener: (event: LockEvent) => void;
 
-  constructor(listener: (event: LockEvent) => void, state?: TrackerState) {
-    const calls = new ExternalCalls(state?.calls);
+  /** @param workerOf makes each worker of a process a client of its own */
+  constructor(listener: (event: LockEvent) => void, state?: TrackerState, workerOf?: WorkerOf) {
+    const calls = new ExternalCalls(state?.calls, workerOf);
     this.#listener = (event) => listener({ ...event, claim: this.#current(event.claim) });
     this.programs = new Programs(state?.programs);
     this.#calls = calls;
@@ -69,7 +78,8 @@ export class LockTracker {
       {
         follows: ({ lease }) => lease !== NO_LEASE,
         clientOf: (call) => calls.clientOf(call),
-        actsFor: (client, owner) => this.#continuesScript(client, owner),
+        // A call whose worker is unknown may be that of any worker of its process.
+        actsFor: (client, owner) => processOf(owner) === client || this.#continuesScript(client, owner),
         serviceClient: (change) => calls.takeServiceClient(change),
       },
       state?.ownership,
@@ -95,7 +105,7 @@ export class LockTracker {
     switch (event.type) {
       case "etcd-watch-created": {
         const { watch, key, rangeEnd } = event;
-        const client = this.#calls.clientOf(watch.slice(0, watch.indexOf("#")));
+        const client = this.#calls.clientOf(watch.slice(0, watch.lastIndexOf("/")));
         return this.#waiters.onWatchCreated(watch, { client, member: process, key, rangeEnd }, at);
       }
       case "etcd-watch-ended":
@@ -125,12 +135,13 @@ export class LockTracker {
 
   /** The only client that does not come through the gateway is the page's console. */
   #nameOf(client: ClientId): string {
-    return this.#clients.get(client)?.name ?? "console";
+    const process = processOf(client);
+    return (this.#clients.get(process)?.name ?? "console") + client.slice(process.length + 1);
   }
 
   /** A client that has left no longer acts on a lost lock. If it connects again, the lock counts as lost again. */
   #current(claim: ExternalClaim): ExternalClaim {
-    const leftAt = claim.state === "lost" ? (this.#clients.get(claim.client)?.leftAt ?? null) : null;
+    const leftAt = claim.state === "lost" ? (this.#clients.get(processOf(claim.client))?.leftAt ?? null) : null;
     return leftAt === null ? claim : { ...claim, state: "finished", finishedAt: Math.max(leftAt, claim.goneAt ?? 0) };
   }
 
@@ -195,10 +206,13 @@ export class LockTracker {
       this.#updateConnectionCount(client, -1, this.#closing.delete(connection) ? at : null, at);
     else if (event.type === "outside-asked") {
       const intents = intentsOf(event.method, event.body);
-      this.#calls.onRequest(connection, event.call, { client, intents });
+      this.#calls.onRequest(connection, event.call, {
+        client: this.#calls.workerAt(client, connection, event.call),
+        intents,
+      });
       for (const one of intents) if (one.is === "queue") this.#claims.learnQueue(one.prefix, this.#ownership.keys, at);
     } else if (event.type === "outside-heard" && "body" in event.frame)
-      this.#onResponse(client, connection, event.frame, at);
+      this.#onResponse(this.#calls.workerAt(client, connection, event.frame.call), connection, event.frame, at);
   }
 
   #onResponse(
@@ -221,9 +235,9 @@ export class LockTracker {
     const connections = (before?.connections ?? 0) + change;
     const leftAt = connections === 0 ? closedAt : null;
     setBounded(this.#clients, client, { name, connections, leftAt });
-    if (connections === 0) this.#waiters.endWatches((watch) => watch.client === client, at);
+    if (connections === 0) this.#waiters.endWatches((watch) => processOf(watch.client) === client, at);
     if (leftAt === (before?.leftAt ?? null)) return;
     for (const claim of this.#claims.all)
-      if (claim.client === client && claim.state === "lost") this.#listener({ type: "changed", at, claim });
+      if (processOf(claim.client) === client && claim.state === "lost") this.#listener({ type: "changed", at, claim });
   }
 }

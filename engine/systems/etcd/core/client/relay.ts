@@ -10,7 +10,9 @@ import { type ConnectionId, type Env, predates, type Process, type ProcessInput 
 import { type Bytes, toArray } from "../api/bytes.ts";
 import { CODES } from "../api/errors.ts";
 import { type AnyMethod, type ClientFrame, isMethod, isStream, METHODS, type ServerFrame } from "../api/methods.ts";
+import { namedLease } from "../api/named-lease.ts";
 import { decode } from "../api/proto.ts";
+import { type Holdback, Holdbacks } from "./holdbacks.ts";
 import { CallFaults, type CallFaultsState } from "./call-faults.ts";
 
 export type RelayResponse = Exclude<ServerFrame, { readonly type: "pong" | "settings" }>;
@@ -20,6 +22,7 @@ export type RelayEvent = { readonly connection: number } & (
   | { readonly type: "outside-opened"; readonly member: ProcessId; readonly name: string }
   | { readonly type: "outside-agent"; readonly agent: string }
   | { readonly type: "outside-pong" | "outside-closed" }
+  | { readonly type: "outside-reply-delayed" | "outside-reply-delivered" | "outside-isolated" | "outside-rejoined" }
   | { readonly type: "outside-asked"; readonly call: number; readonly method: AnyMethod; readonly body: object }
   | { readonly type: "outside-cancelled"; readonly call: number }
   | {
@@ -49,6 +52,7 @@ interface Saved {
   readonly incarnation: number;
   readonly connections: readonly (readonly [number, readonly Call[]])[];
   readonly faults: CallFaultsState;
+  readonly holdbacks: readonly Holdback[];
 }
 
 /** gRPC libraries report this code when a connection breaks during a call. */
@@ -59,6 +63,7 @@ export class Relay implements Process {
   #incarnation = 0;
   readonly #connections = new Map<number, Map<number, Call>>();
   #faults = new CallFaults();
+  #holdbacks = new Holdbacks();
 
   constructor(env: Env) {
     this.#env = env;
@@ -84,11 +89,13 @@ export class Relay implements Process {
         Array.from(calls.values(), (one) => ({ ...one })),
       ]),
       faults: this.#faults.state(),
+      holdbacks: this.#holdbacks.all,
     };
   }
 
   restore(checkpoint: unknown): void {
-    const { incarnation, connections, faults } = checkpoint as Saved;
+    const { incarnation, connections, faults, holdbacks } = checkpoint as Saved;
+    this.#holdbacks = new Holdbacks(holdbacks);
     this.#faults = new CallFaults(faults);
     this.#incarnation = incarnation;
     for (const [n, calls] of connections) this.#connections.set(n, new Map(calls.map((one) => [one.call, { ...one }])));
@@ -97,6 +104,9 @@ export class Relay implements Process {
   #onInput(input: OutsideInput): void {
     if (input.do === "hang-up") return this.#connections.forEach((_, connection) => this.#close(connection));
     const { connection } = input;
+    // A worker's other connections may be open, although the one that the fault was aimed at has closed.
+    if (input.do === "isolate" || input.do === "delay-reply") return this.#holdBack(input);
+    if (input.do === "let-through") return this.#letThrough(connection);
     const calls = this.#connections.get(connection);
     if (calls === undefined) return input.do === "open" ? this.#open(input) : undefined;
     if (input.do === "close") return this.#close(connection);
@@ -162,7 +172,30 @@ export class Relay implements Process {
   #deliver(connection: number, call: number): void {
     const { method = null, frames = [] } = this.#faults.takeDelayed(connection, call) ?? {};
     if (method !== null) this.#emit({ type: "outside-delivered", connection, call, method });
-    for (const frame of frames) this.#env.out.transmit(this.#idOf(connection), frame);
+    for (const frame of frames) this.#putOnWire(connection, frame);
+  }
+
+  #holdBack(input: OutsideInput & { do: "isolate" | "delay-reply" }): void {
+    const { connection } = input;
+    if (input.do === "isolate") {
+      this.#holdbacks.begin({
+        connection,
+        call: null,
+        connections: [connection, ...input.others],
+        leases: input.leases,
+      });
+      return this.#emit({ type: "outside-isolated", connection });
+    }
+    this.#holdbacks.begin({ connection, call: input.call, connections: [], leases: input.leases });
+    this.#emit({ type: "outside-reply-delayed", connection });
+  }
+
+  #letThrough(connection: number): void {
+    const ended = this.#holdbacks.end(connection);
+    if (ended === undefined) return;
+    this.#emit({ type: ended.call === null ? "outside-rejoined" : "outside-reply-delivered", connection });
+    for (const [on, frame] of ended.requests) if (this.#connections.has(on)) this.#putOnWire(on, frame);
+    for (const [on, frame] of ended.replies) if (this.#connections.has(on)) this.#onFrame(on, frame);
   }
 
   /** The call fails for the client. A stream ends on the member too, as it would if its connection had broken. */
@@ -185,6 +218,7 @@ export class Relay implements Process {
   }
 
   #onFrame(connection: number, frame: ServerFrame): void {
+    if (this.#holdbacks.holdsReply(connection, frame)) return;
     if (frame.type === "pong" || frame.type === "settings") return this.#emit({ type: "outside-pong", connection });
     const calls = this.#connections.get(connection);
     const call = calls?.get(frame.call);
@@ -207,7 +241,14 @@ export class Relay implements Process {
   }
 
   #transmit(connection: number, frame: ClientFrame): void {
-    if (!this.#faults.holds(connection, frame)) this.#env.out.transmit(this.#idOf(connection), frame);
+    if (!this.#faults.holds(connection, frame)) this.#putOnWire(connection, frame);
+  }
+
+  #putOnWire(connection: number, frame: ClientFrame): void {
+    const method =
+      this.#holdbacks.all.length > 0 && "body" in frame && this.#connections.get(connection)?.get(frame.call)?.method;
+    const lease = method && "body" in frame ? namedLease(method, frame.body) : null;
+    if (!this.#holdbacks.holdsRequest(connection, frame, lease)) this.#env.out.transmit(this.#idOf(connection), frame);
   }
 
   #emit(event: RelayEvent): void {

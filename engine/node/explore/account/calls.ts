@@ -1,11 +1,37 @@
 /** Collapses the calls of a run into a bounded list of distinct calls, which are the sites of the search. */
-import type { Call } from "../../../bin/etcd.mjs";
-import type { CallSelector } from "../../gateway/faults/call-trigger.ts";
-import { matchesCall } from "../../verify/client-call.ts";
+import type { Call } from "../../../../bin/etcd.mjs";
+import type { CallSelector } from "../../../gateway/faults/call-trigger.ts";
+import { matchesCall } from "../../../verify/client-call.ts";
+import type { WorkerKind } from "./workers.ts";
 import { clientPattern, KeyPatterns } from "./patterns.ts";
 
 /** Further names count as one client. */
 const CLIENTS_MAX = 16;
+
+/** A call, with what came of it. `lock` is the state of its worker, and not of its whole process. */
+export interface TracedCall extends Call {
+  /** The process's name, followed by the worker's number if that is known. */
+  readonly worker: string;
+  /** Set if the process has several workers. */
+  readonly workers?: WorkerKind | undefined;
+  readonly lease: string | null;
+  /** The first key that the call changed. `ttl` is that of the key's lease. */
+  effect?: { readonly key: string; readonly isDelete: boolean; readonly ttl: number | null };
+  /** Whether the worker had a leased key between this call and its next one. */
+  keepsKey?: boolean;
+  /** The stretch after this call in which the worker had a lock or a leased key, and neither called etcd nor waited. */
+  quiet?: readonly [from: number, to: number];
+}
+
+/** The call's lock state, unless it is only that of a process with several workers. */
+export function certainLock({
+  lock,
+  client,
+  worker,
+  workers,
+}: Pick<Call, "lock" | "client"> & Partial<TracedCall>): Call["lock"] {
+  return workers !== undefined && worker === client ? null : lock;
+}
 
 /** The calls that have the same client, method, key pattern and lock state. A fault is injected at the first. */
 export interface Site extends Pick<Call, "client" | "method" | "key" | "isWrite" | "lock" | "time"> {
@@ -17,10 +43,12 @@ export interface Site extends Pick<Call, "client" | "method" | "key" | "isWrite"
    * name, so that it still fires if another client wins the race for the lock.
    */
   readonly isFirst: boolean;
+  /** The first of these calls. What came of it is known if the list is that of a run's account. */
+  readonly first: Call & Partial<TracedCall>;
 }
 
 type Group = Omit<Site, "count" | "isFirst"> & { count: number };
-type Matchable = Pick<Call, "client" | "method" | "key" | "lock">;
+type Matchable = Pick<Call, "client" | "method" | "key" | "lock"> & Partial<Pick<Site, "first">>;
 
 /** The parts of a site that are different in every run, and that its trigger must therefore leave out. */
 export interface Varying {
@@ -53,13 +81,14 @@ export class CallList {
     return [...this.#ttls].flatMap(([name, ttls]) => (name === (client ?? name) ? [...ttls.values()] : []));
   }
 
-  add({ method, isWrite, lock, time, ttl, ...call }: Call): void {
+  add(call: Site["first"]): void {
+    const { method, isWrite, lock, time, ttl } = call;
     const client = this.#clientOf(call.client);
     const key = call.key === null ? null : this.#keyOf(`${client}\n${method}`, call.key);
     this.total += 1;
     entryOf(this.#groups, JSON.stringify([client, method, key, lock, isWrite]), () => {
-      const nth = this.#positionsOf({ client, method, key, lock });
-      return { client, method, key, isWrite, lock, time, count: 0, nth };
+      const nth = this.#positionsOf({ client, method, key, lock, first: call });
+      return { client, method, key, isWrite, lock, time, count: 0, nth, first: call };
     }).count += 1;
     if (ttl === null) return;
     const [ttls, magnitude] = [entryOf(this.#ttls, client, () => new Map<number, number>()), Math.clz32(ttl)];
@@ -111,8 +140,9 @@ function patternOf(call: Matchable, varying: Varying): Omit<CallSelector, "nth">
   return { ...caller, method: call.method, key: varying.key ? null : call.key };
 }
 
-function roleOf({ lock }: Pick<Call, "lock">): CallSelector["lock"] {
-  return lock === "holds" || lock === "waits" ? lock : undefined;
+/** A trigger knows only the state of a whole process, so it names no role for one of several workers. */
+function roleOf({ lock, first }: Pick<Matchable, "lock" | "first">): CallSelector["lock"] {
+  return (lock === "holds" || lock === "waits") && first?.workers === undefined ? lock : undefined;
 }
 
 /**

@@ -2,7 +2,7 @@
 
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
 /** Binary keys, and the characters that are hard to quote in a fault line or a shell. */
-const UNPRINTABLE = /[\p{C}\ufffd\u0080-\u00ff"'`\\]+/gu;
+const UNPRINTABLE = /(?:\\x[\da-f]{2}|\\n|[\p{C}\ufffd\u0080-\u00ff"'`\\])+/gu;
 const KEY_LENGTH_MAX = 100;
 /** Further keys in one directory, and further keys altogether, share a pattern. */
 const [CHILDREN_MAX, PREFIXES_MAX] = [8, 64];
