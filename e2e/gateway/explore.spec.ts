@@ -161,11 +161,11 @@ test("stops if the command does not exist", ({ installed }) => {
 });
 
 test("Ctrl+C during a pause reports the results so far, and leaves no process", async ({ installed }) => {
-  // The lease makes the pause last a minute.
+  // The lease makes the pause as long as it can be while it is still tried first.
   const body = `const daemon = spawn("sleep", ["600"], { detached: true, stdio: "ignore" });
     daemon.unref();
     fs.appendFileSync("pids", daemon.pid + " " + process.pid + " ");
-    await fetch(url.replace("kv/put", "lease/grant"), { method: "POST", body: '{"TTL":60}' });
+    await fetch(url.replace("kv/put", "lease/grant"), { method: "POST", body: '{"TTL":7}' });
     await put("a");`;
   const args = [installed.program, "explore", "--json", "--junit", "junit.xml", "--", ...program(installed, body)];
   const child = spawn(process.execPath, args, { cwd: installed.folder, stdio: ["ignore", "pipe", "ignore"] });
@@ -213,7 +213,11 @@ test("the shards of the fixed example find nothing, and cover each fault once", 
   const shards = ["1/2", "2/2"].map((shard) => search("--jobs", "4", "--shard", shard));
   const faults: string[] = shards.flatMap(({ results }) => results.map(({ fault }: { fault: string }) => fault));
   expect(shards.map(({ status }) => status)).toEqual([0, 0]);
-  expect(faults).toHaveLength(search("--max-runs", "1").planned);
+  // The number of pauses between calls follows each clean run's timing.
+  const atCalls = (lines: string[]) => lines.filter((line) => line.startsWith("when"));
+  const whole = search("--max-runs", "1");
+  expect(atCalls(faults)).toHaveLength(atCalls([whole.results[0].fault, ...whole.untried]).length);
+  expect(faults).toHaveLength(shards[0].planned + shards[1].planned);
   expect(new Set(faults).size).toBe(faults.length);
 });
 

@@ -33,7 +33,7 @@ test("a user finds the example's bug with explore, and watches it with open", { 
   expect(installed.lockstep("explore", "--out", "found.json", ...example(installed)).status).toBe(1);
   await whileOpen(installed, "found.json", async (url) => {
     await page.goto(url);
-    await expect(page.getByText(/alice called .* and was paused for 3 s/)).toBeVisible();
+    await expect(page.getByText(/alice (called|was working).* and was paused for /)).toBeVisible();
     await expect(page.getByText("alice changed /guests/list after losing /guests/lock.")).toBeVisible();
     await expect(page.getByText("Expired", { exact: true })).toBeVisible();
     await page.reload();

@@ -151,7 +151,11 @@ function inferred(
  * A lease is a worker, unless it puts the same value as an earlier one: some libraries take a new lease for each
  * attempt. A value or a key identifies a worker only if the workers use different ones.
  */
-function ownersIn(requests: readonly RequestStep[]) {
+export function ownersIn(requests: readonly RequestStep[]): {
+  ofLease: Map<LeaseId, number>;
+  ofValue: Map<string, number>;
+  ofKey: Map<string | null, number | undefined>;
+} {
   const puts = requests.filter(({ lease, key }) => lease !== null && key !== null);
   const values = new Map(puts.map(({ key }) => [key, new Set<Bytes | null>()]));
   for (const { key, value } of puts) values.get(key)?.add(value);

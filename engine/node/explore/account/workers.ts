@@ -16,7 +16,7 @@ import { keyText } from "../../../systems/etcd/key-text.ts";
 import { keyOf, RequestReader } from "../../../gateway/request-reader.ts";
 import { clientPattern, keyPattern } from "./patterns.ts";
 import type { TraceReader } from "./replay.ts";
-import { attribute, replyStep, requestStep, type RequestStep, type Step } from "./shared-connection.ts";
+import { attribute, ownersIn, replyStep, requestStep, type RequestStep, type Step } from "./shared-connection.ts";
 
 /** What tells a process's workers apart: connections of their own, or only their leases. */
 export type WorkerKind = "connections" | "leases";
@@ -102,6 +102,14 @@ export class WorkerFinder implements TraceReader {
   #attributeByConnection(steps: readonly Step[]): ReturnType<typeof attribute> {
     const requests = steps.filter((step) => "id" in step);
     const leased = requests.filter(({ lease }) => lease !== null);
+    const [{ ofLease: owners }, firsts] = [ownersIn(requests), new Map<number, number>()];
+    // A poller may take a new connection and a new lease for each attempt, and is then known by the value that it puts.
+    for (const { lease, connection } of leased) {
+      const owner = lease === null ? undefined : owners.get(lease);
+      if (owner === undefined) continue;
+      firsts.set(owner, firsts.get(owner) ?? connection);
+      this.#parents.set(this.#groupOf(connection), this.#groupOf(firsts.get(owner) ?? connection));
+    }
     const groups = [...new Set(leased.map(({ connection }) => this.#groupOf(connection)))];
     const dialled = (connection: number): Connection =>
       present(this.#connections.get(connection), "an opened connection");
