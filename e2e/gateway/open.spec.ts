@@ -35,7 +35,7 @@ test("a user finds the example's bug with explore, and watches it with open", { 
     await page.goto(url);
     await expect(page.getByText(/alice (called|was working).* and was paused for /)).toBeVisible();
     await expect(page.getByText("alice changed /guests/list after losing /guests/lock.")).toBeVisible();
-    await expect(page.getByText("Expired", { exact: true })).toBeVisible();
+    await expect(page.getByText("alice: stale holder")).toBeVisible();
     await page.reload();
     await expect(page.getByText("bob acquired /guests/lock.")).toBeVisible();
 
@@ -59,7 +59,7 @@ test("a run file without captions gets scenes from its first fault on, also in U
   await whileOpen(installed, "my run.json", async (url) => {
     await page.goto(url);
     await expect(page.getByText("alice is paused.")).toBeVisible();
-    await expect(page.getByText("alice writes /guests/list after losing /guests/lock.")).toBeVisible();
+    await expect(page.getByText("alice changed /guests/list after losing /guests/lock.")).toBeVisible();
   });
 });
 

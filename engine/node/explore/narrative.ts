@@ -40,9 +40,10 @@ export function narrativeOf(planned: Case, trial: Observed, account: RunAccount)
   const fault = { began, ended: ended ?? Infinity, worker, paused: planned.kind === "pause" ? call.client : null };
   const moments = [
     { time: began, sentence: faultSentence(planned, call, targets, lasted) + effectSentence(planned, call) },
-    ...(ended === undefined || recovery === null ? [] : [{ time: ended, sentence: recovery }]),
     ...(planned.kind === "lost-reply" ? retryOf(call, account) : []),
     ...factMoments(account, fault, isHang),
+    // Last, because an event in the same instant may be what ended the fault.
+    ...(ended === undefined || recovery === null ? [] : [{ time: ended, sentence: recovery }]),
   ];
   return {
     moments: moments.sort((a, b) => a.time - b.time),
