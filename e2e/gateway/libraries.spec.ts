@@ -30,7 +30,13 @@ for (const [folder, install, command, runsMax, cause] of [
     10,
     /had not acquired.*never released/s,
   ],
-  ["node", ETCD3, "node --test election.test.js", 10, /again, which changed nothing.*deadlock.*ahead of the others/s],
+  [
+    "node",
+    ETCD3,
+    "node --test election.test.js",
+    10,
+    /again, which changed nothing.*deadlock.*(?:for itself|ahead of the others)/s,
+  ],
   ["node", ETCD3, "env BUG=1 node --test cache.test.js", 10, /missed the put of \/cfg\/a/],
   ["go", "go test -c -o lock.test .", "./lock.test -test.run MutexUnfenced", 30, /changed \/counter after/],
 ] as const)

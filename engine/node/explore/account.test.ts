@@ -208,6 +208,18 @@ describe("the account", () => {
     },
   );
 
+  it.each([
+    [1, undefined],
+    [2, "That is a deadlock: A waited for itself."],
+  ])("of a watch on one's own place in a queue, after %i attempts to take it", async (attempts, sentence) => {
+    const test = await start("processes", "when a client calls LeaseGrant, crash n3 for 3s");
+    const key = `/queue/${lease(1)}`;
+    await test.grant(1, 60);
+    for (let i = 0; i < attempts; i += 1) await test.tryLock(1, key);
+    await test.watch(1, key);
+    expect(test.tell({ kind: "leader-crash" }, null).find((one) => one.includes("deadlock"))).toBe(sentence);
+  });
+
   it("of two locks that were taken in opposite orders names the cycle", async () => {
     const test = await start("processes", "when a client calls LeaseGrant, crash n3 for 3s");
     for (const n of [1, 2]) await test.grant(n, 60);

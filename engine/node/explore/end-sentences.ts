@@ -56,7 +56,8 @@ function cycleSentences(waits: readonly Wait[], keys: readonly OwnedKey[]): stri
     if (next === undefined) continue;
     const cycle = path.slice(path.indexOf(next));
     const involved = keys.filter((key) => cycle.some((one) => keyOf(one) === key));
-    const end = involved.every(({ isRenewed }) => isRenewed) ? " Their leases were still being renewed." : "";
+    const leases = cycle.length === 1 ? "Its lease was" : "Their leases were";
+    const end = involved.every(({ isRenewed }) => isRenewed) ? ` ${leases} still being renewed.` : "";
     if (cycle.length === 1) return [`That is a deadlock: ${next} waited for itself.${end}`];
     const isOneQueue =
       new Set(involved.map(({ key }) => key.slice(0, key.lastIndexOf("/") + 1))).size === 1 &&

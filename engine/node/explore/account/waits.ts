@@ -4,6 +4,7 @@ import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import { contains, spanText } from "../../../systems/etcd/core/mvcc/span.ts";
 import { keyText } from "../../../systems/etcd/key-text.ts";
 import type { OwnedKey as StoredKey } from "../../../systems/etcd/ownership.ts";
+import type { TracedCall } from "./calls.ts";
 import type { Requests } from "./requests.ts";
 import type { OwnedKey, Wait } from "./types.ts";
 import type { OpenWatch } from "./watches.ts";
@@ -64,7 +65,12 @@ function blockedCalls({ requests, keys }: EndState): Wait[] {
   });
 }
 
-/** A holder may watch its own key in order to notice its loss. That is a wait only after a refused attempt. */
+const isLeasedPut = ({ method, lease }: TracedCall): boolean => method === "Txn" && lease !== null;
+
+/**
+ * A holder may watch its own key in order to notice its loss. That is a wait only after a refused attempt to put it,
+ * whether as the lock or as a place in a queue.
+ */
 function watchers({ watches, keys, requests }: EndState): Wait[] {
   return watches.flatMap((watch) => {
     const { worker } = watch;
@@ -72,7 +78,12 @@ function watchers({ watches, keys, requests }: EndState): Wait[] {
     const inRange = [...keys].filter(
       ([key, { lease }]) => contains(watch, key) && (lease !== NO_LEASE || key === watch.key),
     );
-    const [key] = inRange.find(([one, { owner }]) => owner !== worker || state?.refused.has(one)) ?? [];
+    const wasRefused = (key: Bytes): boolean =>
+      state?.refused.has(key) === true ||
+      requests.log.some(
+        (call) => call.worker === worker && call.key === keyText(key) && isLeasedPut(call) && call.effect === undefined,
+      );
+    const [key] = inRange.find(([one, { owner }]) => owner !== worker || wasRefused(one)) ?? [];
     if (key === undefined && inRange.length > 0) return [];
     return { worker, key: key === undefined ? spanText(watch, keyText) : keyText(key), how: "watch" };
   });
