@@ -22,12 +22,17 @@ test("explore keeps its exit codes and JSON fields", ({ installed: { lockstep, f
   const found = lockstep("explore", "--json", "--junit", "j.xml", "--out", "run.json", ...command);
   const report = JSON.parse(found.stdout);
   expect([found.status, report.exitCode], found.stderr).toEqual([1, 1]);
-  expect([report, report.calls[0], report.results.at(-1)].map((part) => Object.keys(part))).toEqual([
-    withFields("exitCode error interrupted calls planned untried warnings results runs seconds commandSeconds"),
+  const failed = report.results.at(-1);
+  expect([report, report.calls[0], failed, failed.repeated, report.coverage].map((part) => Object.keys(part))).toEqual([
+    withFields(`exitCode error interrupted calls planned untried warnings results runs seconds commandSeconds
+      coverage`),
     withFields("client method key lock count"),
-    withFields("fault kind status reason run seconds summary commandExitCode output reproduce runFile link"),
+    withFields(`fault kind status reason run seconds summary commandExitCode output reproduce runFile link errorLines
+      outputFile repeated`),
+    withFields("failed of"),
+    withFields("passed locks holders competed notTested"),
   ]);
-  expect(report.results.at(-1)).toMatchObject({ status: "failed", reproduce: expect.stringContaining(" --fault ") });
+  expect(failed).toMatchObject({ status: "failed", reproduce: expect.stringContaining(" --fault ") });
   expect(["j.xml", "run.json"].filter((file) => !existsSync(join(folder, file)))).toEqual([]);
   const emptyShard = lockstep("explore", "--shard", "999/1000", "--junit", "j.xml", ...command);
   expect([emptyShard.status, readFileSync(join(folder, "j.xml"), "utf8")]).toEqual([
@@ -49,8 +54,9 @@ test("etcd keeps its exit codes and JSON fields", ({ installed: { lockstep } }) 
     ["--fault", "no fault"],
     ["--strict", ...exits(0)],
     ["--", "no-such-command"],
+    ["--timeout", "200ms", "--", process.execPath, "-e", "setInterval(() => {}, 1000)"],
   ];
-  expect(others.map((args) => lockstep("etcd", ...args).status)).toEqual([2, 3, 127]);
+  expect(others.map((args) => lockstep("etcd", ...args).status)).toEqual([2, 3, 127, 124]);
 });
 
 test("open plays a released file, and keeps its exit codes", async ({ installed: { program, lockstep }, page }) => {

@@ -9,11 +9,12 @@ import { readParameters } from "../../app/shared/url/parameters.ts";
 import { readFaults } from "../../engine/gateway/faults/file.ts";
 import { vocabulary } from "../../engine/gateway/faults/grammar.ts";
 import { gatewaySpec } from "../../engine/gateway/spec.ts";
+import { declarationOf } from "../../engine/labs/catalog.ts";
 import { COMMANDS } from "../../engine/sim/commands/table.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import manifest from "../../package.json";
 import { RUN_FILES } from "../links/corpus.ts";
-import { COMMAND_TYPES, linesOf, LOCK_FOLDERS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
+import { COMMAND_TYPES, linesOf, LOCK_FOLDERS, PROGRAM_IDS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
 
 // The type check fails if a documented type moves.
 export type { Lock } from "../../engine/labs/lock.ts";
@@ -27,7 +28,7 @@ const missing = (released: readonly string[], current: readonly string[]) =>
   released.filter((name) => !current.includes(name));
 
 it("story ids and scene numbers", () => {
-  expect(STORY_IDS).toHaveLength(299);
+  expect(STORY_IDS).toHaveLength(301);
   expect(
     missing(
       STORY_IDS,
@@ -40,6 +41,8 @@ it("story ids and scene numbers", () => {
 });
 
 it("command types", () => expect(missing(COMMAND_TYPES, Object.keys(COMMANDS))).toEqual([]));
+
+it("program ids", () => expect(PROGRAM_IDS.filter((id) => declarationOf(id) === undefined)).toEqual([]));
 
 it("npm scripts", () => {
   const released =
@@ -118,13 +121,16 @@ it("the grammar of fault files", () => {
     when nobody holds the lock and key a exists and key b is missing and key c is 1, slow the disk of n2 to 1s
     when there is a leader and there is no leader and there is no majority, lose 10% of messages
     when a member asks for votes and n1 leads and n2 follows, hand over to n3
-    when n1 runs and n2 is paused and n3 is down, heal`;
-  expect(readFaults(file, gatewaySpec(1, [1, 2, 3]).config)).toHaveLength(12);
+    when n1 runs and n2 is paused and n3 is down, heal
+    150ms after a client calls Txn on /lock, pause the caller for 12s or until another client releases the lock
+    when a client calls Txn, isolate the caller's lease for 3s or until another client has held the lock for 1s
+    when a client calls Txn, delay the reply by 3s or until another client acquires the lock`;
+  expect(readFaults(file, gatewaySpec(1, [1, 2, 3]).config)).toHaveLength(15);
 });
 
 it("the forms of fault lines", () => {
   const forms = Object.values(vocabulary(gatewaySpec(1, [1, 2, 3]).config)).flat();
-  expect(missing(linesOf("fault-forms-9.txt"), forms)).toEqual([]);
+  expect(missing(["fault-forms-9.txt", "fault-forms-10.txt"].flatMap(linesOf), forms)).toEqual([]);
 });
 
 it("every field of a story file, at its documented limit", async () => {
@@ -173,7 +179,7 @@ describe("documented source paths", () => {
 
   it("extension points", () => {
     const paths = [
-      ...linesOf("source-paths-9.txt"),
+      ...["source-paths-9.txt", "source-paths-10.txt"].flatMap(linesOf),
       ...LOCK_FOLDERS.map((lock) => `engine/labs/locks/${lock}`),
       ...words("en-labs zh-labs en-rest zh").map((name) => `app/i18n/${name}.ts`),
       ...words(`engine/labs/stories/index.ts engine/scenario/stories engine/story/scripts engine/sim/commands

@@ -18,13 +18,16 @@ for (const [specifier, names] of Object.entries({
   });
 
 const FIELDS = {
-  EtcdOptions: "seed members ports tls release faults onStrike allowedHosts onEvent onCall onFault",
+  EtcdOptions:
+    "seed members ports tls release faults onStrike allowedHosts onEvent onCall onFault quotaBytes maxRequestBytes maxTxnOps",
   Etcd: "endpoints env leader strike until stop inject",
   Report: `broken strikes unstruck lost isFull hash runFile link clients injected untriggered stuck staleWrites events
     invariants violation lag`,
   Injection: "time seconds fault targets",
-  Call: "time seconds client method key isWrite ttl lock",
+  Call: "time seconds client method key isWrite ttl lock connection",
   LockLoss: "client lock cause by held name",
+  ExpiryEvent: "type time seconds client keys revision",
+  NextWriteEvent: "type time seconds client key after",
   MountOptions: "site story s src at until start show act size keys lang theme",
   StoryProps: "site story src onlockstep-step",
   Strike: "seconds fault struck",
@@ -56,7 +59,7 @@ test("a program that uses every released type still compiles", async () => {
     import type { StoryElement } from "lockstep/embed/element";
     import type { Deck } from "lockstep/embed/reveal";
     import type { EtcdOptions, Etcd, Strike, Report } from "lockstep/etcd";
-    import type { Call, Injection, LockLoss } from "lockstep/etcd";
+    import type { Call, Injection, LockLoss, ExpiryEvent, NextWriteEvent, RunEvent } from "lockstep/etcd";
     import type { StoryProps } from "lockstep/embed/react";
     const toNewNames = (command: Command, events: Events): [StageCommand, StageEventMap] => [command, events];
     const toOldNames = (command: StageCommand, events: StageEventMap): [Command, Events] => [command, events];`;
@@ -72,13 +75,14 @@ test("a program that uses every released type still compiles", async () => {
 
 // These parsers reject an unknown flag before they act on --help.
 const GATEWAY = "--no-open --gateway --ports 0 --cert-file c --key-file k --allow-host a --allow-host b";
+const LIMITS = "--quota-backend-bytes 1000000 --max-request-bytes 1000 --max-txn-ops 8";
 for (const command of [
   `node bin/lockstep.mjs -p 0 --port 0 ${GATEWAY} -v --version -h --help`,
   `node bin/lockstep.mjs etcd --faults f --fault f --list-faults --seed 1 --members 3 --ports 0 --cert-file c
-    --key-file k --release 3.7.4 --out o --page p --mask --strict --json --allow-host h -h`,
+    --key-file k --release 3.7.4 --out o --page p --mask --strict --json --allow-host h --timeout 1s ${LIMITS} -h`,
   `node bin/lockstep.mjs explore --all --max-runs 1 --jobs 1 --timeout 1s --shard 1/2 --kill-clients --expire-leases
     --json --junit j --out o --seed 1 --members 3 --release 3.7.4 --ports 0 --cert-file c --key-file k --allow-host h
-    --page p --mask -v --version -h --help`,
+    --page p --mask --confirm 2 ${LIMITS} -v --version -h --help`,
   "node bin/lockstep.mjs open f -p 0 --port 0 --no-open -h --help",
   `node bin/lockstep.mjs export --at 1 --from 1 --to 2 --seconds 1 --width 400 --lang en --theme dark --font f --url u
     --all --force -h --help`,

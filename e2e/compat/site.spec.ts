@@ -1,5 +1,6 @@
 /** Released URLs, panel ids and presentation keys. */
-import { encodeLink } from "../../app/shared/link/link.ts";
+import { decodeLink, encodeLink } from "../../app/shared/link/link.ts";
+import { fencingOf } from "../../engine/labs/config.ts";
 import { expect, test } from "../harness.ts";
 import { linkNamed, RELEASED_RUNS } from "../links/corpus.ts";
 import { runOf, unpack } from "../links/page-facts.mjs";
@@ -62,6 +63,15 @@ test("the search for a failure starts from a link or a story", async ({ page }) 
     });
   }
 });
+
+for (const fencing of ["writes", "off"])
+  test(`find=${fencing} and program choose what is searched`, async ({ page }) => {
+    await page.goto(`/?sandbox=locks&find=${fencing}&program=redis-token-counted`);
+    await expect(page).toHaveURL(new RegExp(`find=${fencing}#s=`));
+    const link = decodeLink(new URL(page.url()).hash);
+    const lab = link.ok ? link.value.spec.config.lab : undefined;
+    expect(lab && [lab.system, lab.variant, fencingOf(lab)]).toEqual(["redis-token", "counted", fencing]);
+  });
 
 test("the catalogue keeps its query, a story its scene, and the player its parameters", async ({ page }) => {
   await page.goto("/stories/?q=lost+heartbeat&ending=wrong");

@@ -9,8 +9,8 @@ import { Run } from "../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { EXPLORE_FILE, RELEASED_RUNS, RUN_FILES } from "../links/corpus.ts";
 
-it("the corpora of engines 8 and 9 are complete", () =>
-  expect([RELEASED_RUNS.length, RUN_FILES.length]).toEqual([27, 5]));
+it("the corpora of engines 8 to 10 are complete", () =>
+  expect([RELEASED_RUNS.length, RUN_FILES.length]).toEqual([32, 5]));
 
 it.each(RELEASED_RUNS)("$name replays, with its branches", async ({ packed, kept }) => {
   const decoded = decodeLink(`#s=${packed}`);

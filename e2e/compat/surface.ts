@@ -1,6 +1,6 @@
 /**
- * The public names of releases bf6303c and ed932499. Users' programs depend on them, so nothing is removed or renamed in
- * this folder: a renamed name keeps its old form as an alias.
+ * The public names of releases bf6303c, ed932499 and 28134202. Users' programs depend on them, so nothing is removed or
+ * renamed in this folder: a renamed name keeps its old form as an alias.
  */
 import { readFileSync } from "node:fs";
 
@@ -11,7 +11,24 @@ export const linesOf = (path: string): string[] =>
     .trim()
     .split(/\r?\n/);
 
-export const STORY_IDS = words(linesOf("../links/corpus-8/story-ids.txt").join(" "));
+export const STORY_IDS = [
+  ...linesOf("../links/corpus-8/story-ids.txt"),
+  "fence-the-read three-clients-counter",
+].flatMap(words);
+
+/** The values of the parameter `program`. */
+export const PROGRAM_IDS = words(`
+  etcd-fair-published etcd-fair-mended etcd-fair-guarded etcd-fair-herd etcd-fair-published-noting
+  etcd-fair-mended-noting etcd-txn-published etcd-txn-retry etcd-txn-watch etcd-mutex-3.4 etcd-mutex-3.5
+  etcd-mutex-service etcd-election-published etcd-election-mended etcd-uses-published etcd-uses-mended
+  etcd-uses-publisher zookeeper-published zookeeper-mended zookeeper-herd zookeeper-no-rewatch zookeeper-by-text
+  zookeeper-expired-only zookeeper-takes-found zookeeper-asks-owner zookeeper-container zookeeper-czxid
+  redis-timestamp-published redis-timestamp-mended redis-timestamp-if-live redis-token-published redis-token-counted
+  redisson-watchdog redisson-lease-time redisson-fair redisson-fenced redlock-published pg-row-published
+  pg-row-autocommit pg-row-mended pg-advisory-published pg-advisory-xact pg-advisory-mended pg-table-published
+  pg-table-mended optimistic-published pg-version-published pg-version-unchecked pg-version-mended
+  kube-lease-published kube-lease-carries-on kube-lease-fenced
+`);
 
 export const COMPARISON_IDS = words(`
   abandoned clock-jumps clocks closed-channel container cut-off cut-off-zookeeper disconnected discovery
@@ -66,6 +83,7 @@ export const SCENE_COUNTS = {
   "redisson-watchdog": 8,
   "redisson-replica": 7,
   "kubernetes-lease": 8,
+  "fence-the-read": 7,
 };
 
 const POSTERS = ["en", "zh-CN"].flatMap((lang) =>

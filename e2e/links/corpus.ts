@@ -37,7 +37,7 @@ const linksIn = (folder: string): Released[] =>
 /** The links for which the page's own state was recorded. */
 export const CORPUS = ["corpus", "corpus-8"].flatMap(linksIn);
 /** These have only what the embed protocol reported. */
-export const LINKS_9: readonly Pick<Released, "name" | "address" | "kept">[] = linksIn("corpus-9");
+const LATER_LINKS: readonly Pick<Released, "name" | "address" | "kept">[] = ["corpus-9", "corpus-10"].flatMap(linksIn);
 
 /** A story file as `lockstep explore` wrote it. */
 export const EXPLORE_FILE = fileURLToPath(new URL("corpus-9/export/explore-guest-list.lockstep.json", import.meta.url));
@@ -56,9 +56,9 @@ export const RUN_FILES = ["corpus-8/files", "corpus-9/files"].flatMap((folder) =
   })),
 );
 
-/** The runs of engines 8 and 9 in link form (`1.…`), whether they were released as links or as files. */
+/** The runs of engines 8 to 10 in link form (`1.…`), whether they were released as links or as files. */
 export const RELEASED_RUNS = [
-  ...[...CORPUS, ...LINKS_9].flatMap(({ name, address, kept }) => {
+  ...[...CORPUS, ...LATER_LINKS].flatMap(({ name, address, kept }) => {
     const [, packed] = /[#&]s=(1\.[\w-]+)/.exec(address) ?? [];
     return packed === undefined || kept === undefined ? [] : [{ name, kept, packed }];
   }),
