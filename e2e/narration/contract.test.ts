@@ -5,7 +5,7 @@
 import { headlineAt } from "../../app/features/export/headline.ts";
 import { memberModel } from "../../app/views/stage/cluster/model.ts";
 import { isDeepStrictEqual } from "node:util";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { imageAt, plainClip, STILL_SECONDS } from "../../app/features/export/clip.ts";
 import { languageOf, loadLang } from "../../app/i18n/language.ts";
 import { rowsOf, standsForClient } from "../../app/playback/store/lock-facts.ts";
@@ -36,7 +36,9 @@ import { ALL_STORIES } from "../../engine/story/catalog.ts";
 import type { CaseOutcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { recordReplay } from "../../engine/story/record-replay.ts";
 import { runPlot } from "../../engine/story/run-plot.ts";
+import { EtcdOracle } from "../../engine/systems/etcd/oracle.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { replayOf } from "../../scripts/test/replays.ts";
 import { type Snapshot, snapshotsOf } from "./oracle.ts";
@@ -108,15 +110,15 @@ interface Tampering {
 const same = <Value>(value: Value): Value => value;
 
 /** Lists each instant at which a view says something else than the replay's timeline does. */
-async function disagreementsIn(story: Story, tampering: Tampering = {}) {
+async function disagreementsIn(story: Story, tampering: Tampering = {}, record = replayOf) {
   const { spec, startsAt } = story;
   const { script: _, ...asCase } = story;
   const end = inMicros(story.endsAt);
-  const recorded = replayOf(story);
+  const recorded = record(story);
   const withAccount = (change = same<Account>) => ({ ...recorded, account: change(recorded.account) });
   const replay = withAccount(tampering.replay);
   const { subject, clients } = replay.account;
-  const outcome = spec.config.lab && (outcomeOf(asCase, replayOf) as CaseOutcome).account;
+  const outcome = spec.config.lab && (outcomeOf(asCase, record) as CaseOutcome).account;
   const catalogue = outcome && lanesOf((tampering.catalogue ?? same)(outcome), end, "en");
   const clip = plainClip(["", ""], withAccount(tampering.image), { from: 0, to: end }, STILL_SECONDS);
   const lanes = programLanes(replay, "en");
@@ -224,3 +226,18 @@ it.each<[string, string, Tampering, string]>([
   );
   expect((await disagreementsIn(story, tampering)).map((one) => one.who)).toContain(who);
 });
+
+it.each(["fair-lock", "pause-open-write", "waiter-dies-published"])(
+  "notices a fold that takes the last in the queue for the holder, although all views of %s agree",
+  async (id) => {
+    // oxlint-disable-next-line typescript/unbound-method
+    const { queue } = EtcdOracle.prototype;
+    const reversed = vi.spyOn(EtcdOracle.prototype, "queue").mockImplementation(function (this: EtcdOracle) {
+      return queue.call(this).toReversed();
+    });
+    onTestFinished(() => reversed.mockRestore());
+    const story = ALL_STORIES.find((one) => one.id === id)!;
+    const found = await disagreementsIn(story, {}, (plot) => recordReplay(ALL_SYSTEMS, plot, []));
+    expect(found.map((one) => one.who)).toContain("oracle");
+  },
+);

@@ -1,18 +1,20 @@
 /**
  * An independent record of a run's state. It reads the simulation, and uses neither the replay nor the story's facts.
  */
+import { isEqual } from "../../engine/base/share.ts";
 import { linkKey, type Micros, type ProcessId } from "../../engine/index.ts";
+import { systemOf } from "../../engine/labs/systems.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import type { TraceEvent } from "../../engine/sim/events.ts";
 import type { Plot, RecordedAction } from "../../engine/replay.ts";
 import { commandsAt } from "../../engine/verify/fault.ts";
-import { LabObserver } from "../../engine/verify/lab.ts";
 import { holds } from "../../engine/verify/predicate.ts";
 import { Simulation } from "../../engine/verify/simulation.ts";
 import type { ProcessState } from "../../engine/verify/state.ts";
 import { faultsOf } from "../../engine/verify/story-steps.ts";
+import { LockTruth } from "./lock-truth.ts";
 
-interface ClusterSnapshot {
+export interface Snapshot {
   readonly at: Micros;
   readonly processes: ReadonlyMap<ProcessId, Readonly<ProcessState>>;
   readonly members: readonly ProcessId[];
@@ -22,62 +24,46 @@ interface ClusterSnapshot {
   readonly hasElection: boolean;
   readonly cuts: ReadonlySet<string>;
   readonly primaries: readonly ProcessId[];
-}
-
-export interface Snapshot extends ClusterSnapshot {
   readonly holder: ProcessId | null;
   readonly believers: readonly ProcessId[];
 }
 
-/** Only these events change a cluster snapshot. */
+/** Besides the lock and the primaries, only these events change a snapshot. */
 const CHANGES = /^(?:cut|mended|booted|resumed|paused|crashed|panicked|retired|recovered|role-changed|conf-switched)$/;
 
 /** The state after each instant at which it changed, on the story's clock. */
-export function snapshotsOf(plot: Plot, own: readonly RecordedAction[], until: Micros): Snapshot[] {
-  const { spec, startsAt } = plot;
-  const lab = spec.config.lab === undefined ? null : new LabObserver(spec.config.lab);
-  const ofCluster = simulate(plot, own, until, lab);
-  const { held = [], believed = [] } = lab?.history(startsAt + until) ?? {};
-  const edges = [...held, ...believed].flatMap(({ from, to }) => [from, to ?? from]);
-  const times = new Set([...ofCluster.map(({ at }) => at), ...edges.map((at) => Math.max(0, at - startsAt))]);
-  return [...times]
-    .sort((a, b) => a - b)
-    .map((at) => {
-      const cluster = ofCluster.findLast((one) => one.at <= at) as ClusterSnapshot;
-      const covers = ({ from, to }: { readonly from: Micros; readonly to: Micros | null }): boolean =>
-        from <= startsAt + at && (to === null || startsAt + at < to);
-      return {
-        ...cluster,
-        at,
-        holder: held.findLast(covers)?.client ?? null,
-        believers: believed.filter(covers).flatMap(({ client }) => client ?? []),
-      };
-    });
-}
-
-function simulate(
+export function snapshotsOf(
   { spec, startsAt, steps }: Plot,
   own: readonly RecordedAction[],
   until: Micros,
-  lab: LabObserver | null,
-): ClusterSnapshot[] {
+): Snapshot[] {
+  const { lab } = spec.config;
+  const lock = lab && new LockTruth(lab);
+  const roleIn = lab && systemOf(lab).roleIn;
+  const promoted = new Set<ProcessId>();
   const cuts = new Set<string>();
   let hasChanged = true;
   const faults = [...faultsOf(steps), ...own.map(({ at, command }) => commandsAt(at, command))];
   const listener = (traced: TraceEvent): void => {
-    const { event } = traced;
-    lab?.add(traced);
+    const { process, event } = traced;
+    lock?.add(traced);
+    const role = event.type === "crashed" || event.type === "panicked" ? "down" : roleIn?.(event);
+    if (process !== null && role) promoted[role === "primary" ? "add" : "delete"](process);
     hasChanged ||= CHANGES.test(event.type);
     if (event.type === "cut") for (const link of event.links) cuts.add(linkKey(link));
     if (event.type === "mended") for (const link of event.links) cuts.delete(linkKey(link));
   };
   const simulation = new Simulation(ALL_SYSTEMS, { spec, startsAt, faults }, { listener });
   const { state, sim, injector } = simulation;
-  const snapshots: ClusterSnapshot[] = [];
-  for (let now = startsAt; now <= startsAt + until; now = Math.min(sim.nextAt, injector.nextAt)) {
+  const snapshots: Snapshot[] = [];
+  const after = (now: Micros): Micros => Math.min(sim.nextAt, injector.nextAt, lock?.expiryAfter(now) ?? Infinity);
+  for (let now = startsAt; now <= startsAt + until; now = after(now)) {
     simulation.runUntil(now);
-    const primaries = (lab?.history(now).primaries ?? []).filter((id) => state.processes.get(id)?.status === "running");
-    if (!hasChanged && String(primaries) === String(snapshots.at(-1)?.primaries)) continue;
+    const primaries = [...promoted].filter((id) => state.processes.get(id)?.status === "running");
+    const [holder, believers] = [lock?.holderAt(now) ?? null, [...(lock?.believers ?? [])]];
+    const last = snapshots.at(-1);
+    if (!hasChanged && isEqual([primaries, holder, believers], [last?.primaries, last?.holder, last?.believers]))
+      continue;
     hasChanged = false;
     snapshots.push({
       at: now - startsAt,
@@ -89,6 +75,8 @@ function simulate(
       hasElection: holds({ is: "election" }, state),
       cuts: new Set(cuts),
       primaries,
+      holder,
+      believers,
     });
   }
   return snapshots;

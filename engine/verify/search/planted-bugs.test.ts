@@ -1,12 +1,10 @@
 /** Tests the tester: each single bug in a fixed program must turn a cell red that is not red for that program. */
-import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { AnyProgram, CommonLocals, ProgramStep, StepTransition } from "../../labs/program.ts";
 import { believing, type WorkLocals } from "../../labs/steps/work.ts";
 import { PROGRAMS, programNamed } from "../../labs/systems.ts";
+import { RECORDED_CARDS } from "./recorded-cards.ts";
 import { defaultLab, searchOf, violationsIn } from "./testing.ts";
-
-const CARDS = JSON.parse(readFileSync(new URL("report-cards.json", import.meta.url), "utf8"));
 
 type Step = ProgramStep<WorkLocals, object>;
 type Turn = StepTransition<CommonLocals>;
@@ -122,19 +120,30 @@ const PLANTED: Record<string, [name: string, cell: string, bug: Bug][]> = {
   ],
 };
 
+/** Whether the cell is red with the bug, and only with it. */
+function turnsRed(id: string, cell: string, bug: Bug): boolean {
+  if (cell in RECORDED_CARDS[id]!.violations) return false;
+  const [programs, parent] = [PROGRAMS as Record<string, AnyProgram>, programNamed(id)];
+  programs[id] = { ...parent, steps: { ...parent.steps, ...bug(parent.steps) } } as AnyProgram;
+  try {
+    const search = searchOf(defaultLab(id));
+    const { plan } = search;
+    const isRed = (jobs: ReturnType<typeof search.run>[]) => cell in violationsIn({ plan, jobs, isRunning: false });
+    return isRed([]) || plan.jobs.some(({ kind }, i) => cell.startsWith(kind) && isRed([search.run(i)]));
+  } finally {
+    programs[id] = parent;
+  }
+}
+
 it.each(Object.entries(PLANTED).flatMap(([id, bugs]) => bugs.map(([name, cell, bug]) => ({ id, name, cell, bug }))))(
   "$id with $name violates $cell",
-  ({ id, cell, bug }) => {
-    expect(Object.keys(CARDS[id])).not.toContain(cell);
-    const [programs, parent] = [PROGRAMS as Record<string, AnyProgram>, programNamed(id)];
-    programs[id] = { ...parent, steps: { ...parent.steps, ...bug(parent.steps) } } as AnyProgram;
-    try {
-      const search = searchOf(defaultLab(id));
-      const { plan } = search;
-      const isRed = (jobs: ReturnType<typeof search.run>[]) => cell in violationsIn({ plan, jobs, isRunning: false });
-      expect(isRed([]) || plan.jobs.some(({ kind }, i) => cell.startsWith(kind) && isRed([search.run(i)]))).toBe(true);
-    } finally {
-      programs[id] = parent;
-    }
-  },
+  ({ id, cell, bug }) => expect(turnsRed(id, cell, bug)).toBe(true),
 );
+
+it.each([
+  ["red", "leader-crash overlap"],
+  ["green", "none overlap"],
+])("a bug that changes nothing is rejected in a cell that is %s without it", (colour, cell) => {
+  expect(cell in RECORDED_CARDS["redis-token-counted"]!.violations).toBe(colour === "red");
+  expect(turnsRed("redis-token-counted", cell, () => ({}))).toBe(false);
+});
