@@ -9,17 +9,15 @@ import { readOutcomes } from "./stories.mjs";
 
 /**
  * @param {import("./targets.mjs").Job} job
- * @param {string | undefined} url
- * @param {string | undefined} devIndex
+ * @param {import("./targets.mjs").Options} options
  */
-export async function buildCatalogue({ files, folderOf }, url, devIndex) {
+export async function buildCatalogue({ files, folderOf }, { url, devIndex, stories }) {
   /** @type {typeof import("../../app/pages/catalog/pages.tsx")} */
-  const { pagesOf } = await importSource("app/pages/catalog/pages.tsx");
+  const { pagesOf, storyPagesOf } = await importSource("app/pages/catalog/pages.tsx");
   const index = devIndex ?? readText(folderOf("app"), "template.html");
   const script = await bundleScript("app/pages/catalog/browser/start.ts");
-  const pages = [
-    ...pagesOf(readOutcomes(folderOf("outcomes")), { index, icon: inlineIcon(), script, hash: sourceHash, url }),
-  ];
+  const site = { index, icon: inlineIcon(), script, hash: sourceHash, url };
+  const pages = [...(stories === undefined ? pagesOf : storyPagesOf)(readOutcomes(folderOf("outcomes")), site)];
   for (const [path, text] of pages)
     if (!path.endsWith(".png")) write(join(files, path), devIndex === undefined ? fitForHosts(path, text) : text);
   const previews = pages.filter(([path]) => path.endsWith(".png"));

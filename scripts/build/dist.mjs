@@ -9,10 +9,10 @@ export const DIST = join(ROOT, "dist");
 
 /**
  * @param {import("./builder.mjs").Builder} builder
- * @param {{ folder?: string, downloads?: boolean }} [how] Default: the whole site, in `dist/`
+ * @param {{ folder?: string, targets?: readonly string[] }} [how] Default: the whole site, in `dist/`
  */
-export async function writeSite(builder, { folder = DIST, downloads = true } = {}) {
-  const parts = await Promise.all(builder.siteTargets({ downloads }).map((name) => builder.files(name)));
+export async function writeSite(builder, { folder = DIST, targets = builder.siteTargets({ downloads: true }) } = {}) {
+  const parts = await Promise.all(targets.map((name) => builder.files(name)));
   await replace(folder, (staging) => parts.forEach((part) => copy(part, staging)));
 }
 

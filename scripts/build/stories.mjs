@@ -28,9 +28,12 @@ export function literal(value) {
   return `JSON.parse('${JSON.stringify(value).replaceAll(/['\\]/g, "\\$&")}')`;
 }
 
-/** @param {import("./targets.mjs").Job} job */
-export async function buildOutcomes({ out }) {
-  write(join(out, "outcomes.json"), JSON.stringify((await loadStories()).outcomes()));
+/**
+ * @param {import("./targets.mjs").Job} job
+ * @param {readonly string[]} [only] story ids. Default: all
+ */
+export async function buildOutcomes({ out }, only) {
+  write(join(out, "outcomes.json"), JSON.stringify((await loadStories()).outcomes(only)));
 }
 
 /** @type {(folder: string) => import("./story-data.ts").BuiltReplay[]} */

@@ -17,8 +17,8 @@ export function storiesWith(folder: string) {
   return {
     NARRATED_STORIES,
     replayOf: (story: ScriptedStory): BuiltReplay => ({ story, replay: cached(story) }),
-    outcomes: (): RunOutcome[] =>
-      ALL_STORIES.map((story) => {
+    outcomes: (only?: readonly string[]): RunOutcome[] =>
+      ALL_STORIES.filter(({ id }) => only?.includes(id) ?? true).map((story) => {
         try {
           return outcomeOf(story, cached);
         } catch (cause) {

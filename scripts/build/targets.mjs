@@ -5,7 +5,8 @@ import { COMMITS } from "./released-engines.mjs";
  * @typedef {object} Options
  * @property {readonly number[]} [releases] the older engines that the site contains
  * @property {string | undefined} [url] the site's public URL, which link previews need
- * @property {string} [devIndex] the development server's index.html
+ * @property {readonly string[] | undefined} [stories] the only stories that get pages and posters. The comparisons are then left out
+ * @property {string | undefined} [devIndex] the development server's index.html
  *
  * @typedef {object} Job
  * @property {string} out the target's folder
@@ -42,7 +43,7 @@ const BUNDLES = ["app", "catalogue", "player", "sdk", "examples"];
  * @param {Options} options
  * @returns {Readonly<Record<string, Target>>}
  */
-export function targetsFor({ releases = [], url, devIndex }) {
+export function targetsFor({ releases = [], url, devIndex, stories }) {
   return {
     replays: {
       title: "story replays",
@@ -55,7 +56,8 @@ export function targetsFor({ releases = [], url, devIndex }) {
       sources: ENGINE,
       // It then finds those replays in the cache.
       needs: ["replays"],
-      build: async (job) => (await import("./stories.mjs")).buildOutcomes(job),
+      settings: stories,
+      build: async (job) => (await import("./stories.mjs")).buildOutcomes(job, stories),
     },
     app: {
       title: "the page",
@@ -67,9 +69,9 @@ export function targetsFor({ releases = [], url, devIndex }) {
       title: "catalogue pages and posters",
       sources: [...APP, "scripts/picture"],
       needs: devIndex === undefined ? ["app", "outcomes"] : ["outcomes"],
-      settings: [url, devIndex],
+      settings: [url, devIndex, stories],
       serves: /^\/(?:story|stories|compare|404\.html)(?:\/|$)/,
-      build: async (job) => (await import("./catalogue.mjs")).buildCatalogue(job, url, devIndex),
+      build: async (job) => (await import("./catalogue.mjs")).buildCatalogue(job, { url, devIndex, stories }),
     },
     sdk: {
       title: "the embed SDK",

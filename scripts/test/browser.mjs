@@ -12,7 +12,9 @@ import { playwright } from "./runners.mjs";
 
 /** @typedef {import("./runners.mjs").Runner} Runner */
 
-const quietBuilder = async () => new Builder({ releases: await availableReleases() }, () => undefined);
+/** @param {import("../build/targets.mjs").Options} [options] */
+const quietBuilder = async (options) =>
+  new Builder({ releases: await availableReleases(), ...options }, () => undefined);
 
 /** @type {Promise<unknown> | undefined} */
 let whole;
@@ -23,10 +25,13 @@ const QUICK_SITE = join(ROOT, ".tmp/quick-site");
 
 /** @type {Promise<unknown> | undefined} */
 let quick;
-/** The quick tier downloads nothing, so its site is incomplete and stays out of `dist/`. */
+/** The stories whose posters the journeys open. */
+const QUICK_STORIES = ["figure-8"];
+const QUICK_TARGETS = ["app", "replays", "catalogue", "sdk", "player"];
+/** The quick tier builds only what its journeys open, so its site stays out of `dist/`. */
 const buildQuickSite = () =>
-  (quick ??= quietBuilder().then((builder) =>
-    Promise.all([writeSite(builder, { folder: QUICK_SITE, downloads: false }), builder.build("gateway-host")]),
+  (quick ??= quietBuilder({ stories: QUICK_STORIES }).then((builder) =>
+    Promise.all([writeSite(builder, { folder: QUICK_SITE, targets: QUICK_TARGETS }), builder.build("gateway-host")]),
   ));
 
 /** @type {Runner} */

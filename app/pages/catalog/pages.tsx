@@ -55,14 +55,21 @@ export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): Reado
       `${path}index.html`,
       staticPage(site, tags(title, description, ENGLISH, preview), body(main, root), root),
     ]),
-    ...outcomes.flatMap((outcome) => [
+    ...storyPagesOf(outcomes, site),
+    ...homeOf(site),
+  ]);
+}
+
+/** Each story's own pages and posters. */
+export function storyPagesOf(outcomes: readonly RunOutcome[], site: SiteInput): ReadonlyMap<string, string> {
+  return new Map(
+    outcomes.flatMap((outcome) => [
       pageOf(site, outcome, ENGLISH),
       pageOf(site, outcome, CHINESE),
       ...postersOf(outcome),
       ...(site.url === undefined ? [] : previewsOf(outcome)),
     ]),
-    ...homeOf(site),
-  ]);
+  );
 }
 
 /** Link previews run no script and request no language, so each language has its own page. */
