@@ -29,6 +29,38 @@ async function sharedLinks(page: Page): Promise<readonly [story: string, debug: 
   return links;
 }
 
+test("a card leads to a story, the debugger and a fix, and is the same for whoever gets its link", async ({
+  page,
+  context,
+}) => {
+  test.slow();
+  const headline = { name: "The work outlasts the lock, which is not renewed." };
+  await page.goto("/?sandbox&story=failover-forgets&find");
+  await finished(page);
+  await expect(page.getByRole("heading", headline)).toBeVisible();
+  const verdicts = (tab: Page) => tab.locator("td > [data-state]").allTextContents();
+  const [url, card] = [page.url(), await verdicts(page)];
+
+  await page.getByRole("button", { name: /^Primary crash, One holder at a time: Violated/ }).click();
+  await expect(
+    page.getByRole("heading", { name: "A failover of Redis gives this lock to two clients." }),
+  ).toBeVisible();
+  await button(page, "Step through it").click();
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("max");
+  await button(page, "Play").click();
+  await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
+
+  const other = await context.newPage();
+  await other.goto(url);
+  await finished(other);
+  expect(await verdicts(other)).toEqual(card);
+  await button(other, /^Shorten the work to 5 s.*That removes this failure\./).click();
+  await expect(other.getByRole("button", { name: /^None, One holder at a time: Held/ })).toBeVisible();
+  await other.getByRole("button", { name: /^Client pause, One holder at a time/ }).click();
+  await button(other, "Watch it").click();
+  await expect(other.getByText("The run starts.").first()).toBeVisible();
+});
+
 test("fencing only the writes loses an increment, and the links replay it", { tag: "@long" }, async ({ page }) => {
   test.slow();
   await page.goto("/?sandbox=locks&find=writes");
@@ -39,7 +71,7 @@ test("fencing only the writes loses an increment, and the links replay it", { ta
   const [story, debug] = await sharedLinks(page);
 
   await button(page, /^Fence reads and writes/).click();
-  await expect(page.getByRole("heading", { name: /^Only a pause gives this lock two holders/ })).toBeVisible({
+  await expect(page.getByRole("heading", { name: /^Only a pause gave this lock two holders/ })).toBeVisible({
     timeout: 0,
   });
   await expect(cells(page, "violated")).toHaveCount(0);
@@ -100,7 +132,7 @@ test("a lock without tokens is offered a program with them, a comparison, and it
   await openSearch(page, "SET NX PX");
   await finished(page);
   await page.getByRole("button", { name: /^Client pause, Counter stays right: Violated/ }).click();
-  await expect(button(page, /That program issues a fencing token\.$/)).toBeVisible();
+  await expect(button(page, /That program issues a fencing token\. That removes this failure\./)).toBeVisible();
 
   await page.getByRole("combobox", { name: "Compare with" }).selectOption("redis-token-counted");
   await expect(page.getByText(/^The cards differ in \d+ cells/)).toBeVisible({ timeout: 0 });
@@ -186,8 +218,8 @@ test("a lab of terminals has nothing to search, and is offered one that has", { 
 
 test("settings that fail without a fault give a counterexample without one", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox&story=late-release-published&find");
-  await expect(page.getByRole("heading", { name: /^Contention alone/ })).toBeVisible();
-  await expect(counterexample(page)).toContainText("No fault is needed with these settings.");
+  await expect(page.getByRole("heading", { name: /^The work outlasts the lock/ })).toBeVisible();
+  await expect(counterexample(page)).toContainText("but its lock has a TTL of 1 s and is not renewed.");
   await button(page, "Step through it").click();
   await expect(page.getByRole("heading", { name: "A and B both think they hold the lock" })).toBeVisible();
 });

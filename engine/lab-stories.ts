@@ -48,7 +48,16 @@ export { sampleOf } from "./story/recorders/program-sample.ts";
 export { STEP_SPAN } from "./scenario/debug-request.ts";
 export type * from "./verify/search/lab-types.ts";
 export * from "./verify/search/report-card.ts";
-export { searchedLab, withLab } from "./verify/search/lab-setups.ts";
-export { type Fencing, FENCINGS, fencingOf, paramsOf, programOf, withFencing } from "./labs/config.ts";
+export { contendersOf, hasPrimary, isRenewing, searchedLab, withLab } from "./verify/search/lab-setups.ts";
+export {
+  type Fencing,
+  FENCINGS,
+  clientIds,
+  fencingOf,
+  lockOf,
+  paramsOf,
+  programOf,
+  withFencing,
+} from "./labs/config.ts";
 export { withCounterLines } from "./labs/listings/counter.ts";
 export { switchedOffIn } from "./labs/listings/switched-off.ts";

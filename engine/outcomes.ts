@@ -1,4 +1,4 @@
 /** Engine entry point for the types of story outcomes, which the build computes by running each story. */
 export type * from "./story/outcome/outcome.ts";
 export { systemsOfStory } from "./story/systems-used.ts";
-export { RECORDED_CARDS } from "./verify/search/recorded-cards.ts";
+export { RECORDED_CARDS, type RecordedCard } from "./verify/search/recorded-cards.ts";

@@ -4,7 +4,7 @@ import { isFault, type RunScene } from "../trace/view.ts";
 import { always, violatedAt } from "./claims.ts";
 import { not } from "./facts.ts";
 import { HANDOVER, stopsByItself } from "./narrator/locks.ts";
-import { narrate } from "./narrator/narrate.ts";
+import { narrate, type NarratedName } from "./narrator/narrate.ts";
 import type { Aside } from "./aside.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import { hasSingleLock, serverStatus } from "./status.ts";
@@ -13,9 +13,13 @@ import { hasSingleLock, serverStatus } from "./status.ts";
 const VOTE_SECONDS = 9;
 const HAS_LEADER = not({ is: "leaderless" });
 
-const CAMPAIGNS = ["election-started", "pre-election-started", "asks-again"];
-const ACQUISITIONS = ["lock-taken", "lock-overlap", "lock-believed"];
-const OF_LOCK = [
+const CAMPAIGNS: readonly string[] = [
+  "election-started",
+  "pre-election-started",
+  "asks-again",
+] satisfies NarratedName[];
+const ACQUISITIONS = ["lock-taken", "lock-overlap", "lock-believed"] as const;
+const OF_LOCK: readonly string[] = [
   ...ACQUISITIONS,
   "lock-expired",
   "lock-gone",
@@ -23,7 +27,9 @@ const OF_LOCK = [
   "lock-let-go",
   "update-lost",
   "resource-refuses",
-];
+  "counter-stale",
+  "counter-refused",
+] satisfies NarratedName[];
 const OF_REQUESTS = /^(?:write-(?:done|unknown)|call-(?:told|told-else|refused|lost|given-up)|lease-expired)$/;
 
 /** The replay, with the scenes from which `layOut` chooses once a user has acted. */

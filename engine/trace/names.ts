@@ -9,3 +9,7 @@ export function clientName(id: string): string {
 
 /** The display name of any process. A server is shown by its id. */
 export const processName = (id: string): string => (id.startsWith("c") ? clientName(id) : id);
+
+/** A value that a program has built from its client's id, such as the owner `c2/476d`, with the client's name instead. */
+export const withClientNames = (value: string): string =>
+  value.replaceAll(/(?<![\w-])c[1-9]\d?(?=[/=:]|$)/g, clientName);

@@ -69,8 +69,8 @@ interface Handover {
 const HANDOVER_TIMEOUT = 7 * SECOND;
 
 export class Injector {
-  /** Whether a clock jump is over at once. Otherwise the wrong clock counts as an active fault. */
-  acceptsJumps = false;
+  /** Whether the run must make progress despite a fault that never ends. Otherwise such a fault stays active. */
+  acceptsPermanent = false;
   readonly faults: Fault[];
   readonly events: FaultEvent[] = [];
   readonly skipped: SkippedFault[] = [];
@@ -109,7 +109,7 @@ export class Injector {
 
   /** When a fault last started or ended, or null while one is active. */
   get healedAt(): Micros | null {
-    return this.#layers.isHealed(this.acceptsJumps) ? (this.events.at(-1)?.at ?? 0) : null;
+    return this.#layers.isHealed(this.acceptsPermanent) ? (this.events.at(-1)?.at ?? 0) : null;
   }
 
   get untriggered(): Fault[] {

@@ -51,11 +51,10 @@ export class Layers {
   }
 
   /** Whether no fault is active. A crashed client is ignored, because the others must make progress without it. */
-  isHealed(acceptsJumps: boolean): boolean {
-    return this.#layers.every(({ command }) =>
-      command.type === "clock"
-        ? acceptsJumps && command.driftPpm === 0
-        : command.type === "crash" && !this.#members.has(command.process),
+  isHealed(acceptsPermanent: boolean): boolean {
+    return this.#layers.every(
+      ({ owner, command }) =>
+        (acceptsPermanent && owner === null) || (command.type === "crash" && !this.#members.has(command.process)),
     );
   }
 

@@ -5,11 +5,8 @@ import {
   DECLARED,
   declarationOf,
   type LabConfig,
-  labRunConfig,
   type PlacedCell,
   reportCardOf,
-  searchedLab,
-  withLab,
   withProgram,
 } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
@@ -20,7 +17,7 @@ import { SEARCH_MESSAGES } from "./messages.ts";
 import { Progress } from "./progress.tsx";
 import css from "./report-card.module.css";
 import { ReportCard, type Selection } from "./report-card.tsx";
-import { type LabSpec, useSearch } from "./search.ts";
+import { type LabSpec, specFor, useSearch } from "./search.ts";
 
 interface PickerProps {
   readonly lab: LabConfig;
@@ -54,10 +51,10 @@ interface Props {
 
 export function ComparedCards({ spec, card, other, isDue, ...choosing }: Props) {
   const [messages, language] = [useMessages(SEARCH_MESSAGES), useLanguage()];
-  const otherSpec = useMemo(() => {
-    const lab = searchedLab(withProgram(spec.config.lab, present(declarationOf(other), other)));
-    return withLab({ seed: spec.seed, config: labRunConfig(lab) }, lab);
-  }, [spec, other]);
+  const otherSpec = useMemo(
+    () => specFor(spec, withProgram(spec.config.lab, present(declarationOf(other), other))),
+    [spec, other],
+  );
   const [search, { singles }, results] = useSearch(otherSpec, isDue);
   const otherCard = useMemo(() => (results === null ? [] : reportCardOf(results)), [results]);
   const about = ({ config: { lab } }: LabSpec) => ({ lab, caption: programName(language, lab.system, lab.variant) });

@@ -1,7 +1,7 @@
-import { type FailureKind, failureIn, type LabTrialRun } from "../../../engine/lab-stories.ts";
+import { type FailureKind, failureIn, hasThrown, type LabTrialRun } from "../../../engine/lab-stories.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { describeRun } from "./describe.ts";
-import { failureTitle } from "./headline.ts";
+import { runTitle } from "./headline.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
 import { RunActions } from "./run-actions.tsx";
@@ -10,7 +10,8 @@ import { RunActions } from "./run-actions.tsx";
 export function Counterexample({ run, property }: { readonly run: LabTrialRun; readonly property: FailureKind }) {
   const [messages, lang] = [useMessages(SEARCH_MESSAGES), useLang()];
   const failure = failureIn(run, property);
-  const state = failure === undefined ? "held" : failure.isUnavoidable ? "unavoidable" : "violated";
+  const passed = property === "no-progress" && hasThrown(run) ? "throws" : "held";
+  const state = failure === undefined ? passed : failure.isUnavoidable ? "unavoidable" : "violated";
   const [cause, effect] = describeRun(run, failure, lang);
   return (
     <section className={css["counterexample"]} aria-label={messages.examples[state]} data-found={failure && state}>
@@ -22,10 +23,7 @@ export function Counterexample({ run, property }: { readonly run: LabTrialRun; r
       <p>
         <strong>{effect}</strong>
       </p>
-      <RunActions
-        {...{ run, failure }}
-        title={failure ? failureTitle(run.trial, failure, lang) : messages.examples.held}
-      />
+      <RunActions {...{ run, failure }} title={runTitle(run, property, lang) ?? messages.examples.held} />
     </section>
   );
 }

@@ -7,13 +7,13 @@ import {
   holdAt,
   type Micros,
   lockNamed,
-  present,
   type ProcessId,
   SECOND,
   spansAt,
 } from "../../../engine/index.ts";
 import {
   backingSystemOf,
+  contendersOf,
   type InjectedLabFault,
   type LabFailure,
   type LabFault,
@@ -21,6 +21,7 @@ import {
 } from "../../../engine/lab-stories.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
+import { faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";
 import { serverRoleOf } from "./lab-terms.ts";
 import { lineOf } from "./matrix-model.ts";
 import { RUN_MESSAGES } from "./run-messages.ts";
@@ -30,9 +31,19 @@ export function secondsText(time: Micros, lang: Lang): string {
   return `${Number((time / SECOND).toFixed(Math.abs(time) < SECOND ? 3 : 1))} ${lang === "en" ? "s" : "秒"}`;
 }
 
-export const labOf = ({ trial }: Pick<LabTrialRun, "trial">) => present(trial.spec.config.lab, "the lab of a trial");
-
 export const systemOf = (run: LabTrialRun) => backingSystemOf(labOf(run).system);
+
+/** The mode of the connection pool that the run's clients use, if any. */
+export function poolOf(run: LabTrialRun): string | undefined {
+  const pool = labOf(run).setup?.options?.["pool"];
+  return typeof pool === "string" && pool !== "none" ? pool : undefined;
+}
+
+/** The event that a client mistook for its turn, if that is what caused an overlap. */
+export function signalOf(run: LabTrialRun, { kind, cause }: LabFailure, lang: Lang): string | undefined {
+  const isNeighbours = cause === "not-first" && neighbourIn(run) !== undefined;
+  return kind === "overlap" ? RUN_MESSAGES[lang].signals[isNeighbours ? "other-lock" : cause] : undefined;
+}
 
 export function placeText(fault: LabFault, lang: Lang): string {
   const [messages, line] = [RUN_MESSAGES[lang], lineOf(fault)];
@@ -79,7 +90,7 @@ function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): strin
   const [who, second] = [clientName(client), clientName(other ?? "")];
   if (kind === "overlap") {
     if (holdsAt(account, other, at)) return messages.takesOver(second, who);
-    const signal = messages.signals[cause];
+    const signal = signalOf(run, failure, lang);
     return signal === undefined ? messages.bothBelieve(second, who) : messages.mistakes(second, signal, who);
   }
   if (kind === "stale-write") {
@@ -95,26 +106,53 @@ function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): strin
   return (wantsLock ? messages.stillWaits : messages.unfinished)(who, secondsText(at - startsAt, lang));
 }
 
-/** The faults with the loss of the lock, and then the failure. A fault that is injected after the failure did not cause it. */
+/** What sets the run apart from a healthy lab with the reader's settings. */
+function settingsOf(run: LabTrialRun, lang: Lang): string[] {
+  const { withPool, withNeighbour, withServers } = RUN_MESSAGES[lang];
+  const [lab, pool, neighbour] = [labOf(run), poolOf(run), neighbourIn(run)];
+  const first = clientName(contendersOf(lab)[0] ?? "");
+  return [
+    withServers[run.trial.setup ?? "given"]?.(lab.servers, first),
+    pool && withPool(pool),
+    neighbour && withNeighbour(clientName(neighbour.client), neighbour.lock, lab.lock),
+  ].filter((clause) => typeof clause === "string");
+}
+
+/** The faults with the loss of the lock, and then the failure. */
 export function describeFailure(run: LabTrialRun, failure: LabFailure, lang: Lang): readonly [string, string] {
-  const messages = RUN_MESSAGES[lang];
-  const faults = run.injected.filter(({ at }) => at <= failure.at).map((fault) => faultClause(run, fault, lang));
-  const { setup = "given" } = run.trial;
-  const pool = setup === "configured" && labOf(run).setup?.options?.["pool"];
-  const setting = pool ? [messages.withPool(String(pool))] : setup === "second-lock" ? [messages.withNeighbour] : [];
+  const { sentence, noFault, overruns } = RUN_MESSAGES[lang];
+  const faults = faultsBefore(run, failure).map((fault) => faultClause(run, fault, lang));
+  const [settings, overrun] = [settingsOf(run, lang), overrunOf(run, failure)];
+  const reasons = overrun
+    ? [
+        overruns(
+          clientName(overrun.client),
+          secondsText(overrun.work, lang),
+          secondsText(overrun.ttl, lang),
+          overrun.renews,
+        ),
+      ]
+    : faults;
   const cause = [
-    messages.sentence([...setting, ...(faults.length > 0 ? faults : [messages.noFault])]),
+    ...(settings.length > 0 ? [sentence(settings)] : []),
+    sentence(reasons.length > 0 ? reasons : [noFault]),
     ...lossBehind(run, failure, lang),
   ];
-  return [cause.join(LOCK_MESSAGES[lang].space), messages.sentence([failureClause(run, failure, lang)])];
+  return [cause.join(LOCK_MESSAGES[lang].space), sentence([failureClause(run, failure, lang)])];
 }
 
 /** As `describeFailure`, for a run that may have passed. */
 export function describeRun(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang): readonly string[] {
   if (failure !== undefined) return describeFailure(run, failure, lang);
-  const { sentence, passed, withoutFault } = RUN_MESSAGES[lang];
+  const { sentence, passed, withoutFault, throwsError } = RUN_MESSAGES[lang];
   const faults = run.injected.map((fault) => faultClause(run, fault, lang));
-  return [sentence(faults.length > 0 ? faults : [withoutFault]), sentence([passed])];
+  const thrown = run.troubles.flatMap(({ client, ending, error }) =>
+    ending === "threw" ? throwsError(clientName(client), error ?? "") : [],
+  );
+  return [
+    sentence([...settingsOf(run, lang), ...(faults.length > 0 ? faults : [withoutFault])]),
+    sentence(thrown.length > 0 ? thrown : [passed]),
+  ];
 }
 
 /** The end of the part of a run that is worth showing: a little after its failure, or after its last event. */

@@ -1,87 +1,109 @@
-/** Offers changes that exist, each of which searches again. An offer says what it changes, and promises no pass. */
-import { present } from "../../../engine/index.ts";
+/** Offers changes that search again. Each is first tried on the selected failure's row, and says what it found there. */
+import { useMemo } from "react";
 import {
   declarationOf,
-  failureIn,
-  fencingOf,
-  fieldsOf,
+  type FailureKind,
   type LabConfig,
+  type LabTrialRun,
   type PlacedCell,
-  withFencing,
-  withParams,
-  withProgram,
-  withServers,
+  reportCardOf,
 } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { programName } from "../../views/panels/lab/names.ts";
-import { isLock } from "./lab-terms.ts";
-import { SEARCH_MESSAGES, type SearchMessages } from "./messages.ts";
+import { labOf } from "./causes.ts";
+import { secondsText } from "./describe.ts";
+import { FAIR_LOCK, type Fix, fixesFor, type Outlook, outlookOf, withOther } from "./fix-model.ts";
+import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
-import type { Selection } from "./report-card.tsx";
-import { hasThrown, type Pass } from "./search.ts";
+import { type LabSpec, type Pass, specFor, useSearch } from "./search.ts";
 
-const FAIR_LOCK = "etcd-fair-mended";
-const EXPIRIES = ["expired", "lease-ended", "session-ended"];
-const OFFERED_MAX = 2;
-
-type Fix = readonly [kind: keyof SearchMessages["fixes"], lab: LabConfig];
-
-const withOther = (lab: LabConfig, program: string): LabConfig =>
-  withProgram({ ...lab, clients: [] }, present(declarationOf(program), program));
-
-export function fixesFor(lab: LabConfig, { example, property }: Omit<Selection, "id">, hasTokens: boolean): Fix[] {
-  const failure = example && failureIn(example, property);
-  if (example === undefined || failure === undefined) return [];
-  const [fields, program] = [fieldsOf(lab), `${lab.system}-${lab.variant}`];
-  const improved = declarationOf(program)?.improvedBy;
-  const [{ kind, target } = { kind: null, target: null }] = example.trial.faults;
-  const isOwnFlaw = target !== "leader" && !(property === "overlap" && EXPIRIES.includes(failure.cause));
-  const needsFencing = property === "stale-write" || failure.isUnavoidable === true;
-  const fixes: (Fix | false)[] = [
-    needsFencing && hasTokens && fencingOf(lab) !== "reads" && ["fence", withFencing(lab, "reads")],
-    kind === "leader-crash" &&
-      fields.includes("replicas") &&
-      lab.params.replicas === 0 && ["wait", withParams(withServers(lab, 3), { replicas: 1 })],
-    !isOwnFlaw &&
-      !failure.isUnavoidable &&
-      target !== "leader" &&
-      fields.includes("ownDeadline") &&
-      !lab.params.ownDeadline && ["deadline", withParams(lab, { ownDeadline: true })],
-    improved !== undefined &&
-      (isOwnFlaw || !hasTokens) && [hasTokens || !isLock(lab) ? "mended" : "tokens", withOther(lab, improved)],
-    !failure.isUnavoidable && isLock(lab) && program !== FAIR_LOCK && ["other", withOther(lab, FAIR_LOCK)],
-  ];
-  return fixes.filter((fix) => fix !== false).slice(0, OFFERED_MAX);
-}
+/** Further fixes are offered only while none of those before has helped. */
+const OFFERED = 2;
 
 interface Props {
-  readonly lab: LabConfig;
+  readonly spec: LabSpec;
   readonly card: readonly PlacedCell[];
   readonly pass: Pass;
-  readonly selection: Selection | undefined;
+  /** The run that is shown, and the property for which it was chosen. */
+  readonly run: LabTrialRun | undefined;
+  readonly property: FailureKind;
   readonly onLab: (lab: LabConfig) => void;
 }
 
-export function Fixes({ lab, card, pass: { status, plan, jobs }, selection, onLab }: Props) {
+export function Fixes({ spec, card, pass: { status, plan }, run, property, onLab }: Props) {
+  const { lab } = spec.config;
+  const own = `${lab.system}-${lab.variant}`;
+  // In a comparison, the run may be the other lock's.
+  const isOwnRun = run !== undefined && labOf(run).system === lab.system && labOf(run).variant === lab.variant;
+  const fixes = useMemo(
+    () => (isOwnRun && plan ? fixesFor(lab, run, property, plan.hasTokens) : []),
+    [isOwnRun, lab, run, property, plan],
+  );
+  if (status === "empty" || (status === "done" && card.every(({ runs }) => runs === 0)))
+    return <Offer fix={["defaults", withOther(lab, status === "empty" ? FAIR_LOCK : own)]} onLab={onLab} />;
+  if (run !== undefined && fixes.length > 0)
+    return <CheckedOffers {...{ spec, fixes, run, property, onLab }} index={0} isDue={status !== "running"} />;
+  // The search cannot check a fix for a bug that it does not reach.
+  const { improvedBy } = declarationOf(own) ?? {};
+  const isOnlyKnown =
+    card.some(({ verdict }) => verdict === "known-bug") && card.every(({ verdict }) => verdict !== "violated");
+  return improvedBy !== undefined && isOnlyKnown ? (
+    <Offer fix={["mended", withOther(lab, improvedBy)]} onLab={onLab} />
+  ) : null;
+}
+
+interface CheckedProps extends Pick<Props, "spec" | "property" | "onLab"> {
+  readonly run: LabTrialRun;
+  readonly fixes: readonly Fix[];
+  readonly index: number;
+  /** The checks take turns, after the search itself. */
+  readonly isDue: boolean;
+  readonly hasHelped?: boolean;
+}
+
+function CheckedOffers(props: CheckedProps) {
+  const { spec, fixes, run, property, index, isDue, hasHelped = false, onLab } = props;
+  const fix = fixes[index] as Fix;
+  const [first, second] = run.trial.faults;
+  const changed = useMemo(() => specFor(spec, fix[1]), [spec, fix]);
+  // Pairs are only sampled, so a search that misses this one would prove nothing.
+  const [, { singles }, results] = useSearch(changed, isDue && second === undefined, first?.kind ?? "none");
+  const isOver = second !== undefined || singles.status !== "running";
+  const outlook: Outlook =
+    singles.status === "done" && results !== null
+      ? outlookOf(reportCardOf(results), run, property)
+      : { is: isOver ? "unchecked" : "checking", violated: [] };
+  const helps = hasHelped || outlook.is !== "remains";
+  return (
+    <>
+      <Offer {...{ fix, outlook, onLab }} />
+      {index + 1 < fixes.length && (index + 1 < OFFERED || !helps) ? (
+        <CheckedOffers {...props} index={index + 1} isDue={isDue && isOver} hasHelped={helps} />
+      ) : null}
+    </>
+  );
+}
+
+interface OfferProps extends Pick<Props, "onLab"> {
+  readonly fix: Fix;
+  readonly outlook?: Outlook;
+}
+
+function Offer({ fix: [kind, lab], outlook, onLab }: OfferProps) {
   const [messages, language] = [useMessages(SEARCH_MESSAGES), useLanguage()];
-  const isUntestable = status === "empty" || (status === "done" && card.every(({ runs }) => runs === 0));
-  const own = status === "empty" ? FAIR_LOCK : `${lab.system}-${lab.variant}`;
-  const fixes: Fix[] = isUntestable
-    ? [["defaults", withOther(lab, own)]]
-    : selection && plan
-      ? fixesFor(lab, selection, plan.hasTokens)
-      : [];
-  // These flaws turn no cell red, so no selected run leads to their fix.
-  const { improvedBy, beyondSearch } = declarationOf(own) ?? {};
-  if (fixes.length === 0 && improvedBy !== undefined && (beyondSearch !== undefined || hasThrown({ jobs })))
-    fixes.push(["mended", withOther(lab, improvedBy)]);
-  return fixes.map(([kind, next]) => {
-    const [title, about] = messages.fixes[kind](programName(language, next.system, next.variant));
-    return (
-      <button key={kind} type="button" className={css["offer"]} onClick={() => onLab(next)}>
-        <b>{title}</b> <span>{about}</span>
-      </button>
-    );
-  });
+  const time = kind === "shorter" ? lab.params.work : kind === "longer" ? lab.params.ttl : null;
+  const subject = time === null ? programName(language, lab.system, lab.variant) : secondsText(time, language.lang);
+  const [title, about] = messages.fixes[kind](subject);
+  const violated = outlook?.violated.map((one) => messages.properties[one]) ?? [];
+  return (
+    <button type="button" className={css["offer"]} onClick={() => onLab(lab)}>
+      <b>{title}</b> <span>{about}</span>{" "}
+      {outlook && (
+        <span data-outlook={outlook.is}>
+          {messages.outlooks[outlook.is]} {violated.length > 0 ? messages.alsoFails(violated) : null}
+        </span>
+      )}
+    </button>
+  );
 }

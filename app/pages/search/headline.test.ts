@@ -1,11 +1,12 @@
 import { expect, it } from "vitest";
-import { headlineOf } from "./headline.ts";
+import { summaryOf } from "./headline.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 
 it.each([
   ["held", "mended", "onlyPause"],
   ["not-tested", "mended", "done"],
-  ["held", "by-text", "beyond"],
+  ["known-bug", "by-text", "beyond"],
+  ["known-bug", "mended", "done"],
 ] as const)(
   "with an unavoidable overlap and a counter that is %s, %s gets the headline %s",
   (verdict, variant, headline) => {
@@ -14,7 +15,7 @@ it.each([
       { row: "pause", property: "overlap", verdict: "unavoidable", runs: 1, failures: 1 },
     ];
     const pass = { status: "done", plan: { hasTokens: true }, jobs: [] };
-    expect(headlineOf(card as never, pass as never, { system: "zookeeper", variant } as never, "en")).toBe(
+    expect(summaryOf(card as never, pass as never, { system: "zookeeper", variant } as never, "en")).toBe(
       SEARCH_MESSAGES.en.headlines[headline],
     );
   },

@@ -25,7 +25,7 @@ import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
 import { OpenInSandbox } from "./run-actions.tsx";
 import { SearchView } from "./search-view.tsx";
-import type { LabSpec } from "./search.ts";
+import { type LabSpec, specFor } from "./search.ts";
 import { endIdleWorkers } from "./worker.ts";
 
 export { prepareWorker } from "./worker.ts";
@@ -98,8 +98,7 @@ export default function SearchPage({ onBack, onDebug }: Props) {
     return () => void (isCurrent = false);
   }, [player, spec]);
 
-  const chooseLab = (lab: LabConfig): void =>
-    setSpec(withLab({ seed: spec.seed, config: labRunConfig(lab) }, searchedLab(lab)));
+  const chooseLab = (lab: LabConfig): void => setSpec(specFor(spec, lab));
   return (
     <OpenInSandbox value={onDebug}>
       <main ref={focusOnMount} className={css["main"]} aria-label={messages.title} tabIndex={-1}>

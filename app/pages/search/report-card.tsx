@@ -1,5 +1,6 @@
 /** The report card: every kind of fault against the three properties, with what its verdicts mean. */
 import type { KeyboardEvent } from "react";
+import { clientName } from "../../../engine/index.ts";
 import {
   type FailureKind,
   fencingOf,
@@ -12,7 +13,7 @@ import {
 } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { runUrl } from "../../shared/url/location.ts";
-import { caseBeyondSearch, faultTitle } from "./lab-terms.ts";
+import { faultTitle, serverRoleOf } from "./lab-terms.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./report-card.module.css";
 import { runsOf } from "./search.ts";
@@ -21,11 +22,14 @@ export const SIGNS: Readonly<Record<Verdict, string>> = {
   held: "✓",
   violated: "✕",
   unavoidable: "△",
+  "known-bug": "!",
   pending: "…",
   "not-tested": "–",
   "does-not-apply": "",
 };
 const ERRORS_LISTED = 2;
+
+const caseUrl = (story: string): string => runUrl({ sandbox: "", story });
 
 /** A cell of the card or of the matrix, and the run that stands for it. */
 export interface Selection {
@@ -52,29 +56,39 @@ interface Props {
 
 export function ReportCard({ lab, card, selection, onSelect, caption, beside }: Props) {
   const messages = useMessages(SEARCH_MESSAGES);
-  const clickable = card.filter(({ example }) => example !== undefined).map((cell) => selectionOf(cell).id);
+  const clickable = card.filter((cell) => cell.example && !cell.case).map((cell) => selectionOf(cell).id);
   const tabStop = clickable.find((id) => id === selection?.id) ?? clickable[0];
   const cellAt = (cell: PlacedCell) => {
     const { verdict, row, property, example } = cell;
     const own = selectionOf(cell);
     const rival = beside?.[card.indexOf(cell)]?.verdict ?? verdict;
+    const throws = verdict === "held" && cell.throws !== undefined;
     const attributes = {
       className: css["cell"],
       "data-state": verdict,
+      "data-throws": throws ? "" : undefined,
       "data-differs": rival !== verdict && rival !== "pending" && verdict !== "pending" ? "" : undefined,
     };
-    const [word, detail] = [messages.verdicts[verdict], messages.detail(cell)];
+    const word = throws ? messages.heldButThrows : messages.verdicts[verdict];
+    const detail = messages.detail(cell);
+    const label = `${faultTitle(messages, lab, row)}, ${messages.properties[property]}: ${word} ${detail}`;
     const content = (
       <>
         <span aria-hidden>{SIGNS[verdict]}</span> <b>{word}</b> <small>{detail}</small>
       </>
     );
+    if (cell.case !== undefined)
+      return (
+        <a {...attributes} aria-label={label} href={caseUrl(cell.case)} onKeyDown={moveFocus}>
+          {content}
+        </a>
+      );
     if (example === undefined) return <span {...attributes}>{content}</span>;
     return (
       <button
         type="button"
         {...attributes}
-        aria-label={`${faultTitle(messages, lab, row)}, ${messages.properties[property]}: ${word} ${detail}`}
+        aria-label={label}
         aria-pressed={own.id === selection?.id && example === selection.example}
         tabIndex={own.id === tabStop ? 0 : -1}
         onClick={() => onSelect(own)}
@@ -136,12 +150,17 @@ export function CardNotes({ lab, card, results }: Pick<Props, "lab" | "card"> & 
   const has = (verdict: Verdict): boolean => card.some((cell) => cell.verdict === verdict);
   const runs = [...results.plan.baselines, ...runsOf(results)];
   const weaker = new Set(runs.flatMap(({ failsWith = [] }) => failsWith));
-  const troubled = (isError: boolean) =>
-    runs.flatMap(({ troubles }) => troubles.find(({ error }) => (error !== null) === isError) ?? []);
-  const errors = [...new Set(troubled(true).map(({ error }) => error?.replace(/^Error: /, "").split(":")[0]))];
+  const withError = runs.flatMap(({ troubles }) => troubles.find(({ error }) => error !== null) ?? []);
+  const unfinished = runs.filter(({ troubles }) => troubles.some(({ ending }) => ending === "never")).length;
+  const quitters = (results.plan.baselines[0]?.troubles ?? []).flatMap(({ client, ending }) =>
+    ending === "gave-up" ? clientName(client) : [],
+  );
+  const errors = [...new Set(withError.map(({ error }) => error?.replace(/^Error: /, "").split(":")[0]))];
   const reasons = card.flatMap((cell) => (cell.reason ? messages.whyUntested(cell.reason, cell.property) : []));
   const isFenced = results.plan.hasTokens && fencingOf(lab) !== "off";
-  const known = caseBeyondSearch(lab);
+  const known = card.filter(
+    (cell, i) => cell.case !== undefined && card.findIndex((one) => one.case === cell.case) === i,
+  );
   const notes = [
     has("unavoidable") && [messages.verdicts.unavoidable, messages.whyUnavoidable],
     reasons.length > 0 && [messages.verdicts["not-tested"], [...new Set(reasons)].join(" ")],
@@ -150,18 +169,21 @@ export function CardNotes({ lab, card, results }: Pick<Props, "lab" | "card"> & 
       weaker.has("off") && [messages.fencing, weaker.has("writes") ? messages.needsReads : messages.needsFencing],
     errors.length > 0 && [
       messages.errors,
-      messages.endsWith(troubled(true).length, errors.slice(0, ERRORS_LISTED).join(", ")),
+      messages.endsWith(withError.length, errors.slice(0, ERRORS_LISTED).join(", ")),
     ],
-    troubled(false).length > 0 && [messages.unfinished, messages.neverEnds(troubled(false).length)],
+    quitters.length > 0 && [messages.gaveUp, messages.givesUp(quitters)],
+    unfinished > 0 && [messages.unfinished, messages.neverEnds(unfinished)],
   ];
   return (
     <ul className={css["notes"]}>
-      {known === undefined ? null : (
-        <li>
-          <b>{messages.known + messages.colon}</b> {messages.knownAbout}{" "}
-          <a href={runUrl({ sandbox: "", story: known })}>{messages.knownCase}</a>
+      {known.map(({ row, case: id = "" }) => (
+        <li key={id}>
+          <b>{messages.verdicts["known-bug"] + messages.colon}</b> {messages.knownAbout}{" "}
+          <a href={caseUrl(id)}>
+            {messages.knownCase(row === "none" ? "" : messages.faultName(row, serverRoleOf(lab)))}
+          </a>
         </li>
-      )}
+      ))}
       {notes.map(
         (note) =>
           note && (
@@ -175,13 +197,13 @@ export function CardNotes({ lab, card, results }: Pick<Props, "lab" | "card"> & 
 }
 
 /** The table is one tab stop, and the arrow keys move between the cells that have runs. */
-export function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
+export function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const { key, currentTarget: button } = event;
   if (!key.startsWith("Arrow")) return;
   event.preventDefault();
   const isVertical = key === "ArrowUp" || key === "ArrowDown";
-  const line = [...(button.closest(isVertical ? "table" : "tr")?.querySelectorAll("button") ?? [])].filter(
-    (other) => !isVertical || other.closest("td")?.cellIndex === button.closest("td")?.cellIndex,
-  );
+  const line = [
+    ...(button.closest(isVertical ? "table" : "tr")?.querySelectorAll<HTMLElement>("button, a") ?? []),
+  ].filter((other) => !isVertical || other.closest("td")?.cellIndex === button.closest("td")?.cellIndex);
   line[line.indexOf(button) + (key === "ArrowDown" || key === "ArrowRight" ? 1 : -1)]?.focus();
 }

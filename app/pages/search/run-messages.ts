@@ -1,5 +1,5 @@
 /** The phrases that describe one run of a search. A clause has no capital letter and no full stop. */
-import type { LabFaultKind } from "../../../engine/lab-stories.ts";
+import type { LabFaultKind, SetupName } from "../../../engine/lab-stories.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { capitalized } from "./lab-terms.ts";
 
@@ -8,7 +8,7 @@ export interface FaultParts {
   readonly who: string;
   /** A result of `at`, `during` or `atStep`. */
   readonly where: string;
-  /** Empty for a fault without a duration. */
+  /** Empty for a fault that never ends, or has no duration. */
   readonly duration: string;
   readonly system: string;
   /** The servers that the fault hits. Empty if it hits the client. */
@@ -16,6 +16,9 @@ export interface FaultParts {
   readonly role: string;
   readonly isBackward: boolean;
 }
+
+const replicas = (servers: number): string => (servers === 2 ? "one replica" : `${servers - 1} replicas`);
+const majority = (servers: number): number => Math.floor(servers / 2) + 1;
 
 const EN = {
   sentence: (clauses: readonly string[]): string => {
@@ -27,11 +30,11 @@ const EN = {
   atStep: (step: string) => `at its “${step}” step`,
   roles: { leader: "the leader", primary: "the primary", server: "server" },
   faults: {
-    pause: ({ who, duration, where }) => `client ${who} pauses for ${duration} ${where}`,
+    pause: ({ who, duration, where }) => `client ${who} pauses for ${duration || "ever"} ${where}`,
     crash: ({ who, where }) => `client ${who} crashes ${where}`,
     partition: ({ who, system, servers, role, duration, where }) =>
       servers === ""
-        ? `client ${who} is cut off from ${system} for ${duration} ${where}`
+        ? `client ${who} is cut off from ${system} for ${duration || "ever"} ${where}`
         : `${role} ${servers} is cut off from the other servers for ${duration} while client ${who} is ${where}`,
     "lost-reply": ({ who, where }) => `the reply to client ${who}’s request ${where} is lost`,
     "delayed-request": ({ who, where, duration }) => `client ${who}’s request ${where} is delayed by ${duration}`,
@@ -52,6 +55,7 @@ const EN = {
   /** By `Overlap.why`. */
   signals: {
     "not-first": "another waiter’s exit",
+    "other-lock": "the release of another lock",
     connection: "a connection event",
     "watch-over": "the end of its watch",
     "timed-out": "a timeout",
@@ -64,7 +68,23 @@ const EN = {
   undercount: "an increment is lost, so the counter is too low",
   overcount: "an increment is applied twice, so the counter is too high",
   withPool: (mode: string) => `the clients connect through a pool in ${mode} mode`,
-  withNeighbour: "a client holds another lock whose name begins with this one’s",
+  withNeighbour: (who: string, other: string, lock: string) =>
+    `${who} uses the lock ${other}, whose name begins with ${lock}`,
+  withServers: {
+    replicas: (servers) => `this run has a primary and ${replicas(servers)}`,
+    "lagging-replica": (servers) => `this run has a primary, and ${replicas(servers)} lagging behind it`,
+    "absent-replica": (servers) => `this run has a primary, and ${replicas(servers)} down for a moment`,
+    "bare-majority": (servers, who) => `${who} reaches only ${majority(servers)} of the ${servers} servers`,
+  } as Readonly<Partial<Record<SetupName, (servers: number, holder: string) => string>>>,
+  overruns: (who: string, work: string, ttl: string, renews: boolean) =>
+    `${who} works for ${work}, but its lock ${renews ? `runs out after ${ttl}` : `has a TTL of ${ttl} and is not renewed`}`,
+  throwsError: (who: string, error: string) => `${who}’s program ends with the exception “${error}”`,
+  neighbour: {
+    takes: (who: string, other: string) => `${who} takes the lock ${other}`,
+    isListed: (lock: string, other: string) =>
+      `The others list the prefix ${lock} without a “/” at its end, so the keys of ${other} look like part of their queue.`,
+    releases: (who: string, other: string) => `${who} releases ${other}`,
+  },
   idleTimeout: (who: string) => `The server’s idle timeout ends ${who}’s session, and with it the lock.`,
   withoutFault: "no fault is injected",
   stillWaits: (who: string, time: string) => `${who} is still waiting for the lock at ${time}`,
@@ -89,11 +109,11 @@ const ZH: typeof EN = {
   atStep: (step) => `执行到“${step}”步骤时`,
   roles: { leader: "领导者", primary: "主节点", server: "服务器" },
   faults: {
-    pause: ({ who, duration, where }) => `客户端 ${who} ${where}停顿 ${duration}`,
+    pause: ({ who, duration, where }) => `客户端 ${who} ${where}停顿${duration ? ` ${duration}` : "，再也没有恢复"}`,
     crash: ({ who, where }) => `客户端 ${who} ${where}宕机`,
     partition: ({ who, system, servers, role, duration, where }) =>
       servers === ""
-        ? `客户端 ${who} ${where}与 ${system} 断开 ${duration}`
+        ? `客户端 ${who} ${where}与 ${system} 断开${duration ? ` ${duration}` : "，再也没有连上"}`
         : `客户端 ${who} ${where}，${role} ${servers} 与其他服务器断开 ${duration}`,
     "lost-reply": ({ who, where }) => `客户端 ${who} ${where}发出的请求丢失了响应`,
     "delayed-request": ({ who, where, duration }) => `客户端 ${who} ${where}发出的请求被延迟 ${duration}`,
@@ -107,6 +127,7 @@ const ZH: typeof EN = {
   mistakes: (second, signal, first) => `${second} 把${signal}误当成轮到自己，与 ${first} 同时以持有者身份工作`,
   signals: {
     "not-first": "另一个等待者的退出",
+    "other-lock": "另一把锁的释放",
     connection: "连接事件",
     "watch-over": "监听的结束",
     "timed-out": "超时",
@@ -119,7 +140,21 @@ const ZH: typeof EN = {
   undercount: "一次自增丢失了，计数器的值偏小",
   overcount: "一次自增生效了两次，计数器的值偏大",
   withPool: (mode) => `客户端通过 ${mode} 模式的连接池连接`,
-  withNeighbour: "另一个客户端持有名字以这把锁开头的另一把锁",
+  withNeighbour: (who, other, lock) => `${who} 使用另一把锁 ${other}，它的名字以 ${lock} 开头`,
+  withServers: {
+    replicas: (servers) => `这次运行有一个主节点和 ${servers - 1} 个副本`,
+    "lagging-replica": (servers) => `这次运行有一个主节点，它的 ${servers - 1} 个副本落后了`,
+    "absent-replica": (servers) => `这次运行有一个主节点，它的 ${servers - 1} 个副本暂时宕机`,
+    "bare-majority": (servers, who) => `${servers} 台服务器中，${who} 只能连上 ${majority(servers)} 台`,
+  },
+  overruns: (who, work, ttl, renews) =>
+    `${who} 要工作 ${work}，但它的锁${renews ? `在 ${ttl}后就到期了` : `的 TTL 是 ${ttl}，而且不续约`}`,
+  throwsError: (who, error) => `${who} 的程序因异常“${error}”而结束`,
+  neighbour: {
+    takes: (who, other) => `${who} 拿到了锁 ${other}`,
+    isListed: (lock, other) => `其他客户端列出的前缀 ${lock} 末尾少了“/”，于是 ${other} 的键看起来也在它们的队列里。`,
+    releases: (who, other) => `${who} 释放了 ${other}`,
+  },
   idleTimeout: (who) => `服务器的空闲超时结束了 ${who} 的会话，锁也随之释放。`,
   withoutFault: "没有注入故障",
   stillWaits: (who, time) => `到 ${time} 时，${who} 仍在等待锁`,

@@ -1,11 +1,14 @@
 /** The layout of a search: its conclusion on the left, and its report card and one run on the right. */
 import { type ReactNode, useCallback, useMemo, useState } from "react";
 import {
+  type FailureKind,
   failureIn,
   type Fencing,
   fencingOf,
   headlineCell,
   type LabConfig,
+  type LabTrialResult,
+  type LabTrialRun,
   reportCardOf,
   withFencing,
 } from "../../../engine/lab-stories.ts";
@@ -16,7 +19,7 @@ import { Headline } from "../../views/sandbox/parts.tsx";
 import { CompareWith, ComparedCards } from "./compare.tsx";
 import { Counterexample } from "./counterexample.tsx";
 import { Fixes } from "./fixes.tsx";
-import { headlineOf } from "./headline.ts";
+import { runTitle, summaryOf } from "./headline.ts";
 import { Matrix } from "./matrix.tsx";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
@@ -32,6 +35,23 @@ interface Props {
   readonly picker: ReactNode;
   readonly onLab: (lab: LabConfig) => void;
   readonly onBack: () => void;
+}
+
+/** The smallest form of a run, with its history. */
+function useRun(example: LabTrialResult | undefined, property: FailureKind): LabTrialRun | Error | undefined {
+  return useAsync(
+    useCallback(
+      async () => example && (await repeatTrial(example.trial, failureIn(example, property))),
+      [example, property],
+    ),
+  );
+}
+
+/** The latest value that was defined. The headline stays while the next run loads, instead of flashing. */
+function useSettled(value: string | undefined): string | undefined {
+  const [last, setLast] = useState(value);
+  if (value !== undefined && value !== last) setLast(value);
+  return value ?? last;
 }
 
 export function SearchView({ spec, picker, onLab, onBack }: Props) {
@@ -50,22 +70,25 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
   const selection = choice?.spec === spec ? choice.selection : worst && selectionOf(worst);
   const select = (next: Selection): void => setChoice({ spec, selection: next });
   const { example, property = "overlap" } = selection ?? {};
-  const failure = example && failureIn(example, property);
-  const run = useAsync(
-    useCallback(async () => example && (await repeatTrial(example.trial, failure)), [example, failure]),
-  );
+  const run = useRun(example, property);
   const shown = run instanceof Error ? undefined : run;
+  // An overlap that is unavoidable is not the news of a card without violations.
+  const hasViolation = card.some(({ verdict }) => verdict === "violated");
+  const isChosen = choice?.spec === spec;
+  const title = shown && (hasViolation || isChosen) ? runTitle(shown, property, lang) : undefined;
+  const isLoading = example !== undefined && hasViolation && run === undefined;
+  const headline = useSettled(isLoading ? undefined : (title ?? summaryOf(card, findings.singles, lab, lang)));
   return (
     <>
       <div className={css["side"]}>
         <div className={css["conclusion"]}>
           <div role="status">
-            <Headline title={headlineOf(card, findings.singles, lab, lang)} />
+            <Headline title={headline ?? messages.headlines.running} />
           </div>
           {picker}
           {shown && <Counterexample run={shown} property={property} />}
           {run instanceof Error ? <p role="alert">{messages.notOpened(run.message)}</p> : null}
-          <Fixes {...{ lab, card, onLab }} pass={findings.singles} selection={selection} />
+          <Fixes {...{ spec, card, property, onLab }} pass={findings.singles} run={shown} />
           <CompareWith lab={lab} value={other} onChange={setOther} />
         </div>
         <div className={css["scope"]}>
@@ -127,7 +150,7 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
           )}
           {results && <CardNotes {...{ lab, card, results }} />}
         </section>
-        {shown && <RunView run={shown} property={property} isChosen={choice?.spec === spec} />}
+        {shown && <RunView run={shown} property={property} isChosen={isChosen} />}
       </div>
     </>
   );

@@ -3,10 +3,23 @@ import { useEffect, useMemo } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import type { RunSpec } from "../../../engine/index.ts";
-import type { LabConfig, LabPlan, LabTrialResult, SearchResults } from "../../../engine/lab-stories.ts";
+import {
+  type LabConfig,
+  type LabPlan,
+  labRunConfig,
+  type LabSearchRequest,
+  type LabTrialResult,
+  searchedLab,
+  type SearchResults,
+  withLab,
+} from "../../../engine/lab-stories.ts";
 import { searchInPool } from "./worker.ts";
 
 export type LabSpec = RunSpec & { readonly config: { readonly lab: LabConfig } };
+
+/** The search of another lab with the same seed. */
+export const specFor = ({ seed }: RunSpec, lab: LabConfig): LabSpec =>
+  withLab({ seed, config: labRunConfig(lab) }, searchedLab(lab));
 
 /** One pass over the jobs, with single faults or with pairs. */
 export interface Pass {
@@ -30,10 +43,12 @@ const BATCH_MS = 200;
 export class Search {
   readonly store = createStore<Findings>(() => ({ singles: STARTING }));
   readonly #spec: LabSpec;
+  readonly #only: LabSearchRequest["only"];
   #abort = new AbortController();
 
-  constructor(spec: LabSpec) {
+  constructor(spec: LabSpec, only?: LabSearchRequest["only"]) {
     this.#spec = spec;
+    this.#only = only;
   }
 
   start(part: keyof Findings): void {
@@ -51,8 +66,13 @@ export class Search {
     };
     show({});
     signal.addEventListener("abort", () => show({ status: "cancelled" }));
-    searchInPool({ spec: this.#spec, pairs: part === "pairs" }, (plan) => show({ plan }), onJob, signal).then(
-      () => show(pass.plan?.jobs.length === 0 ? { status: "empty", plan: null } : { status: "done" }),
+    searchInPool(
+      { spec: this.#spec, pairs: part === "pairs", only: this.#only },
+      (plan) => show({ plan }),
+      onJob,
+      signal,
+    ).then(
+      () => show(pass.plan?.reached.length === 0 ? { status: "empty", plan: null } : { status: "done" }),
       (error: unknown) => show({ status: "failed", error }),
     );
   }
@@ -64,9 +84,16 @@ export class Search {
   }
 }
 
-/** @param isDue false while the search has to wait for another, which would otherwise share the cores with it */
-export function useSearch(spec: LabSpec, isDue = true): readonly [Search, Findings, SearchResults | null] {
-  const search = useMemo(() => new Search(spec), [spec]);
+/**
+ * @param isDue false while the search has to wait for another, which would otherwise share the cores with it
+ * @param only the one row of the card to search
+ */
+export function useSearch(
+  spec: LabSpec,
+  isDue = true,
+  only?: LabSearchRequest["only"],
+): readonly [Search, Findings, SearchResults | null] {
+  const search = useMemo(() => new Search(spec, only), [spec, only]);
   useEffect(() => {
     if (isDue) search.start("singles");
     return () => search.cancel();
@@ -80,7 +107,3 @@ export function useSearch(spec: LabSpec, isDue = true): readonly [Search, Findin
 }
 
 export const runsOf = ({ jobs }: Pick<Pass, "jobs">): LabTrialResult[] => jobs.flatMap((runs = []) => runs);
-
-/** Whether a fault made a client end with an exception that its program did not catch. */
-export const hasThrown = (pass: Pick<Pass, "jobs">): boolean =>
-  runsOf(pass).some(({ troubles }) => troubles.some(({ isUncaught }) => isUncaught));

@@ -7,7 +7,8 @@ import type { Lang } from "../../i18n/lang.ts";
 import { localize } from "../../i18n/messages.ts";
 import type { SharedRecording } from "../../playback/link.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
-import { describeRun, faultClause, labOf, shownUntil, systemOf } from "./describe.ts";
+import { labOf, neighbourIn } from "./causes.ts";
+import { describeRun, faultClause, shownUntil, systemOf } from "./describe.ts";
 import { faultTitle } from "./lab-terms.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import { RUN_MESSAGES } from "./run-messages.ts";
@@ -65,8 +66,24 @@ function momentsOf(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang
   };
   return [
     { at: lab.warmUp, heading: sentence([starts]), text: setup(account.clients.length, system) },
-    ...[...steps, ...faults].toSorted((a, b) => a.at - b.at),
+    ...[...steps, ...faults, ...neighbourMoments(run, failure, lang).filter(({ at }) => at < endsAt)].toSorted(
+      (a, b) => a.at - b.at,
+    ),
     outcome,
+  ];
+}
+
+/** The hold of a lock with a similar name. It is not in the account's events, because it is another lock. */
+function neighbourMoments(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang): Moment[] {
+  const { sentence, neighbour: words } = RUN_MESSAGES[lang];
+  const neighbour = neighbourIn(run);
+  const span = run.account.spans.find(({ kind }) => kind === "other-lock");
+  if (neighbour === undefined || span === undefined) return [];
+  const [highlight, { lock }] = [clientName(neighbour.client), neighbour];
+  const text = failure?.cause === "not-first" ? words.isListed(labOf(run).lock, lock) : undefined;
+  return [
+    { at: span.from, heading: sentence([words.takes(highlight, lock)]), text, highlight },
+    ...(span.to === null ? [] : [{ at: span.to, heading: sentence([words.releases(highlight, lock)]), highlight }]),
   ];
 }
 

@@ -46,7 +46,7 @@ function takeWorker(): Promise<Engine> {
 const WORKERS_MAX = 8;
 const FIRST_JOBS = 4;
 
-/** Runs a search in one worker for each core. If `signal` aborts, the workers end and the promise may never settle. */
+/** Runs a search in one worker for each core. If `signal` aborts, the promise may never settle. */
 export async function searchInPool(
   request: LabSearchRequest,
   onPlan: (plan: LabPlan) => void,
@@ -59,13 +59,15 @@ export async function searchInPool(
   const work = async (starting: Promise<Engine>): Promise<void> => {
     const { coordinator, dispose } = await starting;
     const searching = coordinator as typeof coordinator & Searching;
-    signal.addEventListener("abort", dispose);
+    // A search of one row gives way to the next search, which then need not start with cold workers.
+    const stop = request.only === undefined ? dispose : () => void idle.add(starting);
+    signal.addEventListener("abort", stop);
     try {
-      signal.throwIfAborted();
+      if (signal.aborted) return stop();
       const plan = await searching.planSearch(request);
       if (next === 0) onPlan(plan);
       const takeJobs = async (): Promise<void> => {
-        for (let job = next++; job < plan.jobs.length; job = next++) {
+        for (let job = next++; job < plan.jobs.length && !signal.aborted; job = next++) {
           // oxlint-disable-next-line no-await-in-loop -- a worker runs one job at a time
           onJob(job, await searching.runJob(job));
           if (job >= FIRST_JOBS) onBegun();
@@ -74,12 +76,12 @@ export async function searchInPool(
       };
       // With a second job queued, the worker does not wait while the page renders.
       await Promise.all([takeJobs(), takeJobs()]);
-      idle.add(starting);
+      if (!signal.aborted) idle.add(starting);
     } catch (error) {
       dispose();
       throw error;
     } finally {
-      signal.removeEventListener("abort", dispose);
+      signal.removeEventListener("abort", stop);
     }
   };
   const size = Math.min(WORKERS_MAX, navigator.hardwareConcurrency || 1);

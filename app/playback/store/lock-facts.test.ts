@@ -98,6 +98,14 @@ describe("the lock's summary", () => {
     expect(verdictOf(lab([labClientView("c1")], [place("x", "c9")]))).toEqual({ is: "foreign" });
   });
 
+  it("names a client that waits behind its own orphaned key", () => {
+    const waiter = labClientView("c1", { standing: "waiting" });
+    expect(verdictOf(lab([waiter], [place("old", "c1"), place("new", "c1")]))).toMatchObject({
+      is: "abandoned",
+      id: "c1",
+    });
+  });
+
   it("is finished when every client has exited, but not while one has yet to start", () => {
     const ended = [labClientView("c1", { state: "done" }), labClientView("c2", { state: "gave-up" })];
     const crashed = labClientView("c3", { liveness: "crashed", state: "working" });

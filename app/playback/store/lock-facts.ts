@@ -86,7 +86,9 @@ export function verdictOf({ overlaps, held, clients, queue, goal, terminals = {}
     if (id === undefined) continue;
     return { is: isDown(liveness) ? "dead" : is === "holder" && liveness === "paused" ? "paused" : is, id, isGranted };
   }
-  if (isGranted) return { is: "foreign" };
+  // The owner may be waiting behind the key that it left.
+  const owner = isGranted ? clients.find(({ id }) => id === held.at(-1)?.client) : undefined;
+  if (isGranted) return owner === undefined ? { is: "foreign" } : { is: "abandoned", id: owner.id, isGranted };
   // A finished run pauses, which would leave a terminal waiting forever.
   const isBusy = queue.length > 0 || Object.values(terminals).some(({ prompt }) => prompt === null);
   return { is: !isBusy && clients.every(hasEnded) ? "over" : "free" };

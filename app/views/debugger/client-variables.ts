@@ -1,8 +1,9 @@
-import { clientName, type LabClientView } from "../../../engine/index.ts";
+import { clientName, type LabClientView, withClientNames } from "../../../engine/index.ts";
 import { linesOf } from "./position.ts";
 
 /** A client's variables, with the queue as it last read it if its pseudo-code has that variable. */
-export function variablesOf({ program, variables, listed }: LabClientView): LabClientView["variables"] {
+export function variablesOf({ program, variables: raw, listed }: LabClientView): LabClientView["variables"] {
+  const variables = raw.map(({ name, value }) => ({ name, value: withClientNames(value) }));
   const isRead = linesOf(program, "pseudo").some(
     ({ sentence, steps }) => sentence === "list" && steps.includes(listed?.step ?? ""),
   );

@@ -1,5 +1,11 @@
 /** What a debugger action did, as data that `sentenceOf` puts into words. */
-import { clientName, type LabClientView, type LabView, type ResourceWrite } from "../../../engine/index.ts";
+import {
+  clientName,
+  type LabClientView,
+  type LabView,
+  type ResourceWrite,
+  withClientNames,
+} from "../../../engine/index.ts";
 import { type ListingLine, mainThreadOf, STEP_SPAN, verdictOf } from "../../../engine/lab-stories.ts";
 import type { LineMessages } from "./line-messages.ts";
 import type { DebuggerMessages } from "./messages.ts";
@@ -46,7 +52,9 @@ export function reportOfLine(
     line,
     sentence: marked?.sentence,
     verdict: marked === undefined ? null : verdictOf(marked, main),
-    changed: client.variables.filter(({ name, value }) => known.get(name) !== value),
+    changed: client.variables
+      .filter(({ name, value }) => known.get(name) !== value)
+      .map(({ name, value }) => ({ name, value: withClientNames(value) })),
     write,
     queue: lab?.queue.map((place) => (place.client === null ? "?" : clientName(place.client))) ?? [],
   };

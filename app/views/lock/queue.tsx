@@ -1,6 +1,6 @@
 /** What the servers store for the lock: its entries in order, and each system's own state. */
 import { memo, useEffect, useRef } from "react";
-import { clientName, type LabView, type QueuePlace } from "../../../engine/index.ts";
+import { clientName, type LabView, type QueuePlace, withClientNames } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
@@ -75,7 +75,8 @@ const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevi
   const owner = row.client === null ? "?" : clientName(row.client.id);
   const watched = place.watches === "*" ? messages.watchesAll : row.watches ? clientName(row.watches) : place.watches;
   const hasOwnKey = HAS_OWN_KEYS.has(system);
-  const name = hasOwnKey ? place.identity : lock;
+  const identity = withClientNames(place.identity);
+  const name = hasOwnKey ? identity : lock;
   return (
     <li
       className={css["entry"]}
@@ -93,7 +94,7 @@ const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevi
       {hasOwnKey && place.order === null ? null : (
         <p>
           {hasOwnKey ? terms.order : terms.identity}
-          <samp title={hasOwnKey ? undefined : place.identity}>{hasOwnKey ? place.order : place.identity}</samp>
+          <samp title={hasOwnKey ? undefined : identity}>{hasOwnKey ? place.order : identity}</samp>
         </p>
       )}
       <Lease label={terms.lease} place={place} />

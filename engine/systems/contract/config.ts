@@ -74,6 +74,8 @@ export interface SystemInfo {
   readonly console?: LabConsole;
   /** Set if its servers run Raft. `unchecked` lists the invariants that its trace cannot violate. */
   readonly raft?: { readonly unchecked: readonly InvariantName[] };
+  /** Set if the first server is a primary that the others replicate, and may therefore lag behind. */
+  readonly hasPrimary?: true;
 }
 
 /**

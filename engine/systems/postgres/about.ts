@@ -11,6 +11,7 @@ export const ABOUT_POSTGRES = {
   name: "PostgreSQL",
   releases: [RELEASE],
   switches: [],
+  hasPrimary: true,
   options: {
     pool: { kind: "choice", of: ["none", "session", "no-reset", "transaction"], usual: "none" },
     poolSize: { kind: "count", min: 1, max: 20, step: 1, usual: 20 },

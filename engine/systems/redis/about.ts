@@ -9,4 +9,9 @@ declare module "../contract/config.ts" {
   }
 }
 
-export const ABOUT_REDIS = { name: "Redis", releases: RELEASES, switches: ["durable"] } as const satisfies SystemInfo;
+export const ABOUT_REDIS = {
+  name: "Redis",
+  releases: RELEASES,
+  switches: ["durable"],
+  hasPrimary: true,
+} as const satisfies SystemInfo;

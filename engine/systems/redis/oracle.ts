@@ -75,14 +75,15 @@ export class RedisOracle implements Oracle {
     }
     if (event.type === "redis-key" && event.key === this.#key) {
       const before = this.#facts.values.get(process);
-      if (before !== undefined && before.value !== event.value) this.#recordLoss(before.value, "overwritten");
+      if (before !== undefined && before.value !== event.value && this.#decides(process))
+        this.#recordLoss(before.value, "overwritten");
       const value = { value: event.value, expireAt: event.expireAt, at: traced.at };
       this.#facts.values = new Map(this.#facts.values).set(process, value);
       return true;
     }
     if (event.type === "redis-key-gone" && event.key === this.#key) {
       const before = this.#facts.values.get(process);
-      if (before !== undefined) this.#recordLoss(before.value, event.why);
+      if (before !== undefined && this.#decides(process)) this.#recordLoss(before.value, event.why);
       if (process === this.#facts.primary) this.#clearOwner(event.why);
       const values = new Map(this.#facts.values);
       values.delete(process);
@@ -99,7 +100,7 @@ export class RedisOracle implements Oracle {
       // Keys loaded from disk were emitted at this same instant.
       if (before === undefined || before.at === traced.at) return false;
       if (process === this.#facts.primary) this.#clearOwner("forgotten");
-      this.#recordLoss(before.value, "forgotten");
+      if (this.#decides(process)) this.#recordLoss(before.value, "forgotten");
       const values = new Map(this.#facts.values);
       values.delete(process);
       this.#facts.values = values;
@@ -155,6 +156,11 @@ export class RedisOracle implements Oracle {
 
   restore(state: unknown): void {
     this.#facts = { ...(state as RedisFacts) };
+  }
+
+  /** A replica only follows: it sees an expiry, for example, as a DEL from its primary. */
+  #decides(server: ProcessId): boolean {
+    return this.#mode === "majority" || server === this.#facts.primary;
   }
 
   #endOf(held: { readonly expireAt: number | null } | undefined): Micros | null {

@@ -25,6 +25,11 @@ export class ProgressChecker implements Checker {
     this.#restartedAt = at;
   }
 
+  /** Stops counting a client's wait until its next change of state. */
+  forget(client: ProcessId): void {
+    this.#waitingSince.delete(client);
+  }
+
   add({ at, process, event }: TraceEvent): void {
     if (process === null || (event.type !== "program-state" && event.type !== "crashed" && event.type !== "panicked"))
       return;

@@ -1,121 +1,75 @@
-/** The search gets each case's settings without its fault, and must find the case's failures with a fault of that kind. */
-import { readFileSync } from "node:fs";
+/**
+ * Ties the report cards to the stories and cases: whatever a program does wrong in one of them, the card of the same lab
+ * shows in the row of that fault, or else names as a known bug.
+ */
 import { expect, it } from "vitest";
-import { present } from "../../base/assert.ts";
-import { LAB_STORIES } from "../../labs/all-stories.ts";
-import { goalOf, isLock } from "../../labs/catalog.ts";
-import type { LabStory, StoryAction } from "../../labs/story-data.ts";
-import { ALL_SYSTEMS } from "../../scenario/systems.ts";
-import { scenarioOf } from "../lab-story.ts";
-import { run } from "../run.ts";
-import { LabExecution } from "./lab-execution.ts";
-import { faultsAt, shorterThan } from "./lab-plan.ts";
-import { contendersOf } from "./lab-setups.ts";
+import { replayOf } from "../../../scripts/test/replays.ts";
+import { failingCaseOf } from "../../harness/case-failures.ts";
+import { DECLARED } from "../../labs/catalog.ts";
+import type { LabConfig } from "../../labs/config.ts";
+import { ALL_STORIES } from "../../story/catalog.ts";
+import { FAILING_CASES, type FailingCase } from "./failing-cases.ts";
 import type { LabTrialResult } from "./lab-types.ts";
-import { timingOf } from "./lab-timing.ts";
+import { type CardRow, reportCardOf } from "./report-card.ts";
+import { defaultLab, searchOf } from "./testing.ts";
 
-const REPAIRS = ["resume", "restart", "heal", "mend"];
+const labOf = (id: string) => ALL_STORIES.find((story) => story.id === id)!.spec.config.lab!;
 
-function kindOf(action: StoryAction) {
-  if (action.do === "delay") return "delayed-request";
-  if (action.do === "drop") return action.message.answer ? "lost-reply" : "other";
-  if (action.do === "to-leader") return action.type === "crash" ? "leader-crash" : "other";
-  if (action.do === "leader-clock") return action.driftPpm === 0 ? "clock-jump" : "other";
-  const { command } = action;
-  if (REPAIRS.includes(command.type)) return [];
-  if (command.type === "partition" || command.type === "cut") return "partition";
-  if (command.type === "clock") return command.driftPpm === 0 ? "clock-jump" : "other";
-  if (command.type === "pause") return command.process.startsWith("c") ? "pause" : "other";
-  if (command.type === "crash") return command.process.startsWith("c") ? "crash" : "leader-crash";
-  return "other";
-}
-
-/** Runs the case with its own fault, for long enough to tell whether a client waits for ever. */
-function failuresOf(story: LabStory) {
-  const { lab } = story;
-  const scenario = scenarioOf(story);
-  const within = timingOf(lab).turnBound * lab.clients.length;
-  const isWaiting = run({ ...scenario, properties: [] }).lab?.clients.some(
-    ({ state, liveness }) => liveness === "running" && ["waiting", "acquiring"].includes(state),
-  );
-  const { verdicts } = run({
-    ...scenario,
-    endsAt: scenario.endsAt + (isWaiting ? within : 0),
-    properties: [
-      ...(isLock(lab.system) ? ([{ is: "exclusion" }, { is: "lost-update" }] as const) : []),
-      ...(goalOf(lab.system) === "version" ? ([{ is: "count" }] as const) : []),
-      { is: "progress", within },
-      { is: "no-exception" },
-    ],
-  });
-  const names: Record<string, string> = { exclusion: "overlap", "lost-update": "stale-write", count: "stale-write" };
-  const violated = verdicts.filter(
-    ({ violation }) => violation && (!violation.process || contendersOf(lab).includes(violation.process)),
-  );
-  return [...new Set(violated.map(({ property }) => names[property.is] ?? "no-progress"))];
-}
-
-/** @param kind undefined for a case that has no fault */
-function missedIn(story: LabStory, kind: string | undefined, failures: readonly string[]) {
-  const missing = new Set(failures);
-  const { spec } = scenarioOf(story);
-  const note = ({ failures: found, troubles }: LabTrialResult): void => {
-    for (const failure of found) missing.delete(failure.kind);
-    if (troubles.some(({ error }) => error !== null)) missing.delete("no-progress");
-  };
-  const survey = new LabExecution(ALL_SYSTEMS, spec, { recordsVisits: true });
-  note(survey.run([]));
-  for (const fault of faultsAt(
-    { name: "given", lab: story.lab },
-    survey.recorder?.visits ?? [],
-    survey.simulation.now,
-  )) {
-    if (missing.size === 0 || fault.kind !== kind) continue;
-    const probe = new LabExecution(ALL_SYSTEMS, spec);
-    note(probe.run([fault]));
-    const history = probe.monitor.history(probe.simulation.now);
-    for (const shorter of probe.injected.flatMap((one) => shorterThan(one, story.lab, history)))
-      note(new LabExecution(ALL_SYSTEMS, spec).run([shorter]));
-  }
-  return [...missing].map((failure) => `${story.id}: ${failure}`);
-}
-
-const SEARCHED = LAB_STORIES.map((story) => ({ story, kinds: story.steps.flatMap(({ action }) => kindOf(action)) }))
-  .filter(({ kinds }) => kinds.length <= 1 && kinds[0] !== "other")
-  .map(({ story, kinds }) => ({ story, kind: kinds[0] }));
-
-/** Each failing case with its failures, so that none can drop out of the search unnoticed. */
-const PINNED: Record<string, string[]> = JSON.parse(
-  readFileSync(new URL("failing-cases.json", import.meta.url), "utf8"),
-);
-
-it("every pinned case is searched", () => {
-  expect(SEARCHED.map(({ story }) => story.id)).toEqual(expect.arrayContaining(Object.keys(PINNED)));
-});
-
-it.each(SEARCHED)("$story.id fails as pinned", ({ story }) => {
-  expect(failuresOf(story), "its entry in failing-cases.json").toEqual(PINNED[story.id] ?? []);
-});
-
-/** One case for each kind of fault. The long tier sets SEARCH_CASES=all. */
-const SAMPLE = [
-  "pause-open-write",
-  "waiter-dies-published",
-  "cut-off-published",
-  "pg-version-lost-reply",
-  "missed-delete-published",
-  "pg-row-failover",
-  "fast-client-clock",
-];
-
-it.each(process.env["SEARCH_CASES"] === "all" ? Object.keys(PINNED) : SAMPLE)(
-  "the search finds the failures of %s",
-  { timeout: 600_000 },
-  (id) => {
-    const { story, kind } = present(
-      SEARCHED.find((one) => one.story.id === id),
-      id,
+/** Searches the row until it shows every failure, and returns the cells of those that it does not show. */
+function missedIn(lab: LabConfig, row: CardRow, fails: FailingCase["fails"]) {
+  const search = searchOf(lab, { only: row });
+  const jobs: LabTrialResult[][] = [];
+  const missed = () =>
+    reportCardOf({ plan: search.plan, jobs, isRunning: false }).filter(
+      (cell) =>
+        cell.row === row &&
+        ((fails.includes(cell.property) && cell.failures === 0) ||
+          (fails.includes("throws") && cell.property === "no-progress" && cell.throws === undefined)),
     );
-    expect(missedIn(story, kind, present(PINNED[id], id))).toEqual([]);
+  while (jobs.length < search.plan.jobs.length && missed().length > 0) jobs.push(search.run(jobs.length));
+  return missed();
+}
+
+it.each(ALL_STORIES.filter(({ spec }) => spec.config.lab !== undefined))("$id fails as listed", (story) => {
+  expect(failingCaseOf(story, replayOf), "its entry in failing-cases.json").toEqual(FAILING_CASES[story.id]);
+});
+
+it.each(Object.entries(FAILING_CASES))("the card of %s shows its failure", (id, { row, fails, failsAnyway }) => {
+  const missed = missedIn(labOf(id), failsAnyway ? "none" : row, fails);
+  expect(missed.filter((cell) => cell.verdict !== "known-bug" || cell.case !== id)).toEqual([]);
+});
+
+const WITH_KNOWN_BUGS = DECLARED.filter(({ beyondSearch }) => beyondSearch !== undefined);
+
+it("few programs rely on a known bug", () => expect(WITH_KNOWN_BUGS.length).toBeLessThanOrEqual(6));
+
+it.each(WITH_KNOWN_BUGS.flatMap(({ id, beyondSearch = [] }) => [beyondSearch].flat().map((known) => [known, id])))(
+  "%s runs %s, and is still beyond the search",
+  (known, id) => {
+    const [{ system, variant, setup, params }, { row, fails, release, renews, isUnfenced }] = [
+      labOf(known),
+      FAILING_CASES[known]!,
+    ];
+    expect(`${system}-${variant}`).toBe(id);
+    const lab = {
+      ...defaultLab(id, isUnfenced ? "off" : "reads"),
+      ...(release && { setup }),
+      ...(renews && { params }),
+    };
+    expect(missedIn(lab, row, fails).map((cell) => cell.case)).toContain(known);
   },
 );
+
+it.each<[string, number, CardRow, FailingCase["fails"]]>([
+  ["redis-token-published", 3, "leader-crash", ["overlap", "stale-write"]],
+  ["redis-token-counted", 2, "leader-crash", ["overlap", "stale-write"]],
+  ["redis-timestamp-mended", 3, "leader-crash", ["overlap"]],
+  ["redisson-watchdog", 3, "leader-crash", ["overlap"]],
+  ["pg-table-published", 3, "leader-crash", ["overlap"]],
+  ["redlock-published", 5, "leader-crash", ["overlap"]],
+  ["redlock-published", 3, "clock-jump", ["overlap"]],
+  ["pg-row-published", 1, "pause", ["no-progress"]],
+  ["pg-advisory-xact", 1, "partition", ["no-progress"]],
+])("with its defaults, %s on %i servers is red for %s", (id, servers, row, fails) => {
+  expect(missedIn({ ...defaultLab(id), servers }, row, fails)).toEqual([]);
+});

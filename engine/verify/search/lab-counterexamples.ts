@@ -11,8 +11,8 @@ import type { LabFailure, LabTrial } from "./lab-types.ts";
 export function shrink(registry: SystemRegistry, trial: LabTrial, failure: LabFailure): LabTrial {
   const isSame = ({ kind, cause, isUnavoidable }: LabFailure): boolean =>
     kind === failure.kind && cause === failure.cause && isUnavoidable === failure.isUnavoidable;
-  const fails = ({ spec, faults }: LabTrial): boolean =>
-    new LabExecution(registry, spec).run(faults).failures.some(isSame);
+  const fails = ({ spec, faults, setup }: LabTrial): boolean =>
+    new LabExecution(registry, spec, { setup }).run(faults).failures.some(isSame);
   const failsWith = (clients: readonly ProcessId[]): boolean => fails(withClients(trial, clients));
   const involved = involvedIn(trial, failure);
   const without = (ids: readonly ProcessId[], from: number, to: number): ProcessId[] =>

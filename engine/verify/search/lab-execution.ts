@@ -10,7 +10,8 @@ import type { TraceEvent } from "../../sim/events.ts";
 import type { TraceListener } from "../../sim/simulator.ts";
 import type { Fault } from "../fault.ts";
 import { Simulation, type SimulationCheckpoint } from "../simulation.ts";
-import { faultOf } from "./lab-faults.ts";
+import { conditionOf } from "./lab-conditions.ts";
+import { faultOf, isEndless } from "./lab-faults.ts";
 import { LabMonitor, type MonitorCheckpoint } from "./lab-monitor.ts";
 import type { InjectedLabFault, LabFault, LabTrialResult, SetupName } from "./lab-types.ts";
 import { visitKey, VisitRecorder } from "./lab-visits.ts";
@@ -30,6 +31,7 @@ export interface LabCheckpoint {
 }
 
 interface ExecutionOptions {
+  readonly setup?: SetupName | undefined;
   /** It must not be later than the arrival that triggers the first fault. */
   readonly from?: LabCheckpoint | undefined;
   readonly recordsVisits?: boolean;
@@ -42,11 +44,17 @@ export class LabExecution {
   readonly recorder: VisitRecorder | null;
   readonly #spec: RunSpec;
   readonly #lab: LabConfig;
+  readonly #setup: SetupName | undefined;
   /** Each client's latest arrival at each step. */
   readonly #arrivals: Map<string, Arrival>;
   readonly #injected = new Map<Fault, LabFault>();
 
-  constructor(registry: SystemRegistry, spec: RunSpec, { from, recordsVisits, listener }: ExecutionOptions = {}) {
+  constructor(
+    registry: SystemRegistry,
+    spec: RunSpec,
+    { setup, from, recordsVisits, listener }: ExecutionOptions = {},
+  ) {
+    this.#setup = setup;
     this.#spec = spec;
     this.#lab = present(spec.config.lab, "a lock lab to search");
     this.#arrivals = new Map(from?.arrivals);
@@ -55,14 +63,15 @@ export class LabExecution {
       this.#add(traced);
       listener?.(traced);
     };
+    const condition = conditionOf(setup, this.#lab);
     this.simulation = new Simulation(
       registry,
-      { spec, faults: [] },
+      { spec, faults: condition ? [condition] : [] },
       { listener: onEvent, onRound: onStateChange },
       from?.simulation,
     );
     this.simulation.injector.listener = onStateChange;
-    this.simulation.injector.acceptsJumps = true;
+    this.simulation.injector.acceptsPermanent = true;
     this.monitor = new LabMonitor(this.#lab, this.simulation.injector, from?.monitor);
     this.recorder = recordsVisits ? new VisitRecorder(this.simulation.callIn, this.#lab.stepTime) : null;
   }
@@ -90,8 +99,8 @@ export class LabExecution {
   }
 
   /** Injects the faults in order, and runs to the end. */
-  run(faults: readonly LabFault[], setup?: SetupName): LabTrialResult {
-    const trial = { spec: this.#spec, faults, ...(setup && { setup }) };
+  run(faults: readonly LabFault[]): LabTrialResult {
+    const trial = { spec: this.#spec, faults, ...(this.#setup && { setup: this.#setup }) };
     const isReached = faults.every((fault) => this.#inject(fault));
     this.#runUntil();
     if (!isReached || this.injected.length < faults.length)
@@ -107,6 +116,7 @@ export class LabExecution {
     if (planned.after > 0) simulation.runUntil(Math.max(simulation.now, arrival.at + planned.after));
     const fault = faultOf(planned, this.#lab, simulation.now, this.#leader());
     this.#injected.set(fault, planned);
+    if (isEndless(planned)) this.monitor.abandon(planned.client);
     return simulation.injector.inject(fault) === null;
   }
 

@@ -7,6 +7,10 @@ import type { Action, Fault } from "../fault.ts";
 import type { FaultTarget } from "../target.ts";
 import type { LabFault } from "./lab-types.ts";
 
+/** Whether the fault keeps its client paused or cut off for ever. */
+export const isEndless = ({ kind, duration }: LabFault): boolean =>
+  duration === null && (kind === "pause" || kind === "partition");
+
 export function faultOf(planned: LabFault, lab: LabConfig, now: Micros, leader: ProcessId): Fault {
   const { kind, client, duration, request = "" } = planned;
   const target = { process: planned.target === "leader" ? leader : client };

@@ -42,6 +42,7 @@ export class LabMonitor {
   readonly #increments: string | undefined;
   readonly #listings: Checker | null;
   readonly #unfinished: Set<ProcessId>;
+  readonly #abandoned = new Set<ProcessId>();
   /** The last time that a client started, got the lock or finished. */
   #turnAt: Micros;
 
@@ -75,6 +76,23 @@ export class LabMonitor {
     else if (type === "program-knows" && event.name === this.#increments) this.#check(traced);
   }
 
+  /** Expects no more progress of a client whose fault never ends. The others must get along without it. */
+  abandon(client: ProcessId): void {
+    this.#abandoned.add(client);
+    this.#unfinished.delete(client);
+    this.#progress.forget(client);
+  }
+
+  /** Whether a rival was waiting when the fault ended, although no rival was at work. */
+  wasBlockedBy({ fault, until }: InjectedLabFault): boolean {
+    const states = new Map<ProcessId | null, string>();
+    for (const { at, process, event } of this.#events)
+      if (process !== fault.client && at < (until ?? NEVER) && event.type === "program-state")
+        states.set(process, event.state);
+    const isSome = (...wanted: string[]): boolean => [...states.values()].some((state) => wanted.includes(state));
+    return isSome("acquiring", "waiting") && !isSome("working");
+  }
+
   onStateChange(now: Micros): void {
     this.#progress.onStateChange(now);
     this.#listings?.onStateChange?.(now);
@@ -89,7 +107,8 @@ export class LabMonitor {
   }
 
   get primary(): ProcessId | undefined {
-    return this.#fold.view().primaries.at(-1);
+    const { independent, primaries } = this.#fold.view();
+    return independent ? undefined : primaries.at(-1);
   }
 
   believes(client: ProcessId): boolean {
@@ -110,7 +129,7 @@ export class LabMonitor {
         .filter((one) => one !== null)
         .sort((a, b) => a.at - b.at),
       atRisk: propertiesAtRisk(run).filter((kind) => checkedIn(this.#lab).includes(kind)),
-      troubles: troublesIn(run),
+      troubles: troublesIn(run).filter(({ client, ending }) => ending !== "never" || !this.#abandoned.has(client)),
     };
   }
 
@@ -119,7 +138,9 @@ export class LabMonitor {
     if (process === null || !this.#contenders.has(process)) return;
     // The simulator reuses the object that it passes to listeners.
     this.#events.push({ ...traced });
-    for (const checker of [this.#progress, this.#exception, this.#counter]) checker.add?.(traced);
+    for (const checker of [this.#exception, this.#counter]) checker.add?.(traced);
+    if (this.#abandoned.has(process)) return;
+    this.#progress.add(traced);
     const isFinal = event.type === "program-state" ? FINAL_STATES.has(event.state) : event.type !== "program-knows";
     if (isFinal) this.#unfinished.delete(process);
     else this.#unfinished.add(process);

@@ -122,7 +122,7 @@ describe("the runs of a search", () => {
   });
 
   it("inject the second fault of a pair after the first", () => {
-    const tested = searchOf(defaultLab("redis-token-counted"), true)
+    const tested = searchOf(defaultLab("redis-token-counted"), { pairs: true })
       .run(0)
       .filter(({ status }) => status !== "not-tested");
     expect(tested.length).toBeGreaterThan(2);

@@ -10,12 +10,13 @@ export function runTrial(registry: SystemRegistry, { spec, faults, setup }: LabT
   const hash = new TraceHash();
   const fold = new Fold(spec.config, registry.parts(spec.config, null, spec.engine), undefined, true);
   const execution = new LabExecution(registry, spec, {
+    setup,
     listener(traced) {
       hash.add(traced);
       fold.add(traced);
     },
   });
-  const result = execution.run(faults, setup);
+  const result = execution.run(faults);
   const { sim, commands } = execution.simulation;
   fold.settle(sim.now, sim.n, null);
   return {

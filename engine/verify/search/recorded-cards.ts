@@ -10,6 +10,10 @@ export interface RecordedCard {
   readonly verdicts: Readonly<Record<CardRow, readonly Verdict[]>>;
   /** For each violated cell, such as `pause overlap`, the setups that show it. */
   readonly violations: Readonly<Record<string, string>>;
+  /** For each row with a known bug that the search does not reach, the id of its case. */
+  readonly cases?: Readonly<Partial<Record<CardRow, string>>>;
+  /** The rows in which a client ends with an exception that its program does not catch. */
+  readonly throws?: readonly CardRow[];
 }
 
 /** By program id. */

@@ -1,6 +1,5 @@
 /** The long tier searches every program again. After an intended change, run `scripts/report-cards.mjs`. */
 import { expect, it } from "vitest";
-import { LAB_STORIES } from "../../labs/all-stories.ts";
 import { DECLARED } from "../../labs/catalog.ts";
 import { RECORDED_CARDS as CARDS } from "./recorded-cards.ts";
 import { cardOf } from "./testing.ts";
@@ -43,20 +42,9 @@ it.each(SEARCHED.filter(({ improvedBy }) => improvedBy !== undefined))(
   },
 );
 
-it.each(SEARCHED.filter(({ beyondSearch }) => beyondSearch !== undefined))(
-  "the bug of $id is still beyond the search, and its case runs that program",
-  ({ id, beyondSearch }) => {
-    const { system, variant } = LAB_STORIES.find((story) => story.id === beyondSearch)!.lab;
-    expect([`${system}-${variant}`, CARDS[id]!.violations]).toEqual([id, {}]);
+it.each(SEARCHED.filter(({ improvedBy }) => improvedBy !== undefined))(
+  "the card of $id differs from that of the program that improves it",
+  ({ id, improvedBy }) => {
+    expect(CARDS[id]).not.toEqual(CARDS[improvedBy!]);
   },
 );
-
-it.each(
-  // A program whose only flaw is an exception after a fault violates no property. Its headline says so.
-  SEARCHED.filter(
-    ({ improvedBy, beyondSearch, lacks }) =>
-      improvedBy !== undefined && beyondSearch === undefined && !lacks?.includes("no-exception"),
-  ),
-)("the card of $id differs from that of the program that improves it", ({ id, improvedBy }) => {
-  expect(CARDS[id]).not.toEqual(CARDS[improvedBy!]);
-});

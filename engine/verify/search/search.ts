@@ -1,4 +1,4 @@
-/** Runs the cases of a plan. The page and `lockstep explore` differ only in what a run is. */
+/** Runs the cases of a plan for `lockstep explore`, and confirms each failure with a rerun. */
 
 export interface RunOutcome {
   /** `not-tested`: the run never reached the site, or the fault could not be injected there. */

@@ -7,7 +7,7 @@ import { labOf } from "../../labs/stories/parts.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { LabSearch } from "./lab-search.ts";
-import type { LabJob } from "./lab-types.ts";
+import type { LabJob, LabSearchRequest } from "./lab-types.ts";
 import type { RecordedCard } from "./recorded-cards.ts";
 import { reportCardOf, type SearchResults } from "./report-card.ts";
 
@@ -16,8 +16,8 @@ export function defaultLab(program: string, fencing: Fencing = "reads"): LabConf
   return withFencing(withProgram(labOf("etcd-fair", "mended", []), present(declarationOf(program), program)), fencing);
 }
 
-export const searchOf = (lab: LabConfig, pairs = false): LabSearch =>
-  new LabSearch(ALL_SYSTEMS, { spec: { seed: 1, config: labRunConfig(lab) }, pairs });
+export const searchOf = (lab: LabConfig, options: Omit<LabSearchRequest, "spec"> = {}): LabSearch =>
+  new LabSearch(ALL_SYSTEMS, { spec: { seed: 1, config: labRunConfig(lab) }, ...options });
 
 /** @param includes the jobs to run. Default: all */
 export function resultsOf(search: LabSearch, includes: (job: LabJob) => boolean = () => true): SearchResults {
@@ -29,14 +29,21 @@ export function cardOf(program: string): RecordedCard {
   const results = resultsOf(searchOf(defaultLab(program)));
   const card = reportCardOf(results);
   const rows = card.map(({ row }) => [row, card.flatMap((cell) => (cell.row === row ? cell.verdict : []))]);
-  return { verdicts: Object.fromEntries(rows), violations: violationsIn(results) };
+  const throws = card.flatMap((cell) => (cell.throws === undefined ? [] : cell.row));
+  const cases = card.flatMap((cell) => (cell.case === undefined ? [] : [[cell.row, cell.case]]));
+  return {
+    verdicts: Object.fromEntries(rows),
+    violations: violationsIn(results),
+    ...(cases.length > 0 && { cases: Object.fromEntries(cases) }),
+    ...(throws.length > 0 && { throws }),
+  };
 }
 
 /** The violations, each as its fault, its property and the setups in which it occurs. */
 export function violationsIn({ plan, jobs }: SearchResults): Record<string, string> {
   const setups = new Map<string, Set<string>>();
-  for (const { trial, failures } of [...plan.baselines, ...jobs.flatMap((runs = []) => runs)])
-    for (const { kind } of failures.filter(({ isUnavoidable }) => !isUnavoidable)) {
+  for (const { trial, failures, failsAnyway = [] } of [...plan.baselines, ...jobs.flatMap((runs = []) => runs)])
+    for (const { kind } of failures.filter((one) => !one.isUnavoidable && !failsAnyway.includes(one.kind))) {
       const cell = `${trial.faults[0]?.kind ?? "none"} ${kind}`;
       setups.set(cell, (setups.get(cell) ?? new Set()).add(trial.setup ?? "given"));
     }

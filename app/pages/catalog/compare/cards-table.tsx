@@ -9,7 +9,7 @@ import {
   usualProgramOf,
   type Verdict,
 } from "../../../../engine/lab-stories.ts";
-import { RECORDED_CARDS } from "../../../../engine/outcomes.ts";
+import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/outcomes.ts";
 import { variantName } from "../../../views/panels/lab/names.ts";
 import { capitalized } from "../../search/lab-terms.ts";
 import { SEARCH_MESSAGES } from "../../search/messages.ts";
@@ -17,7 +17,7 @@ import { Bilingual } from "../messages.tsx";
 import { lockName } from "./chart.tsx";
 
 /** A cell shows the first of these that one of its properties has. A pass needs every property to have been tested. */
-const WORST_FIRST: readonly Verdict[] = ["violated", "not-tested", "unavoidable", "held"];
+const WORST_FIRST: readonly Verdict[] = ["violated", "known-bug", "not-tested", "unavoidable", "held"];
 const TONES: Partial<Record<Verdict, string>> = { violated: "wrong", held: "well" };
 
 /** Each lock's usual program, and its own program that improves on that. */
@@ -28,10 +28,10 @@ const COMPARED_PROGRAMS: readonly DeclaredProgram[] = LAB_SYSTEMS.map(usualProgr
     return improved?.lock === program.lock ? [program, improved] : [program];
   });
 
-const verdictsOf = (id: string) => present(RECORDED_CARDS[id], `the report card of ${id}`).verdicts;
+const cardOf = (id: string): RecordedCard => present(RECORDED_CARDS[id], `the report card of ${id}`);
 
 export function CardsTable() {
-  const faults = Object.keys(verdictsOf(COMPARED_PROGRAMS[0]?.id ?? "")) as CardRow[];
+  const faults = Object.keys(cardOf(COMPARED_PROGRAMS[0]?.id ?? "").verdicts) as CardRow[];
   return (
     <div className="wide">
       <table className="cards" aria-labelledby="faults">
@@ -65,7 +65,7 @@ export function CardsTable() {
                 </a>
               </th>
               {faults.map((fault) => (
-                <Cell key={fault} verdicts={verdictsOf(id)[fault]} />
+                <Cell key={fault} card={cardOf(id)} row={fault} />
               ))}
             </tr>
           ))}
@@ -75,18 +75,35 @@ export function CardsTable() {
   );
 }
 
-function Cell({ verdicts }: { readonly verdicts: readonly Verdict[] }) {
+function Cell({ card, row }: { readonly card: RecordedCard; readonly row: CardRow }) {
+  const [verdicts, known, throws] = [card.verdicts[row], card.cases?.[row], card.throws?.includes(row) === true];
   const verdict = WORST_FIRST.find((one) => verdicts.includes(one)) ?? "does-not-apply";
   const properties = !["violated", "unavoidable"].includes(verdict)
     ? []
     : PROPERTIES.filter((_, i) => verdicts[i] === verdict);
   return (
     <td>
-      <span className="ending" data-tone={TONES[verdict]} data-verdict={verdict}>
+      <span
+        className="ending"
+        data-tone={throws && verdict === "held" ? undefined : TONES[verdict]}
+        data-verdict={verdict}
+      >
         <Bilingual render={({ sandbox }) => SEARCH_MESSAGES[sandbox.lang].verdicts[verdict]} />
         {properties.length > 0 && (
           <small>
             <Bilingual render={({ compare }) => properties.map((one) => compare.properties[one]).join(compare.comma)} />
+          </small>
+        )}
+        {throws ? (
+          <small>
+            <Bilingual render={({ compare }) => compare.throws} />
+          </small>
+        ) : null}
+        {known === undefined ? null : (
+          <small>
+            <a href={`../story/${known}/`}>
+              <Bilingual render={({ compare }) => compare.beyond} />
+            </a>
           </small>
         )}
       </span>

@@ -54,7 +54,7 @@ export function processBands(source: BandSource, id: ProcessId): LaneBand[] {
   );
 }
 
-function labelOf({ kind, process, term = 0, other, text = "" }: Span, { account, messages }: BandSource): string {
+function labelOf({ kind, process, from, term = 0, other, text = "" }: Span, { account, messages }: BandSource): string {
   const { subject } = account;
   const name = nameIn(account, process);
   switch (kind) {
@@ -65,7 +65,10 @@ function labelOf({ kind, process, term = 0, other, text = "" }: Span, { account,
     case "holder":
       return subject === "store" || subject === "register" ? text : messages.holder[subject](name);
     case "stale-holder":
-      return subject === "version" ? messages.outdated : messages.staleHolder(name);
+      if (subject === "version") return messages.outdated;
+      return account.holds.some((hold) => hold.client === process && hold.from <= from)
+        ? messages.staleHolder(name)
+        : messages.falseHolder(name);
     case "value":
       return account.clients.some(({ id }) => id === process) ? messages.sees(observedText(account, text)) : text;
     default:

@@ -6,7 +6,8 @@ export const EN = {
   "lock.ordered.etcd-election": "ordered by create revision",
   "lab.take.etcd-election":
     "When one instance of a service should lead for a long time, and others need to know which.",
-  "lab.duty.etcd-election": "keep the session alive, handle session expiry",
+  "lab.duty.etcd-election":
+    "keep the session alive, and stop when a local deadline passes. A leader that is cut off hears too late that its session has ended, which is why its partition and delay cells are red",
   "lab.variant.etcd-election.observer": "observes",
   "lab.compare.late-renewal": "Delayed renewals",
   "lab.compare.expired-candidate": "A candidate’s session expires",

@@ -7,7 +7,8 @@ export const ZH: typeof EN = {
   "lab.system.etcd-election.about": "同样的队列，每个候选者带一个值。",
   "lock.ordered.etcd-election": "按 create revision 排队",
   "lab.take.etcd-election": "需要一个实例长期做主，而且别人要知道是哪一个。",
-  "lab.duty.etcd-election": "维持会话，留意其结束",
+  "lab.duty.etcd-election":
+    "维持会话，并在本地期限到达时停下。被隔离的领导者得知会话结束时已经太晚，所以它的“网络分区”和“请求延迟”两格是红的",
   "lab.variant.etcd-election.observer": "旁观",
   "lab.compare.late-renewal": "续约来得太迟",
   "lab.compare.expired-candidate": "候选者的会话过期",

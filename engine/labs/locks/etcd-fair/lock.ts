@@ -12,7 +12,11 @@ export const LOCK = {
   variants: {
     // If the response to its put is lost, its token stays 0.
     published: { improvedBy: "etcd-fair-mended", guarantees: ["fencing"], lacks: ["token-order"] },
-    mended: { params: { ownDeadline: true }, guarantees: ["fairness", "fencing", "exclusion"] },
+    mended: {
+      params: { ownDeadline: true },
+      beyondSearch: ["fast-clock", "old-leader-3.4", "fencing-token"],
+      guarantees: ["fairness", "fencing", "exclusion"],
+    },
     // The guarded and noting programs write to etcd itself, where a write can block beyond their deadline.
     guarded: { hasOwnResource: true, params: { ownDeadline: true }, guarantees: ["fairness", "fencing"] },
     herd: { params: { ownDeadline: true }, guarantees: ["fairness", "fencing", "exclusion"] },

@@ -6,7 +6,8 @@ export const EN = {
   "lock.ordered.etcd-mutex": "ordered by create revision",
   "lab.take.etcd-mutex":
     "When you run etcd, and the lock must survive a server failure. It is fair, and its revision is a fencing token. Start here.",
-  "lab.duty.etcd-mutex": "keep the session alive, handle session expiry",
+  "lab.duty.etcd-mutex":
+    "keep the session alive, and stop when a local deadline passes. A holder that is cut off hears too late that its session has ended, which is why its partition and delay cells are red",
   "labstory.holder-dies-mutex": "The holder crashes: Lock API",
   "labstory.holder-dies-mutex.about": "The session’s lease expires, and the next waiter gets the lock.",
   "labstory.mutex-queue": "Five waiters: Lock API",

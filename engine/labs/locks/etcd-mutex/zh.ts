@@ -8,7 +8,8 @@ export const ZH: typeof EN = {
   "lock.ordered.etcd-mutex": "按 create revision 排队",
   "lab.take.etcd-mutex":
     "已经在用 etcd，而且服务器宕机也不能丢锁。它是公平锁，revision 可以直接当 fencing token。首选。",
-  "lab.duty.etcd-mutex": "维持会话，留意其结束",
+  "lab.duty.etcd-mutex":
+    "维持会话，并在本地期限到达时停下。被隔离的持有者得知会话结束时已经太晚，所以它的“网络分区”和“请求延迟”两格是红的",
   "labstory.holder-dies-mutex": "持有者宕机：Lock API",
   "labstory.holder-dies-mutex.about": "会话的租约到期，队列中的下一个得到回复。",
   "labstory.mutex-queue": "Lock API 队列中的五个",

@@ -18,7 +18,12 @@ export const LOCK = {
     releaseOnCancel: { kind: "switch", usual: false },
   },
   variants: {
-    published: { improvedBy: "kube-lease-fenced", guarantees: ["exclusion"], fuzz: FUZZ_PARAMS },
+    published: {
+      improvedBy: "kube-lease-fenced",
+      beyondSearch: "kube-fast-clock",
+      guarantees: ["exclusion"],
+      fuzz: FUZZ_PARAMS,
+    },
     "carries-on": { improvedBy: "kube-lease-fenced", guarantees: [], fuzz: FUZZ_PARAMS },
     fenced: { guarantees: ["exclusion", "fencing"], fuzz: FUZZ_PARAMS },
   },

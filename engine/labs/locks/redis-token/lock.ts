@@ -11,7 +11,7 @@ export const LOCK = {
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS, beatEvery: 3 * SECOND },
   fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "replicas", "ownDeadline", "twice"],
   variants: {
-    published: { improvedBy: "redis-token-counted", guarantees: [] },
+    published: { improvedBy: "redis-token-counted", beyondSearch: "watchdog-outlives", guarantees: [] },
     counted: { guarantees: [] },
   },
   fuzz: { servers: [1, 3] },
