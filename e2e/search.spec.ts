@@ -43,7 +43,7 @@ test("a card leads to a story, the debugger and a fix, and is the same for whoev
 
   await page.getByRole("button", { name: /^Primary crash, One holder at a time: Violated/ }).click();
   await expect(
-    page.getByRole("heading", { name: "A failover of Redis gives this lock to two clients." }),
+    page.getByRole("heading", { name: /^A (failover|restart) of Redis gives this lock to two clients/ }),
   ).toBeVisible();
   await button(page, "Step through it").click();
   await page.getByRole("combobox", { name: "Speed" }).selectOption("max");

@@ -36,7 +36,7 @@ export function storyOf(run: LabTrialRun, failure: LabFailure | undefined, title
 }
 
 function momentsOf(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang): readonly Moment[] {
-  const { sentence, starts, setup, passed } = RUN_MESSAGES[lang];
+  const { sentence, starts, setup, passed, threw } = RUN_MESSAGES[lang];
   const { account, injected } = run;
   const endsAt = failure?.at ?? shownUntil(run, failure) - SECOND;
   const system = LOCK_MESSAGES[lang].systems[systemOf(run)].name;
@@ -56,9 +56,10 @@ function momentsOf(run: LabTrialRun, failure: LabFailure | undefined, lang: Lang
     .filter(({ at }) => at < endsAt)
     .toSorted((a, b) => a.at - b.at)
     .slice(-STEPS_MAX);
+  const thrower = run.troubles.find(({ ending }) => ending === "threw")?.client;
   const outcome: Moment = {
     at: endsAt,
-    heading: sentence([failure === undefined ? passed : search.outcomes[failure.kind]]),
+    heading: sentence([failure ? search.outcomes[failure.kind] : thrower ? threw(clientName(thrower)) : passed]),
     ...(failure && {
       text: describeRun(run, failure, lang).join(LOCK_MESSAGES[lang].space).slice(0, ANNOTATION_LIMITS.text),
       highlight: failure.cause === "lost-increment" ? "file" : clientName(failure.client),
