@@ -1,6 +1,7 @@
 import { AxeBuilder } from "@axe-core/playwright";
-import { openMenu, SEED } from "./cluster.ts";
+import { SEED } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { openMenu } from "./header.ts";
 
 const LOOKS = ["light", "dark"].flatMap((theme) => ["en", "zh-CN"].map((lang) => ({ theme, lang })));
 const WIDTHS = [1_280, 360];
@@ -40,8 +41,8 @@ for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
         .click();
       await expect(page.locator(`[data-panel=${["log", "console", "lock"][i]}]`)).toBeVisible();
       const folded = page.locator("[data-panel] > h2 > [aria-expanded=false]");
-      await openMenu(page);
       for (const drawer of await page.locator("[data-drawer]").all()) {
+        await openMenu(page);
         await drawer.click();
         while ((await folded.count()) > 0) await folded.first().press("Enter");
         await expect(page.getByText(/^(Loading|加载中)…$/)).toHaveCount(0);

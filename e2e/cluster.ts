@@ -2,6 +2,7 @@
 import { inflateRawSync } from "node:zlib";
 import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expect } from "./harness.ts";
+import { openMenu } from "./header.ts";
 
 type Root = Page | FrameLocator;
 
@@ -71,18 +72,17 @@ export async function openPanel(page: Page, name: keyof typeof PANELS): Promise<
     ? page.getByRole("button", { name: id === "log" ? "Expand the cluster" : /^← Back to/ })
     : page.locator(`[data-drawer=${IN_SETTINGS.has(id) ? "settings" : "details"}][aria-expanded=false]`);
   await expect(async () => {
-    if (!(await panel.isVisible()) && (await opener.count()) > 0) await openMenu(page).then(() => opener.click());
+    if (!(await panel.isVisible()) && (await opener.count()) > 0) {
+      if (!ON_THE_PAGE.has(id)) await openMenu(page);
+      await opener.click();
+    }
     expect(await panel.isVisible()).toBe(true);
   }).toPass({ intervals: [100], timeout: 30_000 });
+  const stepThrough = panel.getByRole("button", { name: "Step through it" });
+  if (await stepThrough.isVisible()) await stepThrough.click();
   const folded = panel.locator("> h2 > [aria-expanded=false]");
   if (await folded.isVisible()) await folded.click();
   return panel;
-}
-
-/** On a narrow screen, the header's buttons are behind its menu button. */
-export async function openMenu(page: Page): Promise<void> {
-  const menu = page.getByRole("button", { name: /^(Menu|菜单)$/, expanded: false });
-  if (await menu.isVisible()) await menu.click();
 }
 
 /** @param through the member that the client contacts. Default: the leader */
@@ -113,7 +113,6 @@ export async function logRows(page: Page): Promise<readonly string[]> {
 
 /** Pauses, and returns the link that replays the run up to this point. */
 export async function shareLink(page: Page): Promise<string> {
-  await openMenu(page);
   await page.getByRole("button", { name: "Share" }).first().click();
   const dialog = page.getByRole("dialog", { name: "Share" });
   const link = await dialog.getByRole("textbox", { name: "Link", exact: true }).inputValue();

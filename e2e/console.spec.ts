@@ -2,10 +2,11 @@
 import type { Page } from "@playwright/test";
 import { leader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { section } from "./header.ts";
 
 async function openConsole(page: Page) {
   await page.goto("/?seed=5&speed=1");
-  await page.getByRole("button", { name: "etcd", exact: true }).click();
+  await section(page, "etcd").click();
   await expect(leader(page)).toHaveCount(1);
   return { line: page.locator("#console-line"), output: page.getByRole("log") };
 }

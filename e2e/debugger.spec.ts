@@ -1,6 +1,8 @@
 /** The lock debugger, used through the page alone. */
 import type { Page } from "@playwright/test";
+import { shareLink } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { openMenu } from "./header.ts";
 
 const panel = (page: Page) => page.getByRole("region", { name: "Debugger" });
 const sentence = (page: Page) => panel(page).getByRole("status");
@@ -9,7 +11,8 @@ const stepButton = (page: Page, name: string) => page.getByRole("button", { name
 
 async function restart(page: Page): Promise<void> {
   await page.goto("/?sandbox=locks");
-  await expect(stepButton(page, "A")).toContainText("line");
+  await panel(page).getByRole("button", { name: "Step through it" }).click();
+  await expect(stepButton(page, "A")).toBeVisible();
   await panel(page).getByRole("button", { name: "Restart and step" }).click();
   await expect(sentence(page)).toContainText("No client has run a line yet");
 }
@@ -64,6 +67,7 @@ test("a breakpoint stops at the deciding comparison, and Step back goes back by 
 test("the playback controls step by line, including comparisons", { tag: "@long" }, async ({ page }) => {
   await restart(page);
   await runLines(page, "A", [1, 2, 3, 4, 5, 6]);
+  await openMenu(page);
   await page.getByRole("combobox", { name: "Step by" }).selectOption({ label: "line" });
   const transport = page.getByRole("region", { name: "Playback" });
   for (const line of [8, 10, 11]) {
@@ -77,7 +81,21 @@ test("the playback controls step by line, including comparisons", { tag: "@long"
 });
 
 test("stepping a crashed client says why it cannot move", { tag: "@long" }, async ({ page }) => {
-  await page.goto("/?story=waiter-dies-zookeeper-published");
+  await page.goto("/?story=waiter-dies-zookeeper-published&debug");
   await page.getByRole("button", { name: "Step B crashed" }).click();
   await expect(sentence(page)).toContainText("B cannot move: it has crashed.");
+});
+
+test("the debugger stays open in a reload and in a link, and takes its breakpoints with it", async ({ page }) => {
+  await restart(page);
+  await page.reload();
+  await expect(stepButton(page, "A")).toBeVisible();
+  const link = await shareLink(page);
+  await page.goto("about:blank");
+  await page.goto(link);
+  await panel(page).getByRole("button", { name: "Break at line 8" }).click();
+  await panel(page).getByRole("button", { name: "Close the debugger" }).click();
+  await expect(stepButton(page, "A")).toBeHidden();
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await expect(page.getByRole("button", { name: "C: waits for B" })).toBeVisible();
 });

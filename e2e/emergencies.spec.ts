@@ -2,13 +2,14 @@
 import type { Page } from "@playwright/test";
 import { hashIn, leader, member, members, openCluster, openPanel, shareLink, currentLeader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { section } from "./header.ts";
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
 const wayOut = (page: Page) => page.getByRole("group", { name: "Recovery" });
 
 async function openEtcd(page: Page): Promise<void> {
   await openCluster(page);
-  await press(page, "etcd");
+  await section(page, "etcd").click();
   await expect(members(page)).toHaveCount(3);
   await expect(leader(page)).toHaveCount(1);
 }

@@ -58,6 +58,7 @@ test("HTML-like, binary and long keys stay inert text, fit the page, and can be 
     .evaluate((main) => [main.scrollWidth - main.clientWidth, main.scrollHeight - main.clientHeight]);
   expect(overflow).toEqual([0, 0]);
 
+  // The store has more keys than fit at a glance by now.
   await page.getByRole("searchbox", { name: "Find a key" }).fill("<img");
   await expect(keys(page).getByRole("rowheader")).toHaveText([html]);
   await keys(page).getByRole("button", { name: html }).click();

@@ -68,6 +68,7 @@ const runLines = (client: string): Step[] =>
 const C_BEFORE_A: readonly Step[] = [
   { open: "/?sandbox=locks" },
   { see: "A: holds the lock" },
+  { click: "Step through it" },
   { click: "Restart and step" },
   { see: "No client has run a line yet" },
   { click: "Step C " },
@@ -78,6 +79,7 @@ const C_BEFORE_A: readonly Step[] = [
 ];
 
 const STALE_WRITE_THEN_FENCING: readonly Step[] = [
+  { click: "⋯" },
   { click: "Reset" },
   { see: "A: holds the lock" },
   { click: "Pause A just before its write" },

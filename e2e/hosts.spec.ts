@@ -38,7 +38,7 @@ test.afterAll(() => server.close().closeAllConnections());
 
 test("a story in each language, the sandbox and an older engine run there", async ({ page }) => {
   await page.goto(`${site()}/story/figure-8?autoplay=0`);
-  await expect(page.getByRole("link", { name: "All stories" }).first()).toHaveAttribute("href", `${site()}/stories/`);
+  await expect(page.getByRole("link", { name: "Learn" }).first()).toHaveAttribute("href", `${site()}/stories/`);
   await page.goto(`${site()}/story/figure-8/zh?autoplay=0`);
   await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
   for (const folder of existsSync(join(SITE, "v7")) ? ["", "/v7"] : [""]) {

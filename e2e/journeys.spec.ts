@@ -16,6 +16,7 @@ import {
   openPanel,
 } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { section } from "./header.ts";
 
 test("a fresh page elects a leader, and virtual time advances", async ({ page }) => {
   await openCluster(page);
@@ -329,7 +330,7 @@ test("etcd: a key put at the console appears in the store; the leader is crashed
   tag: "@long",
 }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "etcd", exact: true }).click();
+  await section(page, "etcd").click();
   await expect(leader(page)).toHaveCount(1);
   const line = page.getByRole("textbox", { name: "Command" });
   const output = page.getByRole("log");
@@ -353,7 +354,7 @@ test("locks: a paused holder still believes it holds the lock, and its late writ
   tag: "@long",
 }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "Locks", exact: true }).click();
+  await section(page, "Locks").click();
   await openPanel(page, "Stories");
   await page.getByRole("complementary").getByText("Redis: SET NX PX with a token").click();
   await page.getByRole("link", { name: "Paused holder: Redis token" }).click();

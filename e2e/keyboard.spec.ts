@@ -4,7 +4,11 @@ import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader } from "./cluster.ts";
 
 /** Presses Tab until the control has the focus, and fails if Tab never reaches it. */
-async function tabTo(page: Page, role: "button" | "textbox" | "combobox", name: string | RegExp): Promise<void> {
+async function tabTo(
+  page: Page,
+  role: "button" | "link" | "textbox" | "combobox",
+  name: string | RegExp,
+): Promise<void> {
   const wanted = page.getByRole(role, { name, exact: typeof name === "string" });
   for (let i = 0; i < 80; i += 1) {
     // oxlint-disable-next-line no-await-in-loop
@@ -20,7 +24,7 @@ test("etcd: type a command, inspect its key, then crash and restart the member t
 }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
-  await tabTo(page, "button", "etcd");
+  await tabTo(page, "link", "etcd");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("log")).toBeVisible();
   await expect(leader(page)).toHaveCount(1);
@@ -44,13 +48,15 @@ test("etcd: type a command, inspect its key, then crash and restart the member t
 test("locks: step a client, and make the resource check fencing tokens", { tag: "@long" }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
-  await tabTo(page, "button", "Locks");
+  await tabTo(page, "link", "Locks");
   await page.keyboard.press("Enter");
   const fencing = page.getByRole("group", { name: "Shared counter" });
   await tabTo(page, "combobox", "Check fencing tokens");
   await page.keyboard.press("ArrowDown");
   await expect(fencing).toHaveAttribute("data-fenced");
 
+  await tabTo(page, "button", "Step through it");
+  await page.keyboard.press("Enter");
   await tabTo(page, "button", /^Step A/);
   await page.keyboard.press("Enter");
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();

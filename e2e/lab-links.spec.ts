@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import { hashIn, member, pause, SEED, shareLink, virtualTime, openPanel } from "./cluster.ts";
 import { EMBED_FILE, expect, openSandboxed, test } from "./harness.ts";
 import { pickLock } from "./lock-picker.ts";
+import { section } from "./header.ts";
 
 /** Tells a story until two believe, and stands there. */
 async function toOverlap(page: Page): Promise<void> {
@@ -57,7 +58,7 @@ test("a lab link opens in the single-file build from disk, and in a sandboxed fr
 
 test("a story built by hand: a client is isolated and reconnected", { tag: "@long" }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "Locks", exact: true }).click();
+  await section(page, "Locks").click();
   await openPanel(page, "Lab");
   const form = page.getByRole("form", { name: "Inject a fault" });
   await form.getByRole("combobox", { name: "Process" }).selectOption({ label: "Client A" });

@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
 import { member, SEED, openPanel } from "./cluster.ts";
 import { pickLock } from "./lock-picker.ts";
+import { chooseInMenu, menuItem, section } from "./header.ts";
 
 /** Opens the lock sandbox, and chooses a lock in its picker. */
 async function openLab(page: Page, lock: string): Promise<void> {
@@ -13,10 +14,10 @@ async function openLab(page: Page, lock: string): Promise<void> {
 test("with Redis, one button crashes the primary", { tag: "@long" }, async ({ page }) => {
   await openLab(page, "SET NX PX");
   await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Crash the leader" })).toHaveCount(0);
-  await page.getByRole("button", { name: "Crash the primary" }).click();
+  await expect(await menuItem(page, "Crash the leader")).toHaveCount(0);
+  await chooseInMenu(page, "Crash the primary");
   await expect(member(page, "n1")).toHaveAccessibleName("n1: crashed");
-  await expect(page.getByRole("button", { name: "Crash the primary" })).toBeDisabled();
+  await expect(await menuItem(page, "Crash the primary")).toBeDisabled();
 });
 
 test("Redlock's servers are independent, so there is no button to crash a leader or primary", { tag: "@long" }, async ({
@@ -25,14 +26,14 @@ test("Redlock's servers are independent, so there is no button to crash a leader
   await openLab(page, "Redlock");
   await expect(page.getByRole("heading", { name: "5 independent servers" })).toBeVisible();
   await expect(page.getByText(/^n5: \w’s key$/)).toBeVisible();
-  await expect(page.getByRole("button", { name: /^Crash the/ })).toHaveCount(0);
+  await expect(await menuItem(page, /^Crash the/)).toHaveCount(0);
 });
 
 test("a finished story pauses and says so; it can be replayed, or run in a failing variant", { tag: "@long" }, async ({
   page,
 }) => {
   await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "Locks", exact: true }).click();
+  await section(page, "Locks").click();
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
   const speed = page.getByRole("combobox", { name: "Speed" });
   await speed.selectOption({ label: "10×" });
@@ -41,7 +42,7 @@ test("a finished story pauses and says so; it can be replayed, or run in a faili
 
   // At ten times real time who holds it changes between two looks.
   await speed.selectOption({ label: "1×" });
-  await page.getByRole("button", { name: "Replay", exact: true }).click();
+  await chooseInMenu(page, "Replay");
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
   await speed.selectOption({ label: "10×" });
   await expect(page.getByRole("heading", { name: "All clients have exited" })).toBeVisible();
@@ -61,7 +62,7 @@ test("the holder is paused manually at its current step, and another client take
   page,
 }) => {
   await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "Locks", exact: true }).click();
+  await section(page, "Locks").click();
   await page.getByRole("button", { name: "A: holds the lock" }).click();
   await page.getByRole("menuitem", { name: "Pause" }).click();
   await expect(page.getByRole("heading", { name: "A holds the lock, and is paused" })).toBeVisible();
@@ -80,6 +81,7 @@ test("on a phone the clients, the code and the Step buttons are on one page", as
   await page.goto("/?sandbox=locks");
   await expect(page.getByRole("button", { name: "A: holds the lock" })).toBeInViewport();
   await expect(member(page, "n1")).toBeInViewport();
+  await page.getByRole("button", { name: "Step through it" }).click();
   await expect(page.getByRole("button", { name: /^Step C/ })).toBeInViewport({ ratio: 1 });
   const overflow = await page
     .getByRole("main")

@@ -2,12 +2,13 @@
 import { openPanel, SEED } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { pickLock } from "./lock-picker.ts";
+import { section } from "./header.ts";
 
 test("a pool in transaction mode lets every client take the lock, and psql prints the server's messages", {
   tag: "@long",
 }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "Locks", exact: true }).click();
+  await section(page, "Locks").click();
   await pickLock(page, "Advisory lock");
   await expect(page.getByRole("button", { name: /^Lock .*Advisory/ })).toBeVisible();
   await pickLock(page, "program from an article");

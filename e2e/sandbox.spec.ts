@@ -2,13 +2,14 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import { pause, shareLink, virtualTime } from "./cluster.ts";
 import { EMBED_FILE, expect, test } from "./harness.ts";
+import { chooseInMenu, section } from "./header.ts";
 
 test("the selected system survives a reload and a link, and outgoing links keep the language and theme", {
   tag: "@long",
 }, async ({ page }) => {
   await page.goto("/?sandbox&story=crash-the-leader&theme=dark");
   await expect(page.getByRole("banner")).toContainText("What if the leader crashes?");
-  const etcd = page.getByRole("button", { name: "etcd", exact: true });
+  const etcd = section(page, "etcd");
   await etcd.click();
   await expect(page).toHaveURL("/?sandbox=etcd&theme=dark");
   await page.reload();
@@ -18,7 +19,7 @@ test("the selected system survives a reload and a link, and outgoing links keep 
   await page.goto(link);
   await expect(page.getByRole("log")).toBeVisible();
   await page.getByRole("button", { name: /^中文/ }).click();
-  await expect(page.getByRole("link", { name: "全部场景" })).toHaveAttribute(
+  await expect(section(page, "学习")).toHaveAttribute(
     "href",
     new URL("stories/?lang=zh-CN&theme=dark", page.url()).href,
   );
@@ -64,7 +65,7 @@ test("Auto speed slows an election and keeps its description on screen, also in 
 
 test("the language and theme that the user chooses survive a reload", async ({ page }) => {
   await page.goto("./?sandbox=raft&theme=light");
-  await page.getByRole("button", { name: /^Theme/ }).click();
+  await chooseInMenu(page, "Dark");
   await page.getByRole("button", { name: /^中文/ }).click();
   await expect(page.locator("html")).toHaveAttribute("lang", "zh-CN");
   await page.reload();

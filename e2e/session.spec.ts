@@ -2,6 +2,7 @@
 import type { Page } from "@playwright/test";
 import { leader, member, openPanel, pause, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { chooseInMenu, section } from "./header.ts";
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const alerts = (page: Page) => page.getByRole("alert").filter({ hasText: /\S/ });
@@ -16,7 +17,7 @@ test("a run survives reload, other sandboxes, Back and Forward, until Reset", as
   await page.goto("/?sandbox=raft&seed=3&speed=1");
   await crashN1(page);
   await pause(page);
-  await button(page, "Space-time").click();
+  await chooseInMenu(page, "Space-time");
   await expect(page.getByRole("dialog")).toBeVisible();
   await page.goBack();
   await expect(page.getByRole("dialog")).toHaveCount(0);
@@ -30,7 +31,7 @@ test("a run survives reload, other sandboxes, Back and Forward, until Reset", as
   await page.reload();
   await expectKept();
 
-  await button(page, "Locks").click();
+  await section(page, "Locks").click();
   await button(page, "Expand the cluster").click();
   await expect(page.locator("[data-panel=log]")).toBeVisible();
   await page.goBack();
@@ -39,10 +40,10 @@ test("a run survives reload, other sandboxes, Back and Forward, until Reset", as
   await expectKept();
   await page.goForward();
   await expect(page.locator("[data-panel=lock]")).toBeVisible();
-  await button(page, "Raft").click();
+  await section(page, "Raft").click();
   await expectKept();
 
-  await button(page, "Reset").click();
+  await chooseInMenu(page, "Reset");
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
 });
 
@@ -65,9 +66,9 @@ test("without storage, switching sandboxes still keeps the run", { tag: "@long" 
   );
   await page.goto("/?sandbox=raft");
   await crashN1(page);
-  await button(page, "etcd").click();
+  await section(page, "etcd").click();
   await expect(page.locator("[data-panel=console]")).toBeVisible();
-  await button(page, "Raft").click();
+  await section(page, "Raft").click();
   await expect(member(page, "n5")).toBeVisible();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
 });
@@ -99,8 +100,8 @@ test("a story keeps its scene on reload, and Back returns to it after Take over"
   const text = await scene.innerText();
   await page.reload();
   await expect(scene).toHaveText(text, { useInnerText: true });
-  await button(page, "Take over").click();
-  await expect(button(page, "Reset")).toBeVisible();
+  await chooseInMenu(page, "Take over");
+  await expect(page.locator("[data-sandbox]")).toBeVisible();
   await crashN1(page);
   await page.goBack();
   await expect(scene).toHaveText(text, { useInnerText: true });

@@ -1,12 +1,13 @@
 /** The Storage panel of the etcd page: the files on each member's disk. */
 import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader, openPanel } from "./cluster.ts";
+import { section } from "./header.ts";
 
 test("each member's WAL segment is listed with its records, and a manual snapshot appears as a file next to it", {
   tag: "@long",
 }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "etcd", exact: true }).click();
+  await section(page, "etcd").click();
   await expect(leader(page)).toHaveCount(1);
   await page.getByRole("textbox", { name: "Command" }).fill("put greeting hello");
   await page.keyboard.press("Enter");

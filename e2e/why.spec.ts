@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { AxeBuilder } from "@axe-core/playwright";
 import { currentLeader, leader, openCluster, pause, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { chooseInMenu } from "./header.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
@@ -69,7 +70,7 @@ test("the suggested question names a leader by its id, and a holder by its lette
 
 test("Back closes the diagram, and Forward opens it again", async ({ page }) => {
   await page.goto("/?sandbox=raft");
-  await page.getByRole("button", { name: "Space-time" }).click();
+  await chooseInMenu(page, "Space-time");
   for (const _ of [1, 2]) {
     await expect(page.getByRole("dialog")).toBeVisible();
     await page.goBack();

@@ -84,7 +84,7 @@ const SCREENSHOTS = {
   },
   async annotate(page) {
     await page.goto("/?story=pause-open-write&autoplay=0");
-    await page.getByRole("button", { name: "Annotate" }).click();
+    await page.getByRole("button", { name: "Annotate", includeHidden: true }).dispatchEvent("click");
     await page.locator("[role=slider]").nth(2).click();
     await page.getByRole("combobox").first().selectOption("A");
     await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);

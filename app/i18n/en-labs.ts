@@ -45,7 +45,6 @@ export const enLabs = {
   "lock.verdict.stale-holder": "{id} thinks it holds the lock, but does not",
   "lock.verdict.stale-holder.taken": "The servers have granted it to another client.",
   "lock.verdict.stale-holder.more": "The servers have revoked it.",
-  "lock.next.again": "Replay",
   "lock.next.failure": "Show the failure",
   "lock.next.other": "Show the fix with etcd’s fair lock",
   "lock.next.no-token": "This lock gives its writes no fencing token, so the fix needs another lock.",

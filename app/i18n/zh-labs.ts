@@ -45,7 +45,6 @@ export const zhLabs = {
   "lock.verdict.stale-holder": "{id} 以为自己持有锁，其实没有",
   "lock.verdict.stale-holder.taken": "在服务器看来，锁属于别人。",
   "lock.verdict.stale-holder.more": "服务器已经收回了这把锁。",
-  "lock.next.again": "再来一次",
   "lock.next.failure": "让它出错",
   "lock.next.other": "用 etcd 公平锁演示修复",
   "lock.next.no-token": "这把锁不为写入提供 fencing token，所以要换一把锁才能修复。",

@@ -5,6 +5,7 @@ import { expect, test } from "../harness.ts";
 import { atEachSize, expectCleanLayout } from "../layout/check.ts";
 import { CORPUS } from "../links/corpus.ts";
 import { addSuggested, button, download, marksOf, setTime } from "./editor.ts";
+import { chooseInMenu } from "../header.ts";
 
 const fragmentOf = (name: string): string =>
   /#.*/.exec(CORPUS.find((link) => link.name === name)?.address ?? "")?.[0] ?? "";
@@ -64,7 +65,7 @@ test(
   { tag: "@long" },
   async ({ page }, { outputDir }) => {
     await page.goto("/?story=crash-the-leader");
-    await button(page, "Annotate").click();
+    await chooseInMenu(page, "Annotate");
     await expect(page.getByRole("slider", { name: /^Caption/ })).toHaveCount(5);
     await page.getByLabel("Your title").fill("Was passiert, wenn der Leader ausfällt?");
     const path = await download(page, /^Save story file/, outputDir);
@@ -84,7 +85,7 @@ test(
     await page.reload();
     await button(page, "3 Wer übernimmt?").click();
     await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
-    await button(page, "Take over").click();
+    await chooseInMenu(page, "Take over");
     await expect(page.getByRole("region", { name: "Playback" })).toBeVisible();
   },
 );
@@ -108,7 +109,7 @@ test(
     writeFileSync(path, JSON.stringify(file));
     await button(page, "Share").click();
     await openFile(page, path);
-    await button(page, "Annotate").click();
+    await chooseInMenu(page, "Annotate");
     await expect(page.getByRole("alert").filter({ hasText: "too large for a link" })).toBeVisible();
     await page.reload();
     await expect(button(page, "Add a caption")).toBeDisabled();
@@ -129,7 +130,7 @@ test("without storage the editor works, and says that the draft is not saved", {
   });
   await page.goto("/?sandbox=etcd");
   await expect(page.locator("[data-look=leader]")).toBeVisible();
-  await button(page, "Annotate").click();
+  await chooseInMenu(page, "Annotate");
   await page.getByLabel("Your title").fill("Mine");
   await expect(page.getByText("This browser cannot save the draft.")).toBeVisible();
   await button(page, "Done editing").click();
@@ -154,7 +155,7 @@ for (const [lang, theme, story] of [
     tag: "@long",
   }, async ({ page }) => {
     await page.goto(`/?story=${story}&lang=${lang}&theme=${theme}`);
-    await button(page, /^(Annotate|添加字幕)$/).click();
+    await chooseInMenu(page, /^(Annotate|添加字幕)$/);
     await page.getByRole("slider", { name: /^(Caption|字幕) 3/ }).click();
     const sizes = [
       { width: 1_366, height: 700 },

@@ -8,7 +8,8 @@ import { ROOT } from "../../scripts/lib/files.mjs";
 import { serveMkDocs } from "../embed/mkdocs.ts";
 import { expect, type Installed, test } from "../installed.ts";
 import { printedAddress } from "../program.ts";
-import { addSuggested, button, download, setTime } from "./editor.ts";
+import { addSuggested, download, setTime } from "./editor.ts";
+import { chooseInMenu } from "../header.ts";
 
 const GUIDE =
   /## Put your own run in docs and talks(.*?)\n## /s.exec(readFileSync(join(ROOT, "README.md"), "utf8"))?.[1] ?? "";
@@ -27,9 +28,9 @@ async function writeStory(page: Page, { program, folder }: Installed, saveAs: Re
   try {
     await page.goto(`${await printedAddress(server)}?sandbox=locks`);
     await expect(page.getByRole("heading", { name: /^A holds the lock\. B/ })).toBeVisible();
-    await button(page, "Crash the leader").click();
+    await chooseInMenu(page, "Crash the leader");
     await expect(page.locator("[data-look=down]")).toBeVisible();
-    await button(page, "Annotate").click();
+    await chooseInMenu(page, "Annotate");
     await page.getByLabel("Your title").fill("Outage");
     await setTime(page, "End (s)", "20");
     for (const [suggestion, heading] of CAPTIONS) await addSuggested(page, suggestion, heading);

@@ -3,9 +3,10 @@ import type { Page } from "@playwright/test";
 import { unpack } from "../links/page-facts.mjs";
 import { expect, test } from "./host.ts";
 import { OUTAGE, releasedLink, storyLink } from "./stories.ts";
+import { chooseInMenu } from "../header.ts";
 
 async function openDialog(page: Page) {
-  await page.getByRole("button", { name: "Embed", exact: true }).first().click();
+  await chooseInMenu(page, "Embed");
   const dialog = page.getByRole("dialog");
   return {
     dialog,

@@ -2,6 +2,7 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { expect, test } from "./host.ts";
+import { chooseInMenu } from "../header.ts";
 
 async function playFirst(page: Page) {
   await page.locator("lockstep-story").first().getByRole("button").click();
@@ -49,7 +50,7 @@ test("the Embed dialog's snippet plays on a dark Chinese page with only the poli
   tag: "@quick",
 }, async ({ page, hosts }) => {
   await page.goto(`${hosts.site}?story=figure-8&autoplay=0`);
-  await page.getByRole("button", { name: "Embed" }).click();
+  await chooseInMenu(page, "Embed");
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Where will Lockstep’s files live?").fill(hosts.site);
   const [line, policy] = [

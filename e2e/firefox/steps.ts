@@ -39,7 +39,7 @@ export async function performSteps(steps: readonly Step[], timeoutMs: number): P
   };
   const control = (name: string): Promise<Element> =>
     waitFor(() =>
-      [...document.querySelectorAll("button, select, textarea, [role=button], [role=menuitem]")].find(
+      [...document.querySelectorAll("button, summary, select, textarea, [role=button], [role=menuitem]")].find(
         (element) =>
           element.checkVisibility() &&
           !element.matches(":disabled, [aria-disabled=true]") &&

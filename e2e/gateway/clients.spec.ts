@@ -4,6 +4,7 @@ import { LOCKSTEP } from "../../engine/harness/gateway/launch.ts";
 import { hashIn, leader, shareLink } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { type Ended, installed, test } from "./fixtures.ts";
+import { chooseInMenu } from "../header.ts";
 
 // One after the other: the first of each language fetches and compiles its libraries.
 test.describe.configure({ mode: "default", timeout: 600_000 });
@@ -125,7 +126,7 @@ for (const [name, command, seen, says] of [
   test(`${name}, cut off on the stage: ${says}`, { tag: "@long" }, async ({ page, gateway }) => {
     const done = gateway.start(command());
     await page.getByText(name === "Go" ? "Has the lock" : "2 more waiting", { exact: true }).waitFor();
-    await page.getByRole("button", { name: "Details", exact: true }).click();
+    await chooseInMenu(page, "Details");
     await page
       .getByText(name === "Go" ? "Txn" : "Watch", { exact: true })
       .nth(name === "Go" ? 0 : 1)

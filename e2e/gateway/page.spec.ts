@@ -10,6 +10,7 @@ import { ROOT } from "../../scripts/lib/files.mjs";
 import { hashIn, leader, openPanel, shareLink } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { test } from "./fixtures.ts";
+import { chooseInMenu } from "../header.ts";
 
 test.describe.configure({ mode: "default", timeout: 120_000 });
 
@@ -26,7 +27,7 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
   const hungUp = new Promise((resolve) => client.session.on("close", resolve));
   const { id: lease } = await client.call("Lease/LeaseGrant", { ttl: 600 });
   const { key } = await client.call("Lock/Lock", { name: "job", lease });
-  await page.getByRole("button", { name: "Crash the leader" }).first().click();
+  await chooseInMenu(page, "Crash the leader");
   await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
   await expect(page.getByText("Has the lock", { exact: true })).toBeVisible();
   await expect(page.getByRole("rowheader", { name: key })).toBeVisible();
@@ -97,7 +98,7 @@ test("time advances without frames; a shared run warns, masks values, and replay
 
 test("the Embed dialog keeps its masking ticked, and its snippet has no values", async ({ page, gateway }) => {
   await new TestGrpcClient(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
-  await page.getByRole("button", { name: "Embed", exact: true }).click();
+  await chooseInMenu(page, "Embed");
   const dialog = page.getByRole("dialog");
   const body = async () =>
     bodyOf(`#s=${/ s="([^"]+)"/.exec(await dialog.getByLabel("Code to paste").inputValue())?.[1]}`);

@@ -1,8 +1,9 @@
 /** Checks the layout of each sandbox at a few eventful moments, and with each of its menus and panels open. */
 import type { Locator, Page } from "@playwright/test";
-import { leader, member, openCluster, openMenu } from "../cluster.ts";
+import { leader, member, openCluster } from "../cluster.ts";
 import { expect, test } from "../harness.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";
+import { openMenu } from "../header.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
@@ -66,7 +67,7 @@ const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => 
     await pause(page);
     await check("with a stale holder");
     await press(page, "Let A write");
-    await expect(page.getByRole("heading", { name: "An increment was lost" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: /^A overwrote [BC]’s update/ })).toBeVisible();
     // The story pauses at its end.
     await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
     await check("after a stale write");
@@ -115,6 +116,7 @@ async function checkPanels(page: Page, name: string): Promise<void> {
   await openMenu(page);
   await expectCleanLayout(page, `${name} header`);
   for (const drawer of await page.locator("[data-drawer]").all()) {
+    await openMenu(page);
     await drawer.click();
     while ((await folded.count()) > 0) await folded.first().press("Enter");
     await expect(page.getByText(/^(Loading|加载中)…$/)).toHaveCount(0);
@@ -122,6 +124,7 @@ async function checkPanels(page: Page, name: string): Promise<void> {
     await page.getByRole("complementary").locator("> header button").click();
   }
   for (const dialog of [/^(Share|分享)$/, /^(Help|帮助)/]) {
+    await openMenu(page);
     await page.getByRole("banner").getByRole("button", { name: dialog }).click();
     await expect(page.getByRole("dialog")).toBeVisible();
     await expectCleanLayout(page, `${name} ${await page.getByRole("dialog").getByRole("heading").first().innerText()}`);

@@ -18,6 +18,7 @@ const ROLES = {
 const OF_THE_MACHINE = /^(Workers do not start here|Web Workers are unavailable here|Worker 在这里无法启动)/;
 /** The screen reader summaries have been updated after this delay. */
 const SUMMARY_MS = 3_600;
+const MENU = "[data-menu=site] > summary";
 const HOLDS = /holds the lock|believes that it holds|持有锁|持有该锁|认为自己持有/;
 
 /**
@@ -66,7 +67,11 @@ export async function standAt(page, stand) {
     return;
   }
   if (isEngine7(page)) await page.locator("input[name=step]").nth(stand.kind).check({ force: true });
-  else await page.getByRole("combobox", { name: /^(Step by|步长)$/ }).selectOption({ index: stand.kind });
+  else {
+    await page.locator(MENU).click();
+    await page.getByRole("combobox", { name: /^(Step by|步长)$/ }).selectOption({ index: stand.kind });
+    await page.locator(MENU).click();
+  }
   await page.getByRole("button", { name: /^(Step forward|前进)/ }).click({ clickCount: stand.count });
 }
 
@@ -158,7 +163,9 @@ export async function stageOf(page) {
 async function openKeyHistory(page) {
   for (const closed of ["[data-drawer=details]", "[data-panel=history] > h2 > button"]) {
     const button = page.locator(closed);
-    if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
+    if ((await button.getAttribute("aria-expanded")) !== "false") continue;
+    if (closed.startsWith("[data-drawer")) await page.locator(MENU).click();
+    await button.click();
   }
   await page.locator("[data-panel=history]").getByRole("slider").waitFor();
 }

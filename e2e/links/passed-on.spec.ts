@@ -7,6 +7,7 @@ import { leader, virtualTime } from "../cluster.ts";
 import { EMBED_FILE, expect, test } from "../harness.ts";
 import { HAS_V7, linkNamed, NO_V7 } from "./corpus.ts";
 import { arrive } from "./page-facts.mjs";
+import { chooseInMenu } from "../header.ts";
 
 const OLD = linkNamed("raft-split").address;
 const AT = 1_120_000;
@@ -67,7 +68,7 @@ for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }
 test("reopening a link restores its tab", async ({ page }) => {
   await page.goto(`/${NEW}`);
   await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
-  await page.getByRole("button", { name: "Settings", exact: true }).click();
+  await chooseInMenu(page, "Settings");
   await page.goto(`/${NEW}`);
   await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
 });

@@ -2,6 +2,7 @@ const count = (value: number): string => value.toLocaleString("en");
 
 export const EN = {
   heading: "Two branches",
+  whatIf: "What if…",
   others: (all: number) => (all === 1 ? "1 other branch" : `${all} other branches`),
   working: "Running both…",
   failed: "The two branches could not be run side by side.",

@@ -3,13 +3,18 @@ import { useShallow } from "zustand/react/shallow";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { Disclosure } from "../../shared/ui/disclosure.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import css from "./branches.module.css";
 import { MESSAGES } from "./messages.ts";
 import { textOf } from "./names.ts";
 
-/** One button for each "What if" branch that the run offers. */
-export default function WhatIfButtons() {
+/**
+ * One button for each "What if" branch that the run offers.
+ *
+ * @param isMenu whether they are behind one button, whose size does not depend on them
+ */
+export default function WhatIfButtons({ isMenu = false }: { readonly isMenu?: boolean }) {
   const strings = useMessages(MESSAGES);
   const playback = usePlayback();
   const state = usePlaybackValue(useShallow((now) => [now.position().isOver, now.info().revision]));
@@ -18,6 +23,16 @@ export default function WhatIfButtons() {
     state,
   );
   if (all === undefined || all instanceof Error || all.length === 0) return null;
+  if (isMenu)
+    return (
+      <Disclosure name="what-if" opens="up" label={strings.whatIf}>
+        {all.map(({ id, label }) => (
+          <button key={id} type="button" onClick={() => void playback.whatIf(id)}>
+            {textOf(label, strings)}
+          </button>
+        ))}
+      </Disclosure>
+    );
   return (
     <div className={css["offers"]} role="group" aria-label={strings.heading}>
       {all.map(({ id, label }) => (

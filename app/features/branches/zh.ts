@@ -2,6 +2,7 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   heading: "两个分支",
+  whatIf: "如果……",
   others: (all) => `另外 ${all} 个分支`,
   working: "正在运行两个分支…",
   failed: "这两个分支无法对比运行。",

@@ -2,14 +2,12 @@
 import { useEffect, useState } from "react";
 import { ANNOTATION_LIMITS, type TimedAnnotation } from "../../../engine/annotate.ts";
 import ShareDialog from "../../features/share/share-dialog.tsx";
-import { otherLang } from "../../i18n/lang.ts";
-import { chooseLang } from "../../i18n/store.ts";
 import { classes } from "../../shared/ui/css.ts";
 import { useStoryStrings } from "../../views/story/messages.ts";
 import page from "../../views/story/page.module.css";
 import { openFile } from "../open-file.ts";
 import { PlaybackProvider } from "../playback-provider.tsx";
-import { SiteNavigation } from "../story/header.tsx";
+import { Header } from "../../views/header/header.tsx";
 import { Captions } from "./captions.tsx";
 import { useEditor, useEditorState } from "./editor.ts";
 import { GrowingText } from "./fields.tsx";
@@ -24,23 +22,16 @@ export function EditorPage({ related }: { readonly related: TimedAnnotation | un
   const [strings, messages, editor] = [useStoryStrings(), useEditorStrings(), useEditor()];
   const { draft, playback } = useEditorState((state) => state);
   const [dialog, setDialog] = useState<"share" | "embed" | null>(null);
-  const [title, other] = [strings.of(playback.story.script.title), otherLang(strings.lang)];
+  const [title] = [strings.of(playback.story.script.title)];
   useEffect(() => {
     document.title = `${messages.page} · ${title} · Lockstep`;
   }, [messages, title]);
   return (
     <PlaybackProvider playback={playback}>
       <div className={classes(page["page"], css["page"])}>
-        <header className="head">
-          <SiteNavigation />
+        <Header onShare={() => setDialog("share")}>
           <h1 className={css["current"]}>{messages.page}</h1>
-          <button type="button" onClick={() => setDialog("share")}>
-            {strings.share}
-          </button>
-          <button type="button" lang={other} onClick={() => chooseLang(other)}>
-            {strings.other}
-          </button>
-        </header>
+        </Header>
         <main className={css["editor"]}>
           <GrowingText
             label={messages.title}

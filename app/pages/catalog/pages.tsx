@@ -3,8 +3,9 @@ import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
 import type { RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import { Brand } from "../../shared/ui/brand.tsx";
 import { storyPath } from "../../shared/url/site.ts";
+import { HEADER_MESSAGES } from "../../views/header/messages.ts";
+import { SiteHeader } from "../../views/header/site-header.tsx";
 import { comparePages } from "./compare/compare-pages.tsx";
 import { isStory } from "./entry.ts";
 import { ListPage } from "./list-page.tsx";
@@ -138,33 +139,30 @@ function body(main: ReactNode, root = UP, isList = false): string {
   );
 }
 
-/** The story page's header, as plain links. Without JavaScript, the URL fragment selects the language. */
+/** Without JavaScript, the URL fragment selects the language. */
 function Head({ root, isList }: { readonly root: string; readonly isList: boolean }) {
-  return (
-    <header className="head" id="zh">
-      <a className="brand" href={root}>
-        <Brand />
-        <span>Lockstep</span>
-      </a>
-      <nav>
-        <a href={`${root}?sandbox=raft`}>Raft</a>
-        <a href={`${root}?sandbox=etcd`}>etcd</a>
-        <a href={`${root}?sandbox=locks`}>
-          <Bilingual render={({ view }) => view.locks} />
-        </a>
-      </nav>
-      <a href={`${root}stories/`} aria-current={isList && "page"}>
-        <Bilingual render={({ view }) => view.stories} />
-      </a>
+  const language = (
+    <>
       <a href="#zh" lang="zh-CN">
-        {ENGLISH.view.other}
+        {HEADER_MESSAGES.en.other}
       </a>
       <a href="#top" lang="en">
-        {CHINESE.view.other}
+        {HEADER_MESSAGES["zh-CN"].other}
       </a>
-      <p className="no-language" hidden>
+    </>
+  );
+  return (
+    <>
+      <SiteHeader
+        id="zh"
+        current={isList ? "learn" : undefined}
+        word={(key) => <Bilingual render={({ sandbox }) => HEADER_MESSAGES[sandbox.lang][key]} />}
+        urlOf={(path) => root + path}
+        language={language}
+      />
+      <p className="no-language" role="status" hidden>
         <Bilingual render={({ view }) => view.noLanguage("…")} />
       </p>
-    </header>
+    </>
   );
 }

@@ -1,4 +1,4 @@
-/** The buttons under the sandbox's stage that open other branches, and offer "What if" branches when a story ends. */
+/** The buttons beside the sandbox's playback controls that open other branches, and offer "What if" branches when a story ends. */
 import { MESSAGES } from "../../features/branches/messages.ts";
 import WhatIfButtons from "../../features/branches/what-if-buttons.tsx";
 import { useMessages } from "../../i18n/store.ts";
@@ -14,7 +14,7 @@ export default function SandboxBranches() {
   const compared = usePlaybackValue((current) => current.info().compared);
   return (
     <>
-      <WhatIfButtons />
+      <WhatIfButtons isMenu />
       {count > 0 ? <Button onClick={() => playback.compare(count - 1)}>{strings.others(count)}</Button> : null}
       {compared === undefined ? null : <BranchesDialog compared={compared} />}
     </>

@@ -16,7 +16,7 @@ export function Drawer({ panels }: { readonly panels: readonly Panel[] }) {
   if (name === null) return null;
   const close = (): void => {
     toggleDrawer(name);
-    document.querySelector<HTMLElement>(`[data-drawer=${name}]`)?.focus();
+    document.querySelector<HTMLElement>("[data-menu=site] > summary")?.focus();
   };
   return (
     <aside key={name} className={css["drawer"]} aria-label={messages[name]}>

@@ -14,7 +14,7 @@ import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
 import { Transport } from "../../views/timeline/transport.tsx";
 import { Drawer } from "./drawer.tsx";
 import css from "./frame.module.css";
-import { Header } from "./header.tsx";
+import { SandboxHeader } from "./header.tsx";
 import { usePageKeys } from "./page-keys.ts";
 import { type Panel, usePanelState } from "./panel-state.ts";
 import { usePanels } from "./use-panels.tsx";
@@ -26,7 +26,6 @@ const DisabledRulesBanner = lazyPanel(() => import("../../views/panels/disabled-
 const Timeline = lazyPanel(() => import("../../views/timeline/timeline.tsx"));
 const Announcer = lazyPanel(() => import("../../views/panels/scenes/announcer.tsx"));
 const WhySuggestion = lazyPanel(() => import("../../views/why-button/suggestion.tsx"));
-const BranchStrip = lazyPanel(() => import("../../features/branches/strip.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const HelpDialog = lazyPanel(() => import("./help-dialog.tsx"));
 
@@ -46,6 +45,7 @@ export function Frame({ controls, subject, panels: own }: Props) {
   const show = useShowPanel(panels, subject !== null);
   const kind = useRunState(subjectOf);
   const isExpanded = usePanelState((state) => state.isClusterExpanded) && kind !== "raft";
+  const isDebugging = usePanelState((state) => state.isDebugging);
   const showsLog = useView(runsRaft) && isExpanded;
   const started = useStarted();
   const needsRecovery = useView(mayNeedRecovery);
@@ -55,8 +55,12 @@ export function Frame({ controls, subject, panels: own }: Props) {
   return (
     <ShowPanel value={show}>
       <div className={css["page"]}>
-        <Header onHelp={openHelp} />
-        <main className={css["main"]} data-sandbox={isExpanded ? "raft" : kind}>
+        <SandboxHeader onHelp={openHelp} />
+        <main
+          className={css["main"]}
+          data-sandbox={isExpanded ? "raft" : kind}
+          data-debugging={isDebugging ? "" : undefined}
+        >
           <div className={css["controls"]}>{isExpanded ? <RaftControls /> : controls}</div>
           <div className={css["stage"]}>
             <div className={css["banner"]}>
@@ -67,19 +71,17 @@ export function Frame({ controls, subject, panels: own }: Props) {
               ) : null}
               {hasDisabledRules ? <DisabledRulesBanner /> : null}
               {needsRecovery ? <Problems onTab={show} /> : null}
-              {started ? <Branches /> : null}
             </div>
             <div className={css["subject"]}>{showsLog ? <RaftSubject /> : subject}</div>
             <div className={css["time"]}>
               <Notices />
-              <div className={css["transport"]}>
-                <Transport />
-                {started ? <WhySuggestion /> : null}
+              <Transport />
+              <div className={css["branches"]}>
+                {started ? <WhySuggestion hasDiagram={false} /> : null}
+                {started ? <Branches /> : null}
               </div>
               <LatestEvents showsRaft={isExpanded} />
-              <div className={css["timeline"]}>
-                {started ? <Timeline showsServers={isExpanded} Branches={BranchStrip} /> : null}
-              </div>
+              <div className={css["timeline"]}>{started ? <Timeline showsServers={isExpanded} /> : null}</div>
             </div>
           </div>
           {started ? <Announcer /> : null}

@@ -1,23 +1,23 @@
-/** The sandbox's header: navigation, the drawers, reset, sharing, theme, help and language. */
+/** The sandbox's header: the run's name, Share, and a menu with everything that a first visit does not need. */
 import { useState } from "react";
 import { create } from "zustand";
-import { otherLang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { localize } from "../../i18n/messages.ts";
-import { chooseLang, useMessages } from "../../i18n/store.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage, useText } from "../../i18n/use-text.ts";
-import { usePlayer, useRunState } from "../../playback/live/use.ts";
-import { subjectOf, writtenStory } from "../../playback/store/selectors.ts";
+import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
+import { crashLeader } from "../../playback/playback.ts";
+import { leaderKind, leaderOrPrimary, subjectOf, writtenStory } from "../../playback/store/selectors.ts";
 import { usePlaybackValue } from "../../playback/use.ts";
-import "../../shared/styles/header.css";
-import { Brand } from "../../shared/ui/brand.tsx";
-import { Icon } from "../../shared/ui/icon.tsx";
-import { chooseTheme, THEMES, useTheme } from "../../shared/ui/theme.ts";
-import { useMedia } from "../../shared/ui/use-media.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { SiteLink } from "../../views/panels/site-link.tsx";
+import { Header } from "../../views/header/header.tsx";
+import { HEADER_MESSAGES } from "../../views/header/messages.ts";
+import type { Section } from "../../views/header/site-header.tsx";
 import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
-import css from "./header.module.css";
+import { StepKinds } from "../../views/timeline/step-kinds.tsx";
+import { MESSAGES as WHY_MESSAGES } from "../../views/why-button/messages.ts";
+import { useAskWhy } from "../../views/why-button/why-button.tsx";
+import css from "./frame.module.css";
 import { openInSandbox } from "./open-file.ts";
 import { toggleDrawer, usePanelState } from "./panel-state.ts";
 import { useSession } from "./session.ts";
@@ -34,18 +34,13 @@ type Props =
   | { readonly onHelp: () => void; readonly onReturn?: undefined }
   | { readonly onHelp?: undefined; readonly onReturn: () => void };
 
-export function Header({ onHelp, onReturn }: Props) {
-  const showsRun = onReturn === undefined;
+export function SandboxHeader({ onHelp, onReturn }: Props) {
   const { text, find, lang } = useLanguage();
-  const messages = useMessages(FRAME_MESSAGES);
   const story = useRunState(writtenStory);
   const title = useRunState(({ loadedStory }) => loadedStory?.title && localize(loadedStory.title, lang));
   const subject = useRunState(subjectOf);
-  const drawer = usePanelState((state) => state.drawer);
-  const [player, session, other] = [usePlayer(), useSession(), otherLang(lang)];
-  const roomy = useMedia("(min-width: 64rem)");
+  const [player, session] = [usePlayer(), useSession()];
   const { dialog } = useOpen();
-  const [isMenuOpen, setMenuOpen] = useState(false);
   const runName =
     story === undefined ? text("app.run") : (find(`labstory.${story}`) ?? find(`story.${story}`) ?? title);
   const openFile = (file: File): void => {
@@ -58,119 +53,105 @@ export function Header({ onHelp, onReturn }: Props) {
     void import("../handoff/annotate.ts")
       .then(({ annotateRun }) => annotateRun(player))
       .catch((error: unknown) => player.reportError(error));
+  const onAnnotate = isConnected ? undefined : annotate;
+  const onSection = (section: Section): boolean => {
+    if (section === subject) onReturn?.();
+    else if (section === "raft" || section === "etcd" || section === "labs") void session.switchTo(section);
+    else return false;
+    return true;
+  };
+  const menu = (
+    <>
+      {onHelp && <RunItems onHelp={onHelp} onAnnotate={onAnnotate} />}
+      <LargeTypeButton />
+    </>
+  );
   return (
-    <header className={css["page"]}>
-      <div className="head">
-        {showsRun ? (
-          <button
-            type="button"
-            className={css["skip"]}
-            onClick={() => document.querySelector<SVGElement>("[data-member]")?.focus()}
-          >
+    <>
+      {onHelp && (
+        <nav aria-label={text("app.skip")} className={css["skip"]}>
+          <button type="button" onClick={() => document.querySelector<SVGElement>("[data-member]")?.focus()}>
             {text("app.skip")}
           </button>
-        ) : null}
-        <h1>
-          <SiteLink to="./" className="brand">
-            <Brand />
-            <span>{text("app.name")}</span>
-          </SiteLink>
-        </h1>
-        <nav aria-label={text("app.subject")}>
-          {(["raft", "etcd", "labs"] as const).map((id) => (
-            <button
-              key={id}
-              type="button"
-              aria-current={id === subject ? "page" : undefined}
-              onClick={() => (id === subject ? onReturn?.() : void session.switchTo(id))}
-            >
-              {text(`app.subject.${id}`)}
-            </button>
-          ))}
         </nav>
-        <p className={css["story"]}>{showsRun ? runName : null}</p>
+      )}
+      <Header {...{ menu, onSection, loadLang }} current={subject} onShare={onHelp && (() => setDialog("share"))}>
+        <h1 className="sr-only">{text("app.name")}</h1>
+        <p className={css["runName"]}>{onHelp && runName}</p>
+      </Header>
+      {dialog && (
+        <ShareDialog what={dialog} onOpenFile={openFile} onAnnotate={onAnnotate} onClose={() => setDialog(null)} />
+      )}
+    </>
+  );
+}
+
+function RunItems({
+  onHelp,
+  onAnnotate,
+}: {
+  readonly onHelp: () => void;
+  readonly onAnnotate: (() => void) | undefined;
+}) {
+  const [text, messages, header] = [useText(), useMessages(FRAME_MESSAGES), useMessages(HEADER_MESSAGES)];
+  const { diagram } = useMessages(WHY_MESSAGES);
+  const [player, session, askWhy] = [usePlayer(), useSession(), useAskWhy()];
+  const drawer = usePanelState((state) => state.drawer);
+  // The Raft sandbox has this button beside its ring.
+  const kind = useRunState((state) => (subjectOf(state) === "raft" ? "none" : leaderKind(state.view)));
+  const hasLeader = useView(leaderOrPrimary) !== null;
+  return (
+    <>
+      {(["details", "settings"] as const).map((name, i) => (
         <button
+          key={name}
           type="button"
-          className={css["menu"]}
-          aria-label={messages.menu}
-          aria-expanded={isMenuOpen}
-          onClick={() => setMenuOpen(!isMenuOpen)}
+          data-drawer={name}
+          aria-expanded={drawer === name}
+          aria-keyshortcuts={String(i + 1)}
+          onClick={() => toggleDrawer(name)}
         >
-          <Icon name="menu" />
+          {messages[name]}
         </button>
-        <div className={css["actions"]}>
-          <SiteLink to="stories/">{text("app.stories")}</SiteLink>
-          {showsRun ? (
-            <>
-              {(["details", "settings"] as const).map((name) => (
-                <button
-                  key={name}
-                  type="button"
-                  data-drawer={name}
-                  aria-expanded={drawer === name}
-                  onClick={() => toggleDrawer(name)}
-                >
-                  {messages[name]}
-                </button>
-              ))}
-              <button type="button" onClick={() => void session.reset()}>
-                {messages.reset}
-              </button>
-              {isConnected ? null : (
-                <button type="button" onClick={annotate}>
-                  {messages.annotate}
-                </button>
-              )}
-              <button type="button" onClick={() => setDialog("share")}>
-                {text("share.button")}
-              </button>
-              {roomy ? (
-                <button type="button" onClick={() => setDialog("embed")}>
-                  {text("embed.button")}
-                </button>
-              ) : null}
-            </>
-          ) : null}
-          {roomy ? <LargeTypeButton /> : null}
-          <ThemeButton />
-          {showsRun ? (
-            <button type="button" aria-label={text("app.keys.label")} aria-keyshortcuts="?" onClick={onHelp}>
-              ?
-            </button>
-          ) : null}
-          <button
-            type="button"
-            lang={other}
-            aria-label={text("app.language.label")}
-            onClick={() => void loadLang(other).then(() => chooseLang(other))}
-          >
-            {text("app.language")}
-          </button>
-        </div>
-      </div>
-      {dialog && <ShareDialog what={dialog} onOpenFile={openFile} onClose={() => setDialog(null)} />}
-    </header>
+      ))}
+      <button type="button" aria-haspopup="dialog" onClick={() => askWhy()}>
+        {diagram}
+      </button>
+      {kind === "none" ? null : (
+        <button type="button" disabled={!hasLeader} aria-keyshortcuts="L" onClick={() => crashLeader(player)}>
+          {text(`stage.crash-${kind}`)}
+        </button>
+      )}
+      <button type="button" onClick={() => void player.seek(player.position().origin).then(() => player.play())}>
+        {messages.replay}
+      </button>
+      <button type="button" onClick={() => void session.reset()}>
+        {messages.reset}
+      </button>
+      <StepKinds />
+      <hr />
+      {onAnnotate && (
+        <button type="button" onClick={onAnnotate}>
+          {header.annotate}
+        </button>
+      )}
+      <button type="button" onClick={() => setDialog("embed")}>
+        {header.embed}
+      </button>
+      <hr />
+      <button type="button" aria-keyshortcuts="?" onClick={onHelp}>
+        {text("app.keys.label")}
+      </button>
+    </>
   );
 }
 
 function LargeTypeButton() {
-  const label = useText()("app.present");
   const [isOn, setOn] = useState(() => document.documentElement.hasAttribute("data-present"));
   const toggle = (): void => setOn(document.documentElement.toggleAttribute("data-present"));
   return (
-    <button type="button" title={label} aria-label={label} aria-pressed={isOn} onClick={toggle}>
-      <Icon name="present" />
-    </button>
-  );
-}
-
-function ThemeButton() {
-  const [text, theme] = [useText(), useTheme()];
-  const next = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? "auto";
-  const label = text("app.theme.label", { theme: text(`app.theme.${theme}`), next: text(`app.theme.${next}`) });
-  return (
-    <button type="button" title={label} aria-label={label} onClick={() => chooseTheme(next)}>
-      <Icon name={theme} />
+    <button type="button" aria-pressed={isOn} onClick={toggle}>
+      {useText()("app.present")}
     </button>
   );
 }

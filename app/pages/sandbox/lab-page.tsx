@@ -13,8 +13,8 @@ import { LockPicker } from "../../views/lock/picker.tsx";
 import { LockStage } from "../../views/lock/stage.tsx";
 import { Frame } from "./frame.tsx";
 import css from "./frame.module.css";
-import { Header } from "./header.tsx";
-import type { Panel } from "./panel-state.ts";
+import { SandboxHeader } from "./header.tsx";
+import { type Panel, setDebugging, usePanelState } from "./panel-state.ts";
 import { useSearchRoute } from "./use-search-route.ts";
 
 const HistoryPanel = lazyPanel(() => import("../../views/panels/lock/history-panel.tsx"));
@@ -26,8 +26,8 @@ const StoriesPanel = lazyPanel(() => import("../../views/panels/lab/stories-pane
 const SearchPage = lazyPanel(() => import("../search/page.tsx"));
 
 const PAGE_MESSAGES = defineMessages({
-  en: { find: "Find a failure", about: "Tries each kind of fault at each line of the program." },
-  zh: { find: "寻找反例", about: "在程序的每一行逐一尝试各类故障。" },
+  en: { find: "Find a failure", about: "Injects one fault at a time along the program’s lines." },
+  zh: { find: "寻找反例", about: "沿着程序的各行逐一注入故障。" },
 });
 
 export default function LabPage() {
@@ -35,7 +35,7 @@ export default function LabPage() {
   if (route.visit === null) return <LabSandbox onFind={route.open} />;
   return (
     <div className={css["page"]}>
-      <Header onReturn={route.close} />
+      <SandboxHeader onReturn={route.close} />
       <SearchPage key={route.visit} onBack={route.close} onDebug={route.debug} />
     </div>
   );
@@ -50,6 +50,7 @@ function LabSandbox({ onFind }: { readonly onFind: () => void }) {
   const text = useText();
   const messages = useMessages(LOCK_MESSAGES);
   const { lab } = useRunState((state) => state.spec).config;
+  const isDebugging = usePanelState((state) => state.isDebugging);
   const tool = lab && consoleOf(lab);
   const panels: readonly Panel[] = [
     { id: "history", drawer: "details", title: messages.history, content: <HistoryPanel /> },
@@ -62,17 +63,22 @@ function LabSandbox({ onFind }: { readonly onFind: () => void }) {
   ];
   const controls = (
     <>
-      <div className={css["lockHead"]}>
-        <LockHeadline />
-        <LockPicker />
-      </div>
-      <Debugger />
+      <LockHeadline />
+      <LockPicker />
+      <Debugger isOpen={isDebugging} onOpen={setDebugging} />
     </>
   );
-  const button = (
-    <Button look="solid" title={about} onPointerEnter={prepareSearch} onFocus={prepareSearch} onClick={onFind}>
+  // In the debugger, the primary button is a Step button.
+  const button = (isOnlyOffer: boolean) => (
+    <Button
+      {...(isOnlyOffer && !isDebugging && { look: "solid" })}
+      title={about}
+      onPointerEnter={prepareSearch}
+      onFocus={prepareSearch}
+      onClick={onFind}
+    >
       {find}
     </Button>
   );
-  return <Frame controls={controls} subject={<LockStage action={button} />} panels={panels} />;
+  return <Frame controls={controls} subject={<LockStage action={button} isPrimary={!isDebugging} />} panels={panels} />;
 }

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { create } from "zustand";
 import type { RunState } from "../../playback/store/run-state.ts";
+import { queryParam, setQuery } from "../../shared/url/location.ts";
 
 export type DrawerName = "details" | "settings";
 
@@ -22,6 +23,8 @@ interface PanelState {
   /** The panels that were expanded or collapsed, by id. */
   readonly open: Readonly<Record<string, boolean>>;
   readonly isClusterExpanded: boolean;
+  /** Whether the lock sandbox shows its Step buttons, variables and breakpoints. */
+  readonly isDebugging: boolean;
   /** The request of the last link, which is applied once. */
   readonly appliedLinkTab?: RunState["linkTab"];
 }
@@ -32,7 +35,14 @@ export const usePanelState = create<PanelState>(() => ({
   latest: null,
   open: {},
   isClusterExpanded: false,
+  isDebugging: queryParam("debug") !== null,
 }));
+
+/** The URL follows, so that a reload keeps the debugger open. */
+export function setDebugging(isDebugging: boolean): void {
+  usePanelState.setState({ isDebugging });
+  setQuery({ debug: isDebugging ? "1" : "" });
+}
 
 export function toggleDrawer(name: DrawerName): void {
   usePanelState.setState(({ drawer }) => ({ drawer: drawer === name ? null : name, latest: null }));

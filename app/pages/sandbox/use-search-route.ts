@@ -38,7 +38,7 @@ export function useSearchRoute(): SearchRoute {
       follow();
     },
     async debug(fragment) {
-      usePanelState.setState({ drawer: null });
+      usePanelState.setState({ drawer: null, isDebugging: true });
       await session.open(`${runUrl({ sandbox: "locks" })}#${fragment}`);
       follow();
     },

@@ -11,13 +11,15 @@ import { type Panel, setPanelOpen, usePanelState } from "./panel-state.ts";
  */
 export function useShowPanel(panels: readonly Panel[], isReady: boolean): (id: string) => void {
   const player = usePlayer();
-  const isRaft = useRunState(subjectOf) === "raft";
+  const subject = useRunState(subjectOf);
   const linked = useRunState((state) => state.linkTab);
-  const { drawer, latest, isClusterExpanded } = usePanelState();
+  const { drawer, latest, isClusterExpanded, isDebugging } = usePanelState();
+  const onPage = isClusterExpanded ? "log" : isDebugging && subject === "labs" ? "code" : undefined;
   const reveal = (id: string | undefined): boolean => {
     const panel = panels.find((one) => one.id === id);
     if (panel !== undefined) setPanelOpen(panel, true, true);
-    else usePanelState.setState({ drawer: null, isClusterExpanded: id === "log" && !isRaft });
+    else usePanelState.setState({ drawer: null, isClusterExpanded: id === "log" && subject !== "raft" });
+    if (id === "code") usePanelState.setState({ isDebugging: true });
     return panel !== undefined;
   };
   useLayoutEffect(() => {
@@ -26,7 +28,7 @@ export function useShowPanel(panels: readonly Panel[], isReady: boolean): (id: s
     reveal(linked?.id);
   });
   const first = panels.find((panel) => panel.drawer === drawer)?.id;
-  const shown = drawer === null ? (isClusterExpanded ? "log" : undefined) : (latest?.id ?? first);
+  const shown = drawer === null ? onPage : (latest?.id ?? first);
   useEffect(() => player.tabOpened(shown), [player, shown]);
   useEffect(
     () => (isClusterExpanded ? pushView(expandCluster(false), expandCluster(true)) : undefined),

@@ -12,10 +12,10 @@ export async function fragmentOf(run: SharedRecording): Promise<string> {
 }
 
 /** The fragment that opens a run in the sandbox, stopped after the events at simulation time `at`. */
-export async function fragmentAt(playback: Playback, run: RecordedStory, at: Micros): Promise<string> {
+export async function fragmentAt(playback: Playback, run: RecordedStory, at: Micros, tab?: "code"): Promise<string> {
   const plot = recordedPlot(run, { origin: 0, start: 0, end: 0 });
   return await fragmentOf({
     ...(await playback.compute((engine) => engine.recordingAt(plot, [], at))),
-    view: { speed: 1 },
+    view: { speed: 1, ...(tab && { tab }) },
   });
 }

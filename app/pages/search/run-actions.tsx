@@ -32,7 +32,7 @@ interface RunProps {
 
 /** A run without faults stops at its failure instead. */
 function debuggerFragment(playback: Playback, { run, failure }: Omit<RunProps, "title">): Promise<string> {
-  return fragmentAt(playback, run.recording, run.injected[0]?.at ?? failure?.at ?? labOf(run).warmUp);
+  return fragmentAt(playback, run.recording, run.injected[0]?.at ?? failure?.at ?? labOf(run).warmUp, "code");
 }
 
 export function RunActions({ run, failure, title }: RunProps) {

@@ -20,8 +20,11 @@ function LoadFailed() {
   return null;
 }
 
-export function BranchButtons() {
-  const isDue = usePlaybackValue((playback) => playback.position().isOver || playback.info().isEdited);
+/** @param onlyIfEdited for a story whose next chapter is its "What if" */
+export function BranchButtons({ onlyIfEdited }: { readonly onlyIfEdited: boolean }) {
+  const isDue = usePlaybackValue(
+    (playback) => (!onlyIfEdited && playback.position().isOver) || playback.info().isEdited,
+  );
   // Without a boundary here, the result of the user's action would wait for the buttons to load.
   return <Suspense>{isDue && <WhatIfButtons />}</Suspense>;
 }

@@ -1,4 +1,5 @@
 import { flushSync } from "react-dom";
+import { currentLang } from "../../i18n/store.ts";
 import { loadProgram } from "../../playback/engine/program.ts";
 import { type Compute, crashLeader, type StoryBundle } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
@@ -9,6 +10,7 @@ import { queryParam, replaceUrl } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
+import { loadStoryLang } from "./language.ts";
 import { type OwnParts, StoryPage } from "./story-page.tsx";
 
 const compute: Compute = async (task) => await (await import("../../playback/engine/loader.ts")).computeOnWorker(task);
@@ -16,7 +18,7 @@ const compute: Compute = async (task) => await (await import("../../playback/eng
 export async function startStory(root: HTMLElement, bundle: StoryBundle, own?: OwnParts): Promise<void> {
   // The first click waits for this download, so it overlaps the first render. An import starts in the next microtask.
   void loadProgram().catch(() => null);
-  await Promise.resolve();
+  await loadStoryLang(currentLang()).catch(() => null);
   currentTheme();
   document.documentElement.dataset["view"] = "story";
   const playback = createReplayPlayback(bundle, compute);

@@ -5,12 +5,12 @@ import { topicAndTitle } from "../../i18n/messages.ts";
 import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { siteUrl } from "../../shared/url/site.ts";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 import css from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { Timeline } from "../../views/story/timeline/timeline.tsx";
 import { BranchButtons, InlineComparison } from "./branches.tsx";
-import { Header } from "./header.tsx";
+import { StoryHeader } from "./header.tsx";
 import { Notices } from "./notices.tsx";
 import { SceneList } from "./scene-list.tsx";
 
@@ -26,18 +26,22 @@ export function StoryPage({ byline, offer }: OwnParts) {
   const system = useReplayState(({ replay }) => replay.lab?.system);
   const { title, heading } = useReplayState(({ chapter }) => chapter);
   const compared = useReplayState((state) => state.compared);
+  const isHome = id === NARRATED_STORIES[0]?.id;
   useEffect(() => {
     document.title = `${topicAndTitle(script.topic, title, strings.lang)} · Lockstep`;
   }, [strings, script, title]);
   return (
     <div className={css["page"]}>
-      <Header />
+      <StoryHeader />
       <main className={css["story"]}>
-        <h1>{strings.of(heading)}</h1>
+        <hgroup className={css["heading"]}>
+          {isHome ? <p>{strings.lead}</p> : null}
+          <h1>{strings.of(heading)}</h1>
+        </hgroup>
         {compared === undefined ? <Stage /> : <InlineComparison key={compared} branch={compared} />}
         <div className={css["words"]}>
           <SceneList />
-          <BranchButtons />
+          <BranchButtons onlyIfEdited={isHome} />
           <RelatedCases />
           {byline}
           <Notices />
@@ -45,7 +49,7 @@ export function StoryPage({ byline, offer }: OwnParts) {
         <Offers offer={offer} />
         {compared === undefined ? <Timeline /> : null}
         <p className={css["real"]}>
-          {id === NARRATED_STORIES[0]?.id
+          {isHome
             ? strings.realLock
             : `${strings.of(script.topic)} · ${system === undefined ? strings.realRaft : strings.lab.real(system)}`}{" "}
           <a href={siteUrl("LICENSES.txt")}>{strings.licences}</a>
@@ -83,9 +87,10 @@ function Offers({ offer }: OwnParts) {
   const { id, script } = player.story;
   const first = useReplayState(({ chapter }) => chapter.first);
   const due = useReplayState((state) => isOver(state) && !state.chapter.waits);
-  const later = script.scenes.flatMap(({ chapter }, index) =>
-    chapter !== undefined && index > first ? [{ ...chapter, index }] : [],
-  );
+  // A visitor's first page offers one step at a time.
+  const later = script.scenes
+    .flatMap(({ chapter }, index) => (chapter !== undefined && index > first ? [{ ...chapter, index }] : []))
+    .slice(0, id === NARRATED_STORIES[0]?.id ? 1 : undefined);
   const next = NARRATED_STORIES[NARRATED_STORIES.findIndex((story) => story.id === id) + 1];
   return (
     <div className={css["offers"]} data-due={due ? "" : undefined}>

@@ -129,3 +129,8 @@ export function isStoryOver({ loadedStory, view }: RunState): boolean {
 }
 
 export const endOf = ({ startsAt, endsAt }: Plot): Micros => startsAt + Math.round(endsAt * SECOND);
+
+/** Crashing the leader is the first thing worth trying. Once a member is down or the term has moved on, writing is. */
+export function suggestsCrash(view: Mirror): boolean {
+  return [...view.members.values()].every(({ liveness, term }) => liveness === "running" && term <= 1);
+}

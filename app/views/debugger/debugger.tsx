@@ -1,7 +1,8 @@
-/** The lock sandbox's debugger: the listing, the variables and the Step buttons, as items of the left column. */
+/** The lock sandbox's listing. As a debugger, it also has breakpoints, the variables and the Step buttons. */
 import { useEffect, useState } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
+import { Icon } from "../../shared/ui/icon.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { languagesFor, listingId } from "../panels/code/listings.ts";
 import css from "./debugger.module.css";
@@ -11,12 +12,17 @@ import { DEBUGGER_MESSAGES } from "./messages.ts";
 import { languageOf, linesOf } from "./position.ts";
 import { sentenceOf } from "./report.ts";
 import { useSelectedClient } from "./selection.ts";
-import { followRun, restart, setLanguage, stepBack, useSession } from "./session.ts";
+import { closeDebugger, followRun, restart, setLanguage, stepBack, useSession } from "./session.ts";
 import { CLIENTS_SHOWN, StepButtons } from "./step-buttons.tsx";
 import { useClients } from "./use-clients.ts";
 import { Variables } from "./variables.tsx";
 
-export function Debugger() {
+interface Props {
+  readonly isOpen: boolean;
+  readonly onOpen: (isOpen: boolean) => void;
+}
+
+export function Debugger({ isOpen, onOpen }: Props) {
   const words = useMessages(DEBUGGER_MESSAGES);
   const phrases = useMessages(LINE_MESSAGES);
   const player = usePlayer();
@@ -39,6 +45,29 @@ export function Debugger() {
   const page = clients.indexOf(selected) - (clients.indexOf(selected) % CLIENTS_SHOWN);
   const first = Math.max(0, Math.min(page, clients.length - CLIENTS_SHOWN));
   const shown = clients.slice(first, first + CLIENTS_SHOWN);
+  const empty = linesOf(program, language).length === 0 ? <p className={css["empty"]}>{words.noListing}</p> : null;
+  const setOpen = (opens: boolean): void => {
+    if (opens) player.pause();
+    else closeDebugger(player);
+    onOpen(opens);
+    // The button that was pressed is gone.
+    requestAnimationFrame(() => document.querySelector<HTMLElement>("[data-panel=code]")?.focus());
+  };
+  if (!isOpen)
+    return (
+      <section className={css["debugger"]} data-panel="code" data-watching="" aria-label={words.debugger} tabIndex={-1}>
+        <p className={css["caption"]}>
+          <b>{words.languages[language]}</b> {words.letters}
+        </p>
+        {empty}
+        <Listing clients={clients} selected={selected} language={language} showsNotes={false} isWatching />
+        <div className={css["toolbar"]}>
+          <button type="button" onClick={() => setOpen(true)}>
+            <span aria-hidden>›</span> {words.open}
+          </button>
+        </div>
+      </section>
+    );
   return (
     <>
       <section
@@ -78,8 +107,17 @@ export function Debugger() {
           >
             {isExpanded ? words.fewerLines : words.allLines(linesOf(program, language).length)}
           </button>
+          <button
+            type="button"
+            className={css["close"]}
+            aria-label={words.close}
+            title={words.close}
+            onClick={() => setOpen(false)}
+          >
+            <Icon name="close" size={14} />
+          </button>
         </div>
-        {linesOf(program, language).length === 0 ? <p className={css["empty"]}>{words.noListing}</p> : null}
+        {empty}
         <Listing clients={clients} selected={selected} language={language} showsNotes={showsNotes} />
         <output className={css["sentence"]} data-hint={report === null ? "" : undefined}>
           {report === null ? words.hint : sentenceOf(report, words, phrases)}

@@ -17,9 +17,11 @@ interface Props {
   readonly selected: LabClientView;
   readonly language: ListingLanguage;
   readonly showsNotes: boolean;
+  /** Without breakpoints. Each letter then has its client's colour, and none is selected. */
+  readonly isWatching?: boolean;
 }
 
-export function Listing({ clients, selected, language, showsNotes }: Props) {
+export function Listing({ clients, selected, language, showsNotes, isWatching = false }: Props) {
   const { find } = useLanguage();
   const { off } = useMessages(DEBUGGER_MESSAGES);
   const player = usePlayer();
@@ -34,18 +36,21 @@ export function Listing({ clients, selected, language, showsNotes }: Props) {
     const isOff = lab && switchedOffIn(programIn(program), linesOf(program, "pseudo"), paramsOf(lab, place));
     return source.map((line, i) => ({
       text: line.text.replaceAll("\t", "  "),
-      isStop: stops.has(i),
+      isStop: !isWatching && stops.has(i),
       differs: line.differs,
       ...(isOff?.(line) && { offLabel: off }),
       notes: line.notes.flatMap((note) => find(`lab.note.${note}`) ?? []),
     }));
-  }, [source, find, lab, program, place, off]);
+  }, [source, find, lab, program, place, off, isWatching]);
   const markersOf = (client: LabClientView): Marker[] => {
     const name = clientName(client.id);
     const background = client.threads.filter((thread) => thread.name !== "main" && thread.step !== null);
     const { line } = positionOf(client);
+    const { standing } = client;
+    const watched = standing === "holder" || standing === "stale-holder" ? standing : "main";
+    const kind: Marker["kind"] = isWatching ? watched : client === selected ? "selected" : "main";
     return [
-      ...(line === undefined ? [] : [{ name, line, kind: client === selected ? "selected" : "main" } as const]),
+      ...(line === undefined ? [] : [{ name, line, kind }]),
       ...background.flatMap((thread) =>
         linesOfMove(source, thread)
           .slice(-1)
@@ -62,6 +67,7 @@ export function Listing({ clients, selected, language, showsNotes }: Props) {
         markersOf,
       )}
       showsNotes={showsNotes}
+      shownLine={positionOf(selected).line}
       hasBreakpoint={(line) => breakpoints.has(breakpointKey(program, language, line))}
       onBreakpoint={toggle}
     />

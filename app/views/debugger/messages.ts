@@ -21,6 +21,9 @@ const IMMOBILE_ZH: ByStatus = {
 export const DEBUGGER_MESSAGES = defineMessages({
   en: {
     debugger: "Debugger",
+    open: "Step through it",
+    close: "Close the debugger",
+    letters: "Letters mark each client’s line",
     language: "Language",
     languages: { pseudo: "Pseudo-code", go: "Go", java: "Java", typescript: "TypeScript", cli: "Shell" },
     notes: "Notes",
@@ -77,6 +80,9 @@ export const DEBUGGER_MESSAGES = defineMessages({
     ended: "Its program has finished.",
   },
   zh: {
+    open: "单步执行",
+    close: "关闭调试器",
+    letters: "字母标出各客户端所在的行",
     debugger: "调试器",
     language: "语言",
     languages: { pseudo: "伪代码", go: "Go", java: "Java", typescript: "TypeScript", cli: "命令行" },

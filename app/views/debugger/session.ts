@@ -191,6 +191,12 @@ export function toggleBreakpoint(player: LivePlayback, program: string, line: nu
   void sendBreakpoints(player);
 }
 
+/** A run must not stop at a breakpoint that is not on screen. */
+export function closeDebugger(player: LivePlayback): void {
+  useSession.setState({ breakpoints: new Set() });
+  setLanguage(player, "pseudo");
+}
+
 /** Only the breakpoints of the language on screen apply, so that the run never stops at an invisible one. */
 function sendBreakpoints(player: LivePlayback): Promise<void> {
   const { breakpoints, language } = useSession.getState();

@@ -1,4 +1,4 @@
-/** The sandbox's clients: the shared card with a menu, a position and fault buttons, and the tiles of a crowd. */
+/** The sandbox's clients: the shared card with a position, one fault button and a menu, and the tiles of a crowd. */
 import { useState } from "react";
 import {
   type Account,
@@ -14,6 +14,7 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { useLevel } from "../../playback/live/use-level.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { Icon } from "../../shared/ui/icon.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { linksOf } from "../cluster/gesture.ts";
 import { ClientPosition } from "../debugger/client-position.tsx";
@@ -36,9 +37,11 @@ interface CardProps {
   readonly terms: { readonly shortOrder: string; readonly lease: string };
   /** False if the client also has a tile, which then carries its status for screen readers. */
   readonly isNamed: boolean;
+  /** On a phone, the card has no fault button, and its letter opens the menu. */
+  readonly isStacked: boolean;
 }
 
-export function Client({ lab, account, row, terms, isNamed }: CardProps) {
+export function Client({ lab, account, row, terms, isNamed, isStacked }: CardProps) {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const player = usePlayer();
@@ -62,7 +65,7 @@ export function Client({ lab, account, row, terms, isNamed }: CardProps) {
     </Button>
   );
   const paused = liveness === "paused" ? "resume" : "pause";
-  const badge = (
+  const opener = (
     <button
       type="button"
       data-client={id}
@@ -74,20 +77,20 @@ export function Client({ lab, account, row, terms, isNamed }: CardProps) {
         setMenuAt({ x, y: bottom, byKey: detail === 0 });
       }}
     >
-      {name}
+      {isStacked ? name : <Icon name="down" size={12} />}
     </button>
   );
   const position = (
     <p className={css["position"]}>
-      {isPartitioned ? <b>{messages.partitioned} · </b> : null}
-      <ClientPosition id={id} />
+      <span>{isPartitioned ? <b>{messages.partitioned}</b> : <ClientPosition id={id} />}</span>
     </p>
   );
   const fault = isPartitioned ? messages.partitioned : liveness === "paused" ? messages.paused : null;
   const order = row.place?.order ?? null;
   return (
     <ClientCard
-      {...{ card, badge, position }}
+      {...{ card, position }}
+      badge={isStacked ? opener : name}
       label={STORY_MESSAGES[language.lang].program(name)}
       className={css["card"]}
       level={{ ref: level }}
@@ -96,19 +99,16 @@ export function Client({ lab, account, row, terms, isNamed }: CardProps) {
         {row.place === null ? null : <Lease label={terms.lease} place={row.place} isShort />}
         {fault === null ? order !== null && `${terms.shortOrder} ${order}` : <b>{fault}</b>}
       </div>
-      <div className={css["faults"]}>
-        {isDown(liveness) ? (
-          action(language.text("lab.restart"), { type: "restart", process: id })
-        ) : (
-          <>
-            {action(language.text(`lab.${paused}`), { type: paused, process: id })}
-            {action(language.text("lab.crash"), { type: "crash", process: id })}
-          </>
-        )}
-        {cut.length > 0
-          ? action(messages.heal, { type: "mend", links: cut })
-          : action(messages.partition, { type: "cut", links })}
-      </div>
+      {isStacked ? null : (
+        <div className={css["faults"]}>
+          {isDown(liveness)
+            ? action(language.text("lab.restart"), { type: "restart", process: id })
+            : cut.length > 0 && liveness !== "paused"
+              ? action(messages.heal, { type: "mend", links: cut })
+              : action(language.text(`lab.${paused}`), { type: paused, process: id })}
+          {opener}
+        </div>
+      )}
       {menuAt && <ProcessMenu id={id} {...menuAt} onClose={() => setMenuAt(null)} onWrite={null} />}
     </ClientCard>
   );

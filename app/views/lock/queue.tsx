@@ -1,6 +1,13 @@
 /** What the servers store for the lock: its entries in order, and each system's own state. */
 import { memo, useEffect, useRef } from "react";
-import { clientName, type LabView, type QueuePlace, withClientNames } from "../../../engine/index.ts";
+import {
+  clientName,
+  type Hold,
+  type LabClientView,
+  type LabView,
+  type QueuePlace,
+  withClientNames,
+} from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
@@ -8,6 +15,7 @@ import type { LockRow } from "../../playback/store/lock-facts.ts";
 import { leaseLevel } from "../../shared/draw/lanes.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
 import { describeSession, SESSION_MESSAGES } from "../session-messages.ts";
+import { LANE_MESSAGES } from "../stage/timeline/messages.ts";
 import { statusText } from "./card-model.ts";
 import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
 import css from "./queue.module.css";
@@ -34,11 +42,18 @@ export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
         <code>{lab.lock}</code> <b>{messages.row(lab.row.value, lab.row.version)}</b>
       </p>
     );
-  if (shown.length === 0) return <p className={css["single"]}>{messages.empty(lab.lock)}</p>;
+  if (shown.length === 0)
+    return (
+      <p className={css["single"]} data-empty="">
+        {messages.empty(lab.lock)}
+      </p>
+    );
   return (
     <ol className={css["queue"]} style={{ "--columns": columns }}>
       {shown.map((row, i) =>
-        row.place === null ? null : (
+        row.place === null ? (
+          <LostEntry key={row.client?.id} {...{ lab, row, system }} />
+        ) : (
           <Entry
             key={row.place.identity}
             {...{ row, system }}
@@ -67,6 +82,40 @@ interface EntryProps {
 
 /** In these systems each client has a key of its own. In the others, one object names its owner. */
 const HAS_OWN_KEYS: ReadonlySet<System> = new Set(["etcd", "zookeeper"]);
+
+/** The hold that a client still believes in, although the servers have ended it. */
+export function lostHoldOf({ held, goal }: LabView, client: LabClientView | null): Hold | undefined {
+  if (client?.standing !== "stale-holder" || goal === "version") return undefined;
+  return held.findLast(({ identity, to }) => identity === client.identity && to !== null);
+}
+
+function LostEntry({ lab, row: { client }, system }: Pick<Props, "lab" | "system"> & { readonly row: LockRow }) {
+  const [{ seconds }, messages, { endings }] = [useLanguage(), useMessages(LOCK_MESSAGES), useMessages(LANE_MESSAGES)];
+  const hold = lostHoldOf(lab, client);
+  if (hold === undefined || client === null) return null;
+  const terms = messages.systems[system];
+  const name = HAS_OWN_KEYS.has(system) ? withClientNames(hold.identity ?? "") : lab.lock;
+  return (
+    <li className={css["entry"]} data-lost="">
+      <p>
+        <b>{clientName(client.id)}</b>
+        <code title={name}>
+          <s>
+            <bdi>{name}</bdi>
+          </s>
+        </code>
+      </p>
+      {hold.token === null ? null : (
+        <p>
+          {terms.order} <samp>{hold.token}</samp>
+        </p>
+      )}
+      <p className={css["ending"]}>
+        {messages.endedAt(endings[hold.ending ?? "deleted"], seconds((hold.to ?? 0) - lab.startsAt, 1))}
+      </p>
+    </li>
+  );
+}
 
 const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevious, isOnCard }: EntryProps) {
   const language = useLanguage();
@@ -150,14 +199,8 @@ export function Lease({ label, place, isShort = false }: LeaseProps) {
 
 const SESSIONS_SHOWN = 4;
 
-/** The servers' release, each server's copy of the key where they can differ, and the database's sessions. */
-export function ServerState({
-  lab: { copies, sessions = [] },
-  release,
-}: {
-  readonly lab: LabView;
-  readonly release: string;
-}) {
+/** Each server's copy of the key where they can differ, and the database's sessions. */
+export function ServerState({ lab: { copies, sessions = [] } }: { readonly lab: LabView }) {
   const [messages, sessionMessages] = [useMessages(LOCK_MESSAGES), useMessages(SESSION_MESSAGES)];
   const servers = useView((view) => view.memberIds);
   const active = sessions.toSorted((a, b) => b.takenBy.length - a.takenBy.length);
@@ -179,7 +222,6 @@ export function ServerState({
         );
       })}
       {active.length > SESSIONS_SHOWN ? <li>+ {messages.more(active.length - SESSIONS_SHOWN)}</li> : null}
-      <li className={css["release"]}>{release}</li>
     </ul>
   );
 }

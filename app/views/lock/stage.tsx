@@ -1,5 +1,5 @@
 /** The lock sandbox's subject, from top to bottom: the servers' state, the clients, and the resource that they write. */
-import { Fragment, type ReactNode } from "react";
+import { Fragment } from "react";
 import { type Account, clientName, type LabView, serversLabel } from "../../../engine/index.ts";
 import { backingSystemOf, type LabConfig } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
@@ -16,8 +16,9 @@ import { Card } from "../sandbox/parts.tsx";
 import { type ClientRow, hasLock } from "./card-model.ts";
 import { Client, Crowd } from "./clients.tsx";
 import { LOCK_MESSAGES } from "./messages.ts";
-import { Queue, ServerState } from "./queue.tsx";
-import { Invariant, Resource } from "./resource.tsx";
+import { lostHoldOf, Queue, ServerState } from "./queue.tsx";
+import { NextStep, type Offers } from "./next-step.tsx";
+import { Resource } from "./resource.tsx";
 import css from "./stage.module.css";
 
 /** In pixels at a 16 px root font: the narrowest column, and the width below which the clients are stacked. */
@@ -25,8 +26,7 @@ const COLUMN = 205;
 const STACKED_BELOW = 430;
 const COLUMNS_MAX = 4;
 
-/** @param action a control that starts the last row */
-export function LockStage({ action }: { readonly action?: ReactNode }) {
+export function LockStage(offers: Offers) {
   const view = useThrottledView();
   const { lab } = view;
   const config = useRunState(({ spec }) => spec.config.lab);
@@ -40,7 +40,7 @@ export function LockStage({ action }: { readonly action?: ReactNode }) {
           lab={lab}
           account={accountFor(view)}
           config={config}
-          action={action}
+          offers={offers}
           isStacked={width < STACKED_BELOW}
           room={width < STACKED_BELOW ? 3 : Math.min(COLUMNS_MAX, Math.max(3, Math.floor(width / COLUMN)))}
         />
@@ -53,20 +53,21 @@ interface LayersProps {
   readonly lab: LabView;
   readonly account: Account;
   readonly config: LabConfig;
-  readonly action: ReactNode;
+  readonly offers: Offers;
   /** How many entries or cards fit side by side. */
   readonly room: number;
   /** Each client and its entry are one row of the queue. */
   readonly isStacked: boolean;
 }
 
-function Layers({ lab, account, config, action, room, isStacked }: LayersProps) {
+function Layers({ lab, account, config, offers, room, isStacked }: LayersProps) {
   const { find } = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const selected = useSelectedClient();
   const system = backingSystemOf(config.system);
   const rows = rowsOf(lab);
-  const entries = rows.filter(({ place }) => place !== null);
+  // A stale holder's entry is gone, but it explains the failure, so it stays on show until its client notices.
+  const entries = rows.filter(({ place, client }) => place !== null || (!isStacked && lostHoldOf(lab, client)));
   const clients = lab.clients.flatMap(
     ({ id }) => rows.find((row): row is ClientRow => row.client?.id === id && standsForClient(row)) ?? [],
   );
@@ -80,16 +81,24 @@ function Layers({ lab, account, config, action, room, isStacked }: LayersProps) 
   const cards = isCrowd ? clients.filter((row) => row === focus) : clients;
   const wires = shown.flatMap((entry, from): Wire[] => {
     const to = cards.findIndex(({ client }) => client.id === entry.client?.id);
-    return to < 0 ? [] : [{ from, to, isSolid: entry.holds }];
+    return to < 0 || entry.place === null ? [] : [{ from, to, isSolid: entry.holds }];
   });
   const writers = cards.map(({ client }, i): Wire => ({ from: i, to: i, isSolid: client.believes }));
+  const resource = hasLock(lab) || lab.resource?.writes.length ? lab.resource : null;
   const ordered = isStacked ? cards.toSorted((a, b) => rows.indexOf(a) - rows.indexOf(b)) : cards;
   const clientList = (
     <div className={css["clients"]} style={{ "--columns": columns }} role="group" aria-label={messages.clients}>
       {ordered.map((row, i) => (
         <Fragment key={row.client.id}>
           {isStacked && i > 0 ? <Watch row={row} above={ordered[i - 1]} /> : null}
-          <Client lab={lab} account={account} row={row} terms={messages.systems[system]} isNamed={!isCrowd} />
+          <Client
+            lab={lab}
+            account={account}
+            row={row}
+            terms={messages.systems[system]}
+            isNamed={!isCrowd}
+            isStacked={isStacked}
+          />
         </Fragment>
       ))}
       {isCrowd ? <Crowd rows={clients} selected={focus} /> : null}
@@ -100,7 +109,11 @@ function Layers({ lab, account, config, action, room, isStacked }: LayersProps) 
       <Card
         title={system === "etcd" && !hasLock(lab) ? messages.keys : messages.systems[system].title}
         panel="lock"
-        subtitle={<span className={css["subtitle"]}>{find(`lock.ordered.${lab.lab}`)}</span>}
+        subtitle={
+          <span className={css["subtitle"]}>
+            {[find(`lock.ordered.${lab.lab}`), serversLabel(config)].filter(Boolean).join(" · ")}
+          </span>
+        }
         actions={<MiniCluster />}
       >
         <Queue
@@ -109,21 +122,13 @@ function Layers({ lab, account, config, action, room, isStacked }: LayersProps) 
           hidden={isBrief ? 0 : entries.length - shown.length}
         />
         {isStacked ? clientList : null}
-        <ServerState lab={lab} release={serversLabel(config)} />
+        <ServerState lab={lab} />
       </Card>
       <Wires wires={wires} columns={columns} />
       {isStacked ? null : clientList}
-      {lab.resource === null || (!hasLock(lab) && lab.resource.writes.length === 0) ? (
-        action && <div className={css["footer"]}>{action}</div>
-      ) : (
-        <>
-          <Wires wires={writers} columns={columns} />
-          <Resource resource={lab.resource} />
-          <Invariant lab={lab} config={config} resource={lab.resource}>
-            {action}
-          </Invariant>
-        </>
-      )}
+      {resource && <Wires wires={writers} columns={columns} />}
+      {resource && <Resource resource={resource} />}
+      <NextStep {...{ lab, config, resource }} {...offers} />
     </>
   );
 }

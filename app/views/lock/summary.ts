@@ -16,8 +16,17 @@ export interface LockSummary {
   readonly refused: number;
   /** The client whose write first lost an update. */
   readonly staleWriter: ProcessId | null;
-  readonly hasCounter: boolean;
+  /** For a counter: that write's value, and the client and value of the write that it replaced. */
+  readonly overwritten: { readonly wrote: number; readonly client: ProcessId; readonly value: number } | null;
   readonly lab: string;
+}
+
+function overwrittenIn({ resource }: LabView): LockSummary["overwritten"] {
+  const writes = resource?.writes.filter(({ fate }) => fate !== "refused") ?? [];
+  const stale = writes.findIndex(({ fate }) => fate === "stale");
+  const [before, write] = [writes[stale - 1], writes[stale]];
+  if (before?.count === undefined || write?.count === undefined) return null;
+  return { wrote: write.count.value, client: before.client, value: before.count.value };
 }
 
 /** Every handover briefly passes through these states. */
@@ -42,7 +51,7 @@ export function lockSummarySelector(): (state: Pick<RunState, "view" | "playing"
       lost: lab.resource?.lostUpdates ?? 0,
       refused: lab.resource?.refused ?? 0,
       staleWriter: lab.resource?.writes.find(({ fate }) => fate === "stale")?.client ?? null,
-      hasCounter: lab.resource?.counter !== undefined,
+      overwritten: overwrittenIn(lab),
       lab: lab.lab,
     };
     const isNews = summary !== null && last !== null && summary.verdict.is !== last.verdict.is;

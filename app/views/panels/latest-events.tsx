@@ -1,11 +1,12 @@
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { everLed, originOf, subjectOf } from "../../playback/store/selectors.ts";
+import { accountFor, everLed, originOf, subjectOf } from "../../playback/store/selectors.ts";
 import { useView, useRunState } from "../../playback/live/use.ts";
-import { useThrottledPart } from "../../playback/live/use-throttled.ts";
+import { useThrottledPart, useThrottledView } from "../../playback/live/use-throttled.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
 import { latestNote, NoteLine } from "./note-line.tsx";
+import { noteLine } from "./note-text.ts";
 import css from "./panels.module.css";
 
 /** Loaded on demand, because violations are rare. */
@@ -13,7 +14,9 @@ const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
 
 /** The line under the stage that shows the latest event and its reason. */
 export default function LatestEvents({ showsRaft }: { readonly showsRaft: boolean }) {
-  const { text, number } = useLanguage();
+  const language = useLanguage();
+  const { text, number } = language;
+  const account = accountFor(useThrottledView());
   const origin = useRunState(originOf);
   const notes = useThrottledPart((view) => view.notes);
   const playing = useRunState((state) => state.playing);
@@ -25,6 +28,7 @@ export default function LatestEvents({ showsRaft }: { readonly showsRaft: boolea
   const highlight = useRunState((state) => state.highlight);
   // The event that Auto speed slowed down for stays until the next one.
   const note = highlight ?? latestNote(notes, isRegister || showsRaft);
+  const idle = text(isRaftStarting ? "latest.raft-start" : "latest.none");
   return (
     <section
       className={css["latest"]}
@@ -38,11 +42,11 @@ export default function LatestEvents({ showsRaft }: { readonly showsRaft: boolea
           <ViolationLine violation={shown} />
         </p>
       ) : note === undefined ? (
-        <p>{text(isRaftStarting ? "latest.raft-start" : "latest.none")}</p>
+        <p title={idle}>{idle}</p>
       ) : (
         <p>
           <time>{number((note.at - origin) / SECOND, 3)}</time>
-          <span>
+          <span title={noteLine(note, account, language)}>
             <NoteLine note={note} />
           </span>
           <WhyButton question={{ about: "event", event: note.event, at: note.at }} />

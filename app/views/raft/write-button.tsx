@@ -3,7 +3,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
-import { clientIds, leaderId } from "../../playback/store/selectors.ts";
+import { clientIds, leaderId, suggestsCrash } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
 import { headlineSelector } from "../cluster/headline.ts";
@@ -22,6 +22,7 @@ export function WriteButton() {
   const show = use(ShowPanel);
   const hasDrawers = use(HasDrawers);
   const [client] = useView(clientIds);
+  const isSuggested = !useView(suggestsCrash);
   const leader = useView(leaderId);
   const { status } = useView(useMemo(() => headlineSelector(), []));
   // While the run is paused, a write is not in the view yet, but the next one must still get a new value.
@@ -38,7 +39,7 @@ export function WriteButton() {
       <span>
         {leader === null ? messages.toAnyone : messages[status.is === "alone" ? "toStaleLeader" : "toLeader"](leader)}
       </span>
-      <Button look="solid" disabled={client === undefined} onClick={write}>
+      <Button {...(isSuggested && { look: "solid" })} disabled={client === undefined} onClick={write}>
         {messages.write(value)}
       </Button>
       {hasDrawers ? (

@@ -5,9 +5,8 @@ export const FRAME_MESSAGES = defineMessages({
   en: {
     details: "Details",
     settings: "Settings",
+    replay: "Replay",
     reset: "Reset",
-    annotate: "Annotate",
-    menu: "Menu",
     close: "Close the panel",
     expand: "Expand the cluster",
     collapse: { etcd: "Back to the store", labs: "Back to the lock" },
@@ -15,9 +14,8 @@ export const FRAME_MESSAGES = defineMessages({
   zh: {
     details: "详情",
     settings: "设置",
+    replay: "重播",
     reset: "重置",
-    annotate: "添加字幕",
-    menu: "菜单",
     close: "关闭面板",
     expand: "展开集群",
     collapse: { etcd: "返回存储", labs: "返回锁" },

@@ -3,9 +3,8 @@ import { requestProgress } from "../panels/scenes/request-progress.ts";
 import { use, useMemo } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
-import { crashLeader } from "../../playback/playback.ts";
-import { leaderKind, leaderOrPrimary, memberIds } from "../../playback/store/selectors.ts";
+import { useRunState, useView } from "../../playback/live/use.ts";
+import { memberIds } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
@@ -19,12 +18,9 @@ import css from "./sandbox.module.css";
 export function MiniCluster() {
   const language = useLanguage();
   const messages = useMessages(FRAME_MESSAGES);
-  const player = usePlayer();
   const show = use(ShowPanel);
   const head = useView(useMemo(() => headlineSelector(), []));
   const news = useRunState((state) => (head.status.is === "leads" ? requestProgress(language, state) : null));
-  const kind = useView(leaderKind);
-  const hasLeader = useView(leaderOrPrimary) !== null;
   return (
     <>
       <h2 className={css["status"]} data-status={head.status.is}>
@@ -39,13 +35,6 @@ export function MiniCluster() {
       <Button look="quiet" square aria-label={messages.expand} onClick={() => show("log")}>
         <Icon name="expand" />
       </Button>
-      {kind === "none" ? null : (
-        <span className={css["wide"]}>
-          <Button disabled={!hasLeader} aria-keyshortcuts="L" onClick={() => crashLeader(player)}>
-            {language.text(`stage.crash-${kind}`)}
-          </Button>
-        </span>
-      )}
       <StageSummary />
     </>
   );

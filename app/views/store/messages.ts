@@ -33,6 +33,7 @@ const EN = {
   },
   tryNext: {
     heading: "Try next",
+    more: "More",
     renew: (name: string) => `Renew ${name}’s lease`,
     grant: (ttl: number) => `Grant a ${ttl} s lease`,
     attach: "Put a key on your lease",
@@ -93,6 +94,7 @@ const ZH: StoreStrings = {
   menu: { label: (name) => `对 ${name} 的操作`, renew: "续约一次", revoke: "撤销租约", details: "查看详情" },
   tryNext: {
     heading: "接下来试试",
+    more: "更多",
     renew: (name) => `为 ${name} 续约`,
     grant: (ttl) => `申请 ${ttl} 秒的租约`,
     attach: "把键绑定到你的租约",

@@ -28,6 +28,9 @@ const ClientMenu = lazyPanel(() => import("./client-menu.tsx"));
 /** The same element every time, so that it does not render again with the store. */
 const CLUSTER = <MiniCluster />;
 
+/** A store with more keys than this gets a search field. */
+const KEYS_AT_A_GLANCE = 8;
+
 /** @param children shown between the header and the keys */
 export function StoreCard({ children }: { readonly children?: ReactNode }) {
   const messages = useMessages(STORE_MESSAGES);
@@ -80,15 +83,19 @@ function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView 
       <StoreGrid
         model={{ revision, compactRevision, axis, groups, watches }}
         search={
-          <input
-            type="search"
-            value={query}
-            aria-label={messages.find}
-            placeholder={messages.find}
-            autoCapitalize="off"
-            spellCheck={false}
-            onChange={(event) => setQuery(event.target.value)}
-          />
+          etcd.keys.size <= KEYS_AT_A_GLANCE && query === "" ? (
+            <span />
+          ) : (
+            <input
+              type="search"
+              value={query}
+              aria-label={messages.find}
+              placeholder={messages.find}
+              autoCapitalize="off"
+              spellCheck={false}
+              onChange={(event) => setQuery(event.target.value)}
+            />
+          )
         }
         pager={<Pager axis={axis} revision={revision} onPin={setPinned} />}
         keysNote={omissions(etcd, rows, query, language)}

@@ -1,12 +1,16 @@
+/** The next thing worth trying in the store, and a menu with the other suggestions. */
 import { useId } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { Disclosure } from "../../shared/ui/disclosure.tsx";
+import { Icon } from "../../shared/ui/icon.tsx";
+import { EXAMPLE_COMMANDS } from "../panels/etcd/example-commands.ts";
 import { useConsole } from "../panels/etcd/use-console.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import css from "./controls.module.css";
 import { STORE_MESSAGES } from "./messages.ts";
-import { suggestionsFor } from "./suggestions.ts";
+import { type Suggestion, suggestionsFor } from "./suggestions.ts";
 
 export function TryNext() {
   const { tryNext } = useMessages(STORE_MESSAGES);
@@ -14,20 +18,40 @@ export function TryNext() {
   const player = usePlayer();
   const console = useConsole();
   const suggestions = suggestionsFor(useThrottledView(), tryNext);
-  if (console === null) return null;
+  // A client that crashes shows what a lease is for. The other suggestions change as the leases run out.
+  const first = suggestions.find(({ kind }) => kind === "client") ?? suggestions[0];
+  if (console === null || first === undefined) return null;
+  const propsOf = ({ action }: Pick<Suggestion, "action">) => ({
+    title: typeof action === "string" ? action : undefined,
+    onClick: () => (typeof action === "string" ? console.run(action) : void player.dispatch(action)),
+  });
+  const more = (
+    <>
+      {tryNext.more} <Icon name="down" size={12} />
+    </>
+  );
   return (
-    <div role="group" aria-labelledby={heading} className={css["tryNext"]}>
+    <section aria-labelledby={heading} className={css["tryNext"]}>
       <span id={heading}>{tryNext.heading}</span>
-      {suggestions.map(({ kind, label, action }) => (
-        <Button
-          key={kind}
-          data-kind={kind}
-          title={typeof action === "string" ? action : undefined}
-          onClick={() => (typeof action === "string" ? console.run(action) : void player.dispatch(action))}
-        >
-          <span>{label}</span>
-        </Button>
-      ))}
-    </div>
+      <Button look="solid" {...propsOf(first)}>
+        {first.label}
+      </Button>
+      <Disclosure name="try" opens="up" label={more}>
+        {suggestions.map(
+          (one) =>
+            one !== first && (
+              <button key={one.kind} type="button" {...propsOf(one)}>
+                {one.label}
+              </button>
+            ),
+        )}
+        <hr />
+        {EXAMPLE_COMMANDS.map((action) => (
+          <button key={action} type="button" {...propsOf({ action })}>
+            <code>{action}</code>
+          </button>
+        ))}
+      </Disclosure>
+    </section>
   );
 }

@@ -3,18 +3,13 @@ import { MEMBERS_EN } from "../stage/cluster/strings.ts";
 import { LAB_EN } from "./stage/en.ts";
 
 export const EN = {
-  other: "中文",
   stories: "All stories",
+  lead: "Lockstep simulates Raft, etcd and distributed locks, for you to break.",
   licences: "Licences",
-  locks: "Locks",
-  sandboxes: "Sandboxes",
   takeOver: "Take over",
-  annotate: "Annotate",
-  share: "Share",
   close: "Close",
-  embed: "Embed",
   realLock:
-    "A replay of simulated clients and a TypeScript implementation of etcd, tested against the real one. Locks on ZooKeeper and Redis fail the same way.",
+    "This run uses a TypeScript implementation of etcd, tested against the real one. ZooKeeper and Redis fail the same way.",
   realRaft: "A replay of a TypeScript implementation of Raft on a simulated network.",
   noLanguage: (asked: string) => `The language “${asked}” is not available. Choose English or Chinese.`,
   starting: "Simulating what happens next…",

@@ -2,18 +2,12 @@ import type { EN } from "./en.ts";
 import { LAB_ZH } from "./stage/zh.ts";
 
 export const ZH: typeof EN = {
-  other: "English",
   stories: "全部场景",
+  lead: "Lockstep 模拟 Raft、etcd 和分布式锁，等你来亲手弄坏。",
   licences: "许可证",
-  locks: "锁",
-  sandboxes: "沙盒",
   takeOver: "接管",
-  annotate: "添加字幕",
-  share: "分享",
   close: "关闭",
-  embed: "嵌入",
-  realLock:
-    "回放：模拟的客户端和 etcd 的 TypeScript 实现，已与真实的 etcd 对照测试。ZooKeeper 和 Redis 的锁也有同样的问题。",
+  realLock: "这次运行用的是 etcd 的 TypeScript 实现，已与真实的 etcd 对照测试。ZooKeeper 和 Redis 的锁也有同样的问题。",
   realRaft: "回放：模拟的网络和 Raft 的 TypeScript 实现。",
   noLanguage: (asked) => `还没有“${asked}”版本，目前提供中文和英文。`,
   starting: "请稍候，正在计算……",

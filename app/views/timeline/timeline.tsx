@@ -1,6 +1,6 @@
 /** The sandbox's timeline: a lane per process, scene numbers, and a slider for seeking. */
 import { scaleLinear } from "d3-scale";
-import { type ComponentType, type KeyboardEvent, memo, type PointerEvent, useEffect, useMemo, useRef } from "react";
+import { type KeyboardEvent, memo, type PointerEvent, useEffect, useMemo, useRef } from "react";
 import { type Micros, MS, type RunScene, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunId, useRunState } from "../../playback/live/use.ts";
@@ -30,10 +30,9 @@ const LABELLED_LANE = 15;
 interface Props {
   /** Whether each server has a lane, whatever the run's subject is. */
   readonly showsServers: boolean;
-  readonly Branches: ComponentType<TimelineRowProps>;
 }
 
-export default function Timeline({ showsServers, Branches }: Props) {
+export default function Timeline({ showsServers }: Props) {
   const { text, seconds } = useLanguage();
   const runId = useRunId();
   const player = usePlayer();
@@ -45,7 +44,6 @@ export default function Timeline({ showsServers, Branches }: Props) {
   const from = useRunState(({ view }) => (view.at < origin ? 0 : origin));
   const span = useRunState(({ headAt }) => spanFor(headAt - from));
   const past = useRunState(inPast);
-  const forked = useRunState((state) => state.branches > 0);
   const { width = 0, height = 0 } = size ?? {};
   const x = useMemo(() => scaleLinear([from, from + span], [0, width]).clamp(true), [from, span, width]);
 
@@ -133,12 +131,13 @@ export default function Timeline({ showsServers, Branches }: Props) {
           </div>
         </div>
       </div>
-      {forked ? <Branches {...{ x, width }} /> : null}
     </section>
   );
 }
 
-interface LanesProps extends TimelineRowProps {
+interface LanesProps {
+  readonly x: (at: Micros) => number;
+  readonly width: number;
   readonly showsServers: boolean;
   readonly height: number;
   readonly span: Micros;
@@ -177,12 +176,6 @@ const Lanes = memo(function Lanes({ showsServers, width, height, span, from, x }
     </div>
   );
 });
-
-/** A row under the timeline, on the same scale. */
-export interface TimelineRowProps {
-  readonly x: (at: Micros) => number;
-  readonly width: number;
-}
 
 /** In pixels, at a 16 px root font. */
 const DISC_ROOM = 22;

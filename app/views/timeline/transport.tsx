@@ -1,19 +1,17 @@
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useRef } from "react";
 import { SECOND, type StepKind } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { stepBy } from "../../playback/live/line-steps.ts";
 import { onSlowFrame } from "../../playback/live/slow-frames.ts";
-import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { inPast, originOf, stepKey } from "../../playback/store/selectors.ts";
 import { type Speed, SPEEDS } from "../../shared/speed.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { writeText } from "../../shared/ui/write-text.ts";
+import { useStepKind } from "./step-kinds.tsx";
 import css from "./transport.module.css";
-
-const STEPS: readonly StepKind[] = ["event", "message", "role"];
-const LAB_STEPS: readonly StepKind[] = [...STEPS, "lock", "step:*"];
 
 const FRACTIONS: Readonly<Record<string, string>> = { 0.001: "1/1000", 0.01: "1/100", 0.0333: "1/30", 0.1: "1/10" };
 
@@ -26,13 +24,11 @@ export function Transport() {
   const open = useRunState((state) => state.status === "open");
   const speedChange = useRunState((state) => (state.playing ? state.speedChange : null));
   const past = useRunState(inPast);
-  const steps = useView((view) => view.lab !== null) ? LAB_STEPS : STEPS;
-  const [kind, setKind] = useState<StepKind>("event");
+  const kind = useStepKind();
   const stepName = (step: StepKind): string => text(`transport.step.${stepKey(step)}`);
   return (
     <section className={css["transport"]} aria-label={text("transport.label")}>
       <Button
-        look="solid"
         square
         disabled={!open}
         aria-label={text(playing ? "transport.pause" : "transport.play")}
@@ -56,15 +52,6 @@ export function Transport() {
       >
         <Icon name="forward" />
       </Button>
-      <div className={css["step"]}>
-        <Select
-          bare
-          label={text("transport.step")}
-          value={kind}
-          options={steps.map((value) => ({ value, text: stepName(value) }))}
-          onChange={(value) => setKind(value as StepKind)}
-        />
-      </div>
       <Clock />
       <Select
         bare

@@ -19,7 +19,8 @@ const QUESTIONS = {
   expiry: { about: "expiry" },
 } as const satisfies Record<Topic["kind"], Question>;
 
-export default function WhySuggestion() {
+/** @param hasDiagram false where a menu opens the diagram */
+export default function WhySuggestion({ hasDiagram = true }: { readonly hasDiagram?: boolean }) {
   const { topics } = useMessages(MESSAGES);
   const kind = usePlaybackValue((playback) => playback.topic()?.kind);
   const label = usePlaybackValue((playback) => {
@@ -28,9 +29,9 @@ export default function WhySuggestion() {
     return topic.kind === "holder" ? topics.holder(clientName(topic.process)) : topics.leader(topic.process);
   });
   return (
-    <div className={css["offer"]}>
+    <div className={css["offer"]} data-alone={hasDiagram ? undefined : ""}>
       {kind === undefined ? null : <WhyButton question={QUESTIONS[kind]}>{label}</WhyButton>}
-      <WhyButton />
+      {hasDiagram ? <WhyButton /> : null}
     </div>
   );
 }

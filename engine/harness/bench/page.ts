@@ -140,7 +140,7 @@ async function frames(fixture: BrowserFixture, log: Log, recording: Recording, s
     .locator("[data-drawer=details]")
     .or(page.getByRole("tab", { name: "State" }))
     .first()
-    .click();
+    .dispatchEvent("click");
   const flights = await page.getByRole("button", { name: /^Messages/ }).innerText();
   const alerts = await page.getByRole("alert").allInnerTexts();
   const late = intervals.filter((ms) => ms > 20).length;

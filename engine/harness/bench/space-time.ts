@@ -47,7 +47,7 @@ async function openDiagram({ build, site, newPage }: BrowserFixture): Promise<Op
   );
   // The page takes the times, because Playwright's waits poll only twice a second after the first one.
   const { firstMs, openedMs } = await page
-    .getByRole("button", { name: "Space-time" })
+    .getByRole("button", { name: "Space-time", includeHidden: true })
     .evaluate(async (button: HTMLElement) => {
       const began = performance.now();
       const until = async (isDone: () => boolean): Promise<number> => {

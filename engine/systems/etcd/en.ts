@@ -29,7 +29,7 @@ export const enEtcd = {
   "storage.file.partly.index": "{bytes} B fsynced, up to entry {index}",
   "storage.file.bad": "The last {bytes} B are torn or corrupt.",
   "console.output": "Console output",
-  "console.hint": "Type any etcdctl command, or choose one:",
+  "console.hint": "Type any etcdctl command, such as:",
   "console.line": "Command",
   "console.input": "Input for the running command",
   "console.placeholder": "put key value",

@@ -22,7 +22,7 @@ export const zhEtcd = {
   "storage.file.partly.index": "其中 {bytes} 字节已 fsync，直到条目 {index}",
   "storage.file.bad": "末尾 {bytes} 字节残缺或损坏。",
   "console.output": "控制台输出",
-  "console.hint": "输入任意 etcdctl 命令，或者选一条：",
+  "console.hint": "输入任意 etcdctl 命令，例如：",
   "console.line": "命令",
   "console.input": "给正在运行的命令的输入",
   "console.placeholder": "put 键 值",

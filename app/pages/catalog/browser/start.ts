@@ -1,7 +1,8 @@
 /** The script of the static pages. It runs in the head, so language and theme are set before the first paint. */
 import { pickLang } from "../../../i18n/lang.ts";
-import { currentTheme } from "../../../shared/ui/theme.ts";
-import { parseParams, queryParam, setQuery, withAppearance } from "../../../shared/url/location.ts";
+import { closeMenusOnUse } from "../../../shared/ui/close-menus.ts";
+import { asTheme, chooseTheme, currentTheme } from "../../../shared/ui/theme.ts";
+import { parseParams, queryParam, setQuery, withAppearance, withQuery } from "../../../shared/url/location.ts";
 import { redirectToRepairedUrl } from "../../../shared/url/repair.ts";
 import { LANG_PARAMETER } from "../../../shared/url/site.ts";
 import { all, one, queryValue } from "./document.ts";
@@ -17,6 +18,8 @@ addEventListener("DOMContentLoaded", () => {
   if (all(".list").length > 0) initSearch();
   for (const chart of all(".chart")) addSaveButtons(chart);
   initLanguageSwitch();
+  initThemeSwitch();
+  closeMenusOnUse();
   propagateAppearance();
   for (const group of all<HTMLDetailsElement>("details")) if (location.hash === `#${group.id}`) group.open = true;
 });
@@ -54,6 +57,21 @@ function initLanguageSwitch(): void {
   one(".no-language").hidden = LANG_PARAMETER.test(queryValue("lang") || "auto");
   for (const sentence of all(".no-language span"))
     sentence.textContent = sentence.textContent.replace("…", () => queryValue("lang").slice(0, 20));
+}
+
+function initThemeSwitch(): void {
+  const buttons = all<HTMLButtonElement>("[aria-labelledby=theme-label] button");
+  const show = (): void => {
+    for (const button of buttons) button.setAttribute("aria-pressed", String(button.value === currentTheme()));
+  };
+  for (const button of buttons)
+    button.addEventListener("click", () => {
+      chooseTheme(asTheme(button.value) ?? "auto");
+      show();
+      for (const link of all<HTMLAnchorElement>("a:not([lang])")) link.href = withQuery(link.href, { theme: "" });
+      propagateAppearance();
+    });
+  show();
 }
 
 function propagateAppearance(): void {

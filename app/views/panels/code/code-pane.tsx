@@ -30,7 +30,7 @@ export interface CodeLine {
 export interface Marker {
   readonly name: string;
   readonly line: number;
-  readonly kind: "selected" | "main" | "background";
+  readonly kind: "selected" | "main" | "background" | "holder" | "stale-holder";
 }
 
 interface Props {
@@ -38,18 +38,27 @@ interface Props {
   readonly language: string;
   readonly markers: readonly Marker[];
   readonly showsNotes: boolean;
+  /** The line that is kept in view. */
+  readonly shownLine: number | undefined;
   readonly hasBreakpoint: (line: number) => boolean;
   readonly onBreakpoint: (line: number) => void;
 }
 
-export function CodePane({ lines, language, markers, showsNotes, hasBreakpoint, onBreakpoint }: Props) {
+export function CodePane({
+  lines,
+  language,
+  markers,
+  showsNotes,
+  shownLine: current,
+  hasBreakpoint,
+  onBreakpoint,
+}: Props) {
   const messages = useMessages(MESSAGES);
   const tokens = useMemo(
     () => highlightLines(lines.map((line) => line.text.trimStart()).join("\n"), language),
     [lines, language],
   );
   const list = useRef<HTMLOListElement>(null);
-  const current = markers.find(({ kind }) => kind === "selected")?.line;
   useEffect(() => {
     const pane = list.current;
     const row = current === undefined ? undefined : pane?.children[current];
@@ -61,7 +70,13 @@ export function CodePane({ lines, language, markers, showsNotes, hasBreakpoint, 
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
   }, [current, lines, showsNotes]);
   return (
-    <ol ref={list} className={css["code"]} data-language={language} aria-label={messages.program}>
+    <ol
+      ref={list}
+      className={css["code"]}
+      data-language={language}
+      aria-label={messages.program}
+      tabIndex={lines.some(({ isStop }) => isStop) ? undefined : 0}
+    >
       {lines.map((line, i) => (
         <Line
           // Two lines may have the same text.

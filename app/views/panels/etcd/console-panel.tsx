@@ -21,17 +21,10 @@ import { Select } from "../../../shared/ui/select.tsx";
 import { Transcript } from "../../stage/console/transcript.tsx";
 import { RequestScenes } from "../scenes/request-scenes.tsx";
 import css from "./console.module.css";
+import { EXAMPLE_COMMANDS } from "./example-commands.ts";
 import { lineText } from "./shell-messages.ts";
-import { TryCommands } from "./try-commands.tsx";
 import { type ConsoleControls, useConsole } from "./use-console.ts";
 
-/** Offered while the console is empty. */
-const EXAMPLE_COMMANDS = [
-  "put greeting hello",
-  'get "" --prefix',
-  "endpoint status --cluster -w table",
-  "member list -w table",
-];
 /** The number of pasted lines that are kept in the history. */
 const PASTED_KEPT = 50;
 /** With this many lines queued, the run switches to maximum speed. */
@@ -51,12 +44,14 @@ function Terminal({ console }: { readonly console: ConsoleControls }) {
     <section className={css["console"]} aria-label="etcdctl" data-panel="console" tabIndex={-1}>
       <header>
         <h3>etcdctl</h3>
-        <Endpoint console={console} />
+        {view.lines.length === 0 ? null : <Endpoint console={console} />}
       </header>
       {view.lines.length === 0 ? (
         <div className={css["hint"]}>
           <p>{text("console.hint")}</p>
-          <TryCommands commands={EXAMPLE_COMMANDS} />
+          {EXAMPLE_COMMANDS.map((command) => (
+            <code key={command}>{command}</code>
+          ))}
         </div>
       ) : null}
       <Transcript model={{ lines, isBusy: view.busy }} label={text("console.output")} isInteractive />
@@ -158,7 +153,7 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
           <Button onClick={console.interrupt} aria-keyshortcuts="Control+C">
             {text("console.interrupt")}
           </Button>
-        ) : (
+        ) : typed === "" ? null : (
           <Button type="submit" look="quiet">
             {text("console.enter")}
           </Button>

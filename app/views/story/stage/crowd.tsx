@@ -5,7 +5,7 @@ import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { Tiles, tileStateOf } from "../../stage/lock/tiles.tsx";
-import { useStoryStrings } from "../messages.ts";
+import { useStoryStrings } from "../strings.ts";
 import { cardText } from "./card-text.ts";
 import css from "./crowd.module.css";
 import { fileAt } from "./file-state.ts";

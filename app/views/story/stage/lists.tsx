@@ -2,7 +2,7 @@
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { cellAt, serversAt, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
-import { useStoryStrings } from "../messages.ts";
+import { useStoryStrings } from "../strings.ts";
 import { holderNames, stringsFor } from "./card-text.ts";
 import css from "./lists.module.css";
 import { useHighlight } from "./use-highlight.ts";

@@ -3,7 +3,7 @@ import type { LabGoal } from "../../../../engine/index.ts";
 import { rowAt, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayState } from "../../../playback/replay/use.ts";
 import { SharedFile as File } from "../../stage/lock/shared-file.tsx";
-import { useStoryStrings } from "../messages.ts";
+import { useStoryStrings } from "../strings.ts";
 import { holderNames, stringsFor } from "./card-text.ts";
 import { fileAt } from "./file-state.ts";
 import fileCss from "./programs.module.css";

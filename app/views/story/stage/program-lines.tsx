@@ -1,7 +1,7 @@
 import { isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
 import { type Replay, servedBy, type ProgramReplay, type Staging, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
-import { useStoryStrings, type StoryStrings } from "../messages.ts";
+import { useStoryStrings, type StoryStrings } from "../strings.ts";
 import { stringsFor } from "./card-text.ts";
 import css from "./programs.module.css";
 

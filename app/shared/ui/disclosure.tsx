@@ -1,0 +1,22 @@
+/** A button that shows a list of links and buttons. Unlike `MenuAt`, it works without scripts and loads nothing. */
+import type { ReactNode } from "react";
+import "../styles/disclosure.css";
+import { closeMenusOnUse } from "./close-menus.ts";
+
+interface Props {
+  /** Tells the menus apart, for styles and for code that moves the focus. */
+  readonly name: string;
+  readonly label: ReactNode;
+  readonly opens?: "up";
+  readonly children: ReactNode;
+}
+
+export function Disclosure({ name, label, opens, children }: Props) {
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/click-events-have-key-events -- its summary is the control
+    <details data-menu={name} data-opens={opens} onClick={closeMenusOnUse}>
+      <summary>{label}</summary>
+      <div>{children}</div>
+    </details>
+  );
+}
