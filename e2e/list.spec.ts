@@ -15,10 +15,10 @@ test("the list is one small response, and every story and case has a page", { ta
   expect(asked).toEqual(["/stories/"]);
   const html = (await response?.text()) ?? "";
   expect(gzipSync(html).length).toBeLessThan(140_000);
-  // A browser draws what it has: the stories come first, and the many cases behind them.
-  expect(gzipSync(html.slice(0, html.indexOf('id="own-program"'))).length).toBeLessThan(25_000);
+  // A browser draws what it has: the course comes first, and the many cases behind them.
+  expect(gzipSync(html.slice(0, html.indexOf('id="index"'))).length).toBeLessThan(25_000);
   const pages = await page
-    .locator(".row a")
+    .locator(".row[data-span] a")
     .evaluateAll((links: HTMLAnchorElement[]) => links.map(({ pathname }) => pathname));
   expect(pages.toSorted()).toEqual(ALL_STORIES.map(({ id }) => `/story/${id}/`).sort());
   for (const path of pages) expect((await request.head(path)).status(), path).toBe(200);
@@ -42,7 +42,8 @@ test("by keyboard: a search shows its cases on one axis with their endings, and 
   await expect(row("mended")).toHaveCount(0);
   await page.getByRole("searchbox").fill("paxos");
   await expect(page.getByRole("status")).toContainText(`${NARRATED_STORIES.length} stories and`);
-  for (const q of await page.locator('.search a[href*="q="]').allTextContents()) {
+  const examples = await page.getByRole("searchbox").evaluate((field) => Object.values(field.dataset).join());
+  for (const q of examples.match(/(?<=“)[^”]+/g)!) {
     await page.getByRole("searchbox").fill(q);
     await expect(page.locator(".rows a").first(), q).toBeVisible();
   }
@@ -57,7 +58,7 @@ test("under a path prefix, language and theme carry over to a case and to a stor
     /\/a\/b\/\?story=old-leader-3\.4&lang=zh-CN&theme=dark$/,
   );
   await page.getByRole("banner").getByRole("link", { name: "学习" }).click();
-  await page.locator('.card a[href*="figure-8"]').click();
+  await page.locator('.course a[href*="figure-8"]').click();
   await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("多数派");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
@@ -69,8 +70,9 @@ withErrors("an id that is not there is said to be so, and can be searched for", 
   expect((await page.goto("/story/redlock"))?.status()).toBe(404);
   await expect(page.getByRole("heading", { name: "There is no such story." })).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await expect(page.getByRole("link", { name: /^redlock-/ })).toHaveAttribute("href", /\/story\/redlock-[\w-]+\/$/);
   await page.getByRole("link", { name: /Search for/ }).click();
-  await expect(page.locator(".rows a").first()).toContainText("Redlock");
+  await expect(page.locator(".rows a").first()).toContainText(/Redlock/);
 });
 
 test.describe("without JavaScript", () => {
@@ -80,8 +82,10 @@ test.describe("without JavaScript", () => {
     await page.goto("/stories/");
     await page.locator("#redlock summary").click();
     await expect(page.locator("#redlock .row .ending").first()).toBeVisible();
-    await page.getByRole("link", { name: "Start here" }).click();
-    await expect(page.locator("ol li")).toHaveCount(NARRATED_STORIES[0]?.script.scenes.length ?? 0);
+    await page.getByRole("link", { name: /^Start: Leader election/ }).click();
+    await expect(page.locator("ol li")).toHaveCount(
+      NARRATED_STORIES.find(({ id }) => id === "first-election")!.script.scenes.length,
+    );
     await expect(page.locator('ol [lang="zh-CN"]').first()).toBeHidden();
     await page.locator('a[lang="zh-CN"]').click();
     await expect(page.locator('ol [lang="zh-CN"]').first()).toBeVisible();
@@ -100,6 +104,10 @@ for (const [looks, width] of [
       `/stories/?${looks}#optimistic`,
       `/stories/?q=fencing&${looks}`,
       `/story/old-leader-3.4?${looks}`,
+      `/stories/?q=paxos&${looks}`,
+      `/stories/which-lock/?cost=damage&target=outside&system=redis&${looks}`,
+      `/stories/is-my-lock-safe/?${looks}`,
+      `/stories/docs-and-talks/?${looks}`,
     ]) {
       await page.goto(path);
       expect((await new AxeBuilder({ page }).analyze()).violations, path).toEqual([]);

@@ -376,6 +376,7 @@ export const enRest = {
     "Loading stopped at {loaded} of {of}, so the run’s hash was not checked. You can play and change the part that is loaded.",
   "problem.diverged":
     "This run differs from the one that was shared: the link has hash {expected}, this run has {actual} at event {n}.",
+  "problem.nearest": "Did you mean {id}?",
   "problem.no-story": "There is no story called “{value}”, so the default run is shown.",
   "problem.no-language": "This page is not available in “{value}”, only in English and Simplified Chinese.",
   "problem.skipped": "The story continues, but skips the steps that no longer apply:",

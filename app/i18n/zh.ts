@@ -538,6 +538,7 @@ const zhRaft = {
   "problem.nothing-to-step-to": "虚拟时间一分钟之内没有下一个{step}。什么都没有移动。",
   "problem.partly-loaded": "加载停在 {loaded}（共 {of}），因此没有校验这次运行的哈希。已加载的部分可以播放和修改。",
   "problem.diverged": "这次运行与分享的不同：链接的哈希是 {expected}，本次在事件 {n} 处是 {actual}。",
+  "problem.nearest": "你要找的是 {id} 吗？",
   "problem.no-story": "没有名为“{value}”的场景，现在显示的是一次普通的运行。",
   "problem.no-language": "本页没有“{value}”语言的版本，只有英文和简体中文。",
   "problem.skipped": "场景会继续，但会略过已经没有意义的步骤：",

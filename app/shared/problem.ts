@@ -45,4 +45,9 @@ export type Problem =
   /** The run that this tab showed before could not be restored, so a new one has started. */
   | { readonly kind: "saved-run"; readonly why: "damaged" | "passwords" | "too-large" }
   /** An invalid URL parameter was ignored. */
-  | { readonly kind: "parameter"; readonly name: string; readonly value: string };
+  | {
+      readonly kind: "parameter";
+      readonly name: string;
+      readonly value: string;
+      readonly nearest?: string | undefined;
+    };

@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import { parseArgs, type ParseArgsConfig } from "node:util";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
-import { editDistance } from "../gateway/faults/diagnose.ts";
+import { editDistance } from "../base/nearest.ts";
 import type { FaultFile } from "../gateway/faults/file.ts";
 import { UsageError } from "./usage.ts";
 import { lockstepLine } from "./launcher.ts";

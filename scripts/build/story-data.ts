@@ -1,5 +1,6 @@
 /** Runs the stories for the build. */
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
+import { inCourseOrder } from "../../engine/story/course.ts";
 import type { RunOutcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import type { Replay } from "../../engine/story/replay.ts";
@@ -16,6 +17,7 @@ export function storiesWith(folder: string) {
   const cached = replaysIn(folder);
   return {
     NARRATED_STORIES,
+    COURSE: inCourseOrder(NARRATED_STORIES).map(({ id }) => id),
     replayOf: (story: ScriptedStory): BuiltReplay => ({ story, replay: cached(story) }),
     outcomes: (only?: readonly string[]): RunOutcome[] =>
       ALL_STORIES.filter(({ id }) => only?.includes(id) ?? true).map((story) => {

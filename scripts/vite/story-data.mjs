@@ -14,14 +14,14 @@ import { virtualModule } from "./virtual-module.mjs";
 export function narratedStories() {
   return {
     ...virtualModule("stories", async (id) => {
-      const { NARRATED_STORIES, replayOf } = await loadStories();
+      const { COURSE, NARRATED_STORIES, replayOf } = await loadStories();
       if (id.endsWith("/topics")) return topicsOf(NARRATED_STORIES);
       // The query keeps a browser from using a cached replay of another version.
       const url = `new URL(/* @vite-ignore */ "../replays/" + id + ".js?${hashSources(["engine"])}", import.meta.url)`;
       const index = indexOf(NARRATED_STORIES, (story, i) =>
         i === 0 ? `({ default: ${packedLiteral(replayOf(story))} })` : `load("${story.id}")`,
       );
-      return `const load = (id) => import(/* @vite-ignore */ ${url}.href);\n${index}`;
+      return `const load = (id) => import(/* @vite-ignore */ ${url}.href);\n${index}\nexport const COURSE = ${JSON.stringify(COURSE)};`;
     }),
     hotUpdate({ file, server }) {
       if (file.startsWith(`${server.config.root}/engine/story/`)) void server.restart();

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import type { StoryEnding } from "../../../engine/outcomes.ts";
 import { seconds } from "./axis.ts";
 import { COMPARE_EN } from "./compare/en.ts";
@@ -50,24 +51,36 @@ const ENDINGS: EndingStrings = {
 
 export const EN = {
   about: "Simulated failure scenarios for Raft, etcd and distributed locks, each with a timeline of its run.",
-  start: "Start here",
+  learn: "Learn",
+  lead: "See how Raft, etcd and distributed locks work, and how they fail.",
+  start: "Start:",
+  resume: "Continue:",
+  step: (number: ReactNode, of: number): ReactNode[] => ["Step ", number, ` of ${of}`],
+  course: "The course",
+  doneOf: (count: ReactNode, of: number): ReactNode[] => [count, ` of ${of} done`],
+  here: "You are here",
+  done: "Done",
   minutes: (count: number) => `${count} min`,
-  subjects: {
-    lock: ["Locks", "Who may write?"],
-    raft: ["Raft", "Who decides?"],
-    etcd: ["etcd", "What is built on it?"],
-    today: ["In production", "What do teams run?"],
+  chapters: {
+    raft: ["Raft", "How a cluster agrees on one log"],
+    etcd: ["etcd", "Revisions, watches and leases"],
+    lock: ["Locks", "What a lock does and does not guarantee"],
+    today: ["Locks in production", "PostgreSQL, Redisson and Kubernetes"],
   },
+  doors: {
+    "which-lock": ["Which lock should I use?", "Answer three questions."],
+    "is-my-lock-safe": ["Is my lock safe?", "Test your lock against faults."],
+    "docs-and-talks": ["Put this in my docs or talk", "Embed a run or make slides."],
+  },
+  kinds: { guide: "A guide", comparison: "A comparison" },
+  nearest: "Nearest topics",
   story: "A story",
   cases: (count: number) => `${count} cases`,
   casesAbout: "Edge cases, each with its outcome.",
   rules: "Raft: what each rule prevents",
   rulesAbout: "Switch off one safeguard, and see what breaks.",
-  search: "Search stories and cases",
-  examples: ["Figure 8", "Redlock", "lost heartbeat"],
-  own: "Connect your own client",
-  ownHow:
-    "Start Lockstep on your machine, and point any etcd client at 127.0.0.1:2379. Your client appears on the stage, and you can crash the leader while it runs.",
+  search: "Search stories, cases and comparisons",
+  examples: "Search, for example “split brain”, “Redlock” or “Figure 8”",
   found: "Found:",
   byEnding: "By outcome",
   tones: { all: "all", wrong: "went wrong", well: "stayed safe" },
@@ -96,5 +109,6 @@ export const EN = {
   noStory: "There is no such story.",
   noPage: "There is no such page.",
   wayOn: "Check the URL for typos, or browse the list of all stories and cases.",
+  didYouMean: "Did you mean",
   searchFor: "Search for",
 };

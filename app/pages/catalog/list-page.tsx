@@ -1,42 +1,68 @@
-/** The catalogue at `stories/`. `browser/results.ts` fills the search results with copies of its rows. */
+/** Learn, at `stories/`. `browser/results.ts` fills the search results with copies of its rows. */
 import { SECOND } from "../../../engine/index.ts";
-import type { CaseOutcome, RunOutcome } from "../../../engine/outcomes.ts";
+import { type CaseOutcome, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
 import { axisFor } from "./axis.ts";
-import { isCase, isStory, toneOf } from "./entry.ts";
-import { Bilingual } from "./messages.tsx";
-import { Row } from "./rows.tsx";
-import { FirstStory, StoryGroups } from "./story-cards.tsx";
+import { compareEntries } from "./compare/compare-pages.tsx";
+import { ContinueButton, Course } from "./course.tsx";
+import { DOORS, doorEntries } from "./doors/door-pages.tsx";
+import { headingOf, isCase, isStory, toneOf } from "./entry.ts";
+import { Bilingual, CHINESE, ENGLISH } from "./messages.tsx";
+import { pageOf, PageRow, Row } from "./rows.tsx";
 import { Axis, Legend } from "./thumbnail.tsx";
 
+/** Offered for a query that resembles nothing. */
+const STARTING_POINTS = ["first-election", "one-put", "pause-open-write"];
+
 export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[] }) {
-  const [stories, cases] = [outcomes.filter(isStory), outcomes.filter(isCase)];
-  const [first, ...others] = stories;
+  const [stories, cases] = [inCourseOrder(outcomes.filter(isStory)), outcomes.filter(isCase)];
   return (
     <main className="list">
-      <h1 className="sr-only">
-        <Bilingual render={({ view }) => view.stories} />
+      <h1>
+        <Bilingual render={({ lead }) => lead} />
       </h1>
-      {first !== undefined && <FirstStory story={first} />}
       <Search />
       <ResultCount stories={stories.length} cases={cases.length} />
+      <div className="nearest">
+        <h2>
+          <Bilingual render={({ nearest }) => nearest} />
+        </h2>
+        <ul>
+          {stories
+            .filter(({ id }) => STARTING_POINTS.includes(id))
+            .map((story) => (
+              <li key={story.id} data-usual="">
+                <a href={pageOf(story)}>
+                  <Bilingual render={(strings) => headingOf(story, strings)} />
+                </a>
+              </li>
+            ))}
+        </ul>
+      </div>
       <div className="results">
         <Legend of={outcomes} />
         <Axis axis={SECOND} />
         <ul className="rows" />
       </div>
-      <StoryGroups stories={others} />
-      <section className="own" id="own-program">
-        <h2>
-          <Bilingual render={({ own }) => own} />
-        </h2>
-        <p>
-          <Bilingual render={({ ownHow }) => ownHow} />
-        </p>
-        <code>npx --no-install lockstep --gateway</code>
-      </section>
-      <ul hidden>
+      <div className="doors">
+        <ContinueButton stories={stories} />
+        {DOORS.map((door) => (
+          <a key={door} className="door" href={`${door}/`} id={door === "is-my-lock-safe" ? "own-program" : undefined}>
+            <b>
+              <Bilingual render={({ doors }) => doors[door][0]} />
+            </b>
+            <small>
+              <Bilingual render={({ doors }) => doors[door][1]} />
+            </small>
+          </a>
+        ))}
+      </div>
+      <Course stories={stories} />
+      <ul hidden id="index">
         {stories.map((story) => (
           <Row key={story.id} outcome={story} axis={story.endsAt} />
+        ))}
+        {[...doorEntries(), ...compareEntries(outcomes)].map((page) => (
+          <PageRow key={page.id} page={page} />
         ))}
       </ul>
       <section className="cases">
@@ -44,6 +70,9 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
           <Bilingual render={(strings) => strings.cases(cases.length)} />
           <small>
             <Bilingual render={({ casesAbout }) => casesAbout} />
+            <a href="../compare/">
+              <Bilingual render={({ sandbox }) => sandbox.text("lab.compare.all")} />
+            </a>
           </small>
         </h2>
         {[...new Set(cases.map(groupOf))].map((name) => (
@@ -64,29 +93,19 @@ export const groupOf = ({ program, subject }: RunOutcome): string => program?.lo
 function Search() {
   return (
     <div className="search" role="search">
-      <label htmlFor="q">
+      <label htmlFor="q" className="sr-only">
         <Bilingual render={({ search }) => search} />
       </label>
-      <input id="q" type="search" autoComplete="off" autoCapitalize="none" spellCheck={false} aria-keyshortcuts="/" />
-      <p>
-        <Bilingual
-          render={({ examples }) =>
-            examples.map((q) => (
-              <a key={q} href={`?q=${encodeURIComponent(q)}`}>
-                {q}
-              </a>
-            ))
-          }
-        />
-      </p>
-      <p>
-        <a href="../compare/">
-          <Bilingual render={({ sandbox }) => sandbox.text("lab.compare.all")} />
-        </a>
-        <a href="#own-program">
-          <Bilingual render={({ own }) => own} />
-        </a>
-      </p>
+      <input
+        id="q"
+        type="search"
+        autoComplete="off"
+        autoCapitalize="none"
+        spellCheck={false}
+        aria-keyshortcuts="/"
+        data-en={ENGLISH.examples}
+        data-zh-cn={CHINESE.examples}
+      />
     </div>
   );
 }
@@ -97,7 +116,7 @@ function ResultCount({ stories, cases }: { readonly stories: number; readonly ca
       <div role="status">
         <h2>
           <Bilingual render={({ found }) => found} />
-          <span data-count="all" /> <small>/ {stories + cases}</small>
+          <span data-count="all" />
         </h2>
         <p>
           <Bilingual render={({ noHit }) => noHit(stories, cases)} />

@@ -7,6 +7,7 @@ import { storyPath } from "../../shared/url/site.ts";
 import { HEADER_MESSAGES } from "../../views/header/messages.ts";
 import { SiteHeader } from "../../views/header/site-header.tsx";
 import { comparePages } from "./compare/compare-pages.tsx";
+import { doorPages } from "./doors/door-pages.tsx";
 import { isStory } from "./entry.ts";
 import { ListPage } from "./list-page.tsx";
 import { Bilingual, type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
@@ -38,7 +39,7 @@ export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): Reado
       "/stories/index.html",
       staticPage(
         site,
-        tags(({ view }) => view.stories, ENGLISH.about, ENGLISH, preview),
+        tags(({ learn }) => learn, ENGLISH.about, ENGLISH, preview),
         list,
       ),
     ],
@@ -47,15 +48,22 @@ export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): Reado
       staticPage(
         site,
         tags(({ noPage }) => noPage, ENGLISH.wayOn, ENGLISH, preview),
-        body(<MissingPage root={site.url && new URL(site.url).pathname} />),
+        body(<MissingPage root={site.url && new URL(site.url).pathname} ids={outcomes.map(({ id }) => id)} />),
       ),
     ],
     [`/${STYLE_FILE}`, style],
     [`/${SCRIPT_FILE}`, site.script],
-    ...comparePages(outcomes).map(({ path, root, title, description, main }): [string, string] => [
-      `${path}index.html`,
-      staticPage(site, tags(title, description, ENGLISH, preview), body(main, root), root),
-    ]),
+    ...[...comparePages(outcomes), ...doorPages(outcomes)].map(
+      ({ path, root, title, description, main }): [string, string] => [
+        `${path}index.html`,
+        staticPage(
+          site,
+          tags(title, description, ENGLISH, preview),
+          body(main, root, path.startsWith("/stories/")),
+          root,
+        ),
+      ],
+    ),
     ...storyPagesOf(outcomes, site),
     ...homeOf(site),
   ]);
@@ -129,10 +137,10 @@ function storyPage({ index }: SiteInput, story: StoryOutcome, named: string): st
   }, bare);
 }
 
-function body(main: ReactNode, root = UP, isList = false): string {
+function body(main: ReactNode, root = UP, isLearn = false): string {
   return renderToStaticMarkup(
     <>
-      <Head root={root} isList={isList} />
+      <Head root={root} isLearn={isLearn} />
       <Shapes />
       {main}
     </>,
@@ -140,7 +148,7 @@ function body(main: ReactNode, root = UP, isList = false): string {
 }
 
 /** Without JavaScript, the URL fragment selects the language. */
-function Head({ root, isList }: { readonly root: string; readonly isList: boolean }) {
+function Head({ root, isLearn }: { readonly root: string; readonly isLearn: boolean }) {
   const language = (
     <>
       <a href="#zh" lang="zh-CN">
@@ -155,7 +163,7 @@ function Head({ root, isList }: { readonly root: string; readonly isList: boolea
     <>
       <SiteHeader
         id="zh"
-        current={isList ? "learn" : undefined}
+        current={isLearn ? "learn" : undefined}
         word={(key) => <Bilingual render={({ sandbox }) => HEADER_MESSAGES[sandbox.lang][key]} />}
         urlOf={(path) => root + path}
         language={language}

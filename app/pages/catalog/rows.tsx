@@ -2,7 +2,7 @@
 import type { Micros } from "../../../engine/index.ts";
 import type { RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/outcomes.ts";
 import { describeEnding, headingOf, isCase, minutesOf, extraSearchText, subtitleOf, textOf, toneOf } from "./entry.ts";
-import { Bilingual, CHINESE, ENGLISH } from "./messages.tsx";
+import { Bilingual, CHINESE, ENGLISH, type Translate } from "./messages.tsx";
 import { RunThumbnail } from "./thumbnail.tsx";
 
 /** Relative to `stories/`. */
@@ -16,6 +16,7 @@ export function Row({ outcome, axis }: { readonly outcome: RunOutcome; readonly 
       className="row"
       data-id={id}
       data-span={endsAt}
+      data-weight={isCase(outcome) ? undefined : 3}
       data-more={[subject, ...Object.values(program ?? {}), ...more].join(" ")}
     >
       <a href={pageOf(outcome)}>
@@ -38,6 +39,34 @@ export function Row({ outcome, axis }: { readonly outcome: RunOutcome; readonly 
           </small>
         </p>
       )}
+    </li>
+  );
+}
+
+/** A page of the site that is no run, as a result of the search. */
+export interface PageEntry {
+  readonly id: string;
+  /** From the site's root. */
+  readonly path: string;
+  readonly kind: "guide" | "comparison";
+  readonly title: Translate;
+  readonly about: Translate;
+  /** Further text for the search. */
+  readonly more?: string;
+}
+
+export function PageRow({ page: { id, path, kind, title, about, more } }: { readonly page: PageEntry }) {
+  return (
+    <li className="row" data-id={id} data-more={more} data-weight={kind === "guide" ? 3 : 1.5}>
+      <a href={`../${path}`}>
+        <Bilingual render={title} />
+      </a>
+      <p className="text">
+        <Bilingual render={about} />
+      </p>
+      <p className="ending" data-page="">
+        <Bilingual render={({ kinds }) => kinds[kind]} />
+      </p>
     </li>
   );
 }

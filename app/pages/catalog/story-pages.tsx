@@ -68,15 +68,21 @@ export function ScenesPage({ story }: { readonly story: StoryOutcome }) {
 }
 
 /** `browser/start.ts` adapts it to the URL at which it is served. */
-export function MissingPage({ root }: { readonly root: string | undefined }) {
+export function MissingPage({ root, ids }: { readonly root: string | undefined; readonly ids: readonly string[] }) {
   return (
-    <main className="single missing" data-root={root}>
+    <main className="single missing" data-root={root} data-ids={ids.join(" ")}>
       <h1 data-swap>
         <Bilingual render={({ noPage }) => noPage} />
       </h1>
       <h1 data-swap hidden>
         <Bilingual render={({ noStory }) => noStory} />
       </h1>
+      <p data-swap hidden>
+        <Bilingual render={({ didYouMean }) => didYouMean} />
+        <a className="meant" href={`${UP}stories/`}>
+          …
+        </a>
+      </p>
       <p>
         <Bilingual render={({ wayOn }) => wayOn} />
       </p>

@@ -34,8 +34,10 @@ export function Frame() {
   return (
     <div className={css["frame"]}>
       <div role="alert">
-        {invalidOptions.map(({ given, allowed }) => (
-          <p key={given}>{strings.invalidOption(given, allowed.join(", "))}</p>
+        {invalidOptions.map(({ given, allowed, nearest }) => (
+          <p key={given}>
+            {nearest === undefined ? strings.invalidOption(given, allowed.join(", ")) : strings.noStory(given, nearest)}
+          </p>
         ))}
         {workersBlocked ? <p>{strings.workers}</p> : null}
         {failure === null ? null : <p>{failure}</p>}

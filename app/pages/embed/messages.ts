@@ -7,6 +7,8 @@ const EN = {
   before: "Previous scene",
   open: "Open in Lockstep",
   address: "The full page is at this URL:",
+  noStory: (given: string, nearest: string) =>
+    `${given} names no story, so the first one is shown. Did you mean ${nearest}?`,
   invalidOption: (given: string, allowed: string) => `${given} is not valid here. Allowed: ${allowed}`,
   workers:
     "Web Workers are blocked here, so the simulation runs more slowly. To allow them, add worker-src blob: to the Content-Security-Policy of embed.html.",
@@ -43,6 +45,7 @@ const ZH: typeof EN = {
   before: "上一步",
   open: "在 Lockstep 中打开",
   address: "完整页面的地址：",
+  noStory: (given, nearest) => `没有 ${given} 这个场景，现在显示的是第一个。你要找的是 ${nearest} 吗？`,
   invalidOption: (given, allowed) => `${given} 无效。可用的有：${allowed}`,
   workers: "这里禁用了 Worker，运行会慢一些。在 embed.html 的安全策略中加上 worker-src blob: 即可。",
   stopped: {

@@ -17,7 +17,7 @@ export async function openEmbed(options: EmbedOptions, invalidOptions: readonly 
   if (show === null)
     return await openEmbed({ ...options, story: STORY_IDS[0] ?? "" }, [
       ...invalidOptions,
-      invalidOption("story", options.story ?? "", [...STORY_IDS, "…"]),
+      { ...invalidOption("story", options.story ?? "", []), nearest: await nearestStory(options.story ?? "") },
     ]);
   const { marks } = show.about();
   for (const name of ["at", "until"] as const) {
@@ -29,6 +29,10 @@ export async function openEmbed(options: EmbedOptions, invalidOptions: readonly 
   }
   mountContent(show, options, invalidOptions);
   start(show, options).catch(() => null); // the content displays its own failure
+}
+
+async function nearestStory(id: string): Promise<string | undefined> {
+  return (await import("./live/content.tsx")).nearestStory(id);
 }
 
 /** Handles the host page's `open` request. An invalid request changes nothing. */

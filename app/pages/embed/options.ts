@@ -76,6 +76,8 @@ export type EmbedOptions = Parameters & { readonly [Name in keyof typeof OWN]?: 
 export interface InvalidOption {
   readonly given: string;
   readonly allowed: readonly (string | number)[];
+  /** For an unknown story: the id that was probably meant. */
+  readonly nearest?: string | undefined;
 }
 
 export const invalidOption = (name: string, value: string | number, allowed = ALLOWED[name] ?? []): InvalidOption => ({

@@ -1,8 +1,10 @@
 /** Keeps the scene in the URL and the reader's actions in the history entry, so that reload and Back return to them. */
+import { COURSE } from "virtual:stories";
 import * as v from "valibot";
 import { CommandSchema, integer } from "../../../engine/index.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
+import { finishStep } from "../../shared/progress.ts";
 import { currentEntry, updateEntry } from "../../shared/url/history.ts";
 import { queryParam, setQuery } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
@@ -22,6 +24,7 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
     if (place.success) await player.seek(place.output.at);
     if (place.success || !playing) player.pause();
   }
+  keepProgress(player);
   let saved = "";
   player.subscribe(() => {
     const { state } = player;
@@ -32,6 +35,19 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
     saved = now;
     savePlace(player);
   });
+}
+
+/** A step of the course is done at its last scene. */
+function keepProgress(player: ReplayPlayback): void {
+  const { id, script } = player.story;
+  let isDone = !COURSE.includes(id);
+  const check = (): void => {
+    if (isDone || player.state.posterAge !== null || sceneIndex(player.state) !== script.scenes.length - 1) return;
+    isDone = true;
+    finishStep(id);
+  };
+  check();
+  player.subscribe(check);
 }
 
 function savePlace(player: ReplayPlayback): void {

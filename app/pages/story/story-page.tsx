@@ -1,5 +1,5 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
-import { NARRATED_STORIES } from "virtual:stories";
+import { COURSE, NARRATED_STORIES } from "virtual:stories";
 import { type ReactNode, useEffect } from "react";
 import { topicAndTitle } from "../../i18n/messages.ts";
 import { isOver } from "../../playback/replay/state.ts";
@@ -91,12 +91,13 @@ function Offers({ offer }: OwnParts) {
   const later = script.scenes
     .flatMap(({ chapter }, index) => (chapter !== undefined && index > first ? [{ ...chapter, index }] : []))
     .slice(0, id === NARRATED_STORIES[0]?.id ? 1 : undefined);
-  const next = NARRATED_STORIES[NARRATED_STORIES.findIndex((story) => story.id === id) + 1];
+  const place = COURSE.indexOf(id) + 1;
+  const next = NARRATED_STORIES.find((story) => story.id === COURSE[place]);
   return (
     <div className={css["offers"]} data-due={due ? "" : undefined}>
       {/* Keyed by position, so that the focus stays on the first button. */}
-      {later.map(({ label, topic, index }, place) => (
-        <button key={place} type="button" className={css["offer"]} onClick={() => void player.open(index)}>
+      {later.map(({ label, topic, index }, i) => (
+        <button key={i} type="button" className={css["offer"]} onClick={() => void player.open(index)}>
           {strings.of(label)} <small>{strings.of(topic)}</small>
         </button>
       ))}
@@ -105,7 +106,7 @@ function Offers({ offer }: OwnParts) {
       ) : (
         <a className={css["offer"]} href={siteUrl(next === undefined ? "stories/" : `?story=${next.id}`)}>
           {next === undefined ? strings.stories : strings.of(next.title)}{" "}
-          {next === undefined ? null : <small>{strings.nextStory}</small>}
+          {next === undefined ? null : <small>{strings.nextStory(place + 1, COURSE.length)}</small>}
         </a>
       )}
       {first === 0 ? null : (

@@ -681,7 +681,7 @@ describe("starting from a URL", () => {
     await startRun(lost.player, { search: "?story=none", hash: "" });
     const { playing, spec, problems } = readRunState("no-story");
     expect({ playing, seed: spec?.seed }).toStrictEqual({ playing: true, seed: 7 });
-    expect(problems).toStrictEqual([{ kind: "parameter", name: "story", value: "none" }]);
+    expect(problems).toStrictEqual([{ kind: "parameter", name: "story", value: "none", nearest: expect.any(String) }]);
   });
 
   it("opens a Raft story with its safety rule off, unless another run is requested meanwhile", async () => {

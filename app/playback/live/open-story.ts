@@ -3,7 +3,7 @@ import type { Speed } from "../../shared/speed.ts";
 import { programFor } from "../engine/engine.ts";
 import { readRunState } from "../store/run-state.ts";
 import type { PlayerInternals } from "./host.ts";
-import { loadStory, storyNamed } from "./stories.ts";
+import { loadStory, nearestStory, storyNamed } from "./stories.ts";
 
 /** The longest wall time spent skipping a lock story's warm-up. The rest plays on screen. */
 const LEAD_BUDGET_MS = 60_000;
@@ -24,7 +24,7 @@ export async function openStory(
   const { connection } = player;
   const story = storyNamed(id);
   if (story === undefined) {
-    player.report({ kind: "parameter", name: "story", value: id });
+    player.report({ kind: "parameter", name: "story", value: id, nearest: nearestStory(id) });
     return false;
   }
   const { spec, startsAt } = story;

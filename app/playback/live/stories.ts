@@ -1,5 +1,5 @@
 /** Finds the story that a URL or link names. This module loads on demand, because it imports every story. */
-import { isEqual, type Recorded, type RunSpec, SECOND } from "../../../engine/index.ts";
+import { nearestId, isEqual, type Recorded, type RunSpec, SECOND } from "../../../engine/index.ts";
 import { ALL_STORIES, declarationOf } from "../../../engine/lab-stories.ts";
 import { plotOf, type Story } from "../../../engine/replay.ts";
 import type { LoadedStory } from "../store/run-state.ts";
@@ -52,3 +52,9 @@ function branchIn({ steps, branches, startsAt }: Story, commands: readonly Recor
     branches[name]?.every((step) => known.some((other) => isEqual(other, step))),
   );
 }
+
+export const nearestStory = (id: string): string | undefined =>
+  nearestId(
+    id,
+    ALL_STORIES.map((story) => story.id),
+  );

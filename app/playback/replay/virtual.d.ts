@@ -6,6 +6,8 @@ declare module "virtual:stories" {
     /** Loads the story's `StoryBundle`. */
     readonly load: () => Promise<{ readonly default: unknown }>;
   }[];
+  /** Their ids in the order of the course. Only the site has it, and not the player. */
+  export const COURSE: readonly string[];
 }
 
 /** The same stories, for lists that name each by its topic. */

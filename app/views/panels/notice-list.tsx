@@ -85,6 +85,13 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
     return (
       <Notice key={message} danger={problem.kind !== "partly-loaded"} onClose={() => player.dismissProblem(problem)}>
         {message}{" "}
+        {HAS_SITE && problem.kind === "parameter" && problem.nearest !== undefined ? (
+          <>
+            <SiteLink to={`?story=${problem.nearest}`}>
+              {language.text("problem.nearest", { id: problem.nearest })}
+            </SiteLink>{" "}
+          </>
+        ) : null}
         {HAS_SITE && problem.kind === "parameter" && problem.name in MISSING ? (
           <SiteLink to="stories/">{language.text("app.stories")}</SiteLink>
         ) : null}
@@ -130,7 +137,7 @@ function describeProblem(
     case "partly-loaded":
       return text("problem.partly-loaded", { loaded: seconds(problem.loaded, 1), of: seconds(problem.of, 1) });
     case "parameter":
-      return text(MISSING[problem.name] ?? "problem.parameter", problem);
+      return text(MISSING[problem.name] ?? "problem.parameter", { name: problem.name, value: problem.value });
     case "link":
       return text(problem.kept ? "problem.link.kept" : "problem.link.new-run", {
         why: problem.file

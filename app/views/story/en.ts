@@ -19,7 +19,7 @@ export const EN = {
   scenes: "Scenes",
   scene: (n: number, title: string) => `Scene ${n}: ${title}`,
   nextScene: "Next scene",
-  nextStory: "Next story",
+  nextStory: (step: number, of: number) => `Next story: step ${step} of ${of}`,
   more: "More:",
   onlyOther: "Parts of this story are not in English yet, and are shown in Chinese.",
   fromStart: "From the start",

@@ -17,7 +17,7 @@ export const ZH: typeof EN = {
   scenes: "步骤",
   scene: (n, title) => `第 ${n} 步：${title}`,
   nextScene: "下一步",
-  nextStory: "下一个场景",
+  nextStory: (step, of) => `下一个场景：第 ${step} 课，共 ${of} 课`,
   more: "延伸：",
   onlyOther: "这个场景有些部分还没有中文，暂用英文讲述。",
   fromStart: "从头再看",

@@ -1,7 +1,7 @@
 /** Grammar rules for the call in a trigger, such as "alice calls Txn on /jobs/*". */
 import { METHODS, withoutService } from "../../systems/etcd/core/api/methods.ts";
 import type { CallPattern } from "../../verify/client-call.ts";
-import { editDistance } from "./diagnose.ts";
+import { editDistance } from "../../base/nearest.ts";
 import type { Forms, ParseMatch, ParserInput } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
 

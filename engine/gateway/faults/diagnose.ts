@@ -1,4 +1,5 @@
 /** Explains why a line did not parse, and suggests a correction. */
+import { editDistance } from "../../base/nearest.ts";
 import { ParserInput, parseAll, type GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
 import { type FaultToken, tokenize } from "./tokens.ts";
@@ -111,19 +112,4 @@ function candidates(text: string, { tokens, furthest, expected }: ParserInput): 
     )
     .sort((a, b) => a.edits - b.edits);
   return [...similar.map(({ keyword }) => replace(token, keyword)), ...withUnit];
-}
-
-/** Edit distance in which swapping two adjacent letters counts as one edit. */
-export function editDistance(a: string, b: string): number {
-  const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
-  const at = (i: number, j: number): number => rows[i]?.[j] ?? Number.POSITIVE_INFINITY;
-  for (let i = 1; i <= a.length; i += 1) {
-    const row = [i];
-    rows.push(row);
-    for (let j = 1; j <= b.length; j += 1) {
-      const swap = a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? at(i - 2, j - 2) + 1 : Number.POSITIVE_INFINITY;
-      row.push(Math.min(at(i - 1, j) + 1, at(i, j - 1) + 1, at(i - 1, j - 1) + (a[i - 1] === b[j - 1] ? 0 : 1), swap));
-    }
-  }
-  return at(a.length, b.length);
 }

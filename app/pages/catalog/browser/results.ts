@@ -1,8 +1,9 @@
 /** The catalogue's search UI. The rows in the page are the index, and the results are copies of them. */
+import { SECOND } from "../../../../engine/index.ts";
 import { setQuery } from "../../../shared/url/location.ts";
 import { axisFor, percent, ticksOf } from "../axis.ts";
 import { all, queryValue, one } from "./document.ts";
-import { search, type Searchable } from "./search.ts";
+import { Index, type Searchable } from "./search.ts";
 
 interface Entry extends Searchable {
   readonly row: HTMLElement;
@@ -11,12 +12,15 @@ interface Entry extends Searchable {
 }
 
 export function initSearch(): void {
-  const entries = all(".row").map(entryOf);
+  let index: Index<Entry> | undefined;
+  const indexed = (): Index<Entry> => (index ??= new Index(all("#index .row, .cases .row").map(entryOf)));
   const field = one("#q") as HTMLInputElement;
   const refresh = (ending: string): void => {
-    show(entries, field.value, ending);
+    if (field.value.trim() === "") document.documentElement.dataset["search"] = "idle";
+    else show(indexed(), field.value, ending);
     setQuery({ q: field.value, ending: ending === "all" ? "" : ending });
   };
+  field.addEventListener("focus", () => setTimeout(indexed), { once: true });
   // Keep anything that was typed while the page was loading.
   field.value ||= queryValue("q");
   refresh(queryValue("ending"));
@@ -25,7 +29,10 @@ export function initSearch(): void {
   field.addEventListener("compositionend", () => refresh("all"));
   one("fieldset").addEventListener("change", ({ target }) => refresh((target as HTMLInputElement).value));
   addEventListener("keydown", (event) => {
-    const [key, next] = event.target === field ? ["Enter", all(".rows a")[0]] : ["/", field];
+    const [key, next] =
+      event.target === field
+        ? ["Enter", all(".rows a, .nearest a").find((link) => link.offsetParent !== null)]
+        : ["/", field];
     if (event.key !== key || event.isComposing || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     next?.focus();
@@ -33,20 +40,29 @@ export function initSearch(): void {
 }
 
 function entryOf(row: HTMLElement): Entry {
-  const { id = "", span, more = "" } = row.dataset;
+  const { id = "", span = 0, more = "", weight = 1 } = row.dataset;
   const textIn = (selector: string): string =>
     all(selector, row)
       .map(({ textContent }) => textContent)
       .join(" ");
   const { tone } = one(".ending", row).dataset;
-  return { id, row, tone, span: Number(span), name: textIn("a, .term"), text: `${textIn(".text, .ending")} ${more}` };
+  return {
+    id,
+    row,
+    tone,
+    weight: Number(weight),
+    span: Number(span),
+    name: textIn("a, .term"),
+    text: `${textIn(".text, .ending")} ${more}`,
+  };
 }
 
-function show(entries: readonly Entry[], query: string, ending: string): void {
-  const found = search(entries, query);
+function show(index: Index<Entry>, query: string, ending: string): void {
+  const found = index.search(query);
+  if (found.length === 0) offerNearest(index.nearest(query));
   const ended = (how?: string): Entry[] => found.filter(({ tone }) => how === "all" || tone === how);
   const chosen = ended(ending).length > 0 ? ending : "all";
-  document.documentElement.dataset["search"] = query.trim() === "" ? "idle" : found.length > 0 ? "found" : "none";
+  document.documentElement.dataset["search"] = found.length > 0 ? "found" : "none";
   for (const count of all("[data-count]")) count.textContent = String(ended(count.dataset["count"]).length);
   for (const radio of all<HTMLInputElement>("[name=ending]")) {
     radio.checked = radio.value === chosen;
@@ -55,12 +71,22 @@ function show(entries: readonly Entry[], query: string, ending: string): void {
   draw(ended(chosen));
 }
 
+/** Without any, the list has the entries that the page was built with. */
+function offerNearest(entries: readonly Entry[]): void {
+  for (const item of all(".nearest li")) if (item.dataset["usual"] === undefined) item.remove();
+  for (const item of all(".nearest li")) item.hidden = entries.length > 0;
+  for (const { row } of entries)
+    one(".nearest ul").appendChild(document.createElement("li")).append(one("a", row).cloneNode(true));
+}
+
 function draw(entries: readonly Entry[]): void {
-  const axis = axisFor(entries.map(({ span }) => span));
+  const spans = entries.flatMap(({ span }) => span || []);
+  const axis = axisFor(spans.length > 0 ? spans : [SECOND]);
   const [rows, timeScale] = [one(".rows"), one(".results .axis > svg")];
   rows.replaceChildren(
     ...entries.map(({ row, span }) => {
       const copy = row.cloneNode(true) as Element;
+      if (span === 0) return copy;
       one(".run", copy).toggleAttribute("data-cut", span > axis);
       one(".run > svg", copy).setAttribute("width", percent(span / axis));
       return copy;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { search } from "./search.ts";
+import { Index } from "./search.ts";
 
 const ENTRIES = [
   { id: "pause-long", name: "A pause", text: "A heartbeat is lost after 18 s; the fence blocks it. 进程停顿" },
@@ -21,6 +21,14 @@ it.each([
   ["heartbeat停顿", ["pause-long"]],
   ["heartbeat paxos", []],
   ["(.*", []],
+  ["<img src=x>", []],
+  ["haertbeat lost", ["old-3.4", "pause-long"]],
+  ["what is a fence?", ["pause-long"]],
+  ["GC", ["pause-long"]],
 ])("%s finds %j", (query, ids) => {
-  expect(search(ENTRIES, query).map(({ id }) => id)).toEqual(ids);
+  expect(new Index(ENTRIES).search(query).map(({ id }) => id)).toEqual(ids);
+});
+
+it("offers the entries with some of the words, if none has all", () => {
+  expect(new Index(ENTRIES).nearest("figure paxos").map(({ id }) => id)).toEqual(["pause"]);
 });

@@ -1,39 +1,159 @@
-/** Finds the entries that have all words of a query, in any order. */
+/** Finds the entries that have all parts of a query, in any order, whatever their synonyms, word forms and typos. */
+import MiniSearch, { type Query } from "minisearch";
+import { editDistance } from "../../../../engine/index.ts";
+import { type Topic, TOPICS } from "./vocabulary.ts";
 
 export interface Searchable {
   readonly id: string;
   readonly name: string;
   readonly text: string;
+  /** Multiplies its score. Default: 1 */
+  readonly weight?: number;
 }
 
-/** Chinese has no spaces, so `Intl.Segmenter` splits it further. */
-const WORD_PATTERN = /\p{Script=Han}+|\d+(?:\.\d+)*|(?:(?!\p{Script=Han})\p{L})+\d*/gu;
-const STOP_WORDS = new Set(["a", "an", "the", "of", "s", "的", "了"]);
+const WORD_PATTERN = /\p{Script=Han}+|\d+(?:\.\d+)*|(?:(?!\p{Script=Han})\p{L})+\d*\p{Ll}?/gu;
+const HAN = /\p{Script=Han}/u;
+const STOP_WORDS = new Set(
+  `a an the of s to in on for with and or is are be do does did i my me we it this that how what why when should can
+  must not use using about 的 了 是 吗 呢 我 和 与 什么 怎么 如何 为什么 应该 用 什么是`.split(/\s+/),
+);
+/** More words than this are no query. */
+const WORDS_MAX = 20;
+const NEAREST = 5;
 
-const normalizeText = (text: string): string => text.normalize("NFKC").toLowerCase().trim();
+const normalize = (text: string): string => text.normalize("NFKC").toLowerCase().trim();
+const wordsOf = (text: string): string[] => normalize(text).match(WORD_PATTERN) ?? [];
+const stemOf = (word: string): string => word.replace(/(?<=^[a-z]{4,})(?:ing|ed|es|e|s)$/, "");
 
-/** Ranks an exact id first, then by the number of query words in the name. Ties keep their order. */
-export function search<Entry extends Searchable>(entries: readonly Entry[], query: string): Entry[] {
-  const words = (normalizeText(query).match(WORD_PATTERN) ?? []).flatMap(segments);
-  const significant = words.filter((word) => !STOP_WORDS.has(word));
-  const patterns = (significant.length > 0 ? significant : words).map(patternOf);
-  const hits = (text: string): number => patterns.filter((pattern) => pattern.test(normalizeText(text))).length;
-  const rank = ({ id, name }: Entry): number => (id === normalizeText(query) ? patterns.length + 1 : hits(name));
-  if (patterns.length === 0) return [];
-  return entries
-    .filter(({ id, name, text }) => hits(`${id} ${name} ${text}`) === patterns.length)
-    .sort((a, b) => rank(b) - rank(a));
+/** Chinese has no spaces, so it is indexed by characters and their pairs. */
+const pairsOf = (run: string): string[] => Array.from({ length: run.length - 1 }, (_, i) => run.slice(i, i + 2));
+
+function termsOf(text: string): string[] {
+  return wordsOf(text).flatMap((word) => {
+    if (HAN.test(word)) return [...word.split(""), ...pairsOf(word)];
+    // "3.4" finds release 3.4.23.
+    return word.split(".").map((_, i, parts) => stemOf(parts.slice(0, i + 1).join(".")));
+  });
 }
+
+/** The form in which phrases are compared: stems between spaces, and Chinese as it is. */
+const phraseOf = (words: readonly string[]): string =>
+  words.map((word) => (HAN.test(word) ? word : ` ${stemOf(word)} `)).join("");
+
+const PHRASES = TOPICS.flatMap(({ words }, i) =>
+  words.map((text) => ({ phrase: phraseOf(wordsOf(text)), term: `#${i}` })),
+)
+  // "fencing token" is taken before "token".
+  .sort((a, b) => b.phrase.length - a.phrase.length);
 
 function segments(word: string): string[] {
-  if (!/\p{Script=Han}/u.test(word) || !("Segmenter" in Intl)) return [word];
+  if (!HAN.test(word) || !("Segmenter" in Intl)) return [word];
   return Array.from(new Intl.Segmenter("zh", { granularity: "word" }).segment(word), ({ segment }) => segment);
 }
 
-/** A number must match exactly. An English word matches as a prefix or by its stem: "fencing" finds "fence". */
-function patternOf(word: string): RegExp {
-  if (/^\d/.test(word)) return new RegExp(`(?<![\\d.])${word.replaceAll(".", "\\.")}(?!\\d)`);
-  if (!/^[a-z]/.test(word)) return new RegExp(word);
-  const stem = word.replace(/(?<=.{4})(?:ing|ed|es|e|s)$/, "");
-  return new RegExp(`\\b(?:${word}|${stem}(?:ing|ed|es|e|s)?\\b)`);
+export class Index<Entry extends Searchable> {
+  readonly #entries: readonly Entry[];
+  readonly #index: MiniSearch;
+  /** How often each word occurs, for correcting typos. */
+  readonly #counts = new Map<string, number>();
+
+  constructor(entries: readonly Entry[]) {
+    this.#entries = entries;
+    this.#index = new MiniSearch({
+      fields: ["name", "text", "topics", "explains"],
+      tokenize: (text, field) => (field === "name" || field === "text" ? termsOf(text) : text.split(" ")),
+      searchOptions: {
+        boost: { name: 4, topics: 0.5 },
+        boostDocument: (i: number, term) =>
+          (entries[i]?.weight ?? 1) * rankIn(TOPICS[Number(term.slice(1))], entries[i], term),
+      },
+    });
+    for (const [i, { id, name, text }] of entries.entries()) {
+      const words = wordsOf(`${id} ${name} ${text}`);
+      const whole = phraseOf(words);
+      const topics = new Set(PHRASES.flatMap(({ phrase, term }) => (whole.includes(phrase) ? term : [])));
+      const explains = TOPICS.flatMap(({ best }, k) => (best.includes(id) ? `#${k}` : []));
+      this.#index.add({
+        id: i,
+        name,
+        text: `${id} ${text}`,
+        topics: [...topics].join(" "),
+        explains: explains.join(" "),
+      });
+      for (const word of words) this.#counts.set(word, (this.#counts.get(word) ?? 0) + 1);
+    }
+    for (const word of TOPICS.flatMap(({ words }) => words.flatMap(wordsOf))) this.#counts.set(word, Infinity);
+  }
+
+  /** An exact id comes first. */
+  search(query: string): Entry[] {
+    const found = this.#find(this.#partsOf(query), "AND");
+    const exact = this.#entries.filter(({ id }) => id === normalize(query));
+    return [...new Set([...exact, ...found])];
+  }
+
+  /** For a query that finds nothing: the entries that have some of its parts. */
+  nearest(query: string): Entry[] {
+    return this.#find(this.#partsOf(query), "OR").slice(0, NEAREST);
+  }
+
+  #find(queries: readonly Query[], combineWith: "AND" | "OR"): Entry[] {
+    if (queries.length === 0) return [];
+    const results = this.#index.search({ combineWith, queries: [...queries] });
+    return results.flatMap(({ id }) => this.#entries[id as number] ?? []);
+  }
+
+  #partsOf(query: string): Query[] {
+    let rest = phraseOf(
+      wordsOf(query)
+        .slice(0, WORDS_MAX)
+        .map((word) => this.#corrected(word)),
+    );
+    const topics: Query[] = [];
+    for (const { phrase, term } of PHRASES) {
+      if (!rest.includes(phrase)) continue;
+      rest = rest.replaceAll(phrase, " ");
+      // The reader's own words count for more than their synonyms.
+      const literal: Query = {
+        combineWith: "AND",
+        queries: wordsOf(phrase)
+          .flatMap(segments)
+          .map((word) => partOf(word, false)),
+      };
+      topics.push({ combineWith: "OR", queries: [term, literal] });
+    }
+    const words = wordsOf(rest).flatMap(segments).slice(0, WORDS_MAX);
+    const significant = words.filter((word) => !STOP_WORDS.has(word) && !STOP_WORDS.has(`${word}s`));
+    return [
+      ...topics,
+      ...(significant.length + topics.length > 0 ? significant : words).map((word) => partOf(word, true)),
+    ];
+  }
+
+  /** A word that occurs nowhere, not even as a beginning, stands for the most common one that is a typo away. */
+  #corrected(word: string): string {
+    const stem = stemOf(word);
+    if (!/^[a-z]{4,30}$/.test(word) || STOP_WORDS.has(word)) return word;
+    const known = [...this.#counts];
+    if (known.some(([other]) => other.startsWith(stem))) return word;
+    const allowed = word.length < 8 ? 1 : 2;
+    const [best] = known
+      .filter(([other]) => Math.abs(other.length - word.length) <= allowed)
+      .map(([other, count]) => ({ other, count, distance: editDistance(word, other) }))
+      .filter(({ distance }) => distance <= allowed)
+      .sort((a, b) => a.distance - b.distance || Number(b.count > a.count) - Number(a.count > b.count));
+    return best?.other ?? word;
+  }
+}
+
+/** @param word a stem, a number or a Chinese word. A number must match exactly. */
+function partOf(word: string, isPrefix: boolean): Query {
+  const terms = HAN.test(word) && word.length > 1 ? pairsOf(word) : [word];
+  return { combineWith: "AND", queries: terms, prefix: isPrefix && /^[a-z]/.test(word) };
+}
+
+/** The entries that explain a topic come first, in their order. */
+function rankIn(topic: Topic | undefined, entry: Searchable | undefined, term: string): number {
+  const place = term.startsWith("#") ? (topic?.best.indexOf(entry?.id ?? "") ?? -1) : -1;
+  return place < 0 ? 1 : 400 / (place + 1);
 }

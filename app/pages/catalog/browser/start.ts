@@ -1,4 +1,5 @@
 /** The script of the static pages. It runs in the head, so language and theme are set before the first paint. */
+import { nearestId } from "../../../../engine/index.ts";
 import { pickLang } from "../../../i18n/lang.ts";
 import { closeMenusOnUse } from "../../../shared/ui/close-menus.ts";
 import { asTheme, chooseTheme, currentTheme } from "../../../shared/ui/theme.ts";
@@ -6,6 +7,9 @@ import { parseParams, queryParam, setQuery, withAppearance, withQuery } from "..
 import { redirectToRepairedUrl } from "../../../shared/url/repair.ts";
 import { LANG_PARAMETER } from "../../../shared/url/site.ts";
 import { all, one, queryValue } from "./document.ts";
+import { initChooser } from "./chooser.ts";
+import { showProgress } from "./course.ts";
+import { initSnippet } from "./snippet.ts";
 import { initSearch } from "./results.ts";
 import { addSaveButtons } from "./save-buttons.ts";
 
@@ -15,7 +19,15 @@ document.documentElement.dataset["search"] = queryValue("q") === "" ? "idle" : "
 
 addEventListener("DOMContentLoaded", () => {
   if (all(".missing").length > 0 && !redirectToRepairedUrl()) adaptToUrl();
-  if (all(".list").length > 0) initSearch();
+  if (all(".list").length > 0) {
+    initSearch();
+    showProgress();
+    // Back may restore the page as it was before the reader finished a story.
+    addEventListener("pageshow", showProgress);
+  }
+  if (all(".chooser").length > 0) initChooser();
+  if (all(".snippet").length > 0) initSnippet();
+  showLanguage();
   for (const chart of all(".chart")) addSaveButtons(chart);
   initLanguageSwitch();
   initThemeSwitch();
@@ -34,6 +46,9 @@ function adaptToUrl(): void {
   for (const element of all("[data-swap]")) element.toggleAttribute("hidden");
   const search = one("a[data-swap]") as HTMLAnchorElement;
   search.search = `q=${id}`;
+  const meant = one(".meant") as HTMLAnchorElement;
+  meant.textContent = nearestId(id, one(".missing").dataset["ids"]?.split(" ") ?? []) ?? "";
+  meant.href = `${root}story/${meant.textContent}/`;
   one("q").textContent = parseParams(search.search).get("q");
 }
 
@@ -41,6 +56,7 @@ function showLanguage(): void {
   const lang = pickLang([queryValue("lang"), location.hash.slice(1), ...navigator.languages]);
   document.documentElement.lang = lang;
   document.title = one("title").getAttribute(`data-${lang}`) ?? document.title;
+  for (const field of all<HTMLInputElement>("#q")) field.placeholder = field.getAttribute(`data-${lang}`) ?? "";
 }
 
 /** Applies the URL's language, and copies its language and theme into every link. */

@@ -18,7 +18,7 @@ import { lockName } from "./chart.tsx";
 
 /** A cell shows the first of these that one of its properties has. A pass needs every property to have been tested. */
 const WORST_FIRST: readonly Verdict[] = ["violated", "known-bug", "not-tested", "unavoidable", "held"];
-const TONES: Partial<Record<Verdict, string>> = { violated: "wrong", held: "well" };
+export const TONES: Partial<Record<Verdict, string>> = { violated: "wrong", held: "well" };
 
 /** Each lock's usual program, and its own program that improves on that. */
 const COMPARED_PROGRAMS: readonly DeclaredProgram[] = LAB_SYSTEMS.map(usualProgramOf)

@@ -4,12 +4,13 @@ import { present } from "../../../../engine/index.ts";
 import { COMPARISONS, LAB_SYSTEMS } from "../../../../engine/lab-stories.ts";
 import type { RunOutcome } from "../../../../engine/outcomes.ts";
 import { describeEnding } from "../entry.ts";
-import { Bilingual, type CatalogStrings, ENGLISH, type Translate } from "../messages.tsx";
+import { Bilingual, type CatalogStrings, CHINESE, ENGLISH, type Translate } from "../messages.tsx";
+import type { PageEntry } from "../rows.tsx";
 import { CardsTable } from "./cards-table.tsx";
 import { Chart, lockName } from "./chart.tsx";
 import { comparisonResultOf, type ComparisonResult, hasBadEnding, summaryOf, systemsOf } from "./compared.ts";
 
-interface Page {
+export interface Page {
   readonly path: string;
   /** The relative path to the site's root. */
   readonly root: string;
@@ -42,6 +43,37 @@ export function comparePages(outcomes: readonly RunOutcome[]): Page[] {
       description: describeSummary(compared, ENGLISH),
       main: <ComparisonPage compared={compared} />,
     })),
+  ];
+}
+
+/** The comparisons as results of the search. The overview is also found by its advice. */
+export function compareEntries(outcomes: readonly RunOutcome[]): PageEntry[] {
+  const advice = [ENGLISH, CHINESE].flatMap(({ sandbox, compare }) => [
+    compare.whichAbout,
+    ...LAB_SYSTEMS.flatMap((lock) => sandbox.find(`lab.take.${lock}`) ?? []),
+  ]);
+  return [
+    {
+      id: "compare",
+      path: "compare/",
+      kind: "guide",
+      title: nameOf("all"),
+      about: ({ compare }) => compare.about,
+      more: advice.join(" "),
+    },
+    ...COMPARISONS.map((comparison): PageEntry => {
+      const compared = comparisonResultOf(comparison, outcomes);
+      const { id, rows } = compared;
+      const about: Translate = (strings) => describeSummary(compared, strings);
+      return {
+        id: `compare/${id}`,
+        path: `compare/${id}/`,
+        kind: "comparison",
+        title: nameOf(id),
+        about,
+        more: systemsOf(rows).join(" "),
+      };
+    }),
   ];
 }
 
@@ -87,8 +119,8 @@ function Overview({ all }: All) {
   return (
     <main className="compare">
       <Top name="all" compared={first} about={({ compare }) => compare.pauseAbout}>
-        <a href="#which">
-          <Bilingual render={({ compare }) => compare.which} />
+        <a href="../stories/which-lock/">
+          <Bilingual render={({ doors }) => doors["which-lock"][0]} />
         </a>
       </Top>
       <Chart compared={first} root="../" />

@@ -131,3 +131,5 @@ class LiveContent implements EmbedContent {
     void this.playback.seek(origin + end);
   }
 }
+
+export { nearestStory } from "./run.ts";

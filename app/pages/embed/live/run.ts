@@ -1,4 +1,5 @@
 /** Finds the run that an embed's options name, and its title, without starting an engine. */
+import { nearestId } from "../../../../engine/index.ts";
 import { CASES } from "virtual:cases";
 import { NARRATED_STORIES } from "virtual:stories";
 import type { RunSpec } from "../../../../engine/index.ts";
@@ -61,3 +62,6 @@ export function describeRun(
     verdict: ending && [ending.verdict, ending.more].filter(Boolean).join(" · "),
   };
 }
+
+export const nearestStory = (given: string): string | undefined =>
+  nearestId(given, [...NARRATED_STORIES.map(({ id }) => id), ...CASES.keys()]);

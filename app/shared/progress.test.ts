@@ -1,0 +1,27 @@
+import { afterEach, expect, it, vi } from "vitest";
+import { inCourseOrder } from "../../engine/outcomes.ts";
+import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
+import { currentStep, finishedSteps, finishStep } from "./progress.ts";
+
+afterEach(() => void vi.unstubAllGlobals());
+
+it("the course has every story once, and a new one ends its chapter", () => {
+  const added = { id: "new", script: NARRATED_STORIES.find(({ id }) => id === "minority")!.script };
+  const course = inCourseOrder([added, ...NARRATED_STORIES]).map(({ id }) => id);
+  expect(new Set(course).size).toBe(NARRATED_STORIES.length + 1);
+  expect([course[0], course[course.indexOf("new") + 1]]).toEqual(["first-election", "one-put"]);
+});
+
+it.each([
+  [[], "a"],
+  [["b"], "c"],
+  [["c", "a"], "b"],
+  [["b", "c", "gone"], "a"],
+  [["a", "b", "c"], undefined],
+])("after %j comes %s", (finished, step) => expect(currentStep(["a", "b", "c"], finished)).toBe(step));
+
+it.each(["{", "{}", "null", "[1,null]"])("the stored text %s counts as no progress", (text) => {
+  vi.stubGlobal("localStorage", { getItem: () => text });
+  expect(finishedSteps()).toEqual([]);
+  expect(() => finishStep("a")).not.toThrow();
+});
