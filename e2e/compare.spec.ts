@@ -28,11 +28,14 @@ test("the table shows each lock’s report card, and a row opens the same search
   const row = page.locator('.cards [data-id="pg-version-mended"]');
   const failover = page.locator('.cards [data-id="redis-token-counted"] td').nth(6);
   await expect(failover).toContainText(/Violated.*two holders/);
-  await expect(row.locator("[data-verdict=violated]")).toHaveCount(0);
+  // A client that hangs inside its transaction keeps the row locked.
+  await expect(row.locator("[data-verdict=violated]")).toHaveText([/no progress/, /no progress/]);
   const held = await row.locator("[data-verdict=held]").count();
   await row.getByRole("link").click();
   const card = page.locator("[data-status=done]");
-  await expect(card.locator("tr:has([data-state=held]):not(:has([data-state=not-tested]))")).toHaveCount(held, {
+  await expect(
+    card.locator("tr:has([data-state=held]):not(:has([data-state=not-tested], [data-state=violated]))"),
+  ).toHaveCount(held, {
     timeout: 60_000,
   });
   await expect(card.locator("[data-state=does-not-apply]")).toHaveCount(8);
