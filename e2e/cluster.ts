@@ -10,7 +10,7 @@ type Root = Page | FrameLocator;
 export const SEED = 7;
 
 export function member(root: Root, id: string): Locator {
-  return root.getByRole("button", { name: new RegExp(`^${id}: `) });
+  return root.getByRole("button", { name: new RegExp(`^${id}(?:: |：)`) });
 }
 
 export function members(root: Root): Locator {

@@ -62,6 +62,7 @@ test("a story is exported as images, a video and a run file that opens as the sa
 
   const file = await saved(page, "Run file", "Save");
   await open(page, file);
+  await page.locator("[data-menu=what-if] > summary").click();
   await expect(page.getByRole("button", { name: "Turn the rule on", exact: true }).first()).toBeVisible();
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByRole("textbox", { name: /^This story/ })).toHaveValue(/\/story\/figure-8\/$/);

@@ -54,8 +54,8 @@ test("a finished story pauses and says so; it can be replayed, or run in a faili
   await speed.selectOption({ label: "10×" });
   await expect(page.getByRole("heading", { name: "A’s stale write lost an update" })).toBeVisible();
   await expect(page.getByText("A and B, for 3.8 s: 1 update was lost.")).toBeVisible();
-  await page.getByRole("button", { name: "Show the fix" }).click();
-  await expect(page.getByRole("banner").getByText("The holder pauses: fencing refuses its write")).toBeVisible();
+  await page.getByRole("button", { name: "Go back and fence writes" }).click();
+  await expect(page.getByRole("main").getByText("write was refused").first()).toBeVisible();
 });
 
 test("the holder is paused manually at its current step, and another client takes the lock", { tag: "@quick" }, async ({

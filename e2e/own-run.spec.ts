@@ -60,6 +60,7 @@ test("a put has four scenes under the console, and a link that names a panel ope
   await press(page, "Play");
   await expect(leader(page)).toHaveCount(1);
   await openPanel(page, "Console");
+  await page.locator("[data-menu=try] > summary").click();
   await press(page, "put greeting hello");
   await page.getByText("Follow your last request").click();
   const life = page.getByRole("list", { name: "Your last request" }).getByRole("button");

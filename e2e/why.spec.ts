@@ -26,7 +26,7 @@ test("a story's question opens its answer, which can be read as a list and saved
   }
 
   await view.getByRole("button", { name: "As a list" }).click();
-  await expect(view.getByRole("table", { name: "States" })).toContainText("A claims the lock");
+  await expect(view.getByRole("table", { name: "States" })).toContainText("A: not the holder");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Why does B hold the lock?" })).toBeFocused();
 });
@@ -40,7 +40,7 @@ test("the sandbox explains why there is no leader; keys and clicks seek, and the
   await leader(page).click();
   await page.getByRole("main").getByRole("button", { name: "Why is there no leader?" }).click();
   const view = page.getByRole("dialog", { name: "Space-time" });
-  await expect(view.getByRole("listitem").first()).toHaveText(`${id} crashes.`);
+  await expect(view.getByRole("listitem").first()).toHaveText(`The leader, ${id}, crashes.`);
   await expect(view.getByText(`Replayed without this fault, it does not happen: ${id} crashed`)).toBeVisible();
 
   const diagram = view.getByRole("application");

@@ -31,7 +31,8 @@ interface Clip {
 export const TOLERANCE = 2.5;
 /** Glyphs may lose this many pixels, because their measured bounds are rounded outwards. */
 export const CUT_MAX = 1.5;
-export const POPUPS = "dialog[open], [role=dialog], [role=menu], [role=listbox], [role=tooltip], :popover-open";
+export const POPUPS =
+  "dialog[open], [role=dialog], [role=menu], [role=listbox], [role=tooltip], :popover-open, [data-menu][open] > div";
 
 /** @returns one sentence for each defect */
 export function findDefects(): string[] {

@@ -1,5 +1,5 @@
 /** The catalogue's files, for `scripts/build/catalogue.mjs`. Only `browser/` of this folder runs in a browser. */
-import type { ReactNode } from "react";
+import type { ComponentProps, ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
 import type { RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
@@ -147,6 +147,10 @@ function body(main: ReactNode, root = UP, isLearn = false): string {
   );
 }
 
+const bilingualWord: ComponentProps<typeof SiteHeader>["word"] = (key) => (
+  <Bilingual render={({ sandbox }) => HEADER_MESSAGES[sandbox.lang][key]} />
+);
+
 /** Without JavaScript, the URL fragment selects the language. */
 function Head({ root, isLearn }: { readonly root: string; readonly isLearn: boolean }) {
   const language = (
@@ -164,7 +168,7 @@ function Head({ root, isLearn }: { readonly root: string; readonly isLearn: bool
       <SiteHeader
         id="zh"
         current={isLearn ? "learn" : undefined}
-        word={(key) => <Bilingual render={({ sandbox }) => HEADER_MESSAGES[sandbox.lang][key]} />}
+        word={bilingualWord}
         urlOf={(path) => root + path}
         language={language}
       />
