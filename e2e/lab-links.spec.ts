@@ -95,9 +95,9 @@ test("the form shows a story's parameter overrides; a new lab has none, and its 
 
   const link = await shareLink(page);
   const other = await context.newPage();
-  // Beside an open drawer, a narrower stage leaves out the release.
-  await other.setViewportSize({ width: 1920, height: 1080 });
   await other.goto(link);
+  // Beside an open drawer, the stage has no room for the release.
+  await other.getByRole("complementary").locator("> header button").click();
   await expect(other.getByRole("main").getByText("ZooKeeper 3.8.0")).toBeVisible();
   await expect(other.getByText("its second mutex waits")).toBeVisible();
 });

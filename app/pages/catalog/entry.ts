@@ -38,13 +38,19 @@ export const headingOf = (outcome: RunOutcome, strings: CatalogStrings): string 
 export const subtitleOf = (outcome: RunOutcome, strings: CatalogStrings): string =>
   (isStory(outcome) ? titleOf : termOf)(outcome, strings);
 
-/** Extra text for the search index: the story's scenes, and its description in the sandbox. */
+/**
+ * Extra words for the search index, from the story's scenes and its description in the sandbox. They are distinct and
+ * sorted, and leave out the shortest, which halves their compressed size.
+ */
 export function extraSearchText(story: StoryOutcome, strings: CatalogStrings): string[] {
   const { sandbox, of } = strings;
-  return [
+  const text = [
     ...scenesOf(story).flatMap((scene) => [of(scene.title), of(scene.text)]),
     ...["", ".about"].flatMap((part) => sandbox.find(keyOf(story) + part) ?? []),
-  ];
+  ].join(" ");
+  const words = Array.from(new Intl.Segmenter("zh", { granularity: "word" }).segment(text.toLowerCase()));
+  const kept = words.filter(({ segment, isWordLike }) => isWordLike && /...|\p{Script=Han}./u.test(segment));
+  return [...new Set(kept.map(({ segment }) => segment))].sort();
 }
 
 export function scenesOf({ chapters }: StoryOutcome) {
