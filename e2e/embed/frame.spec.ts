@@ -93,7 +93,7 @@ test("invalid parameters are reported with the allowed values, without axe viola
   await expect(page.getByRole("alert").locator("p")).toHaveText([
     /start=soon .* poster, still, visible, now/,
     /colour=red .* story, s, at/,
-    /story=<b> .* figure-8/,
+    /^story=<b> names no story, so the first one is shown\. Did you mean [a-z-]+\?$/,
     /at=step:99 .* overlap, verdict, step:1/,
   ]);
   await page.getByRole("button", POSTER).click();

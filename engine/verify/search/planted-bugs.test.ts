@@ -52,7 +52,8 @@ const PLANTED: Record<string, [name: string, cell: string, bug: Bug][]> = {
     ["a watch without a start revision", "pause no-progress", sends("watch", ...NO_START)],
     ["no second look at the queue", "crash overlap", assumes("unwatch", "read")],
     ["no check that its key still exists", "pause overlap", assumes("read", "lost")],
-    ["a key without a lease", "crash no-progress", sends("put", ...NO_LEASE)],
+    // The program releases by revoking its lease, so this needs no crash.
+    ["a key without a lease", "none no-progress", sends("put", ...NO_LEASE)],
     ["the queue in reverse", "none overlap", sends("read", "ASCEND", "DESCEND")],
     ["a watch that filters deletes", "none no-progress", sends("watch", "NOPUT", "NODELETE")],
     ["a constant token", "pause stale-write", constantToken],
@@ -65,7 +66,7 @@ const PLANTED: Record<string, [name: string, cell: string, bug: Bug][]> = {
   "etcd-txn-watch": [
     ["a transaction without its comparison", "none overlap", sends("txn", /"compare":\[.*?\]/, '"compare":[]')],
     ["a watch without a start revision", "pause no-progress", sends("watch", ...NO_START)],
-    ["a key without a lease", "crash no-progress", sends("txn", ...NO_LEASE)],
+    ["a key without a lease", "none no-progress", sends("txn", ...NO_LEASE)],
     [
       "its own key not recognised",
       "lost-reply no-progress",
