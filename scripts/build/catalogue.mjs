@@ -16,7 +16,8 @@ export async function buildCatalogue({ files, folderOf }, { url, devIndex, stori
   const { pagesOf, storyPagesOf } = await importSource("app/pages/catalog/pages.tsx");
   const index = devIndex ?? readText(folderOf("app"), "template.html");
   const script = await bundleScript("app/pages/catalog/browser/start.ts");
-  const site = { index, icon: inlineIcon(), script, hash: sourceHash, url };
+  const searchScript = await bundleScript("app/pages/catalog/browser/start-search.ts");
+  const site = { index, icon: inlineIcon(), script, searchScript, hash: sourceHash, url };
   const pages = [...(stories === undefined ? pagesOf : storyPagesOf)(readOutcomes(folderOf("outcomes")), site)];
   for (const [path, text] of pages)
     if (!path.endsWith(".png")) write(join(files, path), devIndex === undefined ? fitForHosts(path, text) : text);

@@ -48,9 +48,13 @@ export function extraSearchText(story: StoryOutcome, strings: CatalogStrings): s
     ...scenesOf(story).flatMap((scene) => [of(scene.title), of(scene.text)]),
     ...["", ".about"].flatMap((part) => sandbox.find(keyOf(story) + part) ?? []),
   ].join(" ");
-  const words = Array.from(new Intl.Segmenter("zh", { granularity: "word" }).segment(text.toLowerCase()));
-  const kept = words.filter(({ segment, isWordLike }) => isWordLike && /...|\p{Script=Han}./u.test(segment));
-  return [...new Set(kept.map(({ segment }) => segment))].sort();
+  const words = Array.from(new Intl.Segmenter("zh", { granularity: "word" }).segment(text))
+    .filter(({ segment, isWordLike }) => isWordLike && /....|[A-Z]{3}|\d.\d|\p{Script=Han}./u.test(segment))
+    .map(({ segment }) => segment.toLowerCase());
+  // The search finds a word by its beginning, so the longer form stands for both.
+  const isCovered = (word: string): boolean =>
+    words.some((other) => other !== word && other.replace(/(?:ing|e?d|e?s)$/, "") === word);
+  return [...new Set(words)].filter((word) => !isCovered(word)).sort();
 }
 
 export function scenesOf({ chapters }: StoryOutcome) {

@@ -22,6 +22,8 @@ export interface SiteInput {
   /** A link tag that contains the icon. */
   readonly icon: string;
   readonly script: string;
+  /** Only the list has it. */
+  readonly searchScript: string;
   /** Returns the Content-Security-Policy hash of an inline script or style. */
   readonly hash: (source: string) => string;
   /** The site's public URL, if known. Files named `.png` then hold SVG, which the build converts. */
@@ -104,20 +106,22 @@ function homeOf({ index, url }: SiteInput): [string, string][] {
  * @param root the relative path to the shared style and script. Without it they are inlined: the list renders from a
  * single response, and the 404 page is served at any depth.
  */
-function staticPage({ index, icon, script, hash }: SiteInput, named: string, content: string, root?: string): string {
+function staticPage(site: SiteInput, named: string, content: string, root?: string): string {
+  const { index, icon, script, searchScript, hash } = site;
+  const late = content.includes('id="index"') ? [searchScript] : [];
   const source = (inline: string): string => (root === undefined ? hash(inline) : "'self'");
   const icons = `<link rel="icon" href="${root}icon.svg"><link rel="apple-touch-icon" href="${root}apple-touch-icon.png">`;
   const assets =
     root === undefined
       ? `${icon}<style>${style}</style><script>${script}</script>`
       : `${icons}<link rel="stylesheet" href="${root}${STYLE_FILE}"><script src="${root}${SCRIPT_FILE}"></script>`;
-  const policy = `default-src 'none'; base-uri 'none'; form-action 'none'; script-src ${source(script)}; style-src ${source(style)}; img-src 'self' data:`;
+  const policy = `default-src 'none'; base-uri 'none'; form-action 'none'; script-src ${[source(script), ...late.map(hash)].join(" ")}; style-src ${source(style)}; img-src 'self' data:`;
   const shared = index.match(/<meta\s+name="(?:viewport|color-scheme)"[^>]*>/g) ?? [];
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${policy}">
 ${shared.join("")}${named}
 ${assets}
-</head><body>${content}</body></html>
+</head><body>${content}${late.map((text) => `<script>${text}</script>`).join("")}</body></html>
 `;
 }
 

@@ -10,7 +10,6 @@ import { all, one, queryValue } from "./document.ts";
 import { initChooser } from "./chooser.ts";
 import { showProgress } from "./course.ts";
 import { initSnippet } from "./snippet.ts";
-import { initSearch } from "./results.ts";
 import { addSaveButtons } from "./save-buttons.ts";
 
 currentTheme();
@@ -20,7 +19,6 @@ document.documentElement.dataset["search"] = queryValue("q") === "" ? "idle" : "
 addEventListener("DOMContentLoaded", () => {
   if (all(".missing").length > 0 && !redirectToRepairedUrl()) adaptToUrl();
   if (all(".list").length > 0) {
-    initSearch();
     showProgress();
     // Back may restore the page as it was before the reader finished a story.
     addEventListener("pageshow", showProgress);
