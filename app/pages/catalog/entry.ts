@@ -49,7 +49,7 @@ export function extraSearchText(story: StoryOutcome, strings: CatalogStrings): s
     ...["", ".about"].flatMap((part) => sandbox.find(keyOf(story) + part) ?? []),
   ].join(" ");
   const words = Array.from(new Intl.Segmenter("zh", { granularity: "word" }).segment(text))
-    .filter(({ segment, isWordLike }) => isWordLike && /....|[A-Z]{3}|\d.\d|\p{Script=Han}./u.test(segment))
+    .filter(({ segment, isWordLike }) => isWordLike && /.{5}|[A-Z]{3}|\d.\d|\p{Script=Han}./u.test(segment))
     .map(({ segment }) => segment.toLowerCase());
   // The search finds a word by its beginning, so the longer form stands for both.
   const isCovered = (word: string): boolean =>
