@@ -40,7 +40,7 @@ export const subtitleOf = (outcome: RunOutcome, strings: CatalogStrings): string
 
 /**
  * Extra words for the search index, from the story's scenes and its description in the sandbox. They are distinct and
- * sorted, and leave out the shortest, which halves their compressed size.
+ * sorted, and leave out the shortest, to keep the list within its size limit.
  */
 export function extraSearchText(story: StoryOutcome, strings: CatalogStrings): string[] {
   const { sandbox, of } = strings;
