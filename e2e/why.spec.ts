@@ -69,6 +69,8 @@ test("the suggested question names a leader by its id, and a holder by its lette
 });
 
 test("Back closes the diagram, and Forward opens it again", async ({ page }) => {
+  // A busy browser fires a dialog's `close` event after the next key press. Here it never arrives.
+  await page.addInitScript(() => addEventListener("close", (event) => event.stopPropagation(), true));
   await page.goto("/?sandbox=raft");
   await chooseInMenu(page, "Space-time");
   for (const _ of [1, 2]) {

@@ -29,20 +29,23 @@ export async function openDiagram(playback: Playback, keepsRunning: boolean, que
     ariaLabel: strings.diagram,
   });
   const unfollow = source.subscribe(() => model.follow());
-  const close = (): void => dialog.close();
-  const root = renderRoot(dialog, <DiagramView model={model} strings={strings} onClose={close} />);
-  // Each of these events may replace the run behind the dialog.
-  for (const type of ["hashchange", "popstate", "drop"]) addEventListener(type, close, { signal: leaving.signal });
-  const leaveHistory = pushView(close, () => void openDiagram(playback, keepsRunning, question));
-  dialog.addEventListener("close", () => {
+  // This does not wait for the dialog's `close` event, which comes a frame later: Forward may be pressed before then.
+  const close = (): void => {
+    if (leaving.signal.aborted) return;
+    leaving.abort();
+    dialog.close();
     leaveHistory();
     isOpen = false;
-    leaving.abort();
     unfollow();
     charts.close();
     root.unmount();
     dialog.remove();
-  });
+  };
+  const root = renderRoot(dialog, <DiagramView model={model} strings={strings} onClose={close} />);
+  // Each of these events may replace the run behind the dialog.
+  for (const type of ["hashchange", "popstate", "drop"]) addEventListener(type, close, { signal: leaving.signal });
+  const leaveHistory = pushView(close, () => void openDiagram(playback, keepsRunning, question));
+  dialog.addEventListener("close", close);
   document.body.append(dialog);
   dialog.showModal();
   await model.start(question);
