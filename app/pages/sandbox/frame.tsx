@@ -70,9 +70,9 @@ export function Frame({ controls, subject, panels: own }: Props) {
                 </Button>
               ) : null}
               {hasDisabledRules ? <DisabledRulesBanner /> : null}
-              {needsRecovery ? <Problems onTab={show} /> : null}
             </div>
             <div className={css["subject"]}>{showsLog ? <RaftSubject /> : subject}</div>
+            <div className={css["recovery"]}>{needsRecovery ? <Problems onTab={show} /> : null}</div>
             <div className={css["time"]}>
               <Notices />
               <Transport />

@@ -8,7 +8,7 @@ import { RecoveryActions } from "./recovery/recovery-actions.tsx";
 const panickedIds = (view: Mirror): string =>
   view.memberIds.filter((id) => view.members.get(id)?.liveness === "panicked").join(" ");
 
-/** The area under the stage for members' panics and recovery actions. */
+/** Members' panics and the recovery actions. */
 export default function Problems({ onTab }: { readonly onTab: (tab: string) => void }) {
   return (
     <div>
