@@ -68,7 +68,7 @@ const runLines = (client: string): Step[] =>
 const C_BEFORE_A: readonly Step[] = [
   { open: "/?sandbox=locks" },
   { see: "A: holds the lock" },
-  { click: "Step through it" },
+  { click: "› Step through it" },
   { click: "Restart and step" },
   { see: "No client has run a line yet" },
   { click: "Step C " },
