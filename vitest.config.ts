@@ -22,6 +22,7 @@ const SLOW = [
   "app/views/{debugger/pseudo-code,panels/scenes/describe,store/store,wording}.test.ts",
   "e2e/narration/contract.test.ts",
   "engine/gateway/{client-faults,gateway}.test.ts",
+  "engine/guest/{limits,replays}.test.ts",
   "engine/harness/golden/older-engines.test.ts",
   "engine/labs/{limit,reasons,stories,locks/redisson/programs}.test.ts",
   "engine/node/{client-faults,command,explore/plan,limits,lineages,ports,process-tree}.test.ts",
@@ -36,7 +37,11 @@ const SLOW = [
   "scripts/{build/releases.test.mjs,check/work/work.test.ts,lib/platform.test.mjs}",
 ];
 /** Each of these is a stage of its own. */
-const SWEEPS = ["e2e/narration/narration.test.ts", "engine/verify/search/{cases,report-cards}.test.ts"];
+const SWEEPS = [
+  "e2e/narration/narration.test.ts",
+  "engine/guest/{real-ioredis,samples}.test.ts",
+  "engine/verify/search/{cases,report-cards}.test.ts",
+];
 
 export default defineConfig({
   test: {

@@ -11,6 +11,7 @@ import { folderSite } from "./server.mjs";
  * @property {() => Promise<string>} gatewayPage the folder of gateway.html
  * @property {() => Promise<string>} gatewayHost the folder of node.mjs
  * @property {() => Promise<string>} exporter the folder of export.mjs
+ * @property {() => Promise<string>} checker the folder of check.mjs
  */
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
@@ -26,6 +27,7 @@ export async function findArtifacts() {
     gatewayPage: async () => packaged("dist-gateway/page"),
     gatewayHost: async () => packaged("dist-gateway"),
     exporter: async () => packaged("dist-export"),
+    checker: async () => packaged("dist-check"),
   };
 }
 

@@ -5,7 +5,7 @@ export class UserError extends Error {}
  * @param {unknown} error
  * @returns {never}
  */
-export function exitWith(error) {
+export function exitWith(error, code = 1) {
   console.error(error instanceof UserError ? error.message : error);
-  process.exit(1);
+  process.exit(code);
 }

@@ -2,6 +2,7 @@
 /** The `lockstep` command. Once installed, it needs nothing but Node. */
 import { readFileSync } from "node:fs";
 import { findArtifacts } from "./artifacts.mjs";
+import { runCheck } from "./check.mjs";
 import { loadEngine } from "./engine.mjs";
 import { exitWith } from "./errors.mjs";
 import { runExport } from "./export.mjs";
@@ -13,6 +14,7 @@ import { serve } from "./serve.mjs";
 import { DEFAULT_PORT } from "./server.mjs";
 
 const HELP = `Usage: lockstep [--port N] [--no-open] [--gateway]
+       lockstep check FILE                    search your own lock for failures
        lockstep etcd [flags] -- COMMAND …     run tests against a simulated cluster
        lockstep explore [flags] -- COMMAND …  find a fault that fails a test
        lockstep open FILE                     watch a run file from its first fault
@@ -27,7 +29,8 @@ Serves Lockstep's page on 127.0.0.1, and opens it in your browser. Each subcomma
 
 ${GATEWAY_HELP}`;
 
-await main(process.argv.slice(2)).catch(exitWith);
+// For `check`, exit code 1 means that the lock is violated.
+await main(process.argv.slice(2)).catch((error) => exitWith(error, process.argv[2] === "check" ? 2 : 1));
 
 /** @param {string[]} args */
 async function main(args) {
@@ -35,6 +38,7 @@ async function main(args) {
   const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
   if (args[0] === "etcd") process.exit(await (await loadEngine()).etcdCommand(args.slice(1), version));
   if (args[0] === "explore") process.exit(await (await loadEngine()).exploreCommand(args.slice(1), version));
+  if (args[0] === "check") return void (process.exitCode = await runCheck(args.slice(1)));
   if (args[0] === "export") return void (process.exitCode = await runExport(args.slice(1)));
   if (args[0] === "open") return await openCommand(args.slice(1));
   const flags = readFlags(args, HELP, { version: { type: "boolean", short: "v" } });

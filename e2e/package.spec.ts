@@ -46,6 +46,9 @@ async function expectWorkingPackage(page: Page, { project, root, program }: Inst
   expect(readFileSync(join(root, "dist-export/LICENSES.txt"), "utf8")).toMatch(
     /^@resvg\/resvg-wasm \d[^]*^dejavu-fonts-ttf \d[^]*Bitstream Vera/m,
   );
+  expect(readFileSync(join(root, "dist-check/LICENSES.txt"), "utf8")).toMatch(
+    /quickjs-wasmfile[^]*^etcd3 \d[^]*^redlock \d/m,
+  );
   await expectRemedyWithoutBuild(root);
 }
 

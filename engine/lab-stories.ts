@@ -61,3 +61,4 @@ export {
 } from "./labs/config.ts";
 export { withCounterLines } from "./labs/listings/counter.ts";
 export { switchedOffIn } from "./labs/listings/switched-off.ts";
+export { lineOfStep } from "./labs/own/source.ts";

@@ -6,6 +6,7 @@
  */
 import { rounded } from "./bench/benchmark.ts";
 import { Build, WORKING_TREE } from "./bench/build.ts";
+import { checkBenchmarks } from "./bench/check.ts";
 import { checkOut } from "./bench/commit.ts";
 import type { Benchmark, Measure } from "./bench/definition.ts";
 import { engineBenchmarks } from "./bench/engine.ts";
@@ -36,6 +37,7 @@ export async function bench(args: readonly string[]): Promise<number> {
     engineBenchmarks(),
     gatewayBenchmarks(),
     exploreBenchmarks(),
+    checkBenchmarks(),
     scalingBenchmarks(),
   ];
   const chosen = select(groups.flat(), options);

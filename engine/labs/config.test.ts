@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "./all-stories.ts";
-import { SYSTEM_BY_PROGRAM } from "./catalog.ts";
+import { declarationOf, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import { checkLab, type LabConfig, paramsOf } from "./config.ts";
 import { PROGRAMS } from "./systems.ts";
 
@@ -10,7 +10,8 @@ const LAB = (LAB_STORIES[0] as { readonly lab: LabConfig }).lab;
 
 describe("a lab's config", () => {
   it("lists exactly the ids of all programs", () => {
-    expect([...SYSTEM_BY_PROGRAM.keys()].toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
+    const builtIn = [...SYSTEM_BY_PROGRAM.keys()].filter((id) => !declarationOf(id)?.lock.takesSource);
+    expect(builtIn.toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
   });
   it.each(LAB_STORIES.map(({ id, lab }) => [id, lab] as const))("from story %s is accepted", (_id, lab) => {
     expect(checkLab(lab)).toBeNull();

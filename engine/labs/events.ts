@@ -24,7 +24,8 @@ export type LabEvent =
   /** A displayed variable has changed. `value` is null when it is cleared. */
   | { readonly type: "program-knows"; readonly name: string; readonly value: string | null }
   | { readonly type: "program-state"; readonly state: LabState }
-  | { readonly type: "program-failed"; readonly error: string }
+  /** Only a user's program has the last two. A refusal is the runtime's doing: a limit, or something that it lacks. */
+  | { readonly type: "program-failed"; readonly error: string; readonly line?: number; readonly isRefusal?: boolean }
   /** The client's identity on the servers: its key, znode or token. */
   | { readonly type: "lock-identity"; readonly identity: string | null }
   /** The identity that the client watches, or `*` for all. */

@@ -24,6 +24,8 @@ export async function writeSite(builder, { folder = DIST, targets = builder.site
 export async function writeCommands(builder) {
   const exporter = await builder.files("exporter");
   await replace(join(ROOT, "dist-export"), (staging) => copy(exporter, staging));
+  const checker = await builder.files("checker");
+  await replace(join(ROOT, "dist-check"), (staging) => copy(checker, staging));
   const [host, page] = await Promise.all([builder.build("gateway-host"), builder.build("gateway-page")]);
   await replace(join(ROOT, "dist-gateway"), (staging) => {
     copy(join(host, "files"), staging);

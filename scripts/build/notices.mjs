@@ -11,10 +11,13 @@ const RULE = `\n\n${"=".repeat(80)}\n\n`;
 export function recordPackages() {
   return {
     name: "record-packages",
-    renderChunk(_code, { moduleIds }) {
-      for (const folder of foldersOf(moduleIds)) recordPackage(folder);
-    },
+    renderChunk: (_code, { moduleIds }) => recordModules(moduleIds),
   };
+}
+
+/** @param {readonly string[]} moduleIds */
+export function recordModules(moduleIds) {
+  for (const folder of foldersOf(moduleIds)) recordPackage(folder);
 }
 
 /** @param {readonly string[]} moduleIds */

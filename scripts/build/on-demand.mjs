@@ -14,6 +14,7 @@ export function onDemand() {
     gatewayPage: async () => (await siteBuilder()).files("gateway-page"),
     gatewayHost: () => new Builder().files("gateway-host"),
     exporter: () => new Builder({}, () => undefined).files("exporter"),
+    checker: () => new Builder({}, () => undefined).files("checker"),
     async buildRest() {
       const builder = await siteBuilder();
       builder.lowPriority = true;

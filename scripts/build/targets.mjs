@@ -125,6 +125,11 @@ export function targetsFor({ releases = [], url, devIndex, stories }) {
       sources: [...APP, "scripts/export", "scripts/picture"],
       build: async (job) => (await import("./exporter.mjs")).buildExporter(job),
     },
+    checker: {
+      title: "the check command",
+      sources: [...APP, "scripts/lock-check"],
+      build: async (job) => (await import("./checker.mjs")).buildChecker(job),
+    },
     "gateway-page": {
       title: "the gateway's page",
       sources: [...APP, "gateway.html"],

@@ -1,5 +1,7 @@
 /** Arranges a search's results for one property by line of pseudo-code and kind of fault. */
 import {
+  declarationOf,
+  lineOfStep,
   type CardCell,
   cellOf,
   type FailureKind,
@@ -37,6 +39,7 @@ const pseudoCodeOf = (program: string) =>
 
 /** The number of a step's line, from 1. Unlike the debugger's stops, this includes background steps. */
 export function lineOf({ program, step }: Site): number | null {
+  if (declarationOf(program)?.lock.takesSource) return lineOfStep(step);
   return pseudoCodeOf(program).findIndex(({ steps }) => steps.includes(step)) + 1 || null;
 }
 

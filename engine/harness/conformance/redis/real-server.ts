@@ -33,6 +33,8 @@ export class RealRedisConnection {
   #buffer = "";
   readonly #waiting: ((reply: RedisReply | null) => void)[] = [];
   readonly pushes: Push[] = [];
+  onPush = (push: Push): void => void this.pushes.push(push);
+  onClose = (): void => undefined;
 
   private constructor(socket: Socket) {
     this.#socket = socket;
@@ -42,6 +44,7 @@ export class RealRedisConnection {
     });
     socket.on("close", () => {
       for (const answer of this.#waiting.splice(0)) answer(null);
+      this.onClose();
     });
     socket.on("error", () => undefined);
   }
@@ -79,7 +82,7 @@ export class RealRedisConnection {
       this.#buffer = this.#buffer.slice(read.end);
       const { reply } = read;
       const words = reply.type === "array" ? reply.items.map(wordOf) : [];
-      if (words.length >= 3 && (words[0] === "message" || words[0] === "pmessage")) this.pushes.push(words);
+      if (words.length >= 3 && (words[0] === "message" || words[0] === "pmessage")) this.onPush(words);
       else this.#waiting.shift()?.(reply);
     }
   }

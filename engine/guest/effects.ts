@@ -1,0 +1,40 @@
+/** Validates what a guest emits. A program can tamper with everything that runs beside it. */
+import * as v from "valibot";
+import { SOURCE_MAX } from "../labs/own/source.ts";
+import type { GuestEffect } from "./protocol.ts";
+
+const TEXT_MAX = 1_000;
+
+export const Id = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+const Text = v.pipe(
+  v.string(),
+  v.transform((text) => text.slice(0, TEXT_MAX)),
+);
+const Line = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(SOURCE_MAX));
+const Frames = v.exactOptional(v.array(v.object({ line: Line, locals: v.record(v.string(), v.string()) })));
+
+const effect = <const T extends string, const E extends v.ObjectEntries>(type: T, entries: E) =>
+  v.object({ type: v.literal(type), line: Line, frames: Frames, ...entries });
+
+const Effect = v.variant("type", [
+  effect("set-timer", {
+    id: Id,
+    ms: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(2 ** 31)),
+    isSleep: v.boolean(),
+  }),
+  effect("transmit", { id: Id, data: v.unknown() }),
+  effect("clear-timer", { id: Id }),
+  effect("open", { id: Id, peer: v.picklist(["etcd", "redis", "counter"]), address: Text }),
+  effect("close", { id: Id }),
+  effect("enter", { id: Id }),
+  effect("leave", {}),
+  effect("log", { text: Text }),
+  effect("statement", {}),
+  effect("finished", {}),
+  effect("failed", { message: Text, isRefusal: v.boolean() }),
+]);
+
+/** Throws if the text is no effect. The data of a `transmit` is left to the wire that sends it. */
+export function parseEffect(json: string): GuestEffect {
+  return v.parse(Effect, JSON.parse(json));
+}

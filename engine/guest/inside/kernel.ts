@@ -1,0 +1,160 @@
+/** The guest's event loop. Everything in this folder runs inside QuickJS. */
+import type { Frame, GuestInput, Request, Start } from "../protocol.ts";
+import { show } from "./show.ts";
+
+declare const __emit: (json: string) => void;
+const send = __emit;
+const { parse, stringify } = JSON;
+
+/** The user's statement on whose behalf code now runs. Timers and requests remember it, and restore it when they end. */
+export interface Origin {
+  readonly line: number;
+  /** The variables in scope, separated by spaces, and a direct `eval` in that scope. */
+  readonly names: string;
+  readonly read: (name: string) => unknown;
+  readonly activation: Activation | null;
+}
+
+/** One call of a function of the user's. An asynchronous one can outlive its caller. */
+interface Activation {
+  readonly caller: Origin | null;
+  hasEnded: boolean;
+}
+
+export const state = {
+  start: { me: "", seed: [], work: 0, servers: [] } as Start,
+  mono: 0,
+  seed: [1, 2, 3, 4] as readonly number[],
+  isInspected: false,
+};
+let origin: Origin | null = null;
+let ids = 0;
+/** The host reads the line from this cell, because a guest that has hit a limit cannot be called. */
+const lineCell = new Int32Array(1);
+/** The first of the user's lines that each error passed through. */
+const thrownAt = new WeakMap<object, number>();
+
+function moveTo(next: Origin | null): void {
+  origin = next;
+  if (next !== null) lineCell[0] = next.line;
+}
+const waiting = new Map<number, (input: never) => void>();
+
+function lineIn(stack: unknown): number | undefined {
+  const found = /program\.ts:(\d+)/.exec(String(stack));
+  return found === null ? undefined : Number(found[1]);
+}
+
+/** The stack is exact if the user's code is on it. After an `await` in a library it is not, and the origin is used. */
+export function currentLine(): number {
+  return lineIn(new Error().stack) ?? origin?.line ?? 0;
+}
+
+export function emit(request: Request, line = currentLine()): void {
+  send(stringify({ ...request, line, frames: state.isInspected ? frames() : undefined }));
+}
+
+/** Returns a function that runs `callback` under the present origin. */
+export function bound<A extends unknown[]>(callback: (...args: A) => void): (...args: A) => void {
+  const saved = origin;
+  return (...args) => {
+    moveTo(saved);
+    callback(...args);
+  };
+}
+
+/** Routes inputs with the returned ID to `handler`, until `forget`. */
+export function expect<Type extends GuestInput["type"]>(handler: (input: GuestInput & { type: Type }) => void): number {
+  ids += 1;
+  waiting.set(ids, bound(handler));
+  return ids;
+}
+
+export function forget(id: number): boolean {
+  return waiting.delete(id);
+}
+
+export function fail(error: unknown): void {
+  const { name, message, stack } = Object(error) as Partial<Error>;
+  const line = lineIn(stack) ?? thrownAt.get(Object(error)) ?? lineCell[0];
+  const text =
+    error instanceof Error
+      ? `${name === "Error" ? error.constructor.name : name}: ${message}`
+      : `Thrown: ${show(error)}`;
+  // QuickJS's own limits, such as its stack, are far below Node's.
+  emit({ type: "failed", message: text, isRefusal: name === "InternalError" || message === "stack overflow" }, line);
+}
+
+/** Ends the client. A program that could catch this would be judged on an error path that it never takes in Node. */
+export function unsupported(what: string, line?: number): never {
+  const message = `${what} is not supported here.`;
+  emit({ type: "failed", message, isRefusal: true }, line);
+  throw new Error(message);
+}
+
+function frames(): Frame[] {
+  const list: Frame[] = [];
+  for (let at = origin; at !== null && list.length < 8; at = at.activation?.caller ?? null) {
+    const locals: Record<string, string> = {};
+    for (const name of at.names.split(" ").filter(Boolean)) {
+      try {
+        locals[name] = show(at.read(name));
+      } catch {
+        // The variable is not initialised yet.
+      }
+    }
+    list.push({ line: at.line, locals });
+  }
+  return list;
+}
+
+/** Skips functions that have returned. Otherwise a timer that sets itself again would grow the chain for ever. */
+function live(from: Origin | null): Origin | null {
+  let at = from;
+  while (at?.activation?.hasEnded) at = at.activation.caller;
+  return at;
+}
+
+/** What `compile` inserts into the user's code. */
+export const probes = {
+  enter: (): Activation => ({ caller: live(origin), hasEnded: false }),
+  at(line: number, names: string, read: Origin["read"], activation: Activation | null): void {
+    origin = { line, names, read, activation };
+    lineCell[0] = line;
+    if (state.isInspected) emit({ type: "statement" }, line);
+  },
+  threw(error: unknown, line: number): void {
+    if (typeof error === "object" && error !== null && !thrownAt.has(error)) thrownAt.set(error, line);
+  },
+  leave(activation: Activation): void {
+    activation.hasEnded = true;
+    origin = live(activation.caller);
+  },
+};
+
+/** What the host calls. */
+export const entries = {
+  input(json: string): void {
+    const [input, mono, isInspected] = parse(json) as [GuestInput, number, boolean];
+    state.mono = mono;
+    state.isInspected = isInspected;
+    if (input.type === "start") return void Object.assign(state, { start: input, seed: input.seed });
+    try {
+      waiting.get(input.id)?.(input as never);
+    } catch (error) {
+      fail(error);
+    }
+  },
+  async run(module: unknown): Promise<void> {
+    try {
+      const { default: client } = (await module) as { default: unknown };
+      if (typeof client !== "function") throw new TypeError("The program's default export must be a function.");
+      await client();
+      emit({ type: "finished" }, 0);
+    } catch (error) {
+      fail(error);
+    }
+  },
+  fail,
+  mark: (value: number): void => void (lineCell[0] = value),
+};

@@ -1,0 +1,89 @@
+/** The small runs in which a user's program is measured: a client alone, and a rival against a stopped holder. */
+import { HOUR, type Micros, SECOND } from "../../base/units.ts";
+import type { LabConfig } from "../../labs/config.ts";
+import type { LabEvent } from "../../labs/events.ts";
+import { LabFold, WHOLE_HISTORY } from "../../labs/fold/fold.ts";
+import { labRunConfig } from "../../scenario/labs.ts";
+import type { SystemRegistry } from "../../scenario/registry.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import type { LabView } from "../../trace/lab-view.ts";
+import { Simulation } from "../simulation.ts";
+import { FINAL_STATES } from "./lab-verdicts.ts";
+
+/** Without its work, a lone client must have returned by then. */
+export const LONE_RUN_MAX: Micros = 120 * SECOND;
+/** A program that enters more sections than this is taken to loop for ever. */
+export const ROUNDS_MAX = 20;
+const EVENTS_MAX = 200_000;
+const [HOLDER, RIVAL] = ["c1", "c2"] as ProcessId[];
+
+export interface OwnRun {
+  readonly events: readonly TraceEvent[];
+  readonly history: LabView;
+  readonly hasEnded: boolean;
+  readonly failure: Extract<LabEvent, { type: "program-failed" }> | undefined;
+}
+
+class Probe {
+  readonly simulation: Simulation;
+  readonly #lab: LabConfig;
+  readonly #events: TraceEvent[] = [];
+  /** The clients that have entered a section, once for each. */
+  readonly entries: (ProcessId | null)[] = [];
+  hasEnded = false;
+
+  constructor(registry: SystemRegistry, base: LabConfig, starts: readonly Micros[]) {
+    this.#lab = { ...base, clients: starts.map((startAt) => ({ startAt })) };
+    const listener = (traced: TraceEvent): void => {
+      const { event, process } = traced;
+      this.#events.push({ ...traced });
+      if (event.type === "lock-believes" && event.holds) this.entries.push(process);
+      this.hasEnded ||= event.type === "program-state" && FINAL_STATES.has(event.state);
+    };
+    const spec = { seed: 1, config: labRunConfig(this.#lab) };
+    this.simulation = new Simulation(registry, { spec, faults: [] }, { listener });
+  }
+
+  /** @param until relative to the start of the lab */
+  run(until: Micros, stop: () => boolean): void {
+    const { simulation } = this;
+    simulation.runUntil(this.#lab.warmUp + until, () => this.hasEnded || simulation.sim.n > EVENTS_MAX || stop());
+  }
+
+  result(): OwnRun {
+    const [events, hasEnded] = [this.#events, this.hasEnded];
+    const failure = events.map(({ event }) => event).find((event) => event.type === "program-failed");
+    return { events, hasEnded, failure, history: historyOf(this.#lab, events) };
+  }
+}
+
+export function historyOf(lab: LabConfig, events: readonly TraceEvent[]): LabView {
+  const fold = new LabFold({ ...lab, clients: [{ startAt: 0 }, { startAt: 0 }] }, null, WHOLE_HISTORY);
+  for (const traced of events) fold.add(traced);
+  fold.settle(events.at(-1)?.at ?? 0);
+  return fold.view();
+}
+
+/** @param client 0 or 1 */
+export function runAlone(registry: SystemRegistry, lab: LabConfig, client: number): OwnRun {
+  const probe = new Probe(registry, lab, client === 0 ? [0] : [HOUR, 0]);
+  probe.run(LONE_RUN_MAX + lab.params.rounds * lab.params.work, () => probe.entries.length > ROUNDS_MAX);
+  // The release may still be on its way.
+  if (probe.hasEnded) probe.simulation.runUntil(probe.simulation.now + SECOND);
+  return probe.result();
+}
+
+/** Pauses the first client for ever as it enters its section. A rival starts at `arrival`, and runs for `patience`. */
+export function runBehindHolder(registry: SystemRegistry, lab: LabConfig, arrival: Micros, patience: Micros): OwnRun {
+  const probe = new Probe(registry, lab, [0, arrival]);
+  const { simulation, entries } = probe;
+  probe.run(LONE_RUN_MAX, () => entries.length > 0);
+  simulation.injector.acceptsPermanent = true;
+  simulation.injector.inject({
+    trigger: { on: "time", at: simulation.now },
+    action: { do: "each", target: { process: HOLDER as ProcessId }, command: { type: "pause" } },
+  });
+  probe.run(arrival + patience, () => entries.includes(RIVAL as ProcessId));
+  return probe.result();
+}

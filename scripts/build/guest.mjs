@@ -1,0 +1,91 @@
+/** Bundles what runs inside QuickJS: the guest's first script, and each library as a CommonJS module. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { build } from "esbuild";
+import { readJson, ROOT } from "../lib/files.mjs";
+import { recordModules, recordPackage } from "./notices.mjs";
+
+const INSIDE = "./engine/guest/inside";
+const QUICKJS = "@jitl/quickjs-wasmfile-release-sync";
+/** Raise this when a change to `engine/guest` changes what a program does. Run files record it. */
+const GUEST_VERSION = "1";
+/** `main.ts` supplies these. */
+const SHARED = ["buffer", "events", "crypto", "node:crypto", "debug", "node-abort-controller"];
+
+/** @type {import("esbuild").Plugin} A library must share the kernel of the first script. */
+const sharedKernel = {
+  name: "shared-kernel",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /\/kernel\.ts$/ }, () => ({ path: "lockstep:kernel", external: true })),
+};
+
+/**
+ * esbuild, unlike the site's bundler, can keep the `require` calls between the libraries as they are.
+ *
+ * @param {string} contents
+ * @param {import("esbuild").BuildOptions} options
+ */
+async function bundle(contents, options) {
+  const { outputFiles, metafile } = await build({
+    stdin: { contents, resolveDir: ROOT },
+    absWorkingDir: ROOT,
+    bundle: true,
+    target: "es2023",
+    platform: "neutral",
+    mainFields: ["main"],
+    minify: true,
+    keepNames: true,
+    legalComments: "none",
+    ...options,
+    write: false,
+    metafile: true,
+  });
+  recordModules(Object.keys(metafile.inputs).map((path) => join(ROOT, path)));
+  return outputFiles[0]?.text ?? "";
+}
+
+/**
+ * @param {string} entry
+ * @param {Record<string, string>} [define]
+ */
+const library = (entry, define) =>
+  bundle(`module.exports = require("${entry}")`, {
+    format: "cjs",
+    external: SHARED,
+    define: { __dirname: '""', ...define },
+    alias: { "@grpc/grpc-js": `${INSIDE}/grpc.ts`, "@grpc/proto-loader": `${INSIDE}/grpc.ts` },
+    plugins: [sharedKernel],
+  });
+
+/** The names of Redis's commands and the positions of their keys, from the table that `ioredis` uses. */
+function redisCommands() {
+  const folder = join(ROOT, "node_modules/@ioredis/commands");
+  recordPackage(folder);
+  /** @type {Record<string, { keyStart: number, keyStop: number, step: number }>} */
+  const commands = readJson(folder, "built/commands.json");
+  const entries = Object.entries(commands).map(([name, { keyStart, keyStop, step }]) => [
+    name,
+    [keyStart, keyStop, step],
+  ]);
+  return JSON.stringify(Object.fromEntries(entries));
+}
+
+/** @returns {Promise<import("../../engine/guest/guest.ts").GuestAssets>} */
+export async function guestAssets() {
+  const [main, etcd3, ioredis, redlock, semaphore] = await Promise.all([
+    bundle(`import "${INSIDE}/main.ts"`, { format: "iife" }),
+    library("etcd3"),
+    library(`${INSIDE}/ioredis/index.ts`, { __COMMANDS: redisCommands() }),
+    library("redlock"),
+    library("redis-semaphore"),
+  ]);
+  const versions = [QUICKJS, "etcd3", "redlock", "redis-semaphore"].map((name) => [
+    name === QUICKJS ? "quickjs-emscripten" : name,
+    readJson(ROOT, `node_modules/${name}/package.json`).version,
+  ]);
+  return {
+    wasm: new Uint8Array(readFileSync(join(ROOT, "node_modules", QUICKJS, "dist/emscripten-module.wasm"))),
+    scripts: { main, etcd3, ioredis, redlock, "redis-semaphore": semaphore },
+    versions: { guest: GUEST_VERSION, ...Object.fromEntries(versions) },
+  };
+}

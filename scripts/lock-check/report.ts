@@ -1,0 +1,156 @@
+/** What `lockstep check` found, as the object that `--json` prints. The words are those of the page's search. */
+import { describeFailure } from "../../app/pages/search/describe.ts";
+import { failureTitle } from "../../app/pages/search/headline.ts";
+import { faultTitle } from "../../app/pages/search/lab-terms.ts";
+import { lineOf } from "../../app/pages/search/matrix-model.ts";
+import { SEARCH_MESSAGES } from "../../app/pages/search/messages.ts";
+import { present } from "../../engine/base/assert.ts";
+import { SECOND } from "../../engine/base/units.ts";
+import { lockNamed } from "../../engine/labs/catalog.ts";
+import { serversLabel } from "../../engine/labs/config.ts";
+import { isHolderShown, type LabSource } from "../../engine/labs/own/source.ts";
+import type { FailureKind, LabTrialResult } from "../../engine/verify/search/lab-types.ts";
+import {
+  type CardRow,
+  failureIn,
+  reportCardOf,
+  type UntestedReason,
+  type Verdict,
+} from "../../engine/verify/search/report-card.ts";
+import type { Checked, Example } from "./search.ts";
+
+const WORDS = SEARCH_MESSAGES.en;
+const LOGS_MAX = 20;
+
+export interface ReportedCell {
+  readonly fault: CardRow;
+  readonly faultName: string;
+  readonly property: FailureKind;
+  readonly verdict: Verdict;
+  readonly reason: UntestedReason | null;
+  readonly runs: number;
+  readonly failures: number;
+  readonly text: string;
+}
+
+export interface Counterexample {
+  readonly fault: CardRow;
+  readonly property: FailureKind;
+  readonly title: string;
+  readonly description: string;
+  readonly clients: number;
+  /** Where the fault strikes. Without a fault, where the client at fault last was. */
+  readonly line: number | null;
+  readonly logs: readonly { readonly seconds: number; readonly client: string; readonly text: string }[];
+}
+
+/** How clients ended, if not by returning with their work done. */
+export interface ReportedError {
+  readonly ending: "threw" | "gave-up" | "never";
+  readonly message: string | null;
+  readonly line: number | null;
+  readonly runs: number;
+}
+
+export interface Report {
+  readonly file: string;
+  readonly verdict: "violated" | "no-violation" | "not-tested";
+  readonly problem: { readonly message: string; readonly line: number | null } | null;
+  readonly lab: {
+    readonly system: string;
+    readonly servers: number;
+    readonly independent: boolean;
+    readonly lock: string | null;
+    readonly holder: LabSource["holder"];
+    readonly ttlSeconds: number;
+    readonly renews: boolean;
+    readonly hasFixedWork: boolean;
+    readonly runtime: LabSource["runtime"];
+  } | null;
+  readonly runs: number;
+  readonly card: readonly ReportedCell[];
+  /** The smallest run for each violated cell. The first says most about this lock. */
+  readonly counterexamples: readonly Counterexample[];
+  readonly errors: readonly ReportedError[];
+  readonly runFile: string | null;
+}
+
+export function reportOf(file: string, { searched, problem }: Checked, runFile: string | null): Report {
+  const stopped = problem === undefined ? null : { message: problem.untested, line: problem.line || null };
+  const blank = { file, problem: stopped, lab: null, runs: 0, card: [], counterexamples: [], errors: [], runFile };
+  if (searched === undefined) return { ...blank, verdict: "not-tested" };
+  const { lab, results } = searched;
+  const { holder, hasFixedWork, runtime } = present(lab.source, "a source");
+  const runs = [...results.plan.baselines, ...results.jobs.flatMap((some = []) => some)].filter(
+    ({ status }) => status !== "not-tested",
+  );
+  const card = reportCardOf(results).map((cell): ReportedCell => {
+    const { row: fault, property, verdict, reason = null, failures, throws } = cell;
+    const word = verdict === "held" && throws !== undefined ? WORDS.heldButThrows : WORDS.verdicts[verdict];
+    const [faultName, text] = [faultTitle(WORDS, lab, fault), `${word} (${WORDS.detail(cell)})`];
+    return { fault, faultName, property, verdict, reason, runs: cell.runs, failures, text };
+  });
+  const isTested = card.some(({ property, verdict }) => property === "overlap" && verdict === "held");
+  const isViolated = card.some(({ verdict }) => verdict === "violated");
+  const noRival = { message: "No run made two clients compete for the lock.", line: null };
+  return {
+    ...blank,
+    verdict: isViolated ? "violated" : isTested && stopped === null ? "no-violation" : "not-tested",
+    problem: stopped ?? (isViolated || isTested ? null : noRival),
+    lab: {
+      system: serversLabel(lab),
+      servers: lab.servers,
+      independent: lockNamed(lab.system).independent === true,
+      lock: isHolderShown(lab.source) ? lab.lock : null,
+      holder,
+      ttlSeconds: lab.params.ttl / SECOND,
+      renews: lab.params.beatFirst !== null,
+      hasFixedWork,
+      runtime,
+    },
+    runs: runs.length,
+    card,
+    counterexamples: searched.examples.map(counterexampleOf),
+    errors: errorsIn(runs),
+  };
+}
+
+function counterexampleOf({ cell, run, logs, stepOfFailure }: Example): Counterexample {
+  const failure = present(failureIn(run, cell.property), "the cell's failure");
+  const { faults, spec } = run.trial;
+  const lab = present(spec.config.lab, "a lab");
+  const thrown = run.troubles.find(({ client }) => client === failure.client)?.line;
+  const site = faults[0] ?? { program: `${lab.system}-${lab.variant}`, step: stepOfFailure };
+  return {
+    fault: cell.row,
+    property: cell.property,
+    title: failureTitle(run, failure, "en"),
+    description: describeFailure(run, failure, "en").join(" "),
+    clients: lab.clients.length,
+    line: (faults.length === 0 && failure.cause === "threw" && thrown) || lineOf(site),
+    logs: logs
+      .filter(({ at }) => at <= failure.at)
+      .slice(-LOGS_MAX)
+      .map(({ at, client, text }) => ({ seconds: (at - lab.warmUp) / SECOND, client, text })),
+  };
+}
+
+function errorsIn(runs: readonly LabTrialResult[]): ReportedError[] {
+  const errors = new Map<string, ReportedError>();
+  for (const { troubles } of runs) {
+    // Messages that differ only in an id or a time are one error.
+    const distinct = new Map(
+      troubles.map((one) => [`${one.ending} ${one.line} ${one.error?.replaceAll(/\d+/g, "")}`, one]),
+    );
+    for (const [key, { ending, error: message, line }] of distinct) {
+      const known = errors.get(key) ?? {
+        ending: ending === "error" ? "threw" : ending,
+        message,
+        line: line || null,
+        runs: 0,
+      };
+      errors.set(key, { ...known, runs: known.runs + 1 });
+    }
+  }
+  return [...errors.values()].sort((a, b) => b.runs - a.runs);
+}

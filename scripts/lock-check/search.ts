@@ -1,0 +1,110 @@
+/** Searches a program on several threads. The result does not depend on their number, unless the search stops early. */
+import { availableParallelism } from "node:os";
+import { present } from "../../engine/base/assert.ts";
+import type { LabConfig } from "../../engine/labs/config.ts";
+import type { LabTrialResult } from "../../engine/verify/search/lab-types.ts";
+import type { Untested } from "../../engine/verify/search/own-lab.ts";
+import {
+  failureIn,
+  headlineCell,
+  type PlacedCell,
+  reportCardOf,
+  type SearchResults,
+} from "../../engine/verify/search/report-card.ts";
+import { STALL_SECONDS, Stalled, Thread } from "./thread.ts";
+import type { WorkerApi } from "./worker.ts";
+
+/** Each thread repeats the runs without faults, so more would gain little. */
+const THREADS_MAX = 6;
+
+export type Example = ReturnType<WorkerApi["example"]> & { readonly cell: PlacedCell };
+
+export interface Searched {
+  readonly lab: LabConfig;
+  readonly results: SearchResults;
+  /** One for each violated cell, the headline's first. */
+  readonly examples: readonly Example[];
+}
+
+export interface Checked {
+  readonly searched?: Searched;
+  /** Why the search did not start, or did not finish. */
+  readonly problem?: Untested | undefined;
+}
+
+const STALLED: Untested = {
+  untested: `The program spent more than ${STALL_SECONDS} s of real time in built-in functions.`,
+  line: 0,
+};
+
+function refusalIn(runs: readonly LabTrialResult[]): Untested | undefined {
+  const { error, line = 0 } = runs.flatMap(({ troubles }) => troubles).find(({ isRefusal }) => isRefusal) ?? {};
+  return error ? { untested: error, line } : undefined;
+}
+
+/** @param program a user's text. The benchmark passes a built-in lab, for comparison. */
+export async function check(
+  program: string | LabConfig,
+  assets: string,
+  onProgress: (results: SearchResults) => void,
+): Promise<Checked> {
+  const threads = Array.from({ length: Math.min(availableParallelism(), THREADS_MAX) }, () => new Thread(assets));
+  try {
+    return await search(program, threads, onProgress);
+  } catch (error) {
+    if (error instanceof Stalled) return { problem: STALLED };
+    throw error;
+  } finally {
+    await Promise.all(threads.map((thread) => thread.stop()));
+  }
+}
+
+async function search(
+  program: string | LabConfig,
+  threads: readonly Thread[],
+  onProgress: (results: SearchResults) => void,
+): Promise<Checked> {
+  const own =
+    typeof program === "string" ? await present(threads[0], "a thread").call("lab", program) : { lab: program };
+  if (!("lab" in own)) return { problem: own };
+  const { lab } = own;
+  const plan = present((await Promise.all(threads.map((thread) => thread.call("plan", lab))))[0], "a plan");
+  const jobs: (LabTrialResult[] | undefined)[] = plan.jobs.map(() => undefined);
+  let problem = refusalIn(plan.baselines);
+  if (problem !== undefined) return { problem };
+  await share(threads, [...jobs.keys()], async (thread, job) => {
+    if (problem !== undefined) return;
+    const runs = await thread.call("run", job);
+    // A run in which the runtime ended a client says nothing about the lock.
+    const refusal = refusalIn(runs);
+    if (refusal === undefined) jobs[job] = runs;
+    problem ??= refusal;
+    onProgress({ plan, jobs, isRunning: true });
+  });
+
+  const results = { plan, jobs, isRunning: false };
+  const card = reportCardOf(results);
+  const headline = headlineCell(card);
+  const violated = card
+    .filter(({ verdict }) => verdict === "violated")
+    .sort((a, b) => Number(b === headline) - Number(a === headline));
+  const examples: Example[] = [];
+  await share(threads, [...violated.entries()], async (thread, [i, cell]) => {
+    const run = present(cell.example, "a failing run");
+    const failure = present(failureIn(run, cell.property), "its failure");
+    examples[i] = { cell, ...(await thread.call("example", run.trial, failure)) };
+  });
+  return { searched: { lab, results, examples }, problem };
+}
+
+/** Gives the next task to whichever thread is free. */
+async function share<Task>(
+  threads: readonly Thread[],
+  tasks: Task[],
+  run: (thread: Thread, task: Task) => Promise<void>,
+): Promise<void> {
+  const serve = async (thread: Thread): Promise<void> => {
+    for (let task = tasks.shift(); task !== undefined; task = tasks.shift()) await run(thread, task);
+  };
+  await Promise.all(threads.map(serve));
+}

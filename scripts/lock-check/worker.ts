@@ -1,0 +1,66 @@
+/** A thread of `lockstep check`. Programs run only here, so that the command can stop one that escapes its limits. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parentPort, workerData } from "node:worker_threads";
+import { present } from "../../engine/base/assert.ts";
+import { loadGuestEngine } from "../../engine/guest/engine.ts";
+import { labOfProgram } from "../../engine/guest/lab.ts";
+import type { LabConfig } from "../../engine/labs/config.ts";
+import { labRunConfig } from "../../engine/scenario/labs.ts";
+import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { shrink } from "../../engine/verify/search/lab-counterexamples.ts";
+import { LabExecution } from "../../engine/verify/search/lab-execution.ts";
+import { LabSearch } from "../../engine/verify/search/lab-search.ts";
+import { runTrial } from "../../engine/verify/search/lab-trial.ts";
+import type { LabFailure, LabTrial } from "../../engine/verify/search/lab-types.ts";
+import { failureIn } from "../../engine/verify/search/report-card.ts";
+import { clientName } from "../../engine/trace/names.ts";
+
+export interface WorkerData {
+  /** The folder of the runtime's files. */
+  readonly assets: string;
+  /** Its one number grows as each turn of a guest begins and ends, so it is odd during a turn. */
+  readonly turns: Int32Array;
+}
+
+const { assets, turns } = workerData as WorkerData;
+const ready = loadGuestEngine({
+  ...JSON.parse(readFileSync(join(assets, "guest.json"), "utf8")),
+  wasm: readFileSync(join(assets, "guest.wasm")),
+}).then((runtime) => (runtime.onTurn = () => void Atomics.add(turns, 0, 1)));
+
+let search: LabSearch | undefined;
+
+const API = {
+  lab: (text: string) => labOfProgram(ALL_SYSTEMS, text),
+  plan: (lab: LabConfig) =>
+    (search = new LabSearch(ALL_SYSTEMS, { spec: { seed: 1, config: labRunConfig(lab) } })).plan,
+  run: (job: number) => present(search, "a plan").run(job),
+  /** The smallest run that fails in the same way, and what the program logged in it. */
+  example(trial: LabTrial, failure: LabFailure) {
+    const small = shrink(ALL_SYSTEMS, trial, failure);
+    const logs: { readonly at: number; readonly client: string; readonly text: string }[] = [];
+    const run = runTrial(ALL_SYSTEMS, small);
+    const failed = failureIn(run, failure.kind) ?? failure;
+    // In an overlap, the client that should not be there is the second.
+    const culprit = failed.kind === "overlap" ? failed.other : failed.client;
+    let stepOfFailure = "";
+    new LabExecution(ALL_SYSTEMS, small.spec, {
+      setup: small.setup,
+      listener({ at, process, event }) {
+        if (event.type === "program-step" && process === culprit && at <= failed.at)
+          stepOfFailure = event.step ?? stepOfFailure;
+        if (event.type === "program-knows" && event.name === "log")
+          logs.push({ at, client: clientName(process ?? ""), text: event.value ?? "" });
+      },
+    }).run(small.faults);
+    return { run, logs, stepOfFailure };
+  },
+};
+
+export type WorkerApi = typeof API;
+
+// An exception ends the thread, and the command reports it.
+parentPort?.on("message", ([name, args]: [keyof WorkerApi, never[]]) => {
+  void ready.then(() => parentPort?.postMessage((API[name] as (...all: never[]) => unknown)(...args)));
+});
