@@ -69,7 +69,7 @@ export interface Report {
   } | null;
   readonly runs: number;
   readonly card: readonly ReportedCell[];
-  /** The smallest run for each violated cell. The first says most about this lock. */
+  /** The smallest run for each violated cell. The first is the smallest of all. */
   readonly counterexamples: readonly Counterexample[];
   readonly errors: readonly ReportedError[];
   readonly runFile: string | null;

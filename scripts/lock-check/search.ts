@@ -22,7 +22,7 @@ export type Example = ReturnType<WorkerApi["example"]> & { readonly cell: Placed
 export interface Searched {
   readonly lab: LabConfig;
   readonly results: SearchResults;
-  /** One for each violated cell, the headline's first. */
+  /** One for each violated cell, those with the fewest clients first, and then the headline's. */
   readonly examples: readonly Example[];
 }
 
@@ -94,7 +94,8 @@ async function search(
     const failure = present(failureIn(run, cell.property), "its failure");
     examples[i] = { cell, ...(await thread.call("example", run.trial, failure)) };
   });
-  return { searched: { lab, results, examples }, problem };
+  const sizeOf = ({ run }: Example): number => run.trial.spec.config.lab?.clients.length ?? 0;
+  return { searched: { lab, results, examples: examples.toSorted((a, b) => sizeOf(a) - sizeOf(b)) }, problem };
 }
 
 /** Gives the next task to whichever thread is free. */

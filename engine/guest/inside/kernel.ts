@@ -47,8 +47,11 @@ function lineIn(stack: unknown): number | undefined {
 
 /** The stack is exact if the user's code is on it. After an `await` in a library it is not, and the origin is used. */
 export function currentLine(): number {
-  return lineIn(new Error().stack) ?? origin?.line ?? 0;
+  return lineIn(new Error().stack) ?? statementLine();
 }
+
+/** Cheaper than `currentLine`, and the same unless the statement has several lines. */
+export const statementLine = (): number => origin?.line ?? 0;
 
 export function emit(request: Request, line = currentLine()): void {
   send(stringify({ ...request, line, frames: state.isInspected ? frames() : undefined }));

@@ -1,5 +1,5 @@
 /** Node's timers, on the simulated clock. */
-import { emit, expect, fail, forget } from "./kernel.ts";
+import { emit, expect, fail, forget, statementLine } from "./kernel.ts";
 
 type Callback = (...args: unknown[]) => unknown;
 
@@ -30,7 +30,7 @@ class Timeout {
       const result = this.#callback();
       if (result instanceof Promise) result.catch(fail);
     });
-    emit({ type: "set-timer", id: this.#id, ms: this.#ms, isSleep: this.#kind === "sleep" });
+    emit({ type: "set-timer", id: this.#id, ms: this.#ms, isSleep: this.#kind === "sleep" }, statementLine());
     return this;
   }
 
