@@ -21,5 +21,5 @@ export async function runExport(args, host) {
     if (file === undefined) throw new Error(`This copy of Lockstep has no dist/${path}. Install it again.`);
     return file;
   };
-  return await exportCommand(args, { ...host, assets, readSite });
+  return await exportCommand(args, { ...host, assets, readSite, runtime: artifacts.checker });
 }

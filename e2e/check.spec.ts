@@ -1,11 +1,14 @@
 /** `lockstep check`, from the installed package. */
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { sample } from "../engine/harness/own-locks/samples.ts";
 import { ROOT } from "../scripts/lib/files.mjs";
 import type { Report } from "../scripts/lock-check/report.ts";
+import { hashIn, shareLink } from "./cluster.ts";
 import { expect, type Installed, test } from "./installed.ts";
+import { dropFile, editor } from "./own-lock/editor.ts";
+import { printedAddress } from "./program.ts";
 
 const GUIDE = /```ts\n([^]*?)```/.exec(readFileSync(join(ROOT, "docs/guides/check-your-lock.md"), "utf8"))?.[1] ?? "";
 const clientOf = (body: string): string =>
@@ -16,7 +19,10 @@ function check({ folder, lockstep }: Installed, text: string | Buffer, ...flags:
   return lockstep("check", "lock.ts", ...flags);
 }
 
-test("the guide's lock is violated between its check and its set, and the run is saved", ({ installed }) => {
+test("the guide's lock is violated between its check and its set, and its run file plays", async ({
+  page,
+  installed,
+}) => {
   test.slow();
   // As Windows PowerShell saves it.
   const text = Buffer.from(`\ufeff${GUIDE.replaceAll("\n", "\r\n")}`, "utf16le");
@@ -26,6 +32,24 @@ test("the guide's lock is violated between its check and its set, and the run is
   expect(stdout).toMatch(/^lock\.ts:[89]: .*pause/m);
   const saved = readFileSync(join(installed.folder, "run.json"), "utf8");
   expect(saved).toMatch(/await redis\.get\([^]*"quickjs-emscripten": ?"0\.32\.0"/);
+
+  await page.goto("/?sandbox=locks");
+  await expect(page.getByText("C watches B").first()).toBeVisible();
+  await dropFile(page, saved);
+  await expect(editor(page)).toContainText('await redis.get("job")');
+  await expect(page.getByText("This code is its author’s")).toBeVisible();
+  expect(hashIn(await shareLink(page))).toBe((JSON.parse(saved) as { hash: string }).hash);
+
+  const server = spawn(process.execPath, [installed.program, "open", "run.json", "--port", "0", "--no-open"], {
+    cwd: installed.folder,
+  });
+  try {
+    await page.goto(await printedAddress(server));
+    await expect(page.getByText("The clients run the author’s own code.")).toBeVisible();
+    await page.goto("about:blank");
+  } finally {
+    server.kill();
+  }
 });
 
 test("a program that cannot be tested gets its line and exit code 2", ({ installed }) => {

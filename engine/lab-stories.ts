@@ -61,4 +61,15 @@ export {
 } from "./labs/config.ts";
 export { withCounterLines } from "./labs/listings/counter.ts";
 export { switchedOffIn } from "./labs/listings/switched-off.ts";
-export { lineOfStep } from "./labs/own/source.ts";
+export {
+  ADDRESS,
+  isHolderShown,
+  type LabSource,
+  LIBRARIES,
+  librariesIn,
+  lineOfStep,
+  type Untested,
+} from "./labs/own/source.ts";
+export { lineKey } from "./labs/threads.ts";
+export type { OwnLab } from "./verify/search/own-lab.ts";
+export { refusalOf } from "./verify/search/report-card.ts";

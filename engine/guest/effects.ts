@@ -1,7 +1,7 @@
 /** Validates what a guest emits. A program can tamper with everything that runs beside it. */
 import * as v from "valibot";
 import { SOURCE_MAX } from "../labs/own/source.ts";
-import type { GuestEffect } from "./protocol.ts";
+import { type GuestEffect, PASSED_MAX, VARIABLES_MAX } from "./protocol.ts";
 
 const TEXT_MAX = 1_000;
 
@@ -11,10 +11,9 @@ const Text = v.pipe(
   v.transform((text) => text.slice(0, TEXT_MAX)),
 );
 const Line = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(SOURCE_MAX));
-const Frames = v.exactOptional(v.array(v.object({ line: Line, locals: v.record(v.string(), v.string()) })));
 
 const effect = <const T extends string, const E extends v.ObjectEntries>(type: T, entries: E) =>
-  v.object({ type: v.literal(type), line: Line, frames: Frames, ...entries });
+  v.object({ type: v.literal(type), line: Line, ...entries });
 
 const Effect = v.variant("type", [
   effect("set-timer", {
@@ -29,7 +28,13 @@ const Effect = v.variant("type", [
   effect("enter", { id: Id }),
   effect("leave", {}),
   effect("log", { text: Text }),
-  effect("statement", {}),
+  effect("passed", {
+    lines: v.pipe(v.array(Line), v.maxLength(PASSED_MAX)),
+    variables: v.pipe(
+      v.record(v.pipe(v.string(), v.regex(/^[\p{ID_Continue}$]{1,100}$/u)), Text),
+      v.maxEntries(VARIABLES_MAX),
+    ),
+  }),
   effect("finished", {}),
   effect("failed", { message: Text, isRefusal: v.boolean() }),
 ]);

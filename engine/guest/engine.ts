@@ -1,20 +1,34 @@
-/** Loads the runtime for users' programs, and installs it for the labs of this thread. */
-import { installGuestEngine } from "../labs/own/source.ts";
+/** Puts the compiler, the interpreter and the client together, as the labs need them. */
+import type { GuestEngine } from "../labs/own/source.ts";
 import { OwnClient } from "./client/own-client.ts";
-import { compile, type Program } from "./compile.ts";
+import { compile, CompileError, type Program } from "./compile.ts";
 import { type GuestAssets, Runtime } from "./guest.ts";
 
-export async function loadGuestEngine(assets: GuestAssets): Promise<Runtime> {
-  const runtime = await Runtime.load(assets);
+export interface LoadedEngine extends GuestEngine {
+  readonly interpreter: Runtime;
+}
+
+export async function loadGuestEngine(assets: GuestAssets): Promise<LoadedEngine> {
+  const interpreter = await Runtime.load(assets);
   let last: { readonly text: string; readonly program: Program } | undefined;
-  installGuestEngine({
+  const programOf = (text: string): Program =>
+    (last?.text === text ? last : (last = { text, program: compile(text) })).program;
+  return {
+    interpreter,
     runtime: assets.versions,
-    client(config, env) {
-      const { text } = config.source;
-      if (last?.text !== text) last = { text, program: compile(text) };
-      const { program } = last;
-      return new OwnClient(config, (from) => runtime.guest(program, from), env);
+    has: (library) => library in interpreter.libraries,
+    read(text) {
+      try {
+        const { libraries, layout } = programOf(text);
+        return { system: libraries.includes("etcd3") ? "etcd" : "redis", ...layout };
+      } catch (error) {
+        if (error instanceof CompileError) return { untested: error.message, line: error.line };
+        throw error;
+      }
     },
-  });
-  return runtime;
+    client(config, env) {
+      const program = programOf(config.source.text);
+      return new OwnClient(config, (from) => interpreter.guest(program, from, config.source.isTerse !== true), env);
+    },
+  };
 }

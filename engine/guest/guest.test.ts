@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { sample } from "../harness/own-locks/samples.ts";
 import { SOURCE_MAX } from "../labs/own/source.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ownLab } from "../verify/search/own-lab.ts";
 import { reportCardOf } from "../verify/search/report-card.ts";
 import { resultsOf, searchOf } from "../verify/search/testing.ts";
 import { compile } from "./compile.ts";
-import { labOfProgram } from "./lab.ts";
 import { effectsOf, labOfText, programOf, runtime, START } from "./testing.ts";
 
 const logsOf = (text: string) => effectsOf(text).flatMap((one) => (one.type === "log" ? one.text : []));
@@ -34,16 +34,13 @@ describe("a program", () => {
     expect(logsOf(programOf(body))).toEqual([[...names, "self"].map(() => "undefined").join(" ")]);
   });
 
-  it("is inspected without being changed", () => {
-    const guest = runtime.guest(compile(programOf("let n = 1;\nn += 1;\nawait sleep(n);")));
-    const clocks = { mono: 0, wall: 0 };
-    const statements = guest.inspect(START, clocks).filter(({ type }) => type === "statement");
-    expect(statements.map(({ line, frames }) => [line, frames?.[0]?.locals["n"]])).toEqual([
-      [3, undefined],
-      [4, "1"],
-      [5, "2"],
+  it("reports the lines and variables of each turn, if it is traced", () => {
+    const program = compile(programOf("let n = 1;\nfor (const step of [1, 2])\nn += step;\nawait sleep(n);"));
+    expect(runtime.guest(program, undefined, true).input(START, { mono: 0, wall: 0 })).toEqual([
+      { type: "set-timer", id: 1, ms: 4, isSleep: true, line: 6 },
+      { type: "stopped", line: 6 },
+      { type: "passed", lines: [3, 4, 5, 6], variables: { n: "4" }, line: 0 },
     ]);
-    expect(guest.input(START, clocks)).toMatchObject([{ type: "set-timer", ms: 2, line: 5 }]);
   });
 });
 
@@ -101,7 +98,7 @@ it.each([
     /something invalid/,
   ],
 ])("%s is not tested", (_, text, line, message) => {
-  expect(labOfProgram(ALL_SYSTEMS, text)).toEqual({ line, untested: expect.stringMatching(message) });
+  expect(ownLab(ALL_SYSTEMS, text)).toEqual({ line, untested: expect.stringMatching(message) });
 });
 
 describe("the lab", () => {

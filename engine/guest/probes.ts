@@ -34,7 +34,8 @@ export function withProbes(code: string, tree: Node): string {
         if (isBlock) around(child, ENTER, LEAVE, names, 1);
         else around(child, `{${ENTER}${probe(child, names)};return `, `${LEAVE}}`, names);
       } else if (node.type === "TryStatement" && field === "block") around(child, "try{", RETHROW, names, 1);
-      else if (isLoop && field === "test") around(child, `(${probe(child, names)},`, ")", names);
+      else if (isLoop && (field === "test" || field === "update"))
+        around(child, `(${probe(child, names)},`, ")", names);
       else if (isBranch && !isBlock) around(child, `{${probe(child, names)};`, "}", names);
       else if (isListed && !UNPROBED.test(child.type)) around(child, `;${probe(child, names)};`, "", names);
       else visit(child, names);

@@ -35,17 +35,16 @@ export type Request =
   | { readonly type: "enter"; readonly id: number }
   | { readonly type: "leave" }
   | { readonly type: "log"; readonly text: string }
-  /** Only from `inspect`: a statement is about to run. */
-  | { readonly type: "statement" }
+  /** The host adds this to each turn, with the line at which the program stopped. */
+  | { readonly type: "stopped" }
+  /** Ends a traced turn: the lines of its last statements, and the variables in scope after them. */
+  | { readonly type: "passed"; readonly lines: readonly number[]; readonly variables: Readonly<Record<string, string>> }
   /** The default export has returned. As in Node, its timers and connections go on. */
   | { readonly type: "finished" }
   /** `isRefusal`: the program might work in Node, but it broke a limit or used something that is missing here. */
   | { readonly type: "failed"; readonly message: string; readonly isRefusal: boolean };
 
-export interface Frame {
-  readonly line: number;
-  readonly locals: Readonly<Record<string, string>>;
-}
+/** `line` is the user's line, or 0 if there is none. */
+export type GuestEffect = Request & { readonly line: number };
 
-/** `line` is the user's line, or 0 if there is none. `frames` comes only from `inspect`, innermost first. */
-export type GuestEffect = Request & { readonly line: number; readonly frames?: readonly Frame[] };
+export const [PASSED_MAX, VARIABLES_MAX] = [40, 24];

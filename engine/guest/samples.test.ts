@@ -38,7 +38,16 @@ const CARDS: Record<string, string> = {
   "redlock-majority.js": builtIn("redlock-published"),
   "redlock.ts": "... Xu. ... ... ... ... ... XX.",
   "semaphore-mutex.ts": "... XX. ... XX. ... XX. .X. .X.",
+  // The editor's starting points.
+  "etcd-buggy": "... Xu. ... ... ... X.. ... ...",
+  "etcd-fixed": "... .u. ... ... ... ... ... ...",
+  "redis-buggy": "... XX. ... XX. ... XX. XX. XX.",
+  "redis-fixed": "... .u. ... ... ... ... XX. .X.",
+  "redis-semaphore": "... Xu. ... XX. ... XX. .X. XX.",
+  redlock: "..X Xu. ... XX. ... XX. XX. XX.",
 };
+/** These take longest, and others use the same libraries. */
+const ONLY_LONG = ["etcd-election.ts", "semaphore-mutex.ts"];
 
 function cardOf(name: string): string {
   const search = searchOf(labOfText(sample(name)));
@@ -63,6 +72,10 @@ it("every sample has a card", () => {
   expect(Object.keys(CARDS).sort()).toEqual(SAMPLE_NAMES.toSorted());
 });
 
-it.each(Object.keys(CARDS))("%s has its card", { timeout: 600_000 }, (name) => {
-  expect(cardOf(name)).toBe(CARDS[name]);
-});
+it.each(Object.keys(CARDS).filter((name) => IS_LONG || !ONLY_LONG.includes(name)))(
+  "%s has its card",
+  { timeout: 600_000 },
+  (name) => {
+    expect(cardOf(name)).toBe(CARDS[name]);
+  },
+);

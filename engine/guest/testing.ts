@@ -1,19 +1,22 @@
 /** The runtime, loaded for tests, and ways to run a program on it. */
 import { guestAssets } from "../../scripts/build/guest.mjs";
 import type { LabConfig } from "../labs/config.ts";
+import { installGuestEngine } from "../labs/own/source.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ownLab } from "../verify/search/own-lab.ts";
 import { compile } from "./compile.ts";
 import { loadGuestEngine } from "./engine.ts";
-import { labOfProgram } from "./lab.ts";
 import type { GuestEffect, GuestInput } from "./protocol.ts";
 
-export const assets = await guestAssets();
-export const runtime = await loadGuestEngine(assets);
+const engine = await loadGuestEngine(await guestAssets());
+installGuestEngine(engine);
+
+export const runtime = engine.interpreter;
 
 export const START: GuestInput = { type: "start", me: "A", seed: [1, 2, 3, 4], work: 1_000, servers: [] };
 
 export function labOfText(text: string): LabConfig {
-  const own = labOfProgram(ALL_SYSTEMS, text);
+  const own = ownLab(ALL_SYSTEMS, text);
   if ("lab" in own) return own.lab;
   throw new Error(`Line ${own.line}: ${own.untested}`);
 }

@@ -20,7 +20,14 @@ export type Waits = "answer" | "event" | "time" | "held" | null;
 
 export type LabEvent =
   /** A thread has reached a step. `step` is null when the thread ends. */
-  | { readonly type: "program-step"; readonly thread: string; readonly step: string | null; readonly waits: Waits }
+  | {
+      readonly type: "program-step";
+      readonly thread: string;
+      readonly step: string | null;
+      readonly waits: Waits;
+      /** For a user's program: the lines that it ran on the way. */
+      readonly via?: readonly number[];
+    }
   /** A displayed variable has changed. `value` is null when it is cleared. */
   | { readonly type: "program-knows"; readonly name: string; readonly value: string | null }
   | { readonly type: "program-state"; readonly state: LabState }

@@ -12,19 +12,23 @@ const CHECKPOINT_EVENTS = 8_000;
  */
 const EVENTS_PER_COPIED_ITEM = 30;
 const CHECKPOINTS_MAX = 64;
+/** A user's program is slower to replay, and each checkpoint has a copy of every client's memory. */
+export const FOR_GUESTS = { every: 1_000, max: 16 };
 /** Checkpoints this close to the last one added are not evicted, because users tend to seek nearby. */
 const CHECKPOINTS_NEAR = 4;
 
 export class Checkpoints {
   readonly #every: number | undefined;
+  readonly #max: number;
   /** In order of position. */
   #checkpoints: Checkpoint[] = [];
   /** Caches an event range in which no checkpoint is due, because `isDue` is called after every round. */
   #notDueFrom = 0;
   #notDueUntil = 0;
 
-  /** @param every a fixed interval in events, for tests */
-  constructor(every?: number) {
+  /** @param every a fixed interval in events */
+  constructor(every?: number, max = CHECKPOINTS_MAX) {
+    this.#max = max;
     this.#every = every;
   }
 
@@ -45,7 +49,7 @@ export class Checkpoints {
     const at = this.#checkpoints.findLastIndex(({ position }) => comparePositions(position, checkpoint.position) <= 0);
     this.#checkpoints.splice(at + 1, 0, checkpoint);
     this.#notDueUntil = 0;
-    if (this.#checkpoints.length <= CHECKPOINTS_MAX) return;
+    if (this.#checkpoints.length <= this.#max) return;
     // Evict the checkpoint whose neighbours are closest together, so that the rest stay evenly spread.
     const gaps = this.#checkpoints.map((_, i, { [i - 1]: before, [i + 1]: after }) =>
       after === undefined || Math.abs(i - at) < CHECKPOINTS_NEAR

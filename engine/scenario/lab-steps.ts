@@ -1,6 +1,6 @@
 /** Debugger support for lock labs: counts program steps and changes of the believed holder, and detects breakpoints. */
 import type { LabFold } from "../labs/fold/fold.ts";
-import { mainThreadOf, moveKey } from "../labs/threads.ts";
+import { lineKey, mainThreadOf, moveKey, ownLinesOf } from "../labs/threads.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { ProcessId } from "../sim/command.ts";
 
@@ -66,7 +66,9 @@ export class LabSteps {
   #isBreakpoint(process: ProcessId, event: number): boolean {
     const client = this.breakpoints.size === 0 ? undefined : this.lab.client(process);
     const moved = client?.threads.find(({ arrival }) => arrival === event);
-    return client !== undefined && moved !== undefined && this.breakpoints.has(moveKey(client.program, moved));
+    if (client === undefined || moved === undefined) return false;
+    const keys = moved.name === "main" ? ownLinesOf(moved)?.map(lineKey) : undefined;
+    return (keys ?? [moveKey(client.program, moved)]).some((key) => this.breakpoints.has(key));
   }
 
   /** Returns the first breakpoint hit since the last call. */

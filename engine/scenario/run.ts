@@ -16,7 +16,7 @@ import type { DiskView } from "../trace/disk-view.ts";
 import type { PartChanges } from "../trace/part.ts";
 import type { Delta } from "../trace/view.ts";
 import { type Branch, divergenceOf, positionOf } from "./branches.ts";
-import { Checkpoints } from "./checkpoints.ts";
+import { Checkpoints, FOR_GUESTS } from "./checkpoints.ts";
 import type { RunSpec } from "./config.ts";
 import type { DebugTarget } from "./debug-request.ts";
 import {
@@ -78,7 +78,9 @@ export class Run implements DebugTarget {
   ) {
     this.spec = spec;
     this.#registry = registry;
-    this.#checkpoints = new Checkpoints(checkpointEvents);
+    this.#checkpoints = spec.config.lab?.source
+      ? new Checkpoints(checkpointEvents ?? FOR_GUESTS.every, FOR_GUESTS.max)
+      : new Checkpoints(checkpointEvents);
     this.#commands = [...commands];
     this.#live = new RunExecution(spec, null, registry);
   }

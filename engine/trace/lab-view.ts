@@ -18,6 +18,8 @@ export interface ThreadView {
   readonly previous: string | null;
   /** The trace event at which the thread moved from `previous` to `step`. */
   readonly arrival: number;
+  /** For a user's program: the lines of that move, from 1. */
+  readonly via?: readonly number[];
   /** When the thread reached that step. */
   readonly since: Micros;
   /** What the step is blocked on; null if it is runnable. `held`: suspended by the `hold-back` command. */

@@ -3,6 +3,11 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createGatewayCoordinator } from "./gateway-coordinator.ts";
 import { createExtendedApi } from "./extended-api.ts";
+import { GUEST_API } from "./guest-api.ts";
 import { runProgram } from "./run-program.ts";
 
-runProgram(ALL_SYSTEMS, { ...createExtendedApi(ALL_SYSTEMS), ...createCharting() }, createGatewayCoordinator);
+runProgram(
+  ALL_SYSTEMS,
+  { ...createExtendedApi(ALL_SYSTEMS), ...createCharting(), ...GUEST_API },
+  createGatewayCoordinator,
+);

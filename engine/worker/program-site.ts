@@ -2,7 +2,13 @@
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createExtendedApi } from "./extended-api.ts";
+import { GUEST_API } from "./guest-api.ts";
 import { runProgram } from "./run-program.ts";
 import { createSearching } from "./searching.ts";
 
-runProgram(ALL_SYSTEMS, { ...createExtendedApi(ALL_SYSTEMS), ...createCharting(), ...createSearching(ALL_SYSTEMS) });
+runProgram(ALL_SYSTEMS, {
+  ...createExtendedApi(ALL_SYSTEMS),
+  ...createCharting(),
+  ...GUEST_API,
+  ...createSearching(ALL_SYSTEMS),
+});

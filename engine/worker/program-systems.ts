@@ -2,6 +2,7 @@
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createExtendedApi } from "./extended-api.ts";
+import { GUEST_API } from "./guest-api.ts";
 import { runProgram } from "./run-program.ts";
 
-runProgram(ALL_SYSTEMS, { ...createExtendedApi(ALL_SYSTEMS), ...createCharting() });
+runProgram(ALL_SYSTEMS, { ...createExtendedApi(ALL_SYSTEMS), ...createCharting(), ...GUEST_API });

@@ -12,8 +12,11 @@ import type {
   LabTrialResult,
   LabTrialRun,
 } from "../verify/search/lab-types.ts";
+import { type OwnLab, ownLab } from "../verify/search/own-lab.ts";
 
 export interface Searching {
+  /** Measures a user's program, and returns its lab. */
+  ownLab(text: string): Promise<OwnLab>;
   /** Each worker of a pool plans the same search, and then takes some of its jobs. */
   planSearch(request: LabSearchRequest): Promise<LabPlan>;
   runJob(job: number): Promise<LabTrialResult[]>;
@@ -24,6 +27,7 @@ export interface Searching {
 export function createSearching(registry: SystemRegistry): Searching {
   let search: LabSearch | undefined;
   return {
+    ownLab: async (text) => ownLab(registry, text),
     async planSearch(request) {
       search = new LabSearch(registry, request);
       return search.plan;

@@ -40,8 +40,9 @@ async function bundle(contents, options) {
     write: false,
     metafile: true,
   });
-  recordModules(Object.keys(metafile.inputs).map((path) => join(ROOT, path)));
-  return outputFiles[0]?.text ?? "";
+  const moduleIds = Object.keys(metafile.inputs).map((path) => join(ROOT, path));
+  recordModules(moduleIds);
+  return { text: outputFiles[0]?.text ?? "", moduleIds };
 }
 
 /**
@@ -70,22 +71,31 @@ function redisCommands() {
   return JSON.stringify(Object.fromEntries(entries));
 }
 
-/** @returns {Promise<import("../../engine/guest/guest.ts").GuestAssets>} */
-export async function guestAssets() {
-  const [main, etcd3, ioredis, redlock, semaphore] = await Promise.all([
-    bundle(`import "${INSIDE}/main.ts"`, { format: "iife" }),
-    library("etcd3"),
-    library(`${INSIDE}/ioredis/index.ts`, { __COMMANDS: redisCommands() }),
-    library("redlock"),
-    library("redis-semaphore"),
-  ]);
+/** @typedef {{ text: string, moduleIds: string[] }} Script */
+
+/** @type {Readonly<Record<string, () => Promise<Script>>>} */
+export const LIBRARIES = {
+  etcd3: () => library("etcd3"),
+  ioredis: () => library(`${INSIDE}/ioredis/index.ts`, { __COMMANDS: redisCommands() }),
+  "redis-semaphore": () => library("redis-semaphore"),
+  redlock: () => library("redlock"),
+};
+
+export async function guestCore() {
+  const { text: main, moduleIds } = await bundle(`import "${INSIDE}/main.ts"`, { format: "iife" });
   const versions = [QUICKJS, "etcd3", "redlock", "redis-semaphore"].map((name) => [
     name === QUICKJS ? "quickjs-emscripten" : name,
     readJson(ROOT, `node_modules/${name}/package.json`).version,
   ]);
-  return {
-    wasm: new Uint8Array(readFileSync(join(ROOT, "node_modules", QUICKJS, "dist/emscripten-module.wasm"))),
-    scripts: { main, etcd3, ioredis, redlock, "redis-semaphore": semaphore },
-    versions: { guest: GUEST_VERSION, ...Object.fromEntries(versions) },
-  };
+  const wasm = readFileSync(join(ROOT, "node_modules", QUICKJS, "dist/emscripten-module.wasm"));
+  return { wasm, main, moduleIds, versions: { guest: GUEST_VERSION, ...Object.fromEntries(versions) } };
+}
+
+/** @returns {Promise<import("../../engine/guest/guest.ts").GuestAssets>} */
+export async function guestAssets() {
+  const { wasm, main, versions } = await guestCore();
+  const libraries = await Promise.all(
+    Object.entries(LIBRARIES).map(async ([name, make]) => [name, (await make()).text]),
+  );
+  return { wasm: new Uint8Array(wasm), main, versions, libraries: Object.fromEntries(libraries) };
 }

@@ -122,7 +122,7 @@ export function targetsFor({ releases = [], url, devIndex, stories }) {
     },
     exporter: {
       title: "the export command",
-      sources: [...APP, "scripts/export", "scripts/picture"],
+      sources: [...APP, "scripts/export", "scripts/lock-check", "scripts/picture"],
       build: async (job) => (await import("./exporter.mjs")).buildExporter(job),
     },
     checker: {

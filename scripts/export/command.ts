@@ -4,6 +4,8 @@ import { parsePlayerFile } from "../../app/shared/player/files.ts";
 import { lockstepLine } from "../../engine/node/launcher.ts";
 import { renderImage, type VideoEncoder } from "../picture/render.ts";
 import { helpOf, parseRequest, type Request } from "./arguments.ts";
+import { missingLibrariesIn } from "../../engine/index.ts";
+import { installRuntime } from "../lock-check/runtime.ts";
 import { type ReadSite, writeKit } from "./kit.ts";
 import { writeOutput } from "./output.ts";
 import { bundleOf, readSource } from "./source.ts";
@@ -14,6 +16,8 @@ export interface ExportHost {
   /** The folder with the rasterizer and its fonts. */
   readonly assets: string;
   readonly readSite: ReadSite;
+  /** Returns the folder of the runtime for users' programs. */
+  readonly runtime: () => Promise<string>;
   /** Only a clone can encode WebM, which needs a browser. */
   readonly encodeVideo?: VideoEncoder | undefined;
 }
@@ -23,12 +27,23 @@ export async function exportCommand(args: string[], host: ExportHost): Promise<n
   try {
     const { command = lockstepLine("export") } = host;
     const request = parseRequest(args, command);
-    process.stdout.write(`${request === null ? helpOf(command) : await carryOut(request, host)}\n`);
+    process.stdout.write(
+      `${request === null ? helpOf(command) : await withRuntime(() => carryOut(request, host), host)}\n`,
+    );
     return 0;
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
     return 2;
   }
+}
+
+/** Loads the runtime only for a source that turns out to need it. */
+function withRuntime(task: () => Promise<string>, { runtime }: ExportHost): Promise<string> {
+  return task().catch(async (error: unknown) => {
+    if (missingLibrariesIn(error) === null) throw error;
+    await installRuntime(await runtime());
+    return await task();
+  });
 }
 
 /** @returns the text to print */

@@ -2,16 +2,17 @@
 import { availableParallelism } from "node:os";
 import { present } from "../../engine/base/assert.ts";
 import type { LabConfig } from "../../engine/labs/config.ts";
+import { STALLED, type Untested } from "../../engine/labs/own/source.ts";
 import type { LabTrialResult } from "../../engine/verify/search/lab-types.ts";
-import type { Untested } from "../../engine/verify/search/own-lab.ts";
 import {
   failureIn,
   headlineCell,
   type PlacedCell,
+  refusalOf,
   reportCardOf,
   type SearchResults,
 } from "../../engine/verify/search/report-card.ts";
-import { STALL_SECONDS, Stalled, Thread } from "./thread.ts";
+import { Stalled, Thread } from "./thread.ts";
 import type { WorkerApi } from "./worker.ts";
 
 /** Each thread repeats the runs without faults, so more would gain little. */
@@ -32,13 +33,8 @@ export interface Checked {
   readonly problem?: Untested | undefined;
 }
 
-const STALLED: Untested = {
-  untested: `The program spent more than ${STALL_SECONDS} s of real time in built-in functions.`,
-  line: 0,
-};
-
 function refusalIn(runs: readonly LabTrialResult[]): Untested | undefined {
-  const { error, line = 0 } = runs.flatMap(({ troubles }) => troubles).find(({ isRefusal }) => isRefusal) ?? {};
+  const { error, line = 0 } = runs.map(refusalOf).find(Boolean) ?? {};
   return error ? { untested: error, line } : undefined;
 }
 
@@ -75,10 +71,8 @@ async function search(
   await share(threads, [...jobs.keys()], async (thread, job) => {
     if (problem !== undefined) return;
     const runs = await thread.call("run", job);
-    // A run in which the runtime ended a client says nothing about the lock.
-    const refusal = refusalIn(runs);
-    if (refusal === undefined) jobs[job] = runs;
-    problem ??= refusal;
+    jobs[job] = runs;
+    problem ??= refusalIn(runs);
     onProgress({ plan, jobs, isRunning: true });
   });
 

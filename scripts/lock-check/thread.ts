@@ -2,11 +2,11 @@
 import { once } from "node:events";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
+import { STALL_SECONDS } from "../../engine/labs/own/source.ts";
 import type { WorkerApi, WorkerData } from "./worker.ts";
 
+/** An ordinary turn takes under a millisecond, so only those that outlast a poll count as stalls. */
 const POLL_MS = 250;
-/** The time that a thread may spend in turns that outlast a poll. An ordinary turn takes under a millisecond. */
-export const STALL_SECONDS = 10;
 
 /** A built-in function, whose steps QuickJS does not count, has run for too long. */
 export class Stalled extends Error {}

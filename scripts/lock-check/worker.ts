@@ -1,10 +1,6 @@
 /** A thread of `lockstep check`. Programs run only here, so that the command can stop one that escapes its limits. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { present } from "../../engine/base/assert.ts";
-import { loadGuestEngine } from "../../engine/guest/engine.ts";
-import { labOfProgram } from "../../engine/guest/lab.ts";
 import type { LabConfig } from "../../engine/labs/config.ts";
 import { labRunConfig } from "../../engine/scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
@@ -14,7 +10,9 @@ import { LabSearch } from "../../engine/verify/search/lab-search.ts";
 import { runTrial } from "../../engine/verify/search/lab-trial.ts";
 import type { LabFailure, LabTrial } from "../../engine/verify/search/lab-types.ts";
 import { failureIn } from "../../engine/verify/search/report-card.ts";
+import { ownLab } from "../../engine/verify/search/own-lab.ts";
 import { clientName } from "../../engine/trace/names.ts";
+import { installRuntime } from "./runtime.ts";
 
 export interface WorkerData {
   /** The folder of the runtime's files. */
@@ -24,15 +22,14 @@ export interface WorkerData {
 }
 
 const { assets, turns } = workerData as WorkerData;
-const ready = loadGuestEngine({
-  ...JSON.parse(readFileSync(join(assets, "guest.json"), "utf8")),
-  wasm: readFileSync(join(assets, "guest.wasm")),
-}).then((runtime) => (runtime.onTurn = () => void Atomics.add(turns, 0, 1)));
+const ready = installRuntime(assets).then(
+  ({ interpreter }) => (interpreter.onTurn = () => void Atomics.add(turns, 0, 1)),
+);
 
 let search: LabSearch | undefined;
 
 const API = {
-  lab: (text: string) => labOfProgram(ALL_SYSTEMS, text),
+  lab: (text: string) => ownLab(ALL_SYSTEMS, text),
   plan: (lab: LabConfig) =>
     (search = new LabSearch(ALL_SYSTEMS, { spec: { seed: 1, config: labRunConfig(lab) } })).plan,
   run: (job: number) => present(search, "a plan").run(job),
@@ -50,7 +47,7 @@ const API = {
       listener({ at, process, event }) {
         if (event.type === "program-step" && process === culprit && at <= failed.at)
           stepOfFailure = event.step ?? stepOfFailure;
-        if (event.type === "program-knows" && event.name === "log")
+        if (event.type === "program-knows" && event.name === "console.log")
           logs.push({ at, client: clientName(process ?? ""), text: event.value ?? "" });
       },
     }).run(small.faults);

@@ -31,7 +31,8 @@ export async function bundle(entry, platform, { shipped = true } = {}) {
       reportCompressedSize: false,
       rolldownOptions: {
         input: join(ROOT, entry),
-        checks: { pluginTimings: false },
+        // QuickJS's loader names its file by `import.meta`, but is given the bytes.
+        checks: { pluginTimings: false, emptyImportMeta: false },
         treeshake: { moduleSideEffects: false },
         output: { format: platform === "node" ? "es" : "iife", codeSplitting: false },
       },

@@ -7,6 +7,7 @@ import { normalizePath } from "vite";
 import { recordPackages } from "../build/notices.mjs";
 import { ROOT } from "../lib/files.mjs";
 import { BROWSERS } from "./bundle.mjs";
+import { guestRuntime } from "./guest.mjs";
 import { workers } from "./workers.mjs";
 
 const ENGINE = `${normalizePath(join(ROOT, "engine"))}/`;
@@ -26,7 +27,7 @@ export function baseConfig(layout, releases) {
       "import.meta.env.LOCKSTEP_RELEASES": JSON.stringify(releases),
     },
     css: { postcss: { plugins: [globalData({ files: [breakpoints] }), customMedia()] } },
-    plugins: [react(), workers(), recordPackages()],
+    plugins: [react(), workers(), guestRuntime(), recordPackages()],
     build: {
       target: "es2022",
       cssTarget: BROWSERS,

@@ -8,6 +8,7 @@ import { SMALLEST_GIF } from "../build/hosting.mjs";
 import { inlineIcon } from "../build/icon.mjs";
 import { digest, readText, ROOT } from "../lib/files.mjs";
 import { bundle, importSource } from "./bundle.mjs";
+import { guestPartOf, withBundledModules } from "./guest.mjs";
 import { afterPolicy, sourceHash, withPolicy } from "./policy.mjs";
 import { sourceId, systemOfModule, WORKER_ENTRY } from "./systems.mjs";
 
@@ -79,13 +80,18 @@ const loadFormat = () => importSource("scripts/build/player-format.ts");
 
 /**
  * @param {Manifest} manifest
- * @param {ReadonlyMap<string, import("../../app/shared/player/manifest.ts").Packed>} inline
+ * @param {ReadonlyMap<string, import("../../app/shared/player/manifest.ts").Packed>} packed
  * @param {readonly string[]} storyIds
  * @returns {Promise<[path: string, content: string | Buffer][]>}
  */
-async function filesOf(manifest, inline, storyIds) {
-  const { blockPath, blocksOf, chunksFor, MANIFEST_PATH, playerFileOf, playerPage } = await loadFormat();
+async function filesOf(manifest, packed, storyIds) {
+  const { blockPath, blocksOf, chunksFor, isGuest, MANIFEST_PATH, playerFileOf, playerPage } = await loadFormat();
   const options = { chunks: chunksFor(manifest, () => true), noscript: withoutScripts(storyIds) };
+  const builtIn = blocksOf(
+    manifest,
+    chunksFor(manifest, (part) => !isGuest(part)),
+  );
+  const inline = new Map([...packed].filter(([name]) => builtIn.includes(name)));
   const ofTalk = chunksFor(manifest, (part) => part !== "live");
   const talkBlocks = new Map([...inline].filter(([name]) => blocksOf(manifest, ofTalk).includes(name)));
   /** @type {(path: string, value: unknown) => [string, string]} */
@@ -96,7 +102,7 @@ async function filesOf(manifest, inline, storyIds) {
     ["player.html", playerPage(manifest, options)],
     ["player/here.gif", SMALLEST_GIF],
     script(MANIFEST_PATH, manifest),
-    ...[...inline].map(([name, block]) => script(blockPath(name, manifest.version), block)),
+    ...[...packed].map(([name, block]) => script(blockPath(name, manifest.version), block)),
   ];
 }
 
@@ -112,7 +118,7 @@ async function pack(outputs, style) {
     const members = outputs.filter((output) => blockOf(output) === name);
     const modules = [...members, ...(name === "main" ? [loader] : [])].flatMap(({ moduleIds }) => moduleIds);
     const script = `document.currentScript.chunks={${members.map(definitionOf).join()}}`;
-    return { name, script, hash: sourceHash(script), packages: indexesOf(modules) };
+    return { name, script, hash: sourceHash(script), packages: indexesOf(modules.flatMap(withBundledModules)) };
   });
   /** @type {Manifest} */
   const manifest = {
@@ -202,7 +208,7 @@ function chunkOf(output, block) {
  */
 function partOf(ids) {
   for (const id of ids) {
-    const [system, story] = [systemOfModule(id), /virtual:stories\/(?!topics$)(.+)/.exec(id)?.[1]];
+    const [system, story] = [systemOfModule(id) ?? guestPartOf(id), /virtual:stories\/(?!topics$)(.+)/.exec(id)?.[1]];
     if (system !== undefined) return `system:${system}`;
     if (story !== undefined) return `story:${story}`;
     if (PARTS.has(id)) return PARTS.get(id);

@@ -5,6 +5,7 @@ const BASE = "default-src 'none'; base-uri 'none'; form-action 'none'; img-src '
 const POLICY_TAG = /<meta http-equiv="Content-Security-Policy"[^>]*>/;
 
 /**
+ * The page can run a user's program, whose runtime is WebAssembly. No page allows `eval`.
  * The development server needs inline scripts, so only builds get the policy.
  *
  * @returns {import("vite").Plugin}
@@ -13,7 +14,8 @@ export function sitePolicy() {
   return {
     name: "content-security-policy",
     apply: "build",
-    transformIndexHtml: (html) => withPolicy(html, "script-src 'self'; style-src 'self'; frame-src 'self'"),
+    transformIndexHtml: (html) =>
+      withPolicy(html, "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; frame-src 'self'"),
   };
 }
 

@@ -10,6 +10,7 @@ import { playerPage } from "../../shared/player/page.ts";
 
 /** A file that would be larger leaves out its replay, and simulates the run when it is opened. */
 const BYTES_MAX = 1_000_000;
+const BYTES_MAX_WITH_PROGRAM = 2_000_000;
 
 export async function standalonePage(bundle: StoryBundle, lang: Lang, read: ReadPlayerFile): Promise<string> {
   const manifest = (await read(MANIFEST_PATH)) as Manifest;
@@ -25,5 +26,6 @@ export async function standalonePage(bundle: StoryBundle, lang: Lang, read: Read
   };
   const whole = await pageWith(bundle);
   const { replay: _, ...withoutReplay } = bundle;
-  return new Blob([whole]).size <= BYTES_MAX ? whole : await pageWith(withoutReplay);
+  const max = bundle.story.spec.config.lab?.source ? BYTES_MAX_WITH_PROGRAM : BYTES_MAX;
+  return new Blob([whole]).size <= max ? whole : await pageWith(withoutReplay);
 }

@@ -51,11 +51,13 @@ interface CardProps {
   readonly isStory?: boolean;
   /** The title is an author's, so Lockstep has not checked it. */
   readonly isAuthored?: boolean;
+  /** The clients run an author's program. */
+  readonly hasCode: boolean;
   readonly children: ReactNode;
 }
 
-export function Card({ isStory = false, isAuthored = false, children }: CardProps) {
-  const { authorsTitle } = useEmbedStrings();
+export function Card({ isStory = false, isAuthored = false, hasCode, children }: CardProps) {
+  const [{ authorsTitle }, { authorsCode }] = [useEmbedStrings(), useStoryStrings()];
   const started = useFrame((frame) => frame.started);
   const act = useFrame(({ options }) => options.act ?? "all");
   return (
@@ -64,6 +66,7 @@ export function Card({ isStory = false, isAuthored = false, children }: CardProp
         <h1>{useTitle()}</h1>
         {isAuthored ? <p className={css["author"]}>{authorsTitle}</p> : null}
       </hgroup>
+      {hasCode ? <p className={css["author"]}>{authorsCode}</p> : null}
       {children}
     </main>
   );

@@ -3,7 +3,7 @@ import "../../shared/styles/base.css";
 import program from "virtual:worker-program-gateway";
 import { type Coordinator, present } from "../../../engine/index.ts";
 import { prepareLang } from "../../i18n/use-text.ts";
-import { connectProgram } from "../../playback/engine/connect-program.ts";
+import { connectSystems } from "../../playback/engine/connect-systems.ts";
 import type { Connect } from "../../playback/engine/engine.ts";
 import { cacheEngines } from "../../playback/engine/loader.ts";
 import { browser } from "../../playback/live/create.ts";
@@ -15,7 +15,7 @@ import { withConfirmation } from "./confirmation.ts";
 import { GatewayPlayer } from "./player.ts";
 
 /** Starts an engine whose coordinator can accept external clients. */
-const connectGateway: Connect = (name) => connectProgram(name, program, loadInPage);
+const connectGateway: Connect = () => connectSystems(program, loadInPage);
 
 async function loadInPage(): Promise<Coordinator> {
   const { inPageCoordinator } = await import("../../../engine/worker/in-page-systems.ts");

@@ -35,9 +35,11 @@ interface Props {
   readonly subject: ReactNode;
   /** This page's own panels in the drawers. `usePanels` adds the common ones. */
   readonly panels: readonly Panel[];
+  /** The left column takes half the width, for the editor. */
+  readonly isWide?: boolean;
 }
 
-export function Frame({ controls, subject, panels: own }: Props) {
+export function Frame({ controls, subject, panels: own, isWide = false }: Props) {
   const messages = useMessages(FRAME_MESSAGES);
   const [help, setHelp] = useState(false);
   const [keys, setKeys] = useState(true);
@@ -59,7 +61,8 @@ export function Frame({ controls, subject, panels: own }: Props) {
         <main
           className={css["main"]}
           data-sandbox={isExpanded ? "raft" : kind}
-          data-debugging={isDebugging ? "" : undefined}
+          data-debugging={isDebugging && !isWide ? "" : undefined}
+          data-wide={isWide && !isExpanded ? "" : undefined}
         >
           <div className={css["controls"]}>{isExpanded ? <RaftControls /> : controls}</div>
           <div className={css["stage"]}>

@@ -15,6 +15,7 @@ import { Frame } from "./frame.tsx";
 import css from "./frame.module.css";
 import { SandboxHeader } from "./header.tsx";
 import { type Panel, setDebugging, usePanelState } from "./panel-state.ts";
+import { loadEditor, useEditorRoute } from "./use-editor-route.ts";
 import { useSearchRoute } from "./use-search-route.ts";
 
 const HistoryPanel = lazyPanel(() => import("../../views/panels/lock/history-panel.tsx"));
@@ -24,10 +25,15 @@ const ComparePanel = lazyPanel(() => import("../../views/panels/lab/compare-pane
 const StoriesPanel = lazyPanel(() => import("../../views/panels/lab/stories-panel.tsx"));
 
 const SearchPage = lazyPanel(() => import("../search/page.tsx"));
+const CodeSandbox = lazyPanel(loadEditor);
 
 const PAGE_MESSAGES = defineMessages({
-  en: { find: "Find a failure", about: "Injects one fault at a time along the program’s lines." },
-  zh: { find: "寻找反例", about: "沿着程序的各行逐一注入故障。" },
+  en: {
+    edit: "Edit this lock",
+    find: "Find a failure",
+    about: "Injects one fault at a time along the program’s lines.",
+  },
+  zh: { edit: "编辑这把锁", find: "寻找反例", about: "沿着程序的各行逐一注入故障。" },
 });
 
 export default function LabPage() {
@@ -46,11 +52,12 @@ const prepareSearch = (): void =>
   void import("../search/page.tsx").then(({ prepareWorker }) => prepareWorker()).catch(() => null);
 
 function LabSandbox({ onFind }: { readonly onFind: () => void }) {
-  const { find, about } = useMessages(PAGE_MESSAGES);
+  const { edit, find, about } = useMessages(PAGE_MESSAGES);
   const text = useText();
   const messages = useMessages(LOCK_MESSAGES);
   const { lab } = useRunState((state) => state.spec).config;
   const isDebugging = usePanelState((state) => state.isDebugging);
+  const editor = useEditorRoute();
   const tool = lab && consoleOf(lab);
   const panels: readonly Panel[] = [
     { id: "history", drawer: "details", title: messages.history, content: <HistoryPanel /> },
@@ -61,11 +68,19 @@ function LabSandbox({ onFind }: { readonly onFind: () => void }) {
     { id: "compare", drawer: "details", title: text("tab.compare"), content: <ComparePanel /> },
     { id: "setup", drawer: "settings", title: text("tab.setup"), open: true, content: <SetupPanel /> },
   ];
+  if (lab?.source !== undefined) {
+    const own = panels.filter(({ id }) => id === "history" || id === "terminals");
+    return <CodeSandbox source={lab.source} panels={own} onCard={onFind} onBack={editor.close} />;
+  }
   const controls = (
     <>
       <LockHeadline />
       <LockPicker />
-      <Debugger isOpen={isDebugging} onOpen={setDebugging} />
+      <Debugger isOpen={isDebugging} onOpen={setDebugging}>
+        <button type="button" aria-busy={editor.isOpening} onClick={() => editor.open(lab ?? "")}>
+          {edit}
+        </button>
+      </Debugger>
     </>
   );
   // In the debugger, the primary button is a Step button.

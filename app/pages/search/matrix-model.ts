@@ -58,6 +58,16 @@ export function matrixOf(lab: LabConfig, results: SearchResults, property: Failu
         return { id: `${program} ${line ?? text} ${kind} ${property}`, kind, cell };
       }),
     });
+    if (lab.source !== undefined) {
+      const rows = lab.source.text
+        .trimEnd()
+        .split(/\r\n?|\n/)
+        .map((text, i) => {
+          const own = steps.filter((step) => lineOfStep(step) === i + 1);
+          return row(i + 1, text, own, own.length > 0 ? null : "no-step");
+        });
+      return { program, rows };
+    }
     const lines = pseudoCodeOf(program);
     const client = lab.clients.findIndex((_, i) => programOf(lab, i) === program);
     const isOff = switchedOffIn(program, lines, paramsOf(lab, client));

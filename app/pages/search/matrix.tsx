@@ -70,7 +70,8 @@ type RowsProps = Props & Pick<Selection, "property"> & { readonly tabStop: strin
 function Program({ program, rows, isNamed, ...props }: RowsProps & ProgramRows & { readonly isNamed: boolean }) {
   const language = useLanguage();
   const source = rows.map(({ text }) => text.trimStart()).join("\n");
-  const tokens = useMemo(() => highlightLines(source, "pseudo"), [source]);
+  const syntax = props.lab.source ? "typescript" : "pseudo";
+  const tokens = useMemo(() => highlightLines(source, syntax), [source, syntax]);
   const declared = declarationOf(program);
   return (
     <tbody>

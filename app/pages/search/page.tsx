@@ -1,5 +1,5 @@
 /** "Find a failure": chooses the lab to search, and keeps it in the URL. The sandbox's run waits, paused, behind it. */
-import { useEffect, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import {
   type LabConfig,
   labRunConfig,
@@ -17,12 +17,14 @@ import { usePlayer } from "../../playback/live/use.ts";
 import { readRunState, type RunState } from "../../playback/store/run-state.ts";
 import { decodeLink } from "../../shared/link/link.ts";
 import { focusOnMount } from "../../shared/ui/focus.ts";
+import { useAsync } from "../../shared/ui/use-async.ts";
 import { queryParam, replaceUrl } from "../../shared/url/location.ts";
 import { LockMenu } from "../../views/lock/picker.tsx";
 import { Notices } from "../../views/panels/notices.tsx";
 import { fragmentAt } from "./links.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
+import { prepareProgram } from "./program.ts";
 import { OpenInSandbox } from "./run-actions.tsx";
 import { SearchView } from "./search-view.tsx";
 import { type LabSpec, specFor } from "./search.ts";
@@ -72,11 +74,30 @@ function usePausedRun(): void {
   }, [player]);
 }
 
-export default function SearchPage({ onBack, onDebug }: Props) {
+export default function SearchPage(props: Props) {
+  const [player, messages] = [usePlayer(), useMessages(SEARCH_MESSAGES)];
+  const [given] = useState(() => initialSpec(readRunState(player.runId)));
+  const text = given.config.lab.source?.text;
+  // The run on screen may be a counterexample, with other clients. A program's card depends only on its text.
+  const own = useAsync(useCallback(async () => (text === undefined ? undefined : prepareProgram(text)), [text]));
+  usePausedRun();
+  if (text === undefined) return <SearchOf {...props} first={given} />;
+  if (own !== undefined && "spec" in own) return <SearchOf {...props} first={own.spec} />;
+  return (
+    <main className={css["main"]} aria-label={messages.title}>
+      <p role="status">
+        {own === undefined
+          ? messages.headlines.running
+          : messages.threw("untested" in own ? own.untested : own.message)}
+      </p>
+    </main>
+  );
+}
+
+function SearchOf({ first, onBack, onDebug }: Props & { readonly first: LabSpec }) {
   const messages = useMessages(SEARCH_MESSAGES);
   const player = usePlayer();
-  const [spec, setSpec] = useState(() => initialSpec(readRunState(player.runId)));
-  usePausedRun();
+  const [spec, setSpec] = useState(first);
   useEffect(() => endIdleWorkers, []);
   useEffect(() => {
     const value = queryParam("program");
@@ -104,7 +125,7 @@ export default function SearchPage({ onBack, onDebug }: Props) {
       <main ref={focusOnMount} className={css["main"]} aria-label={messages.title} tabIndex={-1}>
         <SearchView
           spec={spec}
-          picker={<LockMenu lab={spec.config.lab} onChange={chooseLab} />}
+          picker={spec.config.lab.source ? null : <LockMenu lab={spec.config.lab} onChange={chooseLab} />}
           onLab={chooseLab}
           onBack={onBack}
         />

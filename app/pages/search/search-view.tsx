@@ -88,7 +88,7 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
           {picker}
           {shown && <Counterexample run={shown} property={property} />}
           {run instanceof Error ? <p role="alert">{messages.notOpened(run.message)}</p> : null}
-          <Fixes {...{ spec, card, property, onLab }} pass={findings.singles} run={shown} />
+          {lab.source ? null : <Fixes {...{ spec, card, property, onLab }} pass={findings.singles} run={shown} />}
           <CompareWith lab={lab} value={other} onChange={setOther} />
         </div>
         <div className={css["scope"]}>
@@ -119,7 +119,7 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
             ) : (
               <Progress pass={pass} onCancel={() => search.cancel()} onRestart={() => search.start(part)} />
             )}
-            {lab.resource === "counter" && results?.plan.hasTokens !== false ? (
+            {lab.resource === "counter" && lab.source === undefined && results?.plan.hasTokens !== false ? (
               <Select
                 bare
                 label={messages.fencing}

@@ -4,11 +4,13 @@ import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import type { RunSpec } from "../../../engine/index.ts";
 import {
+  type ClientTrouble,
   type LabConfig,
   type LabPlan,
   labRunConfig,
   type LabSearchRequest,
   type LabTrialResult,
+  refusalOf,
   searchedLab,
   type SearchResults,
   withLab,
@@ -18,7 +20,7 @@ import { searchInPool } from "./worker.ts";
 export type LabSpec = RunSpec & { readonly config: { readonly lab: LabConfig } };
 
 /** The search of another lab with the same seed. */
-export const specFor = ({ seed }: RunSpec, lab: LabConfig): LabSpec =>
+export const specFor = ({ seed }: Pick<RunSpec, "seed">, lab: LabConfig): LabSpec =>
   withLab({ seed, config: labRunConfig(lab) }, searchedLab(lab));
 
 /** One pass over the jobs, with single faults or with pairs. */
@@ -36,7 +38,7 @@ export interface Findings {
   readonly pairs?: Pass;
 }
 
-const STARTING: Pass = { status: "running", plan: null, jobs: [] };
+export const STARTING: Pass = { status: "running", plan: null, jobs: [] };
 /** Results are shown in batches, because the whole card is judged again for each. */
 const BATCH_MS = 200;
 
@@ -62,6 +64,8 @@ export class Search {
     };
     const onJob = (job: number, results: readonly LabTrialResult[]): void => {
       jobs[job] = results;
+      // Each further run would take as long to reach the same limit.
+      if (results.some(refusalOf)) this.cancel();
       if (performance.now() - shownAt > BATCH_MS) show({});
     };
     show({});
@@ -84,6 +88,20 @@ export class Search {
   }
 }
 
+/** The editor and the report card share a finished search. */
+const FINISHED = new WeakMap<LabSpec, Search>();
+
+function searchOf(spec: LabSpec, only: LabSearchRequest["only"]): Search {
+  const known = only === undefined ? FINISHED.get(spec) : undefined;
+  const search = known?.store.getState().singles.status === "done" ? known : new Search(spec, only);
+  if (only === undefined) FINISHED.set(spec, search);
+  return search;
+}
+
+/** What the runtime refused to run, if the search has stopped for that. */
+export const refusalIn = ({ plan, jobs }: Pass): ClientTrouble | undefined =>
+  [...(plan?.baselines ?? []), ...runsOf({ jobs })].map(refusalOf).find(Boolean);
+
 /**
  * @param isDue false while the search has to wait for another, which would otherwise share the cores with it
  * @param only the one row of the card to search
@@ -93,9 +111,9 @@ export function useSearch(
   isDue = true,
   only?: LabSearchRequest["only"],
 ): readonly [Search, Findings, SearchResults | null] {
-  const search = useMemo(() => new Search(spec, only), [spec, only]);
+  const search = useMemo(() => searchOf(spec, only), [spec, only]);
   useEffect(() => {
-    if (isDue) search.start("singles");
+    if (isDue && search.store.getState().singles.status !== "done") search.start("singles");
     return () => search.cancel();
   }, [search, isDue]);
   const findings = useStore(search.store);

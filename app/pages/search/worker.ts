@@ -8,7 +8,7 @@ import type {
   LabTrialRun,
 } from "../../../engine/lab-stories.ts";
 import type { Searching } from "../../../engine/worker/searching.ts";
-import { connectProgram } from "../../playback/engine/connect-program.ts";
+import { connectSystems } from "../../playback/engine/connect-systems.ts";
 import type { Engine } from "../../playback/engine/engine.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
 import { loadProgram } from "../../playback/engine/program.ts";
@@ -17,7 +17,7 @@ import { loadProgram } from "../../playback/engine/program.ts";
 export class NoWorker extends Error {}
 
 async function startWorker(): Promise<Engine> {
-  return await connectProgram("systems", await loadProgram(), () => Promise.reject(new NoWorker()));
+  return await connectSystems(await loadProgram(), () => Promise.reject(new NoWorker()));
 }
 
 /** Workers that wait for a search. One that has searched before is about twice as fast, because its code is optimised. */
@@ -45,6 +45,8 @@ function takeWorker(): Promise<Engine> {
 /** Beyond this, planning the search in each worker takes longer than the further workers save. */
 const WORKERS_MAX = 8;
 const FIRST_JOBS = 4;
+/** A worker that has been silent for this long is replaced rather than waited for. */
+export const STUCK_AFTER_MS = 2_500;
 
 /** Runs a search in one worker for each core. If `signal` aborts, the promise may never settle. */
 export async function searchInPool(
@@ -59,8 +61,12 @@ export async function searchInPool(
   const work = async (starting: Promise<Engine>): Promise<void> => {
     const { coordinator, dispose } = await starting;
     const searching = coordinator as typeof coordinator & Searching;
-    // A search of one row gives way to the next search, which then need not start with cold workers.
-    const stop = request.only === undefined ? dispose : () => void idle.add(starting);
+    let heardAt = performance.now();
+    // A search of one row, or of an edited program, gives way to the next, which then need not start with cold workers.
+    const isReusable = (): boolean =>
+      request.only !== undefined ||
+      (request.spec.config.lab?.source !== undefined && performance.now() - heardAt < STUCK_AFTER_MS);
+    const stop = (): void => (isReusable() ? void idle.add(starting) : dispose());
     signal.addEventListener("abort", stop);
     try {
       if (signal.aborted) return stop();
@@ -69,7 +75,9 @@ export async function searchInPool(
       const takeJobs = async (): Promise<void> => {
         for (let job = next++; job < plan.jobs.length && !signal.aborted; job = next++) {
           // oxlint-disable-next-line no-await-in-loop -- a worker runs one job at a time
-          onJob(job, await searching.runJob(job));
+          const results = await searching.runJob(job);
+          heardAt = performance.now();
+          onJob(job, results);
           if (job >= FIRST_JOBS) onBegun();
         }
         onBegun();
@@ -78,6 +86,7 @@ export async function searchInPool(
       await Promise.all([takeJobs(), takeJobs()]);
       if (!signal.aborted) idle.add(starting);
     } catch (error) {
+      idle.delete(starting);
       dispose();
       throw error;
     } finally {

@@ -22,7 +22,7 @@ export interface OwnParts {
 
 export function StoryPage({ byline, offer }: OwnParts) {
   const strings = useStoryStrings();
-  const { id, script } = useReplayPlayback().story;
+  const { id, script, spec } = useReplayPlayback().story;
   const system = useReplayState(({ replay }) => replay.lab?.system);
   const { title, heading } = useReplayState(({ chapter }) => chapter);
   const compared = useReplayState((state) => state.compared);
@@ -52,6 +52,7 @@ export function StoryPage({ byline, offer }: OwnParts) {
           {isHome
             ? strings.realLock
             : `${strings.of(script.topic)} · ${system === undefined ? strings.realRaft : strings.lab.real(system)}`}{" "}
+          {spec.config.lab?.source ? `${strings.authorsCode} ` : null}
           <a href={siteUrl("LICENSES.txt")}>{strings.licences}</a>
         </p>
       </main>

@@ -51,6 +51,7 @@ export function Slide({ presentation, notice, inert = false }: Props) {
           </span>
           {talk.count(index + 1, scenes.length)}
           {scene.moment?.isAuthored === true ? <em>{talk.authored}</em> : null}
+          {presentation.story.spec.config.lab?.source ? <em>{strings.authorsCode}</em> : null}
         </p>
         <p className={css["notice"]} role="status">
           {failed ? strings.failed : isWrong ? strings.notTheAnswer : off ? talk.off : notice}

@@ -5,8 +5,8 @@ import { type Connect, type Engine, EngineFailure, type EngineBundleName, withTi
 import { loadProgram } from "./program.ts";
 
 export async function startEngine(): Promise<Engine> {
-  const [{ connectProgram }, program] = await Promise.all([import("./connect-program.ts"), loadProgram()]);
-  return await connectProgram("systems", program);
+  const [{ connectSystems }, program] = await Promise.all([import("./connect-systems.ts"), loadProgram()]);
+  return await connectSystems(program);
 }
 
 /** Keeps one engine per worker entry point. An engine that failed to start or was disposed restarts on its next use. */

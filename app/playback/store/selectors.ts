@@ -91,7 +91,8 @@ export const refusalOrGoalOf = (state: RunState): RunState["refused"] | RunState
 export const inPast = (state: RunState): boolean => state.view.n < state.headN || state.view.at < state.headAt;
 
 /** The simulated time that the page's clocks show as 0: the story's start. Commands and links do not use it. */
-export const originOf = ({ loadedStory }: RunState): Micros => loadedStory?.plot.startsAt ?? 0;
+export const originOf = ({ loadedStory, spec: { config } }: RunState): Micros =>
+  loadedStory?.plot.startsAt ?? (config.lab?.source ? config.lab.warmUp : 0);
 
 /** Which sandbox page shows a run. */
 export type SandboxKind = "raft" | "etcd" | "labs";

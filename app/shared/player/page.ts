@@ -1,7 +1,7 @@
 /** Assembles a page of the player. The build, the site's pages and `lockstep export` all use this function. */
 import { escapeXml } from "../draw/svg.ts";
 import { blockPath } from "./files.ts";
-import { blocksOf, type ChunkTable, MAIN, type Manifest, noticesOf, type Packed } from "./manifest.ts";
+import { blocksOf, type ChunkTable, isGuest, MAIN, type Manifest, noticesOf, type Packed } from "./manifest.ts";
 
 export interface PageOptions {
   /** The chunks that the page can load. */
@@ -28,7 +28,11 @@ export function playerPage(manifest: Manifest, options: PageOptions): string {
   const values: Readonly<Record<string, string>> = {
     root: `lang="${escapeXml(lang)}"${flag === undefined ? "" : ` data-${flag}`}`,
     title: escapeXml(title),
-    scriptSources: (inline === undefined ? ["'self'", ...hashes] : hashes).join(" "),
+    scriptSources: [
+      ...(blocks.every((name) => inline?.has(name)) ? [] : ["'self'"]),
+      ...(chunks.some((name) => isGuest(manifest.chunks[name]?.part)) ? ["'wasm-unsafe-eval'"] : []),
+      ...hashes,
+    ].join(" "),
     styleSources: noscript.hash,
     style: manifest.style,
     body: [
@@ -41,7 +45,7 @@ export function playerPage(manifest: Manifest, options: PageOptions): string {
   };
   const page = manifest.template.replace(/{{(\w+)}}/g, (_, name: string) => values[name] ?? "");
   const reference = `The licences are in ${flag === "copy" ? KIT_NOTICES : "LICENSES.txt"}.\n`;
-  return page + htmlComment(inline === undefined ? reference : noticesOf(manifest, blocks));
+  return page + htmlComment(inline === undefined ? reference : noticesOf(manifest, [...inline.keys()]));
 }
 
 function htmlComment(text: string): string {

@@ -2,8 +2,14 @@ import { useRef } from "react";
 import { present } from "../../../engine/index.ts";
 import { Button } from "./button.tsx";
 
-/** Lets the user pick a run file. */
-export function FileButton({ label, onFile }: { readonly label: string; readonly onFile: (file: File) => void }) {
+interface Props {
+  readonly label: string;
+  /** Default: a run file. */
+  readonly accept?: string;
+  readonly onFile: (file: File) => void;
+}
+
+export function FileButton({ label, accept = ".json", onFile }: Props) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -11,9 +17,13 @@ export function FileButton({ label, onFile }: { readonly label: string; readonly
       <input
         ref={input}
         type="file"
-        accept=".json"
+        accept={accept}
         hidden
-        onChange={({ target }) => onFile(present(target.files?.[0], "a file"))}
+        onChange={({ target }) => {
+          onFile(present(target.files?.[0], "a file"));
+          // The same file can then be chosen again, after it has changed on disk.
+          target.value = "";
+        }}
       />
     </>
   );

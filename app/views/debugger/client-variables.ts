@@ -1,9 +1,14 @@
 import { clientName, type LabClientView, withClientNames } from "../../../engine/index.ts";
+import { ADDRESS, declarationOf } from "../../../engine/lab-stories.ts";
 import { linesOf } from "./position.ts";
 
 /** A client's variables, with the queue as it last read it if its pseudo-code has that variable. */
 export function variablesOf({ program, variables: raw, listed }: LabClientView): LabClientView["variables"] {
-  const variables = raw.map(({ name, value }) => ({ name, value: withClientNames(value) }));
+  const variables = raw
+    .filter(({ name }) => name !== ADDRESS)
+    .map(({ name, value }) => ({ name, value: withClientNames(value) }));
+  // A user's program has many, and the latest matter most.
+  if (declarationOf(program)?.lock.takesSource) return variables.toReversed();
   const isRead = linesOf(program, "pseudo").some(
     ({ sentence, steps }) => sentence === "list" && steps.includes(listed?.step ?? ""),
   );

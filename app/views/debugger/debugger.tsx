@@ -1,5 +1,5 @@
 /** The lock sandbox's listing. As a debugger, it also has breakpoints, the variables and the Step buttons. */
-import { useEffect, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Icon } from "../../shared/ui/icon.tsx";
@@ -13,16 +13,18 @@ import { languageOf, linesOf } from "./position.ts";
 import { sentenceOf } from "./report.ts";
 import { useSelectedClient } from "./selection.ts";
 import { closeDebugger, followRun, restart, setLanguage, stepBack, useSession } from "./session.ts";
-import { CLIENTS_SHOWN, StepButtons } from "./step-buttons.tsx";
+import { CLIENTS_SHOWN, pageOf, StepButtons } from "./step-buttons.tsx";
 import { useClients } from "./use-clients.ts";
 import { Variables } from "./variables.tsx";
 
 interface Props {
   readonly isOpen: boolean;
   readonly onOpen: (isOpen: boolean) => void;
+  /** A further button under the closed debugger's listing. */
+  readonly children?: ReactNode;
 }
 
-export function Debugger({ isOpen, onOpen }: Props) {
+export function Debugger({ isOpen, onOpen, children }: Props) {
   const words = useMessages(DEBUGGER_MESSAGES);
   const phrases = useMessages(LINE_MESSAGES);
   const player = usePlayer();
@@ -42,9 +44,7 @@ export function Debugger({ isOpen, onOpen }: Props) {
   const languages = languagesFor(program);
   // The notes would push most of the pseudo-code out of view, whereas a full listing scrolls anyway.
   const showsNotes = notesChoice ?? language !== "pseudo";
-  const page = clients.indexOf(selected) - (clients.indexOf(selected) % CLIENTS_SHOWN);
-  const first = Math.max(0, Math.min(page, clients.length - CLIENTS_SHOWN));
-  const shown = clients.slice(first, first + CLIENTS_SHOWN);
+  const page = pageOf(clients, selected);
   const empty = linesOf(program, language).length === 0 ? <p className={css["empty"]}>{words.noListing}</p> : null;
   const setOpen = (opens: boolean): void => {
     if (opens) player.pause();
@@ -65,6 +65,7 @@ export function Debugger({ isOpen, onOpen }: Props) {
           <button type="button" onClick={() => setOpen(true)}>
             <span aria-hidden>›</span> {words.open}
           </button>
+          {children}
         </div>
       </section>
     );
@@ -122,14 +123,9 @@ export function Debugger({ isOpen, onOpen }: Props) {
         <output className={css["sentence"]} data-hint={report === null ? "" : undefined}>
           {report === null ? words.hint : sentenceOf(report, words, phrases)}
         </output>
-        <Variables clients={shown} selected={selected} />
+        <Variables clients={page.clients} selected={selected} />
       </section>
-      <StepButtons
-        clients={shown}
-        selected={selected}
-        earlier={clients[first - 1]}
-        later={clients[first + CLIENTS_SHOWN]}
-      />
+      <StepButtons {...page} selected={selected} />
     </>
   );
 }

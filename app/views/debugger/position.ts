@@ -62,16 +62,21 @@ export function positionOf(client: LabClientView, view: DebuggerView, hit: Break
   const isBreakpoint = (line = -1) => view.breakpoints.has(breakpointKey(program, view.language, line));
   const cursor = view.cursors[id];
   let index = 0;
-  if (isBlocked(main)) index = last;
+  // A user's program waits as soon as it has moved, so the lines on its way are shown during that wait.
+  const isOnItsWay = main.via !== undefined && main.waits !== "answer" && (held || hit !== null);
+  if (isBlocked(main) && !isOnItsWay) index = last;
   else if (cursor?.arrival === main.arrival && cursor.language === view.language) index = Math.min(cursor.index, last);
   else if (!held && hit !== null && main.arrival >= hit.event)
     index = Math.max(
       0,
       stops.findIndex((line) => isBreakpoint(line)),
     );
+  // Unless the user steps, its client is shown where it has arrived.
+  else if (!held && main.via !== undefined) index = last;
   const line = stops[index];
   const ready = isBreakpoint(line) ? "breakpoint" : "ready";
-  const running = main.waits === null || main.waits === "held" ? ready : main.waits;
+  const isHit = isOnItsWay && main.arrival === hit?.event && isBreakpoint(line);
+  const running = !isBlocked(main) || index < last || isHit ? ready : (main.waits as Status);
   return { status: liveness === "paused" ? "paused" : running, line, stops, index, isDerived: index < last };
 }
 

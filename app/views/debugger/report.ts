@@ -6,7 +6,7 @@ import {
   type ResourceWrite,
   withClientNames,
 } from "../../../engine/index.ts";
-import { type ListingLine, mainThreadOf, STEP_SPAN, verdictOf } from "../../../engine/lab-stories.ts";
+import { ADDRESS, type ListingLine, mainThreadOf, STEP_SPAN, verdictOf } from "../../../engine/lab-stories.ts";
 import type { LineMessages } from "./line-messages.ts";
 import type { DebuggerMessages } from "./messages.ts";
 import type { Status } from "./position.ts";
@@ -53,7 +53,7 @@ export function reportOfLine(
     sentence: marked?.sentence,
     verdict: marked === undefined ? null : verdictOf(marked, main),
     changed: client.variables
-      .filter(({ name, value }) => known.get(name) !== value)
+      .filter(({ name, value }) => known.get(name) !== value && name !== ADDRESS)
       .map(({ name, value }) => ({ name, value: withClientNames(value) })),
     write,
     queue: lab?.queue.map((place) => (place.client === null ? "?" : clientName(place.client))) ?? [],

@@ -1,7 +1,15 @@
 /** The debugger's state and actions. The engine moves between steps; the lines in between are tracked here. */
 import { create } from "zustand";
 import type { DebugResult, LabClientView, ProcessId } from "../../../engine/index.ts";
-import { linesOfMove, type ListingLanguage, mainThreadOf, moveKey, movesOf } from "../../../engine/lab-stories.ts";
+import {
+  declarationOf,
+  lineKey,
+  linesOfMove,
+  type ListingLanguage,
+  mainThreadOf,
+  moveKey,
+  movesOf,
+} from "../../../engine/lab-stories.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { registerLineSteps } from "../../playback/live/line-steps.ts";
 import { readRunState, runsStore } from "../../playback/store/run-state.ts";
@@ -191,6 +199,13 @@ export function toggleBreakpoint(player: LivePlayback, program: string, line: nu
   void sendBreakpoints(player);
 }
 
+/** Replaces the breakpoints by those in the editor. @param lines from 1 */
+export function setOwnBreakpoints(player: LivePlayback, program: string, lines: readonly number[]): void {
+  pinCursors(player);
+  useSession.setState({ breakpoints: new Set(lines.map((line) => breakpointKey(program, "pseudo", line - 1))) });
+  setLanguage(player, "pseudo");
+}
+
 /** A run must not stop at a breakpoint that is not on screen. */
 export function closeDebugger(player: LivePlayback): void {
   useSession.setState({ breakpoints: new Set() });
@@ -204,6 +219,7 @@ function sendBreakpoints(player: LivePlayback): Promise<void> {
     const [program = "", ownLanguage, number] = key.split(" ");
     const line = Number(number);
     if (key !== breakpointKey(program, language, line)) return [];
+    if (declarationOf(programIn(program))?.lock.takesSource) return lineKey(line + 1);
     const lines = listingOf(program, ownLanguage as ListingLanguage);
     return movesOf(lines)
       .filter((move) => !move.isWithinLine && linesOfMove(lines, move).includes(line))

@@ -19,6 +19,17 @@ interface Props {
   readonly later: LabClientView | undefined;
 }
 
+/** The clients on screen, which include the selected one. */
+export function pageOf(all: readonly LabClientView[], selected: LabClientView): Omit<Props, "selected"> {
+  const page = all.indexOf(selected) - (all.indexOf(selected) % CLIENTS_SHOWN);
+  const first = Math.max(0, Math.min(page, all.length - CLIENTS_SHOWN));
+  return {
+    clients: all.slice(first, first + CLIENTS_SHOWN),
+    earlier: all[first - 1],
+    later: all[first + CLIENTS_SHOWN],
+  };
+}
+
 export function StepButtons({ clients, selected, earlier, later }: Props) {
   const words = useMessages(DEBUGGER_MESSAGES);
   const player = usePlayer();

@@ -23,6 +23,7 @@ import css from "./queue.module.css";
 type System = keyof LockMessages["systems"];
 
 interface Props {
+  readonly isHolderShown: boolean;
   readonly lab: LabView;
   readonly system: System;
   readonly shown: readonly LockRow[];
@@ -33,7 +34,7 @@ interface Props {
   readonly carded: readonly LockRow[];
 }
 
-export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
+export function Queue({ lab, system, shown, hidden, columns, carded, isHolderShown }: Props) {
   const messages = useMessages(LOCK_MESSAGES);
   const isListing = lab.goal === "listing";
   if (lab.row !== undefined)
@@ -45,7 +46,7 @@ export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
   if (shown.length === 0)
     return (
       <p className={css["single"]} data-empty="">
-        {messages.empty(lab.lock)}
+        {isHolderShown ? messages.empty(lab.lock) : messages.holderUnknown}
       </p>
     );
   return (

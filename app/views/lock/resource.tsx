@@ -11,7 +11,8 @@ import { STORY_MESSAGES } from "../story/messages.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";
 
-export function Resource({ resource }: { readonly resource: ResourceView }) {
+/** @param isOwn the clients run a user's program, which decides what is fenced */
+export function Resource({ resource, isOwn }: { readonly resource: ResourceView; readonly isOwn: boolean }) {
   const [messages, story, text] = [useMessages(LOCK_MESSAGES), useMessages(STORY_MESSAGES), useText()];
   const player = usePlayer();
   const { id, fenced, greatest, writes, counter } = resource;
@@ -20,7 +21,7 @@ export function Resource({ resource }: { readonly resource: ResourceView }) {
   return (
     <SharedFile
       {...fileAfter(writes)}
-      isFenced={fenced}
+      isFenced={fenced && (!isOwn || greatest !== null)}
       minToken={greatest}
       strings={{
         ...story,
@@ -30,7 +31,9 @@ export function Resource({ resource }: { readonly resource: ResourceView }) {
       }}
       className={css["resource"]}
     >
-      {counter ? (
+      {isOwn ? (
+        <p>{writes.length > 0 && greatest === null ? messages.counter.sendsNoToken : null}</p>
+      ) : counter ? (
         <Select
           bare
           label={messages.fencing}

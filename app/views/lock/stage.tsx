@@ -1,7 +1,7 @@
 /** The lock sandbox's subject, from top to bottom: the servers' state, the clients, and the resource that they write. */
 import { Fragment } from "react";
 import { type Account, clientName, type LabView, serversLabel } from "../../../engine/index.ts";
-import { backingSystemOf, type LabConfig } from "../../../engine/lab-stories.ts";
+import { backingSystemOf, isHolderShown, type LabConfig } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
@@ -119,6 +119,7 @@ function Layers({ lab, account, config, offers, room, isStacked }: LayersProps) 
         <Queue
           {...{ lab, system, shown, columns }}
           carded={cards}
+          isHolderShown={isHolderShown(config.source)}
           hidden={isBrief ? 0 : entries.length - shown.length}
         />
         {isStacked ? clientList : null}
@@ -127,8 +128,8 @@ function Layers({ lab, account, config, offers, room, isStacked }: LayersProps) 
       <Wires wires={wires} columns={columns} />
       {isStacked ? null : clientList}
       {resource && <Wires wires={writers} columns={columns} />}
-      {resource && <Resource resource={resource} />}
-      <NextStep {...{ lab, config, resource }} {...offers} />
+      {resource && <Resource resource={resource} isOwn={config.source !== undefined} />}
+      {config.source ? null : <NextStep {...{ lab, config, resource }} {...offers} />}
     </>
   );
 }

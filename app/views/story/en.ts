@@ -10,6 +10,7 @@ export const EN = {
   close: "Close",
   realLock:
     "This run uses a TypeScript implementation of etcd, tested against the real one. ZooKeeper and Redis fail the same way.",
+  authorsCode: "The clients run the author’s own code.",
   realRaft: "A replay of a TypeScript implementation of Raft on a simulated network.",
   noLanguage: (asked: string) => `The language “${asked}” is not available. Choose English or Chinese.`,
   starting: "Simulating what happens next…",

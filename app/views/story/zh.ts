@@ -8,6 +8,7 @@ export const ZH: typeof EN = {
   takeOver: "接管",
   close: "关闭",
   realLock: "这次运行用的是 etcd 的 TypeScript 实现，已与真实的 etcd 对照测试。ZooKeeper 和 Redis 的锁也有同样的问题。",
+  authorsCode: "客户端运行的是作者自己的代码。",
   realRaft: "回放：模拟的网络和 Raft 的 TypeScript 实现。",
   noLanguage: (asked) => `还没有“${asked}”版本，目前提供中文和英文。`,
   starting: "请稍候，正在计算……",

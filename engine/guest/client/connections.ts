@@ -4,7 +4,7 @@
  * endpoint's does: it reaches a live member of etcd, or the primary of Redis.
  */
 import { present } from "../../base/assert.ts";
-import type { OwnClientConfig } from "../../labs/own/source.ts";
+import { ADDRESS, type OwnClientConfig } from "../../labs/own/source.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { ConnectionId, Env, ProcessInput } from "../../sim/process.ts";
 import type { RedisServerMessage } from "../../systems/redis/core/protocol.ts";
@@ -63,7 +63,7 @@ export class Connections {
     if (links.length >= OPEN_MAX) throw new RangeError(`a client may have ${OPEN_MAX} connections`);
     if (peer === "redis" && !addresses.includes(address)) {
       this.state = { ...this.state, addresses: [...addresses, address] };
-      this.#env.out.emit?.({ type: "program-knows", name: "address", value: address });
+      this.#env.out.emit?.({ type: "program-knows", name: ADDRESS, value: address });
     }
     const named = this.#named(peer, address);
     const link = { id, peer, tries: named ? null : servers.length - 1, unsent: [], memory: WIRES[peer].blank };

@@ -11,7 +11,7 @@ import type { Env, Process, ProcessInput, Stamp } from "../../sim/process.ts";
 import { nearest } from "../../sim/timers.ts";
 import { keepStamp } from "../../systems/contract/driver.ts";
 import type { Guest, GuestCheckpoint } from "../guest.ts";
-import type { GuestEffect, GuestInput } from "../protocol.ts";
+import { type GuestEffect, type GuestInput, VARIABLES_MAX } from "../protocol.ts";
 import { type Arrival, Connections, type ConnectionsState } from "./connections.ts";
 import { type Order, type Step, Steps, type StepsState } from "./steps.ts";
 
@@ -32,6 +32,8 @@ interface State {
   depth: number;
   sections: number;
   timers: readonly Timer[];
+  /** As the trace shows them. */
+  variables: Readonly<Record<string, string>>;
 }
 
 interface Saved {
@@ -55,7 +57,7 @@ export class OwnClient implements Process {
   readonly #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
   #guest: Guest;
   #rng: Rng;
-  #state: State = { status: "not-started", turns: 0, line: 1, depth: 0, sections: 0, timers: [] };
+  #state: State = { status: "not-started", turns: 0, line: 1, depth: 0, sections: 0, timers: [], variables: {} };
 
   constructor(config: OwnClientConfig, guestFrom: (from?: GuestCheckpoint) => Guest, env: Env) {
     this.#config = config;
@@ -206,14 +208,30 @@ export class OwnClient implements Process {
       case "leave":
         return this.#setDepth(Math.max(0, state.depth - 1));
       case "log":
-        return this.#emit?.({ type: "program-knows", name: "log", value: effect.text });
-      case "statement":
+        return this.#emit?.({ type: "program-knows", name: "console.log", value: effect.text });
+      case "stopped":
         return;
+      case "passed":
+        return isBackground ? undefined : this.#trace(effect.lines, effect.variables);
       case "finished":
         return this.#setStatus(state.sections === 0 ? "gave-up" : "done");
       case "failed":
         return this.#fail(effect.message, effect.line, effect.isRefusal);
     }
+  }
+
+  #trace(lines: readonly number[], variables: State["variables"]): void {
+    // A turn inside a library says nothing new about the user's code.
+    if (lines.length === 0) return;
+    this.#steps.noteLines(lines);
+    // A variable keeps its last value after its scope ends, because that value often explains a later failure.
+    const before = new Map(Object.entries(this.#state.variables));
+    for (const [name, value] of Object.entries(variables)) {
+      if (before.get(name) === value || (!before.has(name) && before.size >= 2 * VARIABLES_MAX)) continue;
+      before.set(name, value);
+      this.#emit?.({ type: "program-knows", name, value });
+    }
+    this.#state.variables = Object.fromEntries(before);
   }
 
   /** An exception that nothing catches ends a Node process, with its timers and connections. */

@@ -6,6 +6,7 @@
  */
 import type { Micros } from "../../base/units.ts";
 import type { LabEvent, Waits } from "../../labs/events.ts";
+import { PASSED_MAX } from "../protocol.ts";
 
 export const MAIN = "main";
 
@@ -38,12 +39,14 @@ export interface StepsState {
   /** The debugger holds `main` back, and has let it pass this many steps. */
   held: boolean;
   passes: number;
+  /** The lines that the program has run since `main` last moved. */
+  via: readonly number[];
 }
 
 const copyOf = (state: StepsState): StepsState => ({ ...state, steps: state.steps.map((step) => ({ ...step })) });
 
 export class Steps {
-  #state: StepsState = { steps: [], freed: [], idle: null, held: false, passes: 0 };
+  #state: StepsState = { steps: [], freed: [], idle: null, held: false, passes: 0, via: [] };
   readonly #stepTime: Micros;
   readonly #emit: ((event: LabEvent) => void) | null;
 
@@ -103,6 +106,10 @@ export class Steps {
     if (main !== undefined) this.#show(main);
   }
 
+  noteLines(lines: readonly number[]): void {
+    this.#state.via = [...this.#state.via, ...lines].slice(-PASSED_MAX);
+  }
+
   letPass(): void {
     this.#state.passes += 1;
   }
@@ -117,8 +124,7 @@ export class Steps {
     if (wait === null) state.idle = null;
     if (wait === null || wait.label === state.idle || state.steps.some(({ thread }) => thread === MAIN)) return;
     state.idle = wait.label;
-    for (const waits of [null, wait.waits])
-      this.#emit?.({ type: "program-step", thread: MAIN, step: wait.label, waits });
+    for (const waits of [null, wait.waits]) this.#move(MAIN, wait.label, waits);
   }
 
   #arrive(step: Step, now: Micros): void {
@@ -138,6 +144,12 @@ export class Steps {
 
   #show({ thread, label, phase }: Step): void {
     const waits: Waits = phase === "waiting" ? "answer" : this.#state.held && thread === MAIN ? "held" : null;
-    if (thread !== null) this.#emit?.({ type: "program-step", thread, step: label, waits });
+    if (thread !== null) this.#move(thread, label, waits);
+  }
+
+  #move(thread: string, step: string | null, waits: Waits): void {
+    const via = thread === MAIN && waits !== "answer" ? this.#state.via : [];
+    if (via.length > 0) this.#state.via = [];
+    this.#emit?.({ type: "program-step", thread, step, waits, ...(via.length > 0 && { via }) });
   }
 }

@@ -1,6 +1,6 @@
 /** The guest's event loop. Everything in this folder runs inside QuickJS. */
-import type { Frame, GuestInput, Request, Start } from "../protocol.ts";
-import { show } from "./show.ts";
+import { type GuestInput, PASSED_MAX, type Request, type Start, VARIABLES_MAX } from "../protocol.ts";
+import { isData, show } from "./show.ts";
 
 declare const __emit: (json: string) => void;
 const send = __emit;
@@ -25,10 +25,11 @@ export const state = {
   start: { me: "", seed: [], work: 0, servers: [] } as Start,
   mono: 0,
   seed: [1, 2, 3, 4] as readonly number[],
-  isInspected: false,
+  isTraced: false,
 };
 let origin: Origin | null = null;
 let ids = 0;
+const passed: number[] = [];
 /** The host reads the line from this cell, because a guest that has hit a limit cannot be called. */
 const lineCell = new Int32Array(1);
 /** The first of the user's lines that each error passed through. */
@@ -54,7 +55,7 @@ export function currentLine(): number {
 export const statementLine = (): number => origin?.line ?? 0;
 
 export function emit(request: Request, line = currentLine()): void {
-  send(stringify({ ...request, line, frames: state.isInspected ? frames() : undefined }));
+  send(stringify({ ...request, line }));
 }
 
 /** Returns a function that runs `callback` under the present origin. */
@@ -95,20 +96,19 @@ export function unsupported(what: string, line?: number): never {
   throw new Error(message);
 }
 
-function frames(): Frame[] {
-  const list: Frame[] = [];
-  for (let at = origin; at !== null && list.length < 8; at = at.activation?.caller ?? null) {
-    const locals: Record<string, string> = {};
-    for (const name of at.names.split(" ").filter(Boolean)) {
+/** The variables of the current function and its callers. An inner one hides an outer one of the same name. */
+function variables(): Record<string, string> {
+  const found = new Map<string, string>();
+  for (let at = origin, depth = 0; at !== null && depth < 8; at = at.activation?.caller ?? null, depth += 1)
+    for (const name of at.names.split(" ").reverse())
       try {
-        locals[name] = show(at.read(name));
+        if (name === "" || name.length > 100 || found.has(name) || found.size === VARIABLES_MAX) continue;
+        const value = at.read(name);
+        if (isData(value)) found.set(name, show(value));
       } catch {
         // The variable is not initialised yet.
       }
-    }
-    list.push({ line: at.line, locals });
-  }
-  return list;
+  return Object.fromEntries([...found].reverse());
 }
 
 /** Skips functions that have returned. Otherwise a timer that sets itself again would grow the chain for ever. */
@@ -124,7 +124,7 @@ export const probes = {
   at(line: number, names: string, read: Origin["read"], activation: Activation | null): void {
     origin = { line, names, read, activation };
     lineCell[0] = line;
-    if (state.isInspected) emit({ type: "statement" }, line);
+    if (state.isTraced && passed.at(-1) !== line && passed.push(line) > PASSED_MAX) passed.shift();
   },
   threw(error: unknown, line: number): void {
     if (typeof error === "object" && error !== null && !thrownAt.has(error)) thrownAt.set(error, line);
@@ -138,9 +138,9 @@ export const probes = {
 /** What the host calls. */
 export const entries = {
   input(json: string): void {
-    const [input, mono, isInspected] = parse(json) as [GuestInput, number, boolean];
+    const [input, mono, isTraced] = parse(json) as [GuestInput, number, boolean];
     state.mono = mono;
-    state.isInspected = isInspected;
+    state.isTraced = isTraced;
     if (input.type === "start") return void Object.assign(state, { start: input, seed: input.seed });
     try {
       waiting.get(input.id)?.(input as never);
@@ -158,6 +158,7 @@ export const entries = {
       fail(error);
     }
   },
+  report: (): void => emit({ type: "passed", lines: passed.splice(0), variables: variables() }, 0),
   fail,
   mark: (value: number): void => void (lineCell[0] = value),
 };

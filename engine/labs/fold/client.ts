@@ -66,13 +66,13 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
 /** A thread also emits its step when it blocks, and when it is held back or released. Neither is a move. */
 function threadAfter(
   threads: readonly ThreadView[],
-  { thread: name, step, waits }: Extract<LabEvent, { type: "program-step" }>,
+  { thread: name, step, waits, via }: Extract<LabEvent, { type: "program-step" }>,
   { at, id }: TraceEvent,
 ): ThreadView {
   const before = threads.find((thread) => thread.name === name);
-  if (before?.step === step && (isBlocked({ waits }) || !isBlocked(before)))
-    return { name, step, previous: before.previous, arrival: before.arrival, since: at, waits };
-  return { name, step, previous: before?.step ?? null, arrival: id, since: at, waits };
+  if (before?.step === step && via === undefined && (isBlocked({ waits }) || !isBlocked(before)))
+    return { ...before, since: at, waits };
+  return { name, step, previous: before?.step ?? null, arrival: id, since: at, waits, ...(via && { via }) };
 }
 
 /** Whether any running client is acquiring or waiting for the lock. */

@@ -4,7 +4,7 @@
  * A comparison or a loop header is not a step, so it has no trace event. Its marker names the moves that pass it
  * instead: a client that moves from `read` to `work` must have found that it is first in the queue.
  */
-import type { Move } from "../threads.ts";
+import { type Move, ownLinesOf } from "../threads.ts";
 import type { MarkedLine, MovePattern } from "./lines.ts";
 
 /** The line of a step, or -1 if it has none or runs in the background. */
@@ -18,6 +18,8 @@ function matches({ from, to }: MovePattern, { previous, step }: Move): boolean {
 
 /** The lines that a move passes, in order, and then the line of its new step. */
 export function linesOfMove(lines: readonly MarkedLine[], move: Move): readonly number[] {
+  const own = ownLinesOf(move);
+  if (own !== null) return own.map((line) => line - 1);
   const [from, to] = [lineOf(lines, move.previous), lineOf(lines, move.step)];
   const passed = [...lines.keys()].filter(
     (i) => i !== from && i !== to && lines[i]?.passes?.some((pattern) => matches(pattern, move)),

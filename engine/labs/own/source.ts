@@ -25,11 +25,16 @@ export interface LabSource {
   readonly hasFixedWork: boolean;
   /** The Redis addresses that it connects to. With independent servers, the nth stands for the nth server. */
   readonly addresses: readonly string[];
+  /** The trace leaves out the clients' lines and variables, which only the debugger needs. A search is then faster. */
+  readonly isTerse?: true;
 }
 
 /** Always true for a built-in program. */
 export const isHolderShown = (source: LabSource | undefined): boolean =>
   source === undefined || source.holder === "key" || source.holder === "prefix";
+
+/** The name under which a client reports each Redis address. No variable can have it. */
+export const ADDRESS = "@address";
 
 /** A step of a user's program is labelled `LINE NAME`. */
 export const lineOfStep = (step: string): number | null => Number.parseInt(step, 10) || null;
@@ -48,8 +53,36 @@ export interface OwnClientConfig {
   readonly isIndependent: boolean;
 }
 
+export const LIBRARIES = ["etcd3", "ioredis", "redis-semaphore", "redlock"] as const;
+export type Library = (typeof LIBRARIES)[number];
+
+/** The libraries that a program may import. It needs no compiler, so a host can tell what to load. */
+export const librariesIn = (text: string): Library[] => LIBRARIES.filter((name) => text.includes(name));
+
+/** Why a program cannot be tested, as a sentence. `line` is 0 if no line is to blame. */
+export interface Untested {
+  readonly untested: string;
+  readonly line: number;
+}
+
+/** Some built-in functions escape the runtime's budget, so a host stops a thread that spends this long in them. */
+export const STALL_SECONDS = 10;
+export const STALLED: Untested = {
+  untested: `The program spent more than ${STALL_SECONDS} s of real time in built-in functions.`,
+  line: 0,
+};
+
+export interface OwnServers {
+  readonly system: "etcd" | "redis";
+  readonly servers?: number;
+  readonly independent?: boolean;
+}
+
 export interface GuestEngine {
   readonly runtime: LabSource["runtime"];
+  has(library: Library): boolean;
+  /** Compiles the program, and returns the servers that it asks for. */
+  read(text: string): OwnServers | Untested;
   client(config: OwnClientConfig, env: Env): Process;
 }
 
@@ -59,7 +92,16 @@ export function installGuestEngine(engine: GuestEngine): void {
   installed = engine;
 }
 
-export function guestEngine(): GuestEngine {
-  if (installed === undefined) throw new Error("This run has a program of its own, which only `lockstep check` runs.");
-  return installed;
+const MISSING = "A program of the user's needs the runtime, with the libraries: ";
+
+/** Throws unless the runtime and the program's libraries are loaded. The host can then load them, and call again. */
+export function guestEngineFor(text: string): GuestEngine {
+  const [engine, libraries] = [installed, librariesIn(text)];
+  if (engine !== undefined && libraries.every((name) => engine.has(name))) return engine;
+  throw new Error(MISSING + libraries.join(", "));
+}
+
+/** The libraries to load after this error, or null if it has another cause. Only its message survives a worker. */
+export function missingLibrariesIn(error: unknown): Library[] | null {
+  return error instanceof Error && error.message.includes(MISSING) ? librariesIn(error.message) : null;
 }

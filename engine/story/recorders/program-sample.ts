@@ -35,7 +35,7 @@ export function sampleOf(client: LabClientView, lab: LabView, startsAt: Micros):
     ...(value !== undefined && { value }),
     ...(order !== null && { order }),
     ...(watches !== null && { watches }),
-    ...(step === names.steps.write && { write: waits === "answer" ? "sent" : "ready" }),
+    ...(step?.replace(/^\d+ /, "") === names.steps.write && { write: waits === "answer" ? "sent" : "ready" }),
   };
 }
 

@@ -1,12 +1,22 @@
 /** Runs one trial from the start, with the recording that replays it. */
 import { accountIn } from "../../systems/all/account.ts";
+import type { RunSpec } from "../../scenario/config.ts";
 import { Fold } from "../../scenario/fold/fold.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import { TraceHash } from "../../trace/hash.ts";
 import { LabExecution } from "./lab-execution.ts";
+import { withLab } from "./lab-setups.ts";
 import type { LabTrial, LabTrialRun } from "./lab-types.ts";
 
-export function runTrial(registry: SystemRegistry, { spec, faults, setup }: LabTrial): LabTrialRun {
+function withFullTrace(spec: RunSpec): RunSpec {
+  const { lab } = spec.config;
+  if (lab?.source === undefined) return spec;
+  const { isTerse: _, ...source } = lab.source;
+  return withLab(spec, { ...lab, source });
+}
+
+export function runTrial(registry: SystemRegistry, trial: LabTrial): LabTrialRun {
+  const [spec, { faults, setup }] = [withFullTrace(trial.spec), trial];
   const hash = new TraceHash();
   const fold = new Fold(spec.config, registry.parts(spec.config, null, spec.engine), undefined, true);
   const execution = new LabExecution(registry, spec, {

@@ -26,7 +26,12 @@ export const DOOR_MESSAGES = defineMessages({
     search: "Search it yourself",
     compare: "Compare all locks",
     safeAbout:
-      "There are two ways to find out. Each injects one fault at a time, and shows you the run that breaks the lock.",
+      "There are three ways to find out. Each injects one fault at a time, and shows you the run that breaks the lock.",
+    editor: {
+      title: "Paste your code",
+      when: "Use it when your lock is in JavaScript or TypeScript, on ioredis, redlock, redis-semaphore or etcd3. Your code runs in this browser, and the line that breaks is marked. This command does the same in a terminal or in CI:",
+      open: "Edit a lock",
+    },
     reportCard: {
       title: "The report card",
       when: "Use it when your lock follows a known recipe on etcd, ZooKeeper, Redis, PostgreSQL or Kubernetes. Choose the recipe and your own settings, such as the TTL. It runs in this browser, and takes about ten seconds.",
@@ -94,7 +99,12 @@ export const DOOR_MESSAGES = defineMessages({
     watch: "看看它如何工作",
     search: "自己搜索一遍",
     compare: "比较所有的锁",
-    safeAbout: "有两种办法可以知道。它们都是每次注入一个故障，再把让锁出错的那次运行展示给你。",
+    safeAbout: "有三种办法可以知道。它们都是每次注入一个故障，再把让锁出错的那次运行展示给你。",
+    editor: {
+      title: "粘贴你的代码",
+      when: "如果你的锁用 JavaScript 或 TypeScript 写成，基于 ioredis、redlock、redis-semaphore 或 etcd3，就用它。代码在浏览器里运行，出错的那一行会被标出来。这条命令在终端或 CI 里做同样的事：",
+      open: "编辑一把锁",
+    },
     reportCard: {
       title: "成绩单",
       when: "如果你的锁采用 etcd、ZooKeeper、Redis、PostgreSQL 或 Kubernetes 上的常见方案，就用它。选好方案和你自己的设置（例如 TTL）。它在浏览器里运行，大约十秒。",

@@ -11,6 +11,20 @@ export function Safe() {
       </p>
       <section>
         <h2>
+          <Say what={({ editor }) => editor.title} />
+        </h2>
+        <p>
+          <Say what={({ editor }) => editor.when} />
+        </p>
+        <code>npx --no-install lockstep check my-lock.ts</code>
+        <p className="ways">
+          <a className="button" href="../../?sandbox=locks&edit">
+            <Say what={({ editor }) => editor.open} />
+          </a>
+        </p>
+      </section>
+      <section>
+        <h2>
           <Say what={({ reportCard }) => reportCard.title} />
         </h2>
         <p>

@@ -38,7 +38,7 @@ export function LiveView({ player, subject, show }: Props) {
   return (
     <RunIdContext value={player.runId}>
       <PlaybackProvider playback={player}>
-        <Card>
+        <Card hasCode={subject.spec.config.lab?.source !== undefined}>
           <StageViewport grows>{started || replays ? <Running /> : <Poster subject={subject} />}</StageViewport>
           {useShows("caption") ? <Caption subject={subject} show={show} /> : null}
           <div className={css["bar"]}>

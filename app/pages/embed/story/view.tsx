@@ -50,7 +50,11 @@ export function StoryView({ presentation, page }: Props) {
   const hasControls = started && options.act !== "none";
   return (
     <PlaybackContext value={presentation}>
-      <Card isStory isAuthored={isAuthored && !isCase}>
+      <Card
+        isStory
+        isAuthored={isAuthored && !isCase}
+        hasCode={presentation.story.spec.config.lab?.source !== undefined}
+      >
         <StageViewport>
           <Stage />
         </StageViewport>

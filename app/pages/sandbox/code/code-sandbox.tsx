@@ -1,0 +1,135 @@
+/** The lock sandbox for a user's program: the editor and its debugger, beside the search's verdicts and the stage. */
+import { useEffect, useMemo, useState } from "react";
+import { present } from "../../../../engine/index.ts";
+import { type LabSource, reportCardOf } from "../../../../engine/lab-stories.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
+import { usePlayer, useRunState } from "../../../playback/live/use.ts";
+import { verdictOf } from "../../../playback/store/lock-facts.ts";
+import { useSelectedClient } from "../../../views/debugger/selection.ts";
+import { closeDebugger, setOwnBreakpoints, useSession } from "../../../views/debugger/session.ts";
+import { useClients, usePositionOf } from "../../../views/debugger/use-clients.ts";
+import { LockStage } from "../../../views/lock/stage.tsx";
+import { listingId } from "../../../views/panels/code/listings.ts";
+import { type LabSpec, refusalIn, STARTING, useSearch } from "../../search/search.ts";
+import { endIdleWorkers, repeatTrial } from "../../search/worker.ts";
+import { Frame } from "../frame.tsx";
+import type { Panel } from "../panel-state.ts";
+import css from "./code.module.css";
+import { Editor } from "./editor.tsx";
+import { type Finding, findingOf } from "./finding.ts";
+import { Inspector } from "./inspector.tsx";
+import type { LineNote } from "./marks.ts";
+import { CODE_MESSAGES } from "./messages.ts";
+import { clientMarksOf, errorNotes, findingNote } from "./notes.ts";
+import { play } from "./start.ts";
+import { Toolbar } from "./toolbar.tsx";
+import { type Program, useProgram } from "./use-program.ts";
+import { VerdictStrip } from "./verdict-strip.tsx";
+
+export { openEditor } from "./start.ts";
+
+interface Props {
+  /** That of the run on screen. */
+  readonly source: LabSource;
+  readonly panels: readonly Panel[];
+  readonly onCard: () => void;
+  readonly onBack: () => void;
+}
+
+export default function CodeSandbox({ source, panels, onCard, onBack }: Props) {
+  const [player, lang] = [usePlayer(), useLang()];
+  const running = useRunState(({ spec }) => spec) as LabSpec;
+  const program = useProgram(source.text);
+  const { outcome, text } = program;
+  const spec = outcome && "spec" in outcome ? outcome.spec : undefined;
+  const [, { singles }, found] = useSearch(spec ?? running, spec !== undefined);
+  const results = spec && found;
+  const card = useMemo(() => (results ? reportCardOf(results) : []), [results]);
+  const finding = results ? findingOf(card, results, text) : undefined;
+  const lab = present((spec ?? running).config.lab, "a lab");
+
+  useEffect(
+    () => () => {
+      endIdleWorkers();
+      closeDebugger(player);
+    },
+    [player],
+  );
+  const isOver = useRunState(({ view }) => view.lab !== null && verdictOf(view.lab).is === "over");
+  useEffect(() => {
+    if (isOver) player.pause();
+  }, [isOver, player]);
+
+  const refusal = spec && refusalIn(singles);
+  const thrown = results?.plan.baselines.flatMap(({ troubles }) => troubles) ?? [];
+  const notes = [
+    ...(finding ? [findingNote(finding, lab, lang)] : []),
+    ...errorNotes([...(refusal ? [refusal] : []), ...thrown], lang),
+  ];
+  const controls = (
+    <>
+      <Toolbar {...{ program, source, onBack }} current={spec?.config.lab.source} />
+      <Workbench {...{ program, source, finding, notes }} />
+    </>
+  );
+  const subject = (
+    <div className={css["subject"]}>
+      <VerdictStrip {...{ lab, card, onCard }} pass={spec ? singles : outcome ? null : STARTING} />
+      <LockStage />
+    </div>
+  );
+  return <Frame isWide {...{ controls, subject, panels }} />;
+}
+
+interface WorkbenchProps {
+  readonly program: Program;
+  readonly source: LabSource;
+  readonly finding: Finding | undefined;
+  readonly notes: readonly LineNote[];
+}
+
+/** The part that follows the playhead. */
+function Workbench({ program: { text, outcome, isKept, edit }, source, finding, notes }: WorkbenchProps) {
+  const [player, messages] = [usePlayer(), useMessages(CODE_MESSAGES)];
+  const [clients = [], selectedId, positionOf] = [useClients(), useSelectedClient(), usePositionOf()];
+  const isStepping = useSession(({ report }) => report !== null);
+  const [lines, setLines] = useState<readonly number[]>([]);
+  const selected = clients.find(({ id }) => id === selectedId) ?? clients[0];
+  const listing = selected && listingId(selected);
+  useEffect(() => {
+    if (listing !== undefined) setOwnBreakpoints(player, listing, lines);
+  }, [player, listing, lines]);
+
+  const watch = async ({ trial, failure }: Finding): Promise<void> => {
+    const { recording, injected } = await repeatTrial(trial, failure);
+    useSelectedClient.setState(injected[0]?.fault.client ?? failure.client, true);
+    await play(player, recording.spec, recording.commands);
+  };
+  const problem = outcome && "untested" in outcome ? outcome : undefined;
+  const marks = clientMarksOf(text === source.text ? clients : [], positionOf);
+  const stepped = isStepping && selected ? positionOf(selected).line : undefined;
+  const all = problem ? (problem.line === 0 ? [] : [{ line: problem.line, title: problem.untested }]) : notes;
+  return (
+    <>
+      <Editor
+        {...{ text }}
+        label={messages.editor}
+        clients={marks}
+        notes={all}
+        shownLine={stepped === undefined ? notes[0]?.line : stepped + 1}
+        onEdit={edit}
+        onBreakpoints={setLines}
+        onAction={() => void (finding && watch(finding).catch((thrown: unknown) => player.reportError(thrown)))}
+      />
+      {selected && (
+        <Inspector
+          {...{ clients, selected }}
+          problem={
+            problem && `${messages.problem(problem.line, problem.untested.replace(/\.?$/, "."))} ${messages.lastGood}`
+          }
+          hint={finding?.hint ? messages.hints[finding.hint] : isKept ? messages.hint : messages.notSaved}
+        />
+      )}
+    </>
+  );
+}

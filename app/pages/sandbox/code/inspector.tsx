@@ -1,0 +1,47 @@
+/** Below the editor: a line of status, the clients' variables, and their Step buttons. */
+import { type ReactNode, useEffect } from "react";
+import { type LabClientView } from "../../../../engine/index.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { usePlayer } from "../../../playback/live/use.ts";
+import { LINE_MESSAGES } from "../../../views/debugger/line-messages.ts";
+import { DEBUGGER_MESSAGES } from "../../../views/debugger/messages.ts";
+import { sentenceOf } from "../../../views/debugger/report.ts";
+import { followRun, restart, stepBack, useSession } from "../../../views/debugger/session.ts";
+import { pageOf, StepButtons } from "../../../views/debugger/step-buttons.tsx";
+import { Variables } from "../../../views/debugger/variables.tsx";
+import css from "./code.module.css";
+
+interface Props {
+  readonly clients: readonly LabClientView[];
+  readonly selected: LabClientView;
+  /** It comes before the sentence about the last step, and `hint` after it. */
+  readonly problem: ReactNode;
+  readonly hint: string;
+}
+
+export function Inspector({ clients, selected, problem, hint }: Props) {
+  const [words, phrases] = [useMessages(DEBUGGER_MESSAGES), useMessages(LINE_MESSAGES)];
+  const player = usePlayer();
+  useEffect(() => followRun(player), [player]);
+  const report = useSession((session) => session.report);
+  const page = pageOf(clients, selected);
+  return (
+    <section className={css["inspector"]} aria-label={words.debugger} data-panel="code" tabIndex={-1}>
+      <output data-problem={problem ? "" : undefined}>
+        {problem || (report === null ? hint : sentenceOf(report, words, phrases))}
+      </output>
+      <Variables clients={page.clients} selected={selected} />
+      <footer>
+        <div>
+          <button type="button" className={css["link"]} onClick={() => void restart(player)}>
+            {words.restart}
+          </button>
+          <button type="button" className={css["link"]} onClick={() => void stepBack(player, selected.id)}>
+            {words.stepBack}
+          </button>
+        </div>
+        <StepButtons {...page} selected={selected} />
+      </footer>
+    </section>
+  );
+}

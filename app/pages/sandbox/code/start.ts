@@ -1,0 +1,55 @@
+/** Starts runs of a user's program in the sandbox. */
+import { present, type Recorded, type RunSpec } from "../../../../engine/index.ts";
+import { backingSystemOf, type LabConfig } from "../../../../engine/lab-stories.ts";
+import type { LivePlayback } from "../../../playback/live/controls.ts";
+import { prepareProgram } from "../../search/program.ts";
+import { loadDraft } from "./draft.ts";
+
+const FILES = import.meta.glob<string>("../../../../engine/labs/own/starting-points/*.txt", {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
+
+export const STARTING_IDS = [
+  "etcd-buggy",
+  "etcd-fixed",
+  "redis-buggy",
+  "redis-fixed",
+  "redlock",
+  "redis-semaphore",
+] as const;
+export type StartingId = (typeof STARTING_IDS)[number];
+
+export const STARTING_POINTS: ReadonlyMap<string, string> = new Map(
+  STARTING_IDS.map((id) => [id, present(FILES[`../../../../engine/labs/own/starting-points/${id}.txt`], id)]),
+);
+
+/** The other systems have no client library here. Like etcd, they give out fencing tokens. */
+export function nearestTo({ system, variant }: LabConfig): StartingId {
+  if (system === "redlock") return "redlock";
+  if (system === "redisson") return "redis-semaphore";
+  const isFixed = variant === "mended" || variant === "counted";
+  if (backingSystemOf(system) === "redis") return isFixed ? "redis-fixed" : "redis-buggy";
+  return "etcd-buggy";
+}
+
+export async function play(player: LivePlayback, spec: RunSpec, commands?: readonly Recorded[]): Promise<void> {
+  if (!(await player.restart(spec, commands))) return;
+  // No client moves during the servers' warm-up.
+  await player.runTo(spec.config.lab?.warmUp ?? 0);
+  player.play();
+}
+
+/** @param from a starting point's id, or the built-in lab on screen. A draft comes before the latter. */
+export async function openEditor(player: LivePlayback, from: string | LabConfig): Promise<void> {
+  const named = typeof from === "string" ? STARTING_POINTS.get(from) : undefined;
+  if (typeof from === "string" && from !== "" && named === undefined)
+    player.report({ kind: "parameter", name: "edit", value: from.slice(0, 40) });
+  const starting = named ?? STARTING_POINTS.get(typeof from === "string" ? STARTING_IDS[0] : nearestTo(from));
+  const first = await prepareProgram(named ?? loadDraft()?.ran ?? present(starting, "a starting point"));
+  const prepared = "spec" in first ? first : await prepareProgram(present(starting, "a starting point"));
+  if ("untested" in prepared) throw new Error(prepared.untested);
+  player.setSpeed(1);
+  await play(player, prepared.spec);
+}

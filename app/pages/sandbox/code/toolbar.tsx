@@ -1,0 +1,76 @@
+/** Above the editor: where the text comes from, and what it runs on. */
+import { useState } from "react";
+import { SOURCE_MAX } from "../../../../engine/index.ts";
+import { type LabSource, librariesIn } from "../../../../engine/lab-stories.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { FileButton } from "../../../shared/ui/file-button.tsx";
+import { Button } from "../../../shared/ui/button.tsx";
+import { saveFile } from "../../../shared/ui/save-file.ts";
+import { Select } from "../../../shared/ui/select.tsx";
+import { SEARCH_MESSAGES } from "../../search/messages.ts";
+import css from "./code.module.css";
+import { loadDraft } from "./draft.ts";
+import { CODE_MESSAGES } from "./messages.ts";
+import { decodeSource } from "./source-file.ts";
+import { STARTING_IDS, STARTING_POINTS } from "./start.ts";
+import { type Program, startingPointOf } from "./use-program.ts";
+
+interface Props {
+  readonly program: Program;
+  /** That of the run on screen, and the same text as this page measures it. */
+  readonly source: LabSource;
+  readonly current: LabSource | undefined;
+  readonly onBack: () => void;
+}
+
+export function Toolbar({ program: { text, isLinked, edit }, source, current, onBack }: Props) {
+  const [messages, { back }] = [useMessages(CODE_MESSAGES), useMessages(SEARCH_MESSAGES)];
+  const [refused, setRefused] = useState<{ readonly name: string; readonly text: string } | null>(null);
+  const [chosen = "", draft = text] = [startingPointOf(text), loadDraft()?.text];
+  const options = [
+    ...(chosen === "" ? [{ value: "", text: isLinked ? messages.linked : messages.edited }] : []),
+    ...(draft === text ? [] : [{ value: "draft", text: messages.draft }]),
+    ...STARTING_IDS.map((value) => ({ value, text: messages.startingPoints[value] })),
+  ];
+  const open = async (file: File): Promise<void> => {
+    const read = file.size > 4 * SOURCE_MAX ? null : decodeSource(new Uint8Array(await file.arrayBuffer()));
+    if (read === null || read.length > SOURCE_MAX) setRefused({ name: file.name, text });
+    else edit(read);
+  };
+  const { runtime } = current ?? source;
+  const libraries = librariesIn(source.text).flatMap((name) =>
+    name in runtime ? messages.unmodified(`${name} ${runtime[name]}`) : [],
+  );
+  const differs = JSON.stringify(runtime) !== JSON.stringify(source.runtime);
+  return (
+    <div className={css["toolbar"]}>
+      <header>
+        <h2>{messages.title}</h2>
+        <button type="button" className={css["link"]} onClick={onBack}>
+          {back}
+        </button>
+      </header>
+      <div className={css["source"]}>
+        <Select
+          label={messages.startFrom}
+          value={chosen}
+          options={options}
+          onChange={(id) => edit(STARTING_POINTS.get(id) ?? draft)}
+        />
+        <FileButton label={messages.open} accept=".ts,.mts,.js,.mjs" onFile={(file) => void open(file)} />
+        <Button onClick={() => saveFile(new Blob([text], { type: "text/plain" }), "lock.ts")}>{messages.save}</Button>
+      </div>
+      {refused?.text === text ? (
+        <p role="alert">{messages.notText(refused.name, SOURCE_MAX)}</p>
+      ) : (
+        <p>
+          {[
+            ...(isLinked ? [<b key="author">{messages.authors} </b>] : []),
+            ...(differs ? [<b key="runtime">{messages.otherRuntime} </b>] : []),
+            [...libraries, messages.inBrowser].join(" · "),
+          ]}
+        </p>
+      )}
+    </div>
+  );
+}

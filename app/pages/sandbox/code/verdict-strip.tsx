@@ -1,0 +1,75 @@
+/** The search's verdicts in three words, and its progress. */
+import { type LabConfig, type PlacedCell, PROPERTIES } from "../../../../engine/lab-stories.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { serverRoleOf } from "../../search/lab-terms.ts";
+import { SEARCH_MESSAGES } from "../../search/messages.ts";
+import { SIGNS } from "../../search/report-card.tsx";
+import { type Pass, refusalIn, runsOf } from "../../search/search.ts";
+import { NoWorker } from "../../search/worker.ts";
+import css from "./code.module.css";
+import { summaryOf } from "./finding.ts";
+import { CODE_MESSAGES } from "./messages.ts";
+
+interface Props {
+  readonly lab: LabConfig;
+  readonly card: readonly PlacedCell[];
+  /** Null while the text does not run. */
+  readonly pass: Pass | null;
+  readonly onCard: () => void;
+}
+
+export function VerdictStrip({ lab, card, pass, onCard }: Props) {
+  const [own, search] = [useMessages(CODE_MESSAGES), useMessages(SEARCH_MESSAGES)];
+  const { status, plan = null, jobs = [], error } = pass ?? {};
+  const isRefused = pass !== null && refusalIn(pass) !== undefined;
+  const isSearching = !isRefused && (status === "running" || status === "cancelled");
+  const done = jobs.filter(Boolean).length;
+
+  function wordsOf(cell: PlacedCell | undefined): readonly [verdict: PlacedCell["verdict"], detail: string] {
+    if (cell === undefined) return [isSearching ? "pending" : "not-tested", ""];
+    if (cell.verdict === "pending") return cell.runs > 0 ? ["held", own.soFar] : ["pending", ""];
+    if (cell.verdict !== "violated") return [cell.verdict, cell.verdict === "held" ? "" : search.detail(cell)];
+    return ["violated", cell.row === "none" ? own.withoutFault : own.by(search.faultName(cell.row, serverRoleOf(lab)))];
+  }
+
+  function progressText(): string {
+    if (status === "failed")
+      return error instanceof NoWorker ? search.noWorker : search.threw(error instanceof Error ? error.message : "");
+    if (isRefused) return search.whyUntested("refused", "overlap");
+    if (plan === null) return isSearching ? own.starting : own.waits;
+    if (isSearching) return own.searching(Math.floor((100 * done) / Math.max(1, plan.jobs.length)));
+    const untested = PROPERTIES.map((property) => summaryOf(card, property)).find((cell) => cell?.reason);
+    return untested?.reason
+      ? search.whyUntested(untested.reason, untested.property)
+      : own.searched(plan.baselines.length + runsOf({ jobs }).length);
+  }
+
+  return (
+    <section
+      className={css["strip"]}
+      aria-label={own.verdicts}
+      data-status={isSearching ? "running" : (status ?? "waiting")}
+    >
+      <dl aria-live={isSearching ? "off" : "polite"}>
+        {PROPERTIES.map((property) => {
+          const [verdict, detail] = wordsOf(summaryOf(card, property));
+          return (
+            <div key={property}>
+              <dt>{search.properties[property]}</dt>
+              <dd data-state={verdict}>
+                <span aria-hidden>{SIGNS[verdict]}</span> <b>{search.verdicts[verdict]}</b> {detail}
+              </dd>
+            </div>
+          );
+        })}
+      </dl>
+      <footer>
+        <p title={progressText()}>{progressText()}</p>
+        {isSearching ? <progress aria-label={search.progressLabel} max={plan?.jobs.length || 1} value={done} /> : null}
+        <button type="button" className={css["link"]} onClick={onCard}>
+          {search.card}
+        </button>
+      </footer>
+    </section>
+  );
+}

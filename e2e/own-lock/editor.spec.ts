@@ -1,0 +1,172 @@
+/** A user's own lock in the page. */
+import { readFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
+import AxeBuilder from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
+import { sample } from "../../engine/harness/own-locks/samples.ts";
+import { addSuggested, download } from "../annotate/editor.ts";
+import { shareLink, virtualTime } from "../cluster.ts";
+import { expect, test } from "../harness.ts";
+import { chooseInMenu } from "../header.ts";
+import { scratchFolder } from "../installed.ts";
+import { expectCleanLayout } from "../layout/check.ts";
+import { dropFile, editor, openEditor, press, replaceText, SEARCH, status, verdicts } from "./editor.ts";
+
+test.slow();
+test.use({ actionTimeout: 30_000 });
+
+const LONG = { tag: "@long" };
+const REDIS = sample("redis-buggy");
+const counter = (page: Page) => page.getByRole("group", { name: "Shared counter" });
+const variable = (page: Page, name: string) =>
+  page
+    .getByRole("row")
+    .filter({ has: page.getByRole("rowheader", { name, exact: true }) })
+    .getByRole("cell");
+const lineNumber = (page: Page, line: number) =>
+  page.locator(".cm-lineNumbers").getByText(String(line), { exact: true });
+
+test("the runtime loads only with the editor, which marks the line that breaks and plays that run", async ({
+  page,
+}) => {
+  const loaded: string[] = [];
+  page.on("request", (request) =>
+    loaded.push(...(/guest-(?:core|library-[a-z\d]+)|code-sandbox/.exec(request.url()) ?? [])),
+  );
+  await page.goto("/?sandbox=locks");
+  await expect(page.getByText("C watches B").first()).toBeVisible();
+  expect(loaded).toEqual([]);
+  await press(page, "Edit this lock");
+  await expect(editor(page)).toContainText(/A(?:’s request)? here .*an increment is lost/, SEARCH);
+  expect(new Set(loaded)).toEqual(new Set(["code-sandbox", "guest-core", "guest-library-etcd3"]));
+  await expect(verdicts(page)).toContainText(/Counter stays right. Violated/);
+
+  await press(page, "Watch");
+  await expect(counter(page)).toContainText("should be 2", SEARCH);
+  await expect(variable(page, "n")).toHaveText(["0", "0"]);
+  await press(page, "Report card");
+  await press(page, "By line");
+  await expect(page.getByRole("rowheader", { name: "17 await counter.write(n + 1, token);" })).toBeVisible();
+});
+
+test("a broken text keeps the last good run, and a draft survives a reload", async ({ page }) => {
+  await openEditor(page, "redis-buggy", REDIS.replaceAll('"job"', '"<b>mine"'));
+  await expect(page.locator("[data-panel=lock]")).toContainText("<b>mine");
+  await replaceText(page, REDIS.replace("await work();", "for (;;) {}"));
+  await expect(status(page)).toContainText("Line 10: The client ran too many steps");
+  await replaceText(page, REDIS.replace("const n =", "const ="));
+  await expect(status(page)).toContainText(/Line 9: SyntaxError.*The last good run stays/);
+  await page.reload();
+  await expect(editor(page)).toContainText("const = await");
+  await expect(page.locator("[data-panel=lock]")).toContainText("<b>mine");
+});
+
+test("clients step line by line, and stop at a breakpoint on a line without a request", async ({ page }) => {
+  await openEditor(page, "redis-buggy", REDIS.replace("await work();", "const next = n + 1;\nawait work();"));
+  await expect(verdicts(page)).toContainText("%");
+  await press(page, "Restart and step");
+  for (const effect of [/finish line 6/, /run line 6/, /line 8/, /line 9/, /line 10/])
+    await page
+      .getByRole("button", { name: /^Step A/ })
+      .filter({ hasText: effect })
+      .click();
+  await expect(page.getByRole("button", { name: /^Step A/ })).toContainText("line 11");
+  await expect(variable(page, "next").first()).toHaveText("1");
+  for (const _ of [1, 2]) await press(page, "Step back");
+  await expect(page.getByRole("button", { name: /^Step A/ })).toContainText("line 9");
+  await expect(variable(page, "next")).toHaveCount(0);
+
+  await press(page, "Restart and step");
+  await lineNumber(page, 10).click();
+  await press(page, "Play");
+  await expect(status(page)).toContainText(/A .*line 10/);
+  await press(page, "Play");
+  await expect(status(page)).toContainText(/[BC] .*line 10/);
+  await expect(variable(page, "n")).toContainText(["1"]);
+});
+
+test("a fix clears the card, and a link shows the same card to another reader", LONG, async ({ page, browser }) => {
+  test.setTimeout(600_000);
+  await page.goto("/stories/");
+  await page.getByRole("link", { name: "Is my lock safe?" }).click();
+  await page.getByRole("link", { name: "Edit a lock" }).click();
+  await expect(status(page)).toContainText("Pass the token to counter.read too", SEARCH);
+  await editor(page).getByText("read", { exact: true }).dblclick();
+  for (const key of ["End", "ArrowLeft", "ArrowLeft"]) await page.keyboard.press(key);
+  await page.keyboard.type("token");
+  await expect(verdicts(page)).toHaveAttribute("data-status", "done", SEARCH);
+  await expect(verdicts(page)).not.toContainText("Violated");
+
+  const reader = await browser.newPage();
+  await reader.goto(await shareLink(page));
+  await expect(verdicts(reader)).toHaveAttribute("data-status", "done", SEARCH);
+  expect(await verdicts(reader).innerText()).toBe(await verdicts(page).innerText());
+  await reader.close();
+});
+
+test("the page stays usable after a built-in function that never ends", LONG, async ({ page }) => {
+  await openEditor(page, "redis-buggy", REDIS.replace("await work();", "new Array(2 ** 32 - 1).includes(1);"));
+  await expect(status(page)).toContainText("real time in built-in functions", SEARCH);
+  await replaceText(page, REDIS.replaceAll('"job"', '"again"'));
+  await expect(page.locator("[data-panel=lock]")).toContainText("again");
+  await expect(verdicts(page)).toContainText("Violated", SEARCH);
+});
+
+test("files are opened and saved, names are completed, and another runtime is announced", LONG, async ({ page }) => {
+  await openEditor(page, "redis-buggy");
+  const buffer = Buffer.from(`\ufeff${sample("semaphore-mutex.ts").replaceAll("\n", "\r\n")}`, "utf16le");
+  await page.locator("main input[type=file]").setInputFiles({ name: "mine.ts", mimeType: "text/plain", buffer });
+  await expect(page.getByText("redis-semaphore 5.8.0, unmodified")).toBeVisible();
+  expect(readFileSync(await download(page, /^Save$/, scratchFolder()), "utf8")).toBe(sample("semaphore-mutex.ts"));
+
+  await expect.poll(() => virtualTime(page)).toBeGreaterThan(0);
+  await press(page, "Share");
+  const file = readFileSync(await download(page, /run file/i, scratchFolder()), "utf8");
+  await page.keyboard.press("Escape");
+  await dropFile(page, file.replace("5.8.0", "5.0.0"));
+  await expect(page.getByText("recorded with other versions")).toBeVisible();
+
+  await editor(page).focus();
+  await page.keyboard.press("ControlOrMeta+End");
+  await page.keyboard.type("counter.");
+  await expect(page.getByRole("listbox").getByRole("option")).toHaveText([/^read/, /^write/]);
+});
+
+test("a counterexample is explained, annotated and played offline", LONG, async ({ page, context }) => {
+  await openEditor(page, "etcd-buggy", sample("etcd-writes-fenced.ts"));
+  await expect(page.getByRole("button", { name: "Watch" })).toBeVisible(SEARCH);
+  await press(page, "Watch");
+  await expect(counter(page)).toContainText("should be 2", SEARCH);
+  await expect(variable(page, "n")).toHaveText(["0", "0"]);
+  await page.getByRole("button", { name: /^Why/ }).first().click();
+  await expect(page.getByRole("dialog").getByRole("listitem").first()).toBeVisible();
+  await page.keyboard.press("Escape");
+
+  await chooseInMenu(page, "Annotate");
+  await page.getByLabel("Your title").fill("Our lock");
+  await addSuggested(page, /A gets the lock/, "A takes it.");
+  const file = await download(page, /^Download as HTML/, scratchFolder());
+  expect(readFileSync(file).length).toBeLessThanOrEqual(2_000_000);
+  await context.setOffline(true);
+  await page.goto(pathToFileURL(file).href);
+  await expect(page.getByText("The clients run the author’s own code.")).toBeVisible();
+  await expect(page.getByText("A takes it.").first()).toBeVisible();
+  // An action reruns the program, so it needs the runtime.
+  await page.getByRole("button", { name: /^n\d: leader/ }).click();
+  await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
+});
+
+for (const [width, height, colorScheme] of [
+  [1366, 700, "light"],
+  [1024, 650, "dark"],
+  [360, 650, "light"],
+] as const)
+  test(`the editor is clean and accessible at ${width}x${height}`, LONG, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ colorScheme });
+    await openEditor(page, "redis-buggy");
+    await expect(verdicts(page)).toHaveAttribute("data-status", "done", SEARCH);
+    await page.screenshot({ path: `/tmp/s/w${width}.png` });
+    await expectCleanLayout(page, "the editor");
+    expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  });

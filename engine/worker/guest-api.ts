@@ -1,0 +1,27 @@
+/** The worker API that loads the runtime for users' programs. It works in a worker that began with `guest-host.ts`. */
+import { present } from "../base/assert.ts";
+import { type GuestEngine, installGuestEngine, type Library } from "../labs/own/source.ts";
+
+/** The runtime's files, without the libraries. */
+export interface GuestCore {
+  /** As base64. */
+  readonly wasm: string;
+  readonly main: string;
+  readonly versions: GuestEngine["runtime"];
+}
+
+type Libraries = Readonly<Partial<Record<Library, string>>>;
+
+export type GuestHost = (core: GuestCore, libraries: Libraries) => Promise<GuestEngine>;
+
+export interface GuestApi {
+  /** A later call adds libraries. */
+  loadRuntime(core: GuestCore, libraries: Libraries): Promise<void>;
+}
+
+export const GUEST_API: GuestApi = {
+  async loadRuntime(core, libraries) {
+    const host = present((globalThis as { guestHost?: GuestHost }).guestHost, "the runtime's script");
+    installGuestEngine(await host(core, libraries));
+  },
+};
