@@ -15,7 +15,7 @@ export interface Signal {
 
 /**
  * Runs the section that the lock protects. The client counts as a holder from this call until the section ends or
- * `signal` aborts. A section that sets no timer is followed by `work()`.
+ * `signal` aborts. A section in which no timer fires is followed by `work()`.
  */
 export function critical<T>(section: () => T, signal?: Signal): Promise<Awaited<T>>;
 

@@ -47,7 +47,7 @@ async function expectWorkingPackage(page: Page, { project, root, program }: Inst
     /^@resvg\/resvg-wasm \d[^]*^dejavu-fonts-ttf \d[^]*Bitstream Vera/m,
   );
   expect(readFileSync(join(root, "dist-check/LICENSES.txt"), "utf8")).toMatch(
-    /quickjs-wasmfile[^]*^etcd3 \d[^]*^redlock \d/m,
+    /quickjs-wasmfile[^]*^etcd3 \d[^]*^redlock v\d/m,
   );
   await expectRemedyWithoutBuild(root);
 }

@@ -71,5 +71,4 @@ export {
   type Untested,
 } from "./labs/own/source.ts";
 export { lineKey } from "./labs/threads.ts";
-export type { OwnLab } from "./verify/search/own-lab.ts";
 export { refusalOf } from "./verify/search/report-card.ts";

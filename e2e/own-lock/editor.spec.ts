@@ -1,7 +1,7 @@
 /** A user's own lock in the page. */
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import AxeBuilder from "@axe-core/playwright";
+import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { sample } from "../../engine/harness/own-locks/samples.ts";
 import { addSuggested, download } from "../annotate/editor.ts";
@@ -121,7 +121,9 @@ test("files are opened and saved, names are completed, and another runtime is an
 
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(0);
   await press(page, "Share");
-  const file = readFileSync(await download(page, /run file/i, scratchFolder()), "utf8");
+  const saving = page.waitForEvent("download");
+  await page.getByRole("group", { name: "Run file" }).getByRole("button", { name: "Save" }).click();
+  const file = readFileSync(await (await saving).path(), "utf8");
   await page.keyboard.press("Escape");
   await dropFile(page, file.replace("5.8.0", "5.0.0"));
   await expect(page.getByText("recorded with other versions")).toBeVisible();
@@ -151,6 +153,7 @@ test("a counterexample is explained, annotated and played offline", LONG, async 
   await page.goto(pathToFileURL(file).href);
   await expect(page.getByText("The clients run the author’s own code.")).toBeVisible();
   await expect(page.getByText("A takes it.").first()).toBeVisible();
+  await page.getByRole("button", { name: /^Play/ }).first().click();
   // An action reruns the program, so it needs the runtime.
   await page.getByRole("button", { name: /^n\d: leader/ }).click();
   await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
@@ -166,7 +169,6 @@ for (const [width, height, colorScheme] of [
     await page.emulateMedia({ colorScheme });
     await openEditor(page, "redis-buggy");
     await expect(verdicts(page)).toHaveAttribute("data-status", "done", SEARCH);
-    await page.screenshot({ path: `/tmp/s/w${width}.png` });
     await expectCleanLayout(page, "the editor");
     expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   });

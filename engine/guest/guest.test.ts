@@ -132,6 +132,15 @@ describe("the card", () => {
   });
 
   it.each([
+    ["SETNX and then EXPIRE", 'if (!(await r.setnx("job", me))) return; await r.expire("job", 10);', "violated"],
+    ["SET with both", 'if (!(await r.set("job", me, "EX", 10, "NX"))) return;', "held"],
+  ])("shows whether a crash shuts out clients that try only once: %s", (_, acquire, verdict) => {
+    const text = programOf(`const r = new Redis(); ${acquire} await critical(work); await r.del("job");`, REDIS);
+    const card = reportCardOf(resultsOf(searchOf(labOfText(text)), ({ kind }) => kind === "crash"));
+    expect(card.find(({ row, property }) => row === "crash" && property === "no-progress")?.verdict).toBe(verdict);
+  });
+
+  it.each([
     ["an empty section", sample("no-lock.js")],
     [
       "clients that happen to take turns",

@@ -13,7 +13,7 @@ const CHECKPOINT_EVENTS = 8_000;
 const EVENTS_PER_COPIED_ITEM = 30;
 const CHECKPOINTS_MAX = 64;
 /** A user's program is slower to replay, and each checkpoint has a copy of every client's memory. */
-export const FOR_GUESTS = { every: 1_000, max: 16 };
+export const FOR_GUESTS = { every: 100, max: 16 };
 /** Checkpoints this close to the last one added are not evicted, because users tend to seek nearby. */
 const CHECKPOINTS_NEAR = 4;
 

@@ -85,7 +85,7 @@ export async function guestCore() {
   const { text: main, moduleIds } = await bundle(`import "${INSIDE}/main.ts"`, { format: "iife" });
   const versions = [QUICKJS, "etcd3", "redlock", "redis-semaphore"].map((name) => [
     name === QUICKJS ? "quickjs-emscripten" : name,
-    readJson(ROOT, `node_modules/${name}/package.json`).version,
+    readJson(ROOT, `node_modules/${name}/package.json`).version.replace(/^v/, ""),
   ]);
   const wasm = readFileSync(join(ROOT, "node_modules", QUICKJS, "dist/emscripten-module.wasm"));
   return { wasm, main, moduleIds, versions: { guest: GUEST_VERSION, ...Object.fromEntries(versions) } };

@@ -100,6 +100,7 @@ function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): strin
     return messages[isGap ? "writesBetween" : "writesLate"](who, second, value, expected);
   }
   if (cause === "threw") return messages.threw(who);
+  if (cause === "shut-out") return messages.shutOut(who, secondsText(at - startsAt, lang));
   if (cause === "unlisted") return messages.unlisted(who);
   const isWaiting = spansAt(account, at, "waiting").some(({ process }) => process === client);
   const wantsLock = isWaiting && account.subject !== "version";

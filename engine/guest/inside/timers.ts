@@ -3,7 +3,7 @@ import { emit, expect, fail, forget, statementLine } from "./kernel.ts";
 
 type Callback = (...args: unknown[]) => unknown;
 
-/** How many timers have been set. */
+/** How many timers have fired. */
 export const tally = { timers: 0 };
 
 /** An object, as in Node, because libraries call `unref` on it. */
@@ -17,7 +17,6 @@ class Timeout {
     this.#callback = callback;
     this.#ms = ms;
     this.#kind = kind;
-    tally.timers += 1;
     this.refresh();
   }
 
@@ -25,6 +24,7 @@ class Timeout {
     this.close();
     this.#id = expect<"due">(() => {
       forget(this.#id);
+      tally.timers += 1;
       if (this.#kind === "repeats") this.refresh();
       // QuickJS's binding reports no unhandled rejections. This is how `redis-semaphore` reports a lost lock.
       const result = this.#callback();

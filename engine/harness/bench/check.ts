@@ -1,11 +1,15 @@
-/** Benchmarks `lockstep check` on the sample programs, with new threads for each search, as a user gets it. */
+/** Benchmarks users' programs: `lockstep check`, with new threads for each search, and a run that is debugged. */
 import { findArtifacts } from "../../../bin/artifacts.mjs";
 import { check } from "../../../scripts/lock-check/search.ts";
-import type { LabConfig } from "../../labs/config.ts";
+import { HOUR, SECOND } from "../../base/units.ts";
+import { type LabConfig, WARM_UP } from "../../labs/config.ts";
+import { labRunConfig } from "../../scenario/labs.ts";
+import { Run } from "../../scenario/run.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { reportCardOf } from "../../verify/search/report-card.ts";
 import { defaultLab } from "../../verify/search/testing.ts";
 import { sample } from "../own-locks/samples.ts";
-import { type Measurement, stopwatch } from "./benchmark.ts";
+import { type Measurement, quantile, spread, stopwatch } from "./benchmark.ts";
 import { type Benchmark, shared } from "./definition.ts";
 
 const SAMPLES = ["etcd-fenced.ts", "etcd-writes-fenced.ts", "redlock.ts"];
@@ -47,6 +51,34 @@ async function againstBuiltIn(): Promise<Measurement> {
   return { value: own.card / builtIn.card, note: `${Math.round(own.card)} ms against ${Math.round(builtIn.card)} ms` };
 }
 
+/** The three clients go on renewing a lease each, so their memories never stop changing. */
+const RENEWING = sample("etcd-queue.ts").replace("const etcd = new Etcd3();", "$& await etcd.lease(5).grant();");
+
+async function runOf(text: string): Promise<Run> {
+  const { labOfText } = await import("../../guest/testing.ts");
+  return new Run({ seed: 1, config: labRunConfig(labOfText(text)) }, [], undefined, ALL_SYSTEMS);
+}
+
+async function stepsBack(): Promise<Measurement> {
+  const lab = sample("etcd-writes-fenced.ts").replace("await sleep(1000)", "await sleep(2500)");
+  const run = await runOf(lab);
+  await run.advance(WARM_UP + 8 * SECOND);
+  const times = Array.from({ length: 60 }, () => {
+    const elapsed = stopwatch();
+    run.stepBack("step:*");
+    return elapsed();
+  });
+  return { value: quantile(times, 0.95), note: spread(times) };
+}
+
+async function hourOfRenewals(): Promise<Measurement> {
+  const run = await runOf(RENEWING);
+  await run.advance(HOUR);
+  globalThis.gc?.();
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return { value: (heapUsed + arrayBuffers) / 1e6, note: `the heap and buffers, after ${run.head.n} events` };
+}
+
 export function checkBenchmarks(): readonly Benchmark[] {
   const common = { better: "lower", budget: null, requires: null } as const;
   const time = (name: string, of: keyof Times, target: number): Benchmark => ({
@@ -60,5 +92,7 @@ export function checkBenchmarks(): readonly Benchmark[] {
     time("check-card", "card", 60_000),
     time("check-counterexample", "counterexample", 5_000),
     { ...common, name: "check-against-built-in", unit: "×", target: 1.5, measure: againstBuiltIn },
+    { ...common, name: "own-step-back", unit: "ms, p95", target: 100, measure: stepsBack },
+    { ...common, name: "own-memory", unit: "MB", budget: 300, measure: hourOfRenewals },
   ];
 }

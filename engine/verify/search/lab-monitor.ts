@@ -16,7 +16,7 @@ import type { Injector } from "../injector.ts";
 import { contendersOf } from "./lab-setups.ts";
 import { timingOf } from "./lab-timing.ts";
 import type { FailureKind, InjectedLabFault, LabFailure, LabTrialResult } from "./lab-types.ts";
-import { FINAL_STATES, overlapIn, propertiesAtRisk, staleWriteIn, troublesIn } from "./lab-verdicts.ts";
+import { FINAL_STATES, overlapIn, propertiesAtRisk, shutOutIn, staleWriteIn, troublesIn } from "./lab-verdicts.ts";
 
 export interface MonitorCheckpoint {
   readonly fold: unknown;
@@ -125,7 +125,7 @@ export class LabMonitor {
     const run = { lab: this.#lab, history, injected, events: this.#events };
     const safety = isLock(this.#lab.system) ? [overlapIn(run), staleWriteIn(history)] : [this.#miscount(end)];
     return {
-      failures: [...safety, this.#stall(end, injected.length > 0)]
+      failures: [...safety, this.#stall(end, injected.length > 0) ?? shutOutIn(run)]
         .filter((one) => one !== null)
         .sort((a, b) => a.at - b.at),
       atRisk: propertiesAtRisk(run).filter((kind) => checkedIn(this.#lab).includes(kind)),

@@ -74,7 +74,7 @@ export default function CodeSandbox({ source, panels, onCard, onBack }: Props) {
   );
   const subject = (
     <div className={css["subject"]}>
-      <VerdictStrip {...{ lab, card, onCard }} pass={spec ? singles : outcome ? null : STARTING} />
+      <VerdictStrip {...{ card, onCard }} pass={spec ? singles : outcome ? null : STARTING} />
       <LockStage />
     </div>
   );
@@ -105,6 +105,7 @@ function Workbench({ program: { text, outcome, isKept, edit }, source, finding, 
     useSelectedClient.setState(injected[0]?.fault.client ?? failure.client, true);
     await play(player, recording.spec, recording.commands);
   };
+  const usualHint = !isKept ? messages.notSaved : source.hasFixedWork ? messages.fixedWork : messages.hint;
   const problem = outcome && "untested" in outcome ? outcome : undefined;
   const marks = clientMarksOf(text === source.text ? clients : [], positionOf);
   const stepped = isStepping && selected ? positionOf(selected).line : undefined;
@@ -127,7 +128,7 @@ function Workbench({ program: { text, outcome, isKept, edit }, source, finding, 
           problem={
             problem && `${messages.problem(problem.line, problem.untested.replace(/\.?$/, "."))} ${messages.lastGood}`
           }
-          hint={finding?.hint ? messages.hints[finding.hint] : isKept ? messages.hint : messages.notSaved}
+          hint={finding?.hint ? messages.hints[finding.hint] : usualHint}
         />
       )}
     </>

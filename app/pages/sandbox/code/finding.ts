@@ -10,7 +10,7 @@ import {
   type SearchResults,
 } from "../../../../engine/lab-stories.ts";
 
-export type Hint = "token" | "read" | "deadline" | "server";
+export type Hint = "token" | "read" | "deadline" | "release" | "server";
 
 export interface Finding {
   readonly line: number;
@@ -21,11 +21,18 @@ export interface Finding {
 
 const EXPIRIES = ["expired", "lease-ended", "session-ended"];
 
+/** An edit can mend what a client's fault breaks, so that comes before a fault of a server. */
+function firstViolated(cells: readonly PlacedCell[]): PlacedCell | undefined {
+  const violated = cells.filter(({ verdict }) => verdict === "violated");
+  const ofClients = violated.filter(({ example }) => example?.trial.faults[0]?.target !== "leader");
+  return headlineCell(ofClients) ?? headlineCell(violated);
+}
+
 /** The cell that stands for a property under all faults. A kind of fault that the program gives no occasion for does not count. */
 export function summaryOf(card: readonly PlacedCell[], property: FailureKind): PlacedCell | undefined {
   const cells = card.filter((cell) => cell.property === property);
   const having = (verdict: string) => cells.find((cell) => cell.verdict === verdict || cell.reason === verdict);
-  const violated = headlineCell(cells.filter(({ verdict }) => verdict === "violated"));
+  const violated = firstViolated(cells);
   const open = having("pending") ?? having("unfinished") ?? having("refused");
   const runs = cells.reduce((sum, cell) => sum + cell.runs, 0);
   const hasOverlap = cells.some(({ failures }) => failures > 0);
@@ -36,10 +43,8 @@ export function summaryOf(card: readonly PlacedCell[], property: FailureKind): P
 
 export function findingOf(card: readonly PlacedCell[], { plan }: SearchResults, source: string): Finding | undefined {
   // An exception without any fault has a note of its own.
-  const violated = card.filter(({ verdict, row, throws }) => verdict === "violated" && !(row === "none" && throws));
-  // An edit can mend what a client's fault breaks, so that comes before a fault of a server.
-  const ofClients = violated.filter(({ example }) => example?.trial.faults[0]?.target !== "leader");
-  const { example, property = "overlap" } = headlineCell(ofClients) ?? headlineCell(violated) ?? {};
+  const { example, property = "overlap" } =
+    firstViolated(card.filter(({ row, throws }) => !(row === "none" && throws))) ?? {};
   const failure = example && failureIn(example, property);
   if (example === undefined || failure === undefined) return undefined;
   const { trial, troubles } = example;
@@ -55,6 +60,7 @@ function hintFor(
   { kind, cause }: LabFailure,
   { hasTokens, hasReadTokens }: SearchResults["plan"],
 ): Hint | undefined {
+  if (cause === "deleted") return "release";
   if (fault === undefined) return kind === "overlap" && EXPIRIES.includes(cause) ? "deadline" : undefined;
   if (kind === "stale-write" && !hasReadTokens) return hasTokens ? "read" : "token";
   if (fault.target === "leader" && (fault.kind === "clock-jump" || cause === "forgotten" || cause === "session-ended"))

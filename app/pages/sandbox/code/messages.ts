@@ -1,4 +1,4 @@
-import type { FailureKind, LabFaultKind } from "../../../../engine/lab-stories.ts";
+import type { CardRow, FailureKind, LabFaultKind } from "../../../../engine/lab-stories.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { Hint } from "./finding.ts";
 import type { StartingId } from "./start.ts";
@@ -30,6 +30,7 @@ const EN = {
   otherRuntime: "This run was recorded with other versions of the runtime, so it may differ here.",
   ever: "ever",
   unmodified: (name: string) => `${name}, unmodified`,
+  standIn: "a stand-in for ioredis",
   inBrowser: "runs in your browser",
   authors: "This code is its author’s, not Lockstep’s. It runs in isolation.",
   open: "Open",
@@ -37,12 +38,21 @@ const EN = {
   notText: (name: string, max: number) => `${name} is not a text of at most ${max.toLocaleString("en")} characters.`,
   problem: (line: number, message: string) => (line === 0 ? message : `Line ${line}: ${message}`),
   lastGood: "The last good run stays.",
+  fixedWork: "The section has a fixed length. With work() in it, the search also tries long holds.",
   notSaved: "This browser does not keep your draft. Save it as a file.",
   hint: "Click a line’s number to set a breakpoint. Each edit runs the program again.",
   verdicts: "Verdicts",
   soFar: "so far",
-  by: (fault: string) => `by a ${fault}`,
-  withoutFault: "without a fault",
+  by: {
+    none: "without a fault",
+    pause: "by a pause",
+    crash: "by a crash",
+    partition: "by a partition",
+    "lost-reply": "by a lost reply",
+    "delayed-request": "by a delay",
+    "leader-crash": "by a crash",
+    "clock-jump": "by a clock jump",
+  } satisfies Record<CardRow, string>,
   searching: (percent: number) => `Searching your last edit: ${percent}%`,
   starting: "Searching your last edit…",
   searched: (runs: number) => `${runs.toLocaleString("en")} runs, each with at most one fault.`,
@@ -74,6 +84,8 @@ const EN = {
     read: "Hint: a former holder can write just after the next one’s read. Pass the token to counter.read too.",
     deadline:
       "Hint: the lock ran out unnoticed. Give critical a signal that aborts before it can, such as AbortSignal.timeout(ttl) made before the request.",
+    release:
+      "Hint: a former holder deleted the next one’s key. Compare its value and delete it in one script or transaction.",
     server: "Hint: the server lost the lock, which no client can prevent. A quorum of servers can, as in etcd.",
   } satisfies Record<Hint, string>,
 };
@@ -96,6 +108,7 @@ const ZH: typeof EN = {
   otherRuntime: "这次运行是用其他版本的运行时录制的，在这里结果可能不同。",
   ever: "永远",
   unmodified: (name) => `${name}，未经修改`,
+  standIn: "ioredis 的替身",
   inBrowser: "在你的浏览器中运行",
   authors: "这段代码出自其作者，并非 Lockstep 编写。它在隔离环境中运行。",
   open: "打开",
@@ -103,12 +116,21 @@ const ZH: typeof EN = {
   notText: (name, max) => `${name} 不是一份不超过 ${max} 个字符的文本。`,
   problem: (line, message) => (line === 0 ? message : `第 ${line} 行：${message}`),
   lastGood: "上一次正常的运行保持不变。",
+  fixedWork: "临界区的长度是固定的。在其中调用 work()，搜索还会尝试长时间持有。",
   notSaved: "这个浏览器不会保留你的草稿。请把它保存为文件。",
   hint: "点击行号可设置断点。每次编辑都会重新运行程序。",
   verdicts: "结论",
   soFar: "（到目前为止）",
-  by: (fault) => `起因：${fault}`,
-  withoutFault: "无需故障",
+  by: {
+    none: "无需故障",
+    pause: "起因：停顿",
+    crash: "起因：宕机",
+    partition: "起因：分区",
+    "lost-reply": "起因：响应丢失",
+    "delayed-request": "起因：请求延迟",
+    "leader-crash": "起因：宕机",
+    "clock-jump": "起因：时钟跳变",
+  },
   searching: (percent) => `正在搜索你最新的修改：${percent}%`,
   starting: "正在搜索你最新的修改…",
   searched: (runs) => `${runs} 次运行，每次至多一个故障。`,
@@ -138,6 +160,7 @@ const ZH: typeof EN = {
     read: "提示：先前的持有者可能紧接着下一个持有者的读取写入。把 token 也传给 counter.read。",
     deadline:
       "提示：锁已到期而客户端没有察觉。给 critical 传一个在到期之前中止的 signal，例如在发出请求之前创建的 AbortSignal.timeout(ttl)。",
+    release: "提示：先前的持有者删掉了下一个持有者的键。在同一个脚本或事务里比较它的值再删除。",
     server: "提示：是服务器弄丢了锁，客户端无法阻止。像 etcd 那样由多数派服务器保存才可以。",
   },
 };

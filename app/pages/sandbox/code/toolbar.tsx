@@ -38,8 +38,8 @@ export function Toolbar({ program: { text, isLinked, edit }, source, current, on
     else edit(read);
   };
   const { runtime } = current ?? source;
-  const libraries = librariesIn(source.text).flatMap((name) =>
-    name in runtime ? messages.unmodified(`${name} ${runtime[name]}`) : [],
+  const libraries = librariesIn(source.text).map((name) =>
+    name === "ioredis" ? messages.standIn : messages.unmodified(`${name} ${runtime[name]}`),
   );
   const differs = JSON.stringify(runtime) !== JSON.stringify(source.runtime);
   return (

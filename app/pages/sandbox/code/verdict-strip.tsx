@@ -1,7 +1,6 @@
 /** The search's verdicts in three words, and its progress. */
-import { type LabConfig, type PlacedCell, PROPERTIES } from "../../../../engine/lab-stories.ts";
+import { type PlacedCell, PROPERTIES } from "../../../../engine/lab-stories.ts";
 import { useMessages } from "../../../i18n/store.ts";
-import { serverRoleOf } from "../../search/lab-terms.ts";
 import { SEARCH_MESSAGES } from "../../search/messages.ts";
 import { SIGNS } from "../../search/report-card.tsx";
 import { type Pass, refusalIn, runsOf } from "../../search/search.ts";
@@ -11,14 +10,13 @@ import { summaryOf } from "./finding.ts";
 import { CODE_MESSAGES } from "./messages.ts";
 
 interface Props {
-  readonly lab: LabConfig;
   readonly card: readonly PlacedCell[];
   /** Null while the text does not run. */
   readonly pass: Pass | null;
   readonly onCard: () => void;
 }
 
-export function VerdictStrip({ lab, card, pass, onCard }: Props) {
+export function VerdictStrip({ card, pass, onCard }: Props) {
   const [own, search] = [useMessages(CODE_MESSAGES), useMessages(SEARCH_MESSAGES)];
   const { status, plan = null, jobs = [], error } = pass ?? {};
   const isRefused = pass !== null && refusalIn(pass) !== undefined;
@@ -29,7 +27,7 @@ export function VerdictStrip({ lab, card, pass, onCard }: Props) {
     if (cell === undefined) return [isSearching ? "pending" : "not-tested", ""];
     if (cell.verdict === "pending") return cell.runs > 0 ? ["held", own.soFar] : ["pending", ""];
     if (cell.verdict !== "violated") return [cell.verdict, cell.verdict === "held" ? "" : search.detail(cell)];
-    return ["violated", cell.row === "none" ? own.withoutFault : own.by(search.faultName(cell.row, serverRoleOf(lab)))];
+    return ["violated", own.by[cell.row]];
   }
 
   function progressText(): string {

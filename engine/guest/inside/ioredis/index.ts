@@ -137,4 +137,5 @@ export function Cluster(): never {
 Object.setPrototypeOf(Pipeline.prototype, commandMethods({}));
 Object.setPrototypeOf(Redis.prototype, commandMethods(Connection.prototype));
 
+/** @alias */
 export default Redis;
