@@ -63,7 +63,6 @@ export { withCounterLines } from "./labs/listings/counter.ts";
 export { switchedOffIn } from "./labs/listings/switched-off.ts";
 export {
   ADDRESS,
-  isHolderShown,
   type LabSource,
   LIBRARIES,
   librariesIn,

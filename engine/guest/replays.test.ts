@@ -38,9 +38,9 @@ describe.each(["redlock.ts", "etcd-queue.ts"])("%s", (name) => {
 
 it("more clients than machines take turns on them", () => {
   const lab = labOfText(sample("redis-compare-del-work.js"));
-  const { plan } = searchOf({ ...lab, clients: Array.from({ length: 7 }, (_, i) => ({ startAt: i * 1_000 })) });
+  const { plan } = searchOf({ ...lab, clients: Array.from({ length: 6 }, (_, i) => ({ startAt: i * 1_000 })) });
   const { account, status } = runTrial(ALL_SYSTEMS, plan.baselines[0]!.trial);
-  expect([status, account.writes.at(-1)?.count?.value]).toEqual(["passed", 7]);
+  expect([status, account.writes.at(-1)?.count?.value]).toEqual(["passed", 6]);
 });
 
 it("each class of redis-semaphore acquires, refreshes and releases", () => {

@@ -17,6 +17,8 @@ export interface Account {
   readonly spans: readonly Span[];
   /** What the servers granted: locks, registrations and leases. */
   readonly holds: readonly Hold[];
+  /** See `LabView`. */
+  readonly isHolderUnknown?: true;
   readonly overlaps: readonly Overlap[];
   /** The writes to the file that the lock protects. */
   readonly writes: readonly ResourceWrite[];

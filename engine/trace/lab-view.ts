@@ -253,6 +253,8 @@ export interface LabView {
   readonly servers: readonly LabServerView[];
   /** True if the servers do not replicate to each other, so none is the primary. */
   readonly independent: boolean;
+  /** The clients run a user's program, and the servers do not show who holds its lock. There are then no holds. */
+  readonly isHolderUnknown?: true;
   /** The servers that act as a primary, in the order of their promotion. */
   readonly primaries: readonly ProcessId[];
   readonly clients: readonly LabClientView[];

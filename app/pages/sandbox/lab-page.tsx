@@ -69,7 +69,7 @@ function LabSandbox({ onFind }: { readonly onFind: () => void }) {
     { id: "setup", drawer: "settings", title: text("tab.setup"), open: true, content: <SetupPanel /> },
   ];
   if (lab?.source !== undefined) {
-    const own = panels.filter(({ id }) => id === "history" || id === "terminals");
+    const own = panels.filter(({ id }) => id === "history");
     return <CodeSandbox source={lab.source} panels={own} onCard={onFind} onBack={editor.close} />;
   }
   const controls = (

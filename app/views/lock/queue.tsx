@@ -23,7 +23,6 @@ import css from "./queue.module.css";
 type System = keyof LockMessages["systems"];
 
 interface Props {
-  readonly isHolderShown: boolean;
   readonly lab: LabView;
   readonly system: System;
   readonly shown: readonly LockRow[];
@@ -34,7 +33,7 @@ interface Props {
   readonly carded: readonly LockRow[];
 }
 
-export function Queue({ lab, system, shown, hidden, columns, carded, isHolderShown }: Props) {
+export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
   const messages = useMessages(LOCK_MESSAGES);
   const isListing = lab.goal === "listing";
   if (lab.row !== undefined)
@@ -46,7 +45,7 @@ export function Queue({ lab, system, shown, hidden, columns, carded, isHolderSho
   if (shown.length === 0)
     return (
       <p className={css["single"]} data-empty="">
-        {isHolderShown ? messages.empty(lab.lock) : messages.holderUnknown}
+        {lab.isHolderUnknown ? messages.holderUnknown : messages.empty(lab.lock)}
       </p>
     );
   return (

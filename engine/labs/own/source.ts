@@ -8,6 +8,8 @@ import type { Env, Process } from "../../sim/process.ts";
 
 /** In characters. */
 export const SOURCE_MAX = 32_768;
+/** Each checkpoint copies every client's memory, so a link must not ask for many. A search uses four. */
+export const OWN_CLIENTS_MAX = 6;
 
 /**
  * How the servers show who holds the lock: by its key, by the oldest key under it, or not at all. `none` is a program

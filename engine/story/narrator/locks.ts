@@ -82,12 +82,14 @@ export const LOCKS = {
   }),
   "lock-believed": ({ name, who, account }) => ({
     title: [`${name} thinks it has ${goalName(account)[0]}.`, `${name} 以为${goalName(account)[1]}在自己手里。`],
-    text: ["The servers do not list it as the holder.", "服务器上记的持有者并不是它。"],
+    text: account.isHolderUnknown
+      ? ["The servers do not show who holds it.", "从服务器上看不出谁持有它。"]
+      : ["The servers do not list it as the holder.", "服务器上记的持有者并不是它。"],
     claims: [
       { is: "believes", who },
       { is: "not", fact: { is: "holds", who } },
     ],
-    rank: "violation",
+    rank: account.isHolderUnknown ? "change" : "violation",
   }),
   "lock-other": ({ name }) => ({
     title: [`${name} gets a different lock.`, `${name} 拿到了另一把锁。`],

@@ -25,6 +25,7 @@ export function accountOf(view: Source): Account {
     clients: [...clients.keys()].sort(byLengthThenCodeUnits).map((id) => ({ id, name: nameOf(view, id) })),
     spans: [...spans.values(), ...(store?.spans ?? [])],
     holds: lab?.held ?? store?.holds ?? [],
+    ...(lab?.isHolderUnknown && { isHolderUnknown: true }),
     overlaps: lab?.overlaps ?? [],
     writes: lab?.resource?.writes ?? [],
     ...(lab?.resource?.counter && { reads: lab.resource.counter.reads }),

@@ -41,13 +41,13 @@ export async function play(player: LivePlayback, spec: RunSpec, commands?: reado
   player.play();
 }
 
-/** @param from a starting point's id, or the built-in lab on screen. A draft comes before the latter. */
+/** @param from the built-in lab on screen, a starting point's id, or an empty text for the user's draft */
 export async function openEditor(player: LivePlayback, from: string | LabConfig): Promise<void> {
   const named = typeof from === "string" ? STARTING_POINTS.get(from) : undefined;
   if (typeof from === "string" && from !== "" && named === undefined)
     player.report({ kind: "parameter", name: "edit", value: from.slice(0, 40) });
   const starting = named ?? STARTING_POINTS.get(typeof from === "string" ? STARTING_IDS[0] : nearestTo(from));
-  const first = await prepareProgram(named ?? loadDraft()?.ran ?? present(starting, "a starting point"));
+  const first = await prepareProgram((from === "" ? loadDraft()?.ran : undefined) ?? present(starting, "a starting point"));
   const prepared = "spec" in first ? first : await prepareProgram(present(starting, "a starting point"));
   if ("untested" in prepared) throw new Error(prepared.untested);
   player.setSpeed(1);

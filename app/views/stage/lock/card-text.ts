@@ -10,7 +10,7 @@ export interface CardStrings
   extends Texts<"yes" | "no" | "timeUp" | "nextInLine" | "notToldYet" | "tooLate" | "writeRefused">,
     Texts<"yesRenewed" | "yesFor" | "expired", (seconds: number) => string> {
   readonly says: Texts<"has" | "wants" | "waits" | "lost" | "done" | "nothing">;
-  readonly lab: Texts<"crashed" | "failed" | "gaveUp" | "forgotten" | "reads" | "ownWrite" | "otherLock"> &
+  readonly lab: Texts<"crashed" | "failed" | "gaveUp" | "forgotten" | "reads" | "ownWrite" | "otherLock" | "unknown"> &
     Texts<"watches" | "sees" | "seesDead" | "misses" | "read" | "wrote" | "outdated", (what: string) => string> &
     Texts<"stillHas", (seconds: number | null) => string>;
 }
@@ -71,6 +71,7 @@ function answerTo(strings: CardStrings, { id, standing, lease }: CardClient, acc
         : ending === "forgotten"
           ? strings.lab.forgotten
           : strings.no;
+  if (account.isHolderUnknown) return strings.lab.unknown;
   if (lease === null) return strings.yes;
   if (lease.endsAt <= at) return strings.timeUp;
   // A new leader's extension starts in the future, and is not a renewal.

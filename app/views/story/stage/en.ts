@@ -8,6 +8,7 @@ export const LAB_EN = {
   failed: quoted("I got an error"),
   crashed: "Crashed.",
   stillHas: (left: number | null): string => (left === null ? "Still the holder." : `Lease expires in ${left} s.`),
+  unknown: "The servers do not show it.",
   otherLock: "Yes, a different lock.",
   forgotten: "No. The servers have lost it.",
   watches: (who: string) => `Watches ${who}.`,

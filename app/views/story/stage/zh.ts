@@ -9,6 +9,7 @@ export const LAB_ZH: typeof LAB_EN = {
   failed: quoted("我出错了"),
   crashed: "已宕机。",
   stillHas: (left) => (left === null ? "仍记在它名下。" : `租约 ${left} 秒后过期。`),
+  unknown: "从服务器上看不出来。",
   otherLock: "没错，是另一把锁。",
   forgotten: "其实服务器已经不认了。",
   watches: (who) => `正在监听 ${who}。`,
