@@ -96,7 +96,14 @@ const OWN_LOCK: readonly Step[] = [{ open: "/?sandbox=locks&edit=redis-buggy" },
 
 // The journeys share one Firefox, because it takes up to ten seconds to start.
 test("the main journeys work in Firefox", { tag: "@long" }, async () => {
-  const steps = [...VOTE_DENIED, ...RELOAD_KEEPS_THE_RUN, ...LEASE_EXPIRES, ...C_BEFORE_A, ...STALE_WRITE_THEN_FENCING, ...OWN_LOCK];
+  const steps = [
+    ...VOTE_DENIED,
+    ...RELOAD_KEEPS_THE_RUN,
+    ...LEASE_EXPIRES,
+    ...C_BEFORE_A,
+    ...STALE_WRITE_THEN_FENCING,
+    ...OWN_LOCK,
+  ];
   const report = await runInFirefox(FIREFOX, `/?seed=${SEED}&speed=1`, steps);
   expect(report).toStrictEqual({ done: steps.length, values: [], errors: [] });
 });

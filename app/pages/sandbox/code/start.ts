@@ -47,7 +47,9 @@ export async function openEditor(player: LivePlayback, from: string | LabConfig)
   if (typeof from === "string" && from !== "" && named === undefined)
     player.report({ kind: "parameter", name: "edit", value: from.slice(0, 40) });
   const starting = named ?? STARTING_POINTS.get(typeof from === "string" ? STARTING_IDS[0] : nearestTo(from));
-  const first = await prepareProgram((from === "" ? loadDraft()?.ran : undefined) ?? present(starting, "a starting point"));
+  const first = await prepareProgram(
+    (from === "" ? loadDraft()?.ran : undefined) ?? present(starting, "a starting point"),
+  );
   const prepared = "spec" in first ? first : await prepareProgram(present(starting, "a starting point"));
   if ("untested" in prepared) throw new Error(prepared.untested);
   player.setSpeed(1);
