@@ -61,13 +61,7 @@ export {
 } from "./labs/config.ts";
 export { withCounterLines } from "./labs/listings/counter.ts";
 export { switchedOffIn } from "./labs/listings/switched-off.ts";
-export {
-  ADDRESS,
-  type LabSource,
-  LIBRARIES,
-  librariesIn,
-  lineOfStep,
-  type Untested,
-} from "./labs/own/source.ts";
+export { ADDRESS, type LabSource, lineOfStep, type Untested } from "./labs/own/source.ts";
+export { LIBRARIES, librariesIn } from "./systems/all/libraries.ts";
 export { lineKey } from "./labs/threads.ts";
 export { refusalOf } from "./verify/search/report-card.ts";

@@ -1,5 +1,5 @@
 import { backingSystemOf } from "../labs/catalog.ts";
-import { librariesIn } from "../labs/own/source.ts";
+import { librariesIn } from "../systems/all/libraries.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Story } from "./story-data.ts";
 

@@ -5,6 +5,8 @@
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Env, Process } from "../../sim/process.ts";
+import type { BackingSystem } from "../../systems/all/about.ts";
+import { librariesIn, type Library } from "../../systems/all/libraries.ts";
 
 /** In characters. */
 export const SOURCE_MAX = 32_768;
@@ -51,15 +53,9 @@ export interface OwnClientConfig {
   readonly stepTime: Micros;
   readonly resource: ProcessId;
   readonly servers: readonly ProcessId[];
-  readonly system: string;
+  readonly system: BackingSystem;
   readonly isIndependent: boolean;
 }
-
-export const LIBRARIES = ["etcd3", "ioredis", "redis-semaphore", "redlock"] as const;
-export type Library = (typeof LIBRARIES)[number];
-
-/** The libraries that a program may import. It needs no compiler, so a host can tell what to load. */
-export const librariesIn = (text: string): Library[] => LIBRARIES.filter((name) => text.includes(name));
 
 /** Why a program cannot be tested, as a sentence. `line` is 0 if no line is to blame. */
 export interface Untested {
@@ -75,7 +71,7 @@ export const STALLED: Untested = {
 };
 
 export interface OwnServers {
-  readonly system: "etcd" | "redis";
+  readonly system: BackingSystem;
   readonly servers?: number;
   readonly independent?: boolean;
 }
