@@ -15,7 +15,7 @@ export interface EtcdOptions {
   /** Host names that HTTP/1 requests may use besides those of loopback, such as host.docker.internal. */
   readonly allowedHosts?: readonly string[] | undefined;
   readonly release?: "3.7.4" | "3.4.23" | undefined;
-  /** etcd's --quota-backend-bytes. Default: 64 MiB, because all members share this process's memory. */
+  /** etcd's --quota-backend-bytes; -1 for none. Default, or 0: 64 MiB, because all members share this process's memory. */
   readonly quotaBytes?: number | undefined;
   /** etcd's --max-request-bytes, up to 10 MiB. Default: 1.5 MiB. */
   readonly maxRequestBytes?: number | undefined;

@@ -5,13 +5,13 @@ import type { TraceEvent } from "../sim/events.ts";
 import { NO_LEASE } from "../systems/etcd/core/api/ids.ts";
 import { Expiries } from "../systems/etcd/expiries.ts";
 import { slotOf } from "../systems/etcd/external/calls.ts";
-import type { LockEvent } from "../systems/etcd/external/claims.ts";
+import { isNews, type LockEvent, strongestState } from "../systems/etcd/external/claims.ts";
 import { LockTracker, type StoreEvent } from "../systems/etcd/external/tracker.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";
 import { keyText } from "../systems/etcd/key-text.ts";
 import type { LockClaim, LockClients } from "../verify/state.ts";
 import { ClientLeases } from "./client-leases.ts";
-import type { ExpiryNotice, LockNotice } from "./notices.ts";
+import type { FaultNotice, RunNotice } from "./notices.ts";
 import { Takeovers } from "./takeovers.ts";
 
 type Untimed<Notice> = Notice extends unknown ? Omit<Notice, "time"> : never;
@@ -27,14 +27,14 @@ export class ExternalClients implements LockClients {
   readonly #takeovers = new Takeovers();
   #now: Micros = 0;
   readonly #expiries = new Expiries<string>();
-  readonly #listener: (notice: Untimed<LockNotice | ExpiryNotice>) => void;
+  readonly #listener: (notice: Untimed<Exclude<RunNotice, FaultNotice>>) => void;
   /** Whether the current trace event has been reported as a lock's event, which says more than its keys do. */
   #isReported = false;
   /** Cached, because predicates read the claims after every round. Null after a change. */
   #claims: readonly LockClaim[] | null = null;
 
   constructor(
-    listener: (notice: Untimed<LockNotice | ExpiryNotice>) => void,
+    listener: (notice: Untimed<Exclude<RunNotice, FaultNotice>>) => void,
     canStop: ExternalClients["canStop"] = () => true,
   ) {
     this.canStop = canStop;
@@ -100,10 +100,8 @@ export class ExternalClients implements LockClients {
     return this.#takeovers.latest[milestone];
   }
 
-  /** A process with several claims, as with threads, counts as holding if any of them does. */
   lockStateOf(slot: ProcessId): LockClaim["state"] | null {
-    const own = this.claims().filter(({ client }) => client === slot);
-    return (["holds", "lost", "waits"] as const).find((state) => own.some((claim) => claim.state === state)) ?? null;
+    return strongestState(this.claims().filter(({ client }) => client === slot));
   }
 
   #onInput({ client: slot, input }: CommandOf<"outside">): void {
@@ -124,10 +122,19 @@ export class ExternalClients implements LockClients {
     if (next !== null) this.#listener({ type: "wrote-next", client, key: next.key, after: next.after ?? "" });
   }
 
-  #onLockEvent({ type, claim: { name, lock, heldAt }, by, key }: LockEvent): void {
+  #onLockEvent(event: LockEvent): void {
+    const {
+      claim: { name, lock, heldAt },
+      by,
+      key,
+    } = event;
     this.#claims = null;
-    const held = heldAt !== null;
-    if (type === "waits" || type === "changed" || type === "let-go" || (type === "released" && !held)) return;
+    if (event.type === "waits" && key !== undefined) {
+      const message = `${name} waits for ${lock} behind ${key}, because every older key under that prefix is in its queue`;
+      this.#listener({ type: "warning", message });
+    }
+    if (!isNews(event)) return;
+    const [{ type }, held] = [event, heldAt !== null];
     this.#isReported = true;
     if (type === "acquired") this.#takeovers.onAcquired(lock);
     else if (type === "released") this.#takeovers.onReleased(lock);

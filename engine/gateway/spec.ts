@@ -11,7 +11,9 @@ type Settings = {
 
 /** @param ports one for each member */
 export function gatewaySpec(seed: number, ports: readonly number[], settings: Settings = {}): RunSpec {
-  const { release, quotaBytes = QUOTA_BYTES, maxRequestBytes, maxTxnOps } = settings;
+  const { release, maxRequestBytes, maxTxnOps } = settings;
+  // As in etcd, 0 means the default, and a negative number turns the quota off.
+  const quotaBytes = Math.max(-1, settings.quotaBytes || QUOTA_BYTES);
   const limits = { quotaBytes, ...(maxRequestBytes && { maxRequestBytes }), ...(maxTxnOps && { maxTxnOps }) };
   return {
     seed,

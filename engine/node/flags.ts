@@ -34,7 +34,7 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
   --cert-file F, --key-file F   also accept TLS on the ports
   --allow-host NAME             also serve HTTP/1 requests for this host name; repeatable
   --release R     etcd version to simulate: ${RELEASES.join(" (default) or ")}
-  --quota-backend-bytes N       as in etcd (default: 64 MiB, because all members share one process)
+  --quota-backend-bytes N       as in etcd; -1 for none (default, or 0: 64 MiB, because all members share one process)
   --max-request-bytes N         as in etcd, up to 10 MiB (default: 1.5 MiB)
   --max-txn-ops N               as in etcd (default: 128)
   --out FILE      where to save the run file (default: a temporary folder)

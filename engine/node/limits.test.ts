@@ -32,6 +32,17 @@ it.each([
   }
 });
 
+it.each(["0", "-1"])("--quota-backend-bytes=%s accepts writes, as in etcd", async (quota) => {
+  const etcd = await startEtcd(optionsOf(readCommandLine([`--quota-backend-bytes=${quota}`]).flags));
+  const client = new TestGrpcClient(etcd.endpoints[0] as string);
+  try {
+    await expect(put(200_000)(client)).resolves.toBeDefined();
+  } finally {
+    client.session.destroy();
+    await etcd.stop();
+  }
+});
+
 it("explore passes the limits on to its reruns, and names the flag of a wrong one", () => {
   const settings = (flag: string) => settingsOf(readExploreLine([flag, "--", "true"]));
   expect(settings("--max-txn-ops=5")).toMatchObject({ cluster: { maxTxnOps: 5 }, clusterArgs: ["--max-txn-ops", "5"] });

@@ -19,7 +19,12 @@ const Options = v.strictObject(
       ),
     ),
     release: v.optional(v.picklist(RELEASES, `The supported releases are ${RELEASES.join(" and ")}.`)),
-    quotaBytes: v.optional(v.message(integer(1), "The quota must be a positive number of bytes.")),
+    quotaBytes: v.optional(
+      v.message(
+        integer(Number.MIN_SAFE_INTEGER),
+        "The quota must be a number of bytes, 0 for the default, or -1 for none.",
+      ),
+    ),
     maxRequestBytes: v.optional(
       v.message(integer(1, REQUEST_BYTES_MAX), `The request limit must be 1 to ${REQUEST_BYTES_MAX} bytes.`),
     ),
@@ -53,7 +58,7 @@ export function checkOptions(given: EtcdOptions) {
 
 /** Parses a flag's integer value. `Number` alone would accept "" and "0x10". */
 export function numberIn(text: string): number {
-  return /^\d+$/.test(text) ? Number(text) : Number.NaN;
+  return /^-?\d+$/.test(text) ? Number(text) : Number.NaN;
 }
 
 export interface PortFlags extends Readonly<Partial<Record<"ports" | "cert-file" | "key-file", string>>> {

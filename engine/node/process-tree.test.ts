@@ -42,6 +42,19 @@ describe.skipIf(process.platform === "win32")("a process tree", () => {
     await expect.poll(() => processState(pid), PATIENT).toBe("gone");
   });
 
+  it.each([
+    ["an outsider", true],
+    ["the tree", false],
+  ])("tells whether a paused process died unplanned, when %s kills it", async (_, isOutsider) => {
+    const { tree, shell } = treeOf("sleep 300 & echo $!; wait");
+    const pid = await printedPid(shell);
+    expect([tree.pause(pid), tree.hasPausedDied]).toEqual([true, false]);
+    if (isOutsider) process.kill(pid, "SIGKILL");
+    else tree.kill(pid);
+    await expect.poll(() => processState(pid), PATIENT).toBe("gone");
+    expect(tree.hasPausedDied).toBe(isOutsider);
+  });
+
   it("does not signal a process that the command did not start", () => {
     const { tree } = treeOf("exec sleep 300");
     const { pid } = start("sleep", ["300"]);

@@ -32,6 +32,9 @@ export class ProcessTree {
   readonly #members = new Map<number, string>();
   #command: Command | null = null;
   readonly #paused = new Map<number, ProcessEntry>();
+  /** The paused processes that this tree has killed itself. */
+  readonly #killed = new Set<number>();
+  #hasPausedDied = false;
   #watchdog: ResumeWatchdog | null = null;
   #isClosed = false;
 
@@ -91,14 +94,29 @@ export class ProcessTree {
   resume(pid: number): void {
     const entry = this.#paused.get(pid);
     if (entry === undefined) return;
-    if (readProcess(pid)?.started === entry.started) send(pid, "SIGCONT");
+    this.#hasPausedDied ||= this.#hasDied(entry);
+    if (isAlive(entry)) send(pid, "SIGCONT");
     this.#paused.delete(pid);
     this.#watchdog?.update(this.#paused.values());
   }
 
   /** Sends SIGKILL. Returns whether the process is a member and was signalled. */
   kill(pid: number): boolean {
-    return this.has(pid) && send(pid, "SIGKILL");
+    return this.has(pid) && this.#kill(pid);
+  }
+
+  /** Whether something else has ended a process during its pause. */
+  get hasPausedDied(): boolean {
+    return this.#hasPausedDied || [...this.#paused.values()].some((entry) => this.#hasDied(entry));
+  }
+
+  #hasDied(entry: ProcessEntry): boolean {
+    return !this.#killed.has(entry.pid) && !isAlive(entry);
+  }
+
+  #kill(pid: number): boolean {
+    if (this.#paused.has(pid)) this.#killed.add(pid);
+    return send(pid, "SIGKILL");
   }
 
   resumeAll(): void {
@@ -111,7 +129,7 @@ export class ProcessTree {
     for (let pass = 0; pass < KILL_PASSES_MAX; pass += 1) {
       const rest = this.pids().filter((pid) => !killed.has(pid));
       if (rest.length === 0) return;
-      for (const pid of rest) if (killed.add(pid)) send(pid, "SIGKILL");
+      for (const pid of rest) if (killed.add(pid)) this.#kill(pid);
     }
   }
 
@@ -181,6 +199,8 @@ function lineageOf(pid: number, read: ProcessReader): ProcessEntry[] {
   }
   return line;
 }
+
+const isAlive = ({ pid, started }: ProcessEntry): boolean => readProcess(pid)?.started === started;
 
 function send(pid: number, signal: NodeJS.Signals): boolean {
   try {

@@ -2,9 +2,9 @@
 import { createHash } from "node:crypto";
 import { type CallSelector, callTrigger } from "../../gateway/faults/call-trigger.ts";
 import { planCases } from "../../verify/search/plan.ts";
-import type { Site } from "./account/calls.ts";
-import { keyPattern } from "./account/patterns.ts";
-import type { RunAccount } from "./account/types.ts";
+import type { Site } from "./evidence/calls.ts";
+import { keyPattern } from "./evidence/patterns.ts";
+import type { Evidence } from "./evidence/types.ts";
 import { type Kind, priorityOf, type RankedSite, rankSites } from "./priority.ts";
 
 /** The less promising cases beyond this number are left out. */
@@ -35,7 +35,7 @@ const POINTS = [
 /** For a fault that ends while the rival works, and for a delay that is too short to expire a lease. */
 const VARIANT_PENALTY = 12;
 
-export interface CleanRun extends Pick<RunAccount, "calls" | "takes" | "locks" | "workers"> {
+export interface CleanRun extends Pick<Evidence, "calls" | "takes" | "locks" | "workers"> {
   /** How long the command took. */
   readonly seconds: number;
 }
@@ -68,7 +68,10 @@ export function casesOf(clean: CleanRun, kinds: readonly Kind[]): Case[] {
   const variants = rankSites(clean.calls.sites, locks).flatMap((ranked) => variantsOf(ranked, clean));
   const priority = (variant: Variant, kind: Kind): number | null => {
     const planned = caseOf(variant, kind, clean, kinds.includes("pause"));
-    return planned && priorityOf(variant, kind, planned.expected);
+    const usual = planned && priorityOf(variant, kind, planned.expected);
+    // A worker that gets its grant late does the most harm while the rival still works.
+    const isLateGrant = variant.role === "acquire" && isOnWorker(kind) && typeof variant.until === "number";
+    return usual !== null && isLateGrant ? usual + 1.5 * VARIANT_PENALTY : usual;
   };
   return planCases(variants, usable, priority).flatMap(
     ({ site, kind }) => caseOf(site, kind, clean, kinds.includes("pause")) ?? [],
@@ -101,18 +104,20 @@ function variantsOf(ranked: RankedSite, clean: CleanRun): Variant[] {
   const early = (variant: Variant): Variant => ({
     ...variant,
     penalty: variant.penalty + VARIANT_PENALTY,
-    until: Math.floor(500 * Math.min(holdOf(clean), TTL_MIN)),
+    until: Math.floor(500 * Math.min(holdsOf(clean)[0] ?? 0, TTL_MIN)),
   });
   const short: Variant[] = role === "acquire" ? [{ ...ranked, penalty: penalty + VARIANT_PENALTY, isShort: true }] : [];
   return [ranked, early(ranked), ...short, ...points, ...points.slice(0, 1).map(early)];
 }
 
+const isOnWorker = (kind: Kind): boolean =>
+  kind === "delayed-reply" || kind === "isolated-connection" || kind === "isolated-lease";
+
 /** Null if the fault does not apply to this variant. */
 function caseOf(variant: Variant, kind: Kind, clean: CleanRun, canPause: boolean): Case | null {
   const { site, role, afterMs, until, isShort } = variant;
   const { workers, keepsKey, worker, client } = site.first;
-  const isOnWorker = kind === "delayed-reply" || kind === "isolated-connection" || kind === "isolated-lease";
-  if (isOnWorker && canPause && workers === undefined) return null;
+  if (isOnWorker(kind) && canPause && workers === undefined) return null;
   if (kind === "isolated-connection" && workers === "leases") return null;
   if (kind === "isolated-lease" && (workers !== "leases" || !site.first.lease)) return null;
   if (isShort && kind !== "delayed-request") return null;
@@ -126,9 +131,24 @@ function caseOf(variant: Variant, kind: Kind, clean: CleanRun, canPause: boolean
     keepsKey === true &&
     site.lock !== "waits" &&
     ["work", "acquire", "held-renewal", "held-read", "held-write"].includes(role);
-  if (!(hasRival && losesLock && (kind === "pause" || isOnWorker))) return until === undefined ? planned : null;
+  if (!(hasRival && losesLock && (kind === "pause" || isOnWorker(kind)))) return until === undefined ? planned : null;
   const hold = Math.ceil(holdOf(clean));
   return { ...planned, seconds: seconds + RIVAL_PATIENCE + hold, until: until ?? "released" };
+}
+
+/** Shortest first. The first holder's is often longer than a rival's, because its process has just started. */
+export function holdsOf(clean: CleanRun): number[] {
+  return contendedTakes(clean)
+    .flatMap(({ time, releasedAt }) => (releasedAt === null ? [] : releasedAt - time))
+    .sort((a, b) => a - b);
+}
+
+/** A warning, if the holds are too short for a fault between calls to fall into them reliably. */
+export function shortHoldWarning(clean: CleanRun): string | null {
+  const holds = holdsOf(clean);
+  const usual = holds[holds.length >> 1] ?? Infinity;
+  if (clean.locks.length === 0 || usual >= STRETCH_RELIABLE) return null;
+  return `the lock is held for about ${Math.round(1_000 * usual)} ms, which is too short to aim a pause at reliably; add a sleep of 200 ms to the test's critical section`;
 }
 
 /** How long the first holder kept its lock. */

@@ -64,6 +64,6 @@ export function coverageLines({ passed, locks, holders, competed }: Coverage): s
   const lock = locks.length === 0 ? "no lock was recognised" : `${listed(locks)} was taken by ${listed(holders)}`;
   return [
     ...(faults.length > 0 ? [`passed: ${faults.join(", ")}`] : []),
-    `without faults, ${lock}; ${competed ? "clients competed" : "no two clients ever competed"}`,
+    `without faults, ${lock}; ${competed ? "clients competed in at least one run" : "no two clients ever competed"}`,
   ];
 }

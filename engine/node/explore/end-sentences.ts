@@ -1,12 +1,14 @@
 /** Describes the end of a failed run: who still waited, which keys were left behind, and the limits of the account. */
-import type { OwnedKey, RunAccount, Wait } from "./account/types.ts";
+import type { OwnedKey, Evidence, Wait } from "./evidence/types.ts";
 
 const LISTED_MAX = 6;
+/** A key that is younger than this many ordinary holds may simply have been in use when the command ended. */
+const HOLD_MARGIN = 2;
 const VERBS = { watch: "watched", call: "waited for", poll: "polled" } as const;
 
-export function endSentences(account: RunAccount, isHang: boolean): string[] {
-  const { keys, locks, workers, isWhole } = account;
-  const waits = isHang ? account.waits : [];
+export function endSentences(evidence: Evidence, isHang: boolean, usualHold: number): string[] {
+  const { keys, locks, workers, isWhole } = evidence;
+  const waits = isHang ? evidence.waits : [];
   const shared = [...workers].flatMap(([name, kind]) => (kind === "leases" ? name : []));
   const isIdle = ({ owner }: OwnedKey): boolean => waits.every(({ worker }) => worker !== owner);
   const isAwaited = ({ key, isWanted }: OwnedKey): boolean => isWanted || waits.some((wait) => wait.key === key);
@@ -15,7 +17,7 @@ export function endSentences(account: RunAccount, isHang: boolean): string[] {
     ...(waits.length > LISTED_MAX ? [`${waits.length - LISTED_MAX} more waited too.`] : []),
     ...cycleSentences(waits, keys),
     ...keys
-      .filter((key) => isIdle(key) && isAwaited(key))
+      .filter((key) => isIdle(key) && isAwaited(key) && (isHang || key.age >= HOLD_MARGIN * usualHold))
       .slice(0, LISTED_MAX)
       .map(leftSentence),
     ...(locks.length === 0 ? ["No lock was recognised, so this account names only leases and keys."] : []),

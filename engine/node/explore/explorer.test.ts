@@ -9,6 +9,8 @@ import type { Trial } from "./trial.ts";
 const RUNS = {
   pass: { exitCode: 0 },
   fail: { exitCode: 1 },
+  "fail-after-loss": { exitCode: 1, events: [{ type: "expired", held: true }] },
+  "paused-dies": { exitCode: 1, hasPausedDied: true },
   hang: { exitCode: null },
   "pass-early": { exitCode: 0, injects: false },
   "fail-early": { exitCode: 1, injects: false },
@@ -33,12 +35,17 @@ async function search(
     runs: () => seen.limits.length,
     warn: () => undefined,
     async runTrial({ fault, limit }) {
-      const run = { injects: fault !== null, connects: true, ...RUNS[script[seen.limits.length] ?? "pass"] };
+      const run = {
+        injects: fault !== null,
+        connects: true,
+        events: [],
+        ...RUNS[script[seen.limits.length] ?? "pass"],
+      };
       seen.limits.push(limit);
       seen.concurrent.push((running += 1));
       await setImmediate();
       running -= 1;
-      const report = { clients: run.connects ? ["alice"] : [], injected: run.injects ? [{}] : [], events: [] };
+      const report = { clients: run.connects ? ["alice"] : [], injected: run.injects ? [{}] : [], events: run.events };
       return { ...run, limit, report, calls: clean.calls, output: run } as unknown as Trial;
     },
     stop: (error) => (seen.error = error),
@@ -51,6 +58,22 @@ async function search(
   }).search(casesOf(clean, DEFAULT_KINDS).slice(0, 2));
   return seen;
 }
+
+it("repeats a failure that followed a lost lock a few times, and no other", async () => {
+  expect(await search(["fail-after-loss", "pass", "pass", "fail"])).toMatchObject({
+    results: ["failed", "passed"],
+    tally: "2 of 4",
+  });
+  expect((await search(["fail-after-loss"])).tally).toBe("1 of 6");
+  expect((await search(["fail"])).tally).toBe("1 of 2");
+});
+
+it("does not test a fault whose paused process died", async () => {
+  expect((await search(["paused-dies"])).results).toEqual([
+    expect.stringMatching(/^not-tested: a process died/),
+    "passed",
+  ]);
+});
 
 it("confirms a failure with a rerun and a run without the fault, whose limit has no fault in it", async () => {
   expect(await search(["hang", "fail", "pass", "pass"])).toMatchObject({

@@ -1,6 +1,6 @@
 /** Runs the cases of a plan, and decides whether a failure was caused by its fault. */
 import { type RunOutcome, runSearch } from "../../verify/search/search.ts";
-import { selectorOf, VaryingNames } from "./account/calls.ts";
+import { selectorOf, VaryingNames } from "./evidence/calls.ts";
 import { type Case, type CleanRun, faultLine } from "./cases.ts";
 import { Gate } from "./gate.ts";
 import { endingOf } from "./narrative.ts";
@@ -10,6 +10,8 @@ import type { Trial, TrialRequest } from "./trial.ts";
 
 /** Clients that race for a lock may not make the same calls in the next run. */
 const RERUN_ATTEMPTS = 3;
+/** A failure after a lost lock is probably real, even if it needs luck to repeat. */
+const FURTHER_RERUNS = 4;
 
 export const CACHED =
   "go test printed a cached result without running the test. Add -count=1, as in: go test -count=1 ./...";
@@ -47,6 +49,8 @@ export class Explorer {
   readonly #gate = new Gate();
   /** Why each unconfirmed failure is unconfirmed. */
   readonly #doubts = new Map<Case, string>();
+  /** The failures in which a holder lost its lock. */
+  readonly #suspects = new Set<Case>();
   readonly #tallies = new Map<Case, Result["repeated"]>();
   #hasConfirmed = false;
 
@@ -85,7 +89,8 @@ export class Explorer {
 
   async #try(planned: Case): Promise<Outcome | null> {
     const outcome = await this.#gate.together(() => this.#run(planned));
-    if (outcome?.status !== "not-tested") return outcome;
+    if (outcome?.status === "failed" && hasLostLock(outcome.trial)) this.#suspects.add(planned);
+    if (outcome?.status !== "not-tested" || outcome.trial.hasPausedDied) return outcome;
     if (outcome.trial.exitCode === 0) {
       if (outcome.trial.calls.total > 0) this.#names.learn(outcome.trial.calls);
       return this.faultOf(planned).line === outcome.fault ? outcome : await this.#try(planned);
@@ -99,15 +104,17 @@ export class Explorer {
   async #confirm(planned: Case): Promise<Outcome | null> {
     const { confirmations } = this.#options;
     const reruns: Outcome[] = [];
-    while (reruns.length < confirmations) {
+    const failures = (): Outcome[] => reruns.filter(({ status }) => status === "failed");
+    const most = confirmations + (this.#suspects.has(planned) ? FURTHER_RERUNS : 0);
+    while (failures().length < confirmations && reruns.length < most) {
       const rerun = await this.#rerun(planned);
       if (rerun === null) return null;
       reruns.push(rerun);
     }
     const tested = reruns.filter(({ status }) => status !== "not-tested");
-    const failed = tested.filter(({ status }) => status === "failed").length;
-    this.#tallies.set(planned, { failed: failed + 1, of: tested.length + 1 });
-    const outcome = reruns.find(({ status }) => status !== "failed") ?? reruns[0] ?? null;
+    this.#tallies.set(planned, { failed: failures().length + 1, of: tested.length + 1 });
+    const isConfirmed = failures().length >= confirmations;
+    const outcome = reruns.find(({ status }) => (status === "failed") === isConfirmed) ?? null;
     if (outcome?.status === "passed")
       this.#doubts.set(planned, `it passed when it was rerun with the same fault${this.#jobsHint}`);
     if (outcome?.status === "not-tested") this.#doubts.set(planned, `in the reruns, ${outcome.reason}`);
@@ -160,8 +167,14 @@ export class Explorer {
   }
 }
 
+const hasLostLock = ({ report }: Trial): boolean =>
+  report.events.some(
+    (event) => "held" in event && event.held && event.type !== "acquired" && event.type !== "released",
+  );
+
 function whyNotTested(trial: Trial): string | null {
   const { report, exitCode, faulted } = trial;
+  if (trial.hasPausedDied) return "a process died while it was paused, which is not the fault that was planned";
   if (report.injected.length > 0) return null;
   if (exitCode !== 0) return `the command ${endingOf(trial)} before the fault was injected`;
   if (report.clients.length === 0) return "no client connected";

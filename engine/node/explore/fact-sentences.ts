@@ -1,7 +1,7 @@
 /** Chooses the facts that followed a fault, and words them. */
 import { keyFigures } from "../../systems/etcd/expiries.ts";
 import { describeExpiry, describeLockEvent } from "../log.ts";
-import type { Fact, RunAccount } from "./account/types.ts";
+import type { Fact, Evidence } from "./evidence/types.ts";
 
 /** Of each kind of fact, so that a flood of one kind does not hide the others. */
 const FACTS_MAX = 3;
@@ -22,7 +22,7 @@ interface FaultSpan {
   readonly paused: string | null;
 }
 
-export function factMoments({ facts, waits }: RunAccount, fault: FaultSpan, isHang: boolean): Moment[] {
+export function factMoments({ facts, waits }: Evidence, fault: FaultSpan, isHang: boolean): Moment[] {
   // A worker that still waits does not know that its key is first.
   const later = facts.filter(
     (fact) =>
@@ -50,6 +50,7 @@ function notableFacts(facts: readonly Fact[], { worker: victim, ended }: FaultSp
       if (kind === "acquired") successors.add(fact.worker);
       else if (kind !== "released" && kind !== "stale-write" && fact.held) vacated.add(fact.lock);
     }
+    if (fact.is === "blind-delete") vacated.add(fact.key);
     const id = `${kind} ${fact.worker} ${"key" in fact ? fact.key : ""} ${"lock" in fact ? fact.lock : ""}`;
     if (described.has(id)) return false;
     described.add(id);
@@ -82,7 +83,13 @@ function sentenceOf(fact: Fact, { paused, ended }: FaultSpan): string {
         : `A worker of ${worker} changed ${fact.key} after the lease of ${fact.expired} had expired.`;
     case "false-release":
       return `${worker} tried to release ${fact.key}, which it had not acquired: its last attempt was refused at ${fact.refusedAt.toFixed(3)} s.`;
-    case "missed-event":
-      return `The watch of ${worker} on ${fact.watched} began at revision ${fact.start}, so it missed the ${fact.isDelete ? "deletion" : "put"} of ${fact.key} in revision ${fact.revision}.`;
+    case "behind":
+      return `${worker} waited for ${fact.lock} behind ${fact.key}, an older key under the same prefix.`;
+    case "blind-delete":
+      return `A worker of ${worker} deleted ${fact.key} without a comparison, while ${fact.holder} held it. The cluster cannot tell which one, but ${fact.loser} had lost that lock before.`;
+    case "missed-event": {
+      const earlier = fact.count > 1 ? `${fact.count} events, the last of them ` : "";
+      return `The watch of ${worker} on ${fact.watched} began at revision ${fact.start}, so it missed ${earlier}the ${fact.isDelete ? "deletion" : "put"} of ${fact.key} in revision ${fact.revision}.`;
+    }
   }
 }

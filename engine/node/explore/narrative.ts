@@ -1,7 +1,7 @@
 /** Describes a failed run in a few sentences. Each states a fact that the cluster saw, and none guesses at the code. */
 import type { Call, RunEvent } from "../../../bin/etcd.mjs";
-import { certainLock, type TracedCall } from "./account/calls.ts";
-import type { RunAccount } from "./account/types.ts";
+import { certainLock, type TracedCall } from "./evidence/calls.ts";
+import type { Evidence } from "./evidence/types.ts";
 import type { Case } from "./cases.ts";
 import { endSentences } from "./end-sentences.ts";
 import { factMoments, type Moment } from "./fact-sentences.ts";
@@ -24,10 +24,11 @@ interface Observed extends Pick<TestResult, "exitCode" | "limit"> {
 
 type Caller = Pick<Call, "client" | "method" | "key" | "lock" | "time"> & Partial<TracedCall>;
 
-export function narrativeOf(planned: Case, trial: Observed, account: RunAccount): Narrative {
+/** @param usualHold the longest hold of the clean run, in seconds */
+export function narrativeOf(planned: Case, trial: Observed, evidence: Evidence, usualHold = 0): Narrative {
   const { faulted = planned.site.first, report } = trial;
   const call: Caller =
-    account.log.find(
+    evidence.log.find(
       ({ time, connection, method }) =>
         time === faulted.time && connection === faulted.connection && method === faulted.method,
     ) ?? faulted;
@@ -40,14 +41,14 @@ export function narrativeOf(planned: Case, trial: Observed, account: RunAccount)
   const fault = { began, ended: ended ?? Infinity, worker, paused: planned.kind === "pause" ? call.client : null };
   const moments = [
     { time: began, sentence: faultSentence(planned, call, targets, lasted) + effectSentence(planned, call) },
-    ...(planned.kind === "lost-reply" ? retryOf(call, account) : []),
-    ...factMoments(account, fault, isHang),
+    ...(planned.kind === "lost-reply" ? retryOf(call, evidence) : []),
+    ...factMoments(evidence, fault, isHang),
     // Last, because an event in the same instant may be what ended the fault.
     ...(ended === undefined || recovery === null ? [] : [{ time: ended, sentence: recovery }]),
   ];
   return {
     moments: moments.sort((a, b) => a.time - b.time),
-    ending: [`The command ${endingOf(trial)}.`, ...endSentences(account, isHang)],
+    ending: [`The command ${endingOf(trial)}.`, ...endSentences(evidence, isHang, usualHold)],
   };
 }
 
@@ -56,7 +57,8 @@ export function endingOf({ exitCode, limit }: Pick<TestResult, "exitCode" | "lim
 }
 
 export function callText({ method, key }: Pick<Call, "method" | "key">): string {
-  return key === null ? method : `${method} on ${key.replace(/\p{C}/gu, "?")}`;
+  // A client with a namespace asks for all keys from its prefix and a zero byte.
+  return key === null ? method : `${method} on ${key.replace(/\\x00$/, "*").replace(/\p{C}/gu, "?")}`;
 }
 
 /** @param lasted null if the fault had not ended when the command did */
@@ -102,7 +104,7 @@ function effectSentence({ kind, afterMs }: Case, { effect }: Caller): string {
 }
 
 /** The same call is a retry only if it is certain to be the same worker's. */
-function retryOf(call: Caller, { log }: RunAccount): Moment[] {
+function retryOf(call: Caller, { log }: Evidence): Moment[] {
   const isOwn = ({ worker }: TracedCall): boolean =>
     worker === call.worker && (call.workers === undefined || worker !== call.client);
   const retry = log.find(

@@ -2,7 +2,7 @@
  * Orders the cases of a search. Lock code breaks where it assumes that nothing happened between two steps: that the
  * lease is still alive, that the key is still there, or that a request without a reply had no effect.
  */
-import type { Site } from "./account/calls.ts";
+import type { Site } from "./evidence/calls.ts";
 
 export const DEFAULT_KINDS = [
   "pause",

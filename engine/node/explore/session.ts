@@ -5,7 +5,7 @@ import { lockstepLines } from "../launcher.ts";
 import { count } from "../log.ts";
 import { saveOutput, saveRun } from "../save.ts";
 import { shellLine } from "../shell.ts";
-import { accountOf, hasCompetition } from "./account/reader.ts";
+import { evidenceOf, hasCompetition } from "./evidence/reader.ts";
 import {
   type Case,
   CASES_MAX,
@@ -13,7 +13,9 @@ import {
   type CleanRun,
   contendedTakes,
   defaultTimeout,
+  holdsOf,
   isInShard,
+  shortHoldWarning,
   TTL_MAX,
 } from "./cases.ts";
 import { CACHED, Explorer } from "./explorer.ts";
@@ -94,7 +96,7 @@ export class SearchSession {
     if (problem !== null) this.stop(problem, trial.output);
     else if (trial.output.hasCachedGoTest)
       this.#warn("go test printed a cached result for some packages, which are not searched; add -count=1");
-    return problem === null ? { ...accountOf(trial.observed), seconds: trial.seconds } : null;
+    return problem === null ? { ...evidenceOf(trial.observed), seconds: trial.seconds } : null;
   }
 
   #plan(clean: CleanRun): Case[] {
@@ -118,6 +120,8 @@ export class SearchSession {
       this.#warn(
         `no fault outlasts a TTL above ${TTL_MAX} s; add --expire-leases, or use a shorter TTL, which can hide other bugs`,
       );
+    const shortHold = shortHoldWarning(clean);
+    if (shortHold !== null && all.some(({ kind }) => kind === "pause")) this.#warn(shortHold);
     findings.planned = Math.min(own.length, CASES_MAX);
     findings.isEmptyShard = own.length === 0 && all.length > 0;
     if (shard !== null) log(`shard ${shard.index}/${shard.count} has ${own.length} of the ${all.length} faults`);
@@ -195,7 +199,9 @@ export class SearchSession {
     const { flags, command, clusterArgs } = this.#settings;
     const { exitCode, record, limit, output } = trial;
     const [{ lines, errorLines }, [injection]] = [output, trial.report.injected];
-    const narrative = narrativeOf(planned, trial, accountOf(trial.observed, this.findings.clean?.workers));
+    const { clean } = this.findings;
+    const usualHold = clean === null ? 0 : holdsOf(clean).at(-1);
+    const narrative = narrativeOf(planned, trial, evidenceOf(trial.observed, clean?.workers), usualHold);
     // The command's output may contain the values that --mask hides.
     const message = flags.mask ? [] : errorLines.length > 0 ? errorLines : lines.slice(-OUTPUT_LINES);
     const story = injection && storyOf(planned.kind, narrative, injection, record, message);

@@ -28,6 +28,8 @@ export interface TestResult {
   readonly seconds: number;
   readonly limit: number;
   readonly output: Output;
+  /** Something other than Lockstep ended a process while it was paused. */
+  readonly hasPausedDied: boolean;
 }
 
 export async function runTest(
@@ -37,7 +39,9 @@ export async function runTest(
   const [program = "", ...args] = command;
   const childEnv = withoutEndpointConflict(command, { ...process.env, ...env, ...tree.env });
   const startedMs = performance.now();
-  const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], env: childEnv.env });
+  // If the command were in the shell's job, the kernel would send SIGHUP to a paused worker when that shell exits.
+  const detached = process.platform !== "win32";
+  const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], env: childEnv.env, detached });
   tree.adopt(child);
   const streams = [child.stdout, child.stderr].filter((stream) => stream !== null);
   for (const stream of streams) stream.setEncoding("utf8").on("data", output.add);
@@ -56,7 +60,8 @@ export async function runTest(
   if (signal.aborted) killAll();
 
   const code = await exitOf(child, program, output.add);
-  const result = { exitCode: wasKilled ? null : code, seconds: (performance.now() - startedMs) / 1_000, limit };
+  const seconds = (performance.now() - startedMs) / 1_000;
+  const result = { exitCode: wasKilled ? null : code, seconds, limit, hasPausedDied: tree.hasPausedDied };
   clearTimeout(timer);
   killAll();
   signal.removeEventListener("abort", killAll);

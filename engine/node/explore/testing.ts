@@ -1,6 +1,6 @@
 /** Builds calls and plans for tests. */
 import type { Call } from "../../../bin/etcd.mjs";
-import { CallList, selectorOf, type TracedCall } from "./account/calls.ts";
+import { CallList, selectorOf, type TracedCall } from "./evidence/calls.ts";
 import { type Case, type CleanRun, faultLine } from "./cases.ts";
 
 const WRITES = ["Txn", "Put", "DeleteRange", "LeaseGrant", "LeaseRevoke"];

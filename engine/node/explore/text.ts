@@ -2,7 +2,7 @@
 import { lockstepLines } from "../launcher.ts";
 import { count } from "../log.ts";
 import { labelled } from "../shell.ts";
-import { certainLock, type Site } from "./account/calls.ts";
+import { certainLock, type Site } from "./evidence/calls.ts";
 import { type Case, type CleanRun, lockTtl } from "./cases.ts";
 import { coverageLines, coverageOf } from "./coverage.ts";
 import { callText } from "./narrative.ts";

@@ -8,7 +8,7 @@ import type { RunToShare } from "../../scenario/run-file.ts";
 import { HeadlessCluster } from "../cluster.ts";
 import { checkOptions } from "../options.ts";
 import { ProcessTree } from "../process-tree.ts";
-import { CallList, isSelected } from "./account/calls.ts";
+import { CallList, isSelected } from "./evidence/calls.ts";
 import type { Settings } from "./settings.ts";
 import { Output } from "./output.ts";
 import { runTest, type TestResult } from "./test-process.ts";

@@ -46,8 +46,13 @@ function messageOf(of: Descriptor, fields: JsonValue): object {
     const item = fields.get(names[0] ?? "") ?? null;
     if (item === null) continue;
     set.add(key);
-    if (field.repeated) value[key] = listOf(field, item);
-    else value[key] = valueOf(field, item) ?? value[key];
+    try {
+      value[key] = field.repeated ? listOf(field, item) : (valueOf(field, item) ?? value[key]);
+    } catch (error) {
+      if (!(error instanceof JsonProblem) || field.kind === "message" || typeof item !== "string") throw error;
+      const type = field.kind === "int" ? "int64" : field.kind;
+      throw new JsonProblem(`proto: invalid value for ${type} field ${toCamelCase(proto)}: ${JSON.stringify(item)}`);
+    }
   }
   if ((ONE_OFS[of.name] ?? []).filter((key) => set.has(key)).length > 1)
     throw new JsonProblem(`${of.name} has more than one field of a oneof`);

@@ -2,7 +2,7 @@
  * Infers which external clients hold or wait for a lock, from the keys that they write.
  *
  * etcd stores keys, not locks. A *claim* is a leased key that a client uses as a lock. A lock is either a single key
- * that is put only if absent, or a *queue*: the leased keys under one prefix, of which the oldest holds the lock.
+ * that is put only if absent, or a *queue*: the keys under one prefix, of which the oldest holds the lock.
  * `intent.ts` recognizes both patterns in the clients' requests.
  *
  * For example, with etcd's mutex recipe on the lock "job":
@@ -20,6 +20,7 @@ import { contains } from "../core/mvcc/span.ts";
 import { keyText } from "../key-text.ts";
 import { byCreation, type OwnedKey, type OwnershipChange } from "../ownership.ts";
 import { type ClientId, setBounded } from "./calls.ts";
+import type { Creations } from "./creations.ts";
 import type { Intent } from "./intent.ts";
 
 export interface ExternalClaim {
@@ -56,6 +57,7 @@ export interface ExternalClaim {
 export interface LockEvent {
   /**
    * `write`: the client changed `key` after losing the lock. `let-go`: it tried to release or reacquire a lost lock.
+   * `waits` has a `key` if one that is no claim on the lock is ahead in its queue.
    */
   readonly type: "waits" | "acquired" | HoldEnding | "stuck" | "write" | "let-go" | "changed";
   readonly at: Micros;
@@ -76,6 +78,7 @@ export interface ClaimsState {
 
 export class Claims {
   readonly #state: ClaimsState;
+  readonly #creations: Creations;
   readonly #nameOf: (client: ClientId) => string;
   readonly #listener: (event: LockEvent) => void;
   /** The live claims of each lock, oldest first. */
@@ -83,7 +86,13 @@ export class Claims {
   /** The keys that are first in their queue, but whose client has not yet received a response that shows it. */
   readonly #heads = new Set<Bytes>();
 
-  constructor(nameOf: (client: ClientId) => string, listener: (event: LockEvent) => void, state?: ClaimsState) {
+  constructor(
+    nameOf: (client: ClientId) => string,
+    listener: (event: LockEvent) => void,
+    creations: Creations,
+    state?: ClaimsState,
+  ) {
+    this.#creations = creations;
     this.#state = copyOf(state);
     this.#nameOf = nameOf;
     this.#listener = listener;
@@ -99,8 +108,19 @@ export class Claims {
   }
 
   /** Whether the claim is first in its queue and only the response to the client is missing. */
-  isGranted({ id, key }: ExternalClaim): boolean {
-    return this.#heads.has(key) && this.at(key)?.id === id;
+  isGranted(claim: ExternalClaim): boolean {
+    return (
+      this.#heads.has(claim.key) && this.at(claim.key)?.id === claim.id && this.#strangerAhead(claim) === undefined
+    );
+  }
+
+  /** Any key was deleted. A claim that it kept waiting can learn of that only from a response at this revision. */
+  onDelete(key: Bytes, created: number, revision: number, at: Micros): void {
+    for (const head of this.#heads) {
+      const [claim, prefix] = [this.at(head), this.#prefixOf(head)];
+      if (claim === undefined || prefix === null || !key.startsWith(prefix) || created >= claim.created) continue;
+      if (claim.positionRevision < revision) this.#update("changed", { ...claim, positionRevision: revision }, at);
+    }
   }
 
   /** Records that the leased keys under `prefix` form one lock's queue, including the keys that already exist. */
@@ -156,7 +176,7 @@ export class Claims {
       this.#dropLostClaims(client, (claim) => intents.some((intent) => givesUp(intent, claim)), at);
     for (const key of this.#heads) {
       const claim = this.at(key);
-      if (claim?.client !== client || claim.positionRevision > revision) continue;
+      if (claim?.client !== client || claim.positionRevision > revision || !this.isGranted(claim)) continue;
       this.#heads.delete(key);
       this.#update("acquired", { ...claim, state: "holds", heldAt: at }, at);
     }
@@ -172,9 +192,22 @@ export class Claims {
    * revision would merge all the locks in it into one queue.
    */
   #lockNameOf(key: Bytes): string | null {
+    const prefix = this.#prefixOf(key);
+    return prefix === null ? null : keyText(prefix.replace(/\/$/, ""));
+  }
+
+  #prefixOf(key: Bytes): Bytes | null {
     for (let length = Math.max(1, key.lastIndexOf("/")); length <= Math.min(key.length, PREFIX_MAX); length += 1)
-      if (this.#state.prefixes.has(key.slice(0, length))) return keyText(key.slice(0, length).replace(/\/$/, ""));
+      if (this.#state.prefixes.has(key.slice(0, length))) return key.slice(0, length);
     return null;
+  }
+
+  /** An older key under the claim's prefix that is no claim on its lock, such as data or the key of a nested lock. */
+  #strangerAhead({ key, lock, created }: ExternalClaim): Bytes | undefined {
+    const prefix = this.#prefixOf(key);
+    return prefix === null
+      ? undefined
+      : this.#creations.olderThan(created, prefix, (other) => this.at(other)?.lock !== lock);
   }
 
   #add(
@@ -197,7 +230,9 @@ export class Claims {
       ending: null,
       ...times,
     };
-    this.#update("waits", claim, at);
+    const stranger = this.#strangerAhead(claim);
+    this.#state.live.set(key, claim);
+    this.#listener({ type: "waits", at, claim, ...(stranger !== undefined && { key: keyText(stranger) }) });
     this.#enqueue(claim);
   }
 
@@ -224,7 +259,8 @@ export class Claims {
     if (next !== undefined) live.set(next.key, { ...next, positionRevision: revision });
     const isLost = ending !== "released";
     // The request itself took the lock. A paused client reads that reply later, and then acts as the holder.
-    const wasTakenAtOnce = isLost && wasFirst && claim.positionRevision === claim.created;
+    const wasTakenAtOnce =
+      isLost && wasFirst && claim.positionRevision === claim.created && this.#strangerAhead(claim) === undefined;
     const ended: ExternalClaim = {
       ...claim,
       heldAt: claim.heldAt ?? (wasTakenAtOnce ? claim.askedAt : null),
@@ -279,4 +315,17 @@ function givesUp(intent: Intent, { key, lease }: ExternalClaim): boolean {
 
 function copyOf(state: ClaimsState | undefined): ClaimsState {
   return { live: new Map(state?.live), lost: new Map(state?.lost), prefixes: new Map(state?.prefixes) };
+}
+
+/** Whether a log or an account tells the event. The others only keep a view up to date. */
+export function isNews<Event extends Pick<LockEvent, "type" | "claim">>(
+  event: Event,
+): event is Event & { readonly type: Exclude<LockEvent["type"], "waits" | "changed" | "let-go"> } {
+  const { type, claim } = event;
+  return type !== "waits" && type !== "changed" && type !== "let-go" && (type !== "released" || claim.heldAt !== null);
+}
+
+/** A client with several claims, as with threads, counts as holding if any of them does. */
+export function strongestState(claims: readonly Pick<ExternalClaim, "state">[]): "holds" | "lost" | "waits" | null {
+  return (["holds", "lost", "waits"] as const).find((one) => claims.some(({ state }) => state === one)) ?? null;
 }

@@ -18,6 +18,7 @@ import {
   type WorkerOf,
 } from "./calls.ts";
 import { type ExternalClaim, Claims, type ClaimsState, type LockEvent } from "./claims.ts";
+import { Creations, type CreationsState } from "./creations.ts";
 import { intentsOf } from "./intent.ts";
 import { Programs, type ProgramsState } from "./programs.ts";
 import { Waiters, type WaitersState } from "./waiters.ts";
@@ -33,6 +34,7 @@ export interface TrackerState {
   readonly programs: ProgramsState;
   readonly calls: CallsState;
   readonly ownership: OwnershipState<ClientId>;
+  readonly creations: CreationsState;
   readonly claims: ClaimsState;
   readonly waiters: WaitersState;
   readonly clients: ReadonlyMap<ClientId, Client>;
@@ -52,6 +54,7 @@ export class LockTracker {
   readonly programs: Programs;
   readonly #calls: ExternalCalls;
   readonly #ownership: Ownership<ClientId>;
+  readonly #creations: Creations;
   readonly #claims: Claims;
   readonly #waiters: Waiters;
   readonly #clients: Map<ClientId, Client>;
@@ -72,7 +75,8 @@ export class LockTracker {
     this.#closing = new Set(state?.closing);
     this.#lineages = new Map(state?.lineages);
     this.#ended = new Map(state?.ended);
-    this.#claims = new Claims((client) => this.#nameOf(client), this.#listener, state?.claims);
+    this.#creations = new Creations(state?.creations);
+    this.#claims = new Claims((client) => this.#nameOf(client), this.#listener, this.#creations, state?.claims);
     this.#waiters = new Waiters(this.#listener, state?.waiters);
     this.#ownership = new Ownership(
       {
@@ -99,6 +103,8 @@ export class LockTracker {
 
   add({ process, at, event }: TraceEvent): void {
     const entry = this.#ownership.add(event);
+    if (entry !== null && (event.type === "etcd-applied" || event.type === "etcd-restored"))
+      this.#followKeys(event, at);
     if (entry !== null) return this.#onApplied(entry, event.type === "etcd-applied" ? event : null, at);
     if (event.type === "command") return event.command.type === "outside" ? this.#onInput(event.command) : undefined;
     if (process === null) return;
@@ -124,6 +130,7 @@ export class LockTracker {
       programs: this.programs.state(),
       calls: this.#calls.state(),
       ownership: this.#ownership.state(),
+      creations: this.#creations.state(),
       claims: this.#claims.state(),
       waiters: this.#waiters.state(),
       clients: new Map(this.#clients),
@@ -169,6 +176,18 @@ export class LockTracker {
     const [own = 0, ...ancestors] = this.#lineages.get(owner) ?? [];
     const script = ancestors.find((number) => !this.#ended.has(number)) ?? 0;
     return this.#ended.has(own) && this.#lineages.get(client)?.includes(script) === true;
+  }
+
+  #followKeys(
+    { type, changes, revision }: Extract<EtcdEvent, { type: "etcd-applied" | "etcd-restored" }>,
+    at: Micros,
+  ): void {
+    if (type === "etcd-restored") this.#creations.clear();
+    for (const change of changes) {
+      const created = this.#creations.apply(change);
+      if (type === "etcd-applied" && change.tombstone && created !== undefined)
+        this.#claims.onDelete(change.kv.key, created, revision, at);
+    }
   }
 
   #onApplied(

@@ -18,8 +18,10 @@ const BTree = (SortedBTree as typeof SortedBTree & { readonly default?: typeof S
 /** Compares byte strings in byte order. */
 const inOrder = (a: Bytes, b: Bytes): number => (a < b ? -1 : a > b ? 1 : 0);
 
+export const newKeyTree = <Value>() => new BTree<Bytes, Value>(undefined, inOrder);
+
 export class KeyIndex {
-  readonly #keys = new BTree<Bytes, KeyChanges>(undefined, inOrder);
+  readonly #keys = newKeyTree<KeyChanges>();
 
   /** The number of indexed keys, including deleted keys that have not been compacted. */
   get size(): number {

@@ -9,6 +9,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { OutsideInput } from "../../../sim/commands/outside.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
+import type { PutRequest, TxnRequest } from "../../../systems/etcd/core/api/messages.ts";
 import { namedLease } from "../../../systems/etcd/core/api/named-lease.ts";
 import type { RelayEvent } from "../../../systems/etcd/core/client/relay.ts";
 import { Programs } from "../../../systems/etcd/external/programs.ts";
@@ -29,8 +30,8 @@ interface Connection extends Dialled {
   readonly name: string;
 }
 
-/** A request, on this connection and with this lease, for a key that another lease had. */
-type Rivalry = readonly [connection: number, lease: LeaseId | null, owner: LeaseId];
+/** A request, on this connection and with this lease, for a key that another lease had, and its position in the run. */
+type Rivalry = readonly [connection: number, lease: LeaseId | null, owner: LeaseId, position: number];
 
 /** What to add to a process's name for each request, by the id of its command, and for each lease. */
 export interface WorkerNames {
@@ -39,6 +40,13 @@ export interface WorkerNames {
 }
 
 export const processName = (worker: string): string => worker.replace(/ \(worker \d+\)$/, "");
+
+function keysIn({ key, compare = [], success = [] }: Partial<PutRequest & TxnRequest>) {
+  return {
+    compared: compare.map((one) => one.key),
+    put: key === undefined ? success.flatMap(({ requestPut }) => requestPut?.key ?? []) : [key],
+  };
+}
 
 export class WorkerFinder implements TraceReader {
   readonly #programs = new Programs();
@@ -56,7 +64,13 @@ export class WorkerFinder implements TraceReader {
   /** The grants without a reply, by "connection#call". */
   readonly #grants = new Map<string, RequestStep>();
   #appliedIndex = 0;
-  #hasConflict = false;
+  /** The keys that each unanswered write compares and puts, and the connection that last put each key. */
+  readonly #writes = new Map<string, { readonly compared: readonly string[]; readonly put: readonly string[] }>();
+  readonly #writers = new Map<string, number>();
+  /** The pairs of connections of which one lost a comparison over a key that the other had put. */
+  readonly #conflicts = new Map<string, readonly [number, number]>();
+  /** The position of the last request that named each lease. */
+  readonly #lastNamed = new Map<LeaseId, number>();
 
   add({ id, process, at, event }: TraceEvent): void {
     this.#summaries.add(event);
@@ -70,21 +84,32 @@ export class WorkerFinder implements TraceReader {
     }
   }
 
-  /** Whether a client asked for a key that another had, or lost a transaction. */
+  /** Whether a worker asked for a key that another had, or lost a comparison over a key that another had put. */
   get hasCompeted(): boolean {
-    return this.#hasConflict || [...this.#rivalries.values()].some((one) => this.#relationOf(one) !== null);
+    const areApart = (pair: readonly [number, number]): boolean =>
+      this.#connections.get(pair[0])?.process !== this.#connections.get(pair[1])?.process ||
+      (pair.every((one) => this.#parents.has(one)) && this.#groupOf(pair[0]) !== this.#groupOf(pair[1]));
+    return (
+      [...this.#conflicts.values()].some(areApart) ||
+      [...this.#rivalries.values()].some((one) => this.#relationOf(one) !== null)
+    );
   }
 
-  get kinds(): WorkerKinds {
-    const kinds = new Map<string, WorkerKind>();
+  /**
+   * @param clean those of the clean run, if this run has a fault. One worker that retries with a new lease then looks
+   * like two, so a rivalry counts only if the older lease was used again afterwards.
+   */
+  kinds(clean?: WorkerKinds): WorkerKinds {
+    const kinds = new Map(clean);
     for (const rivalry of this.#rivalries.values()) {
+      if (clean !== undefined && (this.#lastNamed.get(rivalry[2]) ?? 0) <= rivalry[3]) continue;
       const [name, kind] = [clientPattern(this.#connections.get(rivalry[0])?.name ?? ""), this.#relationOf(rivalry)];
-      if (kind !== null && kind !== "processes" && kinds.get(name) !== "leases") kinds.set(name, kind);
+      if (kind !== null && kind !== "processes" && kinds.get(name) !== "leases" && !clean?.has(name))
+        kinds.set(name, kind);
     }
     return kinds;
   }
 
-  /** @param kinds those of the clean run. After a fault, one worker that retries may look like two. */
   names(kinds: WorkerKinds): WorkerNames {
     const [ofRequest, ofLease] = [new Map<number, string>(), new Map<LeaseId, string>()];
     const processes = new Map(Array.from(this.#connections.values(), ({ process, name }) => [process, name]));
@@ -139,6 +164,7 @@ export class WorkerFinder implements TraceReader {
     if (request === null) return;
     const step = requestStep(id, request);
     this.#steps.push(step);
+    if (step.lease !== null) this.#lastNamed.set(step.lease, this.#steps.length);
     if (step.method === "LeaseGrant") this.#grants.set(`${step.connection}#${step.call}`, step);
   }
 
@@ -160,11 +186,13 @@ export class WorkerFinder implements TraceReader {
       this.#link(connection, grant?.lease ?? null);
       if (event.method !== "Lease/LeaseKeepAlive")
         this.#steps.push(replyStep(connection, event.frame.call, event.frame.body));
-      this.#hasConflict ||= "succeeded" in event.frame.body && event.frame.body.succeeded === false;
+      this.#onWritten(connection, event.frame.call, event.frame.body);
     } else if (event.type === "outside-heard") this.#steps.push(replyStep(connection, event.frame.call, {}));
     else if (event.type === "outside-asked") {
       const [lease, key] = [namedLease(event.method, event.body), keyText(keyOf(event.method, event.body))];
       this.#link(connection, lease);
+      if (event.method === "KV/Put" || event.method === "KV/Txn")
+        this.#writes.set(`${connection}#${event.call}`, keysIn(event.body));
       // A place in a queue is another key of the same pattern. The Lock service appends the lease to the name.
       const queue = QUEUEING.includes(event.method) ? [keyPattern(key), keyPattern(`${key}/0`)] : [];
       const owners = [
@@ -173,9 +201,18 @@ export class WorkerFinder implements TraceReader {
       ];
       const own = event.method === "Watch/Watch" ? this.#leaseBeside(key, connection) : lease;
       for (const owner of owners)
-        if (owner !== undefined && owner !== own)
-          this.#rivalries.set(`${connection} ${own} ${owner}`, [connection, own, owner]);
+        if (owner !== undefined && owner !== own && !this.#rivalries.has(`${connection} ${own} ${owner}`))
+          this.#rivalries.set(`${connection} ${own} ${owner}`, [connection, own, owner, this.#steps.length]);
     }
+  }
+
+  #onWritten(connection: number, call: number, { succeeded = true }: { readonly succeeded?: boolean }): void {
+    const { compared = [], put = [] } = this.#writes.get(`${connection}#${call}`) ?? {};
+    this.#writes.delete(`${connection}#${call}`);
+    if (succeeded) for (const key of put) this.#writers.set(key, connection);
+    else
+      for (const writer of compared.flatMap((key) => this.#writers.get(key) ?? []))
+        this.#conflicts.set(`${connection} ${writer}`, [connection, writer]);
   }
 
   /** A watch names no lease. One on a leased key is a wait in a queue if the watcher has another key like it. */

@@ -6,14 +6,14 @@ import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import type { RelayEvent } from "../../../systems/etcd/core/client/relay.ts";
 import { spanText } from "../../../systems/etcd/core/mvcc/span.ts";
 import { Expiries } from "../../../systems/etcd/expiries.ts";
-import type { LockEvent } from "../../../systems/etcd/external/claims.ts";
+import { isNews, type LockEvent, strongestState } from "../../../systems/etcd/external/claims.ts";
 import { LockTracker } from "../../../systems/etcd/external/tracker.ts";
 import { keyText } from "../../../systems/etcd/key-text.ts";
 import { Ownership, type OwnershipUpdate } from "../../../systems/etcd/ownership.ts";
 import { clientPattern } from "./patterns.ts";
 import { type Recorded, replay, type TraceReader } from "./replay.ts";
 import { Requests } from "./requests.ts";
-import type { Fact, RunAccount } from "./types.ts";
+import type { Fact, Evidence } from "./types.ts";
 import { keysAtEnd, type LeaseState, waitsAtEnd } from "./waits.ts";
 import { Watches } from "./watches.ts";
 import { WorkerFinder, type WorkerKinds, type WorkerNames, processName } from "./workers.ts";
@@ -22,14 +22,14 @@ type Untimed<One> = One extends unknown ? Omit<One, "time"> : never;
 /** "p1/1/7#3" is call 3 of connection 7. */
 const idOf = (call: string): string => call.slice(call.lastIndexOf("/") + 1);
 
-type Take = RunAccount["takes"][number];
+type Take = Evidence["takes"][number];
 
 /** @param kinds those of the clean run. Default: this is the clean run. */
-export function accountOf(record: Recorded, kinds?: WorkerKinds): RunAccount {
+export function evidenceOf(record: Recorded, kinds?: WorkerKinds): Evidence {
   const finder = new WorkerFinder();
   replay(record, finder);
-  const workers = kinds ?? finder.kinds;
-  const reader = new AccountReader(workers, finder.names(workers));
+  const workers = finder.kinds(kinds);
+  const reader = new EvidenceReader(workers, finder.names(workers));
   const { time, isWhole } = replay(record, reader);
   const { keys, waits, ...rest } = reader.finish(time);
   return {
@@ -41,14 +41,13 @@ export function accountOf(record: Recorded, kinds?: WorkerKinds): RunAccount {
   };
 }
 
-/** Whether a client asked for a key that another had, or lost a transaction. */
 export function hasCompetition(record: Recorded): boolean {
   const finder = new WorkerFinder();
   replay(record, finder);
   return finder.hasCompeted;
 }
 
-class AccountReader implements TraceReader {
+class EvidenceReader implements TraceReader {
   readonly #kinds: WorkerKinds;
   readonly #workers: WorkerNames;
   /** What to add to the process's name for the latest request of each "connection#call". */
@@ -99,7 +98,12 @@ class AccountReader implements TraceReader {
     this.#time = time;
     const [update, before] = [this.#ownership.add(event), this.#facts.length];
     if (update !== null) this.#noteWriters(update);
+    const blindDelete = update && this.#blindDeleteIn(update);
     this.#tracker.add(traced);
+    // The tracker takes such a delete for the holder's own release, unless it knows who called.
+    const last = this.#facts.at(-1);
+    if (blindDelete && this.#facts.length > before && last?.is === "lock" && last.type === "released")
+      this.#facts[this.#facts.length - 1] = { ...blindDelete, time };
     this.#summaries.add(event);
     if (update !== null && event.type === "etcd-applied") {
       if (event.granted) this.#leases.set(event.granted.lease, { ttl: event.granted.ttl, renewedAt: null });
@@ -109,7 +113,7 @@ class AccountReader implements TraceReader {
     else if (process !== null && event.type.startsWith("outside-")) this.#onRelayEvent(process, event as RelayEvent);
   }
 
-  finish(time: number): Omit<RunAccount, "workers" | "isWhole"> {
+  finish(time: number): Omit<Evidence, "workers" | "isWhole"> {
     const { locks, allKeys } = this.#takes;
     const state = {
       time,
@@ -124,7 +128,7 @@ class AccountReader implements TraceReader {
       facts: this.#facts,
       takes: this.#locks.size > 0 ? [...locks.values()] : allKeys,
       locks: [...this.#locks],
-      keys: keysAtEnd(state),
+      keys: keysAtEnd(state, (key) => this.#takes.keys.get(key)?.time ?? 0),
       waits: waitsAtEnd(state),
     };
   }
@@ -144,8 +148,7 @@ class AccountReader implements TraceReader {
     const own = this.#tracker.claims.filter(
       (claim) => isOwn(claim.name) && (claim.state !== "waits" || this.#tracker.isBlocked(claim)),
     );
-    const lock = (["holds", "lost", "waits"] as const).find((one) => own.some(({ state }) => state === one)) ?? null;
-    return { lock, hasKey: [...this.#takes.keys.values()].some((take) => isOwn(take.worker)) };
+    return { lock: strongestState(own), hasKey: [...this.#takes.keys.values()].some((take) => isOwn(take.worker)) };
   }
 
   #onInput(event: number, { client: slot, input }: CommandOf<"outside">): void {
@@ -179,6 +182,29 @@ class AccountReader implements TraceReader {
     this.#watches.add(worker, event);
   }
 
+  /** A plain delete of a holder's key, while another worker of its process has lost that lock and may not know it. */
+  #blindDeleteIn({ call, changes: [change] }: OwnershipUpdate<string>): Untimed<Fact> | undefined {
+    if (call === null || change?.after !== null || this.#requests.callOf(idOf(call))?.method !== "DeleteRange")
+      return undefined;
+    const claims = this.#tracker.claims.filter(
+      ({ key, name }) => key === change.key && processName(name) === processName(change.by ?? ""),
+    );
+    const holder = claims.find(({ state }) => state === "holds");
+    const loser = claims.find(
+      ({ state, heldAt, name }) => state === "lost" && heldAt !== null && name !== holder?.name,
+    );
+    return (
+      holder &&
+      loser && {
+        is: "blind-delete",
+        worker: processName(holder.name),
+        key: keyText(change.key),
+        holder: holder.name,
+        loser: loser.name,
+      }
+    );
+  }
+
   #noteWriters({ changes }: OwnershipUpdate<string>): void {
     this.#overwritten.clear();
     for (const { key, before, by } of changes)
@@ -210,7 +236,8 @@ class AccountReader implements TraceReader {
       ({ name, state, heldAt }) => state === "lost" && heldAt !== null && processName(name) === worker,
     );
     const expired = [...this.#expired].find((one) => one === worker || processName(one) === worker) ?? loser?.name;
-    if (expired !== undefined)
+    // A put on a live lease, such as a new place in a queue, is a fresh start.
+    if (expired !== undefined && lease === NO_LEASE)
       this.#note({ is: "late-write", worker, key, expired, after: this.#overwritten.get(key) });
     else if (next !== null) this.#note({ is: "wrote-next", worker: worker, key: next.key, after: next.after ?? "" });
   }
@@ -240,13 +267,20 @@ class AccountReader implements TraceReader {
     };
   }
 
-  #onLockEvent({ type, claim: { id, name, lock, lease, heldAt }, by, key }: LockEvent): void {
+  #onLockEvent(event: LockEvent): void {
+    const {
+      claim: { id, name, lock, lease, heldAt },
+      by,
+      key,
+    } = event;
     const held = heldAt !== null;
     const take = this.#takes.locks.get(id);
     this.#locks.add(lock);
+    if (event.type === "waits" && key !== undefined) this.#note({ is: "behind", worker: name, lock, key });
+    if (!isNews(event)) return;
+    const { type } = event;
     if (type === "acquired") this.#takes.locks.set(id, this.#takeOf(name, lock, lease));
     if (type === "released" && take !== undefined) take.releasedAt = this.#time;
-    if (type === "waits" || type === "changed" || type === "let-go" || (type === "released" && !held)) return;
     const cause = {
       ...(by !== undefined && { by }),
       ...(key !== undefined && { key, after: this.#overwritten.get(key) }),

@@ -13,6 +13,10 @@ export type Fact = { readonly time: number; readonly worker: string } & (
   | { readonly is: "wrote-next"; readonly key: string; readonly after: string }
   /** The worker changed a key after the lease of `expired` had expired. `after` had written the key before. */
   | { readonly is: "late-write"; readonly key: string; readonly expired: string; readonly after: string | undefined }
+  /** The worker queued for a lock behind a key that is no claim on it. */
+  | { readonly is: "behind"; readonly lock: string; readonly key: string }
+  /** Some worker of this process deleted the key of `holder` without a comparison, after `loser` had lost that lock. */
+  | { readonly is: "blind-delete"; readonly key: string; readonly holder: string; readonly loser: string }
   /** The worker tried to release a lock, although its last attempt to acquire it had been refused. */
   | { readonly is: "false-release"; readonly key: string; readonly refusedAt: number }
   | {
@@ -22,6 +26,8 @@ export type Fact = { readonly time: number; readonly worker: string } & (
       readonly key: string;
       readonly revision: number;
       readonly isDelete: boolean;
+      /** How many events it missed, of which this is the last. */
+      readonly count: number;
     }
 );
 
@@ -31,6 +37,8 @@ export interface OwnedKey {
   readonly owner: string;
   readonly created: number;
   readonly ttl: number;
+  /** For how many seconds its owner has had it. */
+  readonly age: number;
   /** Whether its lease was renewed within its last TTL. */
   readonly isRenewed: boolean;
   /** Whether another worker was refused the key. */
@@ -45,7 +53,7 @@ export interface Wait {
   readonly how: "watch" | "call" | "poll";
 }
 
-export interface RunAccount {
+export interface Evidence {
   readonly calls: CallList;
   /** The first calls, without renewals after the first few. */
   readonly log: readonly TracedCall[];

@@ -10,8 +10,8 @@ import type { ProcessId } from "../../sim/command.ts";
 import * as m from "../../systems/etcd/core/api/messages.ts";
 import { type AnyMethod, isStream } from "../../systems/etcd/core/api/methods.ts";
 import { create } from "../../systems/etcd/core/api/proto.ts";
-import { accountOf, hasCompetition } from "./account/reader.ts";
-import type { WorkerKinds } from "./account/workers.ts";
+import { evidenceOf, hasCompetition } from "./evidence/reader.ts";
+import type { WorkerKinds } from "./evidence/workers.ts";
 import { type Case, casesOf } from "./cases.ts";
 import { narrativeOf } from "./narrative.ts";
 import { DEFAULT_KINDS } from "./priority.ts";
@@ -71,13 +71,14 @@ async function start(layout: Layout, fault = "") {
     unlock: (n: number, key = "/lock") =>
       txn(n, { key, target: "VALUE", value: `w${n}` }, { requestDeleteRange: create(m.DeleteRangeRequest, { key }) }),
     watch: (n: number, key: string) => ask(n, "Watch/Watch", { createRequest: create(m.WatchCreateRequest, { key }) }),
-    tell(planned: Partial<Case>, exitCode: number | null = 1) {
+    tell(planned: Partial<Case>, exitCode: number | null = 1, usualHold = 0) {
       const kinds: WorkerKinds = new Map(layout === "processes" ? [] : [["A", layout]]);
       const trial = { faulted, report: { events }, exitCode, limit: 9 };
       const { moments, ending } = narrativeOf(
         { seconds: 3, ...planned } as Case,
         trial as never,
-        accountOf(run.record, kinds),
+        evidenceOf(run.record, kinds),
+        usualHold,
       );
       return [...moments.map(({ sentence }) => sentence), ...ending].map((text) => text.replace(/\d+\.\d{3} s/g, "…"));
     },
@@ -95,7 +96,7 @@ async function cleanRun(layout: Layout) {
   await test.tryLock(2);
   await test.pass(300);
   await test.unlock(2);
-  return { ...accountOf(test.run.record), seconds: 1, hasCompeted: hasCompetition(test.run.record) };
+  return { ...evidenceOf(test.run.record), seconds: 1, hasCompeted: hasCompetition(test.run.record) };
 }
 
 describe("the plan", () => {
@@ -124,6 +125,7 @@ describe("the plan", () => {
       expect(lines.slice(0, 8)).toContain(
         `when a client calls Txn on /lock, ${fault} 12s or until another client releases the lock`,
       );
+    expect(lines[0]).toMatch(/^when a client calls Txn on \/lock, delay the reply .* has held the lock for \d+ms$/);
     // No rival can go ahead while the whole process is paused.
     expect(lines.filter((line) => /pause.*until|the holder/.test(line))).toEqual([]);
     expect(readFaults(lines.join("\n"), SPEC.config)).toHaveLength(lines.length);
@@ -136,10 +138,10 @@ describe("the plan", () => {
       await test.ask(n, "KV/Put", { key: `/queue/${n}`, value: `w${n}`, lease: lease(n) });
       await test.pass(50);
     }
-    expect([accountOf(test.run.record).workers.size, hasCompetition(test.run.record)]).toEqual([0, false]);
+    expect([evidenceOf(test.run.record).workers.size, hasCompetition(test.run.record)]).toEqual([0, false]);
     await test.ask(2, "Watch/Watch", { createRequest: create(m.WatchCreateRequest, { key: "/queue/1" }) });
     await test.pass(50);
-    const { workers, waits } = accountOf(test.run.record);
+    const { workers, waits } = evidenceOf(test.run.record);
     expect([[...workers], hasCompetition(test.run.record)]).toEqual([[["A", "leases"]], true]);
     expect(waits).toEqual([{ worker: expect.not.stringContaining("worker 1"), key: "/queue/1", how: "watch" }]);
   });
@@ -147,11 +149,78 @@ describe("the plan", () => {
   it("sees one worker in a process that takes the lock twice, and no competition", async () => {
     const test = await start("connections");
     for (const n of [1, 2]) for (const step of [test.grant, test.tryLock, test.unlock]) await step(n);
-    expect([accountOf(test.run.record).workers.size, hasCompetition(test.run.record)]).toEqual([0, false]);
+    expect([evidenceOf(test.run.record).workers.size, hasCompetition(test.run.record)]).toEqual([0, false]);
   });
 });
 
+describe("competition", () => {
+  const failedTxn = (key: string) => ({ compare: [create(m.Compare, { key, target: "VALUE", value: "other" })] });
+  it.each([
+    [1, "/data", false],
+    [2, "/unrelated", false],
+    [2, "/data", true],
+  ])("after A put /data, and client %i failed a comparison of %s: %s", async (n, key, expected) => {
+    const test = await start("processes");
+    await test.ask(1, "KV/Put", { key: "/data", value: "1" });
+    await test.ask(n, "KV/Txn", failedTxn(key));
+    expect(hasCompetition(test.run.record)).toBe(expected);
+  });
+
+  it.each([
+    [true, [["A", "leases"]]],
+    [false, []],
+  ])("that only a fault causes shows two workers, if the first lease is still in use: %s", async (isRenewed, kinds) => {
+    const test = await start("leases");
+    for (const n of [1, 2]) for (const step of [test.grant, test.tryLock]) await step(n);
+    if (isRenewed) await test.renew(1);
+    expect([...evidenceOf(test.run.record, new Map()).workers]).toEqual(kinds);
+  });
+});
+
+it.each([
+  ["a key without a lease", "jobs/1", { key: "jobs/1" }],
+  ["the key of a nested lock", "jobs/7/1", { key: "jobs/7/1", lease: lease(1) }],
+])("a client does not acquire a lock behind %s, until that is deleted", async (_, key, put) => {
+  const test = await start("processes");
+  const said = () =>
+    test.events.flatMap((one) =>
+      one.type === "warning" ? one.message : "lock" in one ? `${one.client} ${one.type} ${one.lock}` : [],
+    );
+  for (const n of [1, 2]) await test.grant(n, 60);
+  await test.ask(1, "KV/Put", put);
+  const hasReply = await test.ask(2, "Lock/Lock", { name: "jobs", lease: lease(2) });
+  await test.renew(2);
+  expect([hasReply(), said()]).toEqual([false, [expect.stringContaining(`B waits for jobs behind ${key}`)]]);
+  await test.ask(1, "KV/DeleteRange", { key });
+  await test.pass(100);
+  expect([hasReply(), said().slice(1)]).toEqual([true, ["B acquired jobs"]]);
+});
+
 describe("the account", () => {
+  it("of a plain delete on a shared connection names it, although the caller is uncertain", async () => {
+    const test = await start("leases", "when a client calls LeaseGrant, crash n3 for 9s");
+    await test.grant(1);
+    await test.tryLock(1);
+    await test.pass(2_700);
+    await test.grant(2, 60);
+    await test.tryLock(2);
+    await test.ask(1, "KV/DeleteRange", { key: "/lock" });
+    expect(test.tell({ kind: "leader-crash" })).toContain(
+      "A worker of A deleted /lock without a comparison, while A (worker 2) held it. The cluster cannot tell which one, but A (worker 1) had lost that lock before.",
+    );
+  });
+
+  it("of a late watch counts the events that it missed", async () => {
+    const test = await start("processes", "when B calls Watch, delay the request by 1s");
+    await test.ask(2, "KV/Range", { key: "/k" });
+    await test.watch(2, "/k");
+    for (const value of ["1", "2", "3"]) await test.ask(1, "KV/Put", { key: "/k", value });
+    await test.pass(1_000);
+    expect(test.tell({ kind: "delayed-request" }).join()).toContain(
+      "it missed 3 events, the last of them the put of /k",
+    );
+  });
+
   it.each(["connections", "leases"] as const)(
     "of an ownerless key names the workers that went on without it: %s",
     async (layout) => {
@@ -168,6 +237,8 @@ describe("the account", () => {
         "The command exited with code 1.",
         "A (worker 1) never released /lock, and made no call after …. Its lease of 60 s had not expired yet.",
       ]);
+      // If the workers usually hold it for longer, it was merely in use.
+      expect(test.tell({ kind: "lost-reply" }, 1, 5).join()).not.toContain("never released");
     },
   );
 

@@ -26,6 +26,7 @@ export interface MissedEvent {
   readonly key: Bytes;
   readonly revision: number;
   readonly isDelete: boolean;
+  readonly count: number;
 }
 
 type Read = MvccKeyRange & { readonly worker: string; revision: number };
@@ -93,14 +94,23 @@ export class Watches {
       (read) => read.worker === watch.worker && (contains(read, watch.key) || contains(watch, read.key)),
     );
     const seen = reads.at(-1)?.revision ?? watch.askedAt;
-    const missed = this.#changes.findLast(
+    const all = this.#changes.filter(
       ({ main, kv, tombstone }) =>
         main > seen &&
         main < start &&
         contains(watch, kv.key) &&
         !watch.request.filters.includes(tombstone ? "NODELETE" : "NOPUT"),
     );
-    if (missed) this.#onMissed({ watch, start, key: missed.kv.key, revision: missed.main, isDelete: missed.tombstone });
+    const missed = all.at(-1);
+    if (missed)
+      this.#onMissed({
+        watch,
+        start,
+        count: all.length,
+        key: missed.kv.key,
+        revision: missed.main,
+        isDelete: missed.tombstone,
+      });
   }
 
   #remember(read: Read): void {

@@ -27,7 +27,7 @@ interface EndState {
 }
 
 /** Oldest first. A key without a lease is included if a worker was refused it, or waits for it. */
-export function keysAtEnd(state: EndState): OwnedKey[] {
+export function keysAtEnd(state: EndState, takenAt: (key: string) => number): OwnedKey[] {
   const { time, keys, leases, requests } = state;
   const awaited = new Set(waitsAtEnd(state).map(({ key }) => key));
   const wanted = new Set(requests.log.flatMap(({ key, worker }) => (key === null ? [] : `${key}\n${worker}`)));
@@ -40,6 +40,7 @@ export function keysAtEnd(state: EndState): OwnedKey[] {
         owner: owner ?? "an unknown client",
         created,
         ttl,
+        age: time - takenAt(key),
         isRenewed: renewedAt !== null && time - renewedAt < ttl,
         isWanted: [...requests.workers.keys()].some((one) => one !== owner && wanted.has(`${key}\n${one}`)),
         lastCallAt: requests.workers.get(owner ?? "")?.last.time ?? 0,
