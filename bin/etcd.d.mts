@@ -1,6 +1,6 @@
 /**
- * `lockstep/etcd`: a simulated cluster inside a test. docs/guides/fault-injection.md has an example and the fault
- * grammar.
+ * `lockstep/etcd`: a simulated cluster inside a test. docs/reference/lockstep-etcd.md has an example, and
+ * docs/reference/faults.md the fault grammar.
  */
 
 export interface EtcdOptions {

@@ -89,9 +89,15 @@ const SCREENSHOTS = {
     await page.getByRole("combobox").first().selectOption("A");
     await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
   },
-  async embed(page) {
-    await page.goto("/examples/article/");
-    await expect(page.locator("lockstep-story img:visible").first()).toHaveJSProperty("complete", true);
+  async "report-card"(page) {
+    await page.goto("/?sandbox=locks&find=writes");
+    await page.getByText(/not a proof/).waitFor({ timeout: 120_000 });
+    await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 120_000 });
+  },
+  async editor(page) {
+    await page.goto("/?sandbox=locks&edit=redis-buggy");
+    await page.locator(".cm-editor button").first().waitFor({ timeout: 120_000 });
+    await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 120_000 });
   },
   async talk(page) {
     await page.goto("/?present&story=pause-open-write");

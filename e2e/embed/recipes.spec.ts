@@ -1,4 +1,4 @@
-/** The recipes of docs/guides/embedding.md: the Embed dialog's command and snippet, in projects of the real tools. */
+/** The recipes of docs/reference/embeds.md: the Embed dialog's command and snippet, in projects of the real tools. */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { exportCommand } from "../../app/features/share/embed/hosting.ts";

@@ -42,7 +42,8 @@ test("its policy allows no connections, and a failed download is repeated", asyn
   await page.goto(`${hosts.site}player.html`.concat("#story=figure-8"));
   const policy = await page.locator("meta[http-equiv=Content-Security-Policy]").getAttribute("content");
   expect(policy).toMatch(/^default-src 'none';/);
-  expect(policy).not.toMatch(/connect-src|unsafe|strict-dynamic|\*/);
+  // Users' programs run in an interpreter that is WebAssembly. That keyword allows no eval of JavaScript.
+  expect(policy?.replace("'wasm-unsafe-eval'", "")).not.toMatch(/connect-src|unsafe|strict-dynamic|\*/);
   // The failed requests would be console errors of the fixture's page.
   const other = await context.newPage();
   await other.route(ENGINE, (route) => route.abort());

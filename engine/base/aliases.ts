@@ -2,7 +2,7 @@
  * Deprecated names in stories, locks, programs and commands. Their authors may still use these, so each registry passes
  * its entries through `standardize`, and the rest of the engine sees only the standard names.
  *
- * docs/guides/extending.md lists the aliases. The types that accept them are at the documented import paths.
+ * The types that accept them are at the documented import paths.
  */
 
 type Names = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /**
  * Finds the recordings of real servers, `engine/harness/recordings/SYSTEM/RELEASE/NAME.jsonl`. Their format is in
- * `engine/harness/recordings/README.md`.
+ * `docs/internals/recordings.md`.
  *
  * The same programs are recorded for several releases, so a diff of two folders shows what changed.
  */

@@ -137,7 +137,7 @@ function listOfFaults(): string {
   const intro = `A line is "TRIGGER, FAULT" or "TRIGGER, FAULT for TIME", optionally with "or until TAKEOVER".
 A TIME is 200ms, 1.5s or 2min, and an ID is n1, n2 …
 A METHOD is an etcd call such as Txn, Range, LeaseKeepAlive or Watch. NTH is 1st, 2nd … In a CALL, * matches any text.
-Case, articles and the comma are optional. docs/guides/fault-injection.md lists the synonyms.`;
+Case, articles and the comma are optional. docs/reference/faults.md lists the synonyms.`;
   return [intro, ...lists].join("\n\n");
 }
 

@@ -47,7 +47,7 @@ export class SimCore {
     return present(this.processes.get(id), `process ${id}`);
   }
 
-  /** Alias of `processOf`, which docs/guides/extending.md uses. */
+  /** Alias of `processOf`, which docs/internals/extending.md uses. */
   cell(id: ProcessId): SimProcess {
     return this.processOf(id);
   }

@@ -1,6 +1,6 @@
 /**
  * The story format: a run, its scripted steps, its alternative branches and its narration. See
- * docs/guides/writing-stories.md.
+ * docs/internals/writing-stories.md.
  */
 import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/story-data.ts";

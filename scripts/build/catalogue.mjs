@@ -7,6 +7,12 @@ import { fitForHosts } from "./hosting.mjs";
 import { inlineIcon } from "./icon.mjs";
 import { readOutcomes } from "./stories.mjs";
 
+/** @param {string} index */
+export async function pageShell(index) {
+  const script = await bundleScript("app/pages/catalog/browser/start.ts");
+  return { index, icon: inlineIcon(), script, hash: sourceHash };
+}
+
 /**
  * @param {import("./targets.mjs").Job} job
  * @param {import("./targets.mjs").Options} options
@@ -15,9 +21,8 @@ export async function buildCatalogue({ files, folderOf }, { url, devIndex, stori
   /** @type {typeof import("../../app/pages/catalog/pages.tsx")} */
   const { pagesOf, storyPagesOf } = await importSource("app/pages/catalog/pages.tsx");
   const index = devIndex ?? readText(folderOf("app"), "template.html");
-  const script = await bundleScript("app/pages/catalog/browser/start.ts");
   const searchScript = await bundleScript("app/pages/catalog/browser/start-search.ts");
-  const site = { index, icon: inlineIcon(), script, searchScript, hash: sourceHash, url };
+  const site = { ...(await pageShell(index)), searchScript, url };
   const pages = [...(stories === undefined ? pagesOf : storyPagesOf)(readOutcomes(folderOf("outcomes")), site)];
   for (const [path, text] of pages)
     if (!path.endsWith(".png")) write(join(files, path), devIndex === undefined ? fitForHosts(path, text) : text);

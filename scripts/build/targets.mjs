@@ -73,6 +73,12 @@ export function targetsFor({ releases = [], url, devIndex, stories }) {
       serves: /^\/(?:story|stories|compare|404\.html)(?:\/|$)/,
       build: async (job) => (await import("./catalogue.mjs")).buildCatalogue(job, { url, devIndex, stories }),
     },
+    manual: {
+      title: "the manual",
+      sources: [...APP, "docs", "ARCHITECTURE.md", "CONTRIBUTING.md"],
+      serves: /^\/docs(?:\/|$)/,
+      build: async (job) => (await import("./manual.mjs")).buildManual(job),
+    },
     sdk: {
       title: "the embed SDK",
       sources: APP,

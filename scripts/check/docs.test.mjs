@@ -3,8 +3,10 @@
  * pages.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { anchorOf, targetOf } from "../../app/pages/catalog/manual/paths.ts";
 import { ALL_STORIES } from "../../engine/story/catalog.ts";
 import { listFiles, ROOT } from "../lib/files.mjs";
 
@@ -13,12 +15,11 @@ const PAGES = [
   "README.md",
   "ARCHITECTURE.md",
   "CONTRIBUTING.md",
-  "engine/harness/recordings/README.md",
   ...DOCS.filter((name) => name.endsWith(".md")).map((name) => `docs/${name}`),
 ];
 const TOP = /^(?:app|engine|e2e|docs|public|recordings|scripts|bin|\.ci)\//;
-/** @type {{ scripts: Record<string, string> }} */
-const { scripts } = JSON.parse(read("package.json"));
+/** @type {{ scripts: Record<string, string>, files: string[] }} */
+const { scripts, files: packaged } = JSON.parse(read("package.json"));
 /** `my-pause` is a tutorial's example. */
 const stories = new Set([...ALL_STORIES.map(({ id }) => id), "my-pause"]);
 
@@ -32,6 +33,12 @@ describe.each(PAGES)("%s", (page) => {
       return !existsSync(join(ROOT, file)) || (heading !== undefined && !anchors(read(file)).includes(heading));
     });
     expect(broken).toEqual([]);
+  });
+
+  it("links only to files that the package has too", () => {
+    const targets = all(text, /\]\((?!https?:|#)([^)#\s]+)/g).map((link) => targetOf(link, page).file);
+    const shipped = [...packaged, "README.md", "LICENSE"];
+    expect(targets.filter((file) => !shipped.includes(file.split("/")[0] ?? ""))).toEqual([]);
   });
 
   it("names existing files and folders", () => {
@@ -64,12 +71,33 @@ it("every image is used", () => {
   expect(DOCS.filter((name) => name.startsWith("images/") && !text.includes(`${name})`))).toEqual([]);
 });
 
-it.each(["adding-a-lock", "extending", "faults", "links", "stories"])("the released path docs/%s.md exists", (name) => {
-  expect(DOCS).toContain(`${name}.md`);
+it("a guide has at most 1,200 words, and all of them 14,000", () => {
+  const lengths = PAGES.filter((page) => page.startsWith("docs/guides/")).map((page) => ({
+    page,
+    words: read(page).split(/\s+/).length,
+  }));
+  expect(lengths.filter(({ words }) => words > 1_200)).toEqual([]);
+  expect(lengths.reduce((sum, { words }) => sum + words, 0)).toBeLessThanOrEqual(14_000);
+});
+
+const RELEASED_PAGES = [
+  ..."adding-a-lock extending faults links stories".split(" "),
+  ...`adding-a-lock annotating debugging-a-lock disaster-recovery embedding etcd-sandbox explaining-a-run exporting
+  extending fault-injection finding-failures installing locks real-clients sandbox sharing talks testing-lock-code
+  writing-stories`
+    .split(/\s+/)
+    .map((name) => `guides/${name}`),
+];
+
+it.each(RELEASED_PAGES)("the released export lockstep/docs/%s.md resolves", (name) => {
+  expect(createRequire(import.meta.url).resolve(`lockstep/docs/${name}.md`)).toMatch(/\.md$/);
 });
 
 it("the code names existing pages", () => {
-  const files = ["package.json", ...["app", "engine", "scripts", "bin"].flatMap(sources)];
+  // The tutorials' test quotes the docs of earlier releases.
+  const files = ["app", "engine", "scripts", "bin"]
+    .flatMap(sources)
+    .filter((file) => !file.endsWith("tutorials.test.mjs"));
   const named = files.flatMap((file) => all(read(file), /\b(docs\/[\w/-]+\.md)\b/g));
   expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 });
@@ -87,18 +115,9 @@ function all(text, pattern) {
   return [...text.matchAll(pattern)].map(([, found]) => found ?? "");
 }
 
-/**
- * Returns the anchors that GitHub generates for a page's headings.
- *
- * @param {string} text
- */
+/** @param {string} text */
 function anchors(text) {
-  return all(text, /^#+ (.+)$/gm).map((heading) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\w\- ]/g, "")
-      .replaceAll(" ", "-"),
-  );
+  return all(text, /^#+ (.+)$/gm).map(anchorOf);
 }
 
 /** @param {string} folder */

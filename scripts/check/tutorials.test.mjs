@@ -120,7 +120,7 @@ const run = rerunCommands(ALL_SYSTEMS, { spec: gatewaySpec(1, [1]), commands, at
 console.log(JSON.stringify(run?.commands.map(({ command }) => command.type)));
 `;
 
-/** Uses the fault of docs/guides/extending.md in a fault line and in each fuzzer. */
+/** Uses the fault of docs/internals/extending.md in a fault line and in each fuzzer. */
 const INJECT = `
 import { en } from "./app/i18n/en.ts";
 import { readFaults } from "./engine/gateway/faults/file.ts";
@@ -173,7 +173,7 @@ function add(path, line, imports = "") {
 
 /** Each snippet of "A fault" begins with a comment that names its file and its place there. */
 const FAULT_SNIPPETS = [
-  ...readFileSync(join(ROOT, "docs/guides/extending.md"), "utf8").matchAll(
+  ...readFileSync(join(ROOT, "docs/internals/extending.md"), "utf8").matchAll(
     /```ts\s+\/\/ (\S+), (?:at the top|after: (.+?))\r?\n([^`]+)```/g,
   ),
 ].map(([, path = "", anchor = "", code = ""]) => ({ path, anchor, code }));
@@ -192,7 +192,7 @@ beforeAll(async () => {
   for (const name of ["engine", "app", "package.json", "tsconfig.base.json"])
     await cp(join(ROOT, name), join(copy, name), { recursive: true });
   symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"), "junction");
-  for (const page of ["docs/guides/adding-a-lock.md", "docs/guides/writing-stories.md"])
+  for (const page of ["docs/internals/adding-a-lock.md", "docs/internals/writing-stories.md"])
     for (const [, source = ""] of readFileSync(join(ROOT, page), "utf8").matchAll(
       /```ts\s+(\/\/ engine\/labs\/[^`]+)```/g,
     ))

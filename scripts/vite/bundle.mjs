@@ -6,7 +6,7 @@ import { build } from "vite";
 import { recordPackages } from "../build/notices.mjs";
 import { remove, ROOT, write } from "../lib/files.mjs";
 
-/** The oldest browsers that the output is compiled for; docs/guides/installing.md lists them for users. */
+/** The oldest browsers that the output is compiled for; docs/reference/platforms.md lists them for users. */
 export const BROWSERS = ["chrome111", "edge111", "firefox121", "safari16.4", "ios16.4"];
 
 /**

@@ -65,6 +65,9 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
           <PageRow key={page.id} page={page} />
         ))}
       </ul>
+      <template>
+        <PageRow page={{ id: "", path: "docs/", kind: "manual", title: () => "", about: () => "" }} />
+      </template>
       <section className="cases">
         <h2>
           <Bilingual render={(strings) => strings.cases(cases.length)} />

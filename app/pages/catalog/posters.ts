@@ -7,6 +7,7 @@ import { type ImageFrame, NARROW, WIDE } from "../../features/export/draw/frame.
 import type { Appearance } from "../../features/export/draw/style.ts";
 import { describeEnding, isCase, termOf, titleOf } from "./entry.ts";
 import { type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
+import { withSharedStyles } from "./shared-styles.ts";
 
 /** The path is relative to the site's root. */
 type SvgFile = [path: string, svg: string];
@@ -17,7 +18,7 @@ export function postersOf(outcome: RunOutcome): SvgFile[] {
       [WIDE, NARROW].map(
         (frame): SvgFile => [
           `/story/${outcome.id}/poster.${strings.sandbox.lang}.${theme}${frame.isNarrow ? ".narrow" : ""}.svg`,
-          draw(outcome, "poster", strings, theme, frame),
+          withSharedStyles(draw(outcome, "poster", strings, theme, frame)),
         ],
       ),
     ),

@@ -48,7 +48,7 @@ export interface PageEntry {
   readonly id: string;
   /** From the site's root. */
   readonly path: string;
-  readonly kind: "guide" | "comparison";
+  readonly kind: "guide" | "comparison" | "manual";
   readonly title: Translate;
   readonly about: Translate;
   /** Further text for the search. */

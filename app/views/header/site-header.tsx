@@ -6,7 +6,13 @@ import { Disclosure } from "../../shared/ui/disclosure.tsx";
 import { type Theme, THEMES } from "../../shared/ui/theme.ts";
 import type { HeaderWord } from "./messages.ts";
 
-const SECTIONS = { learn: "stories/", raft: "?sandbox=raft", etcd: "?sandbox=etcd", labs: "?sandbox=locks" };
+const SECTIONS = {
+  learn: "stories/",
+  raft: "?sandbox=raft",
+  etcd: "?sandbox=etcd",
+  labs: "?sandbox=locks",
+  docs: "docs/",
+};
 
 export type Section = keyof typeof SECTIONS;
 

@@ -337,7 +337,7 @@ describe("faults that can never trigger", () => {
 });
 
 it("every standard form is in the docs", () => {
-  const docs = readFileSync(new URL("../../../docs/guides/fault-injection.md", import.meta.url), "utf8");
+  const docs = readFileSync(new URL("../../../docs/reference/faults.md", import.meta.url), "utf8");
   expect(
     Object.values(vocabulary(CONFIG))
       .flat()

@@ -1,4 +1,4 @@
-/** The grammar of a fault line. docs/guides/fault-injection.md describes it for users. */
+/** The grammar of a fault line. docs/reference/faults.md describes it for users. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { RunConfig } from "../../scenario/config.ts";
 import { type Action, clientStopOf, type Fault, mainCommand, type Takeover, type Trigger } from "../../verify/fault.ts";

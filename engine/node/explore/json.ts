@@ -1,4 +1,4 @@
-/** The report of `lockstep explore --json`. docs/guides/testing-lock-code.md lists the fields. */
+/** The report of `lockstep explore --json`. docs/reference/explore.md lists the fields. */
 import { coverageOf } from "./coverage.ts";
 import type { Findings, Result } from "./results.ts";
 

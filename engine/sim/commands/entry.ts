@@ -1,5 +1,5 @@
 /**
- * The interfaces that a command implements: a handler and its metadata. docs/guides/extending.md has an example. The
+ * The interfaces that a command implements: a handler and its metadata. docs/internals/extending.md has an example. The
  * field names are public, because users add commands of their own.
  */
 import type { GenericSchema } from "valibot";

@@ -1,19 +1,35 @@
 /** The catalogue's search UI. The rows in the page are the index, and the results are copies of them. */
 import { SECOND } from "../../../../engine/index.ts";
-import { setQuery } from "../../../shared/url/location.ts";
+import { setQuery, withAppearance } from "../../../shared/url/location.ts";
 import { axisFor, percent, ticksOf } from "../axis.ts";
 import { all, queryValue, one } from "./document.ts";
+import { loadManualIndex, type ManualEntry } from "./manual-index.ts";
 import { Index, type Searchable } from "./search.ts";
 
 interface Entry extends Searchable {
   readonly row: HTMLElement;
   readonly span: number;
   readonly tone: string | undefined;
+  /** Only the best entry of a page is listed. */
+  readonly page: string;
 }
 
 export function initSearch(): void {
   let index: Index<Entry> | undefined;
-  const indexed = (): Index<Entry> => (index ??= new Index(all("#index .row, .cases .row").map(entryOf)));
+  const indexed = (): Index<Entry> => {
+    if (index === undefined) loadManualIndex("../", addManual);
+    return (index ??= new Index(all("#index .row, .cases .row").map(entryOf)));
+  };
+  const addManual = (sections: readonly ManualEntry[]): void => {
+    indexed().add(sections.map(manualEntryOf));
+    const focused = document.activeElement?.closest<HTMLElement>(".rows .row")?.dataset["id"];
+    refresh(queryValue("ending"));
+    all(".rows .row")
+      .find(({ dataset }) => dataset["id"] === focused)
+      ?.querySelector("a")
+      ?.focus();
+    one(".results").dataset["manual"] = "";
+  };
   const field = one("#q") as HTMLInputElement;
   const refresh = (ending: string): void => {
     if (field.value.trim() === "") document.documentElement.dataset["search"] = "idle";
@@ -48,6 +64,7 @@ function entryOf(row: HTMLElement): Entry {
   const { tone } = one(".ending", row).dataset;
   return {
     id,
+    page: id,
     row,
     tone,
     weight: Number(weight),
@@ -57,8 +74,21 @@ function entryOf(row: HTMLElement): Entry {
   };
 }
 
+function manualEntryOf({ path, anchor, title, lead, weight, words }: ManualEntry): Entry {
+  const row = one("li", (one("template") as HTMLTemplateElement).content).cloneNode(true) as HTMLElement;
+  const id = anchor === "" ? path : `${path}#${anchor}`;
+  row.dataset["id"] = id;
+  Object.assign(one("a", row), { href: withAppearance(new URL(`../${id}`, location.href).href), textContent: title });
+  one(".text", row).textContent = lead;
+  // The id is left out, because its folders' names would match every section.
+  return { id: "", page: path, row, tone: undefined, weight, span: 0, name: title, text: words };
+}
+
+const bestOfEachPage = (entries: readonly Entry[]): Entry[] =>
+  entries.filter((entry) => entries.find(({ page }) => page === entry.page) === entry);
+
 function show(index: Index<Entry>, query: string, ending: string): void {
-  const found = index.search(query);
+  const found = bestOfEachPage(index.search(query));
   if (found.length === 0) offerNearest(index.nearest(query));
   const ended = (how?: string): Entry[] => found.filter(({ tone }) => how === "all" || tone === how);
   const chosen = ended(ending).length > 0 ? ending : "all";

@@ -52,29 +52,34 @@ function segments(word: string): string[] {
 }
 
 export class Index<Entry extends Searchable> {
-  readonly #entries: readonly Entry[];
+  readonly #entries: Entry[] = [];
   readonly #index: MiniSearch;
   /** How often each word occurs, for correcting typos. */
   readonly #counts = new Map<string, number>();
 
   constructor(entries: readonly Entry[]) {
-    this.#entries = entries;
     this.#index = new MiniSearch({
       fields: ["name", "text", "topics", "explains"],
       tokenize: (text, field) => (field === "name" || field === "text" ? termsOf(text) : text.split(" ")),
       searchOptions: {
         boost: { name: 4, topics: 0.5 },
         boostDocument: (i: number, term) =>
-          (entries[i]?.weight ?? 1) * rankIn(TOPICS[Number(term.slice(1))], entries[i], term),
+          (this.#entries[i]?.weight ?? 1) * rankIn(TOPICS[Number(term.slice(1))], this.#entries[i], term),
       },
     });
-    for (const [i, { id, name, text }] of entries.entries()) {
+    for (const word of TOPICS.flatMap(({ words }) => words.flatMap(wordsOf))) this.#counts.set(word, Infinity);
+    this.add(entries);
+  }
+
+  add(entries: readonly Entry[]): void {
+    for (const entry of entries) {
+      const { id, name, text } = entry;
       const words = wordsOf(`${id} ${name} ${text}`);
       const whole = phraseOf(words);
       const topics = new Set(PHRASES.flatMap(({ phrase, term }) => (whole.includes(phrase) ? term : [])));
-      const explains = TOPICS.flatMap(({ best }, k) => (best.includes(id) ? `#${k}` : []));
+      const explains = TOPICS.flatMap(({ best }, k) => (id !== "" && best.includes(id) ? `#${k}` : []));
       this.#index.add({
-        id: i,
+        id: this.#entries.push(entry) - 1,
         name,
         text: `${id} ${text}`,
         topics: [...topics].join(" "),
@@ -82,7 +87,6 @@ export class Index<Entry extends Searchable> {
       });
       for (const word of words) this.#counts.set(word, (this.#counts.get(word) ?? 0) + 1);
     }
-    for (const word of TOPICS.flatMap(({ words }) => words.flatMap(wordsOf))) this.#counts.set(word, Infinity);
   }
 
   /** An exact id comes first. */
@@ -154,6 +158,6 @@ function partOf(word: string, isPrefix: boolean): Query {
 
 /** The entries that explain a topic come first, in their order. */
 function rankIn(topic: Topic | undefined, entry: Searchable | undefined, term: string): number {
-  const place = term.startsWith("#") ? (topic?.best.indexOf(entry?.id ?? "") ?? -1) : -1;
+  const place = term.startsWith("#") && entry?.id !== "" ? (topic?.best.indexOf(entry?.id ?? "") ?? -1) : -1;
   return place < 0 ? 1 : 400 / (place + 1);
 }

@@ -27,6 +27,7 @@ addEventListener("DOMContentLoaded", () => {
   if (all(".snippet").length > 0) initSnippet();
   showLanguage();
   for (const chart of all(".chart")) addSaveButtons(chart);
+  all<HTMLFormElement>("form[role=search]").forEach(initSearchForm);
   initLanguageSwitch();
   initThemeSwitch();
   closeMenusOnUse();
@@ -82,7 +83,7 @@ function initThemeSwitch(): void {
     button.addEventListener("click", () => {
       chooseTheme(asTheme(button.value) ?? "auto");
       show();
-      for (const link of all<HTMLAnchorElement>("a:not([lang])")) link.href = withQuery(link.href, { theme: "" });
+      for (const link of siteLinks()) link.href = withQuery(link.href, { theme: "" });
       propagateAppearance();
     });
   show();
@@ -90,5 +91,16 @@ function initThemeSwitch(): void {
 
 function propagateAppearance(): void {
   if ((queryParam("lang") ?? queryParam("theme")) === null) return;
-  for (const link of all<HTMLAnchorElement>("a:not([lang])")) link.href = withAppearance(link.href);
+  for (const link of siteLinks()) link.href = withAppearance(link.href);
+}
+
+/** The search form of the manual leads to Learn, in the same language and theme. */
+function initSearchForm(form: HTMLFormElement): void {
+  form.addEventListener("formdata", ({ formData }) => {
+    for (const name of ["lang", "theme"]) if (queryValue(name) !== "") formData.set(name, queryValue(name));
+  });
+}
+
+function siteLinks(): HTMLAnchorElement[] {
+  return all<HTMLAnchorElement>("a:not([lang], [href^='#'])").filter(({ origin }) => origin === location.origin);
 }

@@ -1,4 +1,4 @@
-/** The metrics on a member's storage card. docs/guides/extending.md shows how to add one. */
+/** The metrics on a member's storage card. docs/internals/extending.md shows how to add one. */
 import { type EtcdMemberView, isDown, LOG_WINDOW, type LogView, type MemberView } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages, type Messages } from "../../../i18n/messages.ts";

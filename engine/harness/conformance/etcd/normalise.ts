@@ -1,6 +1,6 @@
 /**
  * Replaces values that vary between runs with placeholders, so that real and simulated etcd responses can be compared
- * (`engine/harness/recordings/README.md`).
+ * (`docs/internals/recordings.md`).
  */
 import type { Json } from "../../../node/json/codec.ts";
 

@@ -1,6 +1,6 @@
 /**
  * Reads and writes etcd recordings. Each line is a JSON object: first a header, then the steps with their responses
- * (`engine/harness/recordings/README.md`).
+ * (`docs/internals/recordings.md`).
  *
  * The JSON gateway encodes keys and values in base64. If the header has `"bytes":"text"`, they are stored as readable
  * text instead, with `{"base64":…}` for invalid UTF-8. Both forms can be replayed.

@@ -1,5 +1,5 @@
 /**
- * Normalises etcdctl output so that two runs of a session can be compared (`engine/harness/recordings/README.md`). Ids,
+ * Normalises etcdctl output so that two runs of a session can be compared (`docs/internals/recordings.md`). Ids,
  * addresses and time-dependent values become placeholders, consistently throughout a session, and unordered output is
  * sorted.
  */

@@ -1,5 +1,5 @@
 /**
- * The format of Kubernetes recordings (`engine/harness/recordings/README.md`). Times and durations are in microseconds.
+ * The format of Kubernetes recordings (`docs/internals/recordings.md`). Times and durations are in microseconds.
  */
 import type { ApiRequest, ApiResponse } from "../../../systems/kubernetes/core/api.ts";
 

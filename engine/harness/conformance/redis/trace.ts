@@ -1,4 +1,4 @@
-/** The format of Redis traces and their replies (engine/harness/recordings/README.md). */
+/** The format of Redis traces and their replies (docs/internals/recordings.md). */
 import { Buffer } from "node:buffer";
 import type { Push } from "../../../systems/redis/core/protocol.ts";
 import type { RedisReply } from "../../../systems/redis/core/reply.ts";

@@ -1,5 +1,5 @@
 /**
- * The format of Redisson recordings (`engine/harness/recordings/README.md`). Times and durations are in milliseconds.
+ * The format of Redisson recordings (`docs/internals/recordings.md`). Times and durations are in milliseconds.
  */
 import type { LOCK } from "../../../labs/locks/redisson/lock.ts";
 import type { ProcessId } from "../../../sim/command.ts";

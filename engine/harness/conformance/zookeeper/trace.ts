@@ -1,4 +1,4 @@
-/** Parses ZooKeeper traces (engine/harness/recordings/README.md). */
+/** Parses ZooKeeper traces (docs/internals/recordings.md). */
 import type { Acl } from "../../../systems/zookeeper/core/acl.ts";
 import type { CreateMode, MultiOp, WatcherType, ZkCall } from "../../../systems/zookeeper/core/api.ts";
 

@@ -1,0 +1,22 @@
+/** `docs/` on the site, which `app/pages/catalog/manual` renders from the repository's Markdown. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { listFiles, readText, ROOT, write } from "../lib/files.mjs";
+import { importSource } from "../vite/bundle.mjs";
+import { pageShell } from "./catalogue.mjs";
+import { fitForHosts } from "./hosting.mjs";
+
+/** @param {import("./targets.mjs").Job} job */
+export async function buildManual({ files }) {
+  /** @type {typeof import("../../app/pages/catalog/manual/pages.tsx")} */
+  const { manualOf } = await importSource("app/pages/catalog/manual/pages.tsx");
+  const docs = listFiles(join(ROOT, "docs")).map((name) => `docs/${name}`);
+  const pages = [...docs.filter((path) => path.endsWith(".md")), "ARCHITECTURE.md", "CONTRIBUTING.md"];
+  const sources = new Map(pages.map((path) => [path, readText(ROOT, path)]));
+  for (const [path, text] of manualOf(sources, await pageShell(readText(ROOT, "index.html"))))
+    write(join(files, path), fitForHosts(path, text));
+  // Some images are only the README's.
+  for (const image of docs.filter((path) => path.startsWith("docs/images/")))
+    if ([...sources.values()].some((text) => text.includes(image.slice("docs/".length))))
+      write(join(files, image), readFileSync(join(ROOT, image)));
+}
