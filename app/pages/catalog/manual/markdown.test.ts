@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { renderMarkdown } from "./markdown.ts";
 import { manualPageOf } from "./outline.ts";
 
-const html = (markdown: string) => renderMarkdown(markdown, "docs/guides/a.md");
+const html = (markdown: string) => renderMarkdown(markdown, "docs/guides/locks.md");
 
 it.each([
   ["[x](../reference/b.md#c-d)", '<a href="../../../docs/reference/b/#c-d">x</a>'],
@@ -23,7 +23,7 @@ it.each([
 
 it("a section's text includes its lists, tables and subsections", () => {
   const { sections } = manualPageOf(
-    "docs/a.md",
+    "docs/README.md",
     "# T\n\n## S\n\nOne. Two.\n\n- item\n\n### U\n\n| h |\n| - |\n| `cell` |",
   );
   expect(sections[1]).toMatchObject({ anchor: "s", lead: "One.", text: expect.stringMatching(/item.*U.*cell/s) });
