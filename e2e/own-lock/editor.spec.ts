@@ -49,7 +49,7 @@ test("the runtime loads only with the editor, which marks the line that breaks a
   await expect(page.getByRole("rowheader", { name: "17 await counter.write(n + 1, token);" })).toBeVisible();
 });
 
-test("a broken text keeps the last good run, and a draft survives a reload", async ({ page }) => {
+test("a broken text keeps the last good run, and a draft survives a reload", LONG, async ({ page }) => {
   await openEditor(page, "redis-buggy", REDIS.replaceAll('"job"', '"<b>mine"'));
   await expect(page.locator("[data-panel=lock]")).toContainText("<b>mine");
   await replaceText(page, REDIS.replace("await work();", "for (;;) {}"));

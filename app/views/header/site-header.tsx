@@ -75,6 +75,9 @@ export function SiteHeader(props: Props) {
       )}
       <Disclosure name="site" label={label}>
         {menu}
+        <a className="docs" href={urlOf(SECTIONS.docs)}>
+          {word("docs")}
+        </a>
         <a href={urlOf("compare/")}>{word("compare")}</a>
         <div role="group" aria-labelledby="theme-label">
           <span id="theme-label">{word("theme")}</span>

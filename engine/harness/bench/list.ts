@@ -24,7 +24,7 @@ export async function measureCatalogue(
     await page.goto(`${site.address}stories/`, { waitUntil: "commit" });
     if (what === "story")
       await page
-        .locator(".card a")
+        .locator(".course a, .card a")
         .nth(4 * i)
         .click();
     times.push(await timeUntilShown(page, what === "list" ? "#own-program" : "[aria-current=step]"));

@@ -21,6 +21,10 @@ const TEXTS: Readonly<Record<(typeof DOORS)[number], readonly (keyof DoorMessage
 const textIn = (value: unknown): string =>
   typeof value === "object" && value !== null ? Object.values(value).map(textIn).join(" ") : String(value);
 
+/** The search needs each word once, and the list has a size limit. */
+const distinctWords = (text: string): string =>
+  [...new Set(text.toLowerCase().split(/[\s,:;，。：；]+|\.(?:\s|$)/))].join(" ");
+
 export const doorEntries = (): PageEntry[] =>
   DOORS.map((id) => ({
     id,
@@ -28,7 +32,7 @@ export const doorEntries = (): PageEntry[] =>
     kind: "guide",
     title: ({ doors }) => doors[id][0] ?? "",
     about: ({ doors }) => doors[id][1] ?? "",
-    more: textIn(Object.values(DOOR_MESSAGES).map((messages) => TEXTS[id].map((key) => messages[key]))),
+    more: distinctWords(textIn(Object.values(DOOR_MESSAGES).map((messages) => TEXTS[id].map((key) => messages[key])))),
   }));
 
 export function doorPages(outcomes: readonly RunOutcome[]): Page[] {
