@@ -72,7 +72,7 @@ test("the types of lockstep/lab are published", ({ installed: { project } }) => 
     file,
     'import { counter, critical } from "lockstep/lab";\nexport const n: string = await critical(counter.read);',
   );
-  const flags = ["--noEmit", "--strict", "--module", "nodenext", "--types", "", file];
+  const flags = ["--noEmit", "--pretty", "false", "--strict", "--module", "nodenext", "--types", "", file];
   const { stdout } = spawnSync(process.execPath, [join(ROOT, "node_modules/typescript/bin/tsc"), ...flags], {
     cwd: project,
     encoding: "utf8",
