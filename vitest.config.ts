@@ -20,7 +20,7 @@ const SLOW = [
   "app/pages/{handoff/starting-point,search/search}.test.ts",
   "app/playback/{own-story,playback,live/sandbox,replay/presentation}.test.ts",
   "app/views/{debugger/pseudo-code,panels/scenes/describe,store/store,wording}.test.ts",
-  "e2e/narration/contract.test.ts",
+  "e2e/narration/{contract,controls}.test.ts",
   "engine/gateway/{client-faults,gateway}.test.ts",
   "engine/guest/{limits,replays}.test.ts",
   "engine/harness/golden/older-engines.test.ts",

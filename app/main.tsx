@@ -17,6 +17,7 @@ async function start(): Promise<void> {
   if (linked === "own") return await (await import("./pages/own/start.tsx")).startOwn(root);
   const route = routeOf(parseParams(location.search), STORY_IDS, own);
   if (route.page === "story") await startStory(root, await loadStoryBundle(route.id));
+  else if (route.page === "control") await (await import("./pages/control/start.tsx")).startControl(root, route.id);
   else if (route.page === "talk") await (await import("./pages/talk/start.tsx")).startTalk(root);
   else await startSandbox(root);
 }

@@ -9,3 +9,4 @@ export * from "./story/time-scale.ts";
 export * from "./story/story-data.ts";
 export * from "./story/turn.ts";
 export type * from "./story/store-replay.ts";
+export * from "./story/failover-limits.ts";

@@ -21,9 +21,8 @@ declare global {
 }
 
 const NAME = "lockstep-story";
-const ATTRIBUTES = "site story s src at until start show act keys size speed theme sandbox seed members timing".split(
-  " ",
-);
+const ATTRIBUTES =
+  "site story control value s src at until start show act keys size speed theme sandbox seed members timing".split(" ");
 const VERBS = "play pause next back link seek do step open set picture".split(" ");
 // The transition fires an event when the inherited text colour changes, however the page switches its theme.
 const STYLE =
@@ -87,21 +86,29 @@ export function define(): void {
       this.#look = "";
     }
 
-    attributeChangedCallback(): void {
+    attributeChangedCallback(name: string, _: unknown, value: string | null): void {
       if (!this.#leave) return;
+      if (name === "value" && value)
+        return void this.ready.then((stage) => stage.set({ value: +value })).catch(() => {});
       this.disconnectedCallback();
       this.connectedCallback();
     }
 
     #fit(): void {
-      const { site = SITE, story, at, start = "poster", lang, theme } = { ...lookOf(this), ...this.#options };
+      const { site = SITE, story, control, at, start = "poster", lang, theme } = { ...lookOf(this), ...this.#options };
       const isNarrow = this.clientWidth < NARROW_PX;
       // Only a built-in story's default poster is a file. The iframe draws any other, and reports an unknown story.
-      const hasImage = story && !at && start === "poster";
+      const hasImage = story && !control && !at && start === "poster";
       // The image and the iframe that replaces it have one height, so the page does not move. The stage scales to fit.
-      const height = isNarrow ? 640 : Math.min(680, Math.max(572, Math.round(this.clientWidth * 0.8)));
+      const height = control
+        ? isNarrow
+          ? 760
+          : 640
+        : isNarrow
+          ? 640
+          : Math.min(680, Math.max(572, Math.round(this.clientWidth * 0.8)));
       const box = `button,::slotted(iframe){height:${height}px!important}button{background:${PAPER[theme as "dark"]}}`;
-      this.#sheet.replaceSync(STYLE + (hasImage ? box : ""));
+      this.#sheet.replaceSync(STYLE + (hasImage || (control && !this.#options.size) ? box : ""));
       const look = `${lang}.${theme}${isNarrow ? ".narrow" : ""}`;
       const alt = this.querySelector("img")?.alt ?? story;
       if (look + alt === this.#look) return;

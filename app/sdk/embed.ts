@@ -1,4 +1,4 @@
-/** The host page's side of the embed protocol. It has no dependencies, and must fit in 4 kB with the element. */
+/** The host page's side of the embed protocol. It has no dependencies, and must fit in 4.5 kB with the element. */
 import {
   type Answer,
   type StageCommand,

@@ -24,11 +24,15 @@ export interface Settings {
   readonly size?: "auto" | "talk";
   /** Whether `tick` is sent. */
   readonly ticks?: boolean;
+  /** The slider's value. */
+  readonly value?: number;
 }
 
 /** The iframe's URL parameters, which are also the element's attributes. */
 export interface Options extends Omit<Settings, "ticks"> {
   readonly story?: string;
+  /** The name of a slider, which is shown instead of a story. */
+  readonly control?: string;
   /** What follows `#s=` in a link. */
   readonly s?: string;
   /** The URL of a story file or run file, relative to the host page. The SDK fetches it. */
@@ -54,7 +58,13 @@ export type Request =
       readonly kind?: "event" | "message" | "role" | "lock" | `step:${string}`;
       readonly back?: boolean;
     }
-  | { readonly type: "open"; readonly story?: string; readonly s?: string; readonly file?: Blob }
+  | {
+      readonly type: "open";
+      readonly story?: string;
+      readonly control?: string;
+      readonly s?: string;
+      readonly file?: Blob;
+    }
   | ({ readonly type: "set" } & Settings)
   | { readonly type: "do"; readonly command: StageCommand }
   | { readonly type: "picture"; readonly as: "svg" | "png"; readonly width?: number };
@@ -102,6 +112,14 @@ export interface StageEventMap {
   readonly overlap: { readonly who: readonly string[] };
   readonly committed: { readonly index: number; readonly value: string | null };
   readonly "rule-broken": { readonly rule: string; readonly why: string };
+  /** Sent when the slider's run is on screen. */
+  readonly control: {
+    readonly name: string;
+    readonly value: number;
+    readonly values: readonly number[];
+    readonly tone: "good" | "warn" | "bad";
+    readonly says: string;
+  };
   readonly verdict: { readonly says: string };
   readonly acted: { readonly command: StageCommand; readonly by: "reader" | "host" };
   readonly height: { readonly px: number };

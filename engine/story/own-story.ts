@@ -1,6 +1,6 @@
 /** Builds an ordinary story from an annotated run, so that every player, embed and export handles it like a built-in one. */
 import { inMicros, SECOND } from "../base/units.ts";
-import { TIMINGS } from "../systems/contract/config.ts";
+import { timingOf } from "../systems/contract/config.ts";
 import { type Caption, OWN_STORY_ID, type TimedAnnotation } from "./annotation.ts";
 import { never } from "./claims.ts";
 import { not } from "./facts.ts";
@@ -106,7 +106,7 @@ function slowMotion(elections: readonly TimeSpan[], from: number, to: number): S
 }
 
 function baseSpeed({ spec: { config } }: Plot, seconds: number): number {
-  const { tick, electionTicks } = TIMINGS[config.timing];
+  const { tick, electionTicks } = timingOf(config);
   const usual = config.lab === undefined ? Math.min(1, (tick * electionTicks) / SECOND / TIMEOUT_SECONDS) : 1;
   return Math.max(usual, seconds / TICKS_MAX);
 }

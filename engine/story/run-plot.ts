@@ -5,7 +5,7 @@ import { clientIds, paramsOf } from "../labs/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
 import { NEVER } from "../sim/sim-process.ts";
-import { TIMINGS } from "../systems/contract/config.ts";
+import { timingOf } from "../systems/contract/config.ts";
 import { commandsAt } from "../verify/fault.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import type { Observers, Simulation } from "../verify/simulation.ts";
@@ -91,8 +91,9 @@ function asSteps(commands: readonly Recorded[], startsAt: Micros): StoryStep[] {
 }
 
 /** How long the run continues after a user action: long enough for an election, and for a client's lease to expire. */
-function aftermathOf(command: Command, { config: { timing, lab } }: Plot["spec"]): Micros {
-  const { tick, electionTicks, electionSpreadTicks } = TIMINGS[timing];
+function aftermathOf(command: Command, { config }: Plot["spec"]): Micros {
+  const { lab } = config;
+  const { tick, electionTicks, electionSpreadTicks } = timingOf(config);
   const elections = ELECTIONS_AFTER * (electionTicks + electionSpreadTicks) * tick;
   const client = lab === undefined ? -1 : clientIds(lab).findIndex((id) => id === targetOf(command));
   if (lab === undefined || client < 0) return elections;

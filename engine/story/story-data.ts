@@ -57,7 +57,42 @@ export interface StoryScript {
   readonly staging?: Staging;
   /** Related cases or stories, by id, each with a short label. */
   readonly cases?: Readonly<Record<string, Localized>>;
+  /** The sliders that belong to the story: the question that each answers, by name. */
+  readonly controls?: Readonly<Record<string, Localized>>;
+  /** Set if the script is a slider's. Scene `i` is then a chapter of its own, which shows `control.values[i]`. */
+  readonly control?: RecordedControl;
 }
+
+/** A slider with the outcome of a run at each of its values. */
+export interface RecordedControl {
+  readonly name: string;
+  /** The id of the story that the slider belongs to. */
+  readonly story: string;
+  /** The index of the value whose replay is shipped. */
+  readonly initial: number;
+  readonly values: readonly ControlValue[];
+  /** The span of the lanes that the first and last values mark, in seconds, if a value is a time on the lanes. */
+  readonly extent?: readonly [number, number];
+  /** For the election experiment: the results at the initial value, and at the last, which is the baseline. */
+  readonly downtimes?: { readonly initial: readonly Downtime[]; readonly baseline: readonly Downtime[] };
+}
+
+/** The time without a leader after a crash, in milliseconds. Null if none was elected within the limit. */
+export type Downtime = number | null;
+
+export interface ControlValue {
+  readonly value: number;
+  /** A phrase that contains the value, such as "A is paused for 18 s". */
+  readonly label: Localized;
+  /** The value with its unit, for the scale. */
+  readonly tick: string;
+  readonly tone: "good" | "warn" | "bad";
+  /** Whether a talk stops at this value. */
+  readonly isStop: boolean;
+}
+
+/** A slider is shipped as a story with this id. */
+export const controlStoryId = (name: string): string => `control-${name}`;
 
 /** Optional extras that the stage shows for a lab's clients. */
 export interface Staging {

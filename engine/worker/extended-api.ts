@@ -7,6 +7,7 @@ import type { SystemRegistry } from "../scenario/registry.ts";
 import { rerunCommands } from "../scenario/rerun.ts";
 import { compareBranches } from "../story/compare-branches.ts";
 import { replayOf } from "../story/excerpt.ts";
+import { runFailover } from "../story/failover.ts";
 import { recordingAt, recordReplay } from "../story/record-replay.ts";
 import type { ExtendedApi } from "./protocol.ts";
 
@@ -22,6 +23,7 @@ export function createExtendedApi(registry: SystemRegistry): ExtendedApi {
       await onProgress?.(0);
       return recordReplay(registry, plot, userActions, onProgress);
     },
+    runFailovers: async (timeoutMaxMs, trials) => trials.map((trial) => runFailover(registry, timeoutMaxMs, trial)),
     recordingAt: async (plot, userActions, at) => recordingAt(registry, plot, userActions, at),
   };
 }

@@ -18,6 +18,7 @@ import type { RerunRequest, RerunResult } from "../scenario/rerun.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
 import type { ForkComparison } from "../story/compare-branches.ts";
+import type { Failover } from "../story/failover.ts";
 import type { Excerpt } from "../story/excerpt.ts";
 import type { RecordedAction, Replay } from "../story/replay.ts";
 import type { Plot } from "../story/story-data.ts";
@@ -111,6 +112,8 @@ export interface ExtendedApi {
   ): Promise<Replay>;
   /** Returns a story with the user's actions as a shareable run, positioned at story time `at`. */
   recordingAt(plot: Plot, userActions: readonly RecordedAction[], at: Micros): Promise<RunRecording>;
+  /** Runs these trials of the election experiment. */
+  runFailovers(timeoutMaxMs: number, trials: readonly number[]): Promise<Failover[]>;
   /** Records a replay of one time span of a run. */
   recordExcerpt(run: RecordedStory, excerpt: Excerpt): Promise<Replay>;
   /** Compares two branches up to `until`, with times relative to `origin`. */

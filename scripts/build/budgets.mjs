@@ -13,7 +13,7 @@ export function measureBudgets(site) {
   const current = listFiles(site).filter((name) => !/^v\d+\/|\/preview\.[\w-]+\.png$/.test(name));
   return [
     budget("Initial scripts, gzip", initialScripts(site).map(compressed), 120_000),
-    budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 4_000),
+    budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 4_500),
     budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 250_000),
     budget(
       "Site without older engines and previews",
@@ -66,6 +66,8 @@ function largestEmbed(site, sizeOf) {
   const size = (/** @type {string} */ path) => sizeOf(join(site, path));
   const stories = listFiles(join(site, "replays")).map((replay) => {
     const id = basename(replay, ".js");
+    // A slider has no poster. Its views are in the block of their folder's name.
+    if (id.startsWith("control-")) return size(block(id)) + size(block("control"));
     const posters = listFiles(join(site, "story", id)).filter((name) => name.startsWith("poster."));
     return size(block(id)) + Math.max(...posters.map((name) => size(`story/${id}/${name}`)));
   });

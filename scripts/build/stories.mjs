@@ -12,8 +12,8 @@ export const loadStories = async () =>
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildReplays({ out, files }) {
-  const { NARRATED_STORIES, replayOf } = await loadStories();
-  const replays = NARRATED_STORIES.map(replayOf);
+  const { NARRATED_STORIES, controlStories, replayOf } = await loadStories();
+  const replays = [...NARRATED_STORIES, ...controlStories()].map(replayOf);
   write(join(out, "replays.json"), JSON.stringify(replays));
   for (const replay of replays)
     write(join(files, `replays/${replay.story.id}.js`), `export default ${literal(replay)};`);

@@ -1,5 +1,7 @@
 /** Runs the stories for the build. */
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
+import { CONTROLS } from "../../engine/story/controls/index.ts";
+import { storyOfControl, withControls } from "../../engine/story/controls/stories.ts";
 import { inCourseOrder } from "../../engine/story/course.ts";
 import type { RunOutcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
@@ -18,7 +20,9 @@ export function storiesWith(folder: string) {
   return {
     NARRATED_STORIES,
     COURSE: inCourseOrder(NARRATED_STORIES).map(({ id }) => id),
-    replayOf: (story: ScriptedStory): BuiltReplay => ({ story, replay: cached(story) }),
+    replayOf: (story: ScriptedStory): BuiltReplay => ({ story: withControls(story), replay: cached(story) }),
+    CONTROL_NAMES: CONTROLS.map(({ name }) => name),
+    controlStories: (): ScriptedStory[] => CONTROLS.map((control) => storyOfControl(control, cached)),
     outcomes: (only?: readonly string[]): RunOutcome[] =>
       ALL_STORIES.filter(({ id }) => only?.includes(id) ?? true).map((story) => {
         try {

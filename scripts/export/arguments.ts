@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 export const helpOf = (command: string): string => `Usage: ${command} SOURCE FILE [options]
        ${command} [SOURCE…] DIR/ [options]
 
-SOURCE is a story's id, a link (in quotes), a run file or a story file.
+SOURCE is a story's id, a slider as control-NAME, a link (in quotes), a run file or a story file.
 
 The last argument selects the output:
   FILE.html        one file that plays offline, in an iframe and as a talk

@@ -36,7 +36,9 @@ export async function writeKit(request: KitRequest, readSite: ReadSite): Promise
   const copied = [
     ...SCRIPTS,
     ...blocks.map((name) => blockPath(name, manifest.version)),
-    ...sources.flatMap((one) => (one.kind === "story" ? POSTERS.map((name) => `story/${one.story.id}/${name}`) : [])),
+    ...sources.flatMap((one) =>
+      one.kind === "story" && !one.story.script?.control ? POSTERS.map((name) => `story/${one.story.id}/${name}`) : [],
+    ),
   ];
   const files = new Map(await Promise.all(copied.map(async (path) => [path, await readSite(path)] as const)));
   files.set("player.html", Buffer.from(playerPage(manifest, { chunks, flag: "copy" })));
@@ -44,7 +46,9 @@ export async function writeKit(request: KitRequest, readSite: ReadSite): Promise
   const base = (request.url ?? likelyUrl(out)).replace(/([^/])$/, "$1/");
   const attributes = sources.map((source) =>
     source.kind === "story"
-      ? `story="${source.story.id}"`
+      ? source.story.script?.control
+        ? `control="${source.story.script.control.name}"`
+        : `story="${source.story.id}"`
       : `src="${escapeXml(base + encodeURIComponent(addStoryFile(source, files, out)))}"`,
   );
   await updateFolder(out, files, { ...before, all, parts }, force);
@@ -65,7 +69,9 @@ function partsOf(source: Source): string[] {
   // An embed shows a case, or a run without captions, as a live simulation unless it asks for scenes.
   const live = [...systems, "live", "cases"];
   if (source.kind !== "story") return source.run.story === undefined ? live : systems;
-  return source.story.script === undefined ? live : [...systems, `story:${source.story.id}`];
+  const { id, script } = source.story;
+  if (script === undefined) return live;
+  return [...systems, `story:${id}`, ...(script.control ? ["control"] : [])];
 }
 
 /** @returns the file's name in the kit */

@@ -1,4 +1,4 @@
-/** Resolves a SOURCE argument: a story's id, a link, a run file or a story file. */
+/** Resolves a SOURCE argument: a story's id, a slider, a link, a run file or a story file. */
 import { readFileSync, statSync } from "node:fs";
 import type { Lang } from "../../app/i18n/lang.ts";
 import { bundleOfCase } from "../../app/pages/case-story.ts";
@@ -10,8 +10,10 @@ import { decodeLink, type LinkResult, type SharedRun } from "../../app/shared/li
 import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { describeFileProblem } from "../../app/views/file-problem.ts";
 import { type Coordinator, FILE_LIMITS, present, replaysExactly } from "../../engine/index.ts";
-import type { Story } from "../../engine/replay.ts";
+import { controlStoryId, type Story } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { CONTROLS } from "../../engine/story/controls/index.ts";
+import { storyOfControl } from "../../engine/story/controls/stories.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
 import { createExtendedApi } from "../../engine/worker/extended-api.ts";
 
@@ -32,7 +34,7 @@ const compute: Compute = (task) => task(createExtendedApi(ALL_SYSTEMS) as Requir
 
 /** Throws an error with a message for the user. */
 export async function readSource(given: string): Promise<Source> {
-  const story = storyNamed(STORY_URL.exec(given)?.[1] ?? given);
+  const story = storyNamed(STORY_URL.exec(given)?.[1] ?? given) ?? sliderNamed(given);
   if (story !== undefined) return { kind: "story", story };
   const size = sizeOfFile(given);
   if (size === null && !isLink(given))
@@ -42,6 +44,16 @@ export async function readSource(given: string): Promise<Source> {
   if (!replaysExactly(run.version))
     process.stderr.write(`The ${origin.kind} is from another release, so the run may end differently here.\n`);
   return { ...origin, run };
+}
+
+function sliderNamed(given: string): Story | undefined {
+  const name = (/^control-([\w-]*)$/.exec(given) ?? /^https?:[^#]*[?&]control=([\w-]*)/.exec(given))?.[1];
+  if (name === undefined || sizeOfFile(given) !== null) return undefined;
+  const control = CONTROLS.find((one) => one.name === name);
+  if (control !== undefined) return storyOfControl(control, (plot) => recordReplay(ALL_SYSTEMS, plot));
+  throw new Error(
+    `There is no slider "${name}". The sliders are ${CONTROLS.map((one) => controlStoryId(one.name)).join(", ")}.`,
+  );
 }
 
 /** The source as a playable story. A run without captions gets scenes from its notable events. */

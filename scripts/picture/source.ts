@@ -47,6 +47,7 @@ export async function find(request: PictureRequest): Promise<Found> {
       ? await ofRun(plainRun(source.run), request)
       : ofScript((await bundleOf(source, request.lang)).story, request);
   const { story } = source;
+  if (story.script?.control) throw new Error(`${story.id} is a slider. Export it as FILE.html, or into a kit.`);
   if (story.script !== undefined) return ofScript({ ...story, script: story.script }, request);
   return await ofRun({ ...runPlot(ALL_SYSTEMS, story, []), spec: story.spec, story }, request);
 }

@@ -43,6 +43,7 @@ const WITHOUT_ENGINE = ["app/pages/embed/live/content.tsx", "app/pages/talk/star
 /** @type {ReadonlyMap<string, Chunk["part"]>} The dynamically imported modules that begin a part. */
 const PARTS = new Map([
   [sourceId("app/pages/embed/live/content.tsx"), "live"],
+  [sourceId("app/views/control/index.ts"), "control"],
   [sourceId("app/pages/case-story.ts"), "cases"],
   [sourceId("app/playback/live/stories.ts"), "cases"],
 ]);
@@ -208,7 +209,10 @@ function chunkOf(output, block) {
  */
 function partOf(ids) {
   for (const id of ids) {
-    const [system, story] = [systemOfModule(id) ?? guestPartOf(id), /virtual:stories\/(?!topics$)(.+)/.exec(id)?.[1]];
+    const [system, story] = [
+      systemOfModule(id) ?? guestPartOf(id),
+      /virtual:stories\/(?!topics$|controls$)(.+)/.exec(id)?.[1],
+    ];
     if (system !== undefined) return `system:${system}`;
     if (story !== undefined) return `story:${story}`;
     if (PARTS.has(id)) return PARTS.get(id);

@@ -7,21 +7,23 @@ import { virtualModule } from "./virtual-module.mjs";
 /**
  * `virtual:stories` lists the stories that have scenes. The first replay is inlined. The others are imported from the
  * site's `replays/`, so the page can be built without running them. `virtual:stories/topics` has their topics, which
- * would not fit in the first page's budget.
+ * would not fit in the first page's budget, and `virtual:stories/controls` lists the sliders.
  *
  * @returns {import("vite").Plugin}
  */
 export function narratedStories() {
   return {
     ...virtualModule("stories", async (id) => {
-      const { COURSE, NARRATED_STORIES, replayOf } = await loadStories();
+      const { CONTROL_NAMES, COURSE, NARRATED_STORIES, replayOf } = await loadStories();
       if (id.endsWith("/topics")) return topicsOf(NARRATED_STORIES);
       // The query keeps a browser from using a cached replay of another version.
       const url = `new URL(/* @vite-ignore */ "../replays/" + id + ".js?${hashSources(["engine"])}", import.meta.url)`;
+      const load = `const load = (id) => import(/* @vite-ignore */ ${url}.href);`;
+      if (id.endsWith("/controls")) return load + controlsOf(CONTROL_NAMES, (story) => `load("${story}")`);
       const index = indexOf(NARRATED_STORIES, (story, i) =>
         i === 0 ? `({ default: ${packedLiteral(replayOf(story))} })` : `load("${story.id}")`,
       );
-      return `const load = (id) => import(/* @vite-ignore */ ${url}.href);\n${index}\nexport const COURSE = ${JSON.stringify(COURSE)};`;
+      return `${load}\n${index}\nexport const COURSE = ${JSON.stringify(COURSE)};`;
     }),
     hotUpdate({ file, server }) {
       if (file.startsWith(`${server.config.root}/engine/story/`)) void server.restart();
@@ -35,9 +37,11 @@ export function narratedStories() {
  * @param {readonly import("../build/story-data.ts").BuiltReplay[]} replays
  */
 export function bundledStories(replays) {
-  const stories = replays.map(({ story }) => story);
+  const stories = replays.flatMap(({ story }) => (story.script.control ? [] : story));
+  const controls = replays.flatMap(({ story }) => story.script.control?.name ?? []);
   return virtualModule("stories", (id) => {
     if (id.endsWith("/topics")) return topicsOf(stories);
+    if (id.endsWith("/controls")) return controlsOf(controls, (story) => `import("virtual:stories/${story}")`);
     const replay = replays.find(({ story }) => id.endsWith(`/${story.id}`));
     if (replay !== undefined) return `export default ${literal(replay)};`;
     return `import { INCLUDED_STORY } from "/app/pages/embed/included-story.ts";
@@ -56,6 +60,15 @@ function indexOf(stories, loader, declaration = "export const NARRATED_STORIES")
       `{ id: "${story.id}", title: ${JSON.stringify(story.script.title)}, load: async () => ${loader(story, i)} }`,
   );
   return `${declaration} = [${rows.join()}];`;
+}
+
+/**
+ * @param {readonly string[]} names
+ * @param {(storyId: string) => string} loader an expression for a slider's replay module
+ */
+function controlsOf(names, loader) {
+  const rows = names.map((name) => `["${name}", async () => ${loader(`control-${name}`)}]`);
+  return `export const CONTROLS = new Map([${rows.join()}]);`;
 }
 
 /** @param {readonly import("../../engine/story/story-data.ts").ScriptedStory[]} stories */

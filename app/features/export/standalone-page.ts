@@ -15,7 +15,9 @@ const BYTES_MAX_WITH_PROGRAM = 2_000_000;
 export async function standalonePage(bundle: StoryBundle, lang: Lang, read: ReadPlayerFile): Promise<string> {
   const manifest = (await read(MANIFEST_PATH)) as Manifest;
   const parts = systemsOfStory(bundle.story).map((system) => `system:${system}`);
-  const chunks = chunksFor(manifest, (part) => parts.includes(part));
+  const chunks = chunksFor(manifest, (part) =>
+    part === "control" ? "control" in bundle.story.script : parts.includes(part),
+  );
   const readBlock = async (name: string) => [name, (await read(blockPath(name, manifest.version))) as Packed] as const;
   const inline = new Map(await Promise.all(blocksOf(manifest, chunks).map(readBlock)));
   const title = oneLine(localize(bundle.story.script.title, lang));

@@ -10,7 +10,7 @@ export const isOwnStory = ({ bundle, isEdited }: RunInfo): boolean => bundle?.ow
 
 /** A name without its ending. It is safe in a URL, a shell command and any file system. */
 export function fileNameOf(info: RunInfo): string {
-  if (!isOwnStory(info)) return info.view.story ?? "run";
+  if (!isOwnStory(info)) return info.view.story ?? (info.bundle?.story.script.control ? info.bundle.story.id : "run");
   const words = info.bundle?.own?.story.title
     ?.toLowerCase()
     .replaceAll(/['’]/g, "")

@@ -124,12 +124,18 @@ export default function ShareDialog({ what, onOpenFile, onAnnotate, onClose }: P
 }
 
 function embedSubject(
-  { view: { story }, title, isEdited, narration }: RunInfo,
+  { view: { story }, title, isEdited, narration, bundle }: RunInfo,
   { lang, find }: Language,
 ): EmbedSubject {
   const storyTitle =
     title === undefined ? (find(`labstory.${story}`) ?? find(`story.${story}`)) : oneLine(localize(title, lang));
+  const { control, controls = {} } = bundle?.story.script ?? {};
+  // The initial value is left out, because an embed needs its engine for any other.
+  const value = narration?.scene === control?.initial ? undefined : control?.values[narration?.scene ?? -1]?.value;
   return {
+    controls: control
+      ? [{ name: control.name, title: storyTitle ?? control.name, value }]
+      : Object.entries(controls).map(([name, question]) => ({ name, title: localize(question, lang) })),
     story: storyTitle === null ? undefined : story,
     scene: narration && narration.scene + 1,
     title: storyTitle ?? "Lockstep",

@@ -1,15 +1,17 @@
 /**
- * Shrinks an SVG by moving its repeated presentation attributes into classes. The site has thousands of posters, which
+ * Shrinks an SVG by moving its repeated presentation attributes into classes, and dropping unused patterns.
+ * The site has thousands of posters, which
  * only browsers show. Exported images keep their attributes, because slide programs ignore style sheets.
  */
 
 const PRESENTATION = / (fill|stroke(?:-[a-z]+)?|opacity|font-(?:size|weight)|text-anchor)="([^"]*)"/g;
 const SHAPE = /<(?:rect|path|circle|text) [^>]*>/g;
+const PATTERN = /<pattern id="([^"]+)".*?<\/pattern>/g;
 /** Attributes that have their default value. */
-const DEFAULTS = / (?:x|y|rx)="0"/g;
+const DEFAULTS = / (?:(?:x|y|rx)="0"|stroke-width="1"|font-weight="400"|text-anchor="start")/g;
 
 function declarationsOf(shape: string): string {
-  return Array.from(shape.matchAll(PRESENTATION), ([, name, value]) =>
+  return Array.from(shape.replaceAll(DEFAULTS, "").matchAll(PRESENTATION), ([, name, value]) =>
     name === "font-size" ? `${name}:${value}px` : `${name}:${value}`,
   ).join(";");
 }
@@ -23,5 +25,9 @@ export function withSharedStyles(svg: string): string {
     return i < 0 ? shape : shape.replaceAll(PRESENTATION, "").replace(/\/?>$/, ` class="${nameOf(i)}"$&`);
   });
   const sheet = repeated.map((rule, i) => `.${nameOf(i)}{${rule}}`).join("");
-  return shapes.replace("<defs>", `<defs><style>${sheet}</style>`);
+  return shapes
+    .replaceAll(PATTERN, (pattern, id: string) =>
+      shapes.includes(`url(#${id})`) || sheet.includes(`url(#${id})`) ? pattern : "",
+    )
+    .replace("<defs>", `<defs><style>${sheet.replaceAll("#ffffff", "#fff")}</style>`);
 }

@@ -10,6 +10,7 @@ export type PauseReason = StageEventMap["paused"]["why"];
 
 export interface ContentStatus {
   readonly step: StageEventMap["step"] | null;
+  readonly control?: StageEventMap["control"];
   /** Set if the run has a reason of its own to be paused. */
   readonly stopped: PauseReason | null;
   readonly verdict: string | null;

@@ -27,7 +27,7 @@ export class Reporter {
 
   update({ show, started, pausedBy, wantedHeight, ticks, options }: FrameState, nowMs: number): void {
     if (show === null) return;
-    const [position, { step, stopped, verdict, violation, failed }] = [positionOf(show), show.status()];
+    const [position, { step, control = null, stopped, verdict, violation, failed }] = [positionOf(show), show.status()];
     if (show !== this.#content) this.#sendReady(show, position);
     this.#sendIfChanged("title", { title: show.about().title }, position);
     this.#sendIfChanged(
@@ -47,6 +47,7 @@ export class Reporter {
     for (const at of [...passed, to])
       this.#sendView(playback.view(at), violation, { ...position, at: (at - origin) / SECOND });
     this.#sendIfChanged("step", step, position);
+    this.#sendIfChanged("control", control, position);
     this.#sendIfChanged("verdict", verdict === null ? null : { says: verdict }, position);
     if (wasPlaying && !position.playing)
       this.#send({ type: "paused", why: pausedBy ?? stopped ?? "asked", ...position });

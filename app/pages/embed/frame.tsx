@@ -49,6 +49,7 @@ export function Frame() {
 
 interface CardProps {
   readonly isStory?: boolean;
+  readonly isControl?: boolean;
   /** The title is an author's, so Lockstep has not checked it. */
   readonly isAuthored?: boolean;
   /** The clients run an author's program. */
@@ -56,12 +57,15 @@ interface CardProps {
   readonly children: ReactNode;
 }
 
-export function Card({ isStory = false, isAuthored = false, hasCode, children }: CardProps) {
+export function Card({ isStory = false, isControl = false, isAuthored = false, hasCode, children }: CardProps) {
   const [{ authorsTitle }, { authorsCode }] = [useEmbedStrings(), useStoryStrings()];
   const started = useFrame((frame) => frame.started);
   const act = useFrame(({ options }) => options.act ?? "all");
   return (
-    <main className={classes(isStory ? page["page"] : undefined, css["card"])} data-act={started ? act : "poster"}>
+    <main
+      className={classes(isStory ? page["page"] : undefined, css["card"])}
+      data-act={isControl ? "slide" : started ? act : "poster"}
+    >
       <hgroup className={useShows("title") ? css["title"] : "sr-only"}>
         <h1>{useTitle()}</h1>
         {isAuthored ? <p className={css["author"]}>{authorsTitle}</p> : null}
@@ -72,8 +76,15 @@ export function Card({ isStory = false, isAuthored = false, hasCode, children }:
   );
 }
 
+interface ViewportProps {
+  readonly grows?: boolean;
+  /** Default: the stage is inert unless the reader may act on it. */
+  readonly inert?: boolean;
+  readonly children: ReactNode;
+}
+
 /** Scales the stage down if the frame is too small, and reports the height that it needs to the host page. */
-export function StageViewport({ grows = false, children }: { readonly grows?: boolean; readonly children: ReactNode }) {
+export function StageViewport({ grows = false, inert: isInert, children }: ViewportProps) {
   const [measureRoom, room] = useSize();
   const [measureStage, stage] = useSize();
   const { started, options } = useFrame();
@@ -94,7 +105,7 @@ export function StageViewport({ grows = false, children }: { readonly grows?: bo
   }, [room, stage, started, lang]);
   const scale =
     room === null || stage === null ? 1 : Math.min(1, room.height / stage.height, room.width / stage.width) || 1;
-  const inert = !started || (options.act ?? "all") !== "all";
+  const inert = isInert ?? (!started || (options.act ?? "all") !== "all");
   return (
     // Keyboard users have the play button.
     <div

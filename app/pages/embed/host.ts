@@ -1,6 +1,8 @@
 /** Serves a host page that has connected: carries out its requests, and sends it events. */
 import { present } from "../../../engine/index.ts";
 import { currentLang, onLangChange } from "../../i18n/store.ts";
+import type { Playback } from "../../playback/playback.ts";
+import { isControl } from "../../playback/replay/controls.ts";
 import type { Request } from "../../sdk/protocol.ts";
 import { resolvedTheme } from "../../shared/ui/theme.ts";
 import { applyAppearance, pageUrl } from "./appearance.ts";
@@ -49,7 +51,8 @@ async function execute(request: ValidRequest, show: EmbedContent): Promise<unkno
     case "open":
       return await openOther(request);
     case "set": {
-      const { type: _, ticks = useFrame.getState().ticks, ...options } = request;
+      const { type: _, ticks = useFrame.getState().ticks, value, ...options } = request;
+      if (value !== undefined) await setValue(playback, value);
       if (options.speed !== undefined) playback.setSpeed(options.speed);
       useFrame.setState(({ options: asked }) => ({ ticks, options: { ...asked, ...options } }));
       return applyAppearance(useFrame.getState().options);
@@ -86,6 +89,15 @@ async function execute(request: ValidRequest, show: EmbedContent): Promise<unkno
       return await captureStill(playback, { as, width, lang: currentLang(), theme: resolvedTheme() });
     }
   }
+}
+
+async function setValue(playback: Playback, value: number): Promise<void> {
+  if (!isControl(playback)) throw new RequestError({ rule: "invalid", field: "value", problem: "no slider" });
+  const allowed = playback.control.values.map((one) => one.value);
+  if (!allowed.includes(value))
+    throw new RequestError({ rule: "invalid", field: "value", problem: "no such value", allowed });
+  await playback.choose(allowed.indexOf(value));
+  if (playback.state.failed) throw new RequestError({ rule: "failed" });
 }
 
 async function dispatch(show: EmbedContent, request: unknown): Promise<void> {

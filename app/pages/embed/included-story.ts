@@ -4,6 +4,7 @@ import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import { STORY_BLOCK } from "../../shared/player/manifest.ts";
 import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
+import { loadControlViews } from "../../views/control/lazy.ts";
 import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 
 const block = inlineBlock(`./${STORY_BLOCK}`);
@@ -19,6 +20,7 @@ export const INCLUDED_STORY = bundle && {
     const [replay] = await Promise.all([
       bundle.replay ?? computeOnWorker((engine) => engine.recordReplay(plotOf(bundle.story), [])),
       loadExtraViews(),
+      bundle.story.script.control && loadControlViews(),
     ]);
     return { default: { ...bundle, replay } };
   },

@@ -1,5 +1,7 @@
 /** Loads the story or run that an embed's options name, and starts it according to `start`. */
 import { currentLang } from "../../i18n/store.ts";
+import { isControl } from "../../playback/replay/controls.ts";
+import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { applyAppearance } from "./appearance.ts";
 import { claimSlot, waitForQuiet } from "./engine-slot.ts";
@@ -13,6 +15,12 @@ import { StoryContent } from "./story/content.tsx";
 
 /** Invalid options are reported and ignored. An author's story that cannot be played throws `NotOpenedError`. */
 export async function openEmbed(options: EmbedOptions, invalidOptions: readonly InvalidOption[]): Promise<void> {
+  const { control, value, ...others } = options;
+  if (control !== undefined && !CONTROL_NAMES.includes(control))
+    return await openEmbed({ story: STORY_IDS[0] ?? "", ...others }, [
+      ...invalidOptions,
+      invalidOption("control", control, CONTROL_NAMES),
+    ]);
   const show = await contentFor(options);
   if (show === null)
     return await openEmbed({ ...options, story: STORY_IDS[0] ?? "" }, [
@@ -27,7 +35,11 @@ export async function openEmbed(options: EmbedOptions, invalidOptions: readonly 
     // oxlint-disable-next-line no-await-in-loop
     return await openEmbed(rest, [...invalidOptions, invalidOption(name, mark, marks)]);
   }
-  mountContent(show, options, invalidOptions);
+  const values = isControl(show.playback) ? show.playback.control.values.map((one) => one.value) : [];
+  if (value !== undefined && isControl(show.playback) && values.includes(value))
+    await show.playback.choose(values.indexOf(value));
+  const isBad = value !== undefined && !values.includes(value);
+  mountContent(show, options, isBad ? [...invalidOptions, invalidOption("value", value, values)] : invalidOptions);
   start(show, options).catch(() => null); // the content displays its own failure
 }
 
@@ -38,18 +50,22 @@ async function nearestStory(id: string): Promise<string | undefined> {
 /** Handles the host page's `open` request. An invalid request changes nothing. */
 export async function openOther({
   story,
+  control,
   s,
   file,
-}: Pick<EmbedOptions, "story" | "file"> & { readonly s?: string }): Promise<void> {
-  if ([story, s, file].filter((source) => source !== undefined).length !== 1)
-    throw new RequestError({ rule: "invalid", field: "story", problem: "one of story, s and file" });
+}: Pick<EmbedOptions, "story" | "control" | "file"> & { readonly s?: string }): Promise<void> {
+  if ([story, control, s, file].filter((source) => source !== undefined).length !== 1)
+    throw new RequestError({ rule: "invalid", field: "story", problem: "one of story, control, s and file" });
+  if (control !== undefined && !CONTROL_NAMES.includes(control))
+    throw new RequestError({ rule: "unknown-control", allowed: CONTROL_NAMES });
   const link = s?.includes("s=") ? s : `#s=${s}`;
   const decoded = s === undefined ? null : (await import("../../shared/link/link.ts")).decodeLink(link);
   if (decoded?.ok === false) throw new RequestError({ rule: "bad-link", ...decoded.problem });
   const kept = Object.entries(useFrame.getState().options).filter(([name]) =>
     ["lang", "theme", "size", "show", "act", "keys"].includes(name),
   );
-  const source = file !== undefined ? { file } : story !== undefined ? { story } : { link };
+  const source =
+    file !== undefined ? { file } : story !== undefined ? { story } : control !== undefined ? { control } : { link };
   const options: EmbedOptions = { ...Object.fromEntries(kept), ...source };
   const show = await contentFor(options);
   if (show === null) throw new RequestError({ rule: "unknown-story", allowed: STORY_IDS });
@@ -59,6 +75,8 @@ export async function openOther({
 
 async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
   const { story, file, link, src } = options;
+  const slider = options.control === undefined ? null : await loadControlBundle(options.control);
+  if (slider !== null) return new StoryContent({ bundle: slider, page: null }, options);
   const source = file ?? link;
   if (source !== undefined && (isOwnStory(options) || wantsScenes(options))) {
     const subject = await (await import("./story/own.ts")).recordOwnStory(source);
@@ -92,7 +110,10 @@ function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions:
 
 async function start(show: EmbedContent, options: EmbedOptions): Promise<void> {
   const hasScenes = show instanceof StoryContent;
-  const hasPoster = hasScenes || (options.story !== undefined && options.link === undefined);
+  // A slider can be dragged at once, so it has no poster.
+  const hasPoster =
+    (hasScenes && !isControl(show.playback)) ||
+    (!hasScenes && options.story !== undefined && options.link === undefined);
   const {
     start: when = options.autoplay === true ? "now" : hasPoster && options.size !== "talk" ? "poster" : "still",
   } = options;

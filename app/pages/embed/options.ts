@@ -31,6 +31,8 @@ const MarkText = v.pipe(
 
 const OWN = {
   src: v.pipe(v.string(), v.nonEmpty()),
+  control: v.string(),
+  value: v.pipe(v.string(), v.regex(/^\d+$/), v.transform(Number)),
   at: MarkText,
   until: MarkText,
   start: v.picklist(["poster", "still", "visible", "now"]),
@@ -48,6 +50,8 @@ const MARKS = [`0…${SECONDS_MAX}`, "start", "poster", "overlap", "verdict", "s
 const ALLOWED: Readonly<Record<string, readonly (string | number)[]>> = {
   story: [],
   s: [],
+  control: [],
+  value: ["0, 1, 2…"],
   at: MARKS,
   until: MARKS,
   start: OWN.start.options,

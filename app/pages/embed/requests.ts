@@ -30,6 +30,7 @@ const FIELDS: Readonly<Record<Request["type"], v.ObjectEntries>> = {
   },
   open: {
     story: maybe(StorySchema),
+    control: maybe(v.string()),
     s: maybe(v.pipe(v.string(), v.maxLength(LINK_LENGTH_MAX))),
     file: maybe(v.blob()),
   },
@@ -38,6 +39,7 @@ const FIELDS: Readonly<Record<Request["type"], v.ObjectEntries>> = {
     theme: maybe(v.picklist(["auto", "light", "dark"])),
     lang: maybe(v.pipe(v.string(), v.maxLength(35))),
     size: maybe(v.picklist(["auto", "talk"])),
+    value: maybe(v.number()),
     ticks: maybe(v.boolean()),
   },
   do: { command: v.unknown() },

@@ -1,6 +1,6 @@
 /** The run and the captions with which the editor opens, for whatever is being played. */
 import { ANNOTATION_LIMITS, type Annotation, type Caption } from "../../../engine/annotate.ts";
-import { type Micros, type RunRecording, SECOND, TIMINGS } from "../../../engine/index.ts";
+import { type Micros, type RunRecording, SECOND, timingOf } from "../../../engine/index.ts";
 import {
   type Chapter,
   chapterOf,
@@ -28,7 +28,7 @@ export async function fromSandbox(playback: Playback): Promise<SharedRecording> 
 }
 
 function settledAt({ spec, commands }: RunRecording, origin: Micros): Micros {
-  const { tick, electionTicks } = TIMINGS[spec.config.timing];
+  const { tick, electionTicks } = timingOf(spec.config);
   return Math.max(origin, commands.at(-1)?.at ?? 0) + TIMEOUTS_AFTER_FAULT * electionTicks * tick;
 }
 

@@ -42,6 +42,7 @@ export function StoryPage({ byline, offer }: OwnParts) {
         <div className={css["words"]}>
           <SceneList />
           <BranchButtons onlyIfEdited={isHome} />
+          <Controls />
           <RelatedCases />
           {byline}
           <Notices />
@@ -57,6 +58,23 @@ export function StoryPage({ byline, offer }: OwnParts) {
         </p>
       </main>
     </div>
+  );
+}
+
+/** Links to the story's sliders. */
+function Controls() {
+  const strings = useStoryStrings();
+  const { controls } = useReplayPlayback().story.script;
+  if (controls === undefined) return null;
+  return (
+    <p className={css["further"]}>
+      {strings.slider}
+      {Object.entries(controls).map(([name, question]) => (
+        <a key={name} href={siteUrl(`?control=${name}`)}>
+          {strings.of(question)}
+        </a>
+      ))}
+    </p>
   );
 }
 

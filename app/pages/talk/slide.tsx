@@ -1,9 +1,11 @@
 /** One slide of a talk: the scene's title, stage, timeline and caption. */
 import { useStore } from "zustand";
-import type { PresentationPlayback } from "../../playback/replay/controls.ts";
+import { present } from "../../../engine/index.ts";
+import { type ControlPlayback, isControl, type PresentationPlayback } from "../../playback/replay/controls.ts";
 import { captionOf, isAnsweredWrongly, sceneIndex } from "../../playback/replay/state.ts";
 import { PlaybackContext } from "../../playback/use.ts";
 import { classes } from "../../shared/ui/css.ts";
+import { controlViews } from "../../views/control/lazy.ts";
 import page from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { useStoryStrings } from "../../views/story/messages.ts";
@@ -18,7 +20,32 @@ interface Props {
   readonly inert?: boolean;
 }
 
-export function Slide({ presentation, notice, inert = false }: Props) {
+export function Slide(props: Props) {
+  const { presentation } = props;
+  return isControl(presentation) ? <ControlSlide {...props} presentation={presentation} /> : <SceneSlide {...props} />;
+}
+
+function ControlSlide({ presentation, notice, inert = false }: Props & { readonly presentation: ControlPlayback }) {
+  const { ControlSlider, Experiment } = present(controlViews, "the slider's views");
+  const { downtimes } = presentation.control;
+  return (
+    <PlaybackContext value={presentation}>
+      <main className={classes(page["page"], css["slide"])} data-control>
+        <h1>{useStoryStrings().of(presentation.story.script.title)}</h1>
+        <div className={css["stage"]} inert={inert || !downtimes}>
+          {downtimes ? <Experiment player={presentation} /> : <Stage />}
+        </div>
+        {presentation.hasLanes ? <RunLanes /> : null}
+        <ControlSlider player={presentation} disabled={inert} />
+        <p className={css["notice"]} role="status">
+          {notice}
+        </p>
+      </main>
+    </PlaybackContext>
+  );
+}
+
+function SceneSlide({ presentation, notice, inert = false }: Props) {
   const [strings, talk] = [useStoryStrings(), useTalkStrings()];
   const scene = useStore(presentation.store, ({ chapter, scene }) => chapter.scenes[scene]);
   const index = useStore(presentation.store, sceneIndex);

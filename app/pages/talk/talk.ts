@@ -42,7 +42,9 @@ export class Talk {
   }
 
   press(event: KeyboardEvent): void {
-    if (isBrowserShortcut(event)) return;
+    // A focused slider keeps the arrow keys. A clicker sends Page Up and Page Down.
+    const isSliding = event.target instanceof HTMLInputElement && /^(?:Arrow|Home|End)/.test(event.key);
+    if (isBrowserShortcut(event) || isSliding) return;
     const { presentation, black } = this.store.getState();
     const [key, direction] = [event.key.toLowerCase(), directionOf(event)];
     const numbered = presentation.stops.findIndex(({ index }) => String(index + 1) === key);

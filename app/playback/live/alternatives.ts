@@ -7,7 +7,7 @@ import {
   LINK_LIMITS,
   type Micros,
   type RunRecording,
-  TIMINGS,
+  timingOf,
 } from "../../../engine/index.ts";
 import { type Alternative, type ComparedRuns, isFault, kindOf } from "../branching.ts";
 import { patchRunState, readRunState, type RunState } from "../store/run-state.ts";
@@ -84,7 +84,7 @@ const ELECTIONS = 4;
 function horizonOf({ spec, commands }: RunRecording, other: Branch, state: RunState): Micros {
   const { headAt, headN, loadedStory, recordEndsAt } = state;
   if (recordEndsAt !== undefined) return recordEndsAt;
-  const { tick, electionTicks, electionSpreadTicks } = TIMINGS[spec.config.timing];
+  const { tick, electionTicks, electionSpreadTicks } = timingOf(spec.config);
   const settles = ELECTIONS * (electionTicks + electionSpreadTicks) * tick + (spec.config.lab?.params.ttl ?? 0);
   const { n = 0, at = 0 } = divergenceOf(commands, other.commands) ?? {};
   // A run file may name a divergence that would take minutes to reach.

@@ -2,7 +2,7 @@
  * The Auto speed. The engine looks ahead to the next notable event, and playback is planned up to it: slow while the
  * last caption is read, fast through the wait, and slow again just before the event.
  */
-import { type Highlight, type Micros, SECOND, TIMINGS, type RunId } from "../../../engine/index.ts";
+import { type Highlight, type Micros, SECOND, timingOf, type RunId } from "../../../engine/index.ts";
 import { patchRunState, readRunState, type RunState } from "../store/run-state.ts";
 import type { EngineConnection } from "./connection.ts";
 
@@ -64,7 +64,7 @@ export class AutoSpeed {
 }
 
 function fastSpeedOf({ spec }: RunState): number {
-  const { tick, electionTicks } = TIMINGS[spec.config.timing];
+  const { tick, electionTicks } = timingOf(spec.config);
   return (RUSH_TIMEOUTS * electionTicks * tick) / SECOND;
 }
 

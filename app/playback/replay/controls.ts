@@ -1,7 +1,7 @@
 /** Story controls. A turn is a scene that asks the user to act. A stop is a point at which a presentation waits. */
 import type { StoreApi } from "zustand/vanilla";
 import type { Micros } from "../../../engine/index.ts";
-import type { Plot, RecordedAction, Replay, ScriptedStory } from "../../../engine/replay.ts";
+import type { Downtime, Plot, RecordedAction, RecordedControl, Replay, ScriptedStory } from "../../../engine/replay.ts";
 import type { Playback } from "../playback.ts";
 import type { ReplayState } from "./state.ts";
 import type { Stop } from "./stops.ts";
@@ -55,6 +55,29 @@ export interface PresentationPlayback extends ReplayPlayback {
   /** Computes the next stop's replay in advance. A failure is reported when that stop is entered. */
   prepare(): void;
 }
+
+export interface SliderState {
+  /** The index of the value that the user has chosen and whose run is not yet on screen. */
+  readonly wanted: number | null;
+  /** The election experiment's results so far, by the index of the value. */
+  readonly downtimes: Readonly<Record<number, readonly Downtime[]>>;
+}
+
+/** A presentation of a slider. `state.chapter.first` is the index of the value on screen. */
+export interface ControlPlayback extends PresentationPlayback {
+  readonly control: RecordedControl;
+  /** A cluster's stage shows its logs, and needs the room of the lanes. */
+  readonly hasLanes: boolean;
+  readonly slider: ReadonlyStore<SliderState>;
+  /** Resolves when the latest choice is on screen. Choices that are made during a run replace each other. */
+  choose(index: number): Promise<void>;
+  /** Plays another trial of the election experiment at the current value. */
+  playTrial(trial: number): Promise<void>;
+  /** Starts the engine ahead of the first choice. */
+  warmUp(): void;
+}
+
+export const isControl = (playback: Playback): playback is ControlPlayback => "control" in playback;
 
 export interface ReplayOptions {
   /** Whether playback may start without the play button. False if the user prefers reduced motion. */

@@ -1,5 +1,6 @@
 import type { Compute, StoryBundle } from "../playback.ts";
 import type { PresentationOptions, PresentationPlayback } from "./controls.ts";
+import { ControlPlayer } from "./control-player.ts";
 import { defaultOptions, withClock } from "./create.ts";
 import { Presentation } from "./presentation.ts";
 
@@ -8,5 +9,6 @@ export function createPresentation(
   compute: Compute,
   options: Partial<PresentationOptions> = {},
 ): PresentationPlayback {
-  return withClock(new Presentation(bundle, compute, { ...defaultOptions(), ...options }));
+  const Player = bundle.story.script.control ? ControlPlayer : Presentation;
+  return withClock(new Player(bundle, compute, { ...defaultOptions(), ...options }));
 }

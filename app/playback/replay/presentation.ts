@@ -155,7 +155,7 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
     const { limit, isOffScript, stop: before } = this.progress.getState();
     if (limit !== null || isOffScript || this.#isLoadingStop) return;
     const index = sceneIndex(this.state);
-    const stop = this.stops.findIndex((one) => one.index === index);
+    const stop = this.stops.findLastIndex((one) => one.index <= index && !one.outcome);
     if (stop !== before) this.progress.setState({ stop });
   }
 }

@@ -30,6 +30,8 @@ const EPSILON = 1e-7;
 const REPLAYS_CACHED = 12;
 
 export function stopsOf(script: StoryScript): Stop[] {
+  if (script.control)
+    return script.control.values.flatMap(({ isStop }, index) => (isStop ? { index, outcome: false } : []));
   return script.scenes.flatMap(({ turn }, index) => [
     { index, outcome: false },
     ...(turn !== undefined && chapterOf(script, index).at(-1) === index ? [{ index, outcome: true }] : []),

@@ -15,3 +15,8 @@ declare module "virtual:stories/topics" {
   type Localized = readonly [string, string];
   export const TOPICS: readonly { readonly id: string; readonly topic: Localized; readonly title: Localized }[];
 }
+
+/** The sliders by name. Each function loads a `StoryBundle`. */
+declare module "virtual:stories/controls" {
+  export const CONTROLS: ReadonlyMap<string, () => Promise<{ readonly default: unknown }>>;
+}

@@ -4,7 +4,7 @@ import { type Params, withAppearance } from "./location.ts";
 /** These parameters describe a run, so they open the sandbox even for a story with scenes. */
 export const SANDBOX_PARAMETERS = ["sandbox", "members", "timing", "seed", "speed"] as const;
 
-export type Route = { readonly page: "talk" | "sandbox" } | { readonly page: "story"; readonly id: string };
+export type Route = { readonly page: "talk" | "sandbox" } | { readonly page: "story" | "control"; readonly id: string };
 
 /**
  * @param stories the ids of the stories that have scenes. Other stories open in the sandbox.
@@ -13,6 +13,8 @@ export type Route = { readonly page: "talk" | "sandbox" } | { readonly page: "st
 export function routeOf(query: Params, stories: readonly string[], own: string | undefined): Route {
   const named = query.get("story") ?? own;
   const presents = query.has("present");
+  const control = query.get("control");
+  if (control !== null) return presents ? { page: "talk" } : { page: "control", id: control };
   if (presents && !query.has("sandbox") && named?.split(",").some((id) => stories.includes(id)))
     return { page: "talk" };
   if (own === undefined && (presents || SANDBOX_PARAMETERS.some((name) => query.has(name)))) return { page: "sandbox" };

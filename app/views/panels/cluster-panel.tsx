@@ -9,7 +9,7 @@ import {
   type RunSpec,
   type Timing,
   type TimingProfile,
-  TIMINGS,
+  timingOf,
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
@@ -144,7 +144,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         label={text("cluster.timing")}
         value={config.timing}
         options={PROFILES.map((profile) => ({ value: profile, text: text(`cluster.timing.${profile}`) }))}
-        what={describeTiming(language, TIMINGS[config.timing])}
+        what={describeTiming(language, timingOf(config))}
         onChange={(value) => set({ timing: PROFILES.find((profile) => profile === value) ?? config.timing })}
       />
       {isEtcd ? (

@@ -21,6 +21,7 @@ export const EN = {
   scene: (n: number, title: string) => `Scene ${n}: ${title}`,
   nextScene: "Next scene",
   nextStory: (step: number, of: number) => `Next story: step ${step} of ${of}`,
+  slider: "Slider:",
   more: "More:",
   onlyOther: "Parts of this story are not in English yet, and are shown in Chinese.",
   fromStart: "From the start",

@@ -19,6 +19,7 @@ export const ZH: typeof EN = {
   scene: (n, title) => `第 ${n} 步：${title}`,
   nextScene: "下一步",
   nextStory: (step, of) => `下一个场景：第 ${step} 课，共 ${of} 课`,
+  slider: "滑块：",
   more: "延伸：",
   onlyOther: "这个场景有些部分还没有中文，暂用英文讲述。",
   fromStart: "从头再看",

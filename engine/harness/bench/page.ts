@@ -12,6 +12,7 @@ import { linkTo } from "./link.ts";
 import { measureCatalogue } from "./list.ts";
 import type { RecordedRun } from "./recordings.ts";
 import { diagramAnswers, diagramFrames, diagramOpening } from "./space-time.ts";
+import { sliderCrashes, sliderInput } from "./slider.ts";
 import { firstView, initialScripts, SLOW_4G } from "./story.ts";
 import { measureWorkerSteps } from "./worker-steps.ts";
 
@@ -50,6 +51,8 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     wait("list-slow-4g", 1_000, (fixture) => measureCatalogue(fixture, "list")),
     wait("story-from-list", 1_000, (fixture) => measureCatalogue(fixture, "story")),
     atMost("initial-scripts", 120_000, "gzip bytes", inPage(initialScripts)),
+    wait("slider-input", 100, sliderInput),
+    wait("slider-crashes", 1_500, sliderCrashes),
     wait("embed-click", 1_000, (fixture) => article(fixture, "wait")),
     wait("embed-processor", 1_000, (fixture) => article(fixture, "processor")),
     atMost(

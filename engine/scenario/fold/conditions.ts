@@ -4,7 +4,7 @@ import { type Micros, MS } from "../../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSettings } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { MEMBER_IDS, startSettings } from "../../systems/contract/cluster.ts";
-import { TIMINGS } from "../../systems/contract/config.ts";
+import { timingOf } from "../../systems/contract/config.ts";
 import { sidesOf } from "../../trace/quorum.ts";
 import type { MemberView, RecoveryView, SlowView } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
@@ -39,7 +39,7 @@ export class Conditions {
   readonly #notes: Notes;
 
   constructor(config: RunConfig, members: MemberViews, notes: Notes, view: ConditionsView) {
-    const { tick, heartbeatTicks } = TIMINGS[config.timing];
+    const { tick, heartbeatTicks } = timingOf(config);
     this.view = view;
     this.#config = config;
     this.#heartbeat = tick * heartbeatTicks;

@@ -5,7 +5,7 @@ import type { ReplicaConfig } from "../../replica/replica.ts";
 import { MEMBERS_MAX, type ProcessId, processIds, type RaftSettings } from "../../sim/command.ts";
 import type { ProcessSpec } from "../../sim/process.ts";
 import type { SimulatorConfig } from "../../sim/simulator.ts";
-import { type ClusterConfig, TIMINGS } from "./config.ts";
+import { type ClusterConfig, timingOf } from "./config.ts";
 
 /** etcd's defaults (10,000, with 5,000 kept) suit a server. A lower value lets the user see compaction sooner. */
 const SNAPSHOT_ENTRIES = 1_000;
@@ -23,7 +23,7 @@ export function clientIds(config: ClusterConfig): ProcessId[] {
 
 /** A client's request timeout: enough for two elections, like etcd's 7 s with its default timing. */
 export function clientTimeout(config: ClusterConfig): Micros {
-  const { tick, electionTicks, electionSpreadTicks } = TIMINGS[config.timing];
+  const { tick, electionTicks, electionSpreadTicks } = timingOf(config);
   return 4 * (electionTicks + electionSpreadTicks) * tick;
 }
 
@@ -32,10 +32,10 @@ export function startSettings({ preVote, checkQuorum }: ClusterConfig): RaftSett
 }
 
 export function replicaConfig(config: ClusterConfig): ReplicaConfig {
-  const { timing, snapshotEntries = SNAPSHOT_ENTRIES } = config;
+  const { snapshotEntries = SNAPSHOT_ENTRIES } = config;
   return {
     voters: memberIds(config).map((id) => id as string as NodeId),
-    ...TIMINGS[timing],
+    ...timingOf(config),
     snapshotEntries,
     catchUpEntries: Math.floor(snapshotEntries / 2),
   };

@@ -31,6 +31,8 @@ export interface ClusterConfig {
   /** 1 to `MEMBERS_MAX`. Their ids are n1, n2, … */
   readonly members: number;
   readonly timing: TimingProfile;
+  /** Replaces parts of the profile, in its ticks. */
+  readonly customTiming?: Pick<Timing, "electionSpreadTicks" | "heartbeatTicks">;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
   readonly network: LinkQuality;
@@ -39,6 +41,10 @@ export interface ClusterConfig {
   readonly clients: number;
   /** The number of applied entries between snapshots. Default: 1,000. */
   readonly snapshotEntries?: number;
+}
+
+export function timingOf({ timing, customTiming }: Pick<ClusterConfig, "timing" | "customTiming">): Timing {
+  return { ...TIMINGS[timing], ...customTiming };
 }
 
 /** The settings of a lab's servers. A system adds its own fields, by module augmentation in its `about.ts`. */

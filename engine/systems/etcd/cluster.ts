@@ -6,7 +6,7 @@ import { type ProcessId, processIds } from "../../sim/command.ts";
 import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";
 import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
-import { type ClusterConfig, type LabServers, TIMINGS } from "../contract/config.ts";
+import { type ClusterConfig, type LabServers, timingOf } from "../contract/config.ts";
 import { MAX_REQUEST_BYTES, MAX_TXN_OPS } from "./core/api/check.ts";
 import { etcdClientConfig } from "./core/client/config.ts";
 import { Relay } from "./core/client/relay.ts";
@@ -59,7 +59,7 @@ function addressOf(id: ProcessId, { etcd }: ClusterConfig): string {
 }
 
 export function etcdMemberConfig(config: ClusterConfig): EtcdMemberConfig {
-  const { tick, electionTicks } = TIMINGS[config.timing];
+  const { tick, electionTicks } = timingOf(config);
   const { release = NEWEST, quotaBytes, progressEvery, authTokenTtl, leaseCheckpoints } = config.etcd ?? {};
   const published = (id: ProcessId) => ({ name: id, clientUrls: [`http://${addressOf(id, config)}`] });
   return {

@@ -1,5 +1,6 @@
 /** The Embed dialog: options and the snippet on one side, a live preview on the other. */
 import { createElement, type ReactNode, useId, useState } from "react";
+import { controlStoryId } from "../../../../engine/replay.ts";
 import "../../../sdk/element.ts";
 import { useLang } from "../../../i18n/store.ts";
 import { Button } from "../../../shared/ui/button.tsx";
@@ -26,6 +27,8 @@ export interface EmbedSubject {
   readonly title: string;
   /** The title for an embed of the link. It differs if the story's title is not true of that run. */
   readonly linkTitle: string;
+  /** The story's sliders, or the slider on screen with its value. */
+  readonly controls: readonly { readonly name: string; readonly title: string; readonly value?: number | undefined }[];
 }
 
 interface Props extends EmbedSubject {
@@ -69,7 +72,9 @@ export function EmbedDialog(props: Props) {
   const named = openings[chosen]?.named ?? null;
   const [isStory, isTooLarge] = [openingId === "story", asStory.fragment === "too-large"];
   const file = isStory && (prefersFile || isTooLarge) ? asStory.fileName : null;
-  const title = named?.story === undefined ? props.linkTitle : props.title;
+  const title =
+    props.controls.find(({ name }) => name === named?.control)?.title ??
+    (named?.story === undefined ? props.linkTitle : props.title);
   const shown =
     kind === "reveal.js" || kind === "Marp"
       ? { size: "talk", keys: "own", start: "still" }
@@ -170,7 +175,7 @@ function Instructions({ kind, site, folder, title, named: linked, file }: Instru
   const named = file === null ? linked : { src: `${isExported ? folder : ""}${encodeURIComponent(file)}` };
   if (named === null) return null;
   const snippet = snippetFor(kind, { site: folder, isExported, lang, title, named });
-  const source = file ?? named.story ?? `${site}#s=${named.s}`;
+  const source = file ?? named.story ?? (named.control && controlStoryId(named.control)) ?? `${site}#s=${named.s}`;
   const needsCommand = isExported || (file !== null && kind === "iframe");
   const command = isExported ? exportCommand(kind, source, folder, root) : exportCommand(kind, source, "./");
   return (
@@ -196,19 +201,25 @@ function Instructions({ kind, site, folder, title, named: linked, file }: Instru
 }
 
 /** A choice stays listed while its link is being made, so the selection does not jump. The first is the default. */
-function openingsOf({ story, scene, fragment, asStory }: Props, strings: Strings): Opening[] {
+function openingsOf({ story, scene, controls, fragment, asStory }: Props, strings: Strings): Opening[] {
   const linked = (link: string | null) =>
     link === null || link === "too-large" ? null : { s: link.replace(/^s=/, "") };
   const moment = { id: "moment", label: strings.moment, named: linked(fragment) };
   const label = asStory.hasCaptions ? strings.captioned : strings.fromStart;
   const played = { id: "story", label, named: linked(asStory.fragment) };
-  if (story === undefined || asStory.hasCaptions) return [played, moment];
+  const sliders = controls.map(({ name, title, value }) => ({
+    id: controlStoryId(name),
+    label: strings.slider(title),
+    named: { control: name, ...(value !== undefined && { value: String(value) }) },
+  }));
+  if (story === undefined || asStory.hasCaptions) return [...sliders, played, moment];
   if (scene === undefined) return [played, moment, { id: "whole", label: strings.whole, named: { story } }];
   return [
     { id: "whole", label: strings.best, named: { story } },
     { id: "scene", label: strings.scene(scene), named: { story, at: `scene:${scene}` } },
     played,
     moment,
+    ...sliders,
   ];
 }
 

@@ -20,7 +20,14 @@ export interface SnippetOptions {
   readonly title: string;
   /** The language of the fallback image, for readers without JavaScript. */
   readonly lang: "en" | "zh-CN";
-  readonly named: { readonly story?: string; readonly s?: string; readonly src?: string; readonly at?: string };
+  readonly named: {
+    readonly control?: string;
+    readonly value?: string;
+    readonly story?: string;
+    readonly s?: string;
+    readonly src?: string;
+    readonly at?: string;
+  };
 }
 
 const entity = (sign: string): string => `&#${sign.charCodeAt(0)};`;
@@ -59,7 +66,7 @@ export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string 
         embedded.named.src === undefined
           ? `${site}player.html#${fragment}`
           : escaped(standalonePage(embedded.named.src));
-      return `<iframe src="${src}" title="${escaped(embedded.title)}" loading="lazy" sandbox="allow-scripts" width="100%" height="600" frameborder="0"></iframe>`;
+      return `<iframe src="${src}" title="${escaped(embedded.title)}" loading="lazy" sandbox="allow-scripts" width="100%" height="${embedded.named.control === undefined ? 600 : 680}" frameborder="0"></iframe>`;
     }
   }
 }
@@ -71,8 +78,13 @@ function parametersOf({ named }: SnippetOptions): string {
   return String(new URLSearchParams(named)).replaceAll(/%2F|%3A/g, decodeURIComponent);
 }
 
-function fallback({ site, isExported, title, lang, named: { story, s, src } }: SnippetOptions, more = ""): string {
+function fallback(
+  { site, isExported, title, lang, named: { story, control, s, src } }: SnippetOptions,
+  more = "",
+): string {
   const player = `${site}${isExported === true ? "player.html" : ""}`;
+  if (control !== undefined)
+    return `<a${more} href="${escaped(`${player}${isExported === true ? "#" : "?"}control=${control}`)}">${escapedText(title)}</a>`;
   if (story === undefined) return `<a${more} href="${escaped(src ?? `${player}#s=${s}`)}">${escapedText(title)}</a>`;
   const folder = `${site}story/${story}/`;
   const poster = `<img src="${escaped(folder)}poster.${lang}.light.svg" alt="${escaped(title)}" width="100%" loading="lazy" />`;

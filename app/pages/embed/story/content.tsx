@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import { currentLang } from "../../../i18n/store.ts";
-import type { PresentationPlayback } from "../../../playback/replay/controls.ts";
+import { isControl, type PresentationPlayback } from "../../../playback/replay/controls.ts";
 import { createPresentation } from "../../../playback/replay/create-presentation.ts";
 import { isFinished, sceneIndex } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
@@ -12,6 +12,7 @@ import { engine } from "../engine.ts";
 import type { EmbedOptions } from "../options.ts";
 import { pauseFor, reportAction, useFrame } from "../state.ts";
 import { showsCaption } from "./caption.tsx";
+import { ControlView } from "./control.tsx";
 import { Marks } from "./marks.ts";
 import { type FullPage, StoryView, whyStopped } from "./view.tsx";
 import type { StoryBundle } from "../../../playback/playback.ts";
@@ -43,7 +44,11 @@ export class StoryContent implements EmbedContent {
     this.#at = bundle.own !== undefined && at === "start" ? undefined : at;
     if (speed !== undefined) this.playback.setSpeed(speed);
     stories += 1;
-    this.view = <StoryView key={stories} presentation={this.playback} page={page} />;
+    this.view = isControl(this.playback) ? (
+      <ControlView key={stories} player={this.playback} />
+    ) : (
+      <StoryView key={stories} presentation={this.playback} page={page} />
+    );
   }
 
   get acceptsCommands(): boolean {
@@ -68,7 +73,18 @@ export class StoryContent implements EmbedContent {
     const [title, caption] =
       scene === undefined ? ["", ""] : [localize(scene.title, lang), localize(scene.caption ?? scene.text, lang)];
     const violatedIn = scenes.findLast(({ from }) => from <= (state.replay.broken?.at ?? -1));
+    const { name = "", values = [] } = story.script.control ?? {};
+    const shown = values[state.chapter.first];
     return {
+      ...(shown && {
+        control: {
+          name,
+          value: shown.value,
+          values: values.map(({ value }) => value),
+          tone: shown.tone,
+          says: `${title}: ${caption}`,
+        },
+      }),
       step: showsCaption(state, this.playback.progress.getState())
         ? { n: sceneIndex(state) + 1, of: story.script.scenes.length, title, caption }
         : null,
@@ -91,8 +107,8 @@ export class StoryContent implements EmbedContent {
   }
 
   async begin(): Promise<void> {
-    if (this.#at === undefined) this.playback.scrub(0);
-    else await this.showPoster();
+    if (this.#at !== undefined) await this.showPoster();
+    else if (!isControl(this.playback)) this.playback.scrub(0);
   }
 
   play(): void {

@@ -12,13 +12,18 @@ const FIFTY = processIds("c", 50);
 /** The interval between client starts, in seconds. */
 const START_INTERVAL = 0.02;
 
-/** Each client is held back after its create request until all nodes exist, so that arrivals wake nobody. */
-function fifty(variant: string): Plot {
-  const clients = FIFTY.map((_, i) => who(i * START_INTERVAL, { work: (i < 2 ? 500 : 20) * MS }));
+/** Each client is held back after its create request until `releasedAt`, so that arrivals wake nobody. */
+export function herdOf(
+  variant: string,
+  count: number,
+  { releasedAt, endsAt } = { releasedAt: 1.2, endsAt: 5.8 },
+): Plot {
+  const ids = processIds("c", count);
+  const clients = ids.map((_, i) => who(i * START_INTERVAL, { work: (i < 2 ? 500 : 20) * MS }));
   const lab = labOf("zookeeper", variant, clients, { ttl: 30 * SECOND, beatFirst: null, writes: [] });
-  return labPlot(lab, 5.8, [
-    ...FIFTY.map((client, i) => at(i * START_INTERVAL + 0.043, { type: "hold-back", client, on: true })),
-    ...FIFTY.map((client) => at(1.2, { type: "hold-back", client, on: false })),
+  return labPlot(lab, endsAt, [
+    ...ids.map((client, i) => at(i * START_INTERVAL + 0.043, { type: "hold-back", client, on: true })),
+    ...ids.map((client) => at(releasedAt, { type: "hold-back", client, on: false })),
   ]);
 }
 
@@ -28,9 +33,9 @@ const ALL_SERVED: Fact = { is: "served", order: FIFTY };
 
 export const THUNDERING_HERD: ScriptedStory = {
   id: "thundering-herd",
-  ...fifty("herd"),
+  ...herdOf("herd", FIFTY.length),
   branches: {},
-  reruns: { neighbour: fifty("mended") },
+  reruns: { neighbour: herdOf("mended", FIFTY.length) },
   script: {
     category: "lock",
     title: ["All wake up.\nOne may go.", "叫醒一群，\n只放行一个"],

@@ -1,0 +1,49 @@
+/** The embed of a slider: the picture, the slider and its sentence. */
+import { present } from "../../../../engine/index.ts";
+import type { ControlPlayback } from "../../../playback/replay/controls.ts";
+import { useReplayState } from "../../../playback/replay/use.ts";
+import { PlaybackContext } from "../../../playback/use.ts";
+import { controlViews } from "../../../views/control/lazy.ts";
+import { useStoryStrings } from "../../../views/story/messages.ts";
+import { Stage } from "../../../views/story/stage/stage.tsx";
+import { RunLanes } from "../../talk/run-lanes.tsx";
+import { Slide } from "../../talk/slide.tsx";
+import css from "../frame.module.css";
+import { Card, FullPageLink, PlayButton, StageViewport } from "../frame.tsx";
+import { useFrame, useShows } from "../state.ts";
+
+export function ControlView({ player }: { readonly player: ControlPlayback }) {
+  const { ControlSlider, Experiment } = present(controlViews, "the slider's views");
+  const [{ size, act }, timeline] = [useFrame(({ options }) => options), useShows("timeline")];
+  const { downtimes } = player.control;
+  if (size === "talk") return <Slide presentation={player} inert={act === "none"} />;
+  return (
+    <PlaybackContext value={player}>
+      <Card isStory isControl hasCode={false}>
+        {downtimes ? (
+          <StageViewport grows inert={act === "none"}>
+            <Experiment player={player} />
+          </StageViewport>
+        ) : (
+          <StageViewport inert>
+            <Stage />
+          </StageViewport>
+        )}
+        {timeline && player.hasLanes ? <RunLanes /> : null}
+        <ControlSlider player={player} disabled={act === "none"} />
+        <Bar player={player} />
+      </Card>
+    </PlaybackContext>
+  );
+}
+
+function Bar({ player: { control } }: { readonly player: ControlPlayback }) {
+  const { lang } = useStoryStrings();
+  const shown = control.values[useReplayState(({ chapter }) => chapter.first)];
+  return (
+    <div className={css["bar"]}>
+      <PlayButton playing={useReplayState((state) => state.playing)} />
+      <FullPageLink path={`?control=${control.name}&value=${shown?.value}&lang=${lang}`} />
+    </div>
+  );
+}

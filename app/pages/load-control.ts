@@ -1,0 +1,15 @@
+/** Loads a slider with its views. */
+import { CONTROLS } from "virtual:stories/controls";
+import type { StoryBundle } from "../playback/playback.ts";
+import { loadControlViews } from "../views/control/lazy.ts";
+import { loadExtraViews } from "../views/story/extra.ts";
+
+export const CONTROL_NAMES: readonly string[] = [...CONTROLS.keys()];
+
+/** @returns null if there is no slider of that name */
+export async function loadControlBundle(name: string): Promise<StoryBundle | null> {
+  const load = CONTROLS.get(name);
+  if (load === undefined) return null;
+  const [bundle] = await Promise.all([load(), loadControlViews(), loadExtraViews()]);
+  return bundle.default as StoryBundle;
+}

@@ -1,0 +1,120 @@
+/** Plays a slider: a story with one chapter per value. Each value rests on the frame that its sentence describes. */
+import { createStore } from "zustand/vanilla";
+import { present } from "../../../engine/index.ts";
+import { lengthOf, type Plot, plotOf, type RecordedControl, type Replay, TRIALS } from "../../../engine/replay.ts";
+import type { Compute, RunInfo, StoryBundle } from "../playback.ts";
+import type { ControlPlayback, PresentationOptions, SliderState } from "./controls.ts";
+import { Presentation } from "./presentation.ts";
+
+/** A batch is short enough for the next choice not to wait long behind it. */
+const BATCH = 10;
+
+export class ControlPlayer extends Presentation implements ControlPlayback {
+  readonly control: RecordedControl;
+  readonly slider = createStore<SliderState>(() => ({ wanted: null, downtimes: {} }));
+  readonly #playsTrials: boolean;
+  /** The trial on screen, unless it is the one that the script names. */
+  #trial: Plot | null = null;
+  #queue: Promise<void> = Promise.resolve();
+  #latestChoice: (() => Promise<void>) | null = null;
+  #isMeasuring = false;
+  #isWarm = false;
+  #restsAt = 0;
+
+  constructor(bundle: StoryBundle, compute: Compute, options: PresentationOptions) {
+    super(bundle, compute, { ...options, autoplay: false });
+    this.control = present(bundle.story.script.control, "a slider");
+    this.#playsTrials = options.autoplay;
+    const { initial, values, downtimes } = this.control;
+    if (downtimes)
+      this.slider.setState({ downtimes: { [initial]: downtimes.initial, [values.length - 1]: downtimes.baseline } });
+    this.enterScene(bundle.replay, initial);
+  }
+
+  get hasLanes(): boolean {
+    return this.story.spec.config.lab !== undefined;
+  }
+
+  override get plot(): Plot {
+    return this.#trial ?? super.plot;
+  }
+
+  /** A slider has no page under `story/`. */
+  override info(): RunInfo {
+    return { ...super.info(), view: {} };
+  }
+
+  override enterScene(replay: Replay, index: number): void {
+    this.#trial = null;
+    this.pause();
+    super.enterScene(replay, index);
+    this.#restsAt = this.state.playbackTime;
+    this.#measure().catch(() => this.reportError());
+  }
+
+  override play(): void {
+    if (!this.state.playing && this.state.playbackTime === this.#restsAt) this.scrub(0);
+    super.play();
+  }
+
+  choose(index: number): Promise<void> {
+    this.slider.setState({ wanted: index });
+    return this.#enqueue(async () => {
+      await this.open(index);
+      if (this.#latestChoice === null) this.slider.setState({ wanted: null });
+    });
+  }
+
+  playTrial(trial: number): Promise<void> {
+    return this.#enqueue(async () => {
+      const index = this.state.chapter.first;
+      const [failover] = await this.#runTrials(index, [trial]);
+      const { plot } = present(failover, "the trial");
+      const replay = await this.record(plot, []);
+      if (this.state.chapter.first !== index) return;
+      this.#trial = plot;
+      super.enterScene(replay, index);
+      this.scrub(lengthOf(this.state.timeScale));
+      if (this.#playsTrials) this.play();
+      if (this.#latestChoice === null) this.slider.setState({ wanted: null });
+    });
+  }
+
+  warmUp(): void {
+    if (this.#isWarm) return;
+    this.#isWarm = true;
+    const { scenes } = this.story.script;
+    for (const { branch } of [-1, 1].flatMap((step) => scenes[this.state.chapter.first + step] ?? []))
+      this.record(plotOf(this.story, branch), []).catch(() => null);
+  }
+
+  /** Runs one choice at a time, and skips those that a later one has replaced. */
+  #enqueue(choice: () => Promise<void>): Promise<void> {
+    this.#latestChoice = choice;
+    this.#queue = this.#queue.then(async () => {
+      const latest = this.#latestChoice;
+      this.#latestChoice = null;
+      await latest?.().catch(() => this.reportError());
+    });
+    return this.#queue;
+  }
+
+  #runTrials(index: number, trials: readonly number[]) {
+    const { value } = present(this.control.values[index], "a value");
+    return this.compute((engine) => engine.runFailovers(value, trials));
+  }
+
+  /** Completes the experiment for whichever value is on screen. */
+  async #measure(): Promise<void> {
+    const index = this.state.chapter.first;
+    const done = this.slider.getState().downtimes[index] ?? [];
+    if (!this.control.downtimes || this.#isMeasuring || done.length >= TRIALS) return;
+    this.#isMeasuring = true;
+    const trials = Array.from({ length: BATCH }, (_, i) => done.length + i);
+    const results = await this.#runTrials(index, trials).finally(() => (this.#isMeasuring = false));
+    this.slider.setState(({ downtimes }) => ({
+      downtimes: { ...downtimes, [index]: [...done, ...results.map(({ downtime }) => downtime)] },
+    }));
+    await this.#measure();
+  }
+}

@@ -1,0 +1,32 @@
+import { defineMessages } from "../../i18n/messages.ts";
+
+export const CONTROL_MESSAGES = defineMessages({
+  en: {
+    share: (trials: number) => `Share of ${trials} crashes with a new leader by this time`,
+    axis: "Time without a leader (ms, log scale)",
+    range: (from: number, to: number) => (from === to ? `${from} ms` : `${from} to ${to} ms`),
+    median: (ms: string) => `median ${ms} ms`,
+    progress: (done: number, trials: number) => `${done} of ${trials} so far`,
+    trial: "Selected run",
+    took: (ms: string) => `${ms} ms without a leader`,
+    stuck: (seconds: number) => `No leader after ${seconds} s`,
+    leads: (id: string, term: number) => `Term ${term}: ${id} leads`,
+    campaigns: (count: number, term: number) => `Term ${term}: ${count} ${count === 1 ? "candidate" : "candidates"}`,
+    waits: (term: number) => `Term ${term}: no leader`,
+    colon: ": ",
+  },
+  zh: {
+    share: (trials) => `${trials} 次宕机中，此时已选出新领导者的比例`,
+    axis: "没有领导者的时长（毫秒，对数刻度）",
+    range: (from, to) => (from === to ? `${from} 毫秒` : `${from} 到 ${to} 毫秒`),
+    median: (ms) => `中位数 ${ms} 毫秒`,
+    progress: (done, trials) => `已完成 ${done} / ${trials}`,
+    trial: "选中的运行",
+    took: (ms) => `${ms} 毫秒没有领导者`,
+    stuck: (seconds) => `${seconds} 秒后仍没有领导者`,
+    leads: (id, term) => `任期 ${term}：${id} 是领导者`,
+    campaigns: (count, term) => `任期 ${term}：${count} 个候选者`,
+    waits: (term) => `任期 ${term}：没有领导者`,
+    colon: "：",
+  },
+});

@@ -1,0 +1,127 @@
+/** Every slider's sentence is true at every value, by the independent oracle and in the player that shows it. */
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { ControlPlayer } from "../../app/playback/replay/control-player.ts";
+import { plotOf } from "../../engine/replay.ts";
+import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { CONTROLS } from "../../engine/story/controls/index.ts";
+import { storyOfControl } from "../../engine/story/controls/stories.ts";
+import { createExtendedApi } from "../../engine/worker/extended-api.ts";
+import { replayOf } from "../../scripts/test/replays.ts";
+import { problemsOf } from "./check.ts";
+
+const engine = createExtendedApi(ALL_SYSTEMS);
+
+function playerOf(name) {
+  const story = storyOfControl(
+    CONTROLS.find((control) => control.name === name),
+    replayOf,
+  );
+  const runs = [];
+  const recordReplay = async (plot, actions) => (runs.push(plot), replayOf(plot, actions));
+  const player = new ControlPlayer({ story, replay: replayOf(story) }, (task) => task({ ...engine, recordReplay }), {
+    autoplay: false,
+  });
+  return { story, player, runs };
+}
+
+it.each(CONTROLS)("$name: each value shows its own sentence, and that is true", async ({ name, values }) => {
+  const { story, player } = playerOf(name);
+  for (const index of values.keys()) {
+    await player.choose(index);
+    expect(
+      player.state.chapter.scenes.map((scene) => scene.index),
+      `at ${values[index]}`,
+    ).toEqual([index]);
+    expect(problemsOf(player), `at ${values[index]}`).toEqual([]);
+  }
+  expect(new Set(story.script.control.values.map(({ tone }) => tone)).size).toBeGreaterThan(1);
+});
+
+it.each([
+  ["pause", 14, 16],
+  ["renewal", 6, 7],
+  ["ttl", 5, 6],
+  ["work", 10, 11],
+  ["waiters", 1, 2],
+  ["crashes", 2, 3],
+])("%s: the sentences at %d and %d are false of each other's run", async (name, ...pair) => {
+  const { story, player } = playerOf(name);
+  const [a, b] = pair.map((value) => story.script.control.values.findIndex((one) => one.value === value));
+  for (const [said, run] of [
+    [a, b],
+    [b, a],
+  ]) {
+    player.enterScene(replayOf(plotOf(story, story.script.scenes[run].branch)), said);
+    expect(player.state.chapter.missed).toEqual([said]);
+  }
+});
+
+it("the label of the pause states how long A is paused", async () => {
+  const { player } = playerOf("pause");
+  for (const [index, { value }] of player.control.values.entries()) {
+    await player.choose(index);
+    const { from, to } = player.state.replay.account.spans.find(({ kind }) => kind === "paused");
+    expect((to - from) / 1e6).toBeCloseTo(value, 2);
+  }
+});
+
+it("a drag simulates only the values at which the engine is free, and ends on the last", async () => {
+  const { player, runs } = playerOf("work");
+  await Promise.all([0, 1, 2, 3, 4].map((index) => player.choose(index)));
+  expect([runs.length, player.state.chapter.first, player.slider.getState().wanted]).toEqual([1, 4, null]);
+});
+
+it("a command withdraws the sentence", async () => {
+  const { player } = playerOf("crashes");
+  player.scrub(0);
+  await player.dispatch({ type: "crash", process: "n5" });
+  expect(player.state.chapter.missed).toEqual([player.control.initial]);
+});
+
+describe("the election experiment", () => {
+  const { player } = playerOf("election-timeout");
+
+  it("is set up as in the paper, and a trial's downtime is that of its replay", async () => {
+    const trials = await engine.runFailovers(
+      200,
+      Array.from({ length: 20 }, (_, i) => i * 10),
+    );
+    const delays = trials.map(({ plot, downtime }) => {
+      const { account, servers, messages } = replayOf(plot);
+      const crashed = account.spans.find(({ kind }) => kind === "down").from;
+      const lengths = servers.map(({ log }) => log.findLast(([at]) => at <= crashed)[1].cells.length);
+      expect(lengths).toEqual([4, 4, 3, 2, 1]);
+      const beats = messages.filter(({ kind, from }) => kind === "heartbeat" && from === "n1").slice(-4);
+      expect(beats.map(({ to, lost, at }) => [to, lost, at])).toEqual(
+        ["n2", "n3", "n4", "n5"].map((id) => [id, undefined, beats[0].at]),
+      );
+      const elected = account.spans.find(({ kind, from }) => kind === "leader" && from > crashed).from;
+      expect(Math.round((elected - crashed) / 1e3)).toBe(downtime);
+      return (crashed - beats[0].at) / 1e3;
+    });
+    expect([Math.min(...delays) < 15, Math.max(...delays) > 60, Math.max(...delays) <= 75]).toEqual([true, true, true]);
+  });
+
+  it("has the figures that its sentence and the manual state", async () => {
+    const manual = readFileSync(new URL("../../docs/reference/sliders.md", import.meta.url), "utf8").replaceAll(
+      / +/g,
+      " ",
+    );
+    for (const [index, { value }] of player.control.values.entries()) {
+      await player.choose(index);
+      await expect.poll(() => player.slider.getState().downtimes[index]?.length, { timeout: 30_000 }).toBe(200);
+      const elected = player.slider
+        .getState()
+        .downtimes[index].filter((ms) => ms !== null)
+        .sort((a, b) => a - b);
+      const [stuck, median, slowest] = [200 - elected.length, elected[99], elected.at(-1)].map((n) =>
+        n?.toLocaleString("en"),
+      );
+      const stated = median === undefined ? [stuck] : stuck === "0" ? [median, slowest] : [median, stuck];
+      expect(player.story.script.scenes[index].text[0].match(/\d[\d,]*/g)).toEqual(expect.arrayContaining(stated));
+      const ms = (time) => (time === undefined ? "over 3 s" : `${time} ms`);
+      expect(manual).toContain(`${value} ms | ${ms(median)} | ${ms(stuck === "0" ? slowest : undefined)} | ${stuck} |`);
+    }
+  });
+});

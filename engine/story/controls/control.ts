@@ -1,0 +1,39 @@
+/** The definition of a slider: one parameter of a run, and the sentence that states the outcome at each value. */
+import type { Micros } from "../../base/units.ts";
+import type { SceneClaim } from "../claims.ts";
+import type { Replay } from "../replay.ts";
+import type { ControlValue, Downtime, Localized, Plot, StoryScene, StoryScript } from "../story-data.ts";
+
+export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<StoryScene, "show"> {
+  readonly name: string;
+  /** The id of the story that offers the slider. */
+  readonly story: string;
+  readonly question: Localized;
+  /** In ascending order. */
+  readonly values: readonly number[];
+  readonly initial: number;
+  readonly unit: string;
+  /** The story time at which the picture begins, in seconds. Default: 0. */
+  readonly from?: number;
+  /** The story time that a value stands for, in seconds, if the slider shares its scale with the lanes. */
+  readonly timeOf?: (value: number) => number;
+  /** For an experiment of many runs: their results at this value. The picture is then one of those runs. */
+  readonly measure?: (value: number) => readonly Downtime[];
+  label(value: number): Localized;
+  plot(value: number): Plot;
+  /** Reads the outcome from the run. It must not infer it from the value. */
+  outcome(replay: Replay, value: number): ControlOutcome;
+}
+
+export interface ControlOutcome extends Pick<ControlValue, "tone"> {
+  /** A few words, which are the same for all values with the same outcome. They label that part of the track. */
+  readonly verdict: Localized;
+  readonly text: Localized;
+  /** What the verdict and the text state about the run. */
+  readonly claims: readonly SceneClaim[];
+  /** The moment that the picture shows. */
+  readonly at: Micros;
+}
+
+export const range = (first: number, last: number): number[] =>
+  Array.from({ length: last - first + 1 }, (_, i) => first + i);

@@ -1,0 +1,234 @@
+/** Sliders on leases: the length of a pause, of the renewal interval, of the TTL and of the work. */
+import { present } from "../../base/assert.ts";
+import { type Micros, MS, SECOND } from "../../base/units.ts";
+import type { LockParams } from "../../labs/program.ts";
+import { A, at, B, before, labOf, LONG, seconds, who } from "../../labs/stories/parts.ts";
+import { always, never } from "../claims.ts";
+import { all, type Fact, firstAt, not, programAt, secondsLeft } from "../facts.ts";
+import type { Replay } from "../replay.ts";
+import { down, paused, runs } from "../scripts/facts.ts";
+import {
+  believes,
+  expired,
+  holds,
+  labPlot,
+  NEVER_TWO,
+  NO_LOST_UPDATE,
+  OVERLAP,
+  wrote,
+} from "../scripts/locks/parts.ts";
+import { type Control, range } from "./control.ts";
+
+const etcdLab = (params: Partial<LockParams>, ofA: Partial<LockParams> = {}) =>
+  labOf("etcd-fair", "mended", [who(0, ofA), who(0.5)], { ...LONG, ...params });
+
+const timeOf = (fact: Fact, replay: Replay, from: Micros = 0): Micros =>
+  present(firstAt(fact, replay, from), `a time at which "${fact.is}" holds`);
+const resumedAt = (replay: Replay): Micros => timeOf(runs(A), replay, timeOf(paused(A), replay));
+const leftAt = (replay: Replay, time: Micros): number => secondsLeft(programAt(replay, A, time)?.lease ?? null, time);
+/** One decimal, so that a margin of less than a second does not read as none. */
+const gap = (from: Micros, to: Micros): string => String(Math.round((to - from) / (100 * MS)) / 10);
+
+/** When A reaches its write, to the millisecond. */
+const PAUSED_AT = 1.175;
+
+export const PAUSE: Control = {
+  name: "pause",
+  story: "pause-open-write",
+  question: ["How long a pause is too long?", "停顿多久才算太久？"],
+  values: range(1, 24),
+  initial: 18,
+  unit: "s",
+  speed: 3,
+  show: "lock",
+  timeOf: (value) => PAUSED_AT + value,
+  label: (value) => [`A is paused for ${value} s`, `A 停顿 ${value} 秒`],
+  // A renews its lease of 15 s just before the pause, and B writes as soon as it has the lock.
+  plot: (value) =>
+    labPlot(
+      etcdLab({ ttl: 15 * SECOND, beatFirst: 1 * SECOND, beatEvery: 5 * SECOND }, { writes: [seconds(1.1)] }),
+      26,
+      [before("write", A, 1, "pause"), at(PAUSED_AT + value, { type: "resume", process: A })],
+    ),
+  outcome(replay) {
+    const [resumed, expiry] = [resumedAt(replay), firstAt(expired(A), replay, 0)];
+    const lost = firstAt({ is: "lost-update" }, replay, 0);
+    if (lost !== null && expiry !== null)
+      return {
+        tone: "bad",
+        verdict: ["B’s update is lost", "B 的更新丢失"],
+        text: [
+          `A resumes ${gap(expiry, resumed)} s after its 15 s lease expired, and overwrites the file.`,
+          `A 的 15 秒租约过期 ${gap(expiry, resumed)} 秒后，A 才恢复运行，并覆盖了文件。`,
+        ],
+        claims: [
+          { is: "lease", who: A, seconds: 15 },
+          all(paused(A), expired(A), wrote(B)),
+          all(wrote(A), { is: "lost-update" }),
+        ],
+        at: resumed - 1,
+      };
+    if (expiry !== null && expiry <= resumed)
+      return {
+        tone: "warn",
+        verdict: ["A near miss", "侥幸躲过"],
+        text: [
+          "A’s lease has just expired, so A writes without the lock. Its write happens to arrive before B’s.",
+          "A 的租约刚刚过期，它写入时已不再持有锁，只是碰巧比 B 的写入先到。",
+        ],
+        claims: [all(paused(A), expired(A)), all(wrote(A), holds(B)), wrote(B), NO_LOST_UPDATE],
+        at: resumed - 1,
+      };
+    return {
+      tone: "good",
+      verdict: ["Nothing is lost", "没有丢失更新"],
+      text: [
+        "A resumes before the servers revoke its 15 s lease, and writes while it holds the lock.",
+        "服务器还没撤销 15 秒的租约，A 就恢复了运行，写入时仍持有锁。",
+      ],
+      claims: [{ is: "lease", who: A, seconds: 15 }, all(wrote(A), holds(A)), NO_LOST_UPDATE],
+      at: resumed - 1,
+    };
+  },
+};
+
+export const RENEWAL: Control = {
+  name: "renewal",
+  story: "lease",
+  question: ["How often should a client renew?", "应该多久续约一次？"],
+  values: range(1, 9),
+  initial: 7,
+  unit: "s",
+  speed: 2,
+  show: "lock",
+  label: (value) => [`A renews its 10 s lease every ${value} s`, `A 每 ${value} 秒为 10 秒的租约续约`],
+  // The pause comes at the worst moment: just before a renewal is due.
+  plot: (value) =>
+    labPlot(etcdLab({ ttl: 10 * SECOND, beatFirst: seconds(value), beatEvery: seconds(value) }), 15, [
+      at(value - 0.1, { type: "pause", process: A }),
+      at(value + 3.9, { type: "resume", process: A }),
+    ]),
+  outcome(replay) {
+    const resumed = resumedAt(replay);
+    if (firstAt(expired(A), replay, 0) !== null)
+      return {
+        tone: "bad",
+        verdict: ["A loses the lock", "A 丢了锁"],
+        text: [
+          "A is paused for 4 s just before a renewal is due. Its lease expires, and B takes over.",
+          "续约前的一次 4 秒停顿让租约过期，B 接手了锁。",
+        ],
+        claims: [paused(A), expired(A), holds(B)],
+        at: Math.max(resumed - 1, timeOf(believes(B), replay)),
+      };
+    return {
+      tone: "good",
+      verdict: ["A keeps the lock", "A 保住了锁"],
+      text: [
+        "A is paused for 4 s just before a renewal is due. The renewal is late, but arrives in time.",
+        "续约前的一次 4 秒停顿推迟了续约，但续约仍然及时送达。",
+      ],
+      claims: [paused(A), { is: "renewed", who: A }, never(expired(A)), NEVER_TWO],
+      at: resumed - 1,
+    };
+  },
+};
+
+export const TTL: Control = {
+  name: "ttl",
+  story: "lease",
+  question: ["How long should the TTL be?", "TTL 应该设多长？"],
+  values: range(2, 14),
+  initial: 10,
+  unit: "s",
+  speed: 3,
+  show: "lock",
+  label: (value) => [`The lease lasts ${value} s`, `租约为 ${value} 秒`],
+  plot: (value) =>
+    labPlot(etcdLab({ ttl: seconds(value), beatFirst: SECOND, beatEvery: SECOND }), 24, [
+      at(1.5, { type: "pause", process: A }),
+      at(6, { type: "resume", process: A }),
+      at(8, { type: "crash", process: A }),
+    ]),
+  outcome(replay) {
+    const [crashed, takenOver] = [timeOf(down(A), replay), timeOf(believes(B), replay)];
+    if (takenOver < crashed)
+      return {
+        tone: "bad",
+        verdict: ["The pause costs A the lock", "一次停顿就丢锁"],
+        text: [
+          "A is only paused for 4.5 s, but its lease expires, and B takes over.",
+          "A 只是停顿了 4.5 秒，租约却过期了，B 接手了锁。",
+        ],
+        claims: [paused(A), all(expired(A), not(down(A)), believes(B))],
+        at: takenOver,
+      };
+    const [waited, left] = [Math.round((takenOver - crashed) / SECOND), leftAt(replay, crashed)];
+    return {
+      tone: "good",
+      verdict: ["The lock survives the pause", "停顿不会丢锁"],
+      text: [
+        `A keeps the lock through a pause of 4.5 s. The price comes when A crashes: nobody works for ${waited} s.`,
+        `A 停顿 4.5 秒后仍持有锁。代价出现在 A 宕机时：有 ${waited} 秒没人干活。`,
+      ],
+      claims: [
+        paused(A),
+        all(down(A), { is: "left", who: A, seconds: left }),
+        { is: "idled", seconds: waited },
+        NEVER_TWO,
+      ],
+      at: crashed,
+    };
+  },
+};
+
+export const WORK: Control = {
+  name: "work",
+  story: "redis-lock",
+  question: ["What if the work outlasts the TTL?", "如果干活的时间超过 TTL 呢？"],
+  values: range(1, 16),
+  initial: 13,
+  unit: "s",
+  speed: 2,
+  show: "lock",
+  timeOf: (value) => value,
+  label: (value) => [`A works for ${value} s`, `A 工作 ${value} 秒`],
+  plot: (value) =>
+    labPlot(
+      labOf(
+        "redis-token",
+        "published",
+        [who(0, { work: seconds(value) }), who(0.5)],
+        { work: 9 * SECOND, ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
+        { servers: 1 },
+      ),
+      17,
+    ),
+  outcome(replay) {
+    const [finished, overlap] = [
+      timeOf(not(believes(A)), replay, timeOf(believes(A), replay)),
+      firstAt(OVERLAP, replay, 0),
+    ];
+    if (overlap !== null)
+      return {
+        tone: "bad",
+        verdict: ["Both work at once", "两个客户端同时工作"],
+        text: [
+          `A’s key expires after 10 s and is not renewed. B gets the lock, and they overlap for ${gap(overlap, finished)} s.`,
+          `A 的键 10 秒后过期，且没有续期。B 拿到锁，两者重叠了 ${gap(overlap, finished)} 秒。`,
+        ],
+        claims: [{ is: "lease", who: A, seconds: 10 }, all(OVERLAP, holds(B)), always(runs(A))],
+        at: finished - 1,
+      };
+    return {
+      tone: "good",
+      verdict: ["They take turns", "轮流工作"],
+      text: [
+        "A finishes before B gets the lock. A’s key has a TTL of 10 s.",
+        "A 干完之后 B 才拿到锁。A 的键的 TTL 是 10 秒。",
+      ],
+      claims: [{ is: "lease", who: A, seconds: 10 }, believes(B), NEVER_TWO],
+      at: finished - 1,
+    };
+  },
+};
