@@ -3,15 +3,17 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { AxeBuilder } from "@axe-core/playwright";
-import { mergeTests } from "@playwright/test";
+import { type FrameLocator, type Locator, mergeTests, type Page } from "@playwright/test";
+import { present } from "../../engine/index.ts";
 import { chooseInMenu } from "../header.ts";
 import { test as withPackage } from "../installed.ts";
 import { eventsOf, expect, test as withHosts } from "./host.ts";
 import { serveMkDocs } from "./mkdocs.ts";
 
 const test = mergeTests(withHosts, withPackage);
-const sentence = (where) => where.getByRole("status").filter({ hasText: /\S/ });
-const pause = (where) => where.getByRole("slider", { name: /^A is paused for/ });
+const sentence = (where: Page | FrameLocator) => where.getByRole("status").filter({ hasText: /\S/ });
+const pause = (where: Page | FrameLocator) => where.getByRole("slider", { name: /^A is paused for/ });
+const boxOf = async (locator: Locator) => present(await locator.boundingBox(), "a box");
 
 test("a story leads to its slider, whose picture and sentence follow the keyboard", async ({ page }) => {
   await page.goto("/");
@@ -35,7 +37,7 @@ test("the experiment measures 200 crashes, and a point opens its run", async ({ 
   await page.goto("/?control=election-timeout");
   await page.getByRole("slider", { name: /^Election timeout/ }).fill("4");
   await expect(page.getByRole("figure")).toContainText("150 to 200 ms median 307 ms");
-  const plot = await page.getByRole("figure").locator("svg").boundingBox();
+  const plot = await boxOf(page.getByRole("figure").locator("svg"));
   await page.mouse.click(plot.x + plot.width, plot.y);
   await expect(page.getByRole("region", { name: "Selected run" })).toContainText(/^2,130 ms without a leader.*leads$/);
   await page.getByRole("slider", { name: "Selected run" }).press("Home");
@@ -50,15 +52,15 @@ test("an embed needs no engine until it is dragged, and keeps its height", async
     ),
   );
   const [element, frame] = [page.locator("lockstep-story"), page.frameLocator("iframe")];
-  const height = (await element.boundingBox()).height;
+  const height = (await boxOf(element)).height;
   await expect(sentence(frame)).toHaveText(/^B’s update is lost/);
   expect(
     hosts.fetched
       .filter((path) => path.includes("/player/"))
-      .map((path) => /player\/([^.]+)/.exec(path)[1])
+      .map((path) => /player\/([^.]+)/.exec(path)?.[1] ?? path)
       .sort(),
-  ).toEqual(["control", "control-pause", "here", "main"]);
-  const track = await pause(frame).boundingBox();
+  ).toEqual(["control", "control-pause", "d3-array", "d3-scale", "here", "main"]);
+  const track = await boxOf(pause(frame));
   await page.mouse.move(track.x + track.width * 0.73, track.y + 22);
   await page.mouse.down();
   await page.mouse.move(track.x + track.width * 0.2, track.y + 22, { steps: 12 });
@@ -66,7 +68,7 @@ test("an embed needs no engine until it is dragged, and keeps its height", async
   await expect(sentence(frame)).toHaveText(/^Nothing is lost/);
   await element.evaluate((story) => story.setAttribute("value", "24"));
   await expect(sentence(frame)).toHaveText(/A resumes 9\ss after/);
-  expect([(await element.boundingBox()).height, await pause(frame).boundingBox()]).toEqual([height, track]);
+  expect([(await boxOf(element)).height, await pause(frame).boundingBox()]).toEqual([height, track]);
 });
 
 test("the SDK sets a slider and hears its changes, and mistakes list what is known", async ({ page, hosts }) => {

@@ -2,7 +2,9 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { ControlPlayer } from "../../app/playback/replay/control-player.ts";
-import { plotOf } from "../../engine/replay.ts";
+import type { Compute } from "../../app/playback/playback.ts";
+import { type Coordinator, present, type ProcessId } from "../../engine/index.ts";
+import { type Plot, plotOf } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { CONTROLS } from "../../engine/story/controls/index.ts";
 import { storyOfControl } from "../../engine/story/controls/stories.ts";
@@ -12,21 +14,25 @@ import { problemsOf } from "./check.ts";
 
 const engine = createExtendedApi(ALL_SYSTEMS);
 
-function playerOf(name) {
+function playerOf(name: string) {
   const story = storyOfControl(
-    CONTROLS.find((control) => control.name === name),
+    present(
+      CONTROLS.find((control) => control.name === name),
+      name,
+    ),
     replayOf,
   );
-  const runs = [];
-  const recordReplay = async (plot, actions) => (runs.push(plot), replayOf(plot, actions));
-  const player = new ControlPlayer({ story, replay: replayOf(story) }, (task) => task({ ...engine, recordReplay }), {
-    autoplay: false,
-  });
+  const runs: Plot[] = [];
+  const recordReplay: Required<Coordinator>["recordReplay"] = async (plot, actions) => (
+    runs.push(plot), replayOf(plot, actions)
+  );
+  const compute: Compute = (task) => task({ ...engine, recordReplay } as never);
+  const player = new ControlPlayer({ story, replay: replayOf(story) }, compute, { autoplay: false });
   return { story, player, runs };
 }
 
 it.each(CONTROLS)("$name: each value shows its own sentence, and that is true", async ({ name, values }) => {
-  const { story, player } = playerOf(name);
+  const { player } = playerOf(name);
   for (const index of values.keys()) {
     await player.choose(index);
     expect(
@@ -35,7 +41,7 @@ it.each(CONTROLS)("$name: each value shows its own sentence, and that is true", 
     ).toEqual([index]);
     expect(problemsOf(player), `at ${values[index]}`).toEqual([]);
   }
-  expect(new Set(story.script.control.values.map(({ tone }) => tone)).size).toBeGreaterThan(1);
+  expect(new Set(player.control.values.map(({ tone }) => tone)).size).toBeGreaterThan(1);
 });
 
 it.each([
@@ -47,12 +53,12 @@ it.each([
   ["crashes", 2, 3],
 ])("%s: the sentences at %d and %d are false of each other's run", async (name, ...pair) => {
   const { story, player } = playerOf(name);
-  const [a, b] = pair.map((value) => story.script.control.values.findIndex((one) => one.value === value));
+  const [a = 0, b = 0] = pair.map((value) => player.control.values.findIndex((one) => one.value === value));
   for (const [said, run] of [
     [a, b],
     [b, a],
-  ]) {
-    player.enterScene(replayOf(plotOf(story, story.script.scenes[run].branch)), said);
+  ] as const) {
+    player.enterScene(replayOf(plotOf(story, present(story.script.scenes[run], "a scene").branch)), said);
     expect(player.state.chapter.missed).toEqual([said]);
   }
 });
@@ -61,8 +67,11 @@ it("the label of the pause states how long A is paused", async () => {
   const { player } = playerOf("pause");
   for (const [index, { value }] of player.control.values.entries()) {
     await player.choose(index);
-    const { from, to } = player.state.replay.account.spans.find(({ kind }) => kind === "paused");
-    expect((to - from) / 1e6).toBeCloseTo(value, 2);
+    const { from, to } = present(
+      player.state.replay.account.spans.find(({ kind }) => kind === "paused"),
+      "a pause",
+    );
+    expect(((to ?? NaN) - from) / 1e6).toBeCloseTo(value, 2);
   }
 });
 
@@ -75,7 +84,7 @@ it("a drag simulates only the values at which the engine is free, and ends on th
 it("a command withdraws the sentence", async () => {
   const { player } = playerOf("crashes");
   player.scrub(0);
-  await player.dispatch({ type: "crash", process: "n5" });
+  await player.dispatch({ type: "crash", process: "n5" as ProcessId });
   expect(player.state.chapter.missed).toEqual([player.control.initial]);
 });
 
@@ -89,16 +98,16 @@ describe("the election experiment", () => {
     );
     const delays = trials.map(({ plot, downtime }) => {
       const { account, servers, messages } = replayOf(plot);
-      const crashed = account.spans.find(({ kind }) => kind === "down").from;
-      const lengths = servers.map(({ log }) => log.findLast(([at]) => at <= crashed)[1].cells.length);
+      const crashed = account.spans.find(({ kind }) => kind === "down")?.from ?? NaN;
+      const lengths = servers.map(({ log }) => log.findLast(([at]) => at <= crashed)?.[1].cells.length);
       expect(lengths).toEqual([4, 4, 3, 2, 1]);
       const beats = messages.filter(({ kind, from }) => kind === "heartbeat" && from === "n1").slice(-4);
       expect(beats.map(({ to, lost, at }) => [to, lost, at])).toEqual(
-        ["n2", "n3", "n4", "n5"].map((id) => [id, undefined, beats[0].at]),
+        ["n2", "n3", "n4", "n5"].map((id) => [id, undefined, beats[0]?.at]),
       );
-      const elected = account.spans.find(({ kind, from }) => kind === "leader" && from > crashed).from;
+      const elected = account.spans.find(({ kind, from }) => kind === "leader" && from > crashed)?.from ?? NaN;
       expect(Math.round((elected - crashed) / 1e3)).toBe(downtime);
-      return (crashed - beats[0].at) / 1e3;
+      return (crashed - (beats[0]?.at ?? NaN)) / 1e3;
     });
     expect([Math.min(...delays) < 15, Math.max(...delays) > 60, Math.max(...delays) <= 75]).toEqual([true, true, true]);
   });
@@ -111,16 +120,15 @@ describe("the election experiment", () => {
     for (const [index, { value }] of player.control.values.entries()) {
       await player.choose(index);
       await expect.poll(() => player.slider.getState().downtimes[index]?.length, { timeout: 30_000 }).toBe(200);
-      const elected = player.slider
-        .getState()
-        .downtimes[index].filter((ms) => ms !== null)
+      const elected = (player.slider.getState().downtimes[index] ?? [])
+        .filter((ms) => ms !== null)
         .sort((a, b) => a - b);
       const [stuck, median, slowest] = [200 - elected.length, elected[99], elected.at(-1)].map((n) =>
         n?.toLocaleString("en"),
       );
       const stated = median === undefined ? [stuck] : stuck === "0" ? [median, slowest] : [median, stuck];
-      expect(player.story.script.scenes[index].text[0].match(/\d[\d,]*/g)).toEqual(expect.arrayContaining(stated));
-      const ms = (time) => (time === undefined ? "over 3 s" : `${time} ms`);
+      expect(player.story.script.scenes[index]?.text[0].match(/\d[\d,]*/g)).toEqual(expect.arrayContaining(stated));
+      const ms = (time: string | undefined) => (time === undefined ? "over 3 s" : `${time} ms`);
       expect(manual).toContain(`${value} ms | ${ms(median)} | ${ms(stuck === "0" ? slowest : undefined)} | ${stuck} |`);
     }
   });

@@ -66,8 +66,9 @@ function largestEmbed(site, sizeOf) {
   const size = (/** @type {string} */ path) => sizeOf(join(site, path));
   const stories = listFiles(join(site, "replays")).map((replay) => {
     const id = basename(replay, ".js");
-    // A slider has no poster. Its views are in the block of their folder's name.
-    if (id.startsWith("control-")) return size(block(id)) + size(block("control"));
+    // A slider has no poster. Its views are in the block of their folder's name, and they draw with d3.
+    if (id.startsWith("control-"))
+      return [id, "control", "d3-array", "d3-scale"].reduce((sum, name) => sum + size(block(name)), 0);
     const posters = listFiles(join(site, "story", id)).filter((name) => name.startsWith("poster."));
     return size(block(id)) + Math.max(...posters.map((name) => size(`story/${id}/${name}`)));
   });

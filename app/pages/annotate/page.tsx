@@ -1,8 +1,9 @@
 /** The editor's page: the writer's text on the left, and the story as readers see it on the right. */
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { ANNOTATION_LIMITS, type TimedAnnotation } from "../../../engine/annotate.ts";
 import ShareDialog from "../../features/share/share-dialog.tsx";
 import { classes } from "../../shared/ui/css.ts";
+import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { useStoryStrings } from "../../views/story/messages.ts";
 import page from "../../views/story/page.module.css";
 import { openFile } from "../open-file.ts";
@@ -23,9 +24,7 @@ export function EditorPage({ related }: { readonly related: TimedAnnotation | un
   const { draft, playback } = useEditorState((state) => state);
   const [dialog, setDialog] = useState<"share" | "embed" | null>(null);
   const [title] = [strings.of(playback.story.script.title)];
-  useEffect(() => {
-    document.title = `${messages.page} · ${title} · Lockstep`;
-  }, [messages, title]);
+  usePageTitle(`${messages.page} · ${title}`);
   return (
     <PlaybackProvider playback={playback}>
       <div className={classes(page["page"], css["page"])}>

@@ -9,6 +9,7 @@ import { createPresentation } from "../../playback/replay/create-presentation.ts
 import { useReplayState } from "../../playback/replay/use.ts";
 import { classes } from "../../shared/ui/css.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
+import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { queryParam, setQuery } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
@@ -60,9 +61,7 @@ function ControlPage({ player, badValue }: { readonly player: ControlPlayback; r
   const [{ topic, title }, { values, story, downtimes }] = [player.story.script, player.control];
   const { value } = present(values[useReplayState(({ chapter }) => chapter.first)], "a value");
   const playing = useReplayState((state) => state.playing);
-  useEffect(() => {
-    document.title = `${topicAndTitle(topic, title, strings.lang)} · Lockstep`;
-  }, [strings, topic, title]);
+  usePageTitle(topicAndTitle(topic, title, strings.lang));
   useEffect(() => {
     // Browsers limit how often a page may replace its URL, so this waits until the slider rests.
     const timer = setTimeout(() => setQuery({ value: String(value) }), 300);

@@ -1,8 +1,9 @@
 /** The components around an embed's stage: title, error messages, play button and link to the full page. */
-import { type ReactNode, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from "react";
+import { type ReactNode, useCallback, useLayoutEffect, useRef, useState, useSyncExternalStore } from "react";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { classes } from "../../shared/ui/css.ts";
 import { Icon } from "../../shared/ui/icon.tsx";
+import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import page from "../../views/story/page.module.css";
 import { useStoryStrings } from "../../views/story/messages.ts";
@@ -28,9 +29,7 @@ export function Frame() {
   const strings = useEmbedStrings();
   const { show, failure, invalidOptions, workersBlocked } = useFrame();
   const title = useTitle();
-  useEffect(() => {
-    if (title !== "") document.title = `${title} · Lockstep`;
-  }, [title]);
+  usePageTitle(title);
   return (
     <div className={css["frame"]}>
       <div role="alert">

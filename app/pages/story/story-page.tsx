@@ -1,9 +1,10 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
 import { COURSE, NARRATED_STORIES } from "virtual:stories";
-import { type ReactNode, useEffect } from "react";
+import { type ReactNode } from "react";
 import { topicAndTitle } from "../../i18n/messages.ts";
 import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
+import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { useStoryStrings } from "../../views/story/strings.ts";
 import css from "../../views/story/page.module.css";
@@ -27,9 +28,7 @@ export function StoryPage({ byline, offer }: OwnParts) {
   const { title, heading } = useReplayState(({ chapter }) => chapter);
   const compared = useReplayState((state) => state.compared);
   const isHome = id === NARRATED_STORIES[0]?.id;
-  useEffect(() => {
-    document.title = `${topicAndTitle(script.topic, title, strings.lang)} · Lockstep`;
-  }, [strings, script, title]);
+  usePageTitle(topicAndTitle(script.topic, title, strings.lang));
   return (
     <div className={css["page"]}>
       <StoryHeader />

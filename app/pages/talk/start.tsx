@@ -7,6 +7,7 @@ import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import { createPresentation } from "../../playback/replay/create-presentation.ts";
 import { asTheme, currentTheme, setTheme } from "../../shared/ui/theme.ts";
+import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { parseParams, setFragmentParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { useStoryStrings } from "../../views/story/messages.ts";
@@ -51,9 +52,7 @@ function AudienceView({ talk, minutes }: { readonly talk: Talk; readonly minutes
   const { presentation, black, notes } = useStore(talk.store);
   const stop = useStore(presentation.progress, (direction) => direction.stop);
   const { title } = useStore(presentation.store, ({ chapter }) => chapter);
-  useEffect(() => {
-    document.title = `${topicAndTitle(presentation.story.script.topic, title, strings.lang)} · Lockstep`;
-  }, [presentation, title, strings]);
+  usePageTitle(topicAndTitle(presentation.story.script.topic, title, strings.lang));
   useEffect(() => {
     // Store the position in the URL, so that a reload resumes the talk.
     setFragmentParam("stop", String(talk.stopsBefore(presentation) + stop + 1));

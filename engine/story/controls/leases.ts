@@ -123,7 +123,7 @@ export const RENEWAL: Control = {
       };
     return {
       tone: "good",
-      verdict: ["A keeps the lock", "A 保住了锁"],
+      verdict: ["The lease survives", "租约保住了"],
       text: [
         "A is paused for 4 s just before a renewal is due. The renewal is late, but arrives in time.",
         "续约前的一次 4 秒停顿推迟了续约，但续约仍然及时送达。",
@@ -168,7 +168,7 @@ export const TTL: Control = {
       tone: "good",
       verdict: ["The lock survives the pause", "停顿不会丢锁"],
       text: [
-        `A keeps the lock through a pause of 4.5 s. The price comes when A crashes: nobody works for ${waited} s.`,
+        `A’s lease outlasts a pause of 4.5 s. The price comes when A crashes: nobody works for ${waited} s.`,
         `A 停顿 4.5 秒后仍持有锁。代价出现在 A 宕机时：有 ${waited} 秒没人干活。`,
       ],
       claims: [
