@@ -19,6 +19,7 @@ const SLOW = [
   "app/features/why/{answers,dependencies}.test.ts",
   "app/pages/{handoff/starting-point,search/search}.test.ts",
   "app/playback/{own-story,playback,live/sandbox,replay/presentation}.test.ts",
+  "app/shared/challenge/{break,fix}.test.ts",
   "app/views/{debugger/pseudo-code,panels/scenes/describe,store/store,wording}.test.ts",
   "e2e/narration/{contract,controls}.test.ts",
   "engine/gateway/{client-faults,gateway}.test.ts",

@@ -2,7 +2,7 @@
 import "./shared/styles/base.css";
 import { loadStoryBundle, STORY_IDS } from "./pages/load-story.ts";
 import { startStory } from "./pages/story/start.tsx";
-import { parseParams } from "./shared/url/location.ts";
+import { parseParams, queryParam } from "./shared/url/location.ts";
 import { ownStory, routeOf } from "./shared/url/site.ts";
 
 /** A top-level await would make the bundler move shared modules out of the first chunk. */
@@ -10,9 +10,11 @@ async function start(): Promise<void> {
   const root = document.querySelector<HTMLElement>("#root");
   if (root === null) throw new Error("the document has no #root");
   const own = ownStory();
+  if (queryParam("challenge") !== null) return await startChallenge(root);
   const linked =
     own === undefined && location.hash !== "" && (await (await import("./pages/link-route.ts")).routeOfLink());
   if (linked === "redirected") return;
+  if (linked === "challenge") return await startChallenge(root);
   if (linked === "sandbox") return await startSandbox(root);
   if (linked === "own") return await (await import("./pages/own/start.tsx")).startOwn(root);
   const route = routeOf(parseParams(location.search), STORY_IDS, own);
@@ -20,6 +22,10 @@ async function start(): Promise<void> {
   else if (route.page === "control") await (await import("./pages/control/start.tsx")).startControl(root, route.id);
   else if (route.page === "talk") await (await import("./pages/talk/start.tsx")).startTalk(root);
   else await startSandbox(root);
+}
+
+async function startChallenge(root: HTMLElement): Promise<void> {
+  await (await import("./pages/challenge/start.tsx")).startChallenge(root);
 }
 
 async function startSandbox(root: HTMLElement): Promise<void> {

@@ -54,7 +54,7 @@ test("a finished story is ticked, and Next and Continue lead to the same step", 
   await page.goto("/stories/");
   await link(page, /^Start: Leader election and roles/).click();
   await page.getByRole("slider").press("End");
-  await expect(link(page, /Next story: step 2 of/)).toHaveAttribute("href", /crash-the-leader/);
+  await expect(link(page, /Next: step 2 of/)).toHaveAttribute("href", /crash-the-leader/);
   await expect.poll(() => page.evaluate(() => localStorage.getItem("lockstep.progress"))).toContain("first-election");
   await section(page, "Learn").click();
   await expect(link(page, /^Continue: Leader failover/)).toHaveAttribute("href", /crash-the-leader/);

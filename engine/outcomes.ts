@@ -2,4 +2,4 @@
 export type * from "./story/outcome/outcome.ts";
 export { systemsOfStory } from "./story/systems-used.ts";
 export { RECORDED_CARDS, type RecordedCard } from "./verify/search/recorded-cards.ts";
-export { CHAPTERS, inCourseOrder } from "./story/course.ts";
+export { CHAPTERS, type CourseStep, courseOf, inCourseOrder } from "./story/course.ts";

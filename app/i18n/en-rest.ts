@@ -294,6 +294,9 @@ export const enRest = {
   "broken.read-without-quorum": "Read without a quorum check",
   "broken.read-without-quorum.about":
     "Before a leader serves a read, it confirms that it is still the leader (§8). Otherwise a deposed leader returns a stale value.",
+  "broken.read-before-first-commit": "Read before the first commit",
+  "broken.read-before-first-commit.about":
+    "A new leader serves no read until it has committed an entry of its own term (§8). Otherwise it may not know that its predecessor’s last write is committed, and returns an older value.",
 
   "story.second-vote": "Two leaders in one term",
   "story.second-vote.about":
@@ -334,6 +337,9 @@ export const enRest = {
   "story.reads-from-memory": "Stale read from a deposed leader",
   "story.reads-from-memory.about":
     "n1 is isolated, and the others have elected n2, which has committed a new value. The client can still reach n1. Without the rule, n1 immediately returns the stale value.",
+  "story.early-read": "Stale read from a new leader",
+  "story.early-read.about":
+    "n1 acknowledges a write, and is isolated before n2 learns that it is committed. n2 is elected, and a quorum confirms that it leads. Without the rule, it answers before its own first entry is committed, with the older value.",
   "story.paused-leader": "Lease read on a paused leader",
   "story.paused-leader.about":
     "n1 is paused. n2 takes over and commits a new value. When n1 resumes, its clock says that its lease is still valid, so a lease-based read returns the stale value. In safe mode, n1 checks with a quorum first and does not answer.",

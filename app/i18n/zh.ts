@@ -461,6 +461,9 @@ const zhRaft = {
   "broken.read-without-quorum": "不经询问就答复读取",
   "broken.read-without-quorum.about":
     "领导者在答复读取之前，要先确认自己仍是领导者（§8）。没有这条规则，已被取代的领导者会用旧值答复。",
+  "broken.read-before-first-commit": "首次提交之前就答复读取",
+  "broken.read-before-first-commit.about":
+    "新领导者要先提交一个本任期的条目，才能答复读取（§8）。没有这条规则，它可能还不知道前任的最后一次写入已经提交，于是返回更早的值。",
 
   "story.second-vote": "同一任期，两个领导者",
   "story.second-vote.about":
@@ -501,6 +504,9 @@ const zhRaft = {
   "story.reads-from-memory": "从旧领导者读到旧值",
   "story.reads-from-memory.about":
     "n1 被隔离，其他成员已选出 n2，并写入了新值。客户端仍能连到 n1：没有这条规则，n1 立即用旧值答复。",
+  "story.early-read": "从新领导者读到旧值",
+  "story.early-read.about":
+    "n1 确认了一次写入，但 n2 还不知道它已提交，n1 就被隔离了。n2 当选，多数派也确认了它的领导地位。没有这条规则，它在自己的第一个条目提交之前就用更早的值答复。",
   "story.paused-leader": "停顿的领导者与租约读",
   "story.paused-leader.about":
     "n1 停顿；n2 取而代之，并写入了新值。n1 醒来时，按它的时钟租约依然有效：依赖租约的读取返回旧值。在安全模式下，n1 会先询问其他成员，因而不会答复。",

@@ -22,7 +22,9 @@ declare global {
 
 const NAME = "lockstep-story";
 const ATTRIBUTES =
-  "site story control value s src at until start show act keys size speed theme sandbox seed members timing".split(" ");
+  "site story control challenge value s src at until start show act keys size speed theme sandbox seed members timing".split(
+    " ",
+  );
 const VERBS = "play pause next back link seek do step open set picture".split(" ");
 // The transition fires an event when the inherited text colour changes, however the page switches its theme.
 const STYLE =

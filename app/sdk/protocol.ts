@@ -33,6 +33,8 @@ export interface Options extends Omit<Settings, "ticks"> {
   readonly story?: string;
   /** The name of a slider, which is shown instead of a story. */
   readonly control?: string;
+  /** The id of one of the course's "Break it" challenges. `s` and `src` open an author's. */
+  readonly challenge?: string;
   /** What follows `#s=` in a link. */
   readonly s?: string;
   /** The URL of a story file or run file, relative to the host page. The SDK fetches it. */
@@ -62,6 +64,7 @@ export type Request =
       readonly type: "open";
       readonly story?: string;
       readonly control?: string;
+      readonly challenge?: string;
       readonly s?: string;
       readonly file?: Blob;
     }

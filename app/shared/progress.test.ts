@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { inCourseOrder } from "../../engine/outcomes.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
-import { currentStep, finishedSteps, finishStep } from "./progress.ts";
+import { currentStep, finishedSteps, finishSteps } from "./progress.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -23,5 +23,5 @@ it.each([
 it.each(["{", "{}", "null", "[1,null]"])("the stored text %s counts as no progress", (text) => {
   vi.stubGlobal("localStorage", { getItem: () => text });
   expect(finishedSteps()).toEqual([]);
-  expect(() => finishStep("a")).not.toThrow();
+  expect(() => finishSteps("a")).not.toThrow();
 });

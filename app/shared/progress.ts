@@ -1,5 +1,8 @@
 /** The steps of the course that this browser has finished, oldest first. Without storage, there are none. */
+import { textOf } from "./link/text-of.ts";
+
 const KEY = "lockstep.progress";
+const FILE_BYTES_MAX = 100_000;
 
 export function finishedSteps(): string[] {
   try {
@@ -10,11 +13,32 @@ export function finishedSteps(): string[] {
   }
 }
 
-export function finishStep(id: string): void {
+/** @returns false if storage is blocked or full */
+export function finishSteps(...ids: readonly string[]): boolean {
   try {
-    localStorage.setItem(KEY, JSON.stringify([...finishedSteps().filter((other) => other !== id), id]));
+    localStorage.setItem(KEY, JSON.stringify([...finishedSteps().filter((other) => !ids.includes(other)), ...ids]));
+    return true;
   } catch {
-    // Progress is only a convenience.
+    return false;
+  }
+}
+
+export const progressFile = (): Blob =>
+  new Blob([JSON.stringify({ progress: 1, finished: finishedSteps() }, null, 2)], { type: "application/json" });
+
+/** Adds the file's steps to those that are finished. Steps that this course does not have are ignored. */
+export async function importProgress(
+  file: Blob,
+  course: readonly string[],
+): Promise<"imported" | "not-progress" | "no-storage"> {
+  try {
+    const { progress, finished } = JSON.parse(await textOf(file.slice(0, FILE_BYTES_MAX))) as Record<string, unknown>;
+    if (progress !== 1 || !Array.isArray(finished)) return "not-progress";
+    return finishSteps(...new Set((finished as string[]).filter((id) => course.includes(id))))
+      ? "imported"
+      : "no-storage";
+  } catch {
+    return "not-progress";
   }
 }
 

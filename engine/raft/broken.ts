@@ -57,6 +57,11 @@ export const RAFT_RULES = {
   "count-learners": "thesis §4.2.1",
   /** Rule: a leader confirms its leadership before serving a read. Without it, a deposed leader returns stale data. */
   "read-without-quorum": "§8, thesis §6.4",
+  /**
+   * Rule: a new leader serves no read until an entry of its own term is committed. Without it, the leader reads at a
+   * commit index that may lack its predecessor's last writes.
+   */
+  "read-before-first-commit": "§8, thesis §6.4",
 } as const;
 
 export type RaftRule = keyof typeof RAFT_RULES;

@@ -13,7 +13,7 @@ import type { HeartbeatReply, LogIndex, NodeId } from "./types.ts";
 
 /** Handles a read on the leader. It waits until an entry of the leader's term is committed (§8, §5.4.2). */
 export function askReadAsLeader(peer: PeerState, request: ReadRequest): void {
-  if (!committedInOwnTerm(peer)) {
+  if (!committedInOwnTerm(peer) && !peer.broken.has("read-before-first-commit")) {
     emit(peer, {
       type: "read-index-waits",
       context: request.context,

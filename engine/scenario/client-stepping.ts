@@ -84,14 +84,14 @@ class Stepper {
     for (;;) {
       // Each step begins where the previous one ended.
       // oxlint-disable-next-line no-await-in-loop
-      const outcome = await this.#finishStep(client());
+      const outcome = await this.#finishSteps(client());
       const main = mainThreadOf(client());
       if (outcome !== "done" || main === undefined || !withinLine.has(moveKey(client().program, main))) return outcome;
     }
   }
 
   /** Runs until the client's main thread moves to its next step. */
-  async #finishStep(client: LabClientView): Promise<Outcome> {
+  async #finishSteps(client: LabClientView): Promise<Outcome> {
     const { id } = client;
     const main = mainThreadOf(client);
     const isReady = main !== undefined && !isBlocked(main);

@@ -83,6 +83,7 @@ export const BROKEN_RULES = [
   "change-majority-at-once",
   "count-learners",
   "read-without-quorum",
+  "read-before-first-commit",
 ] as const;
 export type BrokenRule = (typeof BROKEN_RULES)[number];
 

@@ -1,21 +1,49 @@
 /** The course that the page Learn shows, and that "Next" follows. A story's category is its chapter. */
-import type { StoryScript } from "./story-data.ts";
+import { present } from "../base/assert.ts";
+import { CHALLENGE_FILES } from "./challenges/index.ts";
+import { challengeStepId, type Localized, type StoryScript } from "./story-data.ts";
 
 export const CHAPTERS: readonly StoryScript["category"][] = ["raft", "etcd", "lock", "today"];
 
-/** A story that is not named here comes at the end of its chapter. */
-const ORDER = `
-  first-election crash-the-leader minority split-vote vote-refused log-repair figure-8 pre-vote stale-read
-  one-put revisions watch lease-and-leader service-discovery failure-detection job-election
-  lease pause-open-write fencing-token fence-the-read transaction-lock fair-lock thundering-herd redis-lock version-column
-  postgres-pool postgres-row-lock postgres-lock-table postgres-version redisson-watchdog redisson-replica kubernetes-lease`;
+/** A challenge, marked with `!`, follows the stories that teach what it needs. Each chapter ends with one. */
+const ORDER: Readonly<Record<StoryScript["category"], string>> = {
+  raft: `first-election crash-the-leader minority !leaderless split-vote vote-refused !lose-a-write !two-leaders
+    log-repair figure-8 !stage-figure-8 pre-vote add-a-member stale-read !read-too-early`,
+  etcd: `one-put revisions watch !old-value lease-and-leader service-discovery failure-detection job-election
+    !outlive-the-ttl`,
+  lock: `lease pause-open-write !lose-an-update fencing-token fence-the-read !fencing-gap transaction-lock !stop-in-time
+    fair-lock thundering-herd redis-lock !no-expiry !check-then-set !blind-release version-column !fence-both`,
+  today: `postgres-pool postgres-row-lock postgres-lock-table postgres-version redisson-watchdog redisson-replica
+    !redisson-two-holders kubernetes-lease !two-pods`,
+};
 
-export function inCourseOrder<Story extends { readonly id: string; readonly script: StoryScript }>(
-  stories: readonly Story[],
-): Story[] {
-  const order = ORDER.split(/\s+/);
-  const placeOf = ({ id }: Story): number => (order.includes(id) ? order.indexOf(id) : order.length);
-  return CHAPTERS.flatMap((chapter) =>
-    stories.filter(({ script }) => script.category === chapter).sort((a, b) => placeOf(a) - placeOf(b)),
-  );
+interface Narrated {
+  readonly id: string;
+  readonly script: StoryScript;
 }
+
+export interface ChallengeStep {
+  readonly kind: "break" | "fix";
+  readonly title: Localized;
+}
+
+export type CourseStep<Story> = { readonly id: string; readonly chapter: StoryScript["category"] } & (
+  | { readonly story: Story }
+  | ChallengeStep
+);
+
+/** A story that is not named above comes at the end of its chapter. */
+export function courseOf<Story extends Narrated>(stories: readonly Story[]): CourseStep<Story>[] {
+  return CHAPTERS.flatMap((chapter) => {
+    const own = stories.filter(({ script }) => script.category === chapter);
+    const names = new Set([...ORDER[chapter].split(/\s+/), ...own.map(({ id }) => id)]);
+    return [...names].flatMap((id): CourseStep<Story>[] => {
+      if (!id.startsWith("!")) return own.flatMap((story) => (story.id === id ? { id, chapter, story } : []));
+      const { kind, title } = present(CHALLENGE_FILES.get(id.slice(1)), `challenge ${id}`);
+      return [{ id: challengeStepId(id.slice(1)), chapter, ...({ kind, title } as ChallengeStep) }];
+    });
+  });
+}
+
+export const inCourseOrder = <Story extends Narrated>(stories: readonly Story[]): Story[] =>
+  courseOf(stories).flatMap((step) => ("story" in step ? [step.story] : []));

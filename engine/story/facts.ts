@@ -8,17 +8,20 @@ import { isDown } from "../sim/sim-process.ts";
 import type { ProcessLiveness } from "../trace/liveness.ts";
 import type { Evaluators } from "./facts/evaluators.ts";
 import { PROGRAM_EVALUATORS, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
+import { SAFETY_EVALUATORS, type SafetyFact } from "./facts/safety.ts";
 import { SERVER_EVALUATORS, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
 import { STORE_EVALUATORS, type StoreFact, storeInstants } from "./facts/store.ts";
 import type { Replay } from "./replay.ts";
 
 export * from "./facts/programs.ts";
+export * from "./facts/safety.ts";
 export * from "./facts/servers.ts";
 export * from "./facts/store.ts";
 
 export type Fact =
   | ProgramFact
   | ServerFact
+  | SafetyFact
   | StoreFact
   /** The liveness of any process, server or client. */
   | { readonly is: "runs" | "frozen" | "down"; readonly who: ProcessId }
@@ -30,6 +33,7 @@ export type Fact =
 const EVALUATORS: Evaluators<Fact> = {
   ...PROGRAM_EVALUATORS,
   ...SERVER_EVALUATORS,
+  ...SAFETY_EVALUATORS,
   ...STORE_EVALUATORS,
   runs: ({ who }, replay, at) => livenessOf(who, replay, at) === "running",
   frozen: ({ who }, replay, at) => livenessOf(who, replay, at) === "paused",

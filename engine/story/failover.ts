@@ -1,6 +1,6 @@
 /**
  * The experiment of the Raft paper's §9.3 and Figure 16: crash the leader of five members, and measure the time until
- * the next is elected. docs/internals/election-experiment.md compares the results.
+ * the next is elected. docs/reference/sliders.md compares the results.
  */
 import { MS, SECOND } from "../base/units.ts";
 import { at as step } from "../labs/stories/parts.ts";

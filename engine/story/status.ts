@@ -4,7 +4,7 @@ import { clientName } from "../trace/names.ts";
 import { leaderAt, spansAt } from "../trace/account.ts";
 import { quorumOf } from "../trace/quorum.ts";
 import { always, never } from "./claims.ts";
-import { all, clusterAt, confAt, hasFile, holderAt, hostsAt, primariesAt, primaryAt } from "./facts.ts";
+import { all, clusterAt, confAt, hasFile, holderAt, holdsAt, hostsAt, primariesAt, primaryAt } from "./facts.ts";
 import { CARDS_MAX } from "./lab-replay.ts";
 import { goalName, quorumText } from "./narrator/narration.ts";
 import type { Aside } from "./aside.ts";
@@ -41,6 +41,14 @@ function raftStatus(replay: Replay, at: Micros): Text {
       title: ["The membership is changing.", "成员正在变更。"],
       text: ["The old and the new voters must each form a majority.", "新旧两组成员必须各自构成多数派。"],
       claims: [],
+    };
+  // Each member counts by the configuration that it has applied.
+  const hasQuorum = holdsAt({ is: "majority" }, replay, at);
+  if (hasQuorum !== quorum.together >= quorum.needs)
+    return {
+      title: ["The membership is changing.", "成员正在变更。"],
+      text: ["Not every server has applied the change yet.", "还有服务器尚未应用这次变更。"],
+      claims: [(hasQuorum ? always : never)({ is: "majority" } as const)],
     };
   const { text, claims } = quorumText(quorum);
   const title: Localized =

@@ -94,7 +94,14 @@ export interface ControlValue {
 /** A slider is shipped as a story with this id. */
 export const controlStoryId = (name: string): string => `control-${name}`;
 
-/** Optional extras that the stage shows for a lab's clients. */
+/** A step of the course is a story, by its id, or a challenge. */
+export const challengeStepId = (id: string): string => `challenge=${id}`;
+
+/** The path of a step's page from the site's root. After the last step comes Learn. */
+export const pathOfStep = (step: string | undefined): string =>
+  step === undefined ? "stories/" : `?${step.includes("=") ? "" : "story="}${step}`;
+
+/** Optional extras that the stage shows. */
 export interface Staging {
   /** The client program as up to six short lines, each with the program steps that it stands for. */
   readonly lines?: readonly { readonly text: Localized; readonly steps: readonly string[] }[];
@@ -102,6 +109,8 @@ export interface Staging {
   readonly order?: Localized;
   /** The client that the fault buttons target instead of the leader. */
   readonly victim?: ProcessId;
+  /** The page offers its own actions, and any of them may fill the logs. */
+  readonly isChallenge?: true;
 }
 
 export interface StoryScene {

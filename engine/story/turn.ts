@@ -18,7 +18,10 @@ export function isSuggestedAction({ solve }: UserTurn, { type }: Command): boole
 }
 
 /** A command that partitions a process from every other server, in both directions. */
-export function cutOff(id: ProcessId, { servers }: Replay): Command {
+export function cutOff(
+  id: ProcessId,
+  { servers }: { readonly servers: readonly { readonly id: ProcessId }[] },
+): Command {
   const others = servers.map((other) => other.id).filter((other) => other !== id);
   return {
     type: "cut",

@@ -2,7 +2,7 @@
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { CONTROLS } from "../../engine/story/controls/index.ts";
 import { storyOfControl, withControls } from "../../engine/story/controls/stories.ts";
-import { inCourseOrder } from "../../engine/story/course.ts";
+import { courseOf } from "../../engine/story/course.ts";
 import type { RunOutcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import type { Replay } from "../../engine/story/replay.ts";
@@ -19,7 +19,7 @@ export function storiesWith(folder: string) {
   const cached = replaysIn(folder);
   return {
     NARRATED_STORIES,
-    COURSE: inCourseOrder(NARRATED_STORIES).map(({ id }) => id),
+    COURSE: courseOf(NARRATED_STORIES).map(({ id }) => id),
     replayOf: (story: ScriptedStory): BuiltReplay => ({ story: withControls(story), replay: cached(story) }),
     CONTROL_NAMES: CONTROLS.map(({ name }) => name),
     controlStories: (): ScriptedStory[] => CONTROLS.map((control) => storyOfControl(control, cached)),

@@ -11,7 +11,7 @@ import { systemsOfStory } from "../../engine/outcomes.ts";
 import type { KitRequest } from "./arguments.ts";
 import { digestAt, digestOf, readRecord, updateFolder } from "./kit-folder.ts";
 import { likelyUrl } from "./kit-url.ts";
-import { bundleOf, readSource, type RunSource, type Source } from "./source.ts";
+import { bundleOf, readChallenge, readSource, type RunSource, type Source } from "./source.ts";
 
 /** Reads a file of the built site, by its path from the site's root. */
 export type ReadSite = (path: string) => Promise<Buffer>;
@@ -24,12 +24,18 @@ const POSTERS = ["en", "zh-CN"].flatMap((lang) =>
 /** @returns what was written, and the markup to paste */
 export async function writeKit(request: KitRequest, readSite: ReadSite): Promise<string> {
   const { out, force } = request;
-  const sources = await Promise.all([...new Set(request.sources)].map(readSource));
+  const named = await Promise.all(
+    [...new Set(request.sources)].map(async (given) => ({ given, challenge: await readChallenge(given) })),
+  );
+  const sources = await Promise.all(named.flatMap(({ given, challenge }) => (challenge ? [] : readSource(given))));
+  const ofChallenges = named.flatMap(({ challenge }) =>
+    challenge ? ["challenge", ...systemsOfStory(challenge.plot).map((name) => `system:${name}`)] : [],
+  );
   // Replaying finds mistakes that parsing cannot, such as a highlight of a server that the run does not have.
   await Promise.all(sources.filter(({ kind }) => kind !== "story").map((source) => bundleOf(source, "en")));
   const before = readRecord(out);
   const all = request.all || before.all;
-  const parts = [...new Set([...before.parts, ...sources.flatMap(partsOf)])].sort();
+  const parts = [...new Set([...before.parts, ...sources.flatMap(partsOf), ...ofChallenges])].sort();
   const manifest = parsePlayerFile(String(await readSite(MANIFEST_PATH))) as Manifest;
   const chunks = chunksFor(manifest, (part) => all || parts.includes(part));
   const blocks = blocksOf(manifest, chunks);
@@ -44,13 +50,16 @@ export async function writeKit(request: KitRequest, readSite: ReadSite): Promise
   files.set("player.html", Buffer.from(playerPage(manifest, { chunks, flag: "copy" })));
   files.set(KIT_NOTICES, Buffer.from(`\uFEFF${noticesOf(manifest, blocks)}`));
   const base = (request.url ?? likelyUrl(out)).replace(/([^/])$/, "$1/");
+  const srcOf = (source: Pick<RunSource, "kind" | "given">): string =>
+    `src="${escapeXml(base + encodeURIComponent(addStoryFile(source, files, out)))}"`;
   const attributes = sources.map((source) =>
     source.kind === "story"
       ? source.story.script?.control
         ? `control="${source.story.script.control.name}"`
         : `story="${source.story.id}"`
-      : `src="${escapeXml(base + encodeURIComponent(addStoryFile(source, files, out)))}"`,
+      : srcOf(source),
   );
+  attributes.push(...named.flatMap(({ given, challenge }) => (challenge ? srcOf({ kind: "file", given }) : [])));
   await updateFolder(out, files, { ...before, all, parts }, force);
   const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
   return [
@@ -75,7 +84,11 @@ function partsOf(source: Source): string[] {
 }
 
 /** @returns the file's name in the kit */
-function addStoryFile({ kind, given }: RunSource, files: Map<string, Buffer>, folder: string): string {
+function addStoryFile(
+  { kind, given }: Pick<RunSource, "kind" | "given">,
+  files: Map<string, Buffer>,
+  folder: string,
+): string {
   const content = kind === "file" ? readFileSync(given) : fileOfLink(given);
   const isFree = (digest: string | null): boolean => digest === null || digest === digestOf(content);
   const isUnused = (name: string): boolean => isFree(digestOf(files.get(name) ?? content));

@@ -2,13 +2,16 @@
 import { readFileSync, statSync } from "node:fs";
 import type { Lang } from "../../app/i18n/lang.ts";
 import { bundleOfCase } from "../../app/pages/case-story.ts";
+import { CHALLENGE_MESSAGES } from "../../app/pages/challenge/messages.ts";
 import { storyNamed } from "../../app/playback/live/stories.ts";
 import { bundleOfRun } from "../../app/playback/own-story.ts";
 import type { Compute, StoryBundle } from "../../app/playback/playback.ts";
+import { readChallengeFile } from "../../app/shared/challenge/file.ts";
 import { isLink } from "../../app/shared/link/fragment.ts";
 import { decodeLink, type LinkResult, type SharedRun } from "../../app/shared/link/link.ts";
-import { decodeFile } from "../../app/shared/link/run-file.ts";
+import { decodeFile, isChallengeFile } from "../../app/shared/link/run-file.ts";
 import { describeFileProblem } from "../../app/views/file-problem.ts";
+import type { BreakChallenge } from "../../engine/challenge.ts";
 import { type Coordinator, FILE_LIMITS, present, replaysExactly } from "../../engine/index.ts";
 import { controlStoryId, type Story } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
@@ -44,6 +47,15 @@ export async function readSource(given: string): Promise<Source> {
   if (!replaysExactly(run.version))
     process.stderr.write(`The ${origin.kind} is from another release, so the run may end differently here.\n`);
   return { ...origin, run };
+}
+
+/** Null unless the argument is a challenge's file. Only a kit can hold one. */
+export async function readChallenge(given: string): Promise<BreakChallenge | null> {
+  const file = (sizeOfFile(given) ?? Infinity) <= FILE_LIMITS.bytes && new Blob([readFileSync(given)]);
+  if (!file || !(await isChallengeFile(file))) return null;
+  const { challenge } = valueOf(await readChallengeFile(file), { kind: "file", given });
+  if (challenge.kind === "break") return challenge;
+  throw new Error(`${given}: ${CHALLENGE_MESSAGES.en.needsSite}`);
 }
 
 function sliderNamed(given: string): Story | undefined {

@@ -44,6 +44,7 @@ const WITHOUT_ENGINE = ["app/pages/embed/live/content.tsx", "app/pages/talk/star
 const PARTS = new Map([
   [sourceId("app/pages/embed/live/content.tsx"), "live"],
   [sourceId("app/views/control/index.ts"), "control"],
+  [sourceId("app/pages/embed/challenge.tsx"), "challenge"],
   [sourceId("app/pages/case-story.ts"), "cases"],
   [sourceId("app/playback/live/stories.ts"), "cases"],
 ]);
@@ -93,7 +94,7 @@ async function filesOf(manifest, packed, storyIds) {
     chunksFor(manifest, (part) => !isGuest(part)),
   );
   const inline = new Map([...packed].filter(([name]) => builtIn.includes(name)));
-  const ofTalk = chunksFor(manifest, (part) => part !== "live");
+  const ofTalk = chunksFor(manifest, (part) => part !== "live" && part !== "challenge");
   const talkBlocks = new Map([...inline].filter(([name]) => blocksOf(manifest, ofTalk).includes(name)));
   /** @type {(path: string, value: unknown) => [string, string]} */
   const script = (path, value) => [path, playerFileOf(path, value)];

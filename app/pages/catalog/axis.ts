@@ -19,7 +19,7 @@ export function ticksOf(axis: Micros): { readonly x: string; readonly label: str
 }
 
 export function percent(part: number): string {
-  return `${Number((100 * part).toFixed(2))}%`;
+  return `${Number((100 * part).toFixed(1))}%`;
 }
 
 /** Rounds to one decimal below 10 s, and to whole seconds from there on. */

@@ -1,20 +1,21 @@
 /** The course on the page Learn. `browser/course.ts` adds the reader's progress. */
 import { present } from "../../../engine/index.ts";
-import { CHAPTERS, type StoryOutcome } from "../../../engine/outcomes.ts";
+import { CHAPTERS, type CourseStep, type StoryOutcome } from "../../../engine/outcomes.ts";
+import { pathOfStep } from "../../../engine/replay.ts";
+import { ChallengeMark } from "../../shared/ui/challenge-mark.tsx";
 import { headingOf } from "./entry.ts";
 import { Bilingual } from "./messages.tsx";
 import { pageOf } from "./rows.tsx";
 
 interface Props {
-  /** In the order of the course. */
-  readonly stories: readonly StoryOutcome[];
+  readonly steps: readonly CourseStep<StoryOutcome>[];
 }
 
 /** It names the first step, until the script moves it on. */
-export function ContinueButton({ stories }: Props) {
-  const first = present(stories[0], "a story");
+export function ContinueButton({ steps }: Props) {
+  const first = present(steps[0], "a step");
   return (
-    <a className="door continue" href={pageOf(first)}>
+    <a className="door continue" href={linkTo(first)}>
       <b>
         <span data-swap>
           <Bilingual render={({ start }) => start} />
@@ -23,34 +24,71 @@ export function ContinueButton({ stories }: Props) {
           <Bilingual render={({ resume }) => resume} />
         </span>
         <span data-slot="title">
-          <Bilingual render={(strings) => headingOf(first, strings)} />
+          <Name step={first} />
         </span>
       </b>
       <small>
-        <Bilingual render={({ step }) => step(<span data-slot="number">1</span>, stories.length)} />
+        <Bilingual render={({ step }) => step(<span data-slot="number">1</span>, steps.length)} />
       </small>
     </a>
   );
 }
 
-export function Course({ stories }: Props) {
+export function Course({ steps }: Props) {
+  const stories = steps.filter((step) => "story" in step).length;
   return (
     <section className="course" aria-labelledby="course">
       <h2 id="course">
         <Bilingual render={({ course }) => course} />
         <small>
-          <Bilingual render={({ doneOf }) => doneOf(<span data-slot="done">0</span>, stories.length)} />
+          <Bilingual render={({ courseHas }) => courseHas(stories, steps.length - stories)} />
+          {" · "}
+          <Bilingual render={({ doneOf }) => doneOf(<span data-slot="done">0</span>, steps.length)} />
         </small>
       </h2>
       {CHAPTERS.map((name) => (
-        <Chapter key={name} name={name} stories={stories} />
+        <Chapter key={name} name={name} steps={steps} />
       ))}
+      <p className="progress">
+        <button type="button" id="export-progress">
+          <Bilingual render={({ exportProgress }) => exportProgress} />
+        </button>
+        <button type="button" id="import-progress">
+          <Bilingual render={({ importProgress }) => importProgress} />
+        </button>
+        <input type="file" accept=".json" hidden />
+        <a href="../?challenge">
+          <Bilingual render={({ ownChallenge }) => ownChallenge} />
+        </a>
+        <span role="status">
+          {(["imported", "not-progress", "no-storage"] as const).map((result) => (
+            <span key={result} data-result={result} hidden>
+              <Bilingual render={({ progressResults }) => progressResults[result]} />
+            </span>
+          ))}
+        </span>
+      </p>
     </section>
   );
 }
 
-function Chapter({ name, stories }: Props & { readonly name: (typeof CHAPTERS)[number] }) {
-  const steps = stories.filter(({ script }) => script.category === name);
+function Name({ step }: { readonly step: Props["steps"][number] }) {
+  if ("story" in step) return <Bilingual render={(strings) => headingOf(step.story, strings)} />;
+  return (
+    <>
+      <b>
+        <Bilingual render={({ challengeKinds }) => challengeKinds[step.kind]} />
+      </b>{" "}
+      <Bilingual render={({ of }) => of(step.title)} />
+    </>
+  );
+}
+
+const linkTo = (step: Props["steps"][number]): string =>
+  "story" in step ? pageOf(step.story) : `../${pathOfStep(step.id)}`;
+
+function Chapter({ name, steps: all }: Props & { readonly name: (typeof CHAPTERS)[number] }) {
+  const steps = all.filter(({ chapter }) => chapter === name);
   return (
     <div className="chapter">
       <h3>
@@ -70,13 +108,13 @@ function Chapter({ name, stories }: Props & { readonly name: (typeof CHAPTERS)[n
         ))}
       </p>
       <ol>
-        {steps.map((story) => (
-          <li key={story.id} data-step={story.id}>
-            <a href={pageOf(story)}>
-              <span className="number">{stories.indexOf(story) + 1}</span>
-              <span className="mark play" />
+        {steps.map((step) => (
+          <li key={step.id} data-step={step.id} data-kind={"story" in step ? undefined : step.kind}>
+            <a href={linkTo(step)}>
+              <span className="number">{all.indexOf(step) + 1}</span>
+              {"story" in step ? <span className="mark play" /> : <ChallengeMark kind={step.kind} />}
               <span className="name">
-                <Bilingual render={(strings) => headingOf(story, strings)} />
+                <Name step={step} />
               </span>
               <small className="here">
                 <Bilingual render={({ here }) => here} />

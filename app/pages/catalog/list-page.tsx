@@ -1,6 +1,6 @@
 /** Learn, at `stories/`. `browser/results.ts` fills the search results with copies of its rows. */
 import { SECOND } from "../../../engine/index.ts";
-import { type CaseOutcome, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
+import { type CaseOutcome, courseOf, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
 import { axisFor } from "./axis.ts";
 import { compareEntries } from "./compare/compare-pages.tsx";
 import { ContinueButton, Course } from "./course.tsx";
@@ -44,7 +44,7 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
         <ul className="rows" />
       </div>
       <div className="doors">
-        <ContinueButton stories={stories} />
+        <ContinueButton steps={courseOf(stories)} />
         {DOORS.map((door) => (
           <a key={door} className="door" href={`${door}/`} id={door === "is-my-lock-safe" ? "own-program" : undefined}>
             <b>
@@ -56,7 +56,7 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
           </a>
         ))}
       </div>
-      <Course stories={stories} />
+      <Course steps={courseOf(stories)} />
       <ul hidden id="index">
         {stories.map((story) => (
           <Row key={story.id} outcome={story} axis={story.endsAt} />

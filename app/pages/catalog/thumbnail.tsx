@@ -107,8 +107,10 @@ function Mark({ band: { kind }, x, width, fill }: PlacedBand) {
   return (
     <>
       {fill !== null && (
-        <svg className="level" viewBox="0 0 1 1" preserveAspectRatio="none">
-          <polygon points={fill.flatMap((point) => point.map((value) => value.toFixed(3))).join(" ")} />
+        <svg className="level" viewBox="0 0 1000 20" preserveAspectRatio="none">
+          <polygon
+            points={[...new Set(fill.map(([at, y]) => `${Math.round(1_000 * at)} ${Math.round(20 * y)}`))].join(" ")}
+          />
         </svg>
       )}
       <rect className={kind} x={percent(x)} width={percent(width)} height="100%" rx="2" />

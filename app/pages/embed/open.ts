@@ -1,6 +1,7 @@
 /** Loads the story or run that an embed's options name, and starts it according to `start`. */
 import { currentLang } from "../../i18n/store.ts";
 import { isControl } from "../../playback/replay/controls.ts";
+import { isChallengeLink } from "../../shared/link/fragment.ts";
 import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { applyAppearance } from "./appearance.ts";
@@ -51,21 +52,27 @@ async function nearestStory(id: string): Promise<string | undefined> {
 export async function openOther({
   story,
   control,
+  challenge,
   s,
   file,
-}: Pick<EmbedOptions, "story" | "control" | "file"> & { readonly s?: string }): Promise<void> {
-  if ([story, control, s, file].filter((source) => source !== undefined).length !== 1)
-    throw new RequestError({ rule: "invalid", field: "story", problem: "one of story, control, s and file" });
+}: Pick<EmbedOptions, "story" | "control" | "challenge" | "file"> & { readonly s?: string }): Promise<void> {
+  if ([story, control, challenge, s, file].filter((source) => source !== undefined).length !== 1)
+    throw new RequestError({
+      rule: "invalid",
+      field: "story",
+      problem: "one of story, control, challenge, s and file",
+    });
   if (control !== undefined && !CONTROL_NAMES.includes(control))
     throw new RequestError({ rule: "unknown-control", allowed: CONTROL_NAMES });
   const link = s?.includes("s=") ? s : `#s=${s}`;
-  const decoded = s === undefined ? null : (await import("../../shared/link/link.ts")).decodeLink(link);
+  const decoded =
+    s === undefined || isChallengeLink(link) ? null : (await import("../../shared/link/link.ts")).decodeLink(link);
   if (decoded?.ok === false) throw new RequestError({ rule: "bad-link", ...decoded.problem });
   const kept = Object.entries(useFrame.getState().options).filter(([name]) =>
     ["lang", "theme", "size", "show", "act", "keys"].includes(name),
   );
-  const source =
-    file !== undefined ? { file } : story !== undefined ? { story } : control !== undefined ? { control } : { link };
+  const named = Object.entries({ story, control, challenge, file }).filter(([, value]) => value !== undefined);
+  const source = s === undefined ? Object.fromEntries(named) : { link };
   const options: EmbedOptions = { ...Object.fromEntries(kept), ...source };
   const show = await contentFor(options);
   if (show === null) throw new RequestError({ rule: "unknown-story", allowed: STORY_IDS });
@@ -75,6 +82,7 @@ export async function openOther({
 
 async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
   const { story, file, link, src } = options;
+  if (await isChallenge(options)) return await (await import("./challenge.tsx")).challengeContent(options);
   const slider = options.control === undefined ? null : await loadControlBundle(options.control);
   if (slider !== null) return new StoryContent({ bundle: slider, page: null }, options);
   const source = file ?? link;
@@ -90,6 +98,11 @@ async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
     if (subject !== null) return new StoryContent(subject, options);
   }
   return await (await import("./live/content.tsx")).liveContent(options, (id) => openOther({ story: id }).then(play));
+}
+
+async function isChallenge({ challenge, file, link }: EmbedOptions): Promise<boolean> {
+  if (file !== undefined) return await (await import("../../shared/link/run-file.ts")).isChallengeFile(file);
+  return challenge !== undefined || (link !== undefined && isChallengeLink(link));
 }
 
 function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions: readonly InvalidOption[]): void {

@@ -32,6 +32,7 @@ const MarkText = v.pipe(
 const OWN = {
   src: v.pipe(v.string(), v.nonEmpty()),
   control: v.string(),
+  challenge: v.string(),
   value: v.pipe(v.string(), v.regex(/^\d+$/), v.transform(Number)),
   at: MarkText,
   until: MarkText,
@@ -51,6 +52,7 @@ const ALLOWED: Readonly<Record<string, readonly (string | number)[]>> = {
   story: [],
   s: [],
   control: [],
+  challenge: [],
   value: ["0, 1, 2…"],
   at: MARKS,
   until: MARKS,

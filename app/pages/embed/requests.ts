@@ -31,6 +31,7 @@ const FIELDS: Readonly<Record<Request["type"], v.ObjectEntries>> = {
   open: {
     story: maybe(StorySchema),
     control: maybe(v.string()),
+    challenge: maybe(v.string()),
     s: maybe(v.pipe(v.string(), v.maxLength(LINK_LENGTH_MAX))),
     file: maybe(v.blob()),
   },

@@ -1,13 +1,19 @@
+import type { ReactNode } from "react";
 import { type FailureKind, failureIn, hasThrown, type LabTrialRun } from "../../../engine/lab-stories.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { describeRun } from "./describe.ts";
-import { runTitle } from "./headline.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
-import { RunActions } from "./run-actions.tsx";
+
+interface Props {
+  readonly run: LabTrialRun;
+  readonly property: FailureKind;
+  /** The ways to take the run further. */
+  readonly children: ReactNode;
+}
 
 /** The selected cell's run in a few sentences. */
-export function Counterexample({ run, property }: { readonly run: LabTrialRun; readonly property: FailureKind }) {
+export function Counterexample({ run, property, children }: Props) {
   const [messages, lang] = [useMessages(SEARCH_MESSAGES), useLang()];
   const failure = failureIn(run, property);
   const passed = property === "no-progress" && hasThrown(run) ? "throws" : "held";
@@ -23,7 +29,7 @@ export function Counterexample({ run, property }: { readonly run: LabTrialRun; r
       <p>
         <strong>{effect}</strong>
       </p>
-      <RunActions {...{ run, failure }} title={runTitle(run, property, lang) ?? messages.examples.held} />
+      {children}
     </section>
   );
 }

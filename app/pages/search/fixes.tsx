@@ -68,7 +68,9 @@ function CheckedOffers(props: CheckedProps) {
   const [first, second] = run.trial.faults;
   const changed = useMemo(() => specFor(spec, fix[1]), [spec, fix]);
   // Pairs are only sampled, so a search that misses this one would prove nothing.
-  const [, { singles }, results] = useSearch(changed, isDue && second === undefined, first?.kind ?? "none");
+  const kind = first?.kind;
+  const rows = useMemo(() => (kind === undefined ? [] : [kind]), [kind]);
+  const [, { singles }, results] = useSearch(changed, isDue && second === undefined, rows);
   const isOver = second !== undefined || singles.status !== "running";
   const outlook: Outlook =
     singles.status === "done" && results !== null

@@ -25,6 +25,7 @@ import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./page.module.css";
 import { Progress } from "./progress.tsx";
 import { CardNotes, CardSummary, ReportCard, type Selection, selectionOf } from "./report-card.tsx";
+import { RunActions } from "./run-actions.tsx";
 import { RunView } from "./run-view.tsx";
 import { Scope } from "./scope.tsx";
 import { type LabSpec, useSearch } from "./search.ts";
@@ -86,7 +87,15 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
             <Headline title={headline ?? messages.headlines.running} />
           </div>
           {picker}
-          {shown && <Counterexample run={shown} property={property} />}
+          {shown && (
+            <Counterexample run={shown} property={property}>
+              <RunActions
+                run={shown}
+                failure={failureIn(shown, property)}
+                title={runTitle(shown, property, lang) ?? messages.examples.held}
+              />
+            </Counterexample>
+          )}
           {run instanceof Error ? <p role="alert">{messages.notOpened(run.message)}</p> : null}
           {lab.source ? null : <Fixes {...{ spec, card, property, onLab }} pass={findings.singles} run={shown} />}
           <CompareWith lab={lab} value={other} onChange={setOther} />

@@ -155,7 +155,8 @@ it.each(["pg-row-mended", "pg-advisory-mended"])(
 );
 
 const caseLab = (id: string) => searchedLab(ALL_STORIES.find((story) => story.id === id)!.spec.config.lab!);
-const rowOf = (lab: LabConfig, row: CardRow) => reportCardOf(resultsOf(searchOf(lab, { only: row })));
+const rowOf = (lab: LabConfig, row: CardRow) =>
+  reportCardOf(resultsOf(searchOf(lab, { only: row === "none" ? [] : [row] })));
 
 /** The run that the page shows for a cell. */
 function shownFor(lab: LabConfig, row: CardRow, property: FailureKind) {
@@ -256,7 +257,7 @@ describe("the fair lock from the article, beside a lock with a similar name", ()
 
 it("a program that only throws says so, and its rivals are listed as giving up", () => {
   const lab = defaultLab("etcd-txn-published");
-  const results = resultsOf(searchOf(lab, { only: "partition" }));
+  const results = resultsOf(searchOf(lab, { only: ["partition"] }));
   expect(summaryOf(reportCardOf(results), { ...results, status: "done" }, lab, "en")).toMatch(/throw/);
   expect(results.plan.baselines[0]?.troubles.map(({ ending }) => ending)).toEqual(["gave-up", "gave-up"]);
 });

@@ -104,7 +104,7 @@ export const refusalIn = ({ plan, jobs }: Pass): ClientTrouble | undefined =>
 
 /**
  * @param isDue false while the search has to wait for another, which would otherwise share the cores with it
- * @param only the one row of the card to search
+ * @param only the rows of the card to search, as a stable reference
  */
 export function useSearch(
   spec: LabSpec,

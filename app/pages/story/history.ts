@@ -4,7 +4,7 @@ import * as v from "valibot";
 import { CommandSchema, integer } from "../../../engine/index.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
-import { finishStep } from "../../shared/progress.ts";
+import { finishSteps } from "../../shared/progress.ts";
 import { currentEntry, updateEntry } from "../../shared/url/history.ts";
 import { queryParam, setQuery } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
@@ -44,7 +44,7 @@ function keepProgress(player: ReplayPlayback): void {
   const check = (): void => {
     if (isDone || player.state.posterAge !== null || sceneIndex(player.state) !== script.scenes.length - 1) return;
     isDone = true;
-    finishStep(id);
+    finishSteps(id);
   };
   check();
   player.subscribe(check);

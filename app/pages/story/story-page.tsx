@@ -1,6 +1,7 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
 import { COURSE, NARRATED_STORIES } from "virtual:stories";
 import { type ReactNode } from "react";
+import { pathOfStep } from "../../../engine/replay.ts";
 import { topicAndTitle } from "../../i18n/messages.ts";
 import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
@@ -122,9 +123,9 @@ function Offers({ offer }: OwnParts) {
       {later.length > 0 || offer ? (
         offer
       ) : (
-        <a className={css["offer"]} href={siteUrl(next === undefined ? "stories/" : `?story=${next.id}`)}>
-          {next === undefined ? strings.stories : strings.of(next.title)}{" "}
-          {next === undefined ? null : <small>{strings.nextStory(place + 1, COURSE.length)}</small>}
+        <a className={css["offer"]} href={siteUrl(pathOfStep(COURSE[place]))}>
+          {next ? strings.of(next.title) : place < COURSE.length ? strings.challenge : strings.stories}{" "}
+          {place === COURSE.length ? null : <small>{strings.nextStory(place + 1, COURSE.length)}</small>}
         </a>
       )}
       {first === 0 ? null : (

@@ -224,12 +224,12 @@ export class ReplayPlayer implements ReplayPlayback {
 
   async step(kind: StepKind): Promise<void> {
     const { replay, at } = this.state;
-    this.#stopAt(Math.min(...stepTimes(replay, kind).filter((time) => time > at)));
+    this.stopAt(Math.min(...stepTimes(replay, kind).filter((time) => time > at)));
   }
 
   async stepBack(kind: StepKind): Promise<void> {
     const { replay, at } = this.state;
-    this.#stopAt(Math.max(...stepTimes(replay, kind).filter((time) => time < at)));
+    this.stopAt(Math.max(...stepTimes(replay, kind).filter((time) => time < at)));
   }
 
   async show(scene: number): Promise<void> {
@@ -306,12 +306,23 @@ export class ReplayPlayer implements ReplayPlayback {
     this.store.setState({ atBaseSpeed, timeScale, ...position, posterAge: null });
   }
 
+  protected stopAt(at: Micros): void {
+    this.pause();
+    this.scrub(exactlyAt(this.state.timeScale, at));
+  }
+
   protected playheadAt(playbackTime: number): ReplayPlayhead {
     return playhead(this.state.timeScale, playbackTime);
   }
 
   protected record(plot: Plot, actions: readonly RecordedAction[]): Promise<Replay> {
     return this.compute((engine) => engine.recordReplay(plot, actions));
+  }
+
+  /** The constructor calls this too. */
+  protected arrange(replay: Replay, index: number): Pick<ReplayState, "chapter" | "timeScale"> {
+    const chapter = layOut(this.story.script, index, replay);
+    return { chapter, timeScale: timeScaleOf(chapter, this.story.script.speed) };
   }
 
   /** Shows a scene of the script in a replay that has already been computed. */
@@ -322,11 +333,6 @@ export class ReplayPlayer implements ReplayPlayback {
   async #alternatives() {
     const { state } = this;
     return (await import("./alternatives.ts")).alternativesOf(this.story, state, isFinished(state));
-  }
-
-  #stopAt(at: Micros): void {
-    this.pause();
-    this.scrub(exactlyAt(this.state.timeScale, at));
   }
 
   /** @returns null if the engine failed, or if a later request has replaced this one */
@@ -356,9 +362,8 @@ export class ReplayPlayer implements ReplayPlayback {
   }
 
   #layOut(replay: Replay, index: number): Omit<ReplayState, keyof ReplayPlayhead | "playing" | "posterAge"> {
-    const chapter = layOut(this.story.script, index, replay);
-    const timeScale = timeScaleOf(chapter, this.story.script.speed);
-    return { replay, chapter, timeScale, atBaseSpeed: [], pending: null, failed: false, undone: null, isHinted: false };
+    const arranged = this.arrange(replay, index);
+    return { replay, ...arranged, atBaseSpeed: [], pending: null, failed: false, undone: null, isHinted: false };
   }
 
   #posterTime(timeScale: TimeScale): number {

@@ -6,7 +6,7 @@ declare module "virtual:stories" {
     /** Loads the story's `StoryBundle`. */
     readonly load: () => Promise<{ readonly default: unknown }>;
   }[];
-  /** Their ids in the order of the course. Only the site has it, and not the player. */
+  /** The ids of the course's steps, in order. Only the site has it, and not the player. */
   export const COURSE: readonly string[];
 }
 

@@ -67,6 +67,14 @@ export function isStoryLink(text: string): boolean {
   return "body" in found && hasStory(found.body);
 }
 
+/** A run's JSON has no field of this name, except inside a request that a terminal sends. */
+export const hasChallenge = (json: string): boolean => /"challenge"\s*:/.test(json) && !/"hash"\s*:/.test(json);
+
+export function isChallengeLink(text: string): boolean {
+  const found = unpackFragment(text);
+  return "body" in found && hasChallenge(found.body);
+}
+
 /** Engine 7 rejects links with any other field, and cannot report that they come from a newer release. */
 const ENGINE_7_FIELDS = {
   body: "v seed config commands at n hash view",

@@ -48,7 +48,10 @@ export async function encodeLink(
   const body = bodyOf(run);
   // Never issue a link that could not be opened again.
   const checked = parseRun(body, LINK_LIMITS);
-  if (!checked.ok) return checked;
+  return checked.ok ? await packLink(body) : checked;
+}
+
+export async function packLink(body: unknown): Promise<LinkResult<string>> {
   const json = new Blob([JSON.stringify(body)]);
   if (json.size > UNPACKED_BYTES_MAX) return tooLarge(UNPACKED_BYTES_MAX);
   const packed = await new Response(json.stream().pipeThrough(new CompressionStream("deflate-raw"))).arrayBuffer();
@@ -58,10 +61,15 @@ export async function encodeLink(
 
 /** @param text a URL, a fragment with or without `#`, or text that contains one */
 export function decodeLink(text: string): LinkResult<SharedRun> {
+  const body = unpackLink(text);
+  return body.ok ? parseRun(body.value, LINK_LIMITS) : body;
+}
+
+/** The link's JSON, which is not yet validated. */
+export function unpackLink(text: string): LinkResult<unknown> {
   const found = unpackFragment(text);
   if (found.is === "too-large") return tooLarge(found.limit);
-  if (found.is !== "whole") return refuse({ why: found.is });
-  return parseRun(JSON.parse(found.body), LINK_LIMITS);
+  return found.is === "whole" ? { ok: true, value: JSON.parse(found.body) } : refuse({ why: found.is });
 }
 
 export function parseRun(body: unknown, limits: RunLimits): LinkResult<SharedRun> {

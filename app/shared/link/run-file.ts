@@ -1,7 +1,8 @@
 /** Encodes and decodes run files: a link's body as plain JSON, with higher limits. Files are as untrusted as links. */
 import { bodyOf, FILE_LIMITS, jsonErrorIn, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
-import { hasStory } from "./fragment.ts";
+import { hasChallenge, hasStory } from "./fragment.ts";
 import { type LinkResult, refuse, parseRun, type SharedRun, tooLarge } from "./link.ts";
+import { textOf } from "./text-of.ts";
 
 export function encodeFile(run: RunToShare): LinkResult<Blob> {
   const checked = parseRun(bodyOf(run), FILE_LIMITS);
@@ -19,14 +20,8 @@ export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (!/"lockstep"\s*:\s*"?\d/.test(text)) return refuse({ why: "not-a-link" });
   if (partsIn(text) > PARTS_MAX) return refuse({ why: "too-large", of: "commands", limit: FILE_LIMITS.commands });
   const json = parseObject(text);
-  if (json === null) {
-    const { line, column, isCut } = jsonErrorIn(text) ?? {};
-    // A file that still has its last line was edited, not truncated.
-    return refuse(
-      isCut && !/\n}\s*$/.test(text) ? { why: "cut" } : { why: "damaged", detail: `line ${line}, column ${column}` },
-    );
-  }
-  const { lockstep: form, ...body } = json;
+  if (!json.ok) return json;
+  const { lockstep: form, ...body } = json.value;
   if (form === RUN_FILE_FORM) return parseRun(body, FILE_LIMITS);
   if (Number.isInteger(form) && Number(form) > RUN_FILE_FORM) return refuse({ why: "newer" });
   return refuse(
@@ -40,18 +35,19 @@ export async function isStoryFile(file: Blob): Promise<boolean> {
   return file.size <= FILE_LIMITS.bytes && hasStory(await textOf(file));
 }
 
-/** Windows editors and PowerShell's redirection save UTF-16, with a byte order mark. */
-async function textOf(file: Blob): Promise<string> {
-  // Reading fails for a folder or a deleted file.
-  const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)));
-  return new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+export async function isChallengeFile(file: Blob): Promise<boolean> {
+  return file.size <= FILE_LIMITS.bytes && hasChallenge(await textOf(file));
 }
 
-function parseObject(text: string): Readonly<Record<string, unknown>> | null {
+export function parseObject(text: string): LinkResult<Readonly<Record<string, unknown>>> {
   try {
-    return JSON.parse(text) as Record<string, unknown>;
+    return { ok: true, value: JSON.parse(text) as Record<string, unknown> };
   } catch {
-    return null;
+    const { line, column, isCut } = jsonErrorIn(text) ?? {};
+    // A file that still has its last line was edited, not truncated.
+    return refuse(
+      isCut && !/\n}\s*$/.test(text) ? { why: "cut" } : { why: "damaged", detail: `line ${line}, column ${column}` },
+    );
   }
 }
 

@@ -9,8 +9,11 @@ export const MANIFEST = "manifest";
 /** The id of the element that holds a standalone file's story. */
 export const STORY_BLOCK = "included-story";
 
-/** Code that a copy of the player may omit. `live` embeds a run without scenes, `cases` is the catalogue, and `control` draws sliders. */
-export type Part = "live" | "cases" | "control" | `story:${string}` | `system:${string}`;
+/**
+ * Code that a copy of the player may omit. `live` embeds a run without scenes, `cases` is the catalogue, `control` draws
+ * sliders, and `challenge` reads and plays challenges.
+ */
+export type Part = "live" | "cases" | "control" | "challenge" | `story:${string}` | `system:${string}`;
 
 /** The runtime for a user's program. It is large, so the site's self-contained pages load it from `player/`. */
 export const isGuest = (part: Part | undefined): boolean => part?.startsWith("system:guest-") === true;

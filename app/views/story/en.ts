@@ -4,6 +4,7 @@ import { LAB_EN } from "./stage/en.ts";
 
 export const EN = {
   stories: "All stories",
+  challenge: "Take a challenge",
   lead: "Lockstep simulates Raft, etcd and distributed locks, for you to break.",
   licences: "Licences",
   takeOver: "Take over",
@@ -20,7 +21,7 @@ export const EN = {
   scenes: "Scenes",
   scene: (n: number, title: string) => `Scene ${n}: ${title}`,
   nextScene: "Next scene",
-  nextStory: (step: number, of: number) => `Next story: step ${step} of ${of}`,
+  nextStory: (step: number, of: number) => `Next: step ${step} of ${of}`,
   slider: "Slider:",
   more: "More:",
   onlyOther: "Parts of this story are not in English yet, and are shown in Chinese.",

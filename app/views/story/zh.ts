@@ -3,6 +3,7 @@ import { LAB_ZH } from "./stage/zh.ts";
 
 export const ZH: typeof EN = {
   stories: "全部场景",
+  challenge: "来一个挑战",
   lead: "Lockstep 模拟 Raft、etcd 和分布式锁，等你来亲手弄坏。",
   licences: "许可证",
   takeOver: "接管",
@@ -18,7 +19,7 @@ export const ZH: typeof EN = {
   scenes: "步骤",
   scene: (n, title) => `第 ${n} 步：${title}`,
   nextScene: "下一步",
-  nextStory: (step, of) => `下一个场景：第 ${step} 课，共 ${of} 课`,
+  nextStory: (step, of) => `接下来：第 ${step} 课，共 ${of} 课`,
   slider: "滑块：",
   more: "延伸：",
   onlyOther: "这个场景有些部分还没有中文，暂用英文讲述。",

@@ -84,6 +84,24 @@ export const MAJORITY_STORIES = [
     expect: { leaders: [N1, N2], violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
   },
   {
+    id: "early-read",
+    rule: "read-before-first-commit",
+    spec: cluster(10),
+    commands: [
+      breakRule(0, "read-before-first-commit", { preVote: true }),
+      write(300, "old", N1),
+      // n1 commits a write with n2, and is cut off before n2 hears of the commit.
+      partition(440, [N1, N2], [N3]),
+      write(450, "new", N1),
+      partition(490, [N1], [N2, N3]),
+      // n2 is elected. n3 confirms that at once, but needs a second round trip to store its entries.
+      read(730, N2),
+    ],
+    kept: { broken: [] },
+    endsAt: 900 * MS,
+    expect: { leaders: [N1, N2], violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
+  },
+  {
     id: "paused-leader",
     rule: null,
     spec: cluster(10),

@@ -218,13 +218,14 @@ export function callsAt({ account }: Replay, at: Micros): RegisterCall[] {
     .map((call) => (at < (call.answeredAt ?? at) ? { ...call, outcome: "pending" } : call));
 }
 
-/** Whether a read returned neither the last write acknowledged before it nor any write that may be concurrent. */
-export function isStale({ does, value, outcome, askedAt, answeredAt }: RegisterCall, replay: Replay): boolean {
+/** Whether a read returned a value that a write had replaced before the read began. Concurrent writes have no order. */
+export function isStale({ does, value, outcome, askedAt }: RegisterCall, replay: Replay): boolean {
   if (does !== "read" || outcome !== "done") return false;
-  const writes = callsAt(replay, answeredAt ?? askedAt).filter((call) => call.does === "write");
-  const settled = writes.findLastIndex((write) => write.outcome === "done" && (write.answeredAt ?? askedAt) <= askedAt);
-  const possible = writes.filter((write, i) => i >= settled || write.outcome !== "done");
-  return settled >= 0 && possible.every((write) => write.value !== value);
+  const writes = replay.account.requests.filter((call) => call.does === "write");
+  const isDoneBy = (write: RegisterCall, at: Micros): boolean =>
+    write.outcome === "done" && (write.answeredAt ?? at) <= at;
+  const settled = writes.findLast((write) => isDoneBy(write, askedAt));
+  return settled !== undefined && writes.every((write) => write.value !== value || isDoneBy(write, settled.askedAt));
 }
 
 /** Whether two servers have committed different entries at the same log index. */

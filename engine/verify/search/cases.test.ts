@@ -17,7 +17,7 @@ const labOf = (id: string) => ALL_STORIES.find((story) => story.id === id)!.spec
 
 /** Searches the row until it shows every failure, and returns the cells of those that it does not show. */
 function missedIn(lab: LabConfig, row: CardRow, fails: FailingCase["fails"]) {
-  const search = searchOf(lab, { only: row });
+  const search = searchOf(lab, { only: row === "none" ? [] : [row] });
   const jobs: LabTrialResult[][] = [];
   const missed = () =>
     reportCardOf({ plan: search.plan, jobs, isRunning: false }).filter(

@@ -17,6 +17,7 @@ import { contendersOf } from "./lab-setups.ts";
 import { timingOf } from "./lab-timing.ts";
 import type { FailureKind, InjectedLabFault, LabFailure, LabTrialResult } from "./lab-types.ts";
 import { FINAL_STATES, overlapIn, propertiesAtRisk, shutOutIn, staleWriteIn, troublesIn } from "./lab-verdicts.ts";
+import { workIn } from "./lab-work.ts";
 
 export interface MonitorCheckpoint {
   readonly fold: unknown;
@@ -130,6 +131,7 @@ export class LabMonitor {
         .sort((a, b) => a.at - b.at),
       atRisk: propertiesAtRisk(run).filter((kind) => checkedIn(this.#lab).includes(kind)),
       troubles: troublesIn(run).filter(({ client, ending }) => ending !== "never" || !this.#abandoned.has(client)),
+      work: workIn(this.#lab, history),
     };
   }
 

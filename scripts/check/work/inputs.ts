@@ -52,6 +52,8 @@ const bodyFrames = (start: string): Syntax["frames"] =>
     "commands":[{"n":1,"at":1,"command":{"type":"partition","groups":[…["n2"]]}}]
   `).map(([before, after]) => [`{${start}${RUN},${before}`, `${after}}`]);
 
+const CHALLENGE = `"challenge":1,"kind":"break","title":"a","task":"a","faults":1,"start":{"seconds":1},"actions":[{"do":"crash"}],"goals":[{"text":"a","when":{"is":"overlap"}}],"solution":[{"at":0,"do":"crash","on":"n1"}]`;
+
 export const SYNTAXES = {
   "console lines": { parser: "console", pieces: [...COMMON, ...SHELL], frames: SHELL_FRAMES },
   "pasted transcripts": { parser: "transcript", pieces: [...COMMON, ...SHELL], frames: SHELL_FRAMES },
@@ -99,6 +101,21 @@ export const SYNTAXES = {
     encode: (body) => `#s=1.${deflateRawSync(body).toString("base64url")}`,
   },
   "story files": { parser: "file", pieces: BODY, frames: bodyFrames('"lockstep":1,') },
+  "challenge files": {
+    parser: "challenge",
+    pieces: [
+      ...COMMON,
+      ...words(
+        `"a": "a§":1, "a§":{}, {"a": {"is":"overlap"}, {"is":"not","fact": "n1", {on} {"at":0,"do":"crash","on":"n1"},`,
+      ),
+    ],
+    frames:
+      frames(`… "title":"…" "start":{"seconds":1,"cluster":{…"members":3}} "start":{"seconds":1,"lock":{…"program":"etcd-txn-retry"}}
+      "goals":[{"text":"a","when":{"is":"all","facts":[…{"is":"free"}]}}] "solution":[…{"at":0,"do":"crash","on":"n1"}]
+      "actions":[{"do":"a","label":"a","on":["n1","n2"],"command":{"type":"crash","process":"…"}}]`).map(
+        ([before, after]) => [`{${CHALLENGE},${before}`, `${after}}`],
+      ),
+  },
 } satisfies Record<string, Syntax>;
 
 export function recipesOf(syntax: Syntax): fc.Arbitrary<Recipe> {

@@ -1,4 +1,5 @@
 /** Each parser that we wrote, as a function of its text. `work.test.ts` bundles this file and counts its steps. */
+import { readChallengeFile } from "../../../app/shared/challenge/file.ts";
 import { decodeLink } from "../../../app/shared/link/link.ts";
 import { mayHavePasswords } from "../../../app/shared/link/passwords.ts";
 import { decodeFile } from "../../../app/shared/link/run-file.ts";
@@ -69,6 +70,7 @@ const PARSERS = {
     if (run.ok) mayHavePasswords([run.value]);
   },
   file: (text: string): Promise<unknown> => decodeFile(new Blob([text])),
+  challenge: (text: string): Promise<unknown> => readChallengeFile(new Blob([text])),
 };
 
 // The bundle is a script, which has no exports.

@@ -108,15 +108,14 @@ function label(style: DrawStyle, content: string, { edge, fill }: BandLook, { x,
 
 export function drawTicks(style: DrawStyle, { from, to, xOf }: TimeAxis, y: number): Shapes {
   const count = Math.max(2, (xOf(to) - xOf(from)) / 110);
+  const seconds = ticks(from / SECOND, to / SECOND, count);
   return [
     path(`M${xOf(from)} ${y}H${xOf(to)}`, stroke(style["line-strong"], 1)),
-    ticks(from / SECOND, to / SECOND, count).map((second) => {
+    path(seconds.map((second) => `M${xOf(second * SECOND)} ${y}v4`).join(""), stroke(style.mark, 1)),
+    seconds.map((second) => {
       const x = xOf(second * SECOND);
       const type = { size: 11, fill: style["ink-2"], anchor: x > xOf(to) - 20 ? "end" : "middle" } as const;
-      return [
-        path(`M${x} ${y}v4`, stroke(style.mark, 1)),
-        text(style.strings.seconds(String(second)), x, y + 13, type),
-      ];
+      return text(style.strings.seconds(String(second)), x, y + 13, type);
     }),
   ];
 }

@@ -1,10 +1,25 @@
 /** Shows the reader's progress in the course. */
-import { currentStep, finishedSteps } from "../../../shared/progress.ts";
+import { currentStep, finishedSteps, importProgress, progressFile } from "../../../shared/progress.ts";
+import { saveFile } from "../../../shared/ui/save-file.ts";
 import { all, one } from "./document.ts";
 
+const stepIds = (): string[] => all(".course li").map(({ dataset }) => dataset["step"] ?? "");
+
+export function initProgressFiles(): void {
+  const input = one(".progress input") as HTMLInputElement;
+  const add = async (file: File): Promise<void> => {
+    const result = await importProgress(file, stepIds());
+    for (const message of all("[data-result]")) message.hidden = message.dataset["result"] !== result;
+    input.value = "";
+    showProgress();
+  };
+  one("#export-progress").addEventListener("click", () => saveFile(progressFile(), "lockstep-progress.json"));
+  one("#import-progress").addEventListener("click", () => input.click());
+  input.addEventListener("change", () => void (input.files?.[0] && add(input.files[0])));
+}
+
 export function showProgress(): void {
-  const rows = all(".course li");
-  const course = rows.map(({ dataset }) => dataset["step"] ?? "");
+  const [rows, course] = [all(".course li"), stepIds()];
   const finished = finishedSteps();
   const current = currentStep(course, finished);
   const hasBegun = course.some((id) => finished.includes(id));

@@ -8,7 +8,7 @@ import { redirectToRepairedUrl } from "../../../shared/url/repair.ts";
 import { LANG_PARAMETER } from "../../../shared/url/site.ts";
 import { all, one, queryValue } from "./document.ts";
 import { initChooser } from "./chooser.ts";
-import { showProgress } from "./course.ts";
+import { initProgressFiles, showProgress } from "./course.ts";
 import { initSnippet } from "./snippet.ts";
 import { addSaveButtons } from "./save-buttons.ts";
 
@@ -20,6 +20,7 @@ addEventListener("DOMContentLoaded", () => {
   if (all(".missing").length > 0 && !redirectToRepairedUrl()) adaptToUrl();
   if (all(".list").length > 0) {
     showProgress();
+    initProgressFiles();
     // Back may restore the page as it was before the reader finished a story.
     addEventListener("pageshow", showProgress);
   }

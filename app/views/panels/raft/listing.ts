@@ -69,6 +69,7 @@ export const LISTING: readonly { readonly when: Localized; readonly lines: reado
   {
     when: ["On a read (leader)", "收到读请求（领导者）"],
     lines: [
+      { code: "wait until committed(own_term)", rule: "read-before-first-commit" },
       { code: "wait until quorum(heartbeats)", rule: "read-without-quorum" },
       { code: "reply(committed_state)", notes: ["read-answered"] },
     ],

@@ -51,7 +51,7 @@ export function Stage() {
         {open && programs.length > 0 ? <LockQueueTable /> : null}
         {open && programs.length === 0 ? extra && <extra.ClusterData /> : null}
       </div>
-      <FaultButtons open={open} />
+      {player.story.script.staging?.isChallenge ? null : <FaultButtons open={open} />}
       {open ? null : layout === "crowd" ? extra && <extra.Crowd /> : <Cards inRow={layout === "row"} />}
     </section>
   );

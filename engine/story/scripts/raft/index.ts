@@ -1,4 +1,5 @@
 import type { ScriptedStory } from "../../story.ts";
+import { ADD_A_MEMBER } from "./add-a-member.ts";
 import { CRASH_THE_LEADER } from "./crash-the-leader.ts";
 import { FIGURE_8 } from "./figure-8.ts";
 import { FIRST_ELECTION } from "./first-election.ts";
@@ -18,5 +19,6 @@ export const RAFT_STORIES: readonly ScriptedStory[] = [
   LOG_REPAIR,
   FIGURE_8,
   PRE_VOTE,
+  ADD_A_MEMBER,
   STALE_READ,
 ];

@@ -119,6 +119,7 @@ export const STALE_READ: ScriptedStory = {
       },
     ],
     cases: {
+      "early-read": ["A new leader that reads too early", "新领导者读得太早"],
       "paused-leader": ["Lease-based reads on a paused leader", "租约读遇上停顿的领导者"],
     },
   },

@@ -2,7 +2,7 @@ import { useMemo } from "react";
 import type { RegisterCall } from "../../../../../engine/index.ts";
 import { callsAt, isStale } from "../../../../../engine/replay.ts";
 import { useMessages } from "../../../../i18n/store.ts";
-import { useReplayFrame, useReplayState } from "../../../../playback/replay/use.ts";
+import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../../playback/replay/use.ts";
 import "../../../../shared/ui/css.ts";
 import { useSize } from "../../../../shared/ui/use-size.ts";
 import { Transcript } from "../../../stage/console/transcript.tsx";
@@ -22,10 +22,11 @@ export function ClusterData() {
   const replay = useReplayState((state) => state.replay);
   const { account, store } = replay;
   const { scenes } = useReplayState(({ chapter }) => chapter);
+  const isChallenge = useReplayPlayback().story.script.staging?.isChallenge === true;
   if (store === undefined)
-    return !showsLogs(replay, scenes) ? null : (
+    return !isChallenge && !showsLogs(replay, scenes) ? null : (
       <div className={css["panel"]}>
-        {account.requests.length === 0 ? null : <Calls />}
+        {account.requests.length === 0 && !isChallenge ? null : <Calls />}
         <Logs />
       </div>
     );
@@ -33,7 +34,11 @@ export function ClusterData() {
   return (
     <div className={css["panel"]} data-store="">
       {hasConsole ? <Console /> : null}
-      {isSinglePut(store) ? <PutProgress /> : <Store rows={hasConsole ? STORE_ROWS.shared : STORE_ROWS.alone} />}
+      {isSinglePut(store) && !isChallenge ? (
+        <PutProgress />
+      ) : (
+        <Store rows={hasConsole ? STORE_ROWS.shared : STORE_ROWS.alone} />
+      )}
     </div>
   );
 }

@@ -1,0 +1,134 @@
+/** The fault budget, and the actions that spend it. */
+import { useEffect, useRef, useState } from "react";
+import {
+  type Action,
+  actionsOf,
+  type BreakChallenge,
+  costOf,
+  isUsualAction,
+  type Offer,
+  offerOf,
+} from "../../../../engine/challenge.ts";
+import { processName } from "../../../../engine/index.ts";
+import type { Lang } from "../../../i18n/lang.ts";
+import { localize } from "../../../i18n/messages.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
+import { useReplayFrame } from "../../../playback/replay/use.ts";
+import { ChallengeMark } from "../../../shared/ui/challenge-mark.tsx";
+import { useStoryStrings } from "../../../views/story/messages.ts";
+import { formatInstant } from "../../../views/story/strings.ts";
+import css from "../challenge.module.css";
+import { CHALLENGE_MESSAGES } from "../messages.ts";
+import { useChallenge } from "./use.ts";
+
+const verbOf = ({ label, do: name }: Action, lang: Lang): string =>
+  label ? localize(label, lang) : isUsualAction(name) ? CHALLENGE_MESSAGES[lang].verbs[name] : name;
+
+const nameOf = ({ action, on }: Offer, lang: Lang): string =>
+  `${verbOf(action, lang)} ${on === undefined ? "" : processName(on)}`.trim();
+
+export function bestKnown(challenge: BreakChallenge): number {
+  const actions = actionsOf(challenge, challenge.solution);
+  return Array.isArray(actions) ? costOf(challenge, actions) : challenge.faults;
+}
+
+export function Faults() {
+  const [messages, strings] = [useMessages(CHALLENGE_MESSAGES), useStoryStrings()];
+  const [{ challenge }, { replay, at: now }] = [useChallenge(), useReplayFrame()];
+  const used = replay.userActions.flatMap(({ at, command }) => {
+    const offer = at <= now ? offerOf(challenge, command) : undefined;
+    return offer ? Array.from({ length: offer.action.cost }, () => ({ at, name: nameOf(offer, strings.lang) })) : [];
+  });
+  if (challenge.faults === 0) return null;
+  return (
+    <section className={css["faults"]} aria-label={messages.faults}>
+      <h2>
+        {messages.faults} <small>{messages.used(used.length, challenge.faults)}</small>{" "}
+        <small>{messages.best(bestKnown(challenge))}</small>
+      </h2>
+      <ul data-many={challenge.faults > 3 ? "" : undefined}>
+        {Array.from({ length: challenge.faults }, (_, i) => used[i]).map((fault, i) => (
+          <li key={i} data-used={fault && ""} title={fault?.name}>
+            <ChallengeMark kind="break" />
+            <span>{fault?.name ?? messages.unused}</span> <small>{fault && formatInstant(strings, fault.at, 2)}</small>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** An action with several targets first asks for one. The question covers the buttons, so nothing moves. */
+export function Actions() {
+  const [messages, lang, player] = [useMessages(CHALLENGE_MESSAGES), useLang(), useChallenge()];
+  const frame = useReplayFrame();
+  const [asked, setAsked] = useState<{ readonly action: Action; readonly opener: HTMLElement } | null>(null);
+  const question = useRef<HTMLFieldSetElement>(null);
+  useEffect(() => {
+    question.current?.querySelector<HTMLElement>("button:not([aria-disabled=true])")?.focus();
+    return () => asked?.opener.focus();
+  }, [asked]);
+  const offersOf = (action: Action): Offer[] => action.choices.map((choice) => ({ action, ...choice }));
+  const take = ({ command }: Offer): void => {
+    setAsked(null);
+    void player.dispatch(command);
+  };
+  return (
+    <section className={css["actions"]} aria-label={messages.actions} aria-busy={frame.pending !== null}>
+      <h2>{messages.actions}</h2>
+      <div inert={asked !== null}>
+        {player.challenge.actions.map((action) => {
+          const offers = offersOf(action);
+          const obstacles = offers.map((offer) => player.obstacleTo(offer));
+          const [only, obstacle] = [
+            offers.length === 1 ? offers[0] : undefined,
+            obstacles.every(Boolean) && obstacles[0],
+          ];
+          const choose = (opener: HTMLElement): void => {
+            player.pause();
+            if (only) take(only);
+            else setAsked({ action, opener });
+          };
+          return (
+            <button
+              key={action.do}
+              type="button"
+              aria-disabled={Boolean(obstacle)}
+              onClick={({ currentTarget }) => obstacle || choose(currentTarget)}
+            >
+              <span>{only ? nameOf(only, lang) : `${verbOf(action, lang)}…`}</span>{" "}
+              <small>{obstacle ? messages.obstacles[obstacle] : messages.cost(action.cost)}</small>
+            </button>
+          );
+        })}
+      </div>
+      {asked && (
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+        <fieldset
+          ref={question}
+          aria-label={verbOf(asked.action, lang)}
+          onKeyDown={({ key }) => key === "Escape" && setAsked(null)}
+        >
+          <b aria-hidden>{verbOf(asked.action, lang)}…</b>
+          {offersOf(asked.action).map((offer) => {
+            const obstacle = player.obstacleTo(offer);
+            return (
+              <button
+                key={offer.on}
+                type="button"
+                aria-label={nameOf(offer, lang)}
+                aria-disabled={obstacle !== null}
+                onClick={() => obstacle ?? take(offer)}
+              >
+                {processName(offer.on ?? "")}
+              </button>
+            );
+          })}
+          <button type="button" onClick={() => setAsked(null)}>
+            {messages.cancel}
+          </button>
+        </fieldset>
+      )}
+    </section>
+  );
+}

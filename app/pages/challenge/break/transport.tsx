@@ -1,0 +1,120 @@
+/** Play, step and rewind, the latest event in words, and the lanes with the player's faults. */
+import { useCallback, useState } from "react";
+import { useStore } from "zustand";
+import { offerOf } from "../../../../engine/challenge.ts";
+import { SECOND } from "../../../../engine/index.ts";
+import { narrate } from "../../../../engine/narrator.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
+import { isOver } from "../../../playback/replay/state.ts";
+import { useReplayState } from "../../../playback/replay/use.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import { Icon } from "../../../shared/ui/icon.tsx";
+import { Select } from "../../../shared/ui/select.tsx";
+import { useAsync } from "../../../shared/ui/use-async.ts";
+import { useSize } from "../../../shared/ui/use-size.ts";
+import { ChallengeMark } from "../../../shared/ui/challenge-mark.tsx";
+import { useStoryStrings } from "../../../views/story/messages.ts";
+import { formatInstant } from "../../../views/story/strings.ts";
+import { Lanes } from "../../../views/story/timeline/lanes.tsx";
+import { Playhead, Slider } from "../../../views/story/timeline/playhead.tsx";
+import { ticksFor } from "../../../views/timeline/scale.ts";
+import css from "../challenge.module.css";
+import { CHALLENGE_MESSAGES } from "../messages.ts";
+import { useChallenge, useChallengeValue } from "./use.ts";
+
+export function Transport() {
+  const [messages, strings, player] = [useMessages(CHALLENGE_MESSAGES), useStoryStrings(), useChallenge()];
+  const [grain, setGrain] = useState<keyof typeof messages.grains>("event");
+  const playing = useReplayState((state) => state.playing);
+  const time = useReplayState(({ at }) => formatInstant(strings, at, 3));
+  return (
+    <section className={css["time"]} aria-label={strings.time}>
+      <div className={css["transport"]}>
+        <Button look="solid" square aria-label={playing ? strings.pause : strings.play} onClick={() => player.toggle()}>
+          <Icon name={playing ? "pause" : "play"} />
+        </Button>
+        <Button square aria-label={messages.stepBack} onClick={() => void player.stepBack(grain)}>
+          <Icon name="back" />
+        </Button>
+        <Button square aria-label={messages.stepOn} onClick={() => void player.step(grain)}>
+          <Icon name="forward" />
+        </Button>
+        <Select
+          bare
+          label={messages.stepBy}
+          value={grain}
+          options={Object.entries(messages.grains).map(([value, text]) => ({ value, text }))}
+          onChange={(value) => setGrain(value as typeof grain)}
+        />
+        <b role="timer">{time}</b>
+      </div>
+      <Sentence />
+      <Chart />
+    </section>
+  );
+}
+
+/** A screen reader hears it at each step, but not for every event during playback. */
+function Sentence() {
+  const [messages, strings, player] = [useMessages(CHALLENGE_MESSAGES), useStoryStrings(), useChallenge()];
+  const objection = useStore(player.objection);
+  const playing = useReplayState((state) => state.playing);
+  const sentence = useChallengeValue(({ state, isSolved }) => {
+    const { replay, at, failed } = state;
+    if (failed) return messages.engineFailed;
+    if (isSolved && at === player.goalTimes.at(-1)) return `${messages.solved}.`;
+    if (isOver(state) && !isSolved) return messages.ended;
+    const event = replay.account.events.findLast((one) => 0 < one.at && one.at <= at && narrate(one, replay.account));
+    const title = event && narrate(event, replay.account)?.title;
+    return event && title ? `${formatInstant(strings, event.at, 3)} · ${strings.of(title)}` : messages.begin;
+  });
+  return (
+    <p className={css["sentence"]} role="status" aria-live={playing ? "off" : "polite"}>
+      {objection === null ? sentence : <b>{messages.obstacles[objection]}</b>} <Violation />
+    </p>
+  );
+}
+
+/** The invariants' names are in the sandbox's dictionary, which is loaded only for this. */
+function Violation() {
+  const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
+  const rule = useReplayState(({ replay: { broken }, at }) => (broken && broken.at <= at ? broken.rule : null));
+  const name = useAsync(
+    useCallback(async () => {
+      if (rule === null) return undefined;
+      const { languageOf, loadLang } = await import("../../../i18n/language.ts");
+      await loadLang(lang);
+      return languageOf(lang).find(`check.${rule}`) ?? rule;
+    }, [rule, lang]),
+  );
+  return typeof name === "string" ? <b>{messages.violated + name}</b> : null;
+}
+
+function Chart() {
+  const [strings, { challenge }] = [useStoryStrings(), useChallenge()];
+  const [actions, end] = [
+    useReplayState(({ replay }) => replay.userActions),
+    useReplayState(({ chapter }) => chapter.to),
+  ];
+  const [measure, size] = useSize();
+  const place = (at: number) => ({ left: `${(100 * at) / end}%` });
+  return (
+    <div ref={measure} className={css["chart"]}>
+      <Lanes />
+      <Playhead />
+      <Slider steps={400} />
+      {actions.map(({ at, command }) =>
+        offerOf(challenge, command)?.action.cost ? (
+          <i key={at} style={place(at)}>
+            <ChallengeMark kind="break" />
+          </i>
+        ) : null,
+      )}
+      {ticksFor(end, size?.width ?? 0, 80).map((at) => (
+        <small key={at} style={place(at)} aria-hidden>
+          {strings.seconds(String(at / SECOND))}
+        </small>
+      ))}
+    </div>
+  );
+}

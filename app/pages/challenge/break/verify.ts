@@ -1,0 +1,18 @@
+import { actionsOf, type Move } from "../../../../engine/challenge.ts";
+import type { Lang } from "../../../i18n/lang.ts";
+import type { ChallengePlayback } from "../../../playback/replay/challenge-player.ts";
+import { CHALLENGE_MESSAGES } from "../messages.ts";
+
+/** Words why an answer is not accepted. */
+export type Rejection = (lang: Lang) => string;
+
+/** Replays an answer from the challenge's own start, and shows its outcome. Null if it solves the challenge. */
+export async function replayAnswer(player: ChallengePlayback, moves: readonly Move[]): Promise<Rejection | null> {
+  const actions = actionsOf(player.challenge, moves);
+  await player.restore(Array.isArray(actions) ? actions : [], 0);
+  if (!Array.isArray(actions)) return (lang) => CHALLENGE_MESSAGES[lang].fouls[actions.why](actions.move + 1);
+  if (player.state.failed) return (lang) => CHALLENGE_MESSAGES[lang].engineFailed;
+  if (player.state.replay.userActions.length < actions.length) return (lang) => CHALLENGE_MESSAGES[lang].impossible;
+  player.showOutcome();
+  return player.isSolved ? null : (lang) => CHALLENGE_MESSAGES[lang].unsolved;
+}

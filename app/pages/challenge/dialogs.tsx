@@ -1,0 +1,69 @@
+import { useCallback, useId, useState } from "react";
+import { CopyField } from "../../features/share/copy-field.tsx";
+import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
+import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { Dialog } from "../../shared/ui/dialog.tsx";
+import { useAsync } from "../../shared/ui/use-async.ts";
+import { isLocal, siteUrl } from "../../shared/url/site.ts";
+import css from "./challenge.module.css";
+import { pathOf } from "./links.ts";
+import { CHALLENGE_MESSAGES } from "./messages.ts";
+
+interface ShareProps {
+  readonly source: NamedChallenge["source"];
+  readonly solution: Answer | undefined;
+  readonly onClose: () => void;
+}
+
+export function ShareChallenge({ source, solution, onClose }: ShareProps) {
+  const [messages, share] = [useMessages(CHALLENGE_MESSAGES), useMessages(SHARE_MESSAGES)];
+  const paths = useAsync(
+    useCallback(
+      () => Promise.all([pathOf(source), solution === undefined ? null : pathOf(source, solution)]),
+      [source, solution],
+    ),
+  );
+  const [plain, solved] = Array.isArray(paths) ? paths : [];
+  const site = new URL(".", location.href).href;
+  const attribute = typeof source === "string" ? `challenge="${source}"` : `s="${plain?.split("#s=")[1]}"`;
+  return (
+    <Dialog title={messages.share} close={messages.close} onClose={onClose}>
+      {paths instanceof Error ? <p role="alert">{messages.tooLarge}</p> : null}
+      {solved ? <CopyField label={messages.solutionLink} content={siteUrl(solved)} isSelected /> : null}
+      {plain === undefined ? null : (
+        <>
+          <CopyField label={messages.challengeLink} content={siteUrl(plain)} isSelected={!solved} />
+          <CopyField
+            label={messages.embed}
+            content={`<script src="${site}lockstep.js"></script>\n<lockstep-story ${attribute}></lockstep-story>`}
+          />
+          {isLocal(site) ? <p>{share.local}</p> : null}
+        </>
+      )}
+    </Dialog>
+  );
+}
+
+export function VerifyLink({
+  onLink,
+  onClose,
+}: {
+  readonly onLink: (link: string) => void;
+  readonly onClose: () => void;
+}) {
+  const [messages, id] = [useMessages(CHALLENGE_MESSAGES), useId()];
+  const [link, setLink] = useState("");
+  return (
+    <Dialog title={messages.verify} close={messages.close} onClose={onClose}>
+      <div className={css["paste"]}>
+        <label htmlFor={id}>{messages.paste}</label>
+        <textarea id={id} rows={4} value={link} onChange={({ target }) => setLink(target.value)} />
+        <Button look="solid" onClick={() => onLink(link)}>
+          {messages.verify}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

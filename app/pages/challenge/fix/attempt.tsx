@@ -1,0 +1,166 @@
+/** A "Fix it" challenge: the editor or the settings, and what the search makes of them. */
+import { type ComponentType, lazy, Suspense, useEffect, useState } from "react";
+import type { FixChallenge, Repair, Setting } from "../../../../engine/challenge.ts";
+import { clientName, isEqual } from "../../../../engine/index.ts";
+import { lineOfStep } from "../../../../engine/lab-stories.ts";
+import type { Lang } from "../../../i18n/lang.ts";
+import { localize } from "../../../i18n/messages.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import { Select } from "../../../shared/ui/select.tsx";
+import { SEARCH_MESSAGES } from "../../search/messages.ts";
+import { Progress } from "../../search/progress.tsx";
+import css from "../challenge.module.css";
+import { CHALLENGE_MESSAGES } from "../messages.ts";
+import type { AttemptProps } from "../page.tsx";
+import { Brief, Checklist, type GoalRow, Help, Solved } from "../parts.tsx";
+import { saveAttempt, savedAttempt } from "../saved-attempt.ts";
+import { FailedRun } from "./outcome.tsx";
+import { type Check, useCheck } from "./use-check.ts";
+
+const Editor = lazy(async () => ({ default: (await import("../../sandbox/code/editor.tsx")).Editor }));
+const ignore = (): void => undefined;
+
+export const fixAttempt =
+  (challenge: FixChallenge): ComponentType<AttemptProps> =>
+  (props) => <Attempt challenge={challenge} {...props} />;
+
+const startOf = ({ subject }: FixChallenge): Repair =>
+  "program" in subject ? subject.program : subject.settings.map(() => 0);
+
+function Attempt({
+  challenge,
+  claimed,
+  onVerdict,
+  onSolution,
+  onward,
+  ...brief
+}: AttemptProps & { readonly challenge: FixChallenge }) {
+  const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
+  const [repair, setRepair] = useState(() => (claimed ?? savedAttempt(challenge) ?? startOf(challenge)) as Repair);
+  const [request, setRequest] = useState({ repair, claimed });
+  if (claimed !== undefined && claimed !== request.claimed) {
+    setRepair(claimed as Repair);
+    setRequest({ repair: claimed as Repair, claimed });
+  }
+  const check = useCheck(challenge, request);
+  const { pass, search, problem, judgement } = check;
+  const isChecked = isEqual(repair, request.repair);
+  const isSolved = isChecked && judgement?.isSolved === true;
+  const violated = judgement?.cells.find(({ verdict }) => verdict === "violated");
+  const hasFailed =
+    Boolean(problem ?? violated ?? judgement?.shortfall) || (judgement?.isComplete === true && !judgement.isSolved);
+  const isLinked = request.claimed !== undefined;
+
+  useEffect(() => {
+    if (isLinked && isChecked && (isSolved || hasFailed))
+      onVerdict(isSolved ? null : (shown) => CHALLENGE_MESSAGES[shown].unsolved);
+    onSolution(isSolved ? request.repair : undefined, !isChecked || (!isLinked && isSolved));
+  }, [isLinked, isChecked, isSolved, hasFailed, request, onVerdict, onSolution]);
+
+  const edit = (next: Repair): void => {
+    setRepair(next);
+    saveAttempt(next);
+  };
+  const submit = (next: Repair): void => {
+    edit(next);
+    onSolution(undefined, true);
+    setRequest({ repair: next, claimed: undefined });
+  };
+  const example = violated?.example ?? judgement?.shortfall?.run;
+  const line = problem?.line ?? lineOfStep(violated?.example?.trial.faults[0]?.step ?? "");
+  return (
+    <main className={css["board"]} data-kind="fix">
+      <div className={css["side"]}>
+        <Brief challenge={challenge} {...brief} />
+        <Checklist rows={rowsOf(challenge, isChecked && !problem ? check : undefined, lang)} />
+        {isSolved && <Solved lesson={challenge.lesson}>{onward}</Solved>}
+        <Help hints={challenge.hints}>
+          <Button onClick={() => submit(startOf(challenge))}>{messages.again}</Button>
+        </Help>
+      </div>
+      <div className={css["run"]}>
+        <div className={css["subject"]}>
+          {"settings" in challenge.subject ? (
+            <Settings settings={challenge.subject.settings} chosen={repair as readonly number[]} onChange={edit} />
+          ) : (
+            <Suspense>
+              <Editor
+                text={String(repair)}
+                label={messages.program}
+                clients={[]}
+                notes={isChecked && line ? [{ line }] : []}
+                shownLine={isChecked && problem ? line || undefined : undefined}
+                onEdit={edit}
+                onBreakpoints={ignore}
+                onAction={ignore}
+              />
+            </Suspense>
+          )}
+          <div className={css["submit"]}>
+            <Button look="solid" onClick={() => submit(repair)}>
+              {messages.check}
+            </Button>
+            {isChecked && !problem && (
+              <Progress pass={pass} onCancel={() => search?.cancel()} onRestart={() => submit(repair)} />
+            )}
+          </div>
+        </div>
+        <div className={css["outcome"]} data-stale={isChecked ? undefined : ""}>
+          <p role="status" data-problem={isChecked && problem ? "" : undefined}>
+            {isChecked ? problem && messages.line(problem.line, problem.untested) : messages.changed}
+            <span className="sr-only">
+              {isSolved ? messages.solved : isChecked && hasFailed ? messages.unsolved : ""}
+            </span>
+          </p>
+          {example && !problem && <FailedRun example={example} property={violated?.property ?? "no-progress"} />}
+        </div>
+      </div>
+    </main>
+  );
+}
+
+/** @param check undefined if what is on screen has not been searched */
+function rowsOf({ goals }: FixChallenge, check: Check | undefined, lang: Lang): GoalRow[] {
+  const [messages, search] = [CHALLENGE_MESSAGES[lang], SEARCH_MESSAGES[lang]];
+  const { cells = [], shortfall, isComplete } = check?.judgement ?? {};
+  const rows = goals.map(({ text }, i): GoalRow => {
+    const cell = cells[i];
+    if (cell === undefined) return { text: localize(text, lang), state: "open", evidence: messages.notChecked };
+    const state = cell.verdict === "held" ? "reached" : cell.verdict === "pending" ? "open" : "failed";
+    const detail = cell.reason ? search.whyUntested(cell.reason, cell.property) : search.detail(cell);
+    return {
+      text: localize(text, lang),
+      state,
+      evidence: [search.verdicts[cell.verdict], detail].filter(Boolean).join(" · "),
+    };
+  });
+  const evidence = shortfall
+    ? messages.shortfalls[shortfall.why](clientName(shortfall.client ?? ""))
+    : messages.worksAbout;
+  return [...rows, { text: messages.works, state: shortfall ? "failed" : isComplete ? "reached" : "open", evidence }];
+}
+
+interface SettingsProps {
+  readonly settings: readonly Setting[];
+  readonly chosen: readonly number[];
+  readonly onChange: (chosen: readonly number[]) => void;
+}
+
+function Settings({ settings, chosen, onChange }: SettingsProps) {
+  const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
+  return (
+    <section className={css["settings"]} aria-label={messages.settings}>
+      <h2>{messages.settings}</h2>
+      {settings.map(({ label, choices }, i) => (
+        <Select
+          key={i}
+          label={localize(label, lang)}
+          value={String(chosen[i])}
+          options={choices.map((choice, k) => ({ value: String(k), text: localize(choice.label, lang) }))}
+          onChange={(value) => onChange(chosen.with(i, Number(value)))}
+        />
+      ))}
+    </section>
+  );
+}

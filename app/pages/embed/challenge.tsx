@@ -1,0 +1,134 @@
+/** Embeds a "Break it" challenge. Its rules apply to the host page's commands too. */
+import { type ReactNode, useCallback, useEffect } from "react";
+import { type BreakChallenge, type Move, movesOf } from "../../../engine/challenge.ts";
+import { inMicros } from "../../../engine/index.ts";
+import { localize } from "../../i18n/messages.ts";
+import { currentLang, useMessages } from "../../i18n/store.ts";
+import { type ChallengePlayback, createChallengePlayback } from "../../playback/replay/challenge-player.ts";
+import { isOver } from "../../playback/replay/state.ts";
+import { PlaybackContext } from "../../playback/use.ts";
+import type { Mark } from "../../sdk/protocol.ts";
+import { type NamedChallenge, readChallengeFile } from "../../shared/challenge/file.ts";
+import { useAsync } from "../../shared/ui/use-async.ts";
+import { useSize } from "../../shared/ui/use-size.ts";
+import { loadExtraViews } from "../../views/story/extra.ts";
+import page from "../../views/story/page.module.css";
+import { BreakBoard } from "../challenge/break/board.tsx";
+import { useChallenge, useChallengeValue } from "../challenge/break/use.ts";
+import { AuthorsByline } from "../challenge/byline.tsx";
+import css from "../challenge/challenge.module.css";
+import { pathOf } from "../challenge/links.ts";
+import { CHALLENGE_MESSAGES } from "../challenge/messages.ts";
+import { builtIn, challengeIn } from "../challenge/open.ts";
+import { hasSite, pageUrl } from "./appearance.ts";
+import { type ContentStatus, type EmbedContent, RequestError } from "./content.ts";
+import { engine } from "./engine.ts";
+import { FullPageLink } from "./frame.tsx";
+import { invalidSource, NotOpenedError } from "./not-opened.ts";
+import type { EmbedOptions } from "./options.ts";
+import { reportAction, useFrame } from "./state.ts";
+
+/** The height of the site's layout, which has the controls beside the run. */
+const WIDE_HEIGHT = 700;
+
+export async function challengeContent({ challenge: id, file, link = "", src }: EmbedOptions): Promise<EmbedContent> {
+  const named = id === undefined ? (file ? await readChallengeFile(file) : challengeIn(link)) : builtIn(id);
+  if (!named.ok) throw await invalidSource(currentLang(), file ? "file" : "link", named.problem, src);
+  const { challenge, source } = named.value;
+  if (challenge.kind === "fix") {
+    const url = hasSite() ? pageUrl(await pathOf(source)) : "";
+    throw new NotOpenedError("failed", { why: "needs-site" }, `${CHALLENGE_MESSAGES[currentLang()].needsSite} ${url}`);
+  }
+  const [player] = await Promise.all([
+    createChallengePlayback(challenge, (task) => task(engine.coordinator), reportAction),
+    loadExtraViews(),
+  ]);
+  return new ChallengeContent(player, source);
+}
+
+class ChallengeContent implements EmbedContent {
+  readonly playback: ChallengePlayback;
+  readonly view: ReactNode;
+  /** The player has a limit of its own. */
+  readonly acceptsCommands = true;
+  readonly #challenge: BreakChallenge;
+
+  constructor(playback: ChallengePlayback, source: NamedChallenge["source"]) {
+    [this.playback, this.#challenge] = [playback, playback.challenge];
+    this.view = (
+      <PlaybackContext value={playback}>
+        <ChallengeView key={JSON.stringify(source)} source={source} />
+      </PlaybackContext>
+    );
+  }
+
+  about() {
+    const { title, plot } = this.#challenge;
+    return { title: localize(title, currentLang()), steps: [], marks: ["start" as const], endsAt: plot.endsAt };
+  }
+
+  status(): ContentStatus {
+    const { isSolved, state } = this.playback;
+    return {
+      step: null,
+      stopped: isSolved || isOver(state) ? "end" : null,
+      verdict: isSolved ? CHALLENGE_MESSAGES[currentLang()].solved : null,
+      violation: null,
+      failed: state.failed ? "engine-failed" : null,
+    };
+  }
+
+  load = async () => undefined;
+  showPoster = async () => undefined;
+  begin = async () => undefined;
+  play = () => this.playback.play();
+  close = () => this.playback.pause();
+  next = () => this.playback.step("event");
+  back = () => this.playback.stepBack("event");
+
+  async seek(to: Mark, plays: boolean): Promise<void> {
+    if (typeof to === "string" && to !== "start")
+      throw new RequestError({ rule: "invalid", field: "to", problem: "seconds or start" });
+    await this.playback.seek(this.#challenge.plot.startsAt + (to === "start" ? 0 : inMicros(to)));
+    if (plays) this.play();
+  }
+}
+
+function ChallengeView({ source }: Pick<NamedChallenge, "source">) {
+  const [measure, size] = useSize();
+  useEffect(() => {
+    if (size === null) return;
+    const isWide = matchMedia("(width >= 56rem)").matches;
+    useFrame.setState({ wantedHeight: isWide ? WIDE_HEIGHT : Math.ceil(size.height) + 2 });
+  }, [size]);
+  const byline = (
+    <>
+      {typeof source === "string" ? null : <AuthorsByline source={source} />} <SiteLink source={source} />
+    </>
+  );
+  return (
+    <div className={`${page["page"]} ${css["embedded"]}`}>
+      <div ref={measure}>
+        <BreakBoard byline={byline} onward={<SolutionLink source={source} />} />
+      </div>
+    </div>
+  );
+}
+
+function SiteLink({ source }: Pick<NamedChallenge, "source">) {
+  const path = useAsync(useCallback(() => pathOf(source), [source]));
+  return typeof path === "string" && hasSite() ? <FullPageLink path={path} /> : null;
+}
+
+/** A sandboxed frame cannot write to the clipboard, so the link is text to select. */
+function SolutionLink({ source }: Pick<NamedChallenge, "source">) {
+  const [messages, { challenge }] = [useMessages(CHALLENGE_MESSAGES), useChallenge()];
+  const moves = useChallengeValue(({ taken }) => JSON.stringify(movesOf(challenge, taken)));
+  const path = useAsync(useCallback(() => pathOf(source, JSON.parse(moves) as Move[]), [source, moves]));
+  return typeof path === "string" ? (
+    <label>
+      {messages.solutionLink}{" "}
+      <input readOnly value={hasSite() ? pageUrl(path) : path} onFocus={({ target }) => target.select()} />
+    </label>
+  ) : null;
+}

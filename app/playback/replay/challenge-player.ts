@@ -1,0 +1,152 @@
+/** Plays a "Break it" challenge at one speed. Every command passes its rules, whoever gives it. */
+import { createStore } from "zustand/vanilla";
+import {
+  type BreakChallenge,
+  goalTimes,
+  numbered,
+  type Obstacle,
+  obstacleTo,
+  type Offer,
+  offerOf,
+} from "../../../engine/challenge.ts";
+import { type Command, type CommandRefusal, inMicros, type Micros, type StepKind } from "../../../engine/index.ts";
+import { narrate } from "../../../engine/narrator.ts";
+import type { RecordedAction, Replay, ScriptedStory } from "../../../engine/replay.ts";
+import type { Compute, RunInfo } from "../playback.ts";
+import { withClock } from "./create.ts";
+import { ReplayPlayer } from "./replay-player.ts";
+import type { ReplayState } from "./state.ts";
+
+export type ChallengePlayback = ChallengePlayer;
+
+export async function createChallengePlayback(
+  challenge: BreakChallenge,
+  compute: Compute,
+  onDispatch?: (command: Command) => void,
+): Promise<ChallengePlayback> {
+  const replay = await compute((engine) => engine.recordReplay(challenge.plot, []));
+  return withClock(new ChallengePlayer(challenge, replay, compute, onDispatch));
+}
+
+function storyOf({ plot, title, task, speed }: BreakChallenge): ScriptedStory {
+  const scene = { when: 0, title, text: task, claims: [], show: plot.spec.config.lab ? "lock" : "servers" } as const;
+  const texts = { title, topic: title, titleClaims: [], scenes: [scene] };
+  const script = { ...texts, category: "raft", poster: 0, speed, staging: { isChallenge: true } } as const;
+  return { ...plot, id: "challenge", branches: {}, script };
+}
+
+export class ChallengePlayer extends ReplayPlayer {
+  readonly challenge: BreakChallenge;
+  /** Why the last command had no effect. `refused` is the simulator's answer. */
+  readonly objection = createStore<Obstacle | "forbidden" | "refused" | null>(() => null);
+  readonly #goalTimes = new WeakMap<Replay, readonly Micros[]>();
+
+  constructor(challenge: BreakChallenge, replay: Replay, compute: Compute, onDispatch?: (command: Command) => void) {
+    super({ story: storyOf(challenge), replay }, compute, { autoplay: false, ...(onDispatch && { onDispatch }) });
+    this.challenge = challenge;
+    this.store.subscribe(({ at }, before) => at === before.at || this.objection.setState(null));
+  }
+
+  /** When the goals are reached in the run, including those after the playhead. */
+  get goalTimes(): readonly Micros[] {
+    const { replay } = this.state;
+    const times = this.#goalTimes.get(replay) ?? goalTimes(this.challenge, replay);
+    this.#goalTimes.set(replay, times);
+    return times;
+  }
+
+  /** The number of goals that are reached at the playhead. */
+  get reached(): number {
+    return this.goalTimes.filter((at) => at <= this.state.at).length;
+  }
+
+  get isSolved(): boolean {
+    return this.reached === this.challenge.goals.length;
+  }
+
+  /** The user's actions up to the playhead. Another action discards the later ones. */
+  get taken(): readonly RecordedAction[] {
+    const { pending, replay, at } = this.state;
+    return Array.isArray(pending) ? pending : replay.userActions.filter((action) => action.at <= at);
+  }
+
+  obstacleTo(offer: Offer): Obstacle | null {
+    return obstacleTo(this.challenge, offer, { ...this.state, earlier: this.taken });
+  }
+
+  /** A challenge has no page under `story/`. */
+  override info(): RunInfo {
+    return { ...super.info(), view: {} };
+  }
+
+  override async dispatch(command: Command): Promise<CommandRefusal | null> {
+    const offer = offerOf(this.challenge, command);
+    const objection = offer === undefined ? "forbidden" : this.obstacleTo(offer);
+    this.objection.setState(objection);
+    if (objection !== null) return { rule: "invalid", field: "command", problem: objection };
+    const refusal = await super.dispatch(numbered(this.challenge, command, this.taken));
+    if (refusal !== null) this.objection.setState("refused");
+    return refusal;
+  }
+
+  /** Replaces the user's actions, and stops at `at`. */
+  async restore(actions: readonly RecordedAction[], at: Micros): Promise<void> {
+    this.pause();
+    await this.redo(actions);
+    this.stopAt(at);
+  }
+
+  async undo(): Promise<void> {
+    const { taken } = this;
+    await this.restore(taken.slice(0, -1), (taken.at(-1)?.at ?? 1) - 1);
+  }
+
+  /** Goes to the moment at which the last goal is reached, or else to the end. */
+  showOutcome(): void {
+    this.stopAt(this.goalTimes[this.challenge.goals.length - 1] ?? this.state.chapter.to);
+  }
+
+  /** Playback stops when the challenge is solved. */
+  override pass(seconds: number): void {
+    const wasSolved = this.isSolved;
+    super.pass(seconds);
+    if (!wasSolved && this.isSolved) this.showOutcome();
+  }
+
+  /** An `event` is one that has a sentence, or a goal. A `message` step also stops at each change of state. */
+  override async step(kind: StepKind): Promise<void> {
+    if (kind !== "event") return await super.step(kind === "message" ? "event" : kind);
+    this.stopAt(Math.min(...this.#events().filter((at) => at > this.state.at)));
+  }
+
+  override async stepBack(kind: StepKind): Promise<void> {
+    if (kind !== "event") return await super.stepBack(kind === "message" ? "event" : kind);
+    this.stopAt(Math.max(0, ...this.#events().filter((at) => at < this.state.at)));
+  }
+
+  protected override arrange(): Pick<ReplayState, "chapter" | "timeScale"> {
+    const { endsAt, script } = this.story;
+    const { title, speed, scenes } = script;
+    const span = { from: 0, to: inMicros(endsAt) };
+    const shown = scenes.map(({ text, show }) => ({
+      ...span,
+      title,
+      text,
+      show,
+      claims: [],
+      index: 0,
+      stillTime: 0,
+      hasStill: false,
+    }));
+    return {
+      chapter: { ...span, first: 0, title, heading: title, scenes: shown, slowed: [], missed: [], waits: false },
+      timeScale: [{ ...span, scene: 0, starts: 0, lasts: endsAt / speed, speedChange: null }],
+    };
+  }
+
+  #events(): Micros[] {
+    const { account, userActions } = this.state.replay;
+    const narrated = account.events.filter((event) => narrate(event, account) !== null);
+    return [...[...narrated, ...userActions].map(({ at }) => at), ...this.goalTimes];
+  }
+}

@@ -1,0 +1,91 @@
+/** Every "Break it" challenge is solved by its solution, and neither by doing nothing nor by a plausible wrong attempt. */
+import { describe, expect, it } from "vitest";
+import { actionsOf, type BreakChallenge, costOf, goalTimes, type Move, solvedAt } from "../../../engine/challenge.ts";
+import { holdsAt } from "../../../engine/replay.ts";
+import { minimize } from "../../../engine/verify/minimize.ts";
+import { replayOf } from "../../../scripts/test/replays.ts";
+import { challengesOf } from "./testing.ts";
+
+const CHALLENGES = challengesOf("break");
+
+/** `0.1 crash n1; 0.2 reconnect` */
+const movesIn = (text: string): Move[] =>
+  text.split("; ").map((move) => {
+    const [at, name = "", on] = move.split(" ");
+    return { at: Number(at), do: name, on };
+  });
+
+function runOf(challenge: BreakChallenge, moves: readonly Move[], plot = challenge.plot) {
+  const actions = actionsOf(challenge, moves);
+  if (!Array.isArray(actions)) throw new Error(JSON.stringify(actions));
+  const replay = replayOf(plot, actions);
+  return { replay, cost: costOf(challenge, actions), isSolved: solvedAt(challenge, replay) !== null };
+}
+
+/** A wrong attempt, the number of goals that it reaches, and a solution that differs from the file's. */
+const ATTEMPTS: Record<string, readonly [wrong: string, goals: number, other: string]> = {
+  leaderless: ["0.1 crash n5; 0.6 crash n1", 1, "1 isolate n5; 1.1 crash n2; 1.2 isolate n4"],
+  "lose-a-write": [
+    "0.1 write n1; 0.4 crash n1; 0.8 time-out n3",
+    1,
+    "0 isolate n2; 0.2 write n1; 0.5 crash n1; 1 reconnect; 1 time-out n2",
+  ],
+  "two-leaders": [
+    "0.01 isolate n3; 0.4 reconnect; 0.4 isolate n1; 0.4 crash n2; 0.4 restart n2; 0.4 time-out n3",
+    1,
+    "0.01 crash n3; 0.231 isolate n1; 0.231 crash n2; 0.231 restart n2; 0.231 restart n3; 0.232 time-out n3",
+  ],
+  "stage-figure-8": [
+    "0.4 isolate n1; 0.4 write n1; 1 reconnect; 1 crash n2; 2 crash n1; 2 restart n2",
+    1,
+    "0.3 isolate n1; 0.3 write n1; 0.9 isolate n2; 0.9 write n2; 1 crash n2; 1.1 reconnect; 2 crash n1; 2.1 restart n2",
+  ],
+  "read-too-early": [
+    "0.3 write n1; 0.6 isolate n1; 0.6 read n1; 1.5 read n2",
+    1,
+    "0.3 isolate n3; 0.3 write n1; 0.385 reconnect; 0.385 isolate n1; 0.5 crash n1; 0.71 read n2",
+  ],
+  "old-value": ["1 isolate n3; 1 put n1; 2 get n3", 1, "1 isolate n2; 2 put n3; 5 get-local n2"],
+  "outlive-the-ttl": ["9 crash n1; 9 crash n2", 1, "4 isolate n1; 6.5 reconnect; 13 crash n3"],
+  "lose-an-update": ["1 isolate c1; 15 reconnect", 1, "2.5 pause c1; 8 resume c1"],
+  "fencing-gap": ["1 pause c1; 15 resume c1", 1, "2 pause c1; 8 resume c1"],
+  "redisson-two-holders": ["5 crash n1", 1, "0 isolate n1; 12 crash n1"],
+  "two-pods": ["5 isolate c1; 5 set-clock c2", 1, "3 slow-clock c1; 6 isolate c1"],
+};
+
+describe.each([...CHALLENGES])("%s", (id, challenge) => {
+  const [wrong, goals, other] = ATTEMPTS[id]!;
+
+  it("is solved by its solution, in which the shrinker finds no fault to spare", () => {
+    const { replay, isSolved, cost } = runOf(challenge, challenge.solution);
+    expect([isSolved, replay.userActions.length, replay.leftOut]).toEqual([true, challenge.solution.length, []]);
+    const shrunk = minimize(
+      challenge.solution,
+      (moves) => runOf(challenge, moves).isSolved,
+      (moves, from, to) => moves.filter((_, i) => i < from || i >= to),
+    );
+    expect(runOf(challenge, shrunk).cost).toBe(cost);
+  });
+
+  it("is solved in another way too", () => {
+    expect(runOf(challenge, movesIn(other)).isSolved).toBe(true);
+  });
+
+  it("is not solved by doing nothing, or by a plausible wrong attempt", () => {
+    expect(runOf(challenge, []).isSolved).toBe(false);
+    expect(goalTimes(challenge, runOf(challenge, movesIn(wrong)).replay)).toHaveLength(goals);
+  });
+
+  it.runIf(challenge.isRuleOff)("breaks an invariant, and is not solved with its rule on", () => {
+    const { plot, solution } = challenge;
+    expect(runOf(challenge, solution).replay.broken).toBeDefined();
+    expect(runOf(challenge, solution, { ...plot, steps: plot.steps.slice(1) }).isSolved).toBe(false);
+  });
+});
+
+it("a read is not stale because two concurrent writes took effect in the other order", () => {
+  const challenge = CHALLENGES.get("read-too-early")!;
+  const { replay } = runOf(challenge, movesIn("0.3 write n2; 0.31 write n1; 0.7 read n1"));
+  expect(replay.account.requests.map(({ value }) => value)).toEqual(["x=1", "x=2", "x=3", "x=2"]);
+  expect(holdsAt({ is: "stale-read" }, replay, replay.endsAt)).toBe(false);
+});

@@ -1,0 +1,122 @@
+/** Every "Fix it" challenge is solved by its solution, and by no wrong attempt or trick. */
+import { describe, expect, it } from "vitest";
+import { faultsToSearch, type FixChallenge, judgeRepair, type Repair } from "../../../engine/challenge.ts";
+import { labOfText } from "../../../engine/guest/testing.ts";
+import type { LabTrialResult } from "../../../engine/lab-stories.ts";
+import { searchOf } from "../../../engine/verify/search/testing.ts";
+import { labOfRepair } from "./fix-file.ts";
+import { challengesOf } from "./testing.ts";
+
+const CHALLENGES = challengesOf("fix");
+
+/** "solved", or the first reason why not. The search ends as soon as there is one. */
+function outcomeOf(challenge: FixChallenge, repair: Repair): string {
+  const { subject } = challenge;
+  const lab = "lab" in subject ? labOfRepair(subject, repair as number[]) : labOfText(repair as string);
+  const search = searchOf(lab, { only: faultsToSearch(challenge) });
+  const jobs: LabTrialResult[][] = [];
+  for (;;) {
+    const { cells, shortfall, isSolved, isComplete } = judgeRepair(challenge, {
+      plan: search.plan,
+      jobs,
+      isRunning: true,
+    });
+    const open = cells.find(({ verdict }) => verdict === "violated" || (isComplete && verdict !== "held"));
+    if (isSolved) return "solved";
+    if (open) return `${open.row} ${open.property} ${open.verdict}`;
+    if (shortfall) return shortfall.why;
+    jobs.push(search.run(jobs.length));
+  }
+}
+
+function edited(text: unknown, ...edits: (readonly [string | RegExp, string])[]): string {
+  return edits.reduce((before, [from, to]) => {
+    expect(before.replace(from, to), String(from)).not.toBe(before);
+    return before.replace(from, to);
+  }, String(text));
+}
+
+const startOf = ({ subject }: FixChallenge): Repair =>
+  "program" in subject ? subject.program : subject.settings.map(() => 0);
+const BEFORE_CRITICAL = "  await critical(";
+
+const WRONG: Record<string, readonly [name: string, repair: (start: Repair) => Repair, outcome: string]> = {
+  "stop-in-time": ["a longer TTL, faster renewal and fencing", () => [1, 1, 0, 1], "partition overlap violated"],
+  "no-expiry": [
+    "a separate PEXPIRE",
+    (start) => edited(start, [BEFORE_CRITICAL, `await redis.pexpire("job", 5000); ${BEFORE_CRITICAL}`]),
+    "crash no-progress violated",
+  ],
+  "check-then-set": [
+    "a second check after the set",
+    (start) =>
+      edited(start, [BEFORE_CRITICAL, `if ((await redis.get("job")) !== me) return client(); ${BEFORE_CRITICAL}`]),
+    "partition overlap violated",
+  ],
+  "blind-release": [
+    "a GET before the DEL",
+    (start) => edited(start, ["await redis.del", 'if ((await redis.get("job")) === me) await redis.del']),
+    "partition overlap violated",
+  ],
+  "fence-both": [
+    "a look at the clock before the write",
+    (start) =>
+      edited(start, [
+        "await work();",
+        "const began = Date.now(); await work(); if (Date.now() - began > 4500) return;",
+      ]),
+    "pause stale-write violated",
+  ],
+};
+
+describe.each([...CHALLENGES])("%s", { timeout: 120_000 }, (id, challenge) => {
+  const [name, wrong, outcome] = WRONG[id]!;
+  const [{ fault, property }] = challenge.goals as [FixChallenge["goals"][number]];
+
+  it("starts with the failure that its first goal names", () => {
+    expect(outcomeOf(challenge, startOf(challenge))).toBe(`${fault} ${property} violated`);
+  });
+
+  it("is solved by its solution", () => {
+    expect(outcomeOf(challenge, challenge.solution)).toBe("solved");
+  });
+
+  it(`is not solved by ${name}`, () => {
+    expect(outcomeOf(challenge, wrong(startOf(challenge)))).toBe(outcome);
+  });
+});
+
+describe("a correct lock does not win if its program", { timeout: 120_000 }, () => {
+  const challenge = CHALLENGES.get("no-expiry")!;
+  const FIRST = "const redis = new Redis();";
+
+  it.each<[string, string, ...(readonly [string | RegExp, string])[]]>([
+    ["skips the counter", "skips", ["critical(increment)", "critical(work)"]],
+    ["only reads the counter", "skips", ["await counter.write(n + 1);", ""]],
+    ["skips the work", "skips", ["await work();", ""]],
+    ["works after its write", "skips", ["await work();", ""], ["write(n + 1);", "write(n + 1); await work();"]],
+    ["increments outside its section", "skips", ["critical(increment);", "critical(work); await increment();"]],
+    ["lets the third client leave", "skips", [FIRST, `if (me === "C") return; ${FIRST}`]],
+    ["lets only the first client count", "skips", ["critical(increment)", 'critical(me === "A" ? increment : work)']],
+    [
+      "throws after every fault",
+      "throws",
+      ["await sleep(200);", "{ if (++tries > 20) throw new Error(); await sleep(200); }"],
+      [FIRST, `let tries = 0; ${FIRST}`],
+    ],
+    [
+      "gives up after every fault",
+      "skips",
+      ["await sleep(200);", "{ if (++tries > 20) return; await sleep(200); }"],
+      [FIRST, `let tries = 0; ${FIRST}`],
+    ],
+    ["sleeps for different times", "idle", [FIRST, `await sleep("ABCD".indexOf(me) * 6000); ${FIRST}`]],
+  ])("%s", (_, outcome, ...edits) => {
+    expect(outcomeOf(challenge, edited(challenge.solution, ...edits))).toBe(outcome);
+  });
+
+  it.each(["", 'if (me === "A") await critical(increment);'])("has only this body: %j", (body) => {
+    const text = edited(challenge.solution, [/const redis =[^}]*/, body]);
+    expect(() => outcomeOf(challenge, text)).toThrow("never calls critical()");
+  });
+});

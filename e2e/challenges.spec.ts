@@ -1,0 +1,226 @@
+/** Challenges on the site and in embeds, played as their hints say. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { AxeBuilder } from "@axe-core/playwright";
+import { type FrameLocator, mergeTests, type Page } from "@playwright/test";
+import { packLink } from "../app/shared/link/link.ts";
+import { eventsOf, expect, serveFolder, test as withHosts } from "./embed/host.ts";
+import { chooseInMenu } from "./header.ts";
+import { test as withPackage } from "./installed.ts";
+
+const test = mergeTests(withHosts, withPackage);
+type Place = Page | FrameLocator;
+
+const fileOf = (id: string): Record<string, unknown> =>
+  JSON.parse(readFileSync(new URL(`../engine/story/challenges/${id}.json`, import.meta.url), "utf8"));
+const upload = (json: object) => ({
+  name: "a.json",
+  mimeType: "application/json",
+  buffer: Buffer.from(JSON.stringify(json)),
+});
+const button = (place: Place, name: string | RegExp) => place.getByRole("button", { name, exact: true });
+const region = (place: Place, name: string) => place.getByRole("region", { name, exact: true });
+const expectAccessible = async (page: Page) =>
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+
+async function linkOf(body: object): Promise<string> {
+  const link = await packLink(body);
+  return link.ok ? `#${link.value}` : "";
+}
+
+async function act(place: Place, verb: string, target?: string, how: "click" | "tap" = "click"): Promise<void> {
+  const press = (name: RegExp) => region(place, "Actions").getByRole("button", { name })[how]();
+  await press(new RegExp(`^${verb}`));
+  if (target !== undefined) await press(new RegExp(`^${verb} ${target}$`));
+  await expect(place.locator("[aria-busy=true]")).toHaveCount(0);
+}
+
+async function stepUntil(place: Place, text: string | RegExp): Promise<void> {
+  await expect(async () => {
+    await button(place, "Step forward").click();
+    await expect(region(place, "Goal").or(place.getByRole("status")).filter({ hasText: text })).toBeVisible({
+      timeout: 50,
+    });
+  }).toPass({ intervals: [0] });
+}
+
+test("a write is lost step by step, a rewind clears the goals, and anyone can verify the link", async ({
+  page,
+  browser,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await page.goto("/stories/");
+  await page.getByRole("link", { name: "Lose a committed write" }).click();
+  await expect(button(page, "Start again")).toBeInViewport({ ratio: 1 });
+  await expect(button(page, /^Reconnect Nothing is isolated/)).toBeDisabled();
+  await act(page, "Isolate", "n3");
+  await act(page, "Write to", "n1");
+  await stepUntil(page, "n1 committed x=1 in term 1");
+  await act(page, "Crash", "n1");
+  await page.reload();
+  await expect(region(page, "Faults")).toContainText(/2 of 3 used.*Isolate n3.*Crash n1/);
+  await stepUntil(page, "n2 cannot reach a quorum");
+  await act(page, "Reconnect");
+  await act(page, "Start an election on", "n3");
+  await button(page, "Play").click();
+  await expect(region(page, "Solved")).toContainText("with 2 faults, the best known");
+  await expect(page.getByText("Violated: Every later leader has all committed entries")).toBeVisible();
+  await expectAccessible(page);
+  await button(page, "Link to this solution").click();
+  const link = await page.getByRole("textbox", { name: "Link to this solution" }).inputValue();
+  await page.keyboard.press("Escape");
+  await button(page, "Step back").click();
+  await expect(region(page, "Goal")).toContainText("2 of 3 reached");
+  await page.getByRole("link", { name: "Back to the course" }).click();
+  await expect(page.locator("li[data-is=done]")).toContainText("Lose a committed write");
+
+  const teacher = await browser.newPage();
+  await teacher.goto(link);
+  await expect(teacher.getByRole("alert")).toContainText("is accepted");
+  expect(await teacher.evaluate(() => localStorage.getItem("lockstep.progress"))).toBeNull();
+  await teacher.close();
+});
+
+test("the first challenge works by keyboard, and the budget holds on the stage too", async ({ page }) => {
+  await page.goto("/?challenge=leaderless");
+  await button(page, /^Crash…/).focus();
+  for (const count of [1, 2, 3]) {
+    await page.keyboard.press("Enter");
+    await expect(button(page, `Crash n${count}`)).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(region(page, "Faults")).toContainText(`${count} of 3 used`);
+  }
+  await expect(button(page, "Crash… No faults left")).toBeFocused();
+  await page.getByTitle("Crash n4").click();
+  await expect(page.getByRole("status").filter({ hasText: "No faults left" })).toBeVisible();
+  await page.getByTitle("Bring n1 back").click();
+  await expect(page.getByText("This challenge does not offer that action")).toBeVisible();
+  await expectAccessible(page);
+  await page.getByRole("slider").press("End");
+  await region(page, "Solved").getByRole("link", { name: "Next" }).press("Enter");
+  await expect(page).toHaveURL(/story=split-vote/);
+});
+
+test.describe("by touch, on a phone", () => {
+  test.use({ hasTouch: true, viewport: { width: 360, height: 740 }, colorScheme: "dark" });
+
+  test("an update is lost", async ({ page }) => {
+    await page.goto("/?challenge=lose-an-update");
+    await stepUntil(page, "A reads 0");
+    await act(page, "Pause", "A", "tap");
+    await stepUntil(page, "B writes 1");
+    await act(page, "Resume", "A", "tap");
+    await button(page, "Play").tap();
+    await expect(region(page, "Goal")).toContainText("A wrote 1, after 2 increments");
+    expect(await page.getByRole("main").evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
+    await expectAccessible(page);
+  });
+});
+
+test("a teacher's file opens, names its mistakes, and judges links by its own rules", async ({ page }) => {
+  const file = { ...fileOf("leaderless"), title: "<b>Mine</b>" };
+  await page.goto("/?challenge=<i>");
+  await expect(page.getByRole("alert")).toHaveText("There is no challenge named “<i>”.");
+  await page.locator("[type=file]").setInputFiles(upload({ ...file, faults: -1 }));
+  await expect(page.getByRole("alert")).toContainText("invalid value at faults");
+  await page.locator("[type=file]").setInputFiles(upload(file));
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("<b>Mine</b>");
+  await page.reload();
+  await expect(page.getByText(/^An author’s challenge/)).toBeVisible();
+  const crashes = (count: number) => Array.from({ length: count }, (_, i) => ({ at: 0, do: "crash", on: `n${i + 1}` }));
+  for (const [body, verdict] of [
+    [{ challenge: { ...file, faults: 4 }, answer: crashes(4) }, "Action 4 exceeds the budget"],
+    [{ challenge: file, answer: crashes(3) }, "is accepted"],
+    [
+      { challenge: { ...file, start: { cluster: { members: 3 }, seconds: 3 } }, answer: crashes(2) },
+      "does not reach the goal",
+    ],
+    [{ challenge: file, answer: [{ at: 0, do: "pause", on: "n1" }] }, "not one that this challenge offers"],
+  ] as const) {
+    await chooseInMenu(page, "Check a solution link");
+    await page.getByRole("textbox").fill(await linkOf(body));
+    await page.getByRole("dialog").getByRole("button", { name: "Check a solution link" }).click();
+    await expect(page.getByRole("alert")).toContainText(verdict);
+  }
+});
+
+test("progress is exported and imported", async ({ page }) => {
+  await page.goto("/stories/");
+  await page.locator(".progress input").setInputFiles(upload({ finished: "all" }));
+  await expect(page.getByText("This is not a Lockstep progress file.")).toBeVisible();
+  const progress = { progress: 1, finished: ["minority", "challenge=leaderless"] };
+  await page
+    .locator(".progress input")
+    .setInputFiles(upload({ ...progress, finished: [...progress.finished, "gone", 7] }));
+  await expect(page.locator("li[data-is=done]")).toHaveCount(2);
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Export progress").click()]);
+  expect(JSON.parse(readFileSync(await download.path(), "utf8"))).toEqual(progress);
+});
+
+test("a challenge is embedded by its id, and its rules bind the host page", async ({ page, hosts }) => {
+  await hosts.mount(page, { challenge: "old-value" });
+  const refused = await page.evaluate(() =>
+    mounted.do({ type: "crash", process: "n1" }).catch(({ figures }) => figures.problem),
+  );
+  expect(refused).toBe("forbidden");
+  const frame = page.frameLocator("iframe");
+  await page.evaluate(() => mounted.seek(1));
+  await act(frame, "Isolate", "n3");
+  await act(frame, "Put “night” via", "n1");
+  await page.evaluate(() => mounted.seek(2));
+  await act(frame, "Serializable get from", "n3");
+  await button(frame, "Play").click();
+  await expect.poll(() => eventsOf(page, "verdict")).toMatchObject([{ says: "Solved" }]);
+  await page.goto(await frame.getByRole("textbox").inputValue());
+  await expect(page.getByRole("alert")).toContainText("is accepted");
+});
+
+test("a teacher's file is embedded from a kit", async ({ page, installed }) => {
+  writeFileSync(join(installed.folder, "mine.json"), JSON.stringify(fileOf("redisson-two-holders")));
+  const { stdout, stderr } = installed.lockstep("export", "mine.json", "kit/", "--url", "/kit/");
+  expect(stderr).toBe("");
+  writeFileSync(
+    join(installed.folder, "index.html"),
+    `<!doctype html><html lang="en">${stdout.slice(stdout.indexOf("<script"))}`,
+  );
+  await page.goto(await serveFolder(installed.folder));
+  const frame = page.frameLocator("iframe");
+  await act(frame, "Isolate", "n2");
+  await stepUntil(frame, "A claims it");
+  await act(frame, "Crash", "n1");
+  await stepUntil(frame, "A and B claim it");
+  await expect(region(frame, "Solved")).toBeVisible();
+});
+
+test("a setting is fixed after its counterexample, and the link is searched again", async ({ page }) => {
+  test.slow();
+  await page.goto("/?challenge=stop-in-time");
+  await expect(region(page, "Smallest counterexample")).toContainText("cut off", { timeout: 60_000 });
+  await expectAccessible(page);
+  await page.getByLabel("The holder stops").selectOption("When its own clock says so");
+  await expect(region(page, "Goal")).toContainText("Not checked yet");
+  await button(page, "Check my fix").click();
+  await expect(region(page, "Solved")).toBeVisible({ timeout: 60_000 });
+  await page.goto(`/?challenge=stop-in-time${await linkOf({ challenge: "stop-in-time", answer: [1, 0, 0, 0] })}`);
+  await expect(page.getByRole("alert").first()).toContainText("is not accepted", { timeout: 60_000 });
+});
+
+test("a program is fixed in the editor, but not by skipping the counter", async ({ page }) => {
+  test.slow();
+  await page.goto("/?challenge=no-expiry");
+  const solution = (fileOf("no-expiry")["solution"] as string[]).join("\n");
+  const check = async (text: string) => {
+    await page.getByRole("textbox", { name: "The lock program" }).press("ControlOrMeta+a");
+    await page.keyboard.insertText(text);
+    await button(page, "Check my fix").click();
+  };
+  await expect(region(page, "Smallest counterexample")).toContainText("crashes", { timeout: 60_000 });
+  await check("export default (");
+  await expect(page.getByText(/^Line 1: /)).toBeVisible();
+  await check(solution.replace("critical(increment)", "critical(work)"));
+  await expect(region(page, "Goal")).toContainText("A does not read, work() and write", { timeout: 60_000 });
+  await check(solution);
+  await button(page, "Link to this solution").click({ timeout: 60_000 });
+  await page.goto(await page.getByRole("textbox", { name: "Link to this solution" }).inputValue());
+  await expect(page.getByRole("alert").first()).toContainText("is accepted", { timeout: 60_000 });
+});

@@ -1,0 +1,59 @@
+/** Judges a "Fix it" challenge by a search: its cells must read "Held", and the clients must still do their work. */
+import { type Micros, SECOND } from "../../base/units.ts";
+import type { LabConfig } from "../../labs/config.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { LabFaultKind, LabTrialResult } from "../../verify/search/lab-types.ts";
+import { hasThrown, type PlacedCell, reportCardOf, type SearchResults } from "../../verify/search/report-card.ts";
+import type { FixChallenge, Setting } from "./challenge.ts";
+import { withChanges } from "./start.ts";
+
+/** Without a fault, the lock may be unused for this long. Clients that take longer avoid each other by the clock. */
+export const IDLE_MAX: Micros = 2 * SECOND;
+
+/** Not yet validated. */
+export const labOfChoices = (lab: LabConfig, settings: readonly Setting[], chosen: readonly number[]): unknown =>
+  settings.reduce<unknown>((sum, { choices }, i) => withChanges(sum, choices[chosen[i] ?? 0]?.lock ?? {}), lab);
+
+/** The rows of the card that the search has to fill. */
+export const faultsToSearch = ({ goals }: FixChallenge): LabFaultKind[] => [
+  ...new Set(goals.flatMap(({ fault }) => (fault === "none" ? [] : fault))),
+];
+
+export interface Shortfall {
+  /** `skips`: the client does not read, work and write inside its critical section. `idle`: see `IDLE_MAX`. */
+  readonly why: "throws" | "skips" | "idle";
+  readonly client?: ProcessId | undefined;
+  readonly run: LabTrialResult;
+}
+
+export interface Judgement {
+  /** One for each goal. */
+  readonly cells: readonly PlacedCell[];
+  /** Why the work does not get done. */
+  readonly shortfall: Shortfall | undefined;
+  readonly isComplete: boolean;
+  readonly isSolved: boolean;
+}
+
+export function judgeRepair({ goals }: FixChallenge, results: SearchResults): Judgement {
+  const { plan, jobs } = results;
+  const card = reportCardOf(results);
+  const cells = goals.flatMap(({ fault, property }) =>
+    card.filter((cell) => cell.row === fault && cell.property === property),
+  );
+  const shortfall = [...plan.baselines, ...jobs.flatMap((runs = []) => runs)].map(shortfallIn).find(Boolean);
+  const isComplete = plan.jobs.every((_, job) => jobs[job] !== undefined);
+  const holds = cells.length === goals.length && cells.every(({ verdict }) => verdict === "held");
+  return { cells, shortfall, isComplete, isSolved: isComplete && holds && shortfall === undefined };
+}
+
+function shortfallIn(run: LabTrialResult): Shortfall | undefined {
+  const { trial, troubles, work } = run;
+  if (hasThrown(run)) return { why: "throws", client: troubles.find(({ ending }) => ending === "threw")?.client, run };
+  // A client that a fault strikes may lose its turn, and a server's fault strikes them all. The others may not.
+  const client = work.skipped.find((id) =>
+    trial.faults.every((fault) => fault.target === "client" && fault.client !== id),
+  );
+  if (client !== undefined) return { why: "skips", client, run };
+  return trial.faults.length === 0 && work.idle > IDLE_MAX ? { why: "idle", run } : undefined;
+}
