@@ -25,6 +25,7 @@ interface Narrated {
 export interface ChallengeStep {
   readonly kind: "break" | "fix";
   readonly title: Localized;
+  readonly task: Localized;
 }
 
 export type CourseStep<Story> = { readonly id: string; readonly chapter: StoryScript["category"] } & (
@@ -39,8 +40,8 @@ export function courseOf<Story extends Narrated>(stories: readonly Story[]): Cou
     const names = new Set([...ORDER[chapter].split(/\s+/), ...own.map(({ id }) => id)]);
     return [...names].flatMap((id): CourseStep<Story>[] => {
       if (!id.startsWith("!")) return own.flatMap((story) => (story.id === id ? { id, chapter, story } : []));
-      const { kind, title } = present(CHALLENGE_FILES.get(id.slice(1)), `challenge ${id}`);
-      return [{ id: challengeStepId(id.slice(1)), chapter, ...({ kind, title } as ChallengeStep) }];
+      const { kind, title, task } = present(CHALLENGE_FILES.get(id.slice(1)), `challenge ${id}`);
+      return [{ id: challengeStepId(id.slice(1)), chapter, ...({ kind, title, task } as ChallengeStep) }];
     });
   });
 }

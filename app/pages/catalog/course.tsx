@@ -5,11 +5,25 @@ import { pathOfStep } from "../../../engine/replay.ts";
 import { ChallengeMark } from "../../shared/ui/challenge-mark.tsx";
 import { headingOf } from "./entry.ts";
 import { Bilingual } from "./messages.tsx";
-import { pageOf } from "./rows.tsx";
+import { type PageEntry, pageOf } from "./rows.tsx";
 
 interface Props {
   readonly steps: readonly CourseStep<StoryOutcome>[];
 }
+
+export const challengeEntries = (steps: Props["steps"]): PageEntry[] =>
+  steps.flatMap((step) =>
+    "story" in step
+      ? []
+      : {
+          id: step.id,
+          path: pathOfStep(step.id),
+          kind: step.kind,
+          title: ({ of }) => of(step.title),
+          about: ({ of }) => of(step.task),
+          more: "challenge exercise 挑战 练习",
+        },
+  );
 
 /** It names the first step, until the script moves it on. */
 export function ContinueButton({ steps }: Props) {
@@ -77,7 +91,7 @@ function Name({ step }: { readonly step: Props["steps"][number] }) {
   return (
     <>
       <b>
-        <Bilingual render={({ challengeKinds }) => challengeKinds[step.kind]} />
+        <Bilingual render={({ kinds }) => kinds[step.kind]} />
       </b>{" "}
       <Bilingual render={({ of }) => of(step.title)} />
     </>

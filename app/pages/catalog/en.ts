@@ -59,7 +59,6 @@ export const EN = {
   course: "The course",
   doneOf: (count: ReactNode, of: number): ReactNode[] => [count, ` of ${of} done`],
   courseHas: (stories: number, challenges: number) => `${stories} stories and ${challenges} challenges`,
-  challengeKinds: { break: "Break it", fix: "Fix it" },
   exportProgress: "Export progress",
   importProgress: "Import progress",
   progressResults: {
@@ -82,7 +81,7 @@ export const EN = {
     "is-my-lock-safe": ["Is my lock safe?", "Test your lock against faults."],
     "docs-and-talks": ["Put this in my docs or talk", "Embed a run or make slides."],
   },
-  kinds: { guide: "A guide", comparison: "A comparison", manual: "Docs" },
+  kinds: { guide: "A guide", comparison: "A comparison", manual: "Docs", break: "Break it", fix: "Fix it" },
   manual: { search: "Search the docs and stories", contents: "Contents", language: "The docs are in English only." },
   nearest: "Nearest topics",
   story: "A story",

@@ -3,7 +3,7 @@ import { SECOND } from "../../../engine/index.ts";
 import { type CaseOutcome, courseOf, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
 import { axisFor } from "./axis.ts";
 import { compareEntries } from "./compare/compare-pages.tsx";
-import { ContinueButton, Course } from "./course.tsx";
+import { challengeEntries, ContinueButton, Course } from "./course.tsx";
 import { DOORS, doorEntries } from "./doors/door-pages.tsx";
 import { headingOf, isCase, isStory, toneOf } from "./entry.ts";
 import { Bilingual, CHINESE, ENGLISH } from "./messages.tsx";
@@ -61,7 +61,7 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
         {stories.map((story) => (
           <Row key={story.id} outcome={story} axis={story.endsAt} />
         ))}
-        {[...doorEntries(), ...compareEntries(outcomes)].map((page) => (
+        {[...doorEntries(), ...compareEntries(outcomes), ...challengeEntries(courseOf(stories))].map((page) => (
           <PageRow key={page.id} page={page} />
         ))}
       </ul>

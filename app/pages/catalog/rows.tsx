@@ -48,16 +48,19 @@ export interface PageEntry {
   readonly id: string;
   /** From the site's root. */
   readonly path: string;
-  readonly kind: "guide" | "comparison" | "manual";
+  readonly kind: "guide" | "comparison" | "manual" | "break" | "fix";
   readonly title: Translate;
   readonly about: Translate;
   /** Further text for the search. */
   readonly more?: string;
 }
 
+/** A story that teaches a topic comes before a challenge on it. */
+const WEIGHTS = { guide: 3, comparison: 1.5, manual: 1.5, break: 1, fix: 1 };
+
 export function PageRow({ page: { id, path, kind, title, about, more } }: { readonly page: PageEntry }) {
   return (
-    <li className="row" data-id={id} data-more={more} data-weight={kind === "guide" ? 3 : 1.5}>
+    <li className="row" data-id={id} data-more={more} data-weight={WEIGHTS[kind]}>
       <a href={`../${path}`}>
         <Bilingual render={title} />
       </a>

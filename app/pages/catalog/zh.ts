@@ -12,7 +12,6 @@ export const ZH: typeof EN = {
   course: "课程",
   doneOf: (count, of) => ["已完成 ", count, ` / ${of}`],
   courseHas: (stories, challenges) => `${stories} 个场景，${challenges} 个挑战`,
-  challengeKinds: { break: "搞坏它", fix: "修好它" },
   exportProgress: "导出进度",
   importProgress: "导入进度",
   progressResults: {
@@ -35,7 +34,7 @@ export const ZH: typeof EN = {
     "is-my-lock-safe": ["我的锁安全吗？", "用故障检验你的锁。"],
     "docs-and-talks": ["放进我的文档或演讲", "嵌入一次运行，或做成幻灯片。"],
   },
-  kinds: { guide: "指南", comparison: "对比", manual: "文档（英文）" },
+  kinds: { guide: "指南", comparison: "对比", manual: "文档（英文）", break: "搞坏它", fix: "修好它" },
   manual: { search: "搜索文档和场景", contents: "目录", language: "文档目前只有英文版。" },
   nearest: "相近的主题",
   story: "场景",

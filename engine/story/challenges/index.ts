@@ -20,6 +20,7 @@ import twoPods from "./two-pods.json" with { type: "json" };
 interface ChallengeFile {
   readonly kind: string;
   readonly title: readonly string[];
+  readonly task: readonly string[];
 }
 
 export const CHALLENGE_FILES: ReadonlyMap<string, ChallengeFile> = new Map<string, ChallengeFile>([
