@@ -44,7 +44,7 @@ it("no source file has a Chinese word that the glossary rules out", () => {
   expect(avoided).toContain("令牌");
   const files = ["app", "engine"]
     .flatMap((top) => readdirSync(top, { recursive: true, encoding: "utf8" }).map((name) => `${top}/${name}`))
-    .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
+    .filter((file) => /(?<!\.test)\.tsx?$|challenges.*\.json$/.test(file))
     // The search must know the words that readers type, and it never shows them.
     .filter((file) => !/catalog.browser.vocabulary\.ts$/.test(file));
   const pattern = new RegExp(avoided.join("|"), "gu");

@@ -16,12 +16,12 @@ function outcomeOf(challenge: FixChallenge, repair: Repair): string {
   const search = searchOf(lab, { only: faultsToSearch(challenge) });
   const jobs: LabTrialResult[][] = [];
   for (;;) {
-    const { cells, shortfall, isSolved, isComplete } = judgeRepair(challenge, {
+    const { cells, violated, shortfall, isSolved, isComplete } = judgeRepair(challenge, {
       plan: search.plan,
       jobs,
       isRunning: true,
     });
-    const open = cells.find(({ verdict }) => verdict === "violated" || (isComplete && verdict !== "held"));
+    const open = violated ?? cells.find(({ verdict }) => isComplete && verdict !== "held");
     if (isSolved) return "solved";
     if (open) return `${open.row} ${open.property} ${open.verdict}`;
     if (shortfall) return shortfall.why;
@@ -110,6 +110,7 @@ describe("a correct lock does not win if its program", { timeout: 120_000 }, () 
       ["await sleep(200);", "{ if (++tries > 20) return; await sleep(200); }"],
       [FIRST, `let tries = 0; ${FIRST}`],
     ],
+    ["takes a lock of its own", "none overlap violated", [/"job"/g, "me"]],
     ["sleeps for different times", "idle", [FIRST, `await sleep("ABCD".indexOf(me) * 6000); ${FIRST}`]],
   ])("%s", (_, outcome, ...edits) => {
     expect(outcomeOf(challenge, edited(challenge.solution, ...edits))).toBe(outcome);

@@ -397,9 +397,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: "reads before an entry of the own term is committed (§8)",
     file: "raft/read-index.ts",
-    find: "export function askReadAsLeader(peer: PeerState, request: ReadRequest): void {\n  if (!committedInOwnTerm(peer)) {",
-    replace:
-      "export function askReadAsLeader(peer: PeerState, request: ReadRequest): void {\n  if (!committedInOwnTerm(peer) && peer.log.commit < 0) {",
+    find: '!peer.broken.has("read-before-first-commit")',
+    replace: "peer.log.commit < 0",
     meant: ["linearizable-read"],
     stage: "early-read",
   },

@@ -29,6 +29,8 @@ export interface Shortfall {
 export interface Judgement {
   /** One for each goal. */
   readonly cells: readonly PlacedCell[];
+  /** The first of them that is violated, or else the same property's cell if it is violated without any fault. */
+  readonly violated: PlacedCell | undefined;
   /** Why the work does not get done. */
   readonly shortfall: Shortfall | undefined;
   readonly isComplete: boolean;
@@ -41,10 +43,14 @@ export function judgeRepair({ goals }: FixChallenge, results: SearchResults): Ju
   const cells = goals.flatMap(({ fault, property }) =>
     card.filter((cell) => cell.row === fault && cell.property === property),
   );
+  const withoutFault = card.filter(
+    ({ row, property }) => row === "none" && goals.some((goal) => goal.property === property),
+  );
+  const violated = [...cells, ...withoutFault].find(({ verdict }) => verdict === "violated");
   const shortfall = [...plan.baselines, ...jobs.flatMap((runs = []) => runs)].map(shortfallIn).find(Boolean);
   const isComplete = plan.jobs.every((_, job) => jobs[job] !== undefined);
   const holds = cells.length === goals.length && cells.every(({ verdict }) => verdict === "held");
-  return { cells, shortfall, isComplete, isSolved: isComplete && holds && shortfall === undefined };
+  return { cells, violated, shortfall, isComplete, isSolved: isComplete && holds && shortfall === undefined };
 }
 
 function shortfallIn(run: LabTrialResult): Shortfall | undefined {

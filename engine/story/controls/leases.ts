@@ -215,7 +215,7 @@ export const WORK: Control = {
         verdict: ["Both work at once", "两个客户端同时工作"],
         text: [
           `A’s key expires after 10 s and is not renewed. B gets the lock, and they overlap for ${gap(overlap, finished)} s.`,
-          `A 的键 10 秒后过期，且没有续期。B 拿到锁，两者重叠了 ${gap(overlap, finished)} 秒。`,
+          `A 的键 10 秒后过期，且没有续约。B 拿到锁，两者重叠了 ${gap(overlap, finished)} 秒。`,
         ],
         claims: [{ is: "lease", who: A, seconds: 10 }, all(OVERLAP, holds(B)), always(runs(A))],
         at: finished - 1,

@@ -47,7 +47,7 @@ function Attempt({
   const { pass, search, problem, judgement } = check;
   const isChecked = isEqual(repair, request.repair);
   const isSolved = isChecked && judgement?.isSolved === true;
-  const violated = judgement?.cells.find(({ verdict }) => verdict === "violated");
+  const violated = judgement?.violated;
   const hasFailed =
     Boolean(problem ?? violated ?? judgement?.shortfall) || (judgement?.isComplete === true && !judgement.isSolved);
   const isLinked = request.claimed !== undefined;
