@@ -111,7 +111,7 @@ test.describe("by touch, on a phone", () => {
     await stepUntil(page, "B writes 1");
     await act(page, "Resume", "A", "tap");
     await button(page, "Play").tap();
-    await expect(region(page, "Goal")).toContainText("A wrote 1, after 2 increments");
+    await expect(region(page, "Goal")).toContainText("A wrote 1, but it should be 2");
     expect(await page.getByRole("main").evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
     await expectAccessible(page);
   });

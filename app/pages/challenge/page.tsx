@@ -62,14 +62,17 @@ export function ChallengePage({ named: { challenge, source }, linked, Attempt }:
   const verify = (link: string): void => {
     close();
     setVerdict(undefined);
-    setClaim(answerIn(link, challenge) ?? refuse({ why: "not-valid", path: "answer" }));
+    setClaim(answerIn(link, challenge) ?? refuse({ why: "not-a-link" }));
   };
   const save = (): void => {
     const [name, file] = typeof source === "string" ? [source, CHALLENGE_FILES.get(source)] : ["my", source];
     saveFile(new Blob([JSON.stringify(file, null, 2)], { type: "application/json" }), `${name}.challenge.json`);
   };
 
-  const reason = claim?.ok === false ? describeFileProblem(lang, claim.problem, "link") : verdict?.rejection?.(lang);
+  const problem = claim?.ok === false ? claim.problem : undefined;
+  const mistake =
+    problem?.why === "not-a-link" ? messages.noAnswer : problem && describeFileProblem(lang, problem, "link");
+  const reason = mistake ?? verdict?.rejection?.(lang);
   const outcome = reason !== undefined ? "rejected" : verdict ? "accepted" : "checking";
   const menu = (
     <>

@@ -79,6 +79,9 @@ function lossBehind(run: LabTrialRun, { kind, client, other, at, cause }: LabFai
   // The setting that ended the session is the lesson here, and the narrator does not know it.
   if (last?.what === "lock-expired" && cause !== "waits" && lockNamed(labOf(run).system).lastsForSession === true)
     return [RUN_MESSAGES[lang].idleTimeout(clientName(stale ?? ""))];
+  const ending = cause !== "waits" && last?.what === "lock-gone" && last.figures["ending"];
+  if (ending === "deleted" || ending === "overwritten")
+    return [RUN_MESSAGES[lang].removed[ending](clientName(stale ?? ""))];
   const { title } = (cause !== "waits" && last && last.what !== "lock-taken" && narrate(last, account)) || {};
   return title === undefined ? [] : [localize(title, lang)];
 }

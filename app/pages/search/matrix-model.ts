@@ -34,7 +34,7 @@ export interface ProgramRows {
 type Site = Pick<LabFault, "program" | "step">;
 
 /** The search always uses the counter where the program can. */
-const pseudoCodeOf = (program: string) =>
+export const pseudoCodeOf = (program: string) =>
   listingOf(listingId({ program, usesCounter: hasResource(program) }), "pseudo");
 
 /** The number of a step's line, from 1. Unlike the debugger's stops, this includes background steps. */

@@ -85,6 +85,10 @@ const EN = {
       `The others list the prefix ${lock} without a “/” at its end, so the keys of ${other} look like part of their queue.`,
     releases: (who: string, other: string) => `${who} releases ${other}`,
   },
+  removed: {
+    deleted: (who: string) => `${who}’s lock is deleted while it is in use.`,
+    overwritten: (who: string) => `Another client overwrites ${who}’s lock.`,
+  },
   idleTimeout: (who: string) => `The server’s idle timeout ends ${who}’s session, and with it the lock.`,
   withoutFault: "no fault is injected",
   stillWaits: (who: string, time: string) => `${who} is still waiting for the lock at ${time}`,
@@ -155,6 +159,10 @@ const ZH: typeof EN = {
     takes: (who, other) => `${who} 拿到了锁 ${other}`,
     isListed: (lock, other) => `其他客户端列出的前缀 ${lock} 末尾少了“/”，于是 ${other} 的键看起来也在它们的队列里。`,
     releases: (who, other) => `${who} 释放了 ${other}`,
+  },
+  removed: {
+    deleted: (who) => `${who} 的锁还在使用，就被删除了。`,
+    overwritten: (who) => `另一个客户端覆盖了 ${who} 的锁。`,
   },
   idleTimeout: (who) => `服务器的空闲超时结束了 ${who} 的会话，锁也随之释放。`,
   withoutFault: "没有注入故障",

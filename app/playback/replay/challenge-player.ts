@@ -116,12 +116,12 @@ export class ChallengePlayer extends ReplayPlayer {
   /** An `event` is one that has a sentence, or a goal. A `message` step also stops at each change of state. */
   override async step(kind: StepKind): Promise<void> {
     if (kind !== "event") return await super.step(kind === "message" ? "event" : kind);
-    this.stopAt(Math.min(...this.#events().filter((at) => at > this.state.at)));
+    this.stopAt(Math.min(this.state.at + this.#stride, ...this.#events().filter((at) => at > this.state.at)));
   }
 
   override async stepBack(kind: StepKind): Promise<void> {
     if (kind !== "event") return await super.stepBack(kind === "message" ? "event" : kind);
-    this.stopAt(Math.max(0, ...this.#events().filter((at) => at < this.state.at)));
+    this.stopAt(Math.max(0, this.state.at - this.#stride, ...this.#events().filter((at) => at < this.state.at)));
   }
 
   protected override arrange(): Pick<ReplayState, "chapter" | "timeScale"> {
@@ -142,6 +142,11 @@ export class ChallengePlayer extends ReplayPlayer {
       chapter: { ...span, first: 0, title, heading: title, scenes: shown, slowed: [], missed: [], waits: false },
       timeScale: [{ ...span, scene: 0, starts: 0, lasts: endsAt / speed, speedChange: null }],
     };
+  }
+
+  /** The most that one step moves, so that a quiet stretch has moments to act in. */
+  get #stride(): Micros {
+    return Math.round(this.state.chapter.to / 10);
   }
 
   #events(): Micros[] {

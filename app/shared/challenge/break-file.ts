@@ -19,6 +19,7 @@ import {
   DEFAULT_CONFIG,
   inMicros,
   integer,
+  present,
   type ProcessId,
   processIds,
   type RunConfig,
@@ -88,12 +89,14 @@ export function readBreak(given: unknown): BreakChallenge {
   if (twice >= 0) throw invalid(`actions.${twice}.do`, `!"${actions[twice]?.do}"`);
   const foul = actionsOf(challenge, challenge.solution);
   if (Array.isArray(foul)) return challenge;
-  const expected = {
-    forbidden: "actions",
-    "over-budget": `faults <=${rest.faults}`,
-    "out-of-time": `at <=${start.seconds}`,
-  };
-  throw invalid(`solution.${foul.move}`, expected[foul.why]);
+  const [path, { do: name }] = [`solution.${foul.move}`, present(challenge.solution[foul.move], "a move")];
+  if (foul.why === "over-budget") throw invalid("faults", `>= cost(solution.0 … ${foul.move})`);
+  if (foul.why === "out-of-time")
+    throw invalid(`${path}.at`, `${challenge.solution[foul.move - 1]?.at ?? 0} … ${start.seconds}`);
+  const choices = challenge.actions.find((action) => action.do === name)?.choices;
+  throw choices
+    ? invalid(`${path}.on`, choices.map(({ on }) => on ?? "undefined").join(" | "))
+    : invalid(`${path}.do`, actions.map((action) => action.do).join(" | "));
 }
 
 function plotOf({ seed, cluster, lock, off, warmUp, steps, seconds }: v.InferOutput<typeof StartSchema>): Plot {

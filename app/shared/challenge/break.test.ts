@@ -43,7 +43,7 @@ const ATTEMPTS: Record<string, readonly [wrong: string, goals: number, other: st
   "read-too-early": [
     "0.3 write n1; 0.6 isolate n1; 0.6 read n1; 1.5 read n2",
     1,
-    "0.3 isolate n3; 0.3 write n1; 0.385 reconnect; 0.385 isolate n1; 0.5 crash n1; 0.71 read n2",
+    "0.3 isolate n3; 0.3 write n1; 0.41 reconnect; 0.41 isolate n1; 0.5 crash n1; 0.73 read n2",
   ],
   "old-value": ["1 isolate n3; 1 put n1; 2 get n3", 1, "1 isolate n2; 2 put n3; 5 get-local n2"],
   "outlive-the-ttl": ["9 crash n1; 9 crash n2", 1, "4 isolate n1; 6.5 reconnect; 13 crash n3"],
@@ -86,6 +86,6 @@ describe.each([...CHALLENGES])("%s", (id, challenge) => {
 it("a read is not stale because two concurrent writes took effect in the other order", () => {
   const challenge = CHALLENGES.get("read-too-early")!;
   const { replay } = runOf(challenge, movesIn("0.3 write n2; 0.31 write n1; 0.7 read n1"));
-  expect(replay.account.requests.map(({ value }) => value)).toEqual(["x=1", "x=2", "x=3", "x=2"]);
+  expect(replay.account.requests.map(({ value }) => value)).toEqual(["x=1", "x=2", "x=1"]);
   expect(holdsAt({ is: "stale-read" }, replay, replay.endsAt)).toBe(false);
 });

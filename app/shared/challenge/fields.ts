@@ -23,13 +23,19 @@ export const invalid = (path: string, expected: string): FieldError =>
 
 /** @throws FieldError, which names the field by its path from the top of the file */
 export function read<Value>(schema: v.GenericSchema<unknown, Value>, given: unknown, parent = ""): Value {
-  const result = v.safeParse(schema, given, { abortEarly: true });
+  const result = v.safeParse(schema, given);
   if (result.success) return result.output;
-  const [issue] = result.issues;
+  // A misspelt field is reported as unknown, which says more than that the right one is missing.
+  const issue = result.issues.find(({ expected }) => expected === "never") ?? result.issues[0];
   // Truncated, because the keys are untrusted input.
   const path = [parent, v.getDotPath(issue)].filter(Boolean).join(".").slice(0, 80) || "/";
   if (issue.expected === "never") throw new FieldError({ why: "newer", path });
-  const expected = issue.type === "raw_check" ? issue.message : issue.type === "strict_object" ? null : issue.expected;
+  const expected =
+    issue.type === "raw_check"
+      ? issue.message
+      : issue.type === "strict_object" && issue.expected !== "Object"
+        ? `${issue.expected}: …`
+        : issue.expected;
   throw new FieldError({ why: "not-valid", path, ...(expected !== null && { expected: expected.slice(0, 600) }) });
 }
 

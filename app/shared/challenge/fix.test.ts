@@ -9,8 +9,8 @@ import { challengesOf } from "./testing.ts";
 
 const CHALLENGES = challengesOf("fix");
 
-/** "solved", or the first reason why not. The search ends as soon as there is one. */
-function outcomeOf(challenge: FixChallenge, repair: Repair): string {
+/** "solved", or the first reason why not. The search ends as soon as there is one. Without `withWork`, a cell comes first. */
+function outcomeOf(challenge: FixChallenge, repair: Repair, withWork = true): string {
   const { subject } = challenge;
   const lab = "lab" in subject ? labOfRepair(subject, repair as number[]) : labOfText(repair as string);
   const search = searchOf(lab, { only: faultsToSearch(challenge) });
@@ -24,7 +24,7 @@ function outcomeOf(challenge: FixChallenge, repair: Repair): string {
     const open = violated ?? cells.find(({ verdict }) => isComplete && verdict !== "held");
     if (isSolved) return "solved";
     if (open) return `${open.row} ${open.property} ${open.verdict}`;
-    if (shortfall) return shortfall.why;
+    if (shortfall && (withWork || isComplete)) return shortfall.why;
     jobs.push(search.run(jobs.length));
   }
 }
@@ -74,7 +74,7 @@ describe.each([...CHALLENGES])("%s", { timeout: 120_000 }, (id, challenge) => {
   const [{ fault, property }] = challenge.goals as [FixChallenge["goals"][number]];
 
   it("starts with the failure that its first goal names", () => {
-    expect(outcomeOf(challenge, startOf(challenge))).toBe(`${fault} ${property} violated`);
+    expect(outcomeOf(challenge, startOf(challenge), false)).toBe(`${fault} ${property} violated`);
   });
 
   it("is solved by its solution", () => {
@@ -82,8 +82,15 @@ describe.each([...CHALLENGES])("%s", { timeout: 120_000 }, (id, challenge) => {
   });
 
   it(`is not solved by ${name}`, () => {
-    expect(outcomeOf(challenge, wrong(startOf(challenge)))).toBe(outcome);
+    expect(outcomeOf(challenge, wrong(startOf(challenge)), false)).toBe(outcome);
   });
+});
+
+it("a blind release is found even if it is a short expiry", { timeout: 120_000 }, () => {
+  const challenge = CHALLENGES.get("blind-release")!;
+  const text = edited(startOf(challenge), ['del("job")', 'pexpire("job", 1)']);
+  expect(labOfText(text).params.ttl).toBe(5_000_000);
+  expect(outcomeOf(challenge, text)).toBe("partition overlap violated");
 });
 
 describe("a correct lock does not win if its program", { timeout: 120_000 }, () => {
@@ -96,7 +103,7 @@ describe("a correct lock does not win if its program", { timeout: 120_000 }, () 
     ["skips the work", "skips", ["await work();", ""]],
     ["works after its write", "skips", ["await work();", ""], ["write(n + 1);", "write(n + 1); await work();"]],
     ["increments outside its section", "skips", ["critical(increment);", "critical(work); await increment();"]],
-    ["lets the third client leave", "skips", [FIRST, `if (me === "C") return; ${FIRST}`]],
+    ["lets the third client leave", "blocked", [FIRST, `if (me === "C") return; ${FIRST}`]],
     ["lets only the first client count", "skips", ["critical(increment)", 'critical(me === "A" ? increment : work)']],
     [
       "throws after every fault",
@@ -106,9 +113,16 @@ describe("a correct lock does not win if its program", { timeout: 120_000 }, () 
     ],
     [
       "gives up after every fault",
-      "skips",
+      "blocked",
       ["await sleep(200);", "{ if (++tries > 20) return; await sleep(200); }"],
       [FIRST, `let tries = 0; ${FIRST}`],
+    ],
+    [
+      "enters after a wait of its own length",
+      "forces",
+      ['"PX", 5000, ', ""],
+      ["while (", 'for (let i = 20 + 20 * "ABCD".indexOf(me); i > 0 && '],
+      [")))", ")); i -= 1)"],
     ],
     ["takes a lock of its own", "none overlap violated", [/"job"/g, "me"]],
     ["sleeps for different times", "idle", [FIRST, `await sleep("ABCD".indexOf(me) * 6000); ${FIRST}`]],

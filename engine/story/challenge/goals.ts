@@ -1,7 +1,7 @@
 /** Judges a "Break it" challenge by what happened in the run. */
 import { inMicros, type Micros } from "../../base/units.ts";
 import { always, violatedAt } from "../claims.ts";
-import { firstAt } from "../facts.ts";
+import { firstAt, holdsAt, instantsOf } from "../facts.ts";
 import type { Replay } from "../replay.ts";
 import type { BreakChallenge, Goal } from "./challenge.ts";
 
@@ -19,6 +19,12 @@ export function goalTimes({ goals, plot }: BreakChallenge, replay: Replay): Micr
 /** Null unless every goal is reached. */
 export function solvedAt(challenge: BreakChallenge, replay: Replay): Micros | null {
   return goalTimes(challenge, replay)[challenge.goals.length - 1] ?? null;
+}
+
+/** For how long the goal's fact has held without a break. */
+export function heldFor({ when }: Goal, replay: Replay, at: Micros): Micros {
+  const instants = [0, ...instantsOf(replay)].filter((one) => one <= at);
+  return at - (instants[instants.findLastIndex((one) => !holdsAt(when, replay, one)) + 1] ?? at);
 }
 
 function reachedAt(goal: Goal, replay: Replay, since: Micros): Micros | null {

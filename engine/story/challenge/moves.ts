@@ -4,7 +4,7 @@ import { inMicros, type Micros, SECOND } from "../../base/units.ts";
 import type { RunConfig } from "../../scenario/config.ts";
 import { type Command, type ProcessId, processIds } from "../../sim/command.ts";
 import { cutsAt } from "../../trace/account.ts";
-import { holdsAt } from "../facts.ts";
+import { holdsAt, storeAt } from "../facts.ts";
 import type { RecordedAction, Replay } from "../replay.ts";
 import { cutOff } from "../turn.ts";
 import type { Action, BreakChallenge, Move, UsualAction } from "./challenge.ts";
@@ -75,7 +75,17 @@ export function actionsOf(challenge: BreakChallenge, moves: readonly Move[]): Re
   return actions;
 }
 
-export type Obstacle = "budget" | "moves" | "time" | "down" | "up" | "paused" | "not-paused" | "isolated" | "connected";
+export type Obstacle =
+  | "budget"
+  | "moves"
+  | "time"
+  | "down"
+  | "up"
+  | "paused"
+  | "not-paused"
+  | "busy"
+  | "isolated"
+  | "connected";
 
 /** Why the offer cannot be taken at this time, after these actions. */
 export function obstacleTo(
@@ -91,6 +101,8 @@ export function obstacleTo(
   if (earlier.length >= MOVES_MAX) return "moves";
   if (Math.max(at, earlier.at(-1)?.at ?? 0) >= inMicros(challenge.plot.endsAt)) return "time";
   if (command.type === "heal") return cutsAt(replay.account, at).size === 0 ? "connected" : null;
+  if (command.type === "console" && command.input.do === "line")
+    return storeAt(replay, "lines", at).at(-1)?.stream === "typed" ? "busy" : null;
   const who = command.type === "cut" ? command.links[0]?.from : "member" in command ? command.member : undefined;
   const target = "process" in command ? command.process : who;
   if (target === undefined || target === null) return null;

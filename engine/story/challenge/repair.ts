@@ -20,8 +20,8 @@ export const faultsToSearch = ({ goals }: FixChallenge): LabFaultKind[] => [
 ];
 
 export interface Shortfall {
-  /** `skips`: the client does not read, work and write inside its critical section. `idle`: see `IDLE_MAX`. */
-  readonly why: "throws" | "skips" | "idle";
+  /** `WorkDone` describes these. */
+  readonly why: "throws" | "blocked" | "skips" | "forces" | "idle";
   readonly client?: ProcessId | undefined;
   readonly run: LabTrialResult;
 }
@@ -60,6 +60,8 @@ function shortfallIn(run: LabTrialResult): Shortfall | undefined {
   const client = work.skipped.find((id) =>
     trial.faults.every((fault) => fault.target === "client" && fault.client !== id),
   );
-  if (client !== undefined) return { why: "skips", client, run };
+  if (client !== undefined) return { why: work.blocked.includes(client) ? "blocked" : "skips", client, run };
+  // Clients that give up on the lock after different times would otherwise pass for one that works.
+  if (work.isForced || trial.spec.config.lab?.source?.holder === "unknown") return { why: "forces", run };
   return trial.faults.length === 0 && work.idle > IDLE_MAX ? { why: "idle", run } : undefined;
 }

@@ -104,7 +104,14 @@ export class LabExecution {
     const isReached = faults.every((fault) => this.#inject(fault));
     this.#runUntil();
     if (!isReached || this.injected.length < faults.length)
-      return { trial, status: "not-tested", failures: [], atRisk: [], troubles: [], work: { skipped: [], idle: 0 } };
+      return {
+        trial,
+        status: "not-tested",
+        failures: [],
+        atRisk: [],
+        troubles: [],
+        work: { skipped: [], blocked: [], isForced: false, idle: 0 },
+      };
     const verdicts = this.monitor.verdicts(this.simulation.now, this.injected);
     return { trial, status: verdicts.failures.some((one) => !one.isUnavoidable) ? "failed" : "passed", ...verdicts };
   }

@@ -6,13 +6,13 @@ import type { LabView } from "../../trace/lab-view.ts";
 import { contendersOf } from "./lab-setups.ts";
 import type { WorkDone } from "./lab-types.ts";
 
-export function workIn(lab: LabConfig, { believed, resource }: LabView): WorkDone {
+export function workIn(lab: LabConfig, { believed, held, resource }: LabView): WorkDone {
   const contenders = contendersOf(lab);
   const hasWorked = (client: ProcessId): boolean =>
     believed.some(({ client: holder, from, to }) => {
       const isInside = (one: { readonly client: ProcessId; readonly at: Micros }): boolean =>
         one.client === client && from <= one.at && one.at <= (to ?? Infinity);
-      const write = resource?.writes.find((one) => isInside(one) && one.fate !== "refused");
+      const write = resource?.writes.findLast((one) => isInside(one) && one.fate !== "refused");
       const read = resource?.counter?.reads.findLast((one) => isInside(one) && one.at <= (write?.at ?? 0));
       if (holder !== client || write === undefined || read === undefined) return false;
       // A user's program decides whether its work comes between the two. Anything else there is far shorter.
@@ -26,5 +26,12 @@ export function workIn(lab: LabConfig, { believed, resource }: LabView): WorkDon
     const arrived = lab.warmUp + (lab.clients[clientIds(lab).findIndex((id) => id === client)]?.startAt ?? 0);
     return from - Math.max(arrived, ...turns.slice(0, i).map(({ to }) => to ?? from));
   });
-  return { skipped: contenders.filter((client) => !hasWorked(client)), idle: Math.max(0, ...waits) };
+  return {
+    skipped: contenders.filter((client) => !hasWorked(client)),
+    blocked: contenders.filter((client) => turns.every((turn) => turn.client !== client)),
+    isForced:
+      turns.some(({ grantedAt }) => grantedAt === undefined) ||
+      held.some(({ ending }) => ending === "deleted" || ending === "overwritten"),
+    idle: Math.max(0, ...waits),
+  };
 }

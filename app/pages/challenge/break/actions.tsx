@@ -10,6 +10,7 @@ import {
   offerOf,
 } from "../../../../engine/challenge.ts";
 import { processName } from "../../../../engine/index.ts";
+import type { Replay } from "../../../../engine/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
@@ -62,7 +63,13 @@ export function Faults() {
 export function Actions() {
   const [messages, lang, player] = [useMessages(CHALLENGE_MESSAGES), useLang(), useChallenge()];
   const frame = useReplayFrame();
-  const [asked, setAsked] = useState<{ readonly action: Action; readonly opener: HTMLElement } | null>(null);
+  const [opened, setAsked] = useState<{
+    readonly action: Action;
+    readonly opener: HTMLElement;
+    readonly replay: Replay;
+  } | null>(null);
+  // Undo and Start again withdraw the question.
+  const asked = opened?.replay === frame.replay ? opened : null;
   const question = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
     question.current?.querySelector<HTMLElement>("button:not([aria-disabled=true])")?.focus();
@@ -87,7 +94,7 @@ export function Actions() {
           const choose = (opener: HTMLElement): void => {
             player.pause();
             if (only) take(only);
-            else setAsked({ action, opener });
+            else setAsked({ action, opener, replay: frame.replay });
           };
           return (
             <button

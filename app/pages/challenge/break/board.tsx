@@ -1,5 +1,5 @@
 /** A "Break it" challenge, on the site or in an embed. */
-import { costOf } from "../../../../engine/challenge.ts";
+import { costOf, heldFor } from "../../../../engine/challenge.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
@@ -54,9 +54,16 @@ function Goals() {
   const [messages, strings, player] = [useMessages(CHALLENGE_MESSAGES), useStoryStrings(), useChallenge()];
   const { replay, at: now } = useReplayFrame();
   const { reached, goalTimes } = player;
-  const rows = player.challenge.goals.map(({ text, when }, i): GoalRow => {
+  const rows = player.challenge.goals.map((goal, i): GoalRow => {
+    const { text, when } = goal;
     const at = i < reached ? goalTimes[i] : undefined;
-    const evidence = i > reached ? "" : strings.of(evidenceOf(when, replay, at ?? now));
+    const held = i === reached && goal.for !== undefined ? heldFor(goal, replay, now) : 0;
+    const evidence =
+      i > reached
+        ? ""
+        : held > 0
+          ? messages.soFar(formatInstant(strings, held, 2))
+          : strings.of(evidenceOf(when, replay, at ?? now));
     return at === undefined
       ? { text: strings.of(text), state: "open", evidence: evidence && messages.notYet + evidence }
       : {

@@ -33,7 +33,9 @@ function beliefs(replay: Replay, at: Micros): Localized {
   const names = clientsWith("believes", replay, at);
   return names.length === 0
     ? ["no client claims it", "没有客户端自认为持有"]
-    : [`${names.join(" and ")} ${names.length > 1 ? "claim" : "claims"} it`, `${names.join(" 和 ")} 自认为持有`];
+    : names.length === 1
+      ? [`only ${names[0]} claims it`, `只有 ${names[0]} 自认为持有`]
+      : [`${names.join(" and ")} claim it`, `${names.join(" 和 ")} 都自认为持有`];
 }
 
 const EVIDENCE: Evidence = {
@@ -62,8 +64,11 @@ const EVIDENCE: Evidence = {
   "write-lost"(replay, at) {
     const found = lostWriteAt(replay, at);
     if (found === undefined) return ["no index is committed twice", "没有哪个索引被提交两次"];
-    const [{ label }, { by, index }] = [found.write, found.other];
-    return [`${by} committed index ${index} without ${label}`, `${by} 提交的索引 ${index} 不是 ${label}`];
+    const { write, other } = found;
+    return [
+      `at index ${write.index}, ${write.by} committed ${write.label} and ${other.by} ${other.label || "a no-op"}`,
+      `在索引 ${write.index} 处，${write.by} 提交了 ${write.label}，${other.by} 提交了 ${other.label || "空条目"}`,
+    ];
   },
   "two-leaders"(replay, at) {
     const { ids, term } = twoLeadersAt(replay, at) ?? {};
@@ -75,7 +80,9 @@ const EVIDENCE: Evidence = {
     const reads = callsAt(replay, at).filter(({ does, outcome }) => does === "read" && outcome === "done");
     const read = reads.find((call) => isStale(call, replay)) ?? reads.at(-1);
     if (read === undefined) return ["no read has been answered", "还没有读取得到答复"];
-    return [`a read returned “${read.value ?? ""}”`, `读到了“${read.value ?? ""}”`];
+    return read.value === null
+      ? ["a read found no value", "读取没有找到值"]
+      : [`a read returned “${read.value}”`, `读到了“${read.value}”`];
   },
   key(replay, at, { key }) {
     const last = storeAt(replay, "changes", at).findLast((change) => change.key === key);
@@ -100,7 +107,7 @@ const EVIDENCE: Evidence = {
     const [name, { value, expected } = { value: null, expected: null }] = [clientName(write.client), write.count];
     return value === null
       ? [`${name} overwrote the file`, `${name} 覆盖了文件`]
-      : [`${name} wrote ${value}, after ${expected} increments`, `加了 ${expected} 次，${name} 写入的却是 ${value}`];
+      : [`${name} wrote ${value}, but it should be ${expected}`, `${name} 写入了 ${value}，但应该是 ${expected}`];
   },
 };
 

@@ -65,6 +65,8 @@ function Sentence() {
     if (isSolved && at === player.goalTimes.at(-1)) return `${messages.solved}.`;
     if (isOver(state) && !isSolved) return messages.ended;
     const event = replay.account.events.findLast((one) => 0 < one.at && one.at <= at && narrate(one, replay.account));
+    const goal = player.challenge.goals[player.goalTimes.lastIndexOf(at)];
+    if (goal && event?.at !== at) return messages.goalReached + strings.of(goal.text);
     const title = event && narrate(event, replay.account)?.title;
     return event && title ? `${formatInstant(strings, event.at, 3)} · ${strings.of(title)}` : messages.begin;
   });

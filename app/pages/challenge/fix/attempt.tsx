@@ -2,12 +2,13 @@
 import { type ComponentType, lazy, Suspense, useEffect, useState } from "react";
 import type { FixChallenge, Repair, Setting } from "../../../../engine/challenge.ts";
 import { clientName, isEqual } from "../../../../engine/index.ts";
-import { lineOfStep } from "../../../../engine/lab-stories.ts";
+import { lineOfStep, programOf } from "../../../../engine/lab-stories.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
+import { pseudoCodeOf } from "../../search/matrix-model.ts";
 import { SEARCH_MESSAGES } from "../../search/messages.ts";
 import { Progress } from "../../search/progress.tsx";
 import css from "../challenge.module.css";
@@ -105,6 +106,9 @@ function Attempt({
               <Progress pass={pass} onCancel={() => search?.cancel()} onRestart={() => submit(repair)} />
             )}
           </div>
+          {"lab" in challenge.subject && (
+            <Listing program={programOf(check.spec?.config.lab ?? challenge.subject.lab, 0)} />
+          )}
         </div>
         <div className={css["outcome"]} data-stale={isChecked ? undefined : ""}>
           <p role="status" data-problem={isChecked && problem ? "" : undefined}>
@@ -139,6 +143,20 @@ function rowsOf({ goals }: FixChallenge, check: Check | undefined, lang: Lang): 
     ? messages.shortfalls[shortfall.why](clientName(shortfall.client ?? ""))
     : messages.worksAbout;
   return [...rows, { text: messages.works, state: shortfall ? "failed" : isComplete ? "reached" : "open", evidence }];
+}
+
+/** The lines that a counterexample refers to. */
+function Listing({ program }: { readonly program: string }) {
+  return (
+    <details className={css["listing"]}>
+      <summary>{useMessages(CHALLENGE_MESSAGES).program}</summary>
+      <ol>
+        {pseudoCodeOf(program).map(({ text }, i) => (
+          <li key={i}>{text}</li>
+        ))}
+      </ol>
+    </details>
+  );
 }
 
 interface SettingsProps {

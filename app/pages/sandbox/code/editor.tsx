@@ -26,11 +26,12 @@ interface Props {
 
 const fromPage = Annotation.define<true>();
 const labelled = new Compartment();
-/** When Chrome itself replaces several lines, it adds inline styles, which the page's policy refuses with an error. */
+/** When Chrome itself replaces or inserts several lines, it adds inline styles, which the page's policy refuses with an error. */
 const replacesLines = EditorView.domEventHandlers({
   beforeinput({ inputType, data }, view) {
     const { doc, selection } = view.state;
-    if (inputType !== "insertText" || selection.main.to <= doc.lineAt(selection.main.from).to) return false;
+    const isOneLine = selection.main.to <= doc.lineAt(selection.main.from).to && data?.includes("\n") !== true;
+    if (inputType !== "insertText" || isOneLine) return false;
     view.dispatch(view.state.replaceSelection(data ?? ""), { userEvent: "input.type", scrollIntoView: true });
     return true;
   },

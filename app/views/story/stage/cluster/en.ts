@@ -5,6 +5,7 @@ export const CLUSTER_EN = {
   read: "read",
   outcomes: { pending: "waiting…", done: "OK", refused: "refused", unknown: "no answer" },
   stale: "stale",
+  noValue: "no value",
   console: "Console",
   way: { proposed: "in its log", durable: "on its disk", applied: "in its store" },
   thePut: "The put is",

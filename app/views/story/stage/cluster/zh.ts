@@ -6,6 +6,7 @@ export const CLUSTER_ZH: typeof CLUSTER_EN = {
   read: "读取",
   outcomes: { pending: "等待中…", done: "成功", refused: "被拒绝", unknown: "没有回复" },
   stale: "已过期",
+  noValue: "没有值",
   console: "控制台",
   way: { proposed: "写入日志", durable: "已落盘", applied: "写入存储" },
   thePut: "这次 put",
