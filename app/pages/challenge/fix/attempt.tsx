@@ -2,7 +2,7 @@
 import { type ComponentType, lazy, Suspense, useEffect, useState } from "react";
 import type { FixChallenge, Repair, Setting } from "../../../../engine/challenge.ts";
 import { clientName, isEqual } from "../../../../engine/index.ts";
-import { lineOfStep, programOf } from "../../../../engine/lab-stories.ts";
+import { type LabConfig, lineOfStep, paramsOf, programOf, switchedOffIn } from "../../../../engine/lab-stories.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
@@ -106,9 +106,7 @@ function Attempt({
               <Progress pass={pass} onCancel={() => search?.cancel()} onRestart={() => submit(repair)} />
             )}
           </div>
-          {"lab" in challenge.subject && (
-            <Listing program={programOf(check.spec?.config.lab ?? challenge.subject.lab, 0)} />
-          )}
+          {"lab" in challenge.subject && <Listing lab={check.spec?.config.lab ?? challenge.subject.lab} />}
         </div>
         <div className={css["outcome"]} data-stale={isChecked ? undefined : ""}>
           <p role="status" data-problem={isChecked && problem ? "" : undefined}>
@@ -145,14 +143,16 @@ function rowsOf({ goals }: FixChallenge, check: Check | undefined, lang: Lang): 
   return [...rows, { text: messages.works, state: shortfall ? "failed" : isComplete ? "reached" : "open", evidence }];
 }
 
-/** The lines that a counterexample refers to. */
-function Listing({ program }: { readonly program: string }) {
+/** The lines that a counterexample refers to. Those that the settings switch off are struck out. */
+function Listing({ lab }: { readonly lab: LabConfig }) {
+  const lines = pseudoCodeOf(programOf(lab, 0));
+  const isOff = switchedOffIn(programOf(lab, 0), lines, paramsOf(lab, 0));
   return (
     <details className={css["listing"]}>
       <summary>{useMessages(CHALLENGE_MESSAGES).program}</summary>
       <ol>
-        {pseudoCodeOf(program).map(({ text }, i) => (
-          <li key={i}>{text}</li>
+        {lines.map((line, i) => (
+          <li key={i}>{isOff(line) ? <s>{line.text}</s> : line.text}</li>
         ))}
       </ol>
     </details>
