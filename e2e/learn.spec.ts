@@ -60,7 +60,7 @@ test("a finished story is ticked, and Next and Continue lead to the same step", 
   await expect(link(page, /^Continue: Leader failover/)).toHaveAttribute("href", /crash-the-leader/);
   await expect(link(page, /Leader election and roles Done/)).toBeVisible();
   await expect(link(page, /You are here/)).toContainText("Leader failover");
-  await expect(page.getByRole("heading", { name: /^The course 1 of \d+ done/ })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^The course .* · 1 of \d+ done/ })).toBeVisible();
 });
 
 test("without storage, Learn still works", async ({ page }) => {

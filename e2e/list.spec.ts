@@ -58,7 +58,7 @@ test("under a path prefix, language and theme carry over to a case and to a stor
     /\/a\/b\/\?story=old-leader-3\.4&lang=zh-CN&theme=dark$/,
   );
   await page.getByRole("banner").getByRole("link", { name: "学习" }).click();
-  await page.locator('.course a[href*="figure-8"]').click();
+  await page.locator('.course a[href*="/figure-8"]').click();
   await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("多数派");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");

@@ -92,7 +92,7 @@ test("invalid parameters are reported with the allowed values, without axe viola
   await page.goto(`${hosts.site}embed.html#story=<b>&start=soon&at=step:99&colour=red&theme=dark`);
   await expect(page.getByRole("alert").locator("p")).toHaveText([
     /start=soon .* poster, still, visible, now/,
-    /colour=red .* story, s, at/,
+    /colour=red .* story, s, control, challenge, value, at/,
     /^story=<b> names no story, so the first one is shown\. Did you mean [a-z-]+\?$/,
     /at=step:99 .* overlap, verdict, step:1/,
   ]);

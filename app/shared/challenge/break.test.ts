@@ -76,11 +76,12 @@ describe.each([...CHALLENGES])("%s", (id, challenge) => {
     expect(goalTimes(challenge, runOf(challenge, movesIn(wrong)).replay)).toHaveLength(goals);
   });
 
-  it.runIf(challenge.isRuleOff)("breaks an invariant, and is not solved with its rule on", () => {
-    const { plot, solution } = challenge;
-    expect(runOf(challenge, solution).replay.broken).toBeDefined();
-    expect(runOf(challenge, solution, { ...plot, steps: plot.steps.slice(1) }).isSolved).toBe(false);
-  });
+  if (challenge.isRuleOff)
+    it("breaks an invariant, and is not solved with its rule on", () => {
+      const { plot, solution } = challenge;
+      expect(runOf(challenge, solution).replay.broken).toBeDefined();
+      expect(runOf(challenge, solution, { ...plot, steps: plot.steps.slice(1) }).isSolved).toBe(false);
+    });
 });
 
 it("a read is not stale because two concurrent writes took effect in the other order", () => {
