@@ -41,7 +41,7 @@ test("by keyboard: a search shows its cases on one axis with their endings, and 
   await expect(row("published")).toBeVisible();
   await expect(row("mended")).toHaveCount(0);
   await page.getByRole("searchbox").fill("paxos");
-  await expect(page.getByRole("status")).toContainText(`${NARRATED_STORIES.length} stories and`);
+  await expect(page.locator(".tally").getByRole("status")).toContainText(`${NARRATED_STORIES.length} stories and`);
   const examples = await page.getByRole("searchbox").evaluate((field) => Object.values(field.dataset).join());
   for (const q of examples.match(/(?<=“)[^”]+/g)!) {
     await page.getByRole("searchbox").fill(q);
