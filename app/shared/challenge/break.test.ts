@@ -75,14 +75,16 @@ describe.each([...CHALLENGES])("%s", (id, challenge) => {
     expect(runOf(challenge, []).isSolved).toBe(false);
     expect(goalTimes(challenge, runOf(challenge, movesIn(wrong)).replay)).toHaveLength(goals);
   });
-
-  if (challenge.isRuleOff)
-    it("breaks an invariant, and is not solved with its rule on", () => {
-      const { plot, solution } = challenge;
-      expect(runOf(challenge, solution).replay.broken).toBeDefined();
-      expect(runOf(challenge, solution, { ...plot, steps: plot.steps.slice(1) }).isSolved).toBe(false);
-    });
 });
+
+it.each([...CHALLENGES].filter(([, { isRuleOff }]) => isRuleOff))(
+  "%s breaks an invariant, and is not solved with its rule on",
+  (_, challenge) => {
+    const { plot, solution } = challenge;
+    expect(runOf(challenge, solution).replay.broken).toBeDefined();
+    expect(runOf(challenge, solution, { ...plot, steps: plot.steps.slice(1) }).isSolved).toBe(false);
+  },
+);
 
 it("a read is not stale because two concurrent writes took effect in the other order", () => {
   const challenge = CHALLENGES.get("read-too-early")!;

@@ -27,7 +27,8 @@ export function Inspector({ clients, selected, problem, hint }: Props) {
   const page = pageOf(clients, selected);
   return (
     <section className={css["inspector"]} aria-label={words.debugger} data-panel="code" tabIndex={-1}>
-      <output data-problem={problem ? "" : undefined}>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a long hint scrolls */}
+      <output data-problem={problem ? "" : undefined} tabIndex={0}>
         {problem || (report === null ? hint : sentenceOf(report, words, phrases))}
       </output>
       <Variables clients={page.clients} selected={selected} />
