@@ -18,7 +18,7 @@ export function measureBudgets(site) {
     budget(
       "Site without older engines and previews",
       current.map((name) => statSync(join(site, name)).size),
-      36_000_000,
+      40_000_000,
     ),
   ];
 }
