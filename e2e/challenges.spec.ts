@@ -137,11 +137,40 @@ test("a teacher's file opens, names its mistakes, and judges links by its own ru
     ],
     [{ challenge: file, answer: [{ at: 0, do: "pause", on: "n1" }] }, "not one that this challenge offers"],
   ] as const) {
-    await chooseInMenu(page, "Check a solution link");
-    await page.getByRole("textbox").fill(await linkOf(body));
-    await page.getByRole("dialog").getByRole("button", { name: "Check a solution link" }).click();
+    await checkLinks(page, await linkOf(body));
     await expect(page.getByRole("alert")).toContainText(verdict);
   }
+});
+
+async function checkLinks(page: Page, text: string): Promise<void> {
+  await chooseInMenu(page, "Check a solution link");
+  await page.getByRole("dialog").getByRole("textbox").fill(text);
+  await page.getByRole("dialog").getByRole("button", { name: "Check a solution link" }).click();
+}
+
+test("every pasted link gets its own verdict, and the player's moves outlast links and reloads", async ({ page }) => {
+  await page.goto("/?challenge=leaderless");
+  const bare = page.url();
+  const good = bare + (await linkOf({ challenge: "leaderless", answer: fileOf("leaderless")["solution"] }));
+  const failing = bare + (await linkOf({ challenge: "leaderless", answer: [] }));
+  await act(page, "Crash", "n4");
+  await checkLinks(page, `${good}\nSam: ${failing}, ${bare} ${good}`);
+  await expect(page.getByRole("alert")).toHaveText([/is accepted/, /does not reach/, /not a link to a/, /is accepted/]);
+  await expect(region(page, "Solved")).toBeVisible();
+  await checkLinks(page, bare);
+  await expect(page.getByRole("alert")).toContainText("not a link to a solution");
+  await expect(region(page, "Solved")).toHaveCount(0);
+  await expect(region(page, "Faults")).toContainText("0 of 3 used");
+  expect(await page.evaluate(() => localStorage.getItem("lockstep.progress"))).toBeNull();
+  await button(page, "Back to my own attempt").click();
+  await expect(region(page, "Faults")).toContainText(/1 of 3 used.*Crash n4/);
+
+  await page.goto(good);
+  await expect(region(page, "Solved")).toBeVisible();
+  await button(page, "Undo").click();
+  await expect(page).toHaveURL(bare);
+  await page.reload();
+  await expect(region(page, "Faults")).toContainText("2 of 3 used");
 });
 
 test("progress is exported and imported", async ({ page }) => {
@@ -201,6 +230,8 @@ test("a setting is fixed after its counterexample, and the link is searched agai
   await expect(region(page, "Goal")).toContainText("Not checked yet");
   await button(page, "Check my fix").click();
   await expect(region(page, "Solved")).toBeVisible({ timeout: 60_000 });
+  await checkLinks(page, page.url());
+  await expect(region(page, "Solved")).toHaveCount(0);
   await page.goto(`/?challenge=stop-in-time${await linkOf({ challenge: "stop-in-time", answer: [1, 0, 0, 0] })}`);
   await expect(page.getByRole("alert").first()).toContainText("is not accepted", { timeout: 60_000 });
 });

@@ -12,3 +12,9 @@ export async function pathOf(source: NamedChallenge["source"], answer?: Answer):
   if (!link.ok) throw new RangeError(link.problem.why);
   return `${query}#${link.value}`;
 }
+
+/** Splits pasted text where each address or bare fragment begins. Mail wraps long links, so a line end splits nothing. */
+export function splitLinks(text: string): string[] {
+  const starts = [...text.matchAll(/https?:\/\/[^\s#,;]*(?:#s=)?|\bs=\d+\./g)].map(({ index }) => index);
+  return starts.length === 0 ? [text] : starts.map((start, i) => text.slice(start, starts[i + 1]));
+}

@@ -12,13 +12,15 @@ import {
   declarationOf,
 } from "../../../engine/lab-stories.ts";
 import { present } from "../../../engine/index.ts";
-import { useMessages } from "../../i18n/store.ts";
+import { useLang, useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { readRunState, type RunState } from "../../playback/store/run-state.ts";
 import { decodeLink } from "../../shared/link/link.ts";
+import type { LinkProblem } from "../../shared/problem.ts";
 import { focusOnMount } from "../../shared/ui/focus.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { queryParam, replaceUrl } from "../../shared/url/location.ts";
+import { describeFileProblem } from "../../views/file-problem.ts";
 import { LockMenu } from "../../views/lock/picker.tsx";
 import { Notices } from "../../views/panels/notices.tsx";
 import { fragmentAt } from "./links.ts";
@@ -77,19 +79,35 @@ function usePausedRun(): void {
 export default function SearchPage(props: Props) {
   const [player, messages] = [usePlayer(), useMessages(SEARCH_MESSAGES)];
   const [given] = useState(() => initialSpec(readRunState(player.runId)));
+  const [refused] = useState(linkProblem);
+  const lang = useLang();
   const text = given.config.lab.source?.text;
   // The run on screen may be a counterexample, with other clients. A program's card depends only on its text.
   const own = useAsync(useCallback(async () => (text === undefined ? undefined : prepareProgram(text)), [text]));
   usePausedRun();
+  // The sandbox still has its previous run, whose card would pass for the link's.
+  if (refused !== undefined) return <NoCard {...props} text={describeFileProblem(lang, refused, "link")} />;
   if (text === undefined) return <SearchOf {...props} first={given} />;
   if (own !== undefined && "spec" in own) return <SearchOf {...props} first={own.spec} />;
+  if (own === undefined) return <NoCard {...props} text={messages.headlines.running} />;
+  return <NoCard {...props} text={messages.threw("untested" in own ? own.untested : own.message)} />;
+}
+
+function linkProblem(): LinkProblem | undefined {
+  const link = decodeLink(location.hash);
+  return link.ok || link.problem.why === "not-a-link" ? undefined : link.problem;
+}
+
+function NoCard({ text, onBack }: Props & { readonly text: string }) {
+  const messages = useMessages(SEARCH_MESSAGES);
   return (
     <main className={css["main"]} aria-label={messages.title}>
-      <p role="status">
-        {own === undefined
-          ? messages.headlines.running
-          : messages.threw("untested" in own ? own.untested : own.message)}
-      </p>
+      <div>
+        <p role="status">{text}</p>
+        <button type="button" className={css["link"]} onClick={onBack}>
+          {messages.back}
+        </button>
+      </div>
     </main>
   );
 }

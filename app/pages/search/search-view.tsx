@@ -48,11 +48,11 @@ function useRun(example: LabTrialResult | undefined, property: FailureKind): Lab
   );
 }
 
-/** The latest value that was defined. The headline stays while the next run loads, instead of flashing. */
-function useSettled(value: string | undefined): string | undefined {
-  const [last, setLast] = useState(value);
-  if (value !== undefined && value !== last) setLast(value);
-  return value ?? last;
+/** The latest headline of this search. It stays while the next run loads, instead of flashing. */
+function useSettled(spec: LabSpec, value: string | undefined): string | undefined {
+  const [last, setLast] = useState({ spec, value });
+  if (spec !== last.spec || (value !== undefined && value !== last.value)) setLast({ spec, value });
+  return value ?? last.value;
 }
 
 export function SearchView({ spec, picker, onLab, onBack }: Props) {
@@ -78,7 +78,7 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
   const isChosen = choice?.spec === spec;
   const title = shown && (hasViolation || isChosen) ? runTitle(shown, property, lang) : undefined;
   const isLoading = example !== undefined && hasViolation && run === undefined;
-  const headline = useSettled(isLoading ? undefined : (title ?? summaryOf(card, findings.singles, lab, lang)));
+  const headline = useSettled(spec, isLoading ? undefined : (title ?? summaryOf(card, findings.singles, lab, lang)));
   return (
     <>
       <div className={css["side"]}>

@@ -1,5 +1,5 @@
 /** Connects a "Break it" challenge to the site's page. */
-import { type ComponentType, useEffect } from "react";
+import { type ComponentType, useLayoutEffect } from "react";
 import { actionsOf, type BreakChallenge, type Move, movesOf } from "../../../../engine/challenge.ts";
 import { isEqual } from "../../../../engine/index.ts";
 import { computeOnWorker } from "../../../playback/engine/loader.ts";
@@ -7,59 +7,72 @@ import { type ChallengePlayback, createChallengePlayback } from "../../../playba
 import { loadExtraViews } from "../../../views/story/extra.ts";
 import { PlaybackProvider } from "../../playback-provider.tsx";
 import type { AttemptProps } from "../page.tsx";
-import { saveAttempt, savedAttempt } from "../saved-attempt.ts";
 import { BreakBoard } from "./board.tsx";
 import { replayAnswer } from "./verify.ts";
 
 export async function breakAttempt(challenge: BreakChallenge): Promise<ComponentType<AttemptProps>> {
   const [player] = await Promise.all([createChallengePlayback(challenge, computeOnWorker), loadExtraViews()]);
-  const saved = actionsOf(challenge, (savedAttempt(challenge) ?? []) as readonly Move[]);
-  if (Array.isArray(saved) && saved.length > 0) await player.restore(saved, saved.at(-1)?.at ?? 0);
   addEventListener("keydown", (event) => handleKey(event, player));
   return (props) => <Attempt player={player} {...props} />;
 }
 
 function Attempt({
   player,
-  claimed,
+  opened,
+  onAttempt,
   onVerdict,
   onSolution,
   ...around
 }: AttemptProps & { readonly player: ChallengePlayback }) {
-  useEffect(() => {
-    let [isCurrent, unsubscribe] = [true, (): void => undefined];
+  useLayoutEffect(() => {
+    let isCurrent = true;
+    let unsubscribe: (() => void) | undefined;
     const follow = (): void => {
       // The link's run stays its author's until the player changes it.
       const first = player.state.replay.userActions;
       let before: unknown;
       const report = (): void => {
         const { isSolved, state } = player;
-        const actions = state.replay.userActions;
+        // A move counts as soon as it is made, since the page may be reloaded before its rerun ends.
+        const actions = Array.isArray(state.pending) ? state.pending : state.replay.userActions;
         if (isEqual(before, [isSolved, actions])) return;
         before = [isSolved, actions];
-        if (actions !== first) saveAttempt(movesOf(player.challenge, actions));
-        const isOwn = actions !== first || (claimed === undefined && isSolved);
+        if (actions !== first) onAttempt(movesOf(player.challenge, actions));
+        const isOwn = actions !== first || !opened.isLinked;
         onSolution(isSolved ? movesOf(player.challenge, player.taken) : undefined, isOwn);
       };
       report();
       unsubscribe = player.subscribe(report);
     };
-    if (claimed === undefined) follow();
-    else
-      void replayAnswer(player, claimed as readonly Move[]).then((rejection) => {
-        if (isCurrent) onVerdict(rejection);
-        return isCurrent && follow();
-      });
+    const open = async (): Promise<void> => {
+      const moves = (opened.answer ?? []) as readonly Move[];
+      if (opened.isLinked && opened.answer !== undefined) {
+        const rejection = await replayAnswer(player, moves);
+        if (isCurrent) onVerdict(opened, rejection);
+      } else await resume(player, moves);
+      if (isCurrent) follow();
+    };
+    // The rerun takes a moment, during which the previous outcome must not stay on the board.
+    void player.seek(0);
+    void open();
     return () => {
       isCurrent = false;
-      unsubscribe();
+      unsubscribe?.();
     };
-  }, [player, claimed, onVerdict, onSolution]);
+  }, [player, opened, onVerdict, onAttempt, onSolution]);
   return (
     <PlaybackProvider playback={player}>
       <BreakBoard {...around} />
     </PlaybackProvider>
   );
+}
+
+async function resume(player: ChallengePlayback, moves: readonly Move[]): Promise<void> {
+  const saved = actionsOf(player.challenge, moves);
+  const actions = Array.isArray(saved) ? saved : [];
+  const { pending, replay } = player.state;
+  if (actions.length > 0 || replay.userActions.length > 0 || Array.isArray(pending))
+    await player.restore(actions, actions.at(-1)?.at ?? 0);
 }
 
 function handleKey(event: KeyboardEvent, player: ChallengePlayback): void {

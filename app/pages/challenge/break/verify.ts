@@ -1,10 +1,7 @@
 import { actionsOf, type Move } from "../../../../engine/challenge.ts";
-import type { Lang } from "../../../i18n/lang.ts";
 import type { ChallengePlayback } from "../../../playback/replay/challenge-player.ts";
+import type { Rejection } from "../claims.tsx";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
-
-/** Words why an answer is not accepted. */
-export type Rejection = (lang: Lang) => string;
 
 /** Replays an answer from the challenge's own start, and shows its outcome. Null if it solves the challenge. */
 export async function replayAnswer(player: ChallengePlayback, moves: readonly Move[]): Promise<Rejection | null> {

@@ -15,7 +15,6 @@ import css from "../challenge.module.css";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
 import type { AttemptProps } from "../page.tsx";
 import { Brief, Checklist, type GoalRow, Help, Solved } from "../parts.tsx";
-import { saveAttempt, savedAttempt } from "../saved-attempt.ts";
 import { FailedRun } from "./outcome.tsx";
 import { type Check, useCheck } from "./use-check.ts";
 
@@ -31,18 +30,20 @@ const startOf = ({ subject }: FixChallenge): Repair =>
 
 function Attempt({
   challenge,
-  claimed,
+  opened,
+  onAttempt,
   onVerdict,
   onSolution,
   onward,
   ...brief
 }: AttemptProps & { readonly challenge: FixChallenge }) {
   const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
-  const [repair, setRepair] = useState(() => (claimed ?? savedAttempt(challenge) ?? startOf(challenge)) as Repair);
-  const [request, setRequest] = useState({ repair, claimed });
-  if (claimed !== undefined && claimed !== request.claimed) {
-    setRepair(claimed as Repair);
-    setRequest({ repair: claimed as Repair, claimed });
+  const given = { repair: (opened.answer ?? startOf(challenge)) as Repair, opened, isLinked: opened.isLinked };
+  const [repair, setRepair] = useState(given.repair);
+  const [request, setRequest] = useState(given);
+  if (opened !== request.opened) {
+    setRepair(given.repair);
+    setRequest(given);
   }
   const check = useCheck(challenge, request);
   const { pass, search, problem, judgement } = check;
@@ -51,22 +52,23 @@ function Attempt({
   const violated = judgement?.violated;
   const hasFailed =
     Boolean(problem ?? violated ?? judgement?.shortfall) || (judgement?.isComplete === true && !judgement.isSolved);
-  const isLinked = request.claimed !== undefined;
+  const hasStopped = pass.status === "failed";
 
   useEffect(() => {
-    if (isLinked && isChecked && (isSolved || hasFailed))
-      onVerdict(isSolved ? null : (shown) => CHALLENGE_MESSAGES[shown].unsolved);
-    onSolution(isSolved ? request.repair : undefined, !isChecked || (!isLinked && isSolved));
-  }, [isLinked, isChecked, isSolved, hasFailed, request, onVerdict, onSolution]);
+    const reason = hasFailed ? "unsolved" : "engineFailed";
+    if (request.isLinked && isChecked && (isSolved || hasFailed || hasStopped))
+      onVerdict(request.opened, isSolved ? null : (shown) => CHALLENGE_MESSAGES[shown][reason]);
+    onSolution(isSolved ? request.repair : undefined, !request.isLinked);
+  }, [isChecked, isSolved, hasFailed, hasStopped, request, onVerdict, onSolution]);
 
   const edit = (next: Repair): void => {
     setRepair(next);
-    saveAttempt(next);
+    onAttempt(next);
   };
   const submit = (next: Repair): void => {
     edit(next);
     onSolution(undefined, true);
-    setRequest({ repair: next, claimed: undefined });
+    setRequest({ repair: next, opened, isLinked: false });
   };
   const example = violated?.example ?? judgement?.shortfall?.run;
   const line = problem?.line ?? lineOfStep(violated?.example?.trial.faults[0]?.step ?? "");
@@ -103,7 +105,7 @@ function Attempt({
               {messages.check}
             </Button>
             {isChecked && !problem && (
-              <Progress pass={pass} onCancel={() => search?.cancel()} onRestart={() => submit(repair)} />
+              <Progress pass={pass} onCancel={() => search?.cancel()} onRestart={() => setRequest({ ...request })} />
             )}
           </div>
           {"lab" in challenge.subject && <Listing lab={check.spec?.config.lab ?? challenge.subject.lab} />}
