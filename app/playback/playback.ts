@@ -105,6 +105,8 @@ export interface RunInfo {
   readonly bundle?: StoryBundle;
   /** `connected`: real clients are using the run, so it must not be paused. `recorded`: it holds their data. */
   readonly externalClients?: "connected" | "recorded" | undefined;
+  /** The user's program, if the clients run one. Links and files contain it. */
+  readonly source?: string | undefined;
   /** Set if the run has continued beyond the end of a full record. Nothing after this time can be replayed. */
   readonly recordEndsAt?: Micros | undefined;
   /** The page that opens links to this run. Default: the site's first page. */

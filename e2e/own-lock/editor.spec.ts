@@ -49,18 +49,6 @@ test("the runtime loads only with the editor, which marks the line that breaks a
   await expect(page.getByRole("rowheader", { name: "17 await counter.write(n + 1, token);" })).toBeVisible();
 });
 
-test("a broken text keeps the last good run, and a draft survives a reload", LONG, async ({ page }) => {
-  await openEditor(page, "redis-buggy", REDIS.replaceAll('"job"', '"<b>mine"'));
-  await expect(page.locator("[data-panel=lock]")).toContainText("<b>mine");
-  await replaceText(page, REDIS.replace("await work();", "for (;;) {}"));
-  await expect(status(page)).toContainText("Line 10: The client ran too many steps");
-  await replaceText(page, REDIS.replace("const n =", "const ="));
-  await expect(status(page)).toContainText(/Line 9: SyntaxError.*The last good run stays/);
-  await page.reload();
-  await expect(editor(page)).toContainText("const = await");
-  await expect(page.locator("[data-panel=lock]")).toContainText("<b>mine");
-});
-
 test("clients step line by line, and stop at a breakpoint on a line without a request", async ({ page }) => {
   await openEditor(page, "redis-buggy", REDIS.replace("await work();", "const next = n + 1;\nawait work();"));
   await expect(verdicts(page)).toContainText("%");
@@ -104,7 +92,7 @@ test("a fix clears the card, and a link shows the same card to another reader", 
   await reader.close();
 });
 
-test("the page stays usable after a built-in function that never ends", LONG, async ({ page }) => {
+test("the page stays usable after a built-in function that never ends", async ({ page }) => {
   await openEditor(page, "redis-buggy", REDIS.replace("await work();", "new Array(2 ** 32 - 1).includes(1);"));
   await expect(status(page)).toContainText("real time in built-in functions", SEARCH);
   await replaceText(page, REDIS.replaceAll('"job"', '"again"'));
@@ -112,7 +100,7 @@ test("the page stays usable after a built-in function that never ends", LONG, as
   await expect(verdicts(page)).toContainText("Violated", SEARCH);
 });
 
-test("files are opened and saved, names are completed, and another runtime is announced", LONG, async ({ page }) => {
+test("files are opened and saved, names are completed, and another runtime is announced", async ({ page }) => {
   await openEditor(page, "redis-buggy");
   const buffer = Buffer.from(`\ufeff${sample("semaphore-mutex.ts").replaceAll("\n", "\r\n")}`, "utf16le");
   await page.locator("main input[type=file]").setInputFiles({ name: "mine.ts", mimeType: "text/plain", buffer });

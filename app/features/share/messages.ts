@@ -6,6 +6,10 @@ export const MESSAGES = defineMessages({
     close: "Close",
     contents:
       "The link contains the seed, the settings, every action and the current time. It opens the same run in the sandbox.",
+    hasSource:
+      "Links, embeds and files of this run contain the program’s source code, which anyone who gets them can read.",
+    otherSource:
+      "The shared code differs from the code in the editor. Your latest edit has not run, so this is the last program that did.",
     link: "Link",
     story: "This story, from its start",
     ownStory: "This story, with its captions",
@@ -58,6 +62,8 @@ export const MESSAGES = defineMessages({
     heading: "分享",
     close: "关闭",
     contents: "链接包含种子、设置、每一个操作以及当前时刻，会在沙盒中打开完全相同的运行。",
+    hasSource: "这次运行的链接、嵌入和文件都包含程序的源代码，拿到的人都能读到。",
+    otherSource: "分享的代码与编辑器中的不同。你最新的修改还没有运行，所以这里是上一个能运行的程序。",
     link: "链接",
     story: "这个场景，从头开始",
     ownStory: "这个场景，包含字幕",

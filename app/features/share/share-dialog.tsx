@@ -7,7 +7,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { linkFragment, type SharedLink, sharedRecording } from "../../playback/link.ts";
 import type { Playback, RunInfo } from "../../playback/playback.ts";
-import { usePlayback } from "../../playback/use.ts";
+import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
@@ -23,13 +23,21 @@ import { useExportJob } from "./use-export-job.ts";
 
 interface Props {
   readonly what: "share" | "embed";
+  /** The text in the editor, which may not have run. */
+  readonly editedSource?: string | undefined;
   readonly onOpenFile: (file: File) => void;
   /** Opens the run in the editor. */
   readonly onAnnotate?: (() => void) | undefined;
   readonly onClose: () => void;
 }
 
-export default function ShareDialog({ what, onOpenFile, onAnnotate, onClose }: Props) {
+/** An edit may start its run while the dialog is open, and the links must then be made again. */
+export default function ShareDialog(props: Props) {
+  const source = usePlaybackValue((playback) => playback.info().source);
+  return <ShareRun key={source} {...props} />;
+}
+
+function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props) {
   const messages = useMessages(MESSAGES);
   const language = useLanguage();
   const playback = usePlayback();
@@ -43,6 +51,12 @@ export default function ShareDialog({ what, onOpenFile, onAnnotate, onClose }: P
   const fragment = outcome?.ok ? outcome.value : null;
   const status = (
     <>
+      {info.source === undefined ? null : <p>{messages.hasSource}</p>}
+      {editedSource === undefined || editedSource === info.source ? null : (
+        <p role="alert">
+          <strong>{messages.otherSource}</strong>
+        </p>
+      )}
       {info.recordEndsAt === undefined ? null : (
         <p>
           <strong>{messages.recordFull(language.seconds(info.recordEndsAt, 1))}</strong>

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { type TimedAnnotation, withTimes } from "../../../engine/annotate.ts";
 import { AnnotationSchema, misplacedTime } from "../../shared/link/annotation-schema.ts";
 import type { SharedRun } from "../../shared/link/link.ts";
+import { readStored, writeStored } from "../../shared/storage.ts";
 
 const NAME = "lockstep-drafts";
 const DRAFTS_MAX = 20;
@@ -42,15 +43,11 @@ export class SavedDrafts {
   /** @returns false if storage is blocked or full */
   save(story: TimedAnnotation): boolean {
     const others = read().filter(({ key }) => key !== this.#key);
-    try {
-      localStorage.setItem(
-        NAME,
-        JSON.stringify([{ key: this.#key, setup: this.#setup, story }, ...others].slice(0, DRAFTS_MAX)),
-      );
-      return true;
-    } catch {
-      return false;
-    }
+    return writeStored(
+      "localStorage",
+      NAME,
+      [{ key: this.#key, setup: this.#setup, story }, ...others].slice(0, DRAFTS_MAX),
+    );
   }
 
   #latest(matches: (saved: Saved) => boolean): TimedAnnotation | undefined {
@@ -62,14 +59,10 @@ export class SavedDrafts {
 
 /** Damaged entries are skipped. */
 function read(): Saved[] {
-  try {
-    const stored = JSON.parse(localStorage.getItem(NAME) ?? "[]") as unknown[];
-    return stored
-      .map((entry) => v.safeParse(SavedSchema, entry))
-      .flatMap((entry) => (entry.success ? entry.output : []));
-  } catch {
-    return [];
-  }
+  const stored = readStored("localStorage", NAME);
+  return (Array.isArray(stored) ? stored : [])
+    .map((entry) => v.safeParse(SavedSchema, entry))
+    .flatMap((entry) => (entry.success ? entry.output : []));
 }
 
 /** FNV-1a. A collision only restores the wrong draft, and 32 bits reveal nothing of a run's values. */

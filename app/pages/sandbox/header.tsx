@@ -17,6 +17,7 @@ import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
 import { StepKinds } from "../../views/timeline/step-kinds.tsx";
 import { MESSAGES as WHY_MESSAGES } from "../../views/why-button/messages.ts";
 import { useAskWhy } from "../../views/why-button/why-button.tsx";
+import { useEditorState } from "./editor-state.ts";
 import css from "./frame.module.css";
 import { openInSandbox } from "./open-file.ts";
 import { toggleDrawer, usePanelState } from "./panel-state.ts";
@@ -38,7 +39,8 @@ export function SandboxHeader({ onHelp, onReturn }: Props) {
   const { text, find, lang } = useLanguage();
   const story = useRunState(writtenStory);
   const title = useRunState(({ loadedStory }) => loadedStory?.title && localize(loadedStory.title, lang));
-  const subject = useRunState(subjectOf);
+  const subject = useRunState((state) => (state.status === "opening" ? undefined : subjectOf(state)));
+  const editedSource = useEditorState((state) => state.text);
   const [player, session] = [usePlayer(), useSession()];
   const { dialog } = useOpen();
   const runName =
@@ -80,7 +82,13 @@ export function SandboxHeader({ onHelp, onReturn }: Props) {
         <p className={css["runName"]}>{onHelp && runName}</p>
       </Header>
       {dialog && (
-        <ShareDialog what={dialog} onOpenFile={openFile} onAnnotate={onAnnotate} onClose={() => setDialog(null)} />
+        <ShareDialog
+          editedSource={editedSource}
+          what={dialog}
+          onOpenFile={openFile}
+          onAnnotate={onAnnotate}
+          onClose={() => setDialog(null)}
+        />
       )}
     </>
   );

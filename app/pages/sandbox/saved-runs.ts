@@ -4,6 +4,10 @@
  */
 import type { SandboxKind } from "../../playback/store/selectors.ts";
 import type { Problem } from "../../shared/problem.ts";
+import { writeStored } from "../../shared/storage.ts";
+
+/** The editor's run is kept apart from the lock sandbox's, so that the user can return to either. */
+export type Slot = SandboxKind | "editor";
 
 type Reason = Extract<Problem, { kind: "saved-run" }>["why"];
 
@@ -20,30 +24,25 @@ interface LostRun {
   readonly lost: Reason;
 }
 
-const inMemory = new Map<SandboxKind, SavedRun>();
-const nameOf = (kind: SandboxKind): string => `lockstep-run-${kind}`;
+const inMemory = new Map<Slot, SavedRun>();
+const nameOf = (slot: Slot): string => `lockstep-run-${slot}`;
 
-export function saveRun(kind: SandboxKind, run: SavedRun, hasPasswords: boolean): void {
-  inMemory.set(kind, run);
+export function saveRun(slot: Slot, run: SavedRun, hasPasswords: boolean): void {
+  inMemory.set(slot, run);
   const { key } = run;
-  if (!store(kind, hasPasswords ? { key, lost: "passwords" } : run)) store(kind, { key, lost: "too-large" });
+  if (!store(slot, hasPasswords ? { key, lost: "passwords" } : run)) store(slot, { key, lost: "too-large" });
 }
 
-function store(kind: SandboxKind, value: SavedRun | LostRun): boolean {
-  try {
-    sessionStorage.setItem(nameOf(kind), JSON.stringify(value));
-    return true;
-  } catch {
-    return false;
-  }
+function store(slot: Slot, value: SavedRun | LostRun): boolean {
+  return writeStored("sessionStorage", nameOf(slot), value);
 }
 
-export function loadRun(kind: SandboxKind): SavedRun | LostRun | null {
-  const kept = inMemory.get(kind);
+export function loadRun(slot: Slot): SavedRun | LostRun | null {
+  const kept = inMemory.get(slot);
   if (kept !== undefined) return kept;
   let text: string | null = null;
   try {
-    text = sessionStorage.getItem(nameOf(kind));
+    text = sessionStorage.getItem(nameOf(slot));
     if (text === null) return null;
     const { key, file, playing, lost } = JSON.parse(text) as Readonly<Record<string, unknown>>;
     if (typeof key !== "string") return { lost: "damaged" };

@@ -1,7 +1,8 @@
 /** Switches between the lock sandbox and its search for a failure, which is open while the URL has `find`. */
-import { useEffect, useState } from "react";
+import { useEffect, useEffectEvent, useState } from "react";
 import { currentEntry, pushDeeper } from "../../shared/url/history.ts";
 import { queryParam, replaceUrl, runUrl } from "../../shared/url/location.ts";
+import { onFileOpened } from "./open-file.ts";
 import { usePanelState } from "./panel-state.ts";
 import { useSession } from "./session.ts";
 
@@ -25,16 +26,23 @@ export function useSearchRoute(): SearchRoute {
     addEventListener("popstate", onMove);
     return () => removeEventListener("popstate", onMove);
   }, []);
+  // A dropped file replaces the run behind the search, whose card would then pass for the file's.
+  const onFile = useEffectEvent(() => {
+    if (visit === null) return;
+    replaceUrl(session.url);
+    follow();
+  });
+  useEffect(() => onFileOpened(() => onFile()), []);
   return {
     visit,
     open() {
-      pushDeeper(runUrl({ sandbox: "locks", find: "" }).replace("find=", "find"));
+      pushDeeper(runUrl({ sandbox: "locks", find: "" }));
       follow();
     },
     close() {
       if (currentEntry().depth !== undefined) return history.back();
       // The search was opened from a link, so the entry before it is not this sandbox.
-      replaceUrl(runUrl({ sandbox: "locks" }));
+      replaceUrl(session.url);
       follow();
     },
     async debug(fragment) {

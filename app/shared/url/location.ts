@@ -31,7 +31,7 @@ export function runUrl(run: Readonly<Record<string, string>>): string {
   const kept = [...parseParams(new URL(currentUrl()).search).entries()].filter(([name]) =>
     [...APPEARANCE, "present"].includes(name),
   );
-  return `?${String(new URLSearchParams([...Object.entries(run), ...kept]))}`;
+  return `?${String(new URLSearchParams([...Object.entries(run), ...kept]))}`.replaceAll(/=(?=&|$)/g, "");
 }
 
 /** Takes effect at once, so the caller may reload or read `location` next. */

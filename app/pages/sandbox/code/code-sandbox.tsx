@@ -26,8 +26,6 @@ import { Toolbar } from "./toolbar.tsx";
 import { type Program, useProgram } from "./use-program.ts";
 import { VerdictStrip } from "./verdict-strip.tsx";
 
-export { openEditor } from "./start.ts";
-
 interface Props {
   /** That of the run on screen. */
   readonly source: LabSource;
@@ -89,7 +87,7 @@ interface WorkbenchProps {
 }
 
 /** The part that follows the playhead. */
-function Workbench({ program: { text, outcome, isKept, edit }, source, finding, notes }: WorkbenchProps) {
+function Workbench({ program: { text, outcome, edit }, source, finding, notes }: WorkbenchProps) {
   const [player, messages] = [usePlayer(), useMessages(CODE_MESSAGES)];
   const [clients = [], selectedId, positionOf] = [useClients(), useSelectedClient(), usePositionOf()];
   const isStepping = useSession(({ report }) => report !== null);
@@ -105,7 +103,7 @@ function Workbench({ program: { text, outcome, isKept, edit }, source, finding, 
     useSelectedClient.setState(injected[0]?.fault.client ?? failure.client, true);
     await play(player, recording.spec, recording.commands);
   };
-  const usualHint = !isKept ? messages.notSaved : source.hasFixedWork ? messages.fixedWork : messages.hint;
+  const usualHint = source.hasFixedWork ? messages.fixedWork : messages.hint;
   const problem = outcome && "untested" in outcome ? outcome : undefined;
   const marks = clientMarksOf(text === source.text ? clients : [], positionOf);
   const stepped = isStepping && selected ? positionOf(selected).line : undefined;

@@ -3,7 +3,7 @@ import { autocompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { javascript, javascriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput } from "@codemirror/language";
-import { Annotation, Compartment, Transaction } from "@codemirror/state";
+import { Annotation, type ChangeSet, Compartment, Transaction } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { useEffect, useEffectEvent, useRef } from "react";
 import css from "./code.module.css";
@@ -18,7 +18,8 @@ interface Props {
   readonly notes: readonly LineNote[];
   /** A line to keep in view. */
   readonly shownLine: number | undefined;
-  readonly onEdit: (text: string) => void;
+  /** @param isWhole nothing of the previous text is left, as after pasting over all of it */
+  readonly onEdit: (text: string, isWhole: boolean) => void;
   readonly onBreakpoints: (lines: readonly number[]) => void;
   /** A note's button was pressed. */
   readonly onAction: () => void;
@@ -39,6 +40,12 @@ const replacesLines = EditorView.domEventHandlers({
 /** In pixels. A note may be about to appear under the line. */
 const NOTE_HEIGHT = 48;
 
+function replacesAll(changes: ChangeSet): boolean {
+  let kept = 0;
+  changes.iterGaps((_before, _after, length) => (kept += length));
+  return kept === 0;
+}
+
 export function Editor({ text, label, clients, notes, shownLine, ...handlers }: Props) {
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
@@ -50,8 +57,9 @@ export function Editor({ text, label, clients, notes, shownLine, ...handlers }: 
     if (host.current === null) return undefined;
     // CodeMirror adds a style element to a document, which the page's policy forbids. In a shadow root it needs none.
     const root = host.current.shadowRoot ?? host.current.attachShadow({ mode: "open" });
-    const listener = EditorView.updateListener.of(({ state, startState, docChanged, transactions }) => {
-      if (docChanged && !transactions.some((one) => one.annotation(fromPage))) onEdit(state.doc.toString());
+    const listener = EditorView.updateListener.of(({ state, startState, changes, docChanged, transactions }) => {
+      if (docChanged && !transactions.some((one) => one.annotation(fromPage)))
+        onEdit(state.doc.toString(), replacesAll(changes));
       if (String(breakpointLines(state)) !== String(breakpointLines(startState))) onBreakpoints(breakpointLines(state));
     });
     const extensions = [

@@ -3,7 +3,7 @@ import { present, type Recorded, type RunSpec } from "../../../../engine/index.t
 import { backingSystemOf, type LabConfig } from "../../../../engine/lab-stories.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { prepareProgram } from "../../search/program.ts";
-import { loadDraft } from "./draft.ts";
+import { drafts } from "./drafts.ts";
 
 const FILES = import.meta.glob<string>("../../../../engine/labs/own/starting-points/*.txt", {
   query: "?raw",
@@ -41,17 +41,26 @@ export async function play(player: LivePlayback, spec: RunSpec, commands?: reado
   player.play();
 }
 
-/** @param from the built-in lab on screen, a starting point's id, or an empty text for the user's draft */
-export async function openEditor(player: LivePlayback, from: string | LabConfig): Promise<void> {
-  const named = typeof from === "string" ? STARTING_POINTS.get(from) : undefined;
-  if (typeof from === "string" && from !== "" && named === undefined)
-    player.report({ kind: "parameter", name: "edit", value: from.slice(0, 40) });
-  const starting = named ?? STARTING_POINTS.get(typeof from === "string" ? STARTING_IDS[0] : nearestTo(from));
-  const first = await prepareProgram(
-    (from === "" ? loadDraft()?.ran : undefined) ?? present(starting, "a starting point"),
-  );
-  const prepared = "spec" in first ? first : await prepareProgram(present(starting, "a starting point"));
+/**
+ * @param from the built-in lab on screen, a starting point's id, or an empty text for the user's latest draft
+ * @param isWanted false once the user has gone elsewhere
+ */
+export async function openEditor(
+  player: LivePlayback,
+  from: string | LabConfig,
+  isWanted: () => boolean,
+): Promise<void> {
+  const id = typeof from === "string" ? from : nearestTo(from);
+  if (id !== "" && !STARTING_POINTS.has(id)) player.report({ kind: "parameter", name: "edit", value: id.slice(0, 40) });
+  const starting = present(STARTING_POINTS.get(id) ?? STARTING_POINTS.get(STARTING_IDS[0]), "a starting point");
+  const draft = from === "" ? drafts.list()[0] : undefined;
+  const canResume = draft !== undefined && "spec" in (await prepareProgram(draft.ran));
+  const text = canResume ? draft.ran : starting;
+  const prepared = await prepareProgram(text);
   if ("untested" in prepared) throw new Error(prepared.untested);
+  if (!isWanted()) return;
+  drafts.show(draft);
+  drafts.setRan(text);
   player.setSpeed(1);
   await play(player, prepared.spec);
 }

@@ -6,14 +6,13 @@ import { useMessages } from "../../../i18n/store.ts";
 import { FileButton } from "../../../shared/ui/file-button.tsx";
 import { Button } from "../../../shared/ui/button.tsx";
 import { saveFile } from "../../../shared/ui/save-file.ts";
-import { Select } from "../../../shared/ui/select.tsx";
 import { SEARCH_MESSAGES } from "../../search/messages.ts";
 import css from "./code.module.css";
-import { loadDraft } from "./draft.ts";
+import { DraftMenu } from "./draft-menu.tsx";
+import { drafts } from "./drafts.ts";
 import { CODE_MESSAGES } from "./messages.ts";
 import { decodeSource } from "./source-file.ts";
-import { STARTING_IDS, STARTING_POINTS } from "./start.ts";
-import { type Program, startingPointOf } from "./use-program.ts";
+import { isLinked, type Program } from "./use-program.ts";
 
 interface Props {
   readonly program: Program;
@@ -23,19 +22,15 @@ interface Props {
   readonly onBack: () => void;
 }
 
-export function Toolbar({ program: { text, isLinked, edit }, source, current, onBack }: Props) {
+export function Toolbar({ program, source, current, onBack }: Props) {
   const [messages, { back }] = [useMessages(CODE_MESSAGES), useMessages(SEARCH_MESSAGES)];
   const [refused, setRefused] = useState<{ readonly name: string; readonly text: string } | null>(null);
-  const [chosen = "", draft = text] = [startingPointOf(text), loadDraft()?.text];
-  const options = [
-    ...(chosen === "" ? [{ value: "", text: isLinked ? messages.linked : messages.edited }] : []),
-    ...(draft === text ? [] : [{ value: "draft", text: messages.draft }]),
-    ...STARTING_IDS.map((value) => ({ value, text: messages.startingPoints[value] })),
-  ];
+  const { text, edit } = program;
+  const save = (): void => saveFile(new Blob([text], { type: "text/plain" }), "lock.ts");
   const open = async (file: File): Promise<void> => {
     const read = file.size > 4 * SOURCE_MAX ? null : decodeSource(new Uint8Array(await file.arrayBuffer()));
     if (read === null || read.length > SOURCE_MAX) setRefused({ name: file.name, text });
-    else edit(read);
+    else edit(read, true);
   };
   const { runtime } = current ?? source;
   const libraries = librariesIn(source.text).map((name) =>
@@ -51,21 +46,24 @@ export function Toolbar({ program: { text, isLinked, edit }, source, current, on
         </button>
       </header>
       <div className={css["source"]}>
-        <Select
-          label={messages.startFrom}
-          value={chosen}
-          options={options}
-          onChange={(id) => edit(STARTING_POINTS.get(id) ?? draft)}
-        />
+        <DraftMenu program={program} />
         <FileButton label={messages.open} accept=".ts,.mts,.js,.mjs" onFile={(file) => void open(file)} />
-        <Button onClick={() => saveFile(new Blob([text], { type: "text/plain" }), "lock.ts")}>{messages.save}</Button>
+        <Button onClick={save}>{messages.save}</Button>
       </div>
+      {drafts.hasUnsaved && (
+        <p role="alert">
+          {messages.notSaved}{" "}
+          <button type="button" className={css["link"]} onClick={save}>
+            {messages.download}
+          </button>
+        </p>
+      )}
       {refused?.text === text ? (
         <p role="alert">{messages.notText(refused.name, SOURCE_MAX)}</p>
       ) : (
         <p>
           {[
-            ...(isLinked ? [<b key="author">{messages.authors} </b>] : []),
+            ...(isLinked(program) ? [<b key="author">{messages.authors} </b>] : []),
             ...(differs ? [<b key="runtime">{messages.otherRuntime} </b>] : []),
             [...libraries, messages.inBrowser].join(" · "),
           ]}

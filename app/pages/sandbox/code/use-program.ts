@@ -1,9 +1,10 @@
 /** Keeps the editor's text and the sandbox's run in step. An edit restarts the run, and a link replaces the text. */
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import { messageOf } from "../../../playback/engine/engine.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { type Prepared, prepareProgram } from "../../search/program.ts";
-import { loadDraft, saveDraft } from "./draft.ts";
+import { useEditorState } from "../editor-state.ts";
+import { type Draft, drafts } from "./drafts.ts";
 import { play, STARTING_POINTS } from "./start.ts";
 
 /** Long enough to skip most of the broken states between two keystrokes. */
@@ -15,34 +16,58 @@ export interface Program {
   readonly text: string;
   /** Undefined until the text has been compiled and tried. */
   readonly outcome: Outcome | undefined;
-  /** The text came with a link or a run file, and the user has not changed it. */
-  readonly isLinked: boolean;
-  readonly isKept: boolean;
-  readonly edit: (text: string) => void;
+  /** Undefined for a starting point or a link's code that the user has not changed. */
+  readonly draft: Draft | undefined;
+  /** @param isWhole the text replaces all of the previous one, and so begins another draft */
+  readonly edit: (text: string, isWhole: boolean) => void;
+  /** Shows a draft, or the text of a starting point. */
+  readonly show: (chosen: Draft | string) => void;
 }
 
 export const startingPointOf = (text: string): string | undefined =>
   [...STARTING_POINTS].find(([, source]) => source === text)?.[0];
 
-function textFor(source: string): string {
-  const draft = loadDraft();
-  return draft?.ran === source ? draft.text : source;
+/** The text came with a link or a run file, and the user has not changed it. */
+export const isLinked = ({ text, draft }: Program): boolean =>
+  draft === undefined && text.trim() !== "" && startingPointOf(text) === undefined;
+
+type Shown = Pick<Program, "text" | "draft">;
+
+const shownAs = (chosen: Draft | string): Shown =>
+  typeof chosen === "string" ? { text: chosen, draft: undefined } : { text: chosen.text, draft: chosen };
+
+/** The user's draft with this text, or else the text itself. */
+const recognize = (source: string): Draft | string =>
+  (startingPointOf(source) === undefined && drafts.list().find(({ text }) => text === source)) || source;
+
+/** After a reload, the draft may be ahead of its run. */
+function resume(source: string): Shown {
+  const { shown } = drafts;
+  return shownAs(shown !== undefined && [shown.ran, shown.text].includes(source) ? shown : recognize(source));
 }
 
 /** @param source that of the run on screen */
 export function useProgram(source: string): Program {
   const player = usePlayer();
-  const [text, setText] = useState(() => textFor(source));
+  const [{ text, draft }, setShown] = useState(() => resume(source));
   const [outcome, setOutcome] = useState<Outcome>();
-  const [isKept, setKept] = useState(true);
   /** The source of the run that is on screen or on its way, and how many runs are on their way. */
   const run = useRef({ source, starting: 0 });
 
   useEffect(() => {
     if (run.current.starting > 0 || source === run.current.source) return;
     run.current.source = source;
-    setText(textFor(source));
+    setShown(shownAs(recognize(source)));
   }, [source]);
+
+  useLayoutEffect(() => drafts.show(draft), [draft]);
+  useEffect(() => {
+    if (source === draft?.text) drafts.setRan(source);
+  }, [source, draft]);
+  useEffect(() => {
+    useEditorState.setState({ text });
+    return () => useEditorState.setState({ text: undefined });
+  }, [text]);
 
   useEffect(() => {
     let isCurrent = true;
@@ -52,7 +77,6 @@ export function useProgram(source: string): Program {
       if ("spec" in prepared && text !== run.current.source) {
         run.current.source = text;
         run.current.starting += 1;
-        if (loadDraft()?.text === text) saveDraft({ text, ran: text });
         await play(player, prepared.spec).finally(() => (run.current.starting -= 1));
       }
       // The search would compete with the run's start for the cores.
@@ -71,12 +95,12 @@ export function useProgram(source: string): Program {
   return {
     text,
     outcome: outcome?.text === text ? outcome : undefined,
-    isLinked: startingPointOf(text) === undefined && loadDraft()?.text !== text,
-    isKept,
-    edit(next) {
-      // Looking at a starting point must not cost the user their draft.
-      if (startingPointOf(next) === undefined) setKept(saveDraft({ text: next, ran: run.current.source }));
-      setText(next);
+    draft,
+    edit(next, isWhole) {
+      if (isWhole) drafts.add(next, source);
+      else drafts.edit(next, source);
+      setShown({ text: next, draft: drafts.shown });
     },
+    show: (chosen) => setShown(shownAs(chosen)),
   };
 }
