@@ -21,6 +21,7 @@ const SLOW = [
   "app/playback/{own-story,playback,live/sandbox,replay/presentation}.test.ts",
   "app/shared/challenge/{break,fix}.test.ts",
   "app/views/{debugger/pseudo-code,panels/scenes/describe,store/store,wording}.test.ts",
+  "e2e/compat/{solutions,stored-programs}.test.ts",
   "e2e/narration/{contract,controls}.test.ts",
   "engine/gateway/{client-faults,gateway}.test.ts",
   "engine/guest/{limits,replays}.test.ts",

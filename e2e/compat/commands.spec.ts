@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
 import { EXPLORE_FILE } from "../links/corpus.ts";
+import { storedPath } from "../links/stored.ts";
 import { printedAddress } from "../program.ts";
 import { words } from "./surface.ts";
 
@@ -91,4 +92,53 @@ test("export takes a released file, and its page and kit play", async ({ install
   await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
   await page.goto(`${site}a.html#present&lang=zh-CN&theme=dark`);
   await expect(page.locator("html[data-view=talk][lang=zh-CN][data-theme=dark]")).toBeAttached();
+});
+
+test("export takes a slider and a released challenge file", ({ installed: { lockstep } }) => {
+  for (const source of ["control-pause", storedPath("challenges/leaderless.json")])
+    expect(lockstep("export", source, "kit/")).toMatchObject({ status: 0 });
+});
+
+/** It logs, violates a property and throws after some faults, so every part of the report is filled. */
+const PROGRAM = `import Redis from "ioredis";
+import { counter, critical, me, sleep, work } from "lockstep/lab";
+export default async function client() {
+  const redis = new Redis();
+  console.log(me);
+  await redis.set("job", me, "PX", 2000);
+  await critical(async () => {
+    const n = await counter.read();
+    await work();
+    await counter.write(n + 1);
+  });
+  await sleep(1);
+  if (!(await redis.get("job"))) throw new Error("expired");
+}`;
+
+test("check keeps its exit codes and JSON fields", ({ installed: { lockstep, folder } }) => {
+  test.slow();
+  writeFileSync(join(folder, "lock.ts"), PROGRAM);
+  const { status, stdout, stderr } = lockstep("check", "--json", "lock.ts", "--out", "run.json");
+  const report = JSON.parse(stdout);
+  expect([status, report.verdict, existsSync(join(folder, "run.json"))], stderr).toEqual([1, "violated", true]);
+  const [example] = report.counterexamples;
+  const parts = [report, report.lab, report.card[0], example, example.logs[0], report.errors[0]];
+  expect(parts.map((part) => Object.keys(part))).toEqual([
+    withFields("file verdict problem lab runs card counterexamples errors runFile"),
+    withFields("system servers independent lock holder ttlSeconds renews hasFixedWork runtime"),
+    withFields("fault faultName property verdict reason runs failures text"),
+    withFields("fault property title description clients line logs"),
+    withFields("seconds client text"),
+    withFields("ending message line runs"),
+  ]);
+  for (const fault of words("none pause crash partition lost-reply delayed-request leader-crash clock-jump"))
+    for (const property of words("overlap stale-write no-progress"))
+      expect(report.card).toContainEqual(expect.objectContaining({ fault, property }));
+  expect(report.errors).toContainEqual(expect.objectContaining({ ending: "threw", line: 13 }));
+
+  const missing = lockstep("check", "gone.ts", "--json");
+  expect([missing.status, JSON.parse(missing.stdout)]).toMatchObject([
+    2,
+    { verdict: "not-tested", problem: { message: expect.any(String), line: null } },
+  ]);
 });

@@ -1,8 +1,11 @@
 /** Released names that can be checked without a build. */
 import { existsSync } from "node:fs";
+import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { readOptions } from "../../app/pages/embed/options.ts";
 import { readRequest } from "../../app/pages/embed/requests.ts";
+import { STARTING_IDS } from "../../app/pages/sandbox/code/start.ts";
+import { factSchema } from "../../app/shared/challenge/fact-schema.ts";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { parseParams } from "../../app/shared/url/location.ts";
 import { readParameters } from "../../app/shared/url/parameters.ts";
@@ -12,6 +15,8 @@ import { gatewaySpec } from "../../engine/gateway/spec.ts";
 import { declarationOf } from "../../engine/labs/catalog.ts";
 import { COMMANDS } from "../../engine/sim/commands/table.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
+import { range } from "../../engine/story/controls/control.ts";
+import { CONTROLS } from "../../engine/story/controls/index.ts";
 import manifest from "../../package.json";
 import { RUN_FILES } from "../links/corpus.ts";
 import { COMMAND_TYPES, linesOf, LOCK_FOLDERS, PROGRAM_IDS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
@@ -44,6 +49,43 @@ it("command types", () => expect(missing(COMMAND_TYPES, Object.keys(COMMANDS))).
 
 it("program ids", () => expect(PROGRAM_IDS.filter((id) => declarationOf(id) === undefined)).toEqual([]));
 
+it("the editor's starting points", () => {
+  const released = words("etcd-buggy etcd-fixed redis-buggy redis-fixed redlock redis-semaphore");
+  expect(missing(released, STARTING_IDS)).toEqual([]);
+});
+
+it.each([
+  ["pause", range(1, 24)],
+  ["renewal", range(1, 9)],
+  ["ttl", range(2, 14)],
+  ["work", range(1, 16)],
+  ["waiters", range(1, 10)],
+  ["crashes", range(0, 4)],
+  ["election-timeout", [150, 151, 155, 175, 200, 300]],
+])("the values of the slider %s", (name, values) => {
+  expect(CONTROLS.find((control) => control.name === name)?.values).toEqual(expect.arrayContaining(values));
+});
+
+it("the facts of a challenge's goals", () => {
+  const facts = Object.entries({
+    "leaderless majority connected same-logs leader-lacks-write write-lost two-leaders stale-read": {},
+    "overlap free lost-update lease-expired leads asks follows primary write-committed": {},
+    "leads asks follows": { who: "n1", term: 1 },
+    "write-committed": { late: true },
+    "committed applied": { who: "n1", entry: "x=1" },
+    copies: { entry: "x=1", count: 2 },
+    "runs frozen down unreachable primary": { who: "n1" },
+    "believes holds expired wrote refused": { who: "c1" },
+    key: { key: "k", value: null },
+    "typed ever-printed": { text: "OK" },
+    printed: { lines: ["OK"] },
+    not: { fact: { is: "free" } },
+    "all any": { facts: [{ is: "free" }] },
+  }).flatMap(([names, fields]) => words(names).map((is) => ({ is, ...fields })));
+  const schema = factSchema(["n1", "c1"]);
+  expect(facts.filter((fact) => !v.is(schema, fact))).toEqual([]);
+});
+
 it("npm scripts", () => {
   const released =
     "start build picture sim conformance mutants test test:long check golden bench e2e format types lint";
@@ -67,6 +109,9 @@ describe("URL parameters", () => {
   const MARKS = "1.5 start poster overlap verdict step:2 step:2+ scene:2";
   const EMBED = {
     ...PAGE,
+    control: "pause",
+    value: "0 20",
+    challenge: "leaderless",
     at: MARKS,
     until: MARKS,
     start: "poster still visible now",
@@ -100,6 +145,9 @@ it("requests of protocol 1", () => {
     ...words("event message role lock step:put").map((kind) => ({ type: "step", kind, back: true })),
     { type: "seek", to: "verdict", play: true },
     { type: "open", story: "lease", s: "1.AAAA" },
+    { type: "open", control: "pause" },
+    { type: "open", challenge: "leaderless" },
+    { type: "set", value: 12 },
     { type: "open", file: new Blob() },
     { type: "set", theme: "dark", speed: "auto", lang: "zh-CN", size: "talk", ticks: true },
     { type: "do", command: { type: "heal" } },

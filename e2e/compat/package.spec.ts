@@ -9,6 +9,7 @@ for (const [specifier, names] of Object.entries({
   "lockstep/embed/element": "define",
   "lockstep/embed/reveal": "default",
   "lockstep/etcd": "startEtcd",
+  "lockstep/lab": "me servers critical work sleep counter",
   "lockstep/dist/sdk/protocol.js": "VERSION",
 }))
   test(`${specifier} exports ${names}`, async () => {
@@ -28,13 +29,14 @@ const FIELDS = {
   LockLoss: "client lock cause by held name",
   ExpiryEvent: "type time seconds client keys revision",
   NextWriteEvent: "type time seconds client key after",
-  MountOptions: "site story s src at until start show act size keys lang theme",
+  MountOptions: "site story s src at until start show act size keys lang theme control value challenge",
   StoryProps: "site story src onlockstep-step",
   Strike: "seconds fault struck",
   Position: "at step playing event",
   Refusal: "rule figures",
   Events: "playing tick",
   'Events["ready"]': "version title steps marks endsAt",
+  'Events["control"]': "name value values tone says",
   'Events["title"]': "title",
   'Events["height"]': "px",
   'Record<Events["paused"]["why"], 0>': "end asked scene turn until rule hidden crowded",
@@ -60,6 +62,7 @@ test("a program that uses every released type still compiles", async () => {
     import type { Deck } from "lockstep/embed/reveal";
     import type { EtcdOptions, Etcd, Strike, Report } from "lockstep/etcd";
     import type { Call, Injection, LockLoss, ExpiryEvent, NextWriteEvent, RunEvent } from "lockstep/etcd";
+    import type { Signal, Token } from "lockstep/lab";
     import type { StoryProps } from "lockstep/embed/react";
     const toNewNames = (command: Command, events: Events): [StageCommand, StageEventMap] => [command, events];
     const toOldNames = (command: StageCommand, events: StageEventMap): [Command, Events] => [command, events];`;
@@ -83,6 +86,7 @@ for (const command of [
   `node bin/lockstep.mjs explore --all --max-runs 1 --jobs 1 --timeout 1s --shard 1/2 --kill-clients --expire-leases
     --json --junit j --out o --seed 1 --members 3 --release 3.7.4 --ports 0 --cert-file c --key-file k --allow-host h
     --page p --mask --confirm 2 ${LIMITS} -v --version -h --help`,
+  "node bin/lockstep.mjs check f --json --out o -h --help",
   "node bin/lockstep.mjs open f -p 0 --port 0 --no-open -h --help",
   `node bin/lockstep.mjs export --at 1 --from 1 --to 2 --seconds 1 --width 400 --lang en --theme dark --font f --url u
     --all --force -h --help`,

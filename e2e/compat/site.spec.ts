@@ -4,6 +4,7 @@ import { fencingOf } from "../../engine/labs/config.ts";
 import { expect, test } from "../harness.ts";
 import { linkNamed, RELEASED_RUNS } from "../links/corpus.ts";
 import { runOf, unpack } from "../links/page-facts.mjs";
+import { editor } from "../own-lock/editor.ts";
 import { SITE_PATHS, words } from "./surface.ts";
 
 test("every published URL is served", async ({ baseURL }) => {
@@ -82,6 +83,16 @@ test("the catalogue keeps its query, a story its scene, and the player its param
   await page.goto("/player.html#story=lease&start=now&lang=zh-CN&theme=dark");
   await expect(page.locator("html[lang=zh-CN][data-theme=dark]")).toBeAttached();
   await expect(page.getByRole("button", { name: "暂停", exact: true })).toBeVisible();
+});
+
+test("the editor, the debugger and a slider's talk keep their parameters", async ({ page }) => {
+  await page.goto("/?sandbox=locks&edit=redis-semaphore");
+  await expect(editor(page)).toContainText('from "redis-semaphore"', { timeout: 45_000 });
+  await page.goto("/?sandbox=locks&debug");
+  await expect(page.getByRole("button", { name: /^Step A/ })).toBeVisible();
+  await page.goto("/?present&control=pause");
+  await expect(page.locator("html[data-view=talk]")).toBeAttached();
+  await expect(page.getByText(/paused for \d+\ss/).first()).toBeVisible();
 });
 
 test("a run that the released page saved in the browser is restored", async ({ page }) => {

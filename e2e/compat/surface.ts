@@ -1,6 +1,6 @@
 /**
- * The public names of releases bf6303c, ed932499 and 28134202. Users' programs depend on them, so nothing is removed or
- * renamed in this folder: a renamed name keeps its old form as an alias.
+ * The public names of releases bf6303c, ed932499, 28134202 and 2c5ae4ac. Users' programs depend on them, so nothing is
+ * removed or renamed in this folder: a renamed name keeps its old form as an alias.
  */
 import { readFileSync } from "node:fs";
 
