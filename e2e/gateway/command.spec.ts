@@ -1,5 +1,5 @@
 /** `lockstep etcd` as a process: its verdict, its signals, and its run file on the page. */
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync } from "node:fs";
 import { delimiter, dirname } from "node:path";
@@ -69,6 +69,24 @@ test("Ctrl+C ends a command that a fault has paused, and the command can still c
   await expect.poll(() => printed, { timeout: 30_000 }).toContain("injected: whenever");
   process.kill(-(child.pid as number), "SIGINT");
   expect([(await closed)[0], existsSync(runFile())]).toEqual([5, true]);
+});
+
+test("a paused command survives the exit of the shell that started Lockstep in the background", async () => {
+  test.skip(process.platform === "win32", "Windows has no SIGSTOP");
+  const script = `fetch(process.env.ETCD_URLS.split(",")[0] + "/v3/kv/put", { method: "POST", body: '{"key":"aw=="}' });
+    console.log("pid " + process.pid)`;
+  const fault = "when a client calls Put, pause the caller for 3s";
+  const command = [process.execPath, ...lockstepEtcd("--json", "--fault", fault, ...node(script))];
+  // With job control, the shell gives the job its own process group, as an interactive shell does.
+  const shell = spawn(installed("bash"), ["-c", 'set -m; "$@" & read -r', "bash", ...command], { detached: true });
+  const report = text(shell.stdout);
+  let printed = "";
+  shell.stderr.on("data", (chunk: Buffer) => (printed += chunk.toString()));
+  await expect.poll(() => printed, { timeout: 30_000, intervals: [50] }).toContain("injected: when");
+  const pid = /pid (\d+)\n/.exec(printed)?.[1] ?? "";
+  await expect.poll(() => spawnSync(installed("ps"), ["-o", "state=", "-p", pid]).stdout.toString()).toMatch(/^T/);
+  shell.stdin.end();
+  expect(JSON.parse(await report), printed).toMatchObject({ exitCode: 0, testedNothing: null });
 });
 
 test("etcdctl works with --endpoints, and a new process is not cut off with the old holder", { tag: "@long" }, async ({

@@ -18,6 +18,8 @@ export interface ChildOptions {
   readonly keepsStdoutFree: boolean;
   /** Adopts the command, so that faults may signal it and its descendants. */
   readonly tree: ProcessTree;
+  /** Whether a fault may pause the command or one of its descendants. */
+  readonly mayBePaused: boolean;
   readonly log: (line: string) => void;
   /** In seconds. Null for no limit. */
   readonly timeout: number | null;
@@ -26,20 +28,24 @@ export interface ChildOptions {
 /** Without a command, this waits for a signal. */
 export async function runChild(
   command: readonly string[],
-  { env, keepsStdoutFree, tree, log, timeout }: ChildOptions,
+  { env, keepsStdoutFree, tree, mayBePaused, log, timeout }: ChildOptions,
 ): Promise<number> {
   const [program, ...args] = command;
   if (program === undefined)
     return await new Promise((resolve) => SIGNALS.forEach((signal) => process.on(signal, () => resolve(0))));
   const childEnv = withoutEndpointConflict(command, { ...process.env, ...env, ...tree.env });
+  // When a shell exits, the kernel sends SIGHUP to each of its jobs that has a stopped process. A session of its own
+  // protects the command from that, but costs it the controlling terminal, so other commands stay in the shell's job.
+  const detached = mayBePaused && process.platform !== "win32";
   const child = spawn(program, args, {
     stdio: ["inherit", keepsStdoutFree ? 2 : "inherit", "inherit"],
     env: childEnv.env,
+    detached,
   });
   tree.adopt(child);
   // No fault may pause the command while it handles a signal.
   for (const signal of SIGNALS) process.on(signal, tree.close);
-  const relay = new SignalRelay(child, () => {
+  const relay = new SignalRelay(child, detached, () => {
     log(`${program} will be killed if it has not exited in ${GRACE_MS / 1_000} s`);
     setTimeout(() => child.kill("SIGKILL"), GRACE_MS);
   });

@@ -8,6 +8,8 @@ import { unreachableFaults } from "../gateway/faults/unreachable.ts";
 import { gatewaySpec } from "../gateway/spec.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../scenario/config.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
+import { clientStopOf } from "../verify/fault.ts";
+import { isClient } from "../verify/target.ts";
 import { UsageError } from "./usage.ts";
 import { runChild } from "./child.ts";
 import { stopObstacles } from "./client-signals.ts";
@@ -72,6 +74,7 @@ async function run(line: CommandLine): Promise<number> {
     env: cluster.env,
     keepsStdoutFree: flags.json === true,
     tree,
+    mayBePaused: faults.some(pausesClient),
     log,
     timeout,
   });
@@ -98,6 +101,10 @@ function checkedFaults(line: CommandLine, config: RunConfig): { faults: ParsedFa
   if (line.flags.strict && warnings.length > 0) throw new UsageError(warnings.join("\nlockstep: "));
   for (const warning of warnings) log(`warning: ${warning}`);
   return { faults, warnings };
+}
+
+function pausesClient({ action }: ParsedFault): boolean {
+  return "target" in action && isClient(action.target) && clientStopOf(action) === "pause";
 }
 
 export function exitCodeOf(commandExitCode: number, report: Report, isStrict: boolean): number {
