@@ -15,7 +15,7 @@ test("a comparison opened from the list shows the locks on one axis, a verdict f
   const held = async (id: string) => (await row(id).locator(".holder").first().boundingBox())?.width ?? Number.NaN;
   expect((await held("pause-zookeeper-open")) / (await held("pause-redis-token"))).toBeCloseTo(3.1, 0);
   await expect(page.getByRole("term").filter({ hasText: "Redlock" })).toBeVisible();
-  await page.locator("summary").press("Enter");
+  await page.locator("details:has(table) > summary").press("Enter");
   await expect(page.getByRole("cell", { name: /stale holder 16–20/ }).first()).toBeVisible();
   await page.setViewportSize({ width: 320, height: 700 });
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { AxeBuilder } from "@axe-core/playwright";
 import { listFiles, readText, ROOT } from "../scripts/lib/files.mjs";
 import { section } from "./header.ts";
-import { expect, test } from "./installed.ts";
+import { expect, type Installed, test } from "./installed.ts";
 
 const SITE = join(ROOT, "dist");
 const builtPages = (): string[] =>
@@ -75,23 +75,43 @@ const FAILING = /lockstep check | buggy$|isolate the holder/;
 /** These serve until they are stopped. `gateway/page.spec.ts` and `package.spec.ts` start them. */
 const SERVERS = /lockstep( --gateway)?( +#.*)?$/;
 
-test("the guides' commands run as printed", { tag: "@long" }, async ({ installed: { folder, project } }) => {
-  test.setTimeout(900_000);
-  symlinkSync(join(project, "node_modules"), join(folder, "node_modules"), "junction");
-  symlinkSync(join(ROOT, "examples"), join(folder, "examples"), "junction");
-  writeFileSync(join(folder, "my-lock.ts"), blocksOf("docs/guides/check-your-lock.md", "ts")[0]!);
-  writeFileSync(join(folder, "outage.lockstep.json"), blocksOf("docs/reference/story-files.md", "json")[0]!);
+/** These neither search nor render an animation, and need no other toolchain. */
+const SHORT = /lockstep export \S+\.json |--list-faults/;
+
+function guideCommands(): string[] {
   const commands = ["README.md", ...listFiles(join(ROOT, "docs/guides")).map((name) => `docs/guides/${name}`)]
     .flatMap((file) => blocksOf(file, "sh").flatMap((block) => block.split("\n")))
     .filter((line) => line.startsWith("npx ") && !SERVERS.test(line));
   expect(commands.length).toBeGreaterThan(10);
-  for (const command of new Set(commands)) {
+  return [...new Set(commands)];
+}
+
+/** Runs the commands in a project that has the files which the guides ask the reader to save. */
+function expectToRun(commands: readonly string[], { folder, project }: Installed): void {
+  symlinkSync(join(project, "node_modules"), join(folder, "node_modules"), "junction");
+  symlinkSync(join(ROOT, "examples"), join(folder, "examples"), "junction");
+  writeFileSync(join(folder, "my-lock.ts"), blocksOf("docs/guides/check-your-lock.md", "ts")[0]!);
+  writeFileSync(join(folder, "outage.lockstep.json"), blocksOf("docs/reference/story-files.md", "json")[0]!);
+  writeFileSync(join(folder, "quorum.challenge.json"), blocksOf("docs/guides/challenges.md", "json")[0]!);
+  expect(commands.length).toBeGreaterThan(3);
+  for (const command of commands) {
     const tool = / -- (go|mvn) /.exec(command)?.[1];
     if (tool !== undefined && spawnSync(tool, ["help"]).error !== undefined) continue;
     const cwd = command.includes(" tsx ") ? ROOT : folder;
     const { status, stdout, stderr } = spawnSync(command, { cwd, shell: true, encoding: "utf8" });
     expect.soft(status, `${command}\n${stdout}${stderr}`).toBe(FAILING.test(command) ? 1 : 0);
   }
+}
+
+test("the guides' short commands run as printed", ({ installed }) => {
+  const commands = guideCommands().filter((command) => SHORT.test(command));
+  expectToRun(commands, installed);
+});
+
+test("the guides' other commands run as printed", { tag: "@long" }, ({ installed }) => {
+  test.setTimeout(900_000);
+  const commands = guideCommands().filter((command) => !SHORT.test(command));
+  expectToRun(commands, installed);
 });
 
 test("the etcd guide's console commands run as printed", { tag: "@long" }, async ({ page }) => {

@@ -119,9 +119,9 @@ for (const [name, command, faults, code, says] of [
     );
   });
 
-for (const [name, command, seen, says] of [
-  ["Java", java, "Dropped from the queue", "Two worked at once."],
-  ["Go", () => go("10s"), "Its lock is gone", "the lock was gone"],
+for (const [name, command, waiters, says] of [
+  ["Java", java, 2, "Two worked at once."],
+  ["Go", () => go("10s"), 0, "the lock was gone"],
 ] as const)
   test(`${name}, cut off on the stage: ${says}`, { tag: "@long" }, async ({ page, gateway }) => {
     const done = gateway.start(command());
@@ -132,7 +132,9 @@ for (const [name, command, seen, says] of [
       .nth(name === "Go" ? 0 : 1)
       .waitFor();
     await page.getByRole("button", { name: /^Cut: / }).click();
-    await page.getByText(seen).waitFor();
+    // The card shows only the holder's loss, so the waiting threads' losses are read from the list of events.
+    await expect(page.getByText("Its lock is gone")).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByRole("complementary").getByText("lost its place in the queue")).toHaveCount(waiters);
     await page.getByRole("button", { name: /^Heal: / }).click();
     expect(await done).toEqual(ended(1, says));
   });

@@ -45,8 +45,17 @@ export const test = base.extend<
   },
 });
 
+/** The first call on a machine builds etcd. Those minutes do not count against the test's time limit. */
+function findEtcdctl(): string | undefined {
+  const { timeout } = test.info();
+  const startedMs = performance.now();
+  const path = findEtcd(NEWEST)?.etcdctl;
+  if (timeout > 0) test.setTimeout(timeout + Math.ceil(performance.now() - startedMs));
+  return path;
+}
+
 export function installed(program: string): string {
-  const path = program === "etcdctl" ? findEtcd(NEWEST)?.etcdctl : which(program);
+  const path = program === "etcdctl" ? findEtcdctl() : which(program);
   test.skip(!path, `${program} is not installed`);
   return path ?? "";
 }

@@ -118,6 +118,8 @@ async function checkPanels(page: Page, name: string): Promise<void> {
   for (const drawer of await page.locator("[data-drawer]").all()) {
     await openMenu(page);
     await drawer.click();
+    // The drawer opens under the pointer. A message's row that scrolled there would show its tooltip on the stage.
+    await page.mouse.move(0, 0);
     while ((await folded.count()) > 0) await folded.first().press("Enter");
     await expect(page.getByText(/^(Loading|加载中)…$/)).toHaveCount(0);
     await expectCleanLayout(page, `${name} ${await drawer.getAttribute("data-drawer")}`);
