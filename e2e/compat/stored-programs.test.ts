@@ -33,7 +33,7 @@ async function factsOf(name: string) {
     counter: account.writes.at(-1)?.count,
     writes: account.writes.map(({ client, count }) => `${clientName(client)}=${count?.value}`),
     tokens: account.writes.map(({ token }) => token),
-    endings: account.holds.map(({ client, ending }) => `${clientName(client)} ${ending}`),
+    endings: account.holds.map(({ client, ending }) => `${client && clientName(client)} ${ending}`),
     spansOfA: Object.fromEntries(
       account.spans
         .filter(({ process }) => process === "c1")
