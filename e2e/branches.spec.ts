@@ -3,9 +3,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { shareLink } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
-test("one click turns a rule on in a new branch, which the sandbox can name, share and delete", {
-  tag: "@long",
-}, async ({ page }) => {
+test("one click turns a rule on in a new branch, which the sandbox can name, share and delete", async ({ page }) => {
   const button = (name: string | RegExp) => page.getByRole("button", { name });
   await page.goto("/?story=figure-8&autoplay=0");
   await page.getByRole("slider").press("End");

@@ -80,7 +80,7 @@ test("the types of lockstep/lab are published", ({ installed: { project } }) => 
   expect(stdout.trim()).toMatch(/^types\.mts\(2,14\).*'number' is not assignable to type 'string'\.$/);
 });
 
-test("the watchdog stops a built-in function that never ends", { tag: "@long" }, ({ installed }) => {
+test("the watchdog stops a built-in function that never ends", ({ installed }) => {
   const result = check(installed, clientOf("new Array(2 ** 32 - 1).includes(1);"));
   expect(result).toMatchObject({ status: 2, stdout: "Not tested.\n", stderr: expect.stringContaining("real time") });
 });
@@ -90,7 +90,7 @@ for (const [name, exitCode, lostAfterPause, errors] of [
   ["etcd-writes-fenced.ts", 1, true, []],
   ["redlock.ts", 1, true, [{ ending: "never" }, { message: expect.stringContaining("already-expired lock") }]],
 ] as const)
-  test(`${name} gets its verdict`, { tag: "@long" }, ({ installed }) => {
+  test(`${name} gets its verdict`, { tag: exitCode === 0 ? [] : ["@long"] }, ({ installed }) => {
     test.setTimeout(240_000);
     const { status, stdout } = check(installed, sample(name), "--json");
     const report = JSON.parse(stdout) as Report;

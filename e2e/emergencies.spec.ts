@@ -39,9 +39,7 @@ test("a database of the chosen release and quota is filled, compacted, defragmen
   await type(page, "put a 1; endpoint status", /status\s*OK[^]*3\.4\.23/);
 });
 
-test("a lost majority is restored from a snapshot and grows again, and a link shows the same", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a lost majority is restored from a snapshot and grows again, and a link shows the same", async ({ page }) => {
   await openEtcd(page);
   await type(page, "put a kept", /OK/);
   for (const id of ["n2", "n3"]) await member(page, id).click();

@@ -90,9 +90,7 @@ test("fencing only the writes loses an increment, and the links replay it", { ta
   await expect(page.getByText(/[A-Z] reads \d\./).first()).toBeAttached();
 });
 
-test("Cancel keeps the results so far, and the sandbox's run survives a reload and Back", { tag: "@long" }, async ({
-  page,
-}) => {
+test("Cancel keeps the results so far, and the sandbox's run survives a reload and Back", async ({ page }) => {
   test.slow();
   await page.goto("/?sandbox=locks");
   const fencing = page.getByRole("combobox", { name: "Check fencing tokens" });
@@ -125,9 +123,7 @@ test("Cancel keeps the results so far, and the sandbox's run survives a reload a
   await expect(page.getByRole("heading", { name: "Lock queue" })).toBeVisible();
 });
 
-test("a lock without tokens is offered a program with them, a comparison, and its lines", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a lock without tokens is offered a program with them, a comparison, and its lines", async ({ page }) => {
   test.slow();
   await openSearch(page, "SET NX PX");
   await finished(page);
@@ -152,7 +148,7 @@ test("a lock without tokens is offered a program with them, a comparison, and it
   await expect(page.getByRole("heading", { name: /has crashed, but still holds the lock/ })).toBeVisible();
 });
 
-test("a wider search adds pairs of faults", { tag: "@long" }, async ({ page }) => {
+test("a wider search adds pairs of faults", async ({ page }) => {
   test.slow();
   await openSearch(page, "Version column");
   await button(page, "Widen the search").click();

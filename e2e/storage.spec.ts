@@ -3,9 +3,9 @@ import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader, openPanel } from "./cluster.ts";
 import { section } from "./header.ts";
 
-test("each member's WAL segment is listed with its records, and a manual snapshot appears as a file next to it", {
-  tag: "@long",
-}, async ({ page }) => {
+test("each member's WAL segment is listed with its records, and a manual snapshot appears as a file next to it", async ({
+  page,
+}) => {
   await page.goto(`/?seed=${SEED}`);
   await section(page, "etcd").click();
   await expect(leader(page)).toHaveCount(1);

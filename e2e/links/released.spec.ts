@@ -3,10 +3,7 @@ import { expect, test } from "../harness.ts";
 import { CORPUS, HAS_V7, NO_V7 } from "./corpus.ts";
 import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.mjs";
 
-/** One in so many links is also rerun in the full tier, and the others in the long tier. */
-const RERUN_SAMPLE = 4;
-
-for (const [i, { name, address, locale, shown }] of CORPUS.entries())
+for (const { name, address, locale, shown } of CORPUS)
   test.describe(name, () => {
     test.use({ locale, viewport: { width: 1_360, height: 900 } });
     const body = unpack(address);
@@ -34,8 +31,7 @@ for (const [i, { name, address, locale, shown }] of CORPUS.entries())
 
     if (replaysExactly(body.v)) return;
 
-    const tag = i % RERUN_SAMPLE === 0 ? [] : ["@long"];
-    test("can be rerun with the current engine, with a notice", { tag }, async ({ page }) => {
+    test("can be rerun with the current engine, with a notice", async ({ page }) => {
       await page.goto(`/${address.replace("#", "#anew&")}`);
       await arrive(page, body.at);
       await expect(page.getByRole("alert").filter({ hasText: /may end differently|结局可能不同/ })).toBeVisible();

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { ControlPlayer } from "../../app/playback/replay/control-player.ts";
 import type { Compute } from "../../app/playback/playback.ts";
 import { type Coordinator, present, type ProcessId } from "../../engine/index.ts";
+import { A, B } from "../../engine/labs/stories/parts.ts";
 import { type Plot, plotOf } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { CONTROLS } from "../../engine/story/controls/index.ts";
@@ -11,6 +12,7 @@ import { storyOfControl } from "../../engine/story/controls/stories.ts";
 import { createExtendedApi } from "../../engine/worker/extended-api.ts";
 import { replayOf } from "../../scripts/test/replays.ts";
 import { problemsOf } from "./check.ts";
+import { type Snapshot, snapshotsOf } from "./oracle.ts";
 
 const engine = createExtendedApi(ALL_SYSTEMS);
 
@@ -74,6 +76,50 @@ it("the label of the pause states how long A is paused", async () => {
     expect(((to ?? NaN) - from) / 1e6).toBeCloseTo(value, 2);
   }
 });
+
+/** The sentences that state a computed duration, with the state that lasts for that long. */
+const GAPS = [
+  {
+    name: "pause",
+    patterns: [/resumes ([\d.]+) s after/, /过期 ([\d.]+) 秒后/],
+    digits: 1,
+    during: ({ processes, holder }: Snapshot) => processes.get(A)?.status === "paused" && holder !== A,
+  },
+  {
+    name: "work",
+    patterns: [/overlap for ([\d.]+) s/, /重叠了 ([\d.]+) 秒/],
+    digits: 1,
+    during: ({ believers }: Snapshot) => believers.length === 2,
+  },
+  {
+    name: "ttl",
+    patterns: [/nobody works for ([\d.]+) s/, /有 ([\d.]+) 秒没人/],
+    digits: 0,
+    during: ({ processes, believers }: Snapshot) => processes.get(A)?.status === "down" && !believers.includes(B),
+  },
+] as const;
+
+for (const { name, patterns, digits, during } of GAPS)
+  it(`${name}: each stated gap is the one that the oracle measures`, () => {
+    expect.hasAssertions();
+    const control = present(
+      CONTROLS.find((one) => one.name === name),
+      name,
+    );
+    for (const value of control.values) {
+      const plot = control.plot(value);
+      const { text } = control.outcome(replayOf(plot), value);
+      if (!patterns[0].test(text[0])) continue;
+      const snapshots = snapshotsOf(plot, [], plot.endsAt * 1e6);
+      const from = snapshots.find(during)?.at ?? NaN;
+      const to = snapshots.find((one) => one.at > from && !during(one))?.at ?? NaN;
+      for (const language of [0, 1] as const)
+        expect(Number(patterns[language].exec(text[language])?.[1]), `at ${value}`).toBeCloseTo(
+          (to - from) / 1e6,
+          digits,
+        );
+    }
+  });
 
 it("a drag simulates only the values at which the engine is free, and ends on the last", async () => {
   const { player, runs } = playerOf("work");

@@ -11,7 +11,7 @@ import { openEditor, SEARCH } from "./editor.ts";
 const test = mergeTests(withHosts, withPackage);
 const LABEL = "The clients run the author’s own code.";
 
-test("a link plays in an embed, and exports with the runtime", { tag: "@long" }, async ({ page, hosts, installed }) => {
+test("a link plays in an embed, and exports with the runtime", async ({ page, hosts, installed }) => {
   test.slow();
   await openEditor(page, "redlock");
   await expect(page.getByRole("button", { name: "Step C finished" })).toBeVisible(SEARCH);

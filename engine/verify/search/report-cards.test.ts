@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { DECLARED } from "../../labs/catalog.ts";
 import { RECORDED_CARDS as CARDS } from "./recorded-cards.ts";
-import { cardOf } from "./testing.ts";
+import { reportCardOf } from "./report-card.ts";
+import { cardOf, defaultLab, resultsOf, searchOf, violationsIn } from "./testing.ts";
 
 const SEARCHED = DECLARED.filter(({ observes }) => observes === undefined);
 const SAMPLE = ["redis-token-counted", "pg-version-published"];
@@ -19,6 +20,18 @@ it.each(process.env["SEARCH_CASES"] === "all" ? Object.keys(CARDS) : SAMPLE)(
   },
 );
 
+it.each(Object.keys(CARDS))("a partial search of %s agrees with its card", (id) => {
+  const { verdicts, violations } = CARDS[id]!;
+  const search = searchOf(defaultLab(id));
+  // The first job of each kind of fault is its most promising one.
+  const results = resultsOf(search, (job) => job === search.plan.jobs.find(({ kind }) => kind === job.kind));
+  expect(Object.keys(violationsIn(results)).filter((cell) => !(cell in violations))).toEqual([]);
+  expect(reportCardOf(results).flatMap(({ row, verdict }) => (row === "none" ? verdict : []))).toEqual(
+    verdicts["none"],
+  );
+});
+
+// The remaining tests check the declarations against the recorded cards, and run no search.
 it.each(SEARCHED.filter(({ guarantees = [] }) => guarantees.length > 0))(
   "$id is red for none of its guarantees",
   ({ id, guarantees = [], fuzzSetups, setup, improvedBy }) => {
