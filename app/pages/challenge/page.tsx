@@ -70,16 +70,19 @@ export function ChallengePage({ named: { challenge, source }, linked, Attempt }:
     if (hasLeftLink) void pathOf(source).then((path) => replaceUrl(siteUrl(path)));
   }, [hasLeftLink, source]);
 
-  const onVerdict = useCallback((judged: Opened, rejection: Rejection | null) => {
-    const judge = (claim: Claim): Claim => (claim.opened === judged ? { rejection, ...claim } : claim);
-    setBoard((last) => boardOf(last.claims.map(judge), last.opened));
-  }, []);
+  const onVerdict = useCallback(
+    (judged: Opened, rejection: Rejection | null) => {
+      const judge = (claim: Claim): Claim => (claim.opened === judged ? { rejection, ...claim } : claim);
+      setBoard((last) => boardOf(last.claims.map(judge), last.opened));
+    },
+    [setBoard],
+  );
   const onAttempt = useCallback(
     (answer: Answer) => {
       setUnsaved(saveAttempt(step, answer) ? undefined : answer);
       setBoard((last) => ({ ...last, claims: [] }));
     },
-    [step],
+    [step, setBoard],
   );
   const onSolution = useCallback(
     (answer: Answer | undefined, isOwn: boolean) => {
