@@ -5,6 +5,7 @@ import { Checks, type ChecksState } from "../check/checks.ts";
 import type { Command, ProcessId, Recorded } from "../sim/command.ts";
 import { InlineHost } from "../sim/host.ts";
 import { type Stopper, type TraceListener, Simulator, type SimulatorSnapshot } from "../sim/simulator.ts";
+import type { PartFold } from "../systems/contract/fold.ts";
 import { TraceHash, type TraceHashState } from "../trace/hash.ts";
 import type { RunSpec } from "./config.ts";
 import { Fold, type FoldState } from "./fold/fold.ts";
@@ -13,9 +14,13 @@ import type { RunPosition } from "./position.ts";
 import type { SystemRegistry } from "./registry.ts";
 
 /**
- * What a debugger step runs to: the next event, message send or arrival, or role change. Lock labs add `LabStepKind`.
+ * What a debugger step runs to: the next event, message send or arrival, role change, or stage of an item.
+ * Lock labs add `LabStepKind`.
  */
-export type StepKind = "event" | "message" | "role" | LabStepKind;
+export type StepKind = "event" | "message" | "role" | StageStep | LabStepKind;
+type StageStep = `stage:${string}`;
+
+const isStageStep = (kind: StepKind): kind is StageStep => kind.startsWith("stage:");
 
 export interface Checkpoint {
   readonly position: RunPosition;
@@ -155,6 +160,12 @@ export function makeCheckpoint(live: RunExecution, processes: Checkpoint["proces
 
 /** Returns a predicate that becomes true once a step of this kind has happened. */
 export function stepDetector(kind: StepKind, { fold, labSteps }: RunExecution): () => boolean {
+  if (isStageStep(kind)) {
+    const id = kind.slice("stage:".length);
+    const part = Object.values<PartFold<unknown>>(fold.parts).find((one) => one.stageOf?.(id) !== undefined);
+    const before = part?.stageOf?.(id);
+    return () => part?.stageOf?.(id) !== before;
+  }
   const { messages, roles } = fold.counts;
   switch (kind) {
     case "event":

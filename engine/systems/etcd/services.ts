@@ -32,3 +32,6 @@ export const SERVICES: Readonly<Record<string, Omit<ServiceConfig, "client">>> =
     steps: [...registration(3, false), { do: "register", key: "/jobs/backup", value: "api-3" }],
   },
 };
+
+/** This service renews its lease and watches nothing, so its crash shows only what a lease is for. */
+export const SERVICE_TO_CRASH = "api-2";

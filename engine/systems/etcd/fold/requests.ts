@@ -7,10 +7,12 @@ import type { MessageId, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent, SimulatorEvent } from "../../../sim/events.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { CODES } from "../core/api/errors.ts";
-import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
+import { leaseHex, NO_LEASE } from "../core/api/ids.ts";
+import type { ClientFrame, RequestOf, ServerFrame } from "../core/api/methods.ts";
 import type { CallId, EtcdEvent } from "../core/events.ts";
 import { callId } from "../core/member/core.ts";
 import { callLabel } from "../core/member/requests.ts";
+import { keyText } from "../key-text.ts";
 import { REQUESTS_SHOWN, type RequestStage, type RequestView } from "../view.ts";
 import type { RequestPhase } from "./scenes.ts";
 
@@ -32,6 +34,15 @@ export const NO_REQUESTS: RequestsState = { requests: [], followed: [], inFlight
 
 type Sent = SimulatorEvent & { readonly type: "sent" };
 
+function targetOf(method: string, body: object): RequestView["target"] {
+  const [first] = method === "KV/Txn" ? (body as RequestOf<"KV/Txn">).success : [];
+  const isWrite = method === "KV/Put" || method === "KV/DeleteRange";
+  const write = isWrite ? body : (first?.requestPut ?? first?.requestDeleteRange);
+  if (!write) return undefined;
+  const { key = "", lease = NO_LEASE } = write as Partial<RequestOf<"KV/Put">>;
+  return { key: keyText(key), lease: lease === NO_LEASE ? null : leaseHex(lease) };
+}
+
 export class RequestTracker {
   readonly kept: TrackedMap<CallId, RequestView>;
   onPhase: ((traced: TraceEvent, request: RequestView, phase: RequestPhase) => void) | null = null;
@@ -48,10 +59,10 @@ export class RequestTracker {
     for (const { key, heldBy } of followed) for (const process of heldBy) this.#await(process, key);
   }
 
-  /** The client whose request created an entry. Null if there is none or it is no longer tracked. */
-  ownerOf(key: RequestKey): ProcessId | null {
+  /** The request that created an entry. Undefined if there is none or it is no longer tracked. */
+  requestOf(key: RequestKey): RequestView | undefined {
     const followed = this.#followed.get(key);
-    return followed === undefined ? null : (this.kept.get(followed.call)?.client ?? null);
+    return followed && this.kept.get(followed.call);
   }
 
   // ── network events ──
@@ -67,12 +78,14 @@ export class RequestTracker {
     if (frame.type !== "call") return;
     const id = callId(segment.connection, frame.call);
     if (this.kept.get(id) !== undefined) return;
+    const target = targetOf(frame.method, frame.body);
     const request: RequestView = {
       id,
       client: process,
       member: to,
       method: frame.method,
       label: callLabel(frame.method, frame.body),
+      ...(target && { target }),
       sentAt: at,
       steps: [],
       entry: null,

@@ -14,6 +14,7 @@ export function listed(keyframe: PartChange<EtcdView> | undefined) {
     leaseSpans: [...view.leaseSpans.values()],
     watches: [...view.watches.values()],
     requests: [...view.requests.values()],
+    entries: [...view.entries.values()],
     members: [...view.members.values()],
   };
 }
