@@ -4,8 +4,8 @@ import { currentLeader, leader, member } from "./cluster.ts";
 import { expect, openSandboxed, test } from "./harness.ts";
 
 const SUBJECTS = [
-  ["etcd", "Key-value store", "Back to the store"],
-  ["locks", "Lock queue", "Back to the lock"],
+  ["etcd", "Key-value store"],
+  ["locks", "Lock queue"],
 ] as const;
 
 /** Members run in the coordinator until their workers have started, so a worker may exist and still be idle. */
@@ -17,13 +17,13 @@ async function membersRunInWorkers(page: Page): Promise<void> {
   await Promise.any(page.workers().map(firstStep));
 }
 
-for (const [sandbox, subject, back] of SUBJECTS) {
-  test(`${sandbox}: the cluster expands into the Raft view, and a crash terminates the member's worker`, {
+for (const [sandbox, subject] of SUBJECTS) {
+  test(`${sandbox}: the whole stack has the log, and a crash terminates the member's worker`, {
     tag: sandbox === "etcd" ? [] : ["@long"],
   }, async ({ page, browser }) => {
     await page.goto(`?sandbox=${sandbox}`);
-    await page.getByRole("button", { name: "Expand the cluster" }).click();
-    await expect(page.getByRole("region", { name: "Replicated log" })).toBeVisible();
+    await page.getByRole("button", { name: "Whole stack" }).click();
+    await expect(page.getByRole("region", { name: "Raft log" })).toBeVisible();
     const cdp = await browser.newBrowserCDPSession();
     const processes = async () =>
       (await cdp.send("Target.getTargets")).targetInfos.filter(({ title }) => title === "process").length;
@@ -33,16 +33,16 @@ for (const [sandbox, subject, back] of SUBJECTS) {
     const before = await processes();
     await member(page, (await currentLeader(page)).id).click();
     await expect.poll(processes).toBe(before - 1);
-    await page.getByRole("button", { name: back }).click();
+    await page.getByRole("button", { name: "Whole stack" }).click();
     await expect(page.getByRole("region", { name: subject, exact: true })).toBeVisible();
   });
 
   test(`${sandbox}: an embed shows the sandbox's subject and its cluster`, async ({ page }) => {
     const frame = await openSandboxed(page, `?sandbox=${sandbox}&autoplay=1`, 760);
     await expect(frame.getByRole("region", { name: subject, exact: true })).toBeVisible();
-    await frame.getByRole("button", { name: "Expand the cluster" }).click();
-    await expect(frame.getByRole("region", { name: "Replicated log" })).toBeVisible();
-    await frame.getByRole("button", { name: back }).click();
+    await frame.getByRole("button", { name: "Whole stack" }).click();
+    await expect(frame.getByRole("region", { name: "Raft log" })).toBeVisible();
+    await frame.getByRole("button", { name: "Whole stack" }).click();
     await expect(frame.getByRole("region", { name: subject, exact: true })).toBeVisible();
   });
 }

@@ -69,7 +69,7 @@ export async function openPanel(page: Page, name: keyof typeof PANELS): Promise<
   const id = PANELS[name];
   const panel = page.locator(`[data-panel=${id}]`);
   const opener = ON_THE_PAGE.has(id)
-    ? page.getByRole("button", { name: id === "log" ? "Expand the cluster" : /^← Back to/ })
+    ? page.getByRole("button", { name: "Whole stack", pressed: id !== "log" })
     : page.locator(`[data-drawer=${IN_SETTINGS.has(id) ? "settings" : "details"}][aria-expanded=false]`);
   await expect(async () => {
     if (!(await panel.isVisible()) && (await opener.count()) > 0) {

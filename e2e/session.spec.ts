@@ -32,9 +32,10 @@ test("a run survives reload, other sandboxes, Back and Forward, until Reset", as
   await expectKept();
 
   await section(page, "Locks").click();
-  await button(page, "Expand the cluster").click();
+  await button(page, "Whole stack").click();
   await expect(page.locator("[data-panel=log]")).toBeVisible();
   await page.goBack();
+  await expect(page.locator("[data-panel=log]")).toBeHidden();
   await expect(page.locator("[data-panel=lock]")).toBeVisible();
   await page.goBack();
   await expectKept();

@@ -1,7 +1,9 @@
 /** `npm run screenshots`: regenerates the images in docs/images, and the PNG files in public/. */
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { chromium, expect } from "@playwright/test";
+import { Resvg } from "@resvg/resvg-js";
+import { tsImport } from "tsx/esm/api";
 import { UserError } from "../bin/errors.mjs";
 import { folderSite, listen, siteHandler } from "../bin/server.mjs";
 import { ensureChromium } from "./lib/browsers.mjs";
@@ -14,12 +16,13 @@ import { main as picture } from "./picture.mjs";
 
 const USAGE = `Usage: npm run screenshots -- [NAME…] [--site FOLDER]
 
-  NAME            only these images, such as "story" or "leader-crash". Default: all
+  NAME            only these images, such as "sandbox" or "leader-crash". Default: all
   --site FOLDER   the built site. Default: dist`;
 
 const IMAGES = join(ROOT, "docs/images");
 const PUBLIC = new Set(["preview", "apple-touch-icon"]);
 const ANIMATION = "leader-crash";
+const RECORDING = "whole-stack";
 const VIEWPORT = { width: 1_200, height: 720 };
 /** Progress messages, such as "Loading…", end with an ellipsis. */
 const IN_PROGRESS = /…$/;
@@ -31,9 +34,10 @@ const IN_PROGRESS = /…$/;
  * @type {Record<string, (page: Page) => Promise<void>>}
  */
 const SCREENSHOTS = {
-  async story(page) {
-    await page.goto("/?story=pause-open-write&autoplay=0");
-    await page.getByRole("slider").waitFor();
+  async [RECORDING](page) {
+    await page.setViewportSize({ width: 1_366, height: 768 });
+    await page.goto("/?sandbox=locks&stack");
+    await page.locator("[data-arrow]").nth(1).waitFor();
   },
   async preview(page) {
     await page.setViewportSize({ width: 1_200, height: 630 });
@@ -152,8 +156,9 @@ async function capture(site, screenshots) {
         timeout: 60_000,
       });
       await page.mouse.move(0, 0);
-      const path = `${PUBLIC.has(name) ? "public" : "docs/images"}/${name}.png`;
-      await page.screenshot({ path: join(ROOT, path), animations: "disabled" });
+      const path = `${PUBLIC.has(name) ? "public" : "docs/images"}/${name}.${name === RECORDING ? "gif" : "png"}`;
+      if (name === RECORDING) writeFileSync(join(ROOT, path), await recordLeaderCrash(page));
+      else await page.screenshot({ path: join(ROOT, path), animations: "disabled" });
       await page.close();
       log(path);
     }
@@ -161,6 +166,30 @@ async function capture(site, screenshots) {
     await browser.close();
     server.close().closeAllConnections();
   }
+}
+
+/**
+ * Crashes the leader, and records the page until its successor has committed an entry. The GIF plays about twice as fast.
+ *
+ * @param {Page} page
+ */
+async function recordLeaderCrash(page) {
+  const { width, height } = page.viewportSize() ?? VIEWPORT;
+  const committed = page.locator("[data-kind=no-op][data-is=committed]:not(:nth-child(2))");
+  /** @type {string[]} */
+  const frames = [];
+  for (let isOver = false; !isOver; ) {
+    if (frames.length === 8) await page.keyboard.press("l");
+    if (frames.length > 600) throw new UserError("No new leader committed an entry during the recording.");
+    isOver = (await committed.count()) > 1;
+    const [png] = await Promise.all([page.screenshot(), page.waitForTimeout(200)]);
+    const image = `<image href="data:image/png;base64,${png.toString("base64")}"/>`;
+    frames.push(`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}">${image}</svg>`);
+  }
+  /** @type {typeof import("../app/features/export/gif.ts")} */
+  const { gifOf } = await tsImport("../app/features/export/gif.ts", import.meta.url);
+  const options = { font: { loadSystemFonts: false } };
+  return await gifOf(frames, (svg) => ({ width, height, data: new Resvg(svg, options).render().pixels }));
 }
 
 /**

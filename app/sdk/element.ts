@@ -22,7 +22,7 @@ declare global {
 
 const NAME = "lockstep-story";
 const ATTRIBUTES =
-  "site story control challenge value s src at until start show act keys size speed theme sandbox seed members timing".split(
+  "site story control challenge value s src at until start show act keys size speed theme sandbox stack seed members timing".split(
     " ",
   );
 const VERBS = "play pause next back link seek do step open set picture".split(" ");
@@ -54,7 +54,11 @@ export function define(): void {
     }
 
     get #options(): MountOptions {
-      return Object.fromEntries(ATTRIBUTES.map((name) => [name, this.getAttribute(name)]).filter(([, value]) => value));
+      return Object.fromEntries(
+        ATTRIBUTES.map((name) => [name, this.getAttribute(name)]).filter(
+          ([name, value]) => value || (name === "stack" && value === ""),
+        ),
+      );
     }
 
     connectedCallback(): void {

@@ -47,6 +47,8 @@ export interface Options extends Omit<Settings, "ticks"> {
   /** `slide` makes the element fill its slide, and share the clicker with the deck. */
   readonly keys?: "host" | "own" | "slide";
   readonly sandbox?: "raft" | "etcd" | "locks";
+  /** Shows a lock or a store together with the log, the members and their votes. */
+  readonly stack?: boolean;
   readonly seed?: number;
   readonly members?: number;
   readonly timing?: "paper" | "wide" | "etcd";

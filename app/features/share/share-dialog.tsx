@@ -138,7 +138,7 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
 }
 
 function embedSubject(
-  { view: { story }, title, isEdited, narration, bundle }: RunInfo,
+  { view: { story, stack }, title, isEdited, narration, bundle }: RunInfo,
   { lang, find }: Language,
 ): EmbedSubject {
   const storyTitle =
@@ -151,6 +151,7 @@ function embedSubject(
       ? [{ name: control.name, title: storyTitle ?? control.name, value }]
       : Object.entries(controls).map(([name, question]) => ({ name, title: localize(question, lang) })),
     story: storyTitle === null ? undefined : story,
+    isStack: stack,
     scene: narration && narration.scene + 1,
     title: storyTitle ?? "Lockstep",
     linkTitle: isEdited || storyTitle === null ? "Lockstep" : storyTitle,

@@ -81,6 +81,7 @@ export const EN = {
     "is-my-lock-safe": ["Is my lock safe?", "Test your lock against faults."],
     "docs-and-talks": ["Put this in my docs or talk", "Embed a run or make slides."],
   },
+  stack: ["See the whole stack", "A lock, etcd and Raft at once."],
   kinds: { guide: "A guide", comparison: "A comparison", manual: "Docs", break: "Break it", fix: "Fix it" },
   manual: { search: "Search the docs and stories", contents: "Contents", language: "The docs are in English only." },
   nearest: "Nearest topics",

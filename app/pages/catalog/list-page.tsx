@@ -1,4 +1,5 @@
 /** Learn, at `stories/`. `browser/results.ts` fills the search results with copies of its rows. */
+import { STACK_PATH } from "../../shared/url/site.ts";
 import { SECOND } from "../../../engine/index.ts";
 import { type CaseOutcome, courseOf, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
 import { axisFor } from "./axis.ts";
@@ -45,6 +46,14 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
       </div>
       <div className="doors">
         <ContinueButton steps={courseOf(stories)} />
+        <a className="door" href={`../${STACK_PATH}`}>
+          <b>
+            <Bilingual render={({ stack }) => stack[0]} />
+          </b>
+          <small>
+            <Bilingual render={({ stack }) => stack[1]} />
+          </small>
+        </a>
         {DOORS.map((door) => (
           <a key={door} className="door" href={`${door}/`} id={door === "is-my-lock-safe" ? "own-program" : undefined}>
             <b>

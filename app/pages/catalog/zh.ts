@@ -34,6 +34,7 @@ export const ZH: typeof EN = {
     "is-my-lock-safe": ["我的锁安全吗？", "用故障检验你的锁。"],
     "docs-and-talks": ["放进我的文档或演讲", "嵌入一次运行，或做成幻灯片。"],
   },
+  stack: ["查看全栈", "同时看锁、etcd 和 Raft。"],
   kinds: { guide: "指南", comparison: "对比", manual: "文档（英文）", break: "搞坏它", fix: "修好它" },
   manual: { search: "搜索文档和场景", contents: "目录", language: "文档目前只有英文版。" },
   nearest: "相近的主题",

@@ -8,6 +8,7 @@ import { useSize } from "../../shared/ui/use-size.ts";
 import page from "../../views/story/page.module.css";
 import { useStoryStrings } from "../../views/story/messages.ts";
 import { hasSite, pageUrl } from "./appearance.ts";
+import { wantsStack } from "./options.ts";
 import css from "./frame.module.css";
 import { useEmbedStrings } from "./messages.ts";
 import { PresentLink } from "./present-link.tsx";
@@ -114,7 +115,13 @@ export function StageViewport({ grows = false, inert: isInert, children }: Viewp
       onClick={started ? undefined : () => void play()}
     >
       <div ref={measureRoom} className={css["extent"]} />
-      <div ref={measureStage} className={grows ? css["gauge"] : css["scaled"]} style={{ scale }} inert={inert}>
+      <div
+        ref={measureStage}
+        className={grows ? css["gauge"] : css["scaled"]}
+        data-tall={grows && wantsStack(options) ? "" : undefined}
+        style={{ scale }}
+        inert={inert}
+      >
         {grows ? null : children}
       </div>
       {grows ? (

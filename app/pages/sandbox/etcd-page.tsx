@@ -51,6 +51,7 @@ export default function EtcdPage() {
         </>
       }
       subject={<StoreCard>{hasExternalClients ? <ExternalClientList /> : null}</StoreCard>}
+      stackTop={<ConsolePanel />}
       panels={panels}
     />
   );

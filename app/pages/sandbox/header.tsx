@@ -1,5 +1,5 @@
 /** The sandbox's header: the run's name, Share, and a menu with everything that a first visit does not need. */
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { create } from "zustand";
 import { loadLang } from "../../i18n/language.ts";
 import { localize } from "../../i18n/messages.ts";
@@ -35,7 +35,7 @@ type Props =
   | { readonly onHelp: () => void; readonly onReturn?: undefined }
   | { readonly onHelp?: undefined; readonly onReturn: () => void };
 
-export function SandboxHeader({ onHelp, onReturn }: Props) {
+export function SandboxHeader({ onHelp, onReturn, viewSwitch }: Props & { readonly viewSwitch?: ReactNode }) {
   const { text, find, lang } = useLanguage();
   const story = useRunState(writtenStory);
   const title = useRunState(({ loadedStory }) => loadedStory?.title && localize(loadedStory.title, lang));
@@ -80,6 +80,7 @@ export function SandboxHeader({ onHelp, onReturn }: Props) {
       <Header {...{ menu, onSection, loadLang }} current={subject} onShare={onHelp && (() => setDialog("share"))}>
         <h1 className="sr-only">{text("app.name")}</h1>
         <p className={css["runName"]}>{onHelp && runName}</p>
+        {viewSwitch}
       </Header>
       {dialog && (
         <ShareDialog

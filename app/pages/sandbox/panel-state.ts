@@ -1,4 +1,4 @@
-/** Which drawer and which of its panels are open, and whether the cluster is expanded. */
+/** Which drawer and which of its panels are open. */
 import type { ReactNode } from "react";
 import { create } from "zustand";
 import type { RunState } from "../../playback/store/run-state.ts";
@@ -22,7 +22,6 @@ interface PanelState {
   readonly latest: { readonly id: string; readonly scrolls: boolean } | null;
   /** The panels that were expanded or collapsed, by id. */
   readonly open: Readonly<Record<string, boolean>>;
-  readonly isClusterExpanded: boolean;
   /** Whether the lock sandbox shows its Step buttons, variables and breakpoints. */
   readonly isDebugging: boolean;
   /** The request of the last link, which is applied once. */
@@ -34,7 +33,6 @@ export const usePanelState = create<PanelState>(() => ({
   drawer: null,
   latest: null,
   open: {},
-  isClusterExpanded: false,
   isDebugging: queryParam("debug") !== null,
 }));
 

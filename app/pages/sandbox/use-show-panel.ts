@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect } from "react";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { subjectOf } from "../../playback/store/selectors.ts";
-import { pushView } from "../../shared/url/history.ts";
 import { type Panel, setPanelOpen, usePanelState } from "./panel-state.ts";
+import { useSession } from "./session.ts";
 
 /**
  * Returns the function that shows a panel: in its drawer, or on the page itself. It also shows the panel that a link
@@ -11,14 +11,15 @@ import { type Panel, setPanelOpen, usePanelState } from "./panel-state.ts";
  */
 export function useShowPanel(panels: readonly Panel[], isReady: boolean): (id: string) => void {
   const player = usePlayer();
+  const session = useSession();
   const subject = useRunState(subjectOf);
   const linked = useRunState((state) => state.linkTab);
-  const { drawer, latest, isClusterExpanded, isDebugging } = usePanelState();
-  const onPage = isClusterExpanded ? "log" : isDebugging && subject === "labs" ? "code" : undefined;
+  const { drawer, latest, isDebugging } = usePanelState();
+  const onPage = isDebugging && subject === "labs" ? "code" : undefined;
   const reveal = (id: string | undefined): boolean => {
     const panel = panels.find((one) => one.id === id);
     if (panel !== undefined) setPanelOpen(panel, true, true);
-    else usePanelState.setState({ drawer: null, isClusterExpanded: id === "log" && subject !== "raft" });
+    else usePanelState.setState({ drawer: null });
     if (id === "code") usePanelState.setState({ isDebugging: true });
     return panel !== undefined;
   };
@@ -30,11 +31,8 @@ export function useShowPanel(panels: readonly Panel[], isReady: boolean): (id: s
   const first = panels.find((panel) => panel.drawer === drawer)?.id;
   const shown = drawer === null ? onPage : (latest?.id ?? first);
   useEffect(() => player.tabOpened(shown), [player, shown]);
-  useEffect(
-    () => (isClusterExpanded ? pushView(expandCluster(false), expandCluster(true)) : undefined),
-    [isClusterExpanded],
-  );
   return (id) => {
+    if (subject !== "raft" && (id === "log" || id === "code")) session.setStack(id === "log");
     if (!reveal(id)) requestAnimationFrame(() => focusPanel(id));
   };
 }
@@ -43,5 +41,3 @@ function focusPanel(id: string): void {
   const panel = document.querySelector<HTMLElement>(`[data-panel=${id}]`);
   (panel?.querySelector<HTMLElement>("textarea, input[type=text]") ?? panel)?.focus();
 }
-
-const expandCluster = (isClusterExpanded: boolean) => (): void => usePanelState.setState({ isClusterExpanded });

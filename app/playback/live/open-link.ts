@@ -102,7 +102,8 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
   // Branches recorded by another engine version cannot be replayed.
   if (leftOut === undefined && (run.futures ?? run.name) !== undefined)
     await player.setBranches({ name: run.name, futures: run.futures });
-  patchRunState(player.runId, { linkTab: { id: view.tab } });
+  // Older links name the log as their panel instead.
+  patchRunState(player.runId, { linkTab: { id: view.tab }, isStack: view.stack ?? view.tab === "log" });
   if (leftOut !== undefined)
     player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });
   const there =

@@ -67,6 +67,12 @@ export function isStoryLink(text: string): boolean {
   return "body" in found && hasStory(found.body);
 }
 
+/** Whether the link was made in the whole-stack view. */
+export function isStackLink(text: string): boolean {
+  const found = unpackFragment(text);
+  return "body" in found && found.body.includes('"stack":true');
+}
+
 /** A run's JSON has no field of this name, except inside a request that a terminal sends. */
 export const hasChallenge = (json: string): boolean => /"challenge"\s*:/.test(json) && !/"hash"\s*:/.test(json);
 

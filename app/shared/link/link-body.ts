@@ -27,6 +27,7 @@ export interface SharedView {
   readonly selected?: ProcessId | undefined;
   /** The id of the open panel. */
   readonly tab?: string | undefined;
+  readonly stack?: true | undefined;
   readonly story?: string | undefined;
   /** The index of the branch that was being compared. */
   readonly compared?: number | undefined;
@@ -54,6 +55,7 @@ const ViewSchema = v.strictObject({
   speed: v.optional(SpeedSchema),
   selected: v.optional(Id),
   tab: v.optional(v.pipe(v.string(), v.regex(/^[a-z-]{1,20}$/))),
+  stack: v.optional(v.literal(true)),
   compared: v.optional(integer(0)),
   story: v.optional(StorySchema),
 });

@@ -5,6 +5,8 @@ export interface HistoryEntry {
   /** The sandbox that the entry shows, and the id under which its run is saved. */
   readonly sandbox?: string;
   readonly runKey?: string;
+  /** Set once the user has switched the whole-stack view in this entry. */
+  readonly isStack?: boolean;
   /** The number of full-screen views that are open. */
   readonly depth?: number;
   /** On a story page: the reader's position and actions. */

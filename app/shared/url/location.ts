@@ -26,10 +26,10 @@ export function setFragmentParam(name: string, value: string): void {
   replaceEntry(currentState(), `#${String(fragment).replaceAll("%2C", ",")}`);
 }
 
-/** The URL of another run on this page. It keeps the language, the theme and large type. */
+/** The URL of another run on this page. It keeps the language, the theme, large type and the whole-stack view. */
 export function runUrl(run: Readonly<Record<string, string>>): string {
   const kept = [...parseParams(new URL(currentUrl()).search).entries()].filter(([name]) =>
-    [...APPEARANCE, "present"].includes(name),
+    [...APPEARANCE, "present", "stack"].includes(name),
   );
   return `?${String(new URLSearchParams([...Object.entries(run), ...kept]))}`.replaceAll(/=(?=&|$)/g, "");
 }

@@ -2,7 +2,7 @@
 import { type Account, clientName, isDown, type LabClientView, type LabView } from "../../../engine/index.ts";
 import { DECLARED, sampleOf } from "../../../engine/lab-stories.ts";
 import type { Language } from "../../i18n/language.ts";
-import type { LockRow } from "../../playback/store/lock-facts.ts";
+import { type LockRow, rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
 import type { Question } from "../debugger/position.ts";
 import { cardOf, type CardStrings } from "../stage/lock/card-text.ts";
 import type { CardModel } from "../stage/lock/model.ts";
@@ -11,6 +11,14 @@ import { stringsFor } from "../story/stage/card-text.ts";
 import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
 
 export type ClientRow = LockRow & { readonly client: LabClientView };
+
+/** One row for each client, in the order of their names. */
+export function clientRows(lab: LabView): ClientRow[] {
+  const rows = rowsOf(lab);
+  return lab.clients.flatMap(
+    ({ id }) => rows.find((row): row is ClientRow => row.client?.id === id && standsForClient(row)) ?? [],
+  );
+}
 
 export const hasLock = ({ goal }: LabView): boolean => goal === "lock" || goal === "lead";
 
@@ -49,7 +57,7 @@ export function cardModel(
       ...base.says,
       ...(row.watches && lab.goal === "lock" && { waits: own.waitsFor(clientName(row.watches)) }),
     },
-    lab: { ...base.lab, watches: own.wakesWhen },
+    lab: { ...base.lab, watches: lab.lab.startsWith("etcd") ? own.wakesWhenKey : own.wakesWhen },
   };
   const card = cardWith(strings);
   const [belief, truth] = card.text;

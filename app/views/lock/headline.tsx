@@ -11,8 +11,9 @@ import { Headline } from "../sandbox/parts.tsx";
 import { NAMED_MAX } from "./card-model.ts";
 import css from "./headline.module.css";
 import { LOCK_MESSAGES } from "./messages.ts";
+import { serverNews } from "./server-news.ts";
 import { type LockSummary, lockSummarySelector } from "./summary.ts";
-import { useThrottled } from "../../playback/live/use-throttled.ts";
+import { useThrottled, useThrottledView } from "../../playback/live/use-throttled.ts";
 
 /** A title with more characters is set smaller, so that the debugger keeps its room. */
 const LINE_LENGTH = 24;
@@ -22,14 +23,18 @@ export function LockHeadline() {
   const player = usePlayer();
   const latest = useRunState(useMemo(() => lockSummarySelector(), []));
   const summary = useThrottled(latest);
+  const news = serverNews(useThrottledView(), language);
   const over = latest?.verdict.is === "over";
   useEffect(() => {
     if (over) player.pause();
   }, [over, player]);
   if (summary === null) return null;
-  const [title, detail] = lockHeadline(language, summary);
+  const own = lockHeadline(language, summary);
+  const [title, detail] =
+    news === null || (over && wentWrong(summary)) ? own : wentWrong(summary) ? [own[0], news[0]] : news;
   // Only this title is short enough to leave the second line to the waiters.
-  const isTwoLines = summary.verdict.is === "holder" && !wentWrong(summary) && summary.waiters.length > 0;
+  const isTwoLines =
+    news === null && summary.verdict.is === "holder" && !wentWrong(summary) && summary.waiters.length > 0;
   return (
     <div role="status" className={css["status"]} data-long={title.length > LINE_LENGTH ? "" : undefined}>
       {isTwoLines ? (

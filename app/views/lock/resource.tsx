@@ -5,6 +5,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Select } from "../../shared/ui/select.tsx";
+import toggle from "../sandbox/toggle.module.css";
 import { fileAfter } from "../stage/lock/model.ts";
 import { SharedFile } from "../stage/lock/shared-file.tsx";
 import { STORY_MESSAGES } from "../story/messages.ts";
@@ -45,6 +46,7 @@ export function Resource({ resource, isOwn }: { readonly resource: ResourceView;
         <button
           type="button"
           role="switch"
+          className={toggle["toggle"]}
           aria-checked={fenced}
           aria-label={messages.fencing}
           title={text("lab.fence.what")}

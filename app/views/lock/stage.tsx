@@ -5,7 +5,7 @@ import { backingSystemOf, type LabConfig } from "../../../engine/lab-stories.ts"
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
-import { rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
+import { rowsOf } from "../../playback/store/lock-facts.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { accountFor } from "../../playback/store/selectors.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
@@ -13,7 +13,7 @@ import { usePalette } from "../../shared/ui/palette.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
 import { MiniCluster } from "../sandbox/mini-cluster.tsx";
 import { Card } from "../sandbox/parts.tsx";
-import { type ClientRow, hasLock } from "./card-model.ts";
+import { type ClientRow, clientRows, hasLock } from "./card-model.ts";
 import { Client, Crowd } from "./clients.tsx";
 import { LOCK_MESSAGES } from "./messages.ts";
 import { lostHoldOf, Queue, ServerState } from "./queue.tsx";
@@ -68,9 +68,7 @@ function Layers({ lab, account, config, offers, room, isStacked }: LayersProps) 
   const rows = rowsOf(lab);
   // A stale holder's entry is gone, but it explains the failure, so it stays on show until its client notices.
   const entries = rows.filter(({ place, client }) => place !== null || (!isStacked && lostHoldOf(lab, client)));
-  const clients = lab.clients.flatMap(
-    ({ id }) => rows.find((row): row is ClientRow => row.client?.id === id && standsForClient(row)) ?? [],
-  );
+  const clients = clientRows(lab);
   const isCrowd = clients.length > room;
   const columns = Math.min(room, Math.max(clients.length, entries.length, 2));
   // Above a crowd's tiles, a phone has room only for the holder's entry.

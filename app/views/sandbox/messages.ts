@@ -10,8 +10,7 @@ export const FRAME_MESSAGES = defineMessages({
     close: "Close the panel",
     loading: "Loading…",
     loadingEditor: "Loading the editor…",
-    expand: "Expand the cluster",
-    collapse: { etcd: "Back to the store", labs: "Back to the lock" },
+    stack: "Whole stack",
   },
   zh: {
     details: "详情",
@@ -21,7 +20,6 @@ export const FRAME_MESSAGES = defineMessages({
     close: "关闭面板",
     loading: "正在加载…",
     loadingEditor: "正在加载编辑器…",
-    expand: "展开集群",
-    collapse: { etcd: "返回存储", labs: "返回锁" },
+    stack: "全栈",
   },
 });

@@ -1,10 +1,11 @@
-/** Chooses the store's headline: a missing leader, then a fresh change, then a coming expiry, then the last change. */
+/** Chooses the store's headline: an election, then a fresh change, then a coming expiry, then the last change. */
 import { etcdClientName, type EtcdView, type Micros, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { isAboutStore } from "../../../engine/narrator.ts";
 import type { Language } from "../../i18n/language.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { accountFor, everLed, leaderId } from "../../playback/store/selectors.ts";
+import { accountFor, everLed } from "../../playback/store/selectors.ts";
 import { shorten } from "../../shared/shorten.ts";
+import { electionNews, RESULT_SHOWN } from "../cluster/election-news.ts";
 import { noteText } from "../panels/note-text.ts";
 import { faultOf } from "./clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "./leases.ts";
@@ -34,12 +35,16 @@ export function storeHeadline(view: Mirror, language: Language): HeadlineText {
 function storeNews(view: Mirror, language: Language): HeadlineText {
   const { headline } = STORE_MESSAGES[language.lang];
   const { etcd } = view;
-  if (etcd === null || leaderId(view) === null)
-    return { title: everLed(view) ? headline.noLeader : headline.starting, detail: headline.noLeaderDetail };
-  const news = latestNews(view, etcd, language);
+  if (etcd === null || !everLed(view)) return { title: headline.starting, detail: headline.noLeaderDetail };
+  const election = electionNews(view, language);
+  if (election?.wonAt === null) return election;
+  const change = latestNews(view, etcd, language);
+  const isChangeNewer = change !== null && change.at > (election?.wonAt ?? 0);
+  if (election && view.at - election.wonAt < RESULT_SHOWN && !(isChangeNewer && change.isNotable)) return election;
+  const news = isChangeNewer ? change : null;
   const [expiring] = expiringLeases(view);
   if (expiring === undefined || (news?.isNotable === true && view.at - news.at < FRESH))
-    return news ?? { title: headline.idle(etcd.revision), detail: headline.idleDetail };
+    return news ?? election ?? { title: headline.idle(etcd.revision), detail: headline.idleDetail };
   const name = nameOf(etcd, expiring.grantedTo, language);
   const left = timeLeft(expiring, view.at) ?? 0;
   if (left === 0) return { title: headline.expiring(name), detail: headline.revoking };

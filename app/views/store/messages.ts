@@ -45,7 +45,6 @@ const EN = {
   },
   headline: {
     starting: "The cluster is electing its first leader.",
-    noLeader: "The cluster has no leader.",
     noLeaderDetail: "No write can commit and no lease can expire until a quorum elects one.",
     expires: (name: string, time: string) => `${name}’s lease expires in ${time}.`,
     faulty: {
@@ -106,7 +105,6 @@ const ZH: StoreStrings = {
   },
   headline: {
     starting: "集群正在选举第一个领导者。",
-    noLeader: "集群没有领导者。",
     noLeaderDetail: "在多数派选出领导者之前，写入无法提交，租约也不会过期。",
     expires: (name, time) => `${name} 的租约将在 ${time} 后过期。`,
     faulty: {

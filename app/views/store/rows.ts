@@ -1,5 +1,6 @@
 /** Chooses the rows that the store shows. */
 import {
+  watchCovers,
   etcdClientName,
   type EtcdView,
   KEYS_SEARCHED,
@@ -106,7 +107,8 @@ export function watchRows(etcd: EtcdView, query: string): { rows: WatchView[]; h
   }
   const matches = rows
     .filter(
-      ({ target, client }) => `${target}\n${etcdClientName(etcd, client)}`.includes(query) || covers(target, query),
+      ({ target, client }) =>
+        `${target}\n${etcdClientName(etcd, client)}`.includes(query) || watchCovers(target, query),
     )
     .sort((a, b) => Number(a.state === "cancelled") - Number(b.state === "cancelled"));
   return { rows: matches.slice(0, WATCH_ROWS_MAX), hidden: Math.max(0, matches.length - WATCH_ROWS_MAX) };
@@ -115,8 +117,4 @@ export function watchRows(etcd: EtcdView, query: string): { rows: WatchView[]; h
 function continues(watch: WatchView, earlier: WatchView): boolean {
   const isResumed = watch.startRevision > earlier.receivedRevision && earlier.state === "cancelled";
   return isResumed && watch.client === earlier.client && watch.target === earlier.target;
-}
-
-function covers(target: string, key: string): boolean {
-  return target.endsWith("*") && key.startsWith(target.slice(0, -1));
 }

@@ -14,6 +14,7 @@ import { useKeySearch } from "../panels/etcd/use-key-search.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { MiniCluster } from "../sandbox/mini-cluster.tsx";
 import { Card } from "../sandbox/parts.tsx";
+import type { StoreModel } from "../stage/store/model.ts";
 import { keyGroups } from "../stage/store/rows.ts";
 import { StoreGrid } from "../stage/store/store-grid.tsx";
 import { revisionAxis } from "./axis.ts";
@@ -53,7 +54,17 @@ export function StoreCard({ children }: { readonly children?: ReactNode }) {
   );
 }
 
-function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView }) {
+interface StoreProps {
+  readonly view: Mirror;
+  readonly etcd: EtcdView;
+  /** In the whole-stack view, a click follows a key or a lease, and the watches give up their room. */
+  readonly following?: {
+    readonly marks: StoreModel["marks"];
+    readonly toggle: (kind: "key" | "lease", id: string) => void;
+  };
+}
+
+export function Store({ view, etcd, following }: StoreProps) {
   const language = useLanguage();
   const messages = useMessages(STORE_MESSAGES);
   const show = use(ShowPanel);
@@ -70,18 +81,20 @@ function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView 
   const [menu, setMenu] = useState<MenuTarget | null>(null);
   const { revision, compactRevision } = etcd;
   const axis = revisionAxis(Math.min(revision, pinned ?? revision), (size?.width ?? 0) / (16 * scale));
-  const keys = useKeySearch(etcd, query);
+  const found = useKeySearch(etcd, query);
+  // The engine searches the latest keyspace, which a member that is behind does not have.
+  const keys = revision === view.etcd?.revision ? found : etcd.keys;
   const rows = useMemo(() => keyRows({ ...etcd, keys }, query), [etcd, keys, query]);
-  const watched = watchRows(etcd, query);
+  const watched = following ? { rows: [], hidden: 0 } : watchRows(etcd, query);
   const source = { view, etcd, lang: language.lang };
   const leases = rows.leases.map((lease) => leaseState(lease, source));
   const groups = keyGroups(rows.keys, leases, language.lang, true);
   const watches = watched.rows.map((watch) => watchRow(watch, source));
   const scroller = useScrollToAnnounced(etcd);
   return (
-    <div ref={measure} className={css["store"]}>
+    <div ref={measure} className={css["store"]} data-compact={following ? "" : undefined}>
       <StoreGrid
-        model={{ revision, compactRevision, axis, groups, watches }}
+        model={{ revision, compactRevision, axis, groups, watches, marks: following?.marks }}
         search={
           etcd.keys.size <= KEYS_AT_A_GLANCE && query === "" ? (
             <span />
@@ -102,7 +115,11 @@ function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView 
         watchesNote={watched.hidden > 0 && messages.moreWatches(watched.hidden)}
         scroller={scroller}
         {...(hasDrawers && { onKey: showHistory })}
-        onCard={(card, element, byKey) => setMenu({ ...card, element, byKey })}
+        {...(following && { onKey: (key: string) => following.toggle("key", key) })}
+        onCard={(card, element, byKey) => {
+          if (card.lease !== null && !following?.marks?.lease.has(card.lease)) following?.toggle("lease", card.lease);
+          setMenu({ ...card, element, byKey });
+        }}
       />
       {menu && <ClientMenu target={menu} onClose={() => setMenu(null)} />}
     </div>

@@ -148,13 +148,13 @@ describe("the store", () => {
     expect(watchRows(sandbox.etcd, "proxy").rows).toMatchObject([{ deliveredCount: 4, receivedRevision: 6 }]);
   });
 
-  it("continues a resumed watch in the same row, and says when there is no leader", async () => {
+  it("continues a resumed watch in the same row, and says when there is no quorum", async () => {
     const sandbox = await new Sandbox().until(6);
     const process = present(watchRows(sandbox.etcd, "proxy").rows[0], "a watch").member;
     await sandbox.do({ type: "crash", process }).until(24);
     expect(watchRows(sandbox.etcd, "proxy").rows.map(({ delivered }) => delivered.length)).toEqual([4]);
     await sandbox.do({ type: "crash", process: present(leaderId(sandbox.view), "a leader") }).until(25);
-    expect(sandbox.headline.title).toBe("The cluster has no leader.");
+    expect(sandbox.headline.title).toBe("The cluster has no quorum.");
   });
 
   it("keeps an expired lease on the timeline after its card has gone", async () => {

@@ -1,5 +1,5 @@
 /** Derives the "Try next" actions from the store. Each kind keeps its position, so that the buttons do not move. */
-import { type Command, etcdClientName, type EtcdView, isDown } from "../../../engine/index.ts";
+import { type Command, etcdClientName, type EtcdView, isDown, SERVICE_TO_CRASH } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { isSimulatedClient } from "./clients.ts";
 import { expiringLeases } from "./leases.ts";
@@ -54,9 +54,11 @@ function aboutClients(view: Mirror, etcd: EtcdView, labels: Labels): Suggestion[
   const down = clients.find(({ liveness }) => isDown(liveness))?.id;
   if (down !== undefined)
     return [{ kind: "client", label: labels.restart(down), action: { type: "restart", process: down } }];
-  const id = clients.findLast((one) =>
-    leases.some(({ grantedTo, renewals }) => grantedTo === one.id && renewals > 0),
-  )?.id;
+  // The example services get their leases one by one, and the button must not change under the pointer meanwhile.
+  const { id } =
+    clients.find((one) => one.id === SERVICE_TO_CRASH) ??
+    clients.findLast((one) => leases.some(({ grantedTo, renewals }) => grantedTo === one.id && renewals > 0)) ??
+    {};
   return id === undefined ? [] : [{ kind: "client", label: labels.crash(id), action: { type: "crash", process: id } }];
 }
 

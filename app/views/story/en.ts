@@ -6,6 +6,7 @@ export const EN = {
   stories: "All stories",
   challenge: "Take a challenge",
   lead: "Lockstep simulates Raft, etcd and distributed locks, for you to break.",
+  stack: "See the whole stack",
   licences: "Licences",
   takeOver: "Take over",
   close: "Close",

@@ -5,6 +5,7 @@ export const ZH: typeof EN = {
   stories: "全部场景",
   challenge: "来一个挑战",
   lead: "Lockstep 模拟 Raft、etcd 和分布式锁，等你来亲手弄坏。",
+  stack: "查看全栈",
   licences: "许可证",
   takeOver: "接管",
   close: "关闭",

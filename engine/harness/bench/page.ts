@@ -36,8 +36,8 @@ function frameTime(name: string, measure: Measure): Benchmark {
 }
 
 export function pageBenchmarks(long: boolean): readonly Benchmark[] {
-  const playing = (recording: Recording, speed: number) =>
-    inPage((fixture, log) => frames(fixture, log, recording, speed));
+  const playing = (recording: Recording, speed: number, query = "") =>
+    inPage((fixture, log) => frames(fixture, log, recording, `speed=${speed}${query}`));
   // The lock view (queue, believed and actual holders, resource), with the stage of all clients and the timeline.
   const locks = shared(playing("contending", 1));
   const lateFrames: Measure = async (trial) => {
@@ -65,6 +65,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     frameTime("frame-time", playing("crowded", 0.1)),
     frameTime("frame-time-locks", locks),
     { ...atMost("late-frames-locks", 1, "% over 20 ms", lateFrames), headline: true, requires: "frame-time-locks" },
+    frameTime("frame-time-stack", playing("contending", 1, "&stack")),
     frameTime("frame-time-keys", playing("keys", 1)),
     frameTime("frame-time-diagram", inPage(diagramFrames)),
     {
@@ -126,14 +127,14 @@ interface Frames extends Measurement {
   readonly latePercent: number;
 }
 
-async function frames(fixture: BrowserFixture, log: Log, recording: Recording, speed: number): Promise<Frames> {
+async function frames(fixture: BrowserFixture, log: Log, recording: Recording, query: string): Promise<Frames> {
   const { build, newPage } = fixture;
   log("recording the run …");
   const run = await recordingOf(build, recording);
   log(run.note);
   const { page, cdp } = await newPage();
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
-  await play(page, fixture, speed, run);
+  await play(page, fixture, query, run);
   await page.waitForTimeout(2_000);
   const before = await taskSeconds(cdp);
   const intervals = await frameIntervals(page, FRAMES_MS);
@@ -228,7 +229,7 @@ async function memory(fixture: BrowserFixture, log: Log, spanS: number): Promise
   const run = await recordingOf(build, "busy");
   log(run.note);
   const { page } = await newPage();
-  await play(page, fixture, SPEED, run);
+  await play(page, fixture, `speed=${SPEED}`, run);
   const cdp = await browser.newBrowserCDPSession();
   const { processInfo } = await cdp.send("SystemInfo.getProcessInfo");
   const pids = processInfo.filter(({ type }) => type === "renderer").map(({ id }) => id);
@@ -273,8 +274,8 @@ function leader(page: Page) {
 /**
  * Opens a recorded run and waits until it plays from its position. A long run is also displayed while it catches up.
  */
-async function play(page: Page, { build, site }: BrowserFixture, speed: number, run: RecordedRun): Promise<void> {
-  await page.goto(`${site.address}?autoplay=1&speed=${speed}${await linkTo(build, run)}`);
+async function play(page: Page, { build, site }: BrowserFixture, query: string, run: RecordedRun): Promise<void> {
+  await page.goto(`${site.address}?autoplay=1&${query}${await linkTo(build, run)}`);
   await page.waitForFunction(
     (seconds) => Number(document.querySelector("output[aria-label]")?.textContent?.replaceAll(",", "")) > seconds,
     run.at / SECOND,

@@ -24,6 +24,8 @@ export interface EmbedSubject {
   readonly story: string | undefined;
   /** The scene on screen, counted from 1, if the story has scenes. */
   readonly scene: number | undefined;
+  /** Only a live embed has the whole-stack view, so that is offered first. */
+  readonly isStack?: boolean | undefined;
   readonly title: string;
   /** The title for an embed of the link. It differs if the story's title is not true of that run. */
   readonly linkTitle: string;
@@ -201,7 +203,7 @@ function Instructions({ kind, site, folder, title, named: linked, file }: Instru
 }
 
 /** A choice stays listed while its link is being made, so the selection does not jump. The first is the default. */
-function openingsOf({ story, scene, controls, fragment, asStory }: Props, strings: Strings): Opening[] {
+function openingsOf({ story, scene, controls, fragment, asStory, isStack }: Props, strings: Strings): Opening[] {
   const linked = (link: string | null) =>
     link === null || link === "too-large" ? null : { s: link.replace(/^s=/, "") };
   const moment = { id: "moment", label: strings.moment, named: linked(fragment) };
@@ -212,6 +214,7 @@ function openingsOf({ story, scene, controls, fragment, asStory }: Props, string
     label: strings.slider(title),
     named: { control: name, ...(value !== undefined && { value: String(value) }) },
   }));
+  if (isStack === true) return [moment, played];
   if (story === undefined || asStory.hasCaptions) return [...sliders, played, moment];
   if (scene === undefined) return [played, moment, { id: "whole", label: strings.whole, named: { story } }];
   return [

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from "react";
+import { useState } from "react";
 import { useMessages } from "../../../i18n/store.ts";
 import { useView } from "../../../playback/live/use.ts";
 import { runsRaft } from "../../../playback/store/selectors.ts";
@@ -9,7 +9,7 @@ import { RaftHeadline, RaftSubject } from "../../../views/raft/raft-view.tsx";
 import css from "./running.module.css";
 
 /** The ring beside the log. A narrow frame has room for one of them, and a button that switches. */
-export function ClusterSubject({ back }: { readonly back: ReactNode }) {
+export function ClusterSubject() {
   const messages = useMessages(RAFT_MESSAGES);
   const hasLog = useView(runsRaft);
   const [showsLog, setShowsLog] = useState(false);
@@ -20,7 +20,6 @@ export function ClusterSubject({ back }: { readonly back: ReactNode }) {
         <Ring />
       </div>
       <div className={css["buttons"]}>
-        {back}
         {hasLog ? (
           <Button aria-pressed={showsLog} onClick={() => setShowsLog(!showsLog)}>
             {messages.log}

@@ -25,7 +25,7 @@ export default function StoreSubject() {
 }
 
 /** Replaces the headline, which would describe the latest request of a background client. */
-function ConsoleOutput() {
+export function ConsoleOutput() {
   const lang = useLang();
   const view = useView(({ etcd }) => etcd?.console);
   const lines = view?.lines.map((line) => ({ ...line, text: lineText(line, lang) })) ?? [];

@@ -15,10 +15,12 @@ interface Props {
   /** Where the client is in its program. */
   readonly position: ReactNode;
   readonly highlighted?: "" | undefined;
+  /** The user follows this client. */
+  readonly isMarked?: boolean | undefined;
   readonly children: ReactNode;
 }
 
-export function ClientCard({ card, label, className, level, badge, position, highlighted, children }: Props) {
+export function ClientCard({ card, label, className, level, badge, position, highlighted, isMarked, children }: Props) {
   return (
     <div
       className={`${css["card"]} ${className}`}
@@ -26,6 +28,7 @@ export function ClientCard({ card, label, className, level, badge, position, hig
       aria-label={label}
       data-belief={card.isTrue}
       data-highlighted={highlighted}
+      data-marked={isMarked ? "" : undefined}
       data-down={card.isDown ? "" : undefined}
     >
       <div data-part="level" {...level} />

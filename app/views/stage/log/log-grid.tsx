@@ -20,7 +20,7 @@ const flag = (on: boolean | undefined): "" | undefined => (on === true ? "" : un
 
 export function LogGrid({ label, ...props }: Props & { readonly label: string }) {
   const messages = useMessages(LOG_MESSAGES);
-  const { first, columns, namesEveryTerm, fields, rows } = props.model;
+  const { first, columns, namesEveryTerm, fields, rows, footer } = props.model;
   return (
     <table
       className={css["grid"]}
@@ -48,6 +48,21 @@ export function LogGrid({ label, ...props }: Props & { readonly label: string })
           <Row key={row.id} row={row} {...props} />
         ))}
       </tbody>
+      {footer && (
+        <tfoot>
+          <tr>
+            {footer.map((text, i) =>
+              i === 0 ? (
+                <th key={i} scope="row">
+                  {text}
+                </th>
+              ) : (
+                <td key={i}>{text}</td>
+              ),
+            )}
+          </tr>
+        </tfoot>
+      )}
     </table>
   );
 }
@@ -85,12 +100,13 @@ function Row({ model, row, cursor, onPoint }: Props & { readonly row: LogRow }) 
           </div>
         </td>
       )}
-      {entries.map(({ index, term, kind, label, isCommitted, namesTerm }) => (
+      {entries.map(({ index, term, kind, label, isCommitted, isMarked, namesTerm }) => (
         <td
           key={index}
           className={css["cell"]}
           data-is={isCommitted ? "committed" : "open"}
           data-kind={kind}
+          data-marked={flag(isMarked)}
           data-term=""
           style={{ "--term-hue": termHue(term) }}
           {...pointing(index)}

@@ -19,6 +19,8 @@ export interface LogModel {
   /** The headings of the columns to the right of the entries. */
   readonly fields: readonly string[];
   readonly rows: readonly LogRow[];
+  /** A last row: its heading, and then a text for each column. */
+  readonly footer?: readonly string[];
 }
 
 export interface LogRow {
@@ -29,7 +31,7 @@ export interface LogRow {
   readonly commit: number;
   /** The index of the first of `entries`. */
   readonly firstIndex: number;
-  readonly entries: readonly LogCell[];
+  readonly entries: readonly (LogCell & { readonly isMarked?: boolean })[];
   /** Whether the entries before `firstIndex` are in a snapshot. Otherwise they are only missing from the model. */
   readonly hasSnapshot: boolean;
   readonly fields: readonly { readonly text: string; readonly isViolation?: boolean }[];

@@ -14,7 +14,11 @@ export function KeyTable({ model, onKey, onCard }: StoreActions & { readonly mod
       <Columns headings={[messages.keys, messages.values, messages.leases]} />
       {model.groups.map(({ id, kind, keys, side, placeholder, isNext = false }) => {
         const sideCell = (
-          <td rowSpan={Math.max(1, keys.length)} className={css["side"]}>
+          <td
+            rowSpan={Math.max(1, keys.length)}
+            className={css["side"]}
+            data-marked={model.marks?.lease.has(id) ? "" : undefined}
+          >
             {typeof side === "string" ? <span>{side}</span> : <SideCard card={side} onCard={onCard} />}
           </td>
         );
@@ -44,6 +48,7 @@ export function KeyTable({ model, onKey, onCard }: StoreActions & { readonly mod
                       className={css["name"]}
                       title={key.id}
                       aria-label={key.id}
+                      aria-pressed={model.marks?.key.has(key.id)}
                       onClick={() => onKey(key.id)}
                     >
                       <code>

@@ -7,6 +7,8 @@ export interface StoreModel {
   readonly axis: RevisionAxis;
   readonly groups: readonly KeyGroup[];
   readonly watches: readonly WatchRow[];
+  /** The keys and leases that the user follows. */
+  readonly marks?: Readonly<Record<"key" | "lease", ReadonlySet<string>>> | undefined;
 }
 
 export interface RevisionAxis {

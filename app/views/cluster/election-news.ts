@@ -1,0 +1,68 @@
+/** What the etcd and lock sandboxes announce while their cluster has no working leader, or has just elected one. */
+import { CANDIDACIES_KEPT, type Micros, SECOND } from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import { defineMessages } from "../../i18n/messages.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
+import { clusterOf, everLed } from "../../playback/store/selectors.ts";
+import { headline } from "./headline.ts";
+
+const MESSAGES = defineMessages({
+  en: {
+    noLeader: "The cluster has no leader.",
+    election: (id: string) => `${id} starts an election.`,
+    elections: "Several members start elections.",
+    waiting: "No write can commit and no lease can expire until a quorum elects a leader.",
+    noQuorum: "The cluster has no quorum.",
+    alone: (id: string) => `${id} has lost its quorum.`,
+    stuck: "Nothing commits without a majority, so no key is put or deleted, even if its lease runs out.",
+    elected: (id: string, term: number) => `${id} is elected for term ${term}.`,
+    restarted: "The new leader has every committed key, and restarts the leases’ timers.",
+    restartedOnly: "The new leader restarts the leases’ timers.",
+  },
+  zh: {
+    noLeader: "集群没有领导者。",
+    election: (id) => `${id} 发起选举。`,
+    elections: "多个成员同时发起选举。",
+    waiting: "在多数派选出领导者之前，写入无法提交，租约也不会到期。",
+    noQuorum: "集群失去了多数派。",
+    alone: (id) => `${id} 失去了多数派。`,
+    stuck: "没有多数派就无法提交，所以即使租约到期，也不会写入或删除任何键。",
+    elected: (id, term) => `${id} 当选任期 ${term} 的领导者。`,
+    restarted: "新领导者拥有所有已提交的键，并让各个租约重新计时。",
+    restartedOnly: "新领导者让各个租约重新计时。",
+  },
+});
+
+/** For this long, an election's result takes precedence over routine news. */
+export const RESULT_SHOWN: Micros = 4 * SECOND;
+
+export interface ElectionNews {
+  readonly title: string;
+  readonly detail: string;
+  /** When the leader was elected. Null while there is none with a quorum. */
+  readonly wonAt: Micros | null;
+}
+
+/** Null on other systems than etcd, and until the first leader is gone. */
+export function electionNews(view: Mirror, { lang }: Language): ElectionNews | null {
+  if (view.etcd === null || !everLed(view)) return null;
+  const messages = MESSAGES[lang];
+  const { status } = headline(clusterOf(view));
+  if (status.is === "leads") {
+    const wins = view.candidacies.filter(({ outcome, pre }) => outcome === "won" && !pre);
+    // A long time without a quorum fills the list with failed candidacies.
+    const hadLeader = wins.length > 1 || view.candidacies.length >= CANDIDACIES_KEPT;
+    const wonAt = wins.findLast(({ term }) => term === status.term)?.to ?? null;
+    if (!hadLeader || wonAt === null) return null;
+    const detail = view.violation === null ? messages.restarted : messages.restartedOnly;
+    return { title: messages.elected(status.leader, status.term), detail, wonAt };
+  }
+  if (status.is.startsWith("majority")) return { title: messages.noQuorum, detail: messages.stuck, wonAt: null };
+  const open = view.candidacies.filter(({ outcome }) => outcome === "open");
+  const [first] = open;
+  if (first === undefined && status.is === "alone")
+    return { title: messages.alone(status.leader), detail: messages.stuck, wonAt: null };
+  const title =
+    first === undefined ? messages.noLeader : open.length > 1 ? messages.elections : messages.election(first.candidate);
+  return { title, detail: messages.waiting, wonAt: null };
+}
