@@ -3,7 +3,6 @@ import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { chromium, expect } from "@playwright/test";
 import { Resvg } from "@resvg/resvg-js";
-import { tsImport } from "tsx/esm/api";
 import { UserError } from "../bin/errors.mjs";
 import { folderSite, listen, siteHandler } from "../bin/server.mjs";
 import { ensureChromium } from "./lib/browsers.mjs";
@@ -11,6 +10,7 @@ import { readText, ROOT } from "./lib/files.mjs";
 import { parseFlags } from "./lib/flags.mjs";
 import { log } from "./lib/log.mjs";
 import { main as picture } from "./picture.mjs";
+import { importSource } from "./vite/bundle.mjs";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -187,7 +187,7 @@ async function recordLeaderCrash(page) {
     frames.push(`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}">${image}</svg>`);
   }
   /** @type {typeof import("../app/features/export/gif.ts")} */
-  const { gifOf } = await tsImport("../app/features/export/gif.ts", import.meta.url);
+  const { gifOf } = await importSource("app/features/export/gif.ts");
   const options = { font: { loadSystemFonts: false } };
   return await gifOf(frames, (svg) => ({ width, height, data: new Resvg(svg, options).render().pixels }));
 }
