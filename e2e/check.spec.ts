@@ -2,7 +2,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { sample } from "../engine/harness/own-locks/samples.ts";
+import { sample, shape } from "../engine/harness/own-locks/samples.ts";
 import { ROOT } from "../scripts/lib/files.mjs";
 import type { Report } from "../scripts/lock-check/report.ts";
 import { hashIn, shareLink } from "./cluster.ts";
@@ -27,9 +27,9 @@ test("the guide's lock is violated between its check and its set, and its run fi
   // As Windows PowerShell saves it.
   const text = Buffer.from(`\ufeff${GUIDE.replaceAll("\n", "\r\n")}`, "utf16le");
   const { status, stdout, stderr } = check(installed, text, "--out", "run.json");
-  expect([status, stderr]).toEqual([1, expect.stringContaining("Found a counterexample")]);
+  expect([status, stderr]).toEqual([1, expect.stringContaining("Found a mistake at line 9")]);
   expect(stdout).toMatch(/^Client pause +Violated .* Violated .* Held/m);
-  expect(stdout).toMatch(/^lock\.ts:[89]: .*pause/m);
+  expect(stdout).toMatch(/\(overwrites-other\)\n {2}lock\.ts:9 \| .*\n {2}It takes no fault.*\n {2}Fix: .*NX/);
   const saved = readFileSync(join(installed.folder, "run.json"), "utf8");
   expect(saved).toMatch(/await redis\.get\([^]*"quickjs-emscripten": ?"0\.32\.0"/);
 
@@ -50,6 +50,28 @@ test("the guide's lock is violated between its check and its set, and its run fi
   } finally {
     server.kill();
   }
+});
+
+test("CI passes a sound lock, fails a mistake at its line, and can allow it", ({ installed }) => {
+  test.slow();
+  const run = (name: string, ...flags: string[]) => check(installed, shape(name), "--fail-on", "mistakes", ...flags);
+  expect(run("textbook.js")).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining("no mistake found, 3 limits"),
+  });
+  const { status, stdout } = run("blind-delete-try-once.js", "--json", "--allow", "never-released");
+  const worded = { message: expect.any(String), remedy: expect.any(String) };
+  const { mistakes, limits } = JSON.parse(stdout) as Report;
+  expect([status, mistakes]).toEqual([1, [{ kind: "deletes-other", line: 13, ...worded }]]);
+  expect(limits[0]).toEqual({ kind: "lease-expired", line: null, ...worded });
+  expect(run("blind-delete-try-once.js", "--allow", "deletes-other")).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining("(deletes-other, allowed)"),
+  });
+  expect(run("textbook.js", "--allow", "all")).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining("no-grant"),
+  });
 });
 
 test("a program that cannot be tested gets its line and exit code 2", ({ installed }) => {

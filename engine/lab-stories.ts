@@ -47,6 +47,7 @@ export { declarationOf, type DeclaredProgram, hasResource, usualProgramOf } from
 export { sampleOf } from "./story/recorders/program-sample.ts";
 export { STEP_SPAN } from "./scenario/debug-request.ts";
 export type * from "./verify/search/lab-types.ts";
+export * from "./verify/search/diagnosis.ts";
 export * from "./verify/search/report-card.ts";
 export { contendersOf, hasPrimary, isRenewing, searchedLab, withLab } from "./verify/search/lab-setups.ts";
 export {

@@ -1,35 +1,61 @@
 /** `lockstep check FILE`. */
 import { resolve } from "node:path";
-import { faultTitle } from "../../app/pages/search/lab-terms.ts";
-import { SEARCH_MESSAGES } from "../../app/pages/search/messages.ts";
-import { present } from "../../engine/base/assert.ts";
+import { DIAGNOSIS_MESSAGES } from "../../app/pages/search/diagnosis-messages.ts";
 import { Progress } from "../../engine/node/explore/progress.ts";
 import { checkWritable, readCommandLine } from "../../engine/node/flags.ts";
 import { saveRun } from "../../engine/node/save.ts";
 import { readTextFile } from "../../engine/node/text-file.ts";
 import { UsageError } from "../../engine/node/usage.ts";
-import { headlineCell, reportCardOf, type SearchResults } from "../../engine/verify/search/report-card.ts";
+import { diagnosisOf, MISTAKE_KINDS } from "../../engine/verify/search/diagnosis.ts";
+import type { MistakeKind } from "../../engine/verify/search/lab-types.ts";
+import type { SearchResults } from "../../engine/verify/search/report-card.ts";
 import { type Report, reportOf } from "./report.ts";
 import { check, type Checked } from "./search.ts";
 import { problemText, reportText } from "./text.ts";
 
-const HELP = `Usage: lockstep check FILE [--json] [--out FILE]
+const HELP = `Usage: lockstep check FILE [flags]
 
 Runs your lock as competing clients of a simulated Redis or etcd, tries faults at each of its steps,
-and prints a report card with the smallest counterexample.
+and prints its mistakes, the limits of every lock of its kind, and a table of the faults.
 
 FILE is one JavaScript or TypeScript module. Its default export is a client, which calls critical()
 from lockstep/lab while it holds the lock. It may import ioredis, redlock, redis-semaphore or etcd3.
 docs/guides/check-your-lock.md has an example.
 
-  --json       print the report as JSON
-  --out FILE   save the counterexample as a run file, with the source and the libraries' versions
-  -h, --help   print this help
+  --fail-on WHAT   "violations" (default): a mistake or any violated cell; "mistakes": only a mistake
+  --allow KIND     accept a deliberate mistake, such as never-released; repeatable
+  --json           print the report as JSON
+  --out FILE       save the first mistake's run, or else the smallest counterexample, as a run file
+  -h, --help       print this help
 
-Exit code: 0 if no cell is violated, 1 if one is, 2 if the program could not be tested.`;
+Exit code: 0 if the lock passes, 1 if it fails, 2 if it could not be tested to the end.`;
 
-const FLAGS = { json: { type: "boolean" }, out: { type: "string" }, help: { type: "boolean", short: "h" } } as const;
-const EXIT_CODES: Readonly<Record<Report["verdict"], number>> = { "no-violation": 0, violated: 1, "not-tested": 2 };
+const FLAGS = {
+  "fail-on": { type: "string" },
+  allow: { type: "string", multiple: true },
+  json: { type: "boolean" },
+  out: { type: "string" },
+  help: { type: "boolean", short: "h" },
+} as const;
+const NOT_TESTED = 2;
+
+interface Options {
+  readonly failsOnCells: boolean;
+  readonly allowed: readonly MistakeKind[];
+  readonly isJson: boolean;
+  readonly out: string | undefined;
+}
+
+function oneOf<Choice extends string>(flag: string, given: string, choices: readonly Choice[]): Choice {
+  const choice = choices.find((one) => one === given);
+  if (choice === undefined) throw new UsageError(`${flag} ${given}: choose from ${choices.join(", ")}.`);
+  return choice;
+}
+
+function exitCodeOf({ verdict, mistakes, allowed }: Report, failsOnCells: boolean): number {
+  if (verdict === "not-tested") return NOT_TESTED;
+  return Number(failsOnCells ? verdict === "violated" : mistakes.some(({ kind }) => !allowed.includes(kind)));
+}
 
 /** @param assets the folder of the worker and the runtime */
 export async function checkCommand(args: readonly string[], assets: string): Promise<number> {
@@ -38,20 +64,29 @@ export async function checkCommand(args: readonly string[], assets: string): Pro
     const before = readCommandLine<typeof FLAGS>(args, FLAGS);
     const [file, ...rest] = before.command;
     const after = readCommandLine<typeof FLAGS>(rest, FLAGS);
-    const { json, out, help } = { ...before.flags, ...after.flags };
+    const { json, out, help, "fail-on": failOn = "violations" } = { ...before.flags, ...after.flags };
     if (help) return (console.log(HELP), 0);
     if (file === undefined || after.command.length > 0) throw new UsageError(`Name one file.\n\n${HELP}`);
     if (out !== undefined) checkWritable(out, "--out");
     if (out !== undefined && resolve(out) === resolve(file)) throw new UsageError("--out would overwrite the program.");
-    return await checkFile(file, assets, json === true, out);
+    const failsOnCells = oneOf("--fail-on", failOn, ["violations", "mistakes"]) === "violations";
+    const allowed = [before, after]
+      .flatMap(({ flags }) => flags.allow ?? [])
+      .flatMap((kinds) => kinds.split(","))
+      .map((kind) => oneOf("--allow", kind, MISTAKE_KINDS));
+    return await checkFile(file, assets, { failsOnCells, allowed, isJson: json === true, out });
   } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    console.error(error.message);
-    return EXIT_CODES["not-tested"];
+    // Node would exit with 1 after an error of ours, which CI would take for a verdict.
+    console.error(error instanceof UsageError ? error.message : error);
+    return NOT_TESTED;
   }
 }
 
-async function checkFile(file: string, assets: string, isJson: boolean, out: string | undefined): Promise<number> {
+async function checkFile(
+  file: string,
+  assets: string,
+  { failsOnCells, allowed, isJson, out }: Options,
+): Promise<number> {
   let source = "";
   let checked: Checked;
   const progress = new Progress(process.stderr);
@@ -64,25 +99,24 @@ async function checkFile(file: string, assets: string, isJson: boolean, out: str
   } finally {
     progress.erase();
   }
-  const recording = checked.searched?.examples[0]?.run.recording;
+  const recording = checked.searched?.recording;
   if (out !== undefined && recording === undefined) console.error(`There is no counterexample to save in ${out}.`);
   const saved = out !== undefined && recording && (await saveRun(recording, { out }, console.error));
-  const report = reportOf(file, checked, saved ? saved.runFile : null);
+  const report = reportOf(file, checked, saved ? saved.runFile : null, allowed);
   process.stderr.write(problemText(report, source));
-  process.stdout.write(isJson ? `${JSON.stringify(report, null, 2)}\n` : reportText(report, source));
-  return EXIT_CODES[report.verdict];
+  process.stdout.write(isJson ? `${JSON.stringify(report, null, 2)}\n` : reportText(report, source, failsOnCells));
+  return exitCodeOf(report, failsOnCells);
 }
 
-/** Announces the first violation at once, because the whole card takes longer. */
+/** Announces the first mistake at once, because the whole card takes longer. */
 function progressOn(progress: Progress): (results: SearchResults) => void {
-  const words = SEARCH_MESSAGES.en;
   let isAnnounced = false;
   return (results) => {
-    const cell = isAnnounced ? undefined : headlineCell(reportCardOf(results));
-    if (cell?.verdict === "violated") {
-      const fault = faultTitle(words, present(cell.example?.trial.spec.config.lab, "a lab"), cell.row).toLowerCase();
+    const [mistake] = isAnnounced ? [] : diagnosisOf(results).mistakes;
+    if (mistake !== undefined) {
+      const { title } = DIAGNOSIS_MESSAGES.en.mistakes[mistake.kind];
       progress.erase();
-      console.error(`Found a counterexample to “${words.properties[cell.property]}” (fault: ${fault}).`);
+      console.error(`Found a mistake${mistake.line > 0 ? ` at line ${mistake.line}` : ""}. ${title}.`);
       isAnnounced = true;
     }
     progress.show(`Searching: ${results.jobs.filter(Boolean).length} of ${results.jobs.length} faults`);

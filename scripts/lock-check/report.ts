@@ -1,5 +1,6 @@
 /** What `lockstep check` found, as the object that `--json` prints. The words are those of the page's search. */
 import { describeFailure } from "../../app/pages/search/describe.ts";
+import { limitText, mistakeText } from "../../app/pages/search/diagnosis-text.ts";
 import { failureTitle } from "../../app/pages/search/headline.ts";
 import { faultTitle } from "../../app/pages/search/lab-terms.ts";
 import { lineOf } from "../../app/pages/search/matrix-model.ts";
@@ -9,7 +10,8 @@ import { SECOND } from "../../engine/base/units.ts";
 import { lockNamed } from "../../engine/labs/catalog.ts";
 import { serversLabel } from "../../engine/labs/config.ts";
 import { isHolderShown, type LabSource } from "../../engine/labs/own/source.ts";
-import type { FailureKind, LabTrialResult } from "../../engine/verify/search/lab-types.ts";
+import { diagnosisOf } from "../../engine/verify/search/diagnosis.ts";
+import type { FailureKind, LabTrialResult, LimitKind, MistakeKind } from "../../engine/verify/search/lab-types.ts";
 import {
   type CardRow,
   failureIn,
@@ -33,13 +35,21 @@ export interface ReportedCell {
   readonly text: string;
 }
 
+interface Diagnosed<Kind> {
+  readonly kind: Kind;
+  /** Null for a limit, and for a mistake that no one line makes. */
+  readonly line: number | null;
+  readonly message: string;
+  readonly remedy: string;
+}
+
 export interface Counterexample {
   readonly fault: CardRow;
   readonly property: FailureKind;
   readonly title: string;
   readonly description: string;
   readonly clients: number;
-  /** Where the fault strikes. Without a fault, where the client at fault last was. */
+  /** The line of the mistake, or else where the fault strikes. Without a fault, where the client at fault last was. */
   readonly line: number | null;
   readonly logs: readonly { readonly seconds: number; readonly client: string; readonly text: string }[];
 }
@@ -56,6 +66,11 @@ export interface Report {
   readonly file: string;
   readonly verdict: "violated" | "no-violation" | "not-tested";
   readonly problem: { readonly message: string; readonly line: number | null } | null;
+  readonly mistakes: readonly Diagnosed<MistakeKind>[];
+  readonly limits: readonly Diagnosed<LimitKind>[];
+  /** The kinds of mistake that `--allow` accepts, and those that could not be looked for. */
+  readonly allowed: readonly MistakeKind[];
+  readonly unchecked: readonly MistakeKind[];
   readonly lab: {
     readonly system: string;
     readonly servers: number;
@@ -63,21 +78,40 @@ export interface Report {
     readonly lock: string | null;
     readonly holder: LabSource["holder"];
     readonly ttlSeconds: number;
+    readonly longestWorkSeconds: number;
     readonly renews: boolean;
     readonly hasFixedWork: boolean;
     readonly runtime: LabSource["runtime"];
   } | null;
   readonly runs: number;
   readonly card: readonly ReportedCell[];
-  /** The smallest run for each violated cell. The first is the smallest of all. */
+  /** The smallest run for each violated cell. */
   readonly counterexamples: readonly Counterexample[];
   readonly errors: readonly ReportedError[];
   readonly runFile: string | null;
 }
 
-export function reportOf(file: string, { searched, problem }: Checked, runFile: string | null): Report {
+export function reportOf(
+  file: string,
+  { searched, problem }: Checked,
+  runFile: string | null,
+  allowed: Report["allowed"],
+): Report {
   const stopped = problem === undefined ? null : { message: problem.untested, line: problem.line || null };
-  const blank = { file, problem: stopped, lab: null, runs: 0, card: [], counterexamples: [], errors: [], runFile };
+  const blank = {
+    file,
+    problem: stopped,
+    mistakes: [],
+    limits: [],
+    allowed,
+    unchecked: [],
+    lab: null,
+    runs: 0,
+    card: [],
+    counterexamples: [],
+    errors: [],
+    runFile,
+  };
   if (searched === undefined) return { ...blank, verdict: "not-tested" };
   const { lab, results } = searched;
   const { holder, hasFixedWork, runtime } = present(lab.source, "a source");
@@ -90,13 +124,20 @@ export function reportOf(file: string, { searched, problem }: Checked, runFile: 
     const [faultName, text] = [faultTitle(WORDS, lab, fault), `${word} (${WORDS.detail(cell)})`];
     return { fault, faultName, property, verdict, reason, runs: cell.runs, failures, text };
   });
-  const isTested = card.some(({ property, verdict }) => property === "overlap" && verdict === "held");
-  const isViolated = card.some(({ verdict }) => verdict === "violated");
+  const { mistakes, limits, unchecked, longestWork, isComplete } = diagnosisOf(results);
+  const isViolated =
+    card.some(({ verdict }) => verdict === "violated") || mistakes.some(({ kind }) => !allowed.includes(kind));
   const noRival = { message: "No run made two clients compete for the lock.", line: null };
   return {
     ...blank,
-    verdict: isViolated ? "violated" : isTested && stopped === null ? "no-violation" : "not-tested",
-    problem: stopped ?? (isViolated || isTested ? null : noRival),
+    verdict: !isComplete ? "not-tested" : isViolated ? "violated" : "no-violation",
+    problem: stopped ?? (isComplete ? null : noRival),
+    mistakes: mistakes.map((mistake) => {
+      const { title, message, remedy } = mistakeText(mistake, "en");
+      return { kind: mistake.kind, line: mistake.line || null, message: `${title}. ${message}`, remedy };
+    }),
+    limits: limits.map((limit) => ({ kind: limit.kind, line: null, ...limitText(limit, "en") })),
+    unchecked,
     lab: {
       system: serversLabel(lab),
       servers: lab.servers,
@@ -104,6 +145,7 @@ export function reportOf(file: string, { searched, problem }: Checked, runFile: 
       lock: isHolderShown(lab.source) ? lab.lock : null,
       holder,
       ttlSeconds: lab.params.ttl / SECOND,
+      longestWorkSeconds: longestWork / SECOND,
       renews: lab.params.beatFirst !== null,
       hasFixedWork,
       runtime,
@@ -119,7 +161,7 @@ function counterexampleOf({ cell, run, logs, stepOfFailure }: Example): Countere
   const failure = present(failureIn(run, cell.property), "the cell's failure");
   const { faults, spec } = run.trial;
   const lab = present(spec.config.lab, "a lab");
-  const thrown = run.troubles.find(({ client }) => client === failure.client)?.line;
+  const mistake = run.diagnosis?.mistake;
   const site = faults[0] ?? { program: `${lab.system}-${lab.variant}`, step: stepOfFailure };
   return {
     fault: cell.row,
@@ -127,7 +169,7 @@ function counterexampleOf({ cell, run, logs, stepOfFailure }: Example): Countere
     title: failureTitle(run, failure, "en"),
     description: describeFailure(run, failure, "en").join(" "),
     clients: lab.clients.length,
-    line: (faults.length === 0 && failure.cause === "threw" && thrown) || lineOf(site),
+    line: (mistake && mistake.at <= failure.at && mistake.line) || lineOf(site),
     logs: logs
       .filter(({ at }) => at <= failure.at)
       .slice(-LOGS_MAX)

@@ -1,39 +1,44 @@
 /** The report of `lockstep check` for a terminal. */
+import { DIAGNOSIS_MESSAGES } from "../../app/pages/search/diagnosis-messages.ts";
 import { SEARCH_MESSAGES } from "../../app/pages/search/messages.ts";
 import { PROPERTIES } from "../../engine/verify/search/report-card.ts";
-import type { Counterexample, Report, ReportedCell, ReportedError } from "./report.ts";
+import type { Report, ReportedCell, ReportedError } from "./report.ts";
 
 const WORDS = SEARCH_MESSAGES.en;
+const DIAGNOSIS = DIAGNOSIS_MESSAGES.en;
 const ERRORS_MAX = 8;
 
 const count = (n: number, noun: string): string => `${n.toLocaleString("en")} ${noun}${n === 1 ? "" : "s"}`;
 /** A program's text and messages must not control the terminal. */
 const printable = (text: string): string => text.replaceAll(/[^\P{Cc}\n\t]/gu, "\ufffd");
 
+const uncapitalized = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
+const codeAt = (source: string, line: number): string =>
+  source
+    .split(/\r\n?|\n/)
+    [line - 1]?.trim()
+    .slice(0, 200) ?? "";
+
 function placeLines(file: string, source: string, line: number | null, message: string): string[] {
-  if (line === null) return [`${file}: ${message}`];
-  const code = source.split(/\r\n?|\n/)[line - 1]?.trim() ?? "";
-  return [`${file}:${line}: ${message}`, `  ${line} | ${code.slice(0, 200)}`];
+  return line === null
+    ? [`${file}: ${message}`]
+    : [`${file}:${line}: ${message}`, `  ${line} | ${codeAt(source, line)}`];
 }
 
 export function problemText({ file, problem }: Report, source: string): string {
   return problem === null ? "" : printable(`${placeLines(file, source, problem.line, problem.message).join("\n")}\n`);
 }
 
-function labLine({
-  system,
-  servers,
-  independent,
-  lock,
-  holder,
-  ttlSeconds,
-  renews,
-}: NonNullable<Report["lab"]>): string {
-  const found =
-    holder === "none"
-      ? "The program keeps no rival out."
-      : `${lock === null ? "The servers do not show who holds the lock" : `The lock is the ${holder} “${lock}”`}. Faults are timed for a TTL of ${ttlSeconds} s${renews ? ", with renewal" : ""}.`;
-  return `${system}, ${count(servers, independent ? "independent server" : "server")}. ${found}`;
+function labLine(lab: NonNullable<Report["lab"]>): string {
+  const { system, servers, independent, lock, holder, ttlSeconds, renews, longestWorkSeconds } = lab;
+  const facts = [
+    system,
+    servers > 1 && count(servers, independent ? "independent server" : "server"),
+    lock !== null && `${holder} "${lock}"`,
+    holder === "none" ? "keeps no rival out" : `TTL ${ttlSeconds} s${renews ? " with renewal" : ""}`,
+    `work of up to ${Number(longestWorkSeconds.toFixed(2))} s`,
+  ];
+  return `${facts.filter(Boolean).join(", ")}.`;
 }
 
 function cardLines(card: readonly ReportedCell[]): string[] {
@@ -51,17 +56,33 @@ function cardLines(card: readonly ReportedCell[]): string[] {
   );
 }
 
-function exampleLines(
-  file: string,
+function mistakeLines(
+  { file, allowed }: Report,
   source: string,
-  { title, description, clients, line, logs }: Counterexample,
+  { kind, line, message, remedy }: Report["mistakes"][number],
 ): string[] {
+  const { title } = DIAGNOSIS.mistakes[kind];
   return [
-    `${WORDS.examples.violated} (${count(clients, "client")})`,
-    ...placeLines(file, source, line, title),
-    description,
-    ...logs.map(({ seconds, client, text }) => `  ${seconds.toFixed(3)} s  ${client} logs: ${text}`),
+    `${DIAGNOSIS.mistake} ${uncapitalized(title)} (${kind}${allowed.includes(kind) ? ", allowed" : ""})`,
+    ...(line === null ? [] : [`  ${file}:${line} | ${codeAt(source, line)}`]),
+    `  ${message.slice(`${title}. `.length)}`,
+    `  ${DIAGNOSIS.fix} ${uncapitalized(remedy)}`,
   ];
+}
+
+const titled = (title: string, lines: readonly string[]): string[] => (lines.length === 0 ? [] : [title, ...lines]);
+
+function closingLine({ verdict, card, runs, mistakes, allowed }: Report, failsOnCells: boolean): string {
+  if (verdict === "not-tested") return "Not tested.";
+  const search = count(runs, "run");
+  const open = mistakes.filter(({ kind }) => !allowed.includes(kind)).length;
+  const cells = card.filter((cell) => cell.verdict === "violated").length;
+  if (open > 0)
+    return `Failed: ${count(open, "mistake")} and ${count(cells, "violated cell")}, in a search of ${search}.`;
+  if (cells === 0) return `No violation in ${search}.`;
+  return failsOnCells
+    ? `Violated: ${count(cells, "cell")}, in a search of ${search}. To accept the limits, add --fail-on mistakes.`
+    : `No ${mistakes.length > 0 ? "other " : ""}mistake in ${search}.`;
 }
 
 function errorLine({ ending, message, line, runs }: ReportedError): string {
@@ -81,26 +102,26 @@ function notesOf({ card, lab }: Report): string[] {
   ];
 }
 
-export function reportText(report: Report, source: string): string {
-  const { file, verdict, lab, card, counterexamples, errors, runs, runFile } = report;
-  const [first, ...others] = counterexamples;
-  const violated = card.filter((cell) => cell.verdict === "violated").length;
-  const summary = {
-    violated: `Violated: ${count(violated, "cell")}, in a search of ${count(runs, "run")}.`,
-    "no-violation": `No violation in ${count(runs, "run")}.`,
-    "not-tested": "Not tested.",
-  }[verdict];
+export function reportText(report: Report, source: string, failsOnCells: boolean): string {
+  const { file, verdict, lab, mistakes, limits, unchecked, card, counterexamples, errors, runFile } = report;
+  const summary = closingLine(report, failsOnCells);
   if (lab === null) return `${summary}\n`;
+  const counts = verdict === "not-tested" ? DIAGNOSIS.unfinished : DIAGNOSIS.counts(mistakes.length, limits.length);
+  const { description = "", logs = [] } = counterexamples[0] ?? {};
   const parts = [
-    [`${file}: ${labLine(lab)}`],
+    [`${file}: ${uncapitalized(counts)}. ${labLine(lab)}`],
+    ...mistakes.map((mistake) => mistakeLines(report, source, mistake)),
+    unchecked.length === 0 ? [] : [DIAGNOSIS.unchecked(unchecked.join(", "))],
+    titled(
+      DIAGNOSIS.limitsTitle,
+      limits.flatMap(({ message, remedy }) => [`  ${message}`, `    ${remedy}`]),
+    ),
     cardLines(card),
-    first === undefined ? [] : exampleLines(file, source, first),
-    others.length === 0
-      ? []
-      : ["The other violations", ...others.map(({ line, title }) => `${file}${line ? `:${line}` : ""}: ${title}`)],
-    errors.length === 0
-      ? []
-      : ["How clients ended (this alone violates nothing)", ...errors.slice(0, ERRORS_MAX).map(errorLine)],
+    titled(
+      `Logs of the smallest counterexample: ${description}`,
+      logs.map(({ seconds, client, text }) => `  ${seconds.toFixed(3)} s  ${client} logs: ${text}`),
+    ),
+    titled("How clients ended (this alone violates nothing)", errors.slice(0, ERRORS_MAX).map(errorLine)),
     notesOf(report),
     [...(runFile === null ? [] : [`The counterexample is in ${runFile}.`]), summary],
   ];

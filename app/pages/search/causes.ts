@@ -41,6 +41,8 @@ export interface Overrun {
 
 /** Set if no fault is to blame, and a holder's lock ran out while it was still working. */
 export function overrunOf(run: LabTrialRun, failure: LabFailure): Overrun | undefined {
+  // A user's program has a diagnosis, which also knows who ended the lock.
+  if (run.diagnosis !== undefined) return undefined;
   if (failure.kind === "no-progress" || faultsBefore(run, failure).length > 0) return undefined;
   const { holds, spans } = run.account;
   const lab = labOf(run);

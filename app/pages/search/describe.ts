@@ -31,7 +31,7 @@ export function secondsText(time: Micros, lang: Lang): string {
   return `${Number((time / SECOND).toFixed(Math.abs(time) < SECOND ? 3 : 1))} ${lang === "en" ? "s" : "秒"}`;
 }
 
-export const systemOf = (run: LabTrialRun) => backingSystemOf(labOf(run).system);
+export const systemOf = (run: Pick<LabTrialRun, "trial">) => backingSystemOf(labOf(run).system);
 
 /** The mode of the connection pool that the run's clients use, if any. */
 export function poolOf(run: LabTrialRun): string | undefined {
@@ -51,7 +51,7 @@ export function placeText(fault: LabFault, lang: Lang): string {
   return fault.after > 0 ? messages.during(line) : messages.at(line);
 }
 
-export function faultClause(run: LabTrialRun, { fault, targets }: InjectedLabFault, lang: Lang): string {
+export function faultClause(run: Pick<LabTrialRun, "trial">, { fault, targets }: InjectedLabFault, lang: Lang): string {
   const messages = RUN_MESSAGES[lang];
   return messages.faults[fault.kind]({
     who: clientName(fault.client),

@@ -15,6 +15,7 @@ import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
 import { aftermathOf, faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";
 import { poolOf, signalOf, systemOf } from "./describe.ts";
+import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";
 import { SEARCH_MESSAGES, type SearchMessages } from "./messages.ts";
 import type { Pass } from "./search.ts";
 
@@ -30,6 +31,9 @@ function causeOf(run: LabTrialRun, failure: Pick<LabFailure, "at">): keyof Searc
 
 export function failureTitle(run: LabTrialRun, failure: LabFailure, lang: Lang): string {
   const { causes, effects, mistakes, causesEffect, overruns } = SEARCH_MESSAGES[lang];
+  const { mistake } = run.diagnosis ?? {};
+  if (mistake && mistake.kind !== "unexplained" && mistake.at <= failure.at)
+    return DIAGNOSIS_MESSAGES[lang].mistakes[mistake.kind].title;
   const overrun = overrunOf(run, failure);
   if (overrun !== undefined) {
     const { lastsForSession } = lockNamed(labOf(run).system);

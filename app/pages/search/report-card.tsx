@@ -3,6 +3,7 @@ import type { KeyboardEvent } from "react";
 import { clientName } from "../../../engine/index.ts";
 import {
   type FailureKind,
+  type FoundMistake,
   fencingOf,
   type LabConfig,
   type LabTrialResult,
@@ -36,6 +37,8 @@ export interface Selection {
   readonly id: string;
   readonly property: FailureKind;
   readonly example: LabTrialResult | undefined;
+  /** A mistake's text names the clients of its run, so that run is not shrunk. */
+  readonly mistake?: FoundMistake;
 }
 
 export const selectionOf = ({ row, property, example }: PlacedCell): Selection => ({

@@ -1,7 +1,10 @@
 /** The layout of a search: its conclusion on the left, and its report card and one run on the right. */
 import { type ReactNode, useCallback, useMemo, useState } from "react";
 import {
+  diagnosisOf,
   type FailureKind,
+  type FoundLimit,
+  type FoundMistake,
   failureIn,
   type Fencing,
   fencingOf,
@@ -18,6 +21,9 @@ import { useAsync } from "../../shared/ui/use-async.ts";
 import { Headline } from "../../views/sandbox/parts.tsx";
 import { CompareWith, ComparedCards } from "./compare.tsx";
 import { Counterexample } from "./counterexample.tsx";
+import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";
+import { diagnosisSummary, mistakeText } from "./diagnosis-text.ts";
+import { DiagnosisList } from "./diagnosis.tsx";
 import { Fixes } from "./fixes.tsx";
 import { runTitle, summaryOf } from "./headline.ts";
 import { Matrix } from "./matrix.tsx";
@@ -38,11 +44,18 @@ interface Props {
   readonly onBack: () => void;
 }
 
-/** The smallest form of a run, with its history. */
-function useRun(example: LabTrialResult | undefined, property: FailureKind): LabTrialRun | Error | undefined {
+function selectionFor(found: FoundMistake | FoundLimit): Selection {
+  const { kind, run: example } = found;
+  if (!("line" in found)) return { id: kind, example, property: example.failures[0]?.kind ?? "overlap" };
+  return { id: `${kind} ${found.line}`, example, property: found.damage?.kind ?? "overlap", mistake: found };
+}
+
+/** A run with its history, in the smallest form that still violates the property, if one is given. */
+function useRun(example: LabTrialResult | undefined, property: FailureKind | null): LabTrialRun | Error | undefined {
   return useAsync(
     useCallback(
-      async () => example && (await repeatTrial(example.trial, failureIn(example, property))),
+      async () =>
+        example && (await repeatTrial(example.trial, property === null ? undefined : failureIn(example, property))),
       [example, property],
     ),
   );
@@ -68,10 +81,13 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
 
   const card = useMemo(() => (results === null ? [] : reportCardOf(results)), [results]);
   const worst = headlineCell(card);
-  const selection = choice?.spec === spec ? choice.selection : worst && selectionOf(worst);
+  const diagnosis = useMemo(() => lab.source && results && diagnosisOf(results), [lab, results]);
+  const first = diagnosis?.mistakes[0] ?? diagnosis?.limits[0];
+  const selection =
+    choice?.spec === spec ? choice.selection : first ? selectionFor(first) : worst && selectionOf(worst);
   const select = (next: Selection): void => setChoice({ spec, selection: next });
-  const { example, property = "overlap" } = selection ?? {};
-  const run = useRun(example, property);
+  const { example, mistake, property = "overlap" } = selection ?? {};
+  const run = useRun(example, mistake ? null : property);
   const shown = run instanceof Error ? undefined : run;
   // An overlap that is unavoidable is not the news of a card without violations.
   const hasViolation = card.some(({ verdict }) => verdict === "violated");
@@ -79,15 +95,25 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
   const title = shown && (hasViolation || isChosen) ? runTitle(shown, property, lang) : undefined;
   const isLoading = example !== undefined && hasViolation && run === undefined;
   const headline = useSettled(spec, isLoading ? undefined : (title ?? summaryOf(card, findings.singles, lab, lang)));
+  const summary = diagnosis ? diagnosisSummary(diagnosis, findings.singles.status === "running", lang) : headline;
+  const actionOf = (found: FoundMistake | FoundLimit): ReactNode =>
+    shown && mistake && selectionFor(found).id === selection?.id ? (
+      <RunActions run={shown} failure={mistake.damage} title={mistakeText(mistake, lang).title} />
+    ) : (
+      <button type="button" className={css["link"]} onClick={() => select(selectionFor(found))}>
+        {DIAGNOSIS_MESSAGES[lang].show}
+      </button>
+    );
   return (
     <>
       <div className={css["side"]}>
         <div className={css["conclusion"]}>
           <div role="status">
-            <Headline title={headline ?? messages.headlines.running} />
+            <Headline title={summary ?? messages.headlines.running} />
           </div>
           {picker}
-          {shown && (
+          {diagnosis && <DiagnosisList {...{ diagnosis, actionOf }} />}
+          {shown && !mistake && (
             <Counterexample run={shown} property={property}>
               <RunActions
                 run={shown}

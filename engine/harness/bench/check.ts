@@ -6,6 +6,7 @@ import { type LabConfig, WARM_UP } from "../../labs/config.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import { Run } from "../../scenario/run.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { diagnosisOf } from "../../verify/search/diagnosis.ts";
 import { reportCardOf } from "../../verify/search/report-card.ts";
 import { defaultLab } from "../../verify/search/testing.ts";
 import { sample } from "../own-locks/samples.ts";
@@ -16,6 +17,7 @@ const SAMPLES = ["etcd-fenced.ts", "etcd-writes-fenced.ts", "redlock.ts"];
 
 interface Times {
   readonly card: number;
+  readonly mistake: number | undefined;
   readonly counterexample: number | undefined;
 }
 
@@ -23,12 +25,14 @@ async function timesOf(program: string | LabConfig): Promise<Times> {
   const assets = await (await findArtifacts()).checker();
   const elapsed = stopwatch();
   let counterexample: number | undefined;
+  let mistake: number | undefined;
   const { problem } = await check(program, assets, (results) => {
+    if (mistake === undefined && diagnosisOf(results).mistakes.length > 0) mistake = elapsed();
     if (counterexample === undefined && reportCardOf(results).some(({ verdict }) => verdict === "violated"))
       counterexample = elapsed();
   });
   if (problem !== undefined) throw new Error(problem.untested);
-  return { card: elapsed(), counterexample };
+  return { card: elapsed(), mistake, counterexample };
 }
 
 const samples = shared(async () => {
@@ -88,7 +92,16 @@ export function checkBenchmarks(): readonly Benchmark[] {
     target,
     measure: async (trial) => slowest(await samples(trial), of),
   });
+  const firstMistake = (system: string, target: number): Benchmark => ({
+    ...common,
+    name: `check-mistake-${system}`,
+    unit: "ms",
+    target,
+    measure: async () => slowest(new Map([[system, await timesOf(sample(`${system}-buggy`))]]), "mistake"),
+  });
   return [
+    firstMistake("redis", 3_000),
+    firstMistake("etcd", 5_000),
     time("check-card", "card", 60_000),
     time("check-counterexample", "counterexample", 5_000),
     { ...common, name: "check-against-built-in", unit: "×", target: 1.5, measure: againstBuiltIn },

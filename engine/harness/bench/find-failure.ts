@@ -65,3 +65,19 @@ export async function measureSecondWorker(fixture: BrowserFixture, isWarm = fals
   const [one, two] = [await timeWith(1), await timeWith(2)];
   return { value: one / two, note: `${Math.round(one)} ms with one worker, ${Math.round(two)} ms with two` };
 }
+
+/** From a keystroke in a loaded editor until the edited program's first mistake is shown. */
+export async function measureFirstMistake({ site, newPage }: BrowserFixture, system: string): Promise<Measurement> {
+  const { page } = await newPage();
+  await page.goto(`${site.address}?sandbox=locks&edit=${system}-buggy`);
+  const times: number[] = [];
+  for (let i = 0; i < VISITS; i += 1) {
+    await page.locator(SELECTORS.card).waitFor({ timeout: 180_000 });
+    await page.getByRole("textbox", { name: /^Lock program/ }).press("ControlOrMeta+End");
+    const elapsed = stopwatch();
+    await page.keyboard.type(";");
+    await page.waitForFunction(() => document.querySelector("[data-status=running] [data-mistake]") !== null);
+    times.push(elapsed());
+  }
+  return { value: median(times), note: spread(times) };
+}

@@ -7,7 +7,7 @@ import type { Log } from "./build.ts";
 import { type Benchmark, type Measure, SAME_RATE, SAME_TIME, shared, timesBaseline, type Trial } from "./definition.ts";
 import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
-import { measureSearch, measureSecondWorker, measureSlowestCard } from "./find-failure.ts";
+import { measureFirstMistake, measureSearch, measureSecondWorker, measureSlowestCard } from "./find-failure.ts";
 import { linkTo } from "./link.ts";
 import { measureCatalogue } from "./list.ts";
 import type { RecordedRun } from "./recordings.ts";
@@ -81,6 +81,8 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     // The baseline has no search to compare with.
     { ...wait("search-counterexample", 2_000, (fixture) => measureSearch(fixture, "counterexample")), budget: null },
     { ...wait("search-matrix", 10_000, (fixture) => measureSearch(fixture, "card")), budget: null },
+    { ...wait("edit-mistake-redis", 1_000, (fixture) => measureFirstMistake(fixture, "redis")), budget: null },
+    { ...wait("edit-mistake-etcd", 3_000, (fixture) => measureFirstMistake(fixture, "etcd")), budget: null },
     { ...wait("search-slowest", 25_000, measureSlowestCard), budget: null },
     ...[false, true].map(
       (isWarm): Benchmark => ({

@@ -7,7 +7,7 @@ import { labOf } from "../../labs/stories/parts.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { LabSearch } from "./lab-search.ts";
-import type { LabJob, LabSearchRequest } from "./lab-types.ts";
+import type { LabJob, LabSearchRequest, LabTrialResult } from "./lab-types.ts";
 import type { RecordedCard } from "./recorded-cards.ts";
 import { reportCardOf, type SearchResults } from "./report-card.ts";
 
@@ -23,6 +23,13 @@ export const searchOf = (lab: LabConfig, options: Omit<LabSearchRequest, "spec">
 export function resultsOf(search: LabSearch, includes: (job: LabJob) => boolean = () => true): SearchResults {
   const { plan } = search;
   return { plan, jobs: plan.jobs.map((job, i) => (includes(job) ? search.run(i) : undefined)), isRunning: false };
+}
+
+/** Runs only the probes, which find most mistakes in a small part of the time. */
+export function probedResultsOf(search: LabSearch): SearchResults {
+  const jobs: LabTrialResult[][] = [];
+  while (jobs.length < search.probeCount) jobs.push(search.run(jobs.length));
+  return { plan: search.plan, jobs, isRunning: false };
 }
 
 export function cardOf(program: string): RecordedCard {

@@ -1,8 +1,14 @@
 /** The lock sandbox for a user's program: the editor and its debugger, beside the search's verdicts and the stage. */
 import { useEffect, useMemo, useState } from "react";
-import { present } from "../../../../engine/index.ts";
-import { type LabSource, reportCardOf } from "../../../../engine/lab-stories.ts";
+import {
+  diagnosisOf,
+  type FoundLimit,
+  type FoundMistake,
+  type LabSource,
+  reportCardOf,
+} from "../../../../engine/lab-stories.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
+import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { verdictOf } from "../../../playback/store/lock-facts.ts";
 import { useSelectedClient } from "../../../views/debugger/selection.ts";
@@ -16,11 +22,10 @@ import { Frame } from "../frame.tsx";
 import type { Panel } from "../panel-state.ts";
 import css from "./code.module.css";
 import { Editor } from "./editor.tsx";
-import { type Finding, findingOf } from "./finding.ts";
 import { Inspector } from "./inspector.tsx";
 import type { LineNote } from "./marks.ts";
 import { CODE_MESSAGES } from "./messages.ts";
-import { clientMarksOf, errorNotes, findingNote } from "./notes.ts";
+import { clientMarksOf, errorNotes, mistakeNote } from "./notes.ts";
 import { play } from "./start.ts";
 import { Toolbar } from "./toolbar.tsx";
 import { type Program, useProgram } from "./use-program.ts";
@@ -43,8 +48,7 @@ export default function CodeSandbox({ source, panels, onCard, onBack }: Props) {
   const [, { singles }, found] = useSearch(spec ?? running, spec !== undefined);
   const results = spec && found;
   const card = useMemo(() => (results ? reportCardOf(results) : []), [results]);
-  const finding = results ? findingOf(card, results, text) : undefined;
-  const lab = present((spec ?? running).config.lab, "a lab");
+  const diagnosis = useMemo(() => (results ? diagnosisOf(results) : undefined), [results]);
 
   useEffect(
     () => () => {
@@ -60,34 +64,44 @@ export default function CodeSandbox({ source, panels, onCard, onBack }: Props) {
 
   const refusal = spec && refusalIn(singles);
   const thrown = results?.plan.baselines.flatMap(({ troubles }) => troubles) ?? [];
+  const mistakes = diagnosis?.mistakes ?? [];
   const notes = [
-    ...(finding ? [findingNote(finding, lab, lang)] : []),
+    ...mistakes.map((mistake) => mistakeNote(mistake, text, lang)),
     ...errorNotes([...(refusal ? [refusal] : []), ...thrown], lang),
   ];
+  const onWatch = (found: FoundMistake | FoundLimit | undefined): void =>
+    void (found && watch(player, found).catch((error: unknown) => player.reportError(error)));
+  const onAction = ({ line, title }: LineNote): void =>
+    onWatch(mistakes[notes.findIndex((note) => note.line === line && note.title === title)]);
   const controls = (
     <>
       <Toolbar {...{ program, source, onBack }} current={spec?.config.lab.source} />
-      <Workbench {...{ program, source, finding, notes }} />
+      <Workbench {...{ program, source, notes, onAction }} />
     </>
   );
   const subject = (
     <div className={css["subject"]}>
-      <VerdictStrip {...{ card, onCard }} pass={spec ? singles : outcome ? null : STARTING} />
+      <VerdictStrip {...{ card, diagnosis, onCard, onWatch }} pass={spec ? singles : outcome ? null : STARTING} />
       <LockStage />
     </div>
   );
   return <Frame isWide {...{ controls, subject, panels }} />;
 }
 
+async function watch(player: LivePlayback, found: FoundMistake | FoundLimit): Promise<void> {
+  const { recording } = await repeatTrial(found.run.trial, undefined);
+  await play(player, recording.spec, recording.commands);
+}
+
 interface WorkbenchProps {
   readonly program: Program;
   readonly source: LabSource;
-  readonly finding: Finding | undefined;
+  readonly onAction: (note: LineNote) => void;
   readonly notes: readonly LineNote[];
 }
 
 /** The part that follows the playhead. */
-function Workbench({ program: { text, outcome, edit }, source, finding, notes }: WorkbenchProps) {
+function Workbench({ program: { text, outcome, edit }, source, notes, onAction }: WorkbenchProps) {
   const [player, messages] = [usePlayer(), useMessages(CODE_MESSAGES)];
   const [clients = [], selectedId, positionOf] = [useClients(), useSelectedClient(), usePositionOf()];
   const isStepping = useSession(({ report }) => report !== null);
@@ -98,12 +112,7 @@ function Workbench({ program: { text, outcome, edit }, source, finding, notes }:
     if (listing !== undefined) setOwnBreakpoints(player, listing, lines);
   }, [player, listing, lines]);
 
-  const watch = async ({ trial, failure }: Finding): Promise<void> => {
-    const { recording, injected } = await repeatTrial(trial, failure);
-    useSelectedClient.setState(injected[0]?.fault.client ?? failure.client, true);
-    await play(player, recording.spec, recording.commands);
-  };
-  const usualHint = source.hasFixedWork ? messages.fixedWork : messages.hint;
+  const hint = source.hasFixedWork ? messages.fixedWork : messages.hint;
   const problem = outcome && "untested" in outcome ? outcome : undefined;
   const marks = clientMarksOf(text === source.text ? clients : [], positionOf);
   const stepped = isStepping && selected ? positionOf(selected).line : undefined;
@@ -118,7 +127,7 @@ function Workbench({ program: { text, outcome, edit }, source, finding, notes }:
         shownLine={stepped === undefined ? notes[0]?.line : stepped + 1}
         onEdit={edit}
         onBreakpoints={setLines}
-        onAction={() => void (finding && watch(finding).catch((thrown: unknown) => player.reportError(thrown)))}
+        onAction={onAction}
       />
       {selected && (
         <Inspector
@@ -126,7 +135,7 @@ function Workbench({ program: { text, outcome, edit }, source, finding, notes }:
           problem={
             problem && `${messages.problem(problem.line, problem.untested.replace(/\.?$/, "."))} ${messages.lastGood}`
           }
-          hint={finding?.hint ? messages.hints[finding.hint] : usualHint}
+          hint={hint}
         />
       )}
     </>

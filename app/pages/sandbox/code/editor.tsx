@@ -22,7 +22,7 @@ interface Props {
   readonly onEdit: (text: string, isWhole: boolean) => void;
   readonly onBreakpoints: (lines: readonly number[]) => void;
   /** A note's button was pressed. */
-  readonly onAction: () => void;
+  readonly onAction: (note: LineNote) => void;
 }
 
 const fromPage = Annotation.define<true>();
@@ -38,7 +38,7 @@ const replacesLines = EditorView.domEventHandlers({
   },
 });
 /** In pixels. A note may be about to appear under the line. */
-const NOTE_HEIGHT = 48;
+const NOTE_HEIGHT = 96;
 
 function replacesAll(changes: ChangeSet): boolean {
   let kept = 0;
@@ -63,7 +63,7 @@ export function Editor({ text, label, clients, notes, shownLine, ...handlers }: 
       if (String(breakpointLines(state)) !== String(breakpointLines(startState))) onBreakpoints(breakpointLines(state));
     });
     const extensions = [
-      marks(() => onAction()),
+      marks((note) => onAction(note)),
       [history(), indentOnInput(), bracketMatching(), closeBrackets(), autocompletion({ icons: false })],
       [javascript({ typescript: true }), javascriptLanguage.data.of({ autocomplete: completeProgram })],
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),

@@ -57,9 +57,9 @@ class Letter extends GutterMarker {
 
 class Note extends WidgetType {
   readonly #note: LineNote;
-  readonly #onAction: () => void;
+  readonly #onAction: (note: LineNote) => void;
 
-  constructor(note: LineNote, onAction: () => void) {
+  constructor(note: LineNote, onAction: (note: LineNote) => void) {
     super();
     [this.#note, this.#onAction] = [note, onAction];
   }
@@ -71,7 +71,7 @@ class Note extends WidgetType {
   toDOM(): HTMLElement {
     const { title = "", text = "", action } = this.#note;
     const button = element("button", "", action ?? "");
-    button.addEventListener("click", this.#onAction);
+    button.addEventListener("click", () => this.#onAction(this.#note));
     return element("div", "note", element("b", "", title), " ", text, " ", action === undefined ? "" : button);
   }
 }
@@ -123,7 +123,7 @@ function positionsIn(set: RangeSet<GutterMarker>): number[] {
 export const breakpointLines = (state: EditorState): number[] =>
   positionsIn(state.field(breakpoints)).map((at) => state.doc.lineAt(at).number);
 
-function decorationsOf(state: EditorState, onAction: () => void): DecorationSet {
+function decorationsOf(state: EditorState, onAction: (note: LineNote) => void): DecorationSet {
   const ranges: Range<Decoration>[] = state
     .field(clients)
     .map(({ line }) => Decoration.line({ class: "current" }).range(state.doc.line(line).from));
@@ -138,7 +138,7 @@ function decorationsOf(state: EditorState, onAction: () => void): DecorationSet 
   return Decoration.set(ranges, true);
 }
 
-export function marks(onAction: () => void): Extension {
+export function marks(onAction: (note: LineNote) => void): Extension {
   const toggleAt = (view: EditorView, at: number): boolean => {
     view.dispatch({ effects: toggleBreakpoint.of(view.state.doc.lineAt(at).from) });
     return true;

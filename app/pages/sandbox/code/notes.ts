@@ -1,12 +1,11 @@
 /** Words the editor's marks: where the clients are, what ended one, and what the search found. */
 import { clientName, type LabClientView } from "../../../../engine/index.ts";
-import { type ClientTrouble, type LabConfig } from "../../../../engine/lab-stories.ts";
+import { type ClientTrouble, type FoundMistake } from "../../../../engine/lab-stories.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Position } from "../../../views/debugger/position.ts";
-import { secondsText } from "../../search/describe.ts";
-import { serverRoleOf } from "../../search/lab-terms.ts";
+import { DIAGNOSIS_MESSAGES } from "../../search/diagnosis-messages.ts";
+import { mistakeText } from "../../search/diagnosis-text.ts";
 import { SEARCH_MESSAGES } from "../../search/messages.ts";
-import type { Finding } from "./finding.ts";
 import type { ClientMark, LineNote } from "./marks.ts";
 import { CODE_MESSAGES } from "./messages.ts";
 
@@ -21,22 +20,12 @@ export function clientMarksOf(
   });
 }
 
-export function findingNote({ line, trial, failure }: Finding, lab: LabConfig, lang: Lang): LineNote {
-  const [messages, [fault]] = [CODE_MESSAGES[lang], trial.faults];
-  const cause =
-    fault === undefined
-      ? messages.noFault
-      : messages.inject[fault.kind]({
-          who: clientName(fault.client),
-          duration: fault.duration === null ? messages.ever : secondsText(fault.duration, lang),
-          server: fault.target === "leader" ? messages.servers[serverRoleOf(lab)] : "",
-        });
-  return {
-    line,
-    title: cause + SEARCH_MESSAGES[lang].colon,
-    text: messages.damage[failure.kind],
-    action: messages.watch,
-  };
+/** A mistake without a line of its own is noted where the section begins. */
+export function mistakeNote(mistake: FoundMistake, source: string, lang: Lang): LineNote {
+  const { fix, watch } = DIAGNOSIS_MESSAGES[lang];
+  const { title, message, remedy } = mistakeText(mistake, lang);
+  const line = mistake.line || Math.max(1, source.split("\n").findIndex((text) => /\bcritical\(/.test(text)) + 1);
+  return { line, title: title + SEARCH_MESSAGES[lang].colon, text: `${message} ${fix} ${remedy}`, action: watch };
 }
 
 /** One note for each line at which a client ended with an error. */

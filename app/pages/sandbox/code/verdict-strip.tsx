@@ -1,22 +1,35 @@
-/** The search's verdicts in three words, and its progress. */
-import { type PlacedCell, PROPERTIES } from "../../../../engine/lab-stories.ts";
-import { useMessages } from "../../../i18n/store.ts";
+/** The search's diagnosis, its verdicts in three words, and its progress. */
+import {
+  type Diagnosis,
+  type FoundLimit,
+  type FoundMistake,
+  type PlacedCell,
+  PROPERTIES,
+} from "../../../../engine/lab-stories.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
+import { DIAGNOSIS_MESSAGES } from "../../search/diagnosis-messages.ts";
+import { diagnosisSummary } from "../../search/diagnosis-text.ts";
+import { DiagnosisList } from "../../search/diagnosis.tsx";
 import { SEARCH_MESSAGES } from "../../search/messages.ts";
 import { SIGNS } from "../../search/report-card.tsx";
 import { type Pass, refusalIn, runsOf } from "../../search/search.ts";
 import { NoWorker } from "../../search/worker.ts";
 import css from "./code.module.css";
-import { summaryOf } from "./finding.ts";
+import { summaryOf } from "./verdicts.ts";
 import { CODE_MESSAGES } from "./messages.ts";
 
 interface Props {
   readonly card: readonly PlacedCell[];
   /** Null while the text does not run. */
   readonly pass: Pass | null;
+  readonly diagnosis: Diagnosis | undefined;
+  readonly onWatch: (found: FoundMistake | FoundLimit) => void;
   readonly onCard: () => void;
 }
 
-export function VerdictStrip({ card, pass, onCard }: Props) {
+export function VerdictStrip({ card, diagnosis, pass, onCard, onWatch }: Props) {
+  const lang = useLang();
+  const words = DIAGNOSIS_MESSAGES[lang];
   const [own, search] = [useMessages(CODE_MESSAGES), useMessages(SEARCH_MESSAGES)];
   const { status, plan = null, jobs = [], error } = pass ?? {};
   const isRefused = pass !== null && refusalIn(pass) !== undefined;
@@ -42,12 +55,36 @@ export function VerdictStrip({ card, pass, onCard }: Props) {
       : own.searched(plan.baselines.length + runsOf({ jobs }).length);
   }
 
+  const actionOf = (found: FoundMistake | FoundLimit) => (
+    <button
+      type="button"
+      className={css["link"]}
+      onClick={({ currentTarget }) => {
+        // The list covers the stage.
+        currentTarget.closest("details")?.removeAttribute("open");
+        onWatch(found);
+      }}
+    >
+      {words.watch}
+    </button>
+  );
+
   return (
     <section
       className={css["strip"]}
       aria-label={own.verdicts}
       data-status={isSearching ? "running" : (status ?? "waiting")}
     >
+      <details>
+        <summary data-state={diagnosis?.mistakes.length ? "violated" : undefined}>
+          {diagnosis
+            ? diagnosisSummary(diagnosis, isSearching, lang)
+            : isSearching
+              ? words.searching
+              : words.unfinished}
+        </summary>
+        {diagnosis && <DiagnosisList {...{ diagnosis, actionOf }} />}
+      </details>
       <dl aria-live={isSearching ? "off" : "polite"}>
         {PROPERTIES.map((property) => {
           const [verdict, detail] = wordsOf(summaryOf(card, property));
