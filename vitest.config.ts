@@ -41,7 +41,7 @@ const SLOW = [
 /** Each of these is a stage of its own. */
 const SWEEPS = [
   "e2e/narration/narration.test.ts",
-  "engine/guest/{real-ioredis,samples}.test.ts",
+  "engine/guest/{real-ioredis,samples,variants}.test.ts",
   "engine/verify/search/{cases,report-cards}.test.ts",
 ];
 

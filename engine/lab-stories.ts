@@ -48,6 +48,7 @@ export { sampleOf } from "./story/recorders/program-sample.ts";
 export { STEP_SPAN } from "./scenario/debug-request.ts";
 export type * from "./verify/search/lab-types.ts";
 export * from "./verify/search/diagnosis.ts";
+export { jobsToRepeat } from "./verify/search/lab-stalls.ts";
 export * from "./verify/search/report-card.ts";
 export { contendersOf, hasPrimary, isRenewing, searchedLab, withLab } from "./verify/search/lab-setups.ts";
 export {

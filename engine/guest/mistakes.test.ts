@@ -1,22 +1,13 @@
 /** Each mistake is found at its line, its remedy removes it, and sound locks raise no alarm. */
 import { expect, it } from "vitest";
-import { sample, SAMPLE_NAMES, shape } from "../harness/own-locks/samples.ts";
+import { sample, shape } from "../harness/own-locks/samples.ts";
+import { type Edit, edited } from "../harness/own-locks/variants.ts";
 import { diagnosisOf, MISTAKE_KINDS } from "../verify/search/diagnosis.ts";
 import { probedResultsOf, resultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText } from "./testing.ts";
 
-type Edit = readonly [from: string | RegExp, to: string];
-
-const textOf = (name: string) => (SAMPLE_NAMES.includes(name) ? sample(name) : shape(name));
 const mistakesOf = (text: string) =>
   diagnosisOf(probedResultsOf(searchOf(labOfText(text)))).mistakes.map(({ kind, line }) => `${kind} ${line}`);
-
-function edited(text: string, edits: readonly Edit[]): string {
-  return edits.reduce((before, [from, to]) => {
-    expect(before).toMatch(from);
-    return before.replace(from, to);
-  }, text);
-}
 
 const CHECKED_DELETE: Edit = ['redis.del("job")', 'redis.eval(FREE, 1, "job", me)'];
 const CHECKED_RENEWAL: Edit = [
@@ -35,6 +26,12 @@ const REMEDIES: readonly (readonly [string, string, ...Edit[]])[] = [
     [/await (redis\.set\(.*)\);/, 'while (!(await $1, "NX"))) await sleep(500);'],
   ],
   ["renew-unchecked.js", "renews-other 10", CHECKED_RENEWAL],
+  [
+    "two-calls-one-process.js",
+    "shared-in-process 15",
+    [/ && \(await.*!== me/, ""],
+    ["const won", "const me = String(Math.random()); $&"],
+  ],
   ["fails-open.js", "no-grant 9", ['() => "OK"', "() => null"]],
   ["missing-await.js", "releases-early 13", ["return critical", "return await critical"]],
   ["etcd-missing-await.js", "releases-early 14", ["  critical(", "  await critical("]],
@@ -68,13 +65,13 @@ it("every kind of mistake has a case", () => {
 
 for (const [name, mistake, ...edits] of REMEDIES)
   it(`${name} has the mistake ${mistake}, until its remedy is applied`, () => {
-    expect(mistakesOf(textOf(name))).toEqual([mistake]);
-    expect(mistakesOf(edited(textOf(name), edits))).toEqual([]);
+    expect(mistakesOf(edited(name))).toEqual([mistake]);
+    expect(mistakesOf(edited(name, edits))).toEqual([]);
   });
 
 for (const [name, mistake, ...edits] of PLANTED)
   it(`${name} can be given the mistake ${mistake}`, () => {
-    expect(mistakesOf(edited(textOf(name), edits))).toEqual([mistake]);
+    expect(mistakesOf(edited(name, edits))).toEqual([mistake]);
   });
 
 it.each([
@@ -88,7 +85,7 @@ it.each([
   "redlock-majority.js",
   "redis-expiry-in-value.js",
   "redis-sorted-set.js",
-])("%s raises no alarm", (name) => expect(mistakesOf(textOf(name))).toEqual([]));
+])("%s raises no alarm", (name) => expect(mistakesOf(edited(name))).toEqual([]));
 
 it("the textbook lock has only limits, and only a whole search says so", () => {
   const search = searchOf(labOfText(shape("textbook.js")));

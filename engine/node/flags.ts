@@ -176,13 +176,14 @@ export function checkWritable(file: string, flag: string): void {
   }
 }
 
-const TIMEOUT_MAX = 24 * 3_600;
 const SECONDS_PER: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, min: 60, h: 3_600 };
 
 /** The value of `--timeout`, in seconds. */
-export function timeoutIn(text: string): number {
+export const timeoutIn = (text: string): number => secondsIn("--timeout", text, 24);
+
+export function secondsIn(flag: string, text: string, hoursMax: number): number {
   const [, number, unit = "s"] = /^(\d+(?:\.\d+)?)(ms|s|m|min|h)?$/.exec(text) ?? [];
   const seconds = Number(number) * (SECONDS_PER[unit] ?? Number.NaN);
-  if (seconds > 0 && seconds <= TIMEOUT_MAX) return seconds;
-  throw new UsageError(`--timeout ${text}: use a time such as 90s or 5m, above zero and up to 24h.`);
+  if (seconds > 0 && seconds <= hoursMax * 3_600) return seconds;
+  throw new UsageError(`${flag} ${text}: use a time such as 90s or 5m, above zero and up to ${hoursMax}h.`);
 }

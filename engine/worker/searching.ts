@@ -19,7 +19,7 @@ export interface Searching {
   ownLab(text: string): Promise<OwnLab>;
   /** Each worker of a pool plans the same search, and then takes some of its jobs. */
   planSearch(request: LabSearchRequest): Promise<LabPlan>;
-  runJob(job: number): Promise<LabTrialResult[]>;
+  runJob(job: number, mayCut?: boolean): Promise<LabTrialResult[]>;
   /** @param failure if given, the run is first shrunk as far as it still has this failure */
   runTrial(trial: LabTrial, failure?: LabFailure): Promise<LabTrialRun>;
 }
@@ -32,7 +32,7 @@ export function createSearching(registry: SystemRegistry): Searching {
       search = new LabSearch(registry, request);
       return search.plan;
     },
-    runJob: async (job) => present(search, "a planned search").run(job),
+    runJob: async (job, mayCut) => present(search, "a planned search").run(job, mayCut),
     runTrial: async (trial, failure) => runTrial(registry, failure ? shrink(registry, trial, failure) : trial),
   };
 }

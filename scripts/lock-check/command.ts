@@ -1,13 +1,15 @@
 /** `lockstep check FILE`. */
 import { resolve } from "node:path";
 import { DIAGNOSIS_MESSAGES } from "../../app/pages/search/diagnosis-messages.ts";
+import { SECOND } from "../../engine/base/units.ts";
 import { Progress } from "../../engine/node/explore/progress.ts";
-import { checkWritable, readCommandLine } from "../../engine/node/flags.ts";
+import { checkWritable, readCommandLine, secondsIn } from "../../engine/node/flags.ts";
 import { saveRun } from "../../engine/node/save.ts";
 import { readTextFile } from "../../engine/node/text-file.ts";
 import { UsageError } from "../../engine/node/usage.ts";
 import { diagnosisOf, MISTAKE_KINDS } from "../../engine/verify/search/diagnosis.ts";
 import type { MistakeKind } from "../../engine/verify/search/lab-types.ts";
+import type { OwnOptions } from "../../engine/verify/search/own-lab.ts";
 import type { SearchResults } from "../../engine/verify/search/report-card.ts";
 import { type Report, reportOf } from "./report.ts";
 import { check, type Checked } from "./search.ts";
@@ -24,6 +26,7 @@ docs/guides/check-your-lock.md has an example.
 
   --fail-on WHAT   "violations" (default): a mistake or any violated cell; "mistakes": only a mistake
   --allow KIND     accept a deliberate mistake, such as never-released; repeatable
+  --work TIME      the least time that work() must be able to take, such as 30s (default: 500ms)
   --json           print the report as JSON
   --out FILE       save the first mistake's run, or else the smallest counterexample, as a run file
   -h, --help       print this help
@@ -33,6 +36,7 @@ Exit code: 0 if the lock passes, 1 if it fails, 2 if it could not be tested to t
 const FLAGS = {
   "fail-on": { type: "string" },
   allow: { type: "string", multiple: true },
+  work: { type: "string" },
   json: { type: "boolean" },
   out: { type: "string" },
   help: { type: "boolean", short: "h" },
@@ -42,6 +46,7 @@ const NOT_TESTED = 2;
 interface Options {
   readonly failsOnCells: boolean;
   readonly allowed: readonly MistakeKind[];
+  readonly program: OwnOptions;
   readonly isJson: boolean;
   readonly out: string | undefined;
 }
@@ -64,7 +69,7 @@ export async function checkCommand(args: readonly string[], assets: string): Pro
     const before = readCommandLine<typeof FLAGS>(args, FLAGS);
     const [file, ...rest] = before.command;
     const after = readCommandLine<typeof FLAGS>(rest, FLAGS);
-    const { json, out, help, "fail-on": failOn = "violations" } = { ...before.flags, ...after.flags };
+    const { json, out, work, help, "fail-on": failOn = "violations" } = { ...before.flags, ...after.flags };
     if (help) return (console.log(HELP), 0);
     if (file === undefined || after.command.length > 0) throw new UsageError(`Name one file.\n\n${HELP}`);
     if (out !== undefined) checkWritable(out, "--out");
@@ -74,7 +79,8 @@ export async function checkCommand(args: readonly string[], assets: string): Pro
       .flatMap(({ flags }) => flags.allow ?? [])
       .flatMap((kinds) => kinds.split(","))
       .map((kind) => oneOf("--allow", kind, MISTAKE_KINDS));
-    return await checkFile(file, assets, { failsOnCells, allowed, isJson: json === true, out });
+    const program = { work: work === undefined ? undefined : Math.round(secondsIn("--work", work, 1) * SECOND) };
+    return await checkFile(file, assets, { failsOnCells, allowed, program, isJson: json === true, out });
   } catch (error) {
     // Node would exit with 1 after an error of ours, which CI would take for a verdict.
     console.error(error instanceof UsageError ? error.message : error);
@@ -85,14 +91,14 @@ export async function checkCommand(args: readonly string[], assets: string): Pro
 async function checkFile(
   file: string,
   assets: string,
-  { failsOnCells, allowed, isJson, out }: Options,
+  { failsOnCells, allowed, program, isJson, out }: Options,
 ): Promise<number> {
   let source = "";
   let checked: Checked;
   const progress = new Progress(process.stderr);
   try {
     source = readTextFile(file, "Cannot read");
-    checked = await check(source, assets, progressOn(progress));
+    checked = await check(source, assets, progressOn(progress), program);
   } catch (error) {
     if (!(error instanceof UsageError) || !isJson) throw error;
     checked = { problem: { untested: error.message, line: 0 } };

@@ -2,7 +2,7 @@
 import { describeFailure } from "../../app/pages/search/describe.ts";
 import { limitText, mistakeText } from "../../app/pages/search/diagnosis-text.ts";
 import { failureTitle } from "../../app/pages/search/headline.ts";
-import { faultTitle } from "../../app/pages/search/lab-terms.ts";
+import { faultTitle, verdictWord } from "../../app/pages/search/lab-terms.ts";
 import { lineOf } from "../../app/pages/search/matrix-model.ts";
 import { SEARCH_MESSAGES } from "../../app/pages/search/messages.ts";
 import { present } from "../../engine/base/assert.ts";
@@ -84,6 +84,8 @@ export interface Report {
     readonly runtime: LabSource["runtime"];
   } | null;
   readonly runs: number;
+  /** The runs that were ended early because they seemed stuck. They count towards no "held" cell. */
+  readonly cutRuns: number;
   readonly card: readonly ReportedCell[];
   /** The smallest run for each violated cell. */
   readonly counterexamples: readonly Counterexample[];
@@ -107,6 +109,7 @@ export function reportOf(
     unchecked: [],
     lab: null,
     runs: 0,
+    cutRuns: 0,
     card: [],
     counterexamples: [],
     errors: [],
@@ -119,8 +122,8 @@ export function reportOf(
     ({ status }) => status !== "not-tested",
   );
   const card = reportCardOf(results).map((cell): ReportedCell => {
-    const { row: fault, property, verdict, reason = null, failures, throws } = cell;
-    const word = verdict === "held" && throws !== undefined ? WORDS.heldButThrows : WORDS.verdicts[verdict];
+    const { row: fault, property, verdict, reason = null, failures } = cell;
+    const word = verdictWord(WORDS, cell);
     const [faultName, text] = [faultTitle(WORDS, lab, fault), `${word} (${WORDS.detail(cell)})`];
     return { fault, faultName, property, verdict, reason, runs: cell.runs, failures, text };
   });
@@ -151,6 +154,7 @@ export function reportOf(
       runtime,
     },
     runs: runs.length,
+    cutRuns: runs.filter(({ cut }) => cut).length,
     card,
     counterexamples: searched.examples.map(counterexampleOf),
     errors: errorsIn(runs),
@@ -184,10 +188,10 @@ function errorsIn(runs: readonly LabTrialResult[]): ReportedError[] {
     const distinct = new Map(
       troubles.map((one) => [`${one.ending} ${one.line} ${one.error?.replaceAll(/\d+/g, "")}`, one]),
     );
-    for (const [key, { ending, error: message, line }] of distinct) {
+    for (const [key, { ending, error, line, isReleasing }] of distinct) {
       const known = errors.get(key) ?? {
         ending: ending === "error" ? "threw" : ending,
-        message,
+        message: isReleasing ? "hangs in its release" : error,
         line: line || null,
         runs: 0,
       };

@@ -86,15 +86,18 @@ function closingLine({ verdict, card, runs, mistakes, allowed }: Report, failsOn
 }
 
 function errorLine({ ending, message, line, runs }: ReportedError): string {
-  const what = { threw: `throws ${message}`, "gave-up": "returns without the lock", never: "never ends" }[ending];
+  const what = { threw: `throws ${message}`, "gave-up": "returns without the lock", never: message ?? "never ends" }[
+    ending
+  ];
   return `  In ${count(runs, "run")}, a client${line === null ? "" : ` at line ${line}`} ${what}`;
 }
 
-function notesOf({ card, lab }: Report): string[] {
+function notesOf({ card, lab, cutRuns }: Report): string[] {
   const reasons = new Map(card.flatMap(({ reason, property }) => (reason === null ? [] : [[reason, property]])));
   return [
     ...(card.some(({ verdict }) => verdict === "unavoidable") ? [`Unavoidable: ${WORDS.whyUnavoidable}`] : []),
     ...Array.from(reasons, ([reason, property]) => `Not tested: ${WORDS.whyUntested(reason, property)}`),
+    ...(cutRuns > 0 ? [WORDS.cutShort(cutRuns)] : []),
     ...(lab?.hasFixedWork
       ? ["The section has a fixed length. With work() in it, the search also tries long holds."]
       : []),

@@ -20,7 +20,7 @@ const notIn = (recordings) => (file) =>
   !existsSync(join(ROOT, "engine/harness/recordings", recordings, basename(file)));
 const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.test(readText(file));
 const SEARCHES = ["engine/verify/search/cases", "engine/verify/search/report-cards"];
-const OWN_LOCKS = "engine/guest/samples";
+const OWN_LOCKS = ["engine/guest/samples", "engine/guest/variants"];
 const NARRATION = "e2e/narration/narration";
 const transcripts = externalData("etcd-raft");
 
@@ -54,7 +54,7 @@ export const STAGES = [
   { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=shared") },
   { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
   { name: "fault search", full: vitest(...SEARCHES), long: vitestWith({ SEARCH_CASES: "all" }, ...SEARCHES) },
-  { name: "own locks", full: vitest(OWN_LOCKS), long: vitestWith({ SEARCH_CASES: "all" }, OWN_LOCKS) },
+  { name: "own locks", full: vitest(...OWN_LOCKS), long: vitestWith({ SEARCH_CASES: "all" }, ...OWN_LOCKS) },
   { name: "live: ioredis", alone: true, long: vitest("engine/guest/real-ioredis") },
   { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION) },
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },

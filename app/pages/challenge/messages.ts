@@ -105,6 +105,8 @@ const EN = {
   shortfalls: {
     throws: (name: string) => `${name} ends with an uncaught exception`,
     blocked: (name: string) => `${name} never enters its critical section`,
+    keeps: (name: string) => `${name} never releases the lock`,
+    outlasts: () => "The lock does not last for the work, which takes 1 s or more",
     forces: () => "A client enters without the lock, or removes another’s",
     skips: (name: string) => `${name} does not read, work() and write inside one critical section`,
     idle: () => "The lock is unused for over 2 s while a client waits",
@@ -217,6 +219,8 @@ export const CHALLENGE_MESSAGES = defineMessages({
     shortfalls: {
       throws: (name) => `${name} 因未捕获的异常而结束`,
       blocked: (name) => `${name} 始终没有进入临界区`,
+      keeps: (name) => `${name} 从不释放锁`,
+      outlasts: () => "锁撑不到工作结束，而工作至少需要 1 秒",
       forces: () => "有客户端没拿到锁就进入，或者删掉了别人的锁",
       skips: (name) => `${name} 没有在同一个临界区里完成读取、work() 和写入`,
       idle: () => "有客户端在等待，锁却闲置了 2 秒以上",

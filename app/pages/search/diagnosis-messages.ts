@@ -70,6 +70,11 @@ const EN = {
       happens: ({ who }) => `${who} takes an error, a refusal or a missing reply for a grant, and enters its section.`,
       remedy: "Await the request, and enter only if it succeeded. After an error or the last retry, give up.",
     },
+    "shared-in-process": {
+      title: "Two calls of one process can hold the lock together",
+      happens: ({ who }) => `A second call in ${who} enters its section while the first is still working.`,
+      remedy: "Give each call its own random value, and do not take a key with the process’s name for a grant.",
+    },
     "releases-early": {
       title: "The lock is released before the work ends",
       happens: ({ who }) => `${who} releases its own lock while it is still working.`,
@@ -178,6 +183,11 @@ const ZH: typeof EN = {
       title: "客户端没有获得锁也可能进入",
       happens: ({ who }) => `${who} 把错误、拒绝或还没收到的响应当成了授予，进入了临界区。`,
       remedy: "await 这个请求，只在成功时进入。出错或重试用尽后就放弃。",
+    },
+    "shared-in-process": {
+      title: "同一个进程里的两次调用可能同时持有锁",
+      happens: ({ who }) => `${who} 的第一次调用还在工作，第二次调用就进入了临界区。`,
+      remedy: "让每次调用使用自己的随机值，不要把带有本进程名字的键当成授予。",
     },
     "releases-early": {
       title: "工作还没结束就释放了锁",

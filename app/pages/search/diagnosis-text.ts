@@ -34,7 +34,9 @@ export function mistakeText(mistake: FoundMistake, lang: Lang): Worded & { reado
       ttl: secondsText(ttl, lang),
       work: secondsText(work, lang),
     }),
-    damage && messages.damages[damage.kind](clientName(damage.client), clientName(damage.other ?? "")),
+    damage &&
+      damage.other !== damage.client &&
+      messages.damages[damage.kind](clientName(damage.client), clientName(damage.other ?? "")),
   ];
   return {
     title,

@@ -1,6 +1,6 @@
 /** The names that depend on the lab: what its main server is called. */
 import { lockNamed } from "../../../engine/index.ts";
-import { type CardRow, hasPrimary, type LabConfig } from "../../../engine/lab-stories.ts";
+import { type CardCell, type CardRow, hasPrimary, type LabConfig } from "../../../engine/lab-stories.ts";
 import type { SearchMessages, ServerRole } from "./messages.ts";
 
 export function serverRoleOf(lab: LabConfig): ServerRole {
@@ -14,3 +14,9 @@ export const faultTitle = (messages: SearchMessages, lab: LabConfig, kind: CardR
   capitalized(messages.faultName(kind, serverRoleOf(lab)));
 
 export const isLock = ({ system }: LabConfig): boolean => lockNamed(system).excludes !== false;
+
+/** A client that hangs or throws blocks nobody else, but a plain "Held" would hide it. */
+export function verdictWord(messages: SearchMessages, { verdict, hangs, throws }: CardCell): string {
+  if (verdict === "held" && hangs !== undefined) return messages.heldButHangs;
+  return verdict === "held" && throws !== undefined ? messages.heldButThrows : messages.verdicts[verdict];
+}

@@ -14,7 +14,7 @@ import {
 } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { runUrl } from "../../shared/url/location.ts";
-import { faultTitle, serverRoleOf } from "./lab-terms.ts";
+import { faultTitle, serverRoleOf, verdictWord } from "./lab-terms.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
 import css from "./report-card.module.css";
 import { runsOf } from "./search.ts";
@@ -65,14 +65,14 @@ export function ReportCard({ lab, card, selection, onSelect, caption, beside }: 
     const { verdict, row, property, example } = cell;
     const own = selectionOf(cell);
     const rival = beside?.[card.indexOf(cell)]?.verdict ?? verdict;
-    const throws = verdict === "held" && cell.throws !== undefined;
+    const throws = verdict === "held" && (cell.hangs ?? cell.throws) !== undefined;
     const attributes = {
       className: css["cell"],
       "data-state": verdict,
       "data-throws": throws ? "" : undefined,
       "data-differs": rival !== verdict && rival !== "pending" && verdict !== "pending" ? "" : undefined,
     };
-    const word = throws ? messages.heldButThrows : messages.verdicts[verdict];
+    const word = verdictWord(messages, cell);
     const detail = messages.detail(cell);
     const label = `${faultTitle(messages, lab, row)}, ${messages.properties[property]}: ${word} ${detail}`;
     const content = (

@@ -13,6 +13,7 @@ export function Scope({ spec, results }: { readonly spec: LabSpec; readonly resu
   const { clients, servers, params } = spec.config.lab;
   const runs = [...plan.baselines, ...runsOf(results)].filter(({ status }) => status !== "not-tested");
   const competed = runs.filter(({ atRisk }) => atRisk.includes("overlap")).length;
+  const cut = runs.filter((run) => run.cut).length;
   const setups = new Set(
     plan.baselines.flatMap(({ trial: { setup } }) => (setup && setup !== "given" ? messages.setups[setup] : [])),
   );
@@ -37,6 +38,7 @@ export function Scope({ spec, results }: { readonly spec: LabSpec; readonly resu
             ),
         )}
       </dl>
+      {cut > 0 && <p>{messages.cutShort(cut)}</p>}
       <p>{messages.notProof}</p>
     </section>
   );

@@ -1,4 +1,5 @@
 /** The workers of the search. They run the same bundle as the sandbox's engine, so nothing more is downloaded. */
+import { jobsToRepeat } from "../../../engine/lab-stories.ts";
 import type {
   LabFailure,
   LabPlan,
@@ -56,6 +57,8 @@ export async function searchInPool(
   signal: AbortSignal,
 ): Promise<void> {
   let next = 0;
+  let finished = 0;
+  const jobs: (readonly LabTrialResult[] | undefined)[] = [];
   let onBegun = (): void => undefined;
   const hasBegun = new Promise<void>((resolve) => (onBegun = resolve));
   const work = async (starting: Promise<Engine>): Promise<void> => {
@@ -72,15 +75,29 @@ export async function searchInPool(
       if (signal.aborted) return stop();
       const plan = await searching.planSearch(request);
       if (next === 0) onPlan(plan);
+      const run = async (job: number, mayCut: boolean): Promise<void> => {
+        const results = await searching.runJob(job, mayCut);
+        heardAt = performance.now();
+        jobs[job] = results;
+        onJob(job, results);
+      };
+      const repeatCutJobs = async (): Promise<void> => {
+        const due = signal.aborted ? [] : jobsToRepeat({ plan, jobs });
+        await Promise.all(due.map((job) => run(job, false)));
+        if (due.length > 0) await repeatCutJobs();
+      };
       const takeJobs = async (): Promise<void> => {
+        let isLast = false;
         for (let job = next++; job < plan.jobs.length && !signal.aborted; job = next++) {
+          // A "Fix it" challenge searches a few rows, and asks whether every client finished, so its runs are not cut.
           // oxlint-disable-next-line no-await-in-loop -- a worker runs one job at a time
-          const results = await searching.runJob(job);
-          heardAt = performance.now();
-          onJob(job, results);
+          await run(job, request.only === undefined);
+          finished += 1;
+          isLast = finished === plan.jobs.length;
           if (job >= FIRST_JOBS) onBegun();
         }
         onBegun();
+        if (isLast) await repeatCutJobs();
       };
       // With a second job queued, the worker does not wait while the page renders.
       await Promise.all([takeJobs(), takeJobs()]);

@@ -21,7 +21,9 @@ function outcomeOf(challenge: FixChallenge, repair: Repair, withWork = true): st
       jobs,
       isRunning: true,
     });
-    const open = violated ?? cells.find(({ verdict }) => isComplete && verdict !== "held");
+    // A goal's own cell is wanted, even if the lock also fails when clients arrive together.
+    const isGoal = withWork || isComplete || cells.some((cell) => cell === violated);
+    const open = (isGoal ? violated : undefined) ?? cells.find(({ verdict }) => isComplete && verdict !== "held");
     if (isSolved) return "solved";
     if (open) return `${open.row} ${open.property} ${open.verdict}`;
     if (shortfall && (withWork || isComplete)) return shortfall.why;
@@ -93,6 +95,16 @@ it("a blind release is found even if it is a short expiry", { timeout: 120_000 }
   expect(outcomeOf(challenge, text)).toBe("partition overlap violated");
 });
 
+it("a second read may be added to a fenced counter, but does not replace its token", { timeout: 120_000 }, () => {
+  const challenge = CHALLENGES.get("fence-both")!;
+  const checked = edited(challenge.solution, ["await work();", "$& if ((await counter.read(token)) !== n) return;"]);
+  expect(outcomeOf(challenge, checked)).toBe("solved");
+  const loop = "let n; do { n = await counter.read(); await work(); } while ((await counter.read()) !== n);";
+  expect(outcomeOf(challenge, edited(challenge.solution, [/const n =[^]*work\(\);/, loop]))).toBe(
+    "pause stale-write violated",
+  );
+});
+
 describe("a correct lock does not win if its program", { timeout: 120_000 }, () => {
   const challenge = CHALLENGES.get("no-expiry")!;
   const FIRST = "const redis = new Redis();";
@@ -124,6 +136,8 @@ describe("a correct lock does not win if its program", { timeout: 120_000 }, () 
       ["while (", 'for (let i = 20 + 20 * "ABCD".indexOf(me); i > 0 && '],
       [")))", ")); i -= 1)"],
     ],
+    ["never releases", "keeps", ["5000", "1500"], [/await redis.eval.*/, ""]],
+    ["has a TTL that is too short for the work", "outlasts", ["5000", "900"]],
     ["takes a lock of its own", "none overlap violated", [/"job"/g, "me"]],
     ["sleeps for different times", "idle", [FIRST, `await sleep("ABCD".indexOf(me) * 6000); ${FIRST}`]],
   ])("%s", (_, outcome, ...edits) => {

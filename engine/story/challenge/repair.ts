@@ -10,6 +10,9 @@ import { withChanges } from "./start.ts";
 /** Without a fault, the lock may be unused for this long. Clients that take longer avoid each other by the clock. */
 export const IDLE_MAX: Micros = 2 * SECOND;
 
+/** The search shortens the work to fit a short TTL, but a repair has to leave room for all of it. */
+const WORK: Micros = 1 * SECOND;
+
 /** Not yet validated. */
 export const labOfChoices = (lab: LabConfig, settings: readonly Setting[], chosen: readonly number[]): unknown =>
   settings.reduce<unknown>((sum, { choices }, i) => withChanges(sum, choices[chosen[i] ?? 0]?.lock ?? {}), lab);
@@ -20,8 +23,8 @@ export const faultsToSearch = ({ goals }: FixChallenge): LabFaultKind[] => [
 ];
 
 export interface Shortfall {
-  /** `WorkDone` describes these. */
-  readonly why: "throws" | "blocked" | "skips" | "forces" | "idle";
+  /** `keeps`: the lock is never released. `outlasts`: its TTL is too short. `WorkDone` describes the others. */
+  readonly why: "throws" | "blocked" | "skips" | "forces" | "idle" | "keeps" | "outlasts";
   readonly client?: ProcessId | undefined;
   readonly run: LabTrialResult;
 }
@@ -50,11 +53,22 @@ export function judgeRepair({ goals }: FixChallenge, results: SearchResults): Ju
   const shortfall = [...plan.baselines, ...jobs.flatMap((runs = []) => runs)].map(shortfallIn).find(Boolean);
   const isComplete = plan.jobs.every((_, job) => jobs[job] !== undefined);
   const holds = cells.length === goals.length && cells.every(({ verdict }) => verdict === "held");
-  return { cells, violated, shortfall, isComplete, isSolved: isComplete && holds && shortfall === undefined };
+  return {
+    cells,
+    violated,
+    shortfall,
+    isComplete,
+    isSolved: isComplete && holds && violated === undefined && shortfall === undefined,
+  };
 }
 
 function shortfallIn(run: LabTrialResult): Shortfall | undefined {
   const { trial, troubles, work } = run;
+  const { kind, client: culprit } = run.diagnosis?.mistake ?? {};
+  const { source, params } = trial.spec.config.lab ?? {};
+  const isShort = source !== undefined && params?.beatFirst === null && params.ttl <= WORK;
+  if (isShort || kind === "work-outlasts" || kind === "slow-renewal") return { why: "outlasts", run };
+  if (kind === "never-released") return { why: "keeps", client: culprit, run };
   if (hasThrown(run)) return { why: "throws", client: troubles.find(({ ending }) => ending === "threw")?.client, run };
   // A client that a fault strikes may lose its turn, and a server's fault strikes them all. The others may not.
   const client = work.skipped.find((id) =>
@@ -62,6 +76,6 @@ function shortfallIn(run: LabTrialResult): Shortfall | undefined {
   );
   if (client !== undefined) return { why: work.blocked.includes(client) ? "blocked" : "skips", client, run };
   // Clients that give up on the lock after different times would otherwise pass for one that works.
-  if (work.isForced || trial.spec.config.lab?.source?.holder === "unknown") return { why: "forces", run };
+  if (work.isForced || source?.holder === "unknown") return { why: "forces", run };
   return trial.faults.length === 0 && work.idle > IDLE_MAX ? { why: "idle", run } : undefined;
 }

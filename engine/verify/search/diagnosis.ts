@@ -3,6 +3,7 @@
  * card and `lockstep check` all show this one.
  */
 import type { Micros } from "../../base/units.ts";
+import { jobsToRepeat } from "./lab-stalls.ts";
 import type { LabFailure, LabTrialResult, LimitKind, Mistake, MistakeKind } from "./lab-types.ts";
 import { refusalOf, type SearchResults } from "./report-card.ts";
 
@@ -10,6 +11,7 @@ import { refusalOf, type SearchResults } from "./report-card.ts";
 const NEEDS_HOLDER: Readonly<Record<MistakeKind, boolean>> = {
   "overwrites-other": true,
   "no-grant": true,
+  "shared-in-process": false,
   "releases-early": true,
   "deletes-other": true,
   "renews-other": true,
@@ -71,6 +73,7 @@ export function diagnosisOf({ plan, jobs, pairs = [] }: SearchResults): Diagnosi
     ),
     isComplete:
       plan.jobs.every((_, job) => jobs[job] !== undefined) &&
+      jobsToRepeat({ plan, jobs }).length === 0 &&
       !made.some(refusalOf) &&
       made.some(({ atRisk }) => atRisk.includes("overlap")),
   };

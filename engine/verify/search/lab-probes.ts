@@ -60,7 +60,9 @@ export class Probes {
     // The release is the likeliest place for a mistake, so takeovers begin at the last request.
     this.all = [
       ...sites.toReversed().flatMap((site) => this.#takeovers(site)),
-      ...sites.flatMap((site) => [...this.#races(site), ...this.#abandonments(site)]),
+      ...sites.flatMap((site) => this.#races(site)),
+      // The usual setups find a stuck lock through its waiters, but a user's clients may give up instead of waiting.
+      ...(lab.source === undefined ? [] : sites.flatMap((site) => this.#abandonments(site))),
     ];
   }
 

@@ -13,7 +13,7 @@ export function workIn(lab: LabConfig, { believed, held, resource }: LabView): W
       const isInside = (one: { readonly client: ProcessId; readonly at: Micros }): boolean =>
         one.client === client && from <= one.at && one.at <= (to ?? Infinity);
       const write = resource?.writes.findLast((one) => isInside(one) && one.fate !== "refused");
-      const read = resource?.counter?.reads.findLast((one) => isInside(one) && one.at <= (write?.at ?? 0));
+      const read = resource?.counter?.reads.find((one) => isInside(one) && one.at <= (write?.at ?? 0));
       if (holder !== client || write === undefined || read === undefined) return false;
       // A user's program decides whether its work comes between the two. Anything else there is far shorter.
       const { work } = paramsOf(lab, clientIds(lab).indexOf(client));

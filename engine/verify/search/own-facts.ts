@@ -30,6 +30,9 @@ export const lastRequest = (
   matches = isToServer,
 ): Request | undefined => requests.findLast((one) => one.client === client && one.at <= at && matches(one));
 
+export const nextRequest = ({ requests }: Run, client: ProcessId | null, at: Micros): Request | undefined =>
+  requests.find((one) => one.client === client && one.at >= at && isToServer(one));
+
 export const lastWrite = ({ changes }: Run, client: ProcessId | null, at: Micros): Request | undefined =>
   changes.findLast((one) => one.by?.client === client && one.at <= at && one.what !== "deleted")?.by;
 
@@ -44,9 +47,3 @@ export function wasTold(run: Run, { client, from }: Hold): boolean {
     else if (one.what === "deleted") places.delete(one.place);
   return places.size > (run.history.independent ? run.lab.servers / 2 : 0);
 }
-
-/** When the fault stopped acting. */
-export const untilOf = ({ fault: { kind, duration }, at, until }: InjectedLabFault): Micros =>
-  kind === "delayed-request"
-    ? at + (duration ?? 0)
-    : (until ?? (kind === "pause" || kind === "partition" ? Infinity : at));

@@ -1,13 +1,11 @@
 /** Finds the limit that explains each violation in a run of a user's program, if there is one. */
 import type { Micros } from "../../base/units.ts";
-import { clientIds } from "../../labs/config.ts";
 import { isHolderShown } from "../../labs/own/source.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { isDown } from "../../sim/sim-process.ts";
 import type { Hold } from "../../trace/lab-view.ts";
-import { timingOf } from "./lab-timing.ts";
 import type { LabFailure, LimitKind } from "./lab-types.ts";
-import { endOf, holdOf, lastRequest, type Run, sectionOf, untilOf, wasTold } from "./own-facts.ts";
+import { untilOf } from "./lab-verdicts.ts";
+import { endOf, holdOf, lastRequest, type Run, sectionOf, wasTold } from "./own-facts.ts";
 
 /** `limit` is undefined if nothing explains it. */
 interface Violation {
@@ -17,7 +15,11 @@ interface Violation {
   readonly limit?: LimitKind | undefined;
 }
 
-export const violationsOf = (run: Run): Violation[] => [...overlaps(run), ...lostIncrements(run), ...stalls(run)];
+export const violationsOf = (run: Run): Violation[] => [
+  ...overlaps(run),
+  ...lostIncrements(run),
+  ...(run.stall ? [run.stall] : []),
+];
 
 /** Whether a fault held the client up, or kept the servers from it, at some time in this span. */
 const wasHindered = ({ injected }: Run, client: ProcessId | null, from: Micros, to: Micros): boolean =>
@@ -91,15 +93,4 @@ function lostIncrements(run: Run): Violation[] {
     const excuse = mayHaveForgotten(run, at) ? limit && "server-forgot" : undefined;
     return [{ kind: "stale-write", at, client, limit: token === null ? limit : excuse }];
   });
-}
-
-/** Throwing is a way to give up. But a client that arrives long after everything else must get the lock. */
-function stalls({ stall, history, lab, injected, end }: Run): Violation[] {
-  if (stall !== null && stall.cause !== "threw") return [stall];
-  const client = clientIds(lab).at(-1);
-  const starts = lab.clients.map(({ startAt }) => lab.warmUp + startAt);
-  const quietFrom = Math.max(...starts.slice(0, -1), ...history.believed.map(endOf), ...injected.map(untilOf), 0);
-  const isLate = starts.length > 1 && (starts.at(-1) ?? 0) > quietFrom + timingOf(lab).long;
-  const isUp = history.clients.some(({ id, liveness }) => id === client && !isDown(liveness));
-  return client !== undefined && isLate && isUp ? [{ kind: "no-progress", at: end, client }] : [];
 }

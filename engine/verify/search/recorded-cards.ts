@@ -8,6 +8,8 @@ import cards from "./report-cards.json" with { type: "json" };
 export interface RecordedCard {
   /** For each row, the verdicts in the order of `PROPERTIES`. */
   readonly verdicts: Readonly<Record<CardRow, readonly Verdict[]>>;
+  /** The same without fencing, for the programs that are recommended so. */
+  readonly unfenced?: RecordedCard["verdicts"];
   /** For each violated cell, such as `pause overlap`, the setups that show it. */
   readonly violations: Readonly<Record<string, string>>;
   /** For each row with a known bug that the search does not reach, the id of its case. */

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { LabPlan, LabTrialResult } from "./lab-types.ts";
+import type { LabFault, LabPlan, LabTrialResult } from "./lab-types.ts";
 import { cellOf, type SearchResults } from "./report-card.ts";
 
 const client = "c1" as ProcessId;
@@ -52,4 +52,12 @@ it("a job that has not run keeps its cell from holding", () => {
 
 it("a violation stands beside refused and missing runs", () => {
   expect(cellAfter([[REFUSED], undefined, [FAILED]])).toMatchObject({ verdict: "violated", example: FAILED });
+});
+
+it("a cut run counts towards nothing, and its cell waits until a whole run is stuck too", () => {
+  const trial = { ...PASSED.trial, faults: [{ kind: "pause" } as LabFault] };
+  const cut: LabTrialResult = { ...PASSED, trial, cut: "releasing", atRisk: [] };
+  const stuck: LabTrialResult = { ...PASSED, troubles: [{ client, ending: "never", error: null, isReleasing: true }] };
+  expect(cellAfter([[PASSED], [cut]])).toMatchObject({ verdict: "not-tested", reason: "unfinished" });
+  expect(cellAfter([[stuck], [cut]])).toMatchObject({ verdict: "held", runs: 1 });
 });

@@ -7,9 +7,10 @@ import { labOf } from "../../labs/stories/parts.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { LabSearch } from "./lab-search.ts";
+import { jobsToRepeat } from "./lab-stalls.ts";
 import type { LabJob, LabSearchRequest, LabTrialResult } from "./lab-types.ts";
 import type { RecordedCard } from "./recorded-cards.ts";
-import { reportCardOf, type SearchResults } from "./report-card.ts";
+import { type PlacedCell, reportCardOf, type SearchResults } from "./report-card.ts";
 
 /** The lab that the page searches when the program is chosen. */
 export function defaultLab(program: string, fencing: Fencing = "reads"): LabConfig {
@@ -22,7 +23,10 @@ export const searchOf = (lab: LabConfig, options: Omit<LabSearchRequest, "spec">
 /** @param includes the jobs to run. Default: all */
 export function resultsOf(search: LabSearch, includes: (job: LabJob) => boolean = () => true): SearchResults {
   const { plan } = search;
-  return { plan, jobs: plan.jobs.map((job, i) => (includes(job) ? search.run(i) : undefined)), isRunning: false };
+  const jobs = plan.jobs.map((job, i) => (includes(job) ? search.run(i, true) : undefined));
+  for (let due = jobsToRepeat({ plan, jobs }); due.length > 0; due = jobsToRepeat({ plan, jobs }))
+    for (const job of due) jobs[job] = search.run(job);
+  return { plan, jobs, isRunning: false };
 }
 
 /** Runs only the probes, which find most mistakes in a small part of the time. */
@@ -32,14 +36,25 @@ export function probedResultsOf(search: LabSearch): SearchResults {
   return { plan: search.plan, jobs, isRunning: false };
 }
 
+/** These have tokens, but the chooser also recommends them for work that needs no fencing. */
+const ALSO_UNFENCED = ["pg-advisory-mended", "etcd-mutex-3.5", "zookeeper-czxid"];
+
+function verdictsOf(card: readonly PlacedCell[]): RecordedCard["verdicts"] {
+  const rows = card.map(({ row }) => [row, card.flatMap((cell) => (cell.row === row ? cell.verdict : []))]);
+  return Object.fromEntries(rows);
+}
+
 export function cardOf(program: string): RecordedCard {
   const results = resultsOf(searchOf(defaultLab(program)));
   const card = reportCardOf(results);
-  const rows = card.map(({ row }) => [row, card.flatMap((cell) => (cell.row === row ? cell.verdict : []))]);
+
   const throws = card.flatMap((cell) => (cell.throws === undefined ? [] : cell.row));
   const cases = card.flatMap((cell) => (cell.case === undefined ? [] : [[cell.row, cell.case]]));
   return {
-    verdicts: Object.fromEntries(rows),
+    verdicts: verdictsOf(card),
+    ...(ALSO_UNFENCED.includes(program) && {
+      unfenced: verdictsOf(reportCardOf(resultsOf(searchOf(defaultLab(program, "off"))))),
+    }),
     violations: violationsIn(results),
     ...(cases.length > 0 && { cases: Object.fromEntries(cases) }),
     ...(throws.length > 0 && { throws }),

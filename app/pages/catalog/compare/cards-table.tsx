@@ -63,6 +63,7 @@ export function CardsTable() {
                     <Bilingual render={({ sandbox }) => variantName(sandbox, lock.id, variant)} />
                   </small>
                 </a>
+                <ServerSettings program={id} />
               </th>
               {faults.map((fault) => (
                 <Cell key={fault} card={cardOf(id)} row={fault} />
@@ -72,6 +73,16 @@ export function CardsTable() {
         </tbody>
       </table>
     </div>
+  );
+}
+
+/** The same program fails on servers that replicate asynchronously, so its card has to say what it assumes. */
+export function ServerSettings({ program }: { readonly program: string }) {
+  if (declarationOf(program)?.setup?.options?.["synchronous"] !== true) return null;
+  return (
+    <small>
+      <Bilingual render={({ compare }) => compare.synchronous} />
+    </small>
   );
 }
 

@@ -1,12 +1,17 @@
 /** "Which lock should I use?". The page holds every recommendation, and CSS shows the one that the answers select. */
-import { present } from "../../../../engine/index.ts";
 import { type CardRow, PROPERTIES } from "../../../../engine/lab-stories.ts";
-import { RECORDED_CARDS } from "../../../../engine/outcomes.ts";
 import { capitalized } from "../../search/lab-terms.ts";
 import { SEARCH_MESSAGES } from "../../search/messages.ts";
-import { TONES } from "../compare/cards-table.tsx";
+import { ServerSettings, TONES } from "../compare/cards-table.tsx";
 import { Bilingual } from "../messages.tsx";
-import { ANSWERS, type Question, type Recommendation, RECOMMENDATIONS } from "./recommendations.ts";
+import {
+  ANSWERS,
+  isFenced,
+  type Question,
+  type Recommendation,
+  RECOMMENDATIONS,
+  verdictsFor,
+} from "./recommendations.ts";
 import { Say } from "./say.tsx";
 
 export function Chooser() {
@@ -52,7 +57,7 @@ function Recommended({ when, program, story, title, why, duties, failures }: Rec
         <a className="button play" href={`../../story/${story}/`}>
           <Say what={({ watch }) => watch} />
         </a>
-        <a href={`../../?sandbox=locks&find&program=${program}`}>
+        <a href={`../../?sandbox=locks&find${isFenced({ when }) ? "" : "=off"}&program=${program}`}>
           <Say what={({ search }) => search} />
         </a>
         <a href="../../compare/">
@@ -72,17 +77,18 @@ function Recommended({ when, program, story, title, why, duties, failures }: Rec
       <h3>
         <Say what={({ card }) => card} />
       </h3>
-      <Card program={program} failures={failures} />
+      <ServerSettings program={program} />
+      <Card {...{ when, program, failures }} />
       <small>
-        <Say what={({ cardAbout }) => cardAbout} />
+        <Say what={({ cardAbout, unfencedAbout }) => (isFenced({ when }) ? cardAbout : unfencedAbout)} />
       </small>
     </article>
   );
 }
 
 /** The reason for a failure is directly below its row. */
-function Card({ program, failures }: Pick<Recommendation, "program" | "failures">) {
-  const { verdicts } = present(RECORDED_CARDS[program], `the report card of ${program}`);
+function Card({ when, program, failures }: Pick<Recommendation, "when" | "program" | "failures">) {
+  const verdicts = verdictsFor({ when, program });
   return (
     <table>
       <thead>

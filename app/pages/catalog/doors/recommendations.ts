@@ -1,4 +1,6 @@
 /** What the chooser recommends for each set of answers. A test requires a reason for every row of its card that fails. */
+import { present } from "../../../../engine/index.ts";
+import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/outcomes.ts";
 import type { CardRow } from "../../../../engine/lab-stories.ts";
 import type { Localized } from "../../../../engine/replay.ts";
 
@@ -49,6 +51,16 @@ const PAUSED_UNFENCED: Localized = [
   "A holder that is paused past its lease goes on working when it wakes up. This lock has no token, so nothing stops its write.",
   "停顿到租约过期的持有者，醒来后会继续工作。这把锁没有 token，所以没有什么能挡住它的写入。",
 ];
+const WITHOUT_FENCING = {
+  pause: [
+    "A holder that is paused past its lease goes on working when it wakes up. Without fencing, nothing stops its write.",
+    "停顿到租约过期的持有者，醒来后会继续工作。没有 fencing，就没有什么能挡住它的写入。",
+  ],
+  "delayed-request": [
+    "A slow write can arrive after the next holder has begun. Without fencing, nothing refuses it.",
+    "缓慢的写入可能在下一个持有者开始之后才到达。没有 fencing，就没有什么会拒绝它。",
+  ],
+} as const satisfies Recommendation["failures"];
 const REDIS_FAILURES = {
   "delayed-request": [
     "A slow request keeps the holder busy past the TTL, and the next client takes the lock.",
@@ -73,6 +85,14 @@ const IN_TRANSACTION: Localized = [
 ];
 const NO_LOCK: Localized = ["You may not need a lock", "你可能不需要锁"];
 const REREAD: Localized = ["After a conflict, read again and redo the work.", "发生冲突后，重新读取并重做。"];
+
+/** The advice for work that is safe to repeat includes no fencing, so its card has none either. */
+export const isFenced = ({ when }: Pick<Recommendation, "when">): boolean => !when.includes("waste");
+
+export function verdictsFor(recommendation: Pick<Recommendation, "when" | "program">): RecordedCard["verdicts"] {
+  const { verdicts, unfenced = verdicts } = present(RECORDED_CARDS[recommendation.program], "a report card");
+  return isFenced(recommendation) ? verdicts : unfenced;
+}
 
 export const RECOMMENDATIONS: readonly Recommendation[] = [
   {
@@ -156,7 +176,7 @@ export const RECOMMENDATIONS: readonly Recommendation[] = [
       REPEATABLE,
     ],
     failures: {
-      pause: PAUSED,
+      ...WITHOUT_FENCING,
       "leader-crash": [
         "The lock lives in the server’s memory, so a restart or a failover frees it while its holder is still working.",
         "锁只存在于服务器的内存里，所以重启或故障转移会在持有者还在工作时把它释放。",
@@ -189,6 +209,7 @@ export const RECOMMENDATIONS: readonly Recommendation[] = [
   },
   ...[WASTE, DAMAGE].flatMap((stakes): Recommendation[] => {
     const more = stakes === WASTE ? [REPEATABLE] : [FENCE, ONCE];
+    const unfenced = stakes === WASTE ? WITHOUT_FENCING : {};
     return [
       {
         when: [...stakes, "etcd"],
@@ -206,7 +227,7 @@ export const RECOMMENDATIONS: readonly Recommendation[] = [
           ],
           ...more,
         ],
-        failures: { pause: PAUSED, partition: UNAWARE, "delayed-request": UNAWARE },
+        failures: { pause: PAUSED, partition: UNAWARE, "delayed-request": UNAWARE, ...unfenced },
       },
       {
         when: [...stakes, "zookeeper"],
@@ -224,7 +245,7 @@ export const RECOMMENDATIONS: readonly Recommendation[] = [
           ],
           ...more,
         ],
-        failures: { pause: PAUSED },
+        failures: { pause: PAUSED, ...unfenced },
       },
     ];
   }),
