@@ -47,7 +47,14 @@ const SETTINGS = ["fence", "fenceReads", "unfence", "rule", "poll", "unpoll"] as
 const FAULTS = ["crash", "pause", "cut", "drop"] as const;
 
 /** A command's category, by which branches are named. `poll` turns pre-vote on, and `rule` disables a safety rule. */
-export type ActionKind = (typeof SETTINGS | typeof FAULTS)[number] | "back" | "heal" | "ask" | "other";
+export type ActionKind =
+  | (typeof SETTINGS | typeof FAULTS)[number]
+  | "delay"
+  | "clock"
+  | "back"
+  | "heal"
+  | "ask"
+  | "other";
 
 const KINDS: Partial<Record<Command["type"], ActionKind>> = {
   crash: "crash",
@@ -58,6 +65,8 @@ const KINDS: Partial<Record<Command["type"], ActionKind>> = {
   partition: "cut",
   heal: "heal",
   drop: "drop",
+  hold: "delay",
+  clock: "clock",
   write: "ask",
   read: "ask",
   console: "ask",

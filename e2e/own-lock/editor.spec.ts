@@ -36,7 +36,7 @@ test("the runtime loads only with the editor, which marks the line that breaks a
   await page.goto("/?sandbox=locks");
   await expect(page.getByText("C watches B").first()).toBeVisible();
   expect(loaded).toEqual([]);
-  await press(page, "Edit this lock");
+  await press(page, "Write your own lock");
   await expect(editor(page)).toContainText(/A(?:’s request)? here .*an increment is lost/, SEARCH);
   expect(new Set(loaded)).toEqual(new Set(["code-sandbox", "guest-core", "guest-library-etcd3"]));
   await expect(verdicts(page)).toContainText(/Counter stays right. Violated/);
@@ -47,6 +47,14 @@ test("the runtime loads only with the editor, which marks the line that breaks a
   await press(page, "Report card");
   await press(page, "By line");
   await expect(page.getByRole("rowheader", { name: "17 await counter.write(n + 1, token);" })).toBeVisible();
+});
+
+test("the editor returns to the case from which it was opened", async ({ page }) => {
+  await page.goto("/?sandbox&story=pg-table-lost-commit");
+  await press(page, "Write your own lock");
+  await expect(editor(page)).toBeVisible(SEARCH);
+  await press(page, "Back to the sandbox");
+  await expect(page.getByRole("button", { name: /^Lock PostgreSQL/ })).toBeVisible();
 });
 
 test("clients step line by line, and stop at a breakpoint on a line without a request", async ({ page }) => {

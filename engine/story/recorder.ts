@@ -106,6 +106,7 @@ export class ReplayRecorder {
     }
     this.#messages.set(id, {
       ...message,
+      ...(to === this.#file && String(flight.figures["value"]).startsWith("read") && { isRead: true }),
       duration: arrivesAt - this.#startsAt - message.at,
       ...(lost !== null && { lost: true }),
     });

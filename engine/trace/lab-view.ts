@@ -69,6 +69,8 @@ export interface LabClientView {
   readonly variables: readonly { readonly name: string; readonly value: string }[];
   readonly believes: boolean;
   readonly standing: Standing;
+  /** For a user's program, which reports no identity: its queue entries from before its last restart. */
+  readonly leftBehind?: readonly string[];
   /** The fencing token of its grant. */
   readonly token: string | null;
   /** How the servers identify the client: its key, znode or token. */

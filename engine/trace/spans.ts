@@ -20,6 +20,8 @@ export type SpanKind =
   | "partitioned"
   /** The link from the process to `other` is cut. */
   | "cut"
+  /** The network holds back a request of a lock's client. */
+  | "delayed"
   /** A client believes that it holds the lock, and the servers agree. */
   | "holder"
   /** A client believes that it holds the lock, and the servers disagree. */

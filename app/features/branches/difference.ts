@@ -56,7 +56,7 @@ function headlineOf(
   if (!isSerious && only !== undefined && more.length === 0) return strings.only(nameIn(fork.replays[0].account, only));
   if (first === undefined) return only === undefined ? strings.nothing : strings.alike;
   if (first.kind === "leader" && mostSerious.some((one) => one?.is === strings.nobody)) return strings.leaderless;
-  return strings.comesTo[isSerious && first.kind === "file" ? "lost" : first.kind];
+  return strings.comesTo[isSerious && first.id === "file" ? "lost" : first.kind];
 }
 
 function differingWrites({ replays }: ForkComparison): Both<ResourceWrite>[] {

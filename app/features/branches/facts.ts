@@ -31,7 +31,7 @@ export interface BranchFact {
 }
 
 export function factsOf(
-  { replays, broken }: ForkComparison,
+  { replays, broken }: Pick<ForkComparison, "replays" | "broken">,
   side: 0 | 1,
   at: Micros,
   strings: BranchStrings,
@@ -57,6 +57,12 @@ export function factsOf(
 function fileFacts(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings): BranchFact[] {
   if (!hasFile(replay)) return [];
   const { last, refused } = fileAt(replay, at);
+  if (replay.account.reads !== undefined) {
+    const { value = 0, expected = 0 } = last?.count ?? {};
+    const isAnomaly = value !== expected;
+    const remark = isAnomaly ? stage.shouldBe(String(expected)) : "";
+    return [{ id: "file", kind: "counter", name: stage.counter.file, is: String(value), remark, isAnomaly }];
+  }
   const loss = replay.account.writes.find((write) => write.fate === "stale" && write.at <= at);
   const lost = loss && fileAt(replay, loss.at).lost;
   const is = last === undefined ? stage.empty : stage.update(clientName(last.client));

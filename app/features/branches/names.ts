@@ -58,7 +58,9 @@ const isFence = ({ command }: Recorded): boolean => command.type === "fence";
 
 function firstUniqueCommand({ commands }: NamedBranch, other: NamedBranch): Recorded | undefined {
   const theirs = new Set(other.commands.map(keyOf));
-  return commands.find((recorded) => !theirs.has(keyOf(recorded)));
+  const unique = commands.filter((recorded) => !theirs.has(keyOf(recorded)));
+  // The debugger's steps only lead up to the action that the user has in mind.
+  return unique.find(({ command }) => command.type !== "hold-back" && command.type !== "step-client") ?? unique[0];
 }
 
 /** Ignores field order, which a link changes, and message ids, which differ between branches. */

@@ -102,7 +102,6 @@ const EN = {
   passed: "this run does not violate the property",
   marks: {
     "lost-reply": () => "reply lost",
-    "delayed-request": (duration) => `request delayed by ${duration}`,
     "clock-jump": (duration) => `clock jumps by ${duration}`,
   } as Readonly<Partial<Record<LabFaultKind, (duration: string) => string>>>,
 };
@@ -176,7 +175,6 @@ const ZH: typeof EN = {
   passed: "这次运行没有违反这个性质",
   marks: {
     "lost-reply": () => "响应丢失",
-    "delayed-request": (duration) => `请求延迟 ${duration}`,
     "clock-jump": (duration) => `时钟跳变 ${duration}`,
   },
 };

@@ -46,6 +46,7 @@ export const BAND_LOOKS: Readonly<Record<BandKind, BandLook>> = {
   isolated: APART,
   partitioned: APART,
   cut: APART,
+  delayed: APART,
   holder: { edge: "keeping", fill: "keeping-wash" },
   "stale-holder": STALE,
   listed: { edge: "keeping-wash", fill: "keeping-wash" },

@@ -1,12 +1,13 @@
-import { clientName, type LabClientView, withClientNames } from "../../../engine/index.ts";
+import { clientName, type LabClientView } from "../../../engine/index.ts";
 import { ADDRESS, declarationOf } from "../../../engine/lab-stories.ts";
 import { linesOf } from "./position.ts";
+import { valueText } from "./value-text.ts";
 
 /** A client's variables, with the queue as it last read it if its pseudo-code has that variable. */
 export function variablesOf({ program, variables: raw, listed }: LabClientView): LabClientView["variables"] {
   const variables = raw
     .filter(({ name }) => name !== ADDRESS)
-    .map(({ name, value }) => ({ name, value: withClientNames(value) }));
+    .map(({ name, value }) => ({ name, value: valueText(value) }));
   // A user's program has many, and the latest matter most.
   if (declarationOf(program)?.lock.takesSource) return variables.toReversed();
   const isRead = linesOf(program, "pseudo").some(

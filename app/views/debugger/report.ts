@@ -1,15 +1,10 @@
 /** What a debugger action did, as data that `sentenceOf` puts into words. */
-import {
-  clientName,
-  type LabClientView,
-  type LabView,
-  type ResourceWrite,
-  withClientNames,
-} from "../../../engine/index.ts";
+import { clientName, type LabClientView, type LabView, type ResourceWrite } from "../../../engine/index.ts";
 import { ADDRESS, type ListingLine, mainThreadOf, STEP_SPAN, verdictOf } from "../../../engine/lab-stories.ts";
 import type { LineMessages } from "./line-messages.ts";
 import type { DebuggerMessages } from "./messages.ts";
 import type { Status } from "./position.ts";
+import { valueText } from "./value-text.ts";
 
 interface RanLine {
   readonly kind: "ran";
@@ -54,7 +49,7 @@ export function reportOfLine(
     verdict: marked === undefined ? null : verdictOf(marked, main),
     changed: client.variables
       .filter(({ name, value }) => known.get(name) !== value && name !== ADDRESS)
-      .map(({ name, value }) => ({ name, value: withClientNames(value) })),
+      .map(({ name, value }) => ({ name, value: valueText(value) })),
     write,
     queue: lab?.queue.map((place) => (place.client === null ? "?" : clientName(place.client))) ?? [],
   };

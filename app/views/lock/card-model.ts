@@ -70,7 +70,9 @@ export function cardModel(
 export const NAMED_MAX = 3;
 
 /** Says which clients stand between this one and the lock. */
-function rivalsText(own: LockMessages, lab: LabView, place: number | null, { id }: LabClientView): string {
+function rivalsText(own: LockMessages, lab: LabView, place: number | null, { id, standing }: LabClientView): string {
+  const [first] = lab.queue;
+  if (first?.client === id && first.remark === "orphaned" && standing === "waiting") return own.blocksItself;
   const holder = lab.held.findLast(({ to }) => to === null)?.client ?? id;
   if (place === null || place < 2) return holder === id ? "" : own.heldBy(clientName(holder));
   const names = lab.queue.slice(0, place).flatMap(({ client }) => (client === null ? [] : clientName(client)));

@@ -88,6 +88,7 @@ const EN = {
   manyContenders: (count: number, areQueued: boolean) => `${count} clients are ${areQueued ? "queued" : "waiting"}.`,
   ahead: (count: number) => (count === 1 ? "One entry is ahead." : `${count} entries are ahead.`),
   hasExpired: "It has expired.",
+  blocksItself: "Its old lock blocks it.",
   heldBy: (who: string) => `${who} holds it.`,
   file: "Shared file",
   counter: {
@@ -198,6 +199,7 @@ const ZH: typeof EN = {
   manyContenders: (count, areQueued) => `${count} 个客户端在${areQueued ? "排队" : "等待"}。`,
   ahead: (count) => `前面还有 ${count} 个。`,
   hasExpired: "它已过期。",
+  blocksItself: "被自己遗留的锁挡住了。",
   heldBy: (who) => `锁由 ${who} 持有。`,
   file: "共享文件",
   counter: {

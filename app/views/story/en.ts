@@ -70,6 +70,7 @@ export const EN = {
   empty: "empty",
   counter: { file: "the counter", empty: "0", writeFile: "write n + 1" },
   shouldBe: (count: string) => `should be ${count}`,
+  readBy: (who: string) => `${who}’s read`,
   update: (who: string) => `${who}’s update`,
   lost: "lost",
   refused: "refused",

@@ -68,6 +68,7 @@ export const ZH: typeof EN = {
   counter: { file: "计数器", empty: "0", writeFile: "写入 n + 1" },
   shouldBe: (count) => `本应是 ${count}`,
   empty: "空",
+  readBy: (who) => `${who} 的读取`,
   update: (who) => `${who} 的更新`,
   lost: "丢失",
   refused: "被拒绝",

@@ -11,7 +11,8 @@ import { LANE_MESSAGES } from "../stage/timeline/messages.ts";
 /** With more clients than this, they share one lane for holders and one for stale holders. */
 const CLIENT_LANES_MAX = 5;
 /** These notes begin or end a span, which a process's lane shows. */
-const ON_LANES = /^(?:crashed|panicked|restarted|paused|resumed|cut-off|mended-off|partitioned|healed)$/;
+const ON_LANES =
+  /^(?:crashed|panicked|restarted|paused|resumed|cut-off|mended-off|partitioned|healed|request-delayed|request-released)$/;
 
 /**
  * @param run the view at the furthest point simulated
@@ -44,7 +45,11 @@ function merged(lanes: readonly TimelineLane[], { text }: Language): TimelineLan
 /** The faults that no process's lane shows, such as a cut link or a slow disk. Empty if there are none. */
 function networkLanes(run: Mirror, end: Micros, { find, lang }: Language): TimelineLane[] {
   const account = accountFor(run);
-  const notes = account.events.filter((event) => isFault(event) && !ON_LANES.test(event.what));
+  // The servers' shared lane has no room to name their faults, and the editor has no headline that would.
+  const unnamed = run.lab?.lab.startsWith("own-") ? account.servers : [];
+  const notes = account.events.filter(
+    (event) => isFault(event) && (!ON_LANES.test(event.what) || unnamed.some((id) => id === event.process)),
+  );
   const bands = notes.map(({ what, at, means, process, figures }, i): LaneBand => {
     const ids = process === null ? [figures["from"], figures["to"]].filter(Boolean) : [process];
     const subject = ids.map((id) => nameIn(account, String(id))).join(" → ");

@@ -47,6 +47,10 @@ export class Flights {
     if (event.lost !== null && this.#inFlight.size > PRUNED_ABOVE) this.#prune(at);
   }
 
+  get(id: MessageId): FlightState | undefined {
+    return this.#inFlight.get(id);
+  }
+
   land(id: MessageId): void {
     if (this.#inFlight.take(id)?.known === true) this.#landed.push(id);
   }

@@ -1,4 +1,5 @@
 /** Faults and repairs: the action, and then what it means for a client or for the cluster's quorum. */
+import { type Micros, MS } from "../../base/units.ts";
 import type { Fact } from "../facts.ts";
 import type { Localized } from "../story-data.ts";
 import { type Narrated, type Narration, type Narrations, quorumText } from "./narration.ts";
@@ -36,6 +37,9 @@ function subject({ who, name, event, account }: Narrated): Localized {
 }
 
 const onOrOff = (setting: unknown): Localized => (setting === "true" ? ["on", "已开启"] : ["off", "已关闭"]);
+
+const seconds = (time: Micros): number => Math.round(Math.abs(time) / MS) / 1_000;
+const rounded = (value: number): number => (value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
 
 export const FAULTS = {
   crashed: (event) =>
@@ -117,6 +121,49 @@ export const FAULTS = {
       claim: { is: "connected" },
       related: ["log-repair"],
     }),
+  "request-delayed"(event) {
+    const { name, account } = event;
+    const span = account.spans.find(({ kind, began }) => kind === "delayed" && began === event.event);
+    // A live run knows the length only once the delay has ended.
+    const length = span?.to == null ? null : rounded(seconds(span.to - span.from));
+    return fault(event, {
+      titles: [
+        [`You delayed ${name}’s request.`, `你延迟了 ${name} 的请求。`],
+        length === null
+          ? [`${name}’s request is delayed.`, `${name} 的请求被延迟了。`]
+          : [`${name}’s request is delayed by ${length} s.`, `${name} 的请求被延迟 ${length} 秒。`],
+      ],
+      text: ["It is still in the network, and can take effect later.", "它还在网络中，之后仍可能生效。"],
+    });
+  },
+  "request-released": (event) =>
+    fault(event, {
+      titles: [
+        [`You released ${event.name}’s request.`, `你放行了 ${event.name} 的请求。`],
+        [`${event.name}’s delayed request travels on.`, `${event.name} 被延迟的请求继续传输。`],
+      ],
+      text: ["The receiver cannot tell how old it is.", "接收方看不出它是多久以前发出的。"],
+    }),
+  "reply-lost": (event) =>
+    fault(event, {
+      titles: [
+        [`You dropped a reply to ${event.name}.`, `你丢弃了发给 ${event.name} 的响应。`],
+        [`A reply to ${event.name} is lost.`, `发给 ${event.name} 的响应丢失了。`],
+      ],
+      text: ["The client cannot tell whether its request took effect.", "客户端无法知道请求是否已经生效。"],
+    }),
+  clock({ name, figures }) {
+    const jump = Number(figures["jumpUs"] ?? 0);
+    if (jump === 0) return { title: [`The clock of ${name} was changed.`, `${name} 的时钟已改变。`] };
+    return {
+      title: [
+        `${name}’s clock jumps ${jump > 0 ? "forward" : "back"} by ${seconds(jump)} s.`,
+        `${name} 的时钟${jump > 0 ? "向前" : "向后"}跳变 ${seconds(jump)} 秒。`,
+      ],
+      text: ["Only its wall clock jumps, not its monotonic clock.", "跳变的只是墙上时钟，单调时钟不受影响。"],
+      rank: "fault",
+    };
+  },
   "settings-changed"({ byUser, figures: { broken, preVote, checkQuorum } }) {
     const [[vote, voteZh], [check, checkZh]] = [onOrOff(preVote), onOrOff(checkQuorum)];
     return {

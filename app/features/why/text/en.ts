@@ -140,6 +140,11 @@ export const EN = {
       `It ${also ? "also " : ""}needs some of these faults, but no single one: ${list}.`,
     incomplete: "The run is too long, or has too many faults, to check them all.",
     at: (fault: string, time: string) => `${fault} (${time})`,
+    delay: (who: string, span: string | null, time: string) =>
+      `${who}’s request delayed${span === null ? "" : ` by ${span}`} (at ${time})`,
+    lostReply: (who: string, time: string) => `a reply to ${who} lost (at ${time})`,
+    jump: (who: string, span: string, isForward: boolean, time: string) =>
+      `${who}’s clock set ${isForward ? "forward" : "back"} by ${span} (at ${time})`,
     separator: ", ",
   },
   because: (rule: string) => `Because ${rule}.`,

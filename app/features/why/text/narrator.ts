@@ -99,7 +99,7 @@ export class Narrator {
     if (typeof checked === "string") return faults[checked];
     const { needed, redundant, isComplete, commands } = checked;
     const list = (indexes: readonly number[]): string =>
-      indexes.map((index) => this.#faultText(index, present(commands[index], "a command"))).join(faults.separator);
+      indexes.map((index) => this.#faultText(index, commands)).join(faults.separator);
     const sentences = [
       needed.length > 0 && faults.needed(list(needed), needed.length),
       redundant.length > 0 && faults.redundant(list(redundant), needed.length > 0),
@@ -108,13 +108,26 @@ export class Narrator {
     return sentences.filter(Boolean).join(" ") || faults.none;
   }
 
-  #faultText(index: number, { at, command }: Recorded): string {
+  #faultText(index: number, commands: readonly Recorded[]): string {
+    const { at, command } = present(commands[index], "a command");
     const [from = 0, to = Infinity] = this.#reader.chart.commands.slice(index, index + 2);
     const note = this.#reader.faults.find((one) => one.at === at && from <= one.event && one.event < to);
     const who = "client" in command ? command.client : "process" in command ? command.process : null;
     const title = `${this.name(this.#reader.laneOf(who))} ${this.#language.text(`command.${command.type}`)}`.trim();
     const isNamed = note !== undefined && this.#language.find(`fault.${note.what}`) != null;
-    return this.strings.faults.at(isNamed ? this.fault(note) : title, this.instant(at, 1).replace(" ", "\u00a0"));
+    const { faults } = this.strings;
+    const time = this.instant(at, 1).replace(" ", "\u00a0");
+    const name = this.name(this.#reader.laneOf(note?.process ?? who));
+    if (command.type === "clock" && command.jumpUs !== 0)
+      return faults.jump(name, this.span(Math.abs(command.jumpUs)), command.jumpUs > 0, time);
+    if (command.type === "hold" && note?.what === "request-delayed") {
+      const end = commands
+        .slice(index)
+        .find(({ command: later }) => later.type === "release" && later.message === command.message);
+      return faults.delay(name, end ? this.span(end.at - at) : null, time);
+    }
+    if (note?.what === "reply-lost") return faults.lostReply(name, time);
+    return faults.at(isNamed ? this.fault(note) : title, time);
   }
 
   #describeRule({ figures }: Note): string {

@@ -26,10 +26,10 @@ import { Inspector } from "./inspector.tsx";
 import type { LineNote } from "./marks.ts";
 import { CODE_MESSAGES } from "./messages.ts";
 import { clientMarksOf, errorNotes, mistakeNote } from "./notes.ts";
-import { play } from "./start.ts";
 import { Toolbar } from "./toolbar.tsx";
 import { type Program, useProgram } from "./use-program.ts";
 import { VerdictStrip } from "./verdict-strip.tsx";
+import { watchRun } from "./watch.ts";
 
 interface Props {
   /** That of the run on screen. */
@@ -89,8 +89,10 @@ export default function CodeSandbox({ source, panels, onCard, onBack }: Props) {
 }
 
 async function watch(player: LivePlayback, found: FoundMistake | FoundLimit): Promise<void> {
-  const { recording } = await repeatTrial(found.run.trial, undefined);
-  await play(player, recording.spec, recording.commands);
+  const run = await repeatTrial(found.run.trial, undefined);
+  const moment = "line" in found ? { ...found, at: found.damage?.at ?? found.at } : run.failures[0];
+  if (moment === undefined) return;
+  await watchRun(player, run, { at: moment.at, client: run.injected[0]?.fault.client ?? moment.client });
 }
 
 interface WorkbenchProps {

@@ -3,7 +3,7 @@ import { defineMessages } from "../../../i18n/messages.ts";
 import type { StartingId } from "./start.ts";
 
 const EN = {
-  title: "Edit this lock",
+  title: "Write your own lock",
   editor: "Lock program. F9 sets a breakpoint.",
   startFrom: "Start from",
   edited: "Your code",
@@ -55,7 +55,7 @@ const EN = {
 };
 
 const ZH: typeof EN = {
-  title: "编辑这把锁",
+  title: "编写自己的锁",
   editor: "锁程序。按 F9 设置断点。",
   startFrom: "起点",
   edited: "你的代码",

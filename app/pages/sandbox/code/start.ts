@@ -1,5 +1,5 @@
 /** Starts runs of a user's program in the sandbox. */
-import { present, type Recorded, type RunSpec } from "../../../../engine/index.ts";
+import { present, type RunSpec } from "../../../../engine/index.ts";
 import { backingSystemOf, type LabConfig } from "../../../../engine/lab-stories.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { prepareProgram } from "../../search/program.ts";
@@ -34,8 +34,8 @@ export function nearestTo({ system, variant }: LabConfig): StartingId {
   return "etcd-buggy";
 }
 
-export async function play(player: LivePlayback, spec: RunSpec, commands?: readonly Recorded[]): Promise<void> {
-  if (!(await player.restart(spec, commands))) return;
+export async function play(player: LivePlayback, spec: RunSpec): Promise<void> {
+  if (!(await player.restart(spec))) return;
   // No client moves during the servers' warm-up.
   await player.runTo(spec.config.lab?.warmUp ?? 0);
   player.play();

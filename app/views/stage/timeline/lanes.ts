@@ -55,7 +55,7 @@ function abbreviate(name: string): string {
   return name.length > 7 ? `${name.slice(0, 4)}…${name.slice(-2).trim()}` : name;
 }
 
-/** One lane for all servers: which one leads, what they do while none does, and a cross at each crash. */
+/** One lane for all servers: which one leads, what they do while none does, and a cross at each fault. */
 export function clusterLane(source: BandSource): TimelineLane {
   const { servers } = source.account;
   const bands = servers.flatMap((id) => processBands(source, id)).sort((a, b) => a.from - b.from);
@@ -74,11 +74,13 @@ export function clusterLane(source: BandSource): TimelineLane {
       leads.includes(band) ? band : { ...band, to: Math.min(band.to, all[i + 1]?.from ?? band.to) },
     )
     .filter(({ from, to }) => from < to);
-  const crashes = bands.flatMap(({ kind, from }) => (kind === "down" ? markAt(kind, from) : []));
+  const faults = bands.flatMap(({ kind, from, label }) =>
+    ["down", "isolated", "failure"].includes(kind) ? markAt(kind === "down" ? kind : "failure", from, label) : [],
+  );
   return {
     of: "cluster",
     name: servers.length > 1 ? `n1–${servers.length}` : "n1",
-    bands: [...roles, ...crashes],
+    bands: [...roles, ...faults],
     main: false,
   };
 }

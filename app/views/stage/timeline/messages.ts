@@ -29,6 +29,7 @@ const EN = {
     isolated: "isolated",
     partitioned: "partitioned",
     cut: "link cut",
+    delayed: "request delayed",
     "other-lock": "holds another lock",
     waiting: "waits",
     working: "works",
@@ -49,9 +50,11 @@ const EN = {
     overwritten: "overwritten",
     forgotten: "lost by the servers",
   },
-  /** The events of real clients that are marked. */
+  /** The events that are marked on their process's lane. */
   events: {
     "outside-reply-dropped": "reply lost",
+    "reply-lost": "reply lost",
+    clock: "clock changed",
     "outside-stuck": "no lease",
     "outside-write": "stale write",
   } as Readonly<Record<string, string>>,
@@ -85,6 +88,7 @@ const ZH: typeof EN = {
     isolated: "被隔离",
     partitioned: "被分区",
     cut: "链路断开",
+    delayed: "请求延迟",
     "other-lock": "持有另一把锁",
     waiting: "等待",
     working: "工作中",
@@ -105,7 +109,13 @@ const ZH: typeof EN = {
     overwritten: "被覆盖",
     forgotten: "服务器已丢失",
   },
-  events: { "outside-reply-dropped": "响应丢失", "outside-stuck": "无租约", "outside-write": "过期写入" },
+  events: {
+    "outside-reply-dropped": "响应丢失",
+    "reply-lost": "响应丢失",
+    clock: "时钟改变",
+    "outside-stuck": "无租约",
+    "outside-write": "过期写入",
+  },
 };
 
 export const LANE_MESSAGES = defineMessages({ en: EN, zh: ZH });

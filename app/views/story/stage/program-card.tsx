@@ -79,7 +79,8 @@ function WritePath({ program: { id, samples }, token }: Pick<Props, "program"> &
             <path d={refused ? "m8 4.5 8 8m0-8-8 8" : "m2 2.5 10 7.5 10-7.5"} />
           </svg>
           <b>
-            {token === null ? strings.update(clientName(id)) : strings.token(token)} {refused ? strings.refused : null}
+            {token === null ? strings[sent?.isRead ? "readBy" : "update"](clientName(id)) : strings.token(token)}{" "}
+            {refused ? strings.refused : null}
           </b>
         </span>
       ) : null}
