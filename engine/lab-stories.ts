@@ -63,7 +63,7 @@ export {
 } from "./labs/config.ts";
 export { withCounterLines } from "./labs/listings/counter.ts";
 export { switchedOffIn } from "./labs/listings/switched-off.ts";
-export { ADDRESS, type LabSource, lineOfStep, type Untested } from "./labs/own/source.ts";
+export { isVariableName, type LabSource, lineOfStep, type Untested } from "./labs/own/source.ts";
 export { LIBRARIES, librariesIn } from "./systems/all/libraries.ts";
 export { lineKey } from "./labs/threads.ts";
 export { refusalOf } from "./verify/search/report-card.ts";

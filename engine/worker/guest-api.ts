@@ -8,6 +8,7 @@ export interface GuestCore {
   /** As base64. */
   readonly wasm: string;
   readonly main: string;
+  readonly extras: Readonly<Record<string, string>>;
   readonly versions: GuestEngine["runtime"];
 }
 

@@ -1,12 +1,12 @@
 import { clientName, type LabClientView } from "../../../engine/index.ts";
-import { ADDRESS, declarationOf } from "../../../engine/lab-stories.ts";
+import { isVariableName, declarationOf } from "../../../engine/lab-stories.ts";
 import { linesOf } from "./position.ts";
 import { valueText } from "./value-text.ts";
 
 /** A client's variables, with the queue as it last read it if its pseudo-code has that variable. */
 export function variablesOf({ program, variables: raw, listed }: LabClientView): LabClientView["variables"] {
   const variables = raw
-    .filter(({ name }) => name !== ADDRESS)
+    .filter(({ name }) => isVariableName(name))
     .map(({ name, value }) => ({ name, value: valueText(value) }));
   // A user's program has many, and the latest matter most.
   if (declarationOf(program)?.lock.takesSource) return variables.toReversed();

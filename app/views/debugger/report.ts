@@ -1,6 +1,6 @@
 /** What a debugger action did, as data that `sentenceOf` puts into words. */
 import { clientName, type LabClientView, type LabView, type ResourceWrite } from "../../../engine/index.ts";
-import { ADDRESS, type ListingLine, mainThreadOf, STEP_SPAN, verdictOf } from "../../../engine/lab-stories.ts";
+import { isVariableName, type ListingLine, mainThreadOf, STEP_SPAN, verdictOf } from "../../../engine/lab-stories.ts";
 import type { LineMessages } from "./line-messages.ts";
 import type { DebuggerMessages } from "./messages.ts";
 import type { Status } from "./position.ts";
@@ -48,7 +48,7 @@ export function reportOfLine(
     sentence: marked?.sentence,
     verdict: marked === undefined ? null : verdictOf(marked, main),
     changed: client.variables
-      .filter(({ name, value }) => known.get(name) !== value && name !== ADDRESS)
+      .filter(({ name, value }) => known.get(name) !== value && isVariableName(name))
       .map(({ name, value }) => ({ name, value: valueText(value) })),
     write,
     queue: lab?.queue.map((place) => (place.client === null ? "?" : clientName(place.client))) ?? [],

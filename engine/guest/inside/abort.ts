@@ -1,16 +1,20 @@
 /** `AbortController` and `AbortSignal`, which QuickJS lacks. */
+import { DOMException, Event, EventTarget } from "./node/events.ts";
 import { timers } from "./timers.ts";
 
-type Listener = (event: { type: "abort"; target: AbortSignal }) => void;
-const named = (name: string, message: string): Error => Object.assign(new Error(message), { name });
+const named = (name: string, message: string): Error => new DOMException(message, name);
 const ABORT = Symbol("abort");
 
 /** Not frozen: `redlock` assigns `signal.error`. */
-export class AbortSignal {
+export class AbortSignal extends EventTarget {
   aborted = false;
   reason: unknown;
-  onabort: Listener | null = null;
-  readonly #listeners = new Set<Listener>();
+  onabort: ((event: Event) => void) | null = null;
+
+  constructor() {
+    super();
+    this.addEventListener("abort", (event) => this.onabort?.(event));
+  }
 
   static abort(reason?: unknown): AbortSignal {
     const controller = new AbortController();
@@ -33,14 +37,6 @@ export class AbortSignal {
     return signal;
   }
 
-  addEventListener(_: "abort", listener: Listener): void {
-    this.#listeners.add(listener);
-  }
-
-  removeEventListener(_: "abort", listener: Listener): void {
-    this.#listeners.delete(listener);
-  }
-
   throwIfAborted(): void {
     if (this.aborted) throw this.reason;
   }
@@ -49,7 +45,7 @@ export class AbortSignal {
     if (this.aborted) return;
     this.aborted = true;
     this.reason = reason;
-    for (const listener of [this.onabort, ...this.#listeners]) listener?.({ type: "abort", target: this });
+    this.dispatchEvent(new Event("abort"));
   }
 }
 

@@ -1,6 +1,6 @@
 /** `lockstep/lab`. Its published types document it. */
 import type * as Published from "../../../bin/lab.mjs";
-import { bound, emit, expect, forget, state } from "./kernel.ts";
+import { bound, emit, expect, forget, type Section, state } from "./kernel.ts";
 import { delay, tally } from "./timers.ts";
 
 interface Answer {
@@ -14,6 +14,10 @@ const asked = new Map<number, (answer: Answer | null) => void>();
 let connection: number | null = null;
 let count = 0;
 let enteredAt = 0;
+let openSections = 0;
+
+const openAround = (section: Section | null): number =>
+  section === null ? 0 : Number(section.isOpen) + openAround(section.parent);
 
 function connect(): number {
   const id = expect<"connected" | "received" | "closed">((input) => {
@@ -71,22 +75,28 @@ export const lab: typeof Published = {
   async critical<T>(section: () => T, signal?: Published.Signal): Promise<Awaited<T>> {
     if (typeof section !== "function") throw new TypeError("critical needs a function: critical(async () => { … })");
     if (signal?.aborted) throw signal.reason;
-    let isInside = true;
+    const depth = openAround(state.section);
+    const isSecond = openSections > depth;
+    const own: Section = { parent: depth > 0 ? state.section : null, isOpen: true };
+    openSections += 1;
     const leave = (): void => {
-      if (isInside) emit({ type: "leave" }, 0);
-      isInside = false;
+      if (!own.isOpen) return;
+      own.isOpen = false;
+      openSections -= 1;
+      emit({ type: "leave" }, 0);
     };
     enteredAt = state.mono;
     signal?.addEventListener("abort", leave);
     try {
       await new Promise((resolve) => {
         const id = expect<"due">(() => resolve(forget(id)));
-        emit({ type: "enter", id });
+        emit({ type: "enter", id, isSecond });
       });
       const { timers } = tally;
+      state.section = own;
       const result = await section();
       // A section that takes no time could hardly overlap another, whatever the lock does.
-      if (tally.timers === timers && isInside) await work();
+      if (tally.timers === timers && own.isOpen) await work();
       return result;
     } finally {
       leave();

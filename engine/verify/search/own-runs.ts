@@ -3,6 +3,7 @@ import { HOUR, type Micros, SECOND } from "../../base/units.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import type { LabEvent } from "../../labs/events.ts";
 import { LabFold, WHOLE_HISTORY } from "../../labs/fold/fold.ts";
+import { OWN_CLIENTS_MAX } from "../../labs/own/source.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -51,6 +52,10 @@ class Probe {
     simulation.runUntil(this.#lab.warmUp + until, () => this.hasEnded || simulation.sim.n > EVENTS_MAX || stop());
   }
 
+  get events(): readonly TraceEvent[] {
+    return this.#events;
+  }
+
   result(): OwnRun {
     const [events, hasEnded] = [this.#events, this.hasEnded];
     const failure = events.map(({ event }) => event).find((event) => event.type === "program-failed");
@@ -86,4 +91,29 @@ export function runBehindHolder(registry: SystemRegistry, lab: LabConfig, arriva
   });
   probe.run(arrival + patience, () => entries.includes(RIVAL as ProcessId));
   return probe.result();
+}
+
+/** Clients arrive `gap` apart, and each is paused for ever as it enters. `admitted` counts them until one has to wait. */
+export function runCrowd(
+  registry: SystemRegistry,
+  lab: LabConfig,
+  gap: Micros,
+): Pick<OwnRun, "events"> & { readonly admitted: number } {
+  const starts = Array.from({ length: OWN_CLIENTS_MAX }, (_, i) => i * gap);
+  const probe = new Probe(registry, lab, starts);
+  const { simulation, entries } = probe;
+  simulation.injector.acceptsPermanent = true;
+  let admitted = 0;
+  for (const [i, start] of starts.entries()) {
+    probe.run(start + gap, () => entries.length > i);
+    const process = entries[i];
+    if (!process) break;
+    admitted += 1;
+    simulation.injector.inject({
+      trigger: { on: "time", at: simulation.now },
+      action: { do: "each", target: { process }, command: { type: "pause" } },
+    });
+  }
+  if (admitted > 1) simulation.runUntil(lab.warmUp + (starts.length + 2) * gap, () => simulation.sim.n > EVENTS_MAX);
+  return { events: probe.events, admitted };
 }

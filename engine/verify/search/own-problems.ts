@@ -1,0 +1,86 @@
+/** Why a user's program cannot be judged, as the small runs show it. */
+import { MS, SECOND } from "../../base/units.ts";
+import type { LabConfig } from "../../labs/config.ts";
+import { ADDRESS, ERROR_REPLY, lineOfStep, OWN_CLIENTS_MAX, UNSET, type Untested } from "../../labs/own/source.ts";
+import type { SystemRegistry } from "../../scenario/registry.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import { LONE_RUN_MAX, type OwnRun, ROUNDS_MAX, runCrowd } from "./own-runs.ts";
+
+const LOGS_MAX = 5;
+
+const valuesIn = (events: readonly TraceEvent[], name: string): string[] =>
+  events.flatMap(({ event }) => (event.type === "program-knows" && event.name === name && event.value) || []);
+
+const isServerRequest = ({ event }: TraceEvent): boolean =>
+  event.type === "program-step" && event.waits === "answer" && !/ (read|write)$/.test(event.step ?? "");
+
+/** @param runs the runs of a client without a rival */
+export function problemIn(registry: SystemRegistry, lab: LabConfig, runs: readonly OwnRun[]): Untested | undefined {
+  const problem = runs.map(loneProblemIn).find((one) => one !== undefined);
+  const events = runs.flatMap((run) => run.events);
+  if (events.some(isServerRequest)) return problem ?? semaphoreIn(registry, lab, runs);
+  if (runs.some(({ failure }) => failure?.isRefusal)) return problem;
+  const unset = valuesIn(events, UNSET);
+  const { untested, line } = problem ?? {
+    untested: "The program contacts no server, so there is no lock to test.",
+    line: 0,
+  };
+  // A program that connects and then takes no lock is judged, and fails.
+  if (unset[0] === undefined) return valuesIn(events, ADDRESS).length > 0 ? problem : { untested, line };
+  const names = [...new Set(unset.map(withoutLine))];
+  return {
+    untested: `${untested.replace(/\.?$/, ".")} It read environment variables that are unset here: ${names.join(", ")}. Set them at the top of the program, as in process.env.${names[0]} = "…";`,
+    line: line || (lineOfStep(unset[0]) ?? 0),
+  };
+}
+
+const withoutLine = (value: string): string => value.replace(/^\d+ /, "");
+
+function loneProblemIn({ failure, hasEnded, history: { believed }, events }: OwnRun): Untested | undefined {
+  const rejected = believed.length > 0 || failure?.isRefusal ? undefined : errorReplyIn(events, failure?.error);
+  if (rejected !== undefined) return rejected;
+  if (failure !== undefined) return { untested: failure.error, line: failure.line ?? 0 };
+  const last = events.map(({ event }) => (event.type === "program-step" ? event.step : null)).findLast(Boolean);
+  const line = lineOfStep(last ?? "") ?? 0;
+  const within = `within ${LONE_RUN_MAX / SECOND} s, although it has no rival`;
+  if (believed.length === 0)
+    return hasEnded
+      ? {
+          untested: "The program never calls critical() from lockstep/lab, so nothing shows who holds the lock.",
+          line: 0,
+        }
+      : { untested: `The client does not call critical() ${within}.`, line };
+  const left = believed.at(-1)?.to ?? Infinity;
+  if (believed.length > ROUNDS_MAX)
+    return { untested: `The client must return after at most ${ROUNDS_MAX} critical sections.`, line };
+  return hasEnded || left < LONE_RUN_MAX / 2 ? undefined : { untested: `The client does not return ${within}.`, line };
+}
+
+function errorReplyIn(events: readonly TraceEvent[], thrown?: string): Untested | undefined {
+  const reply = valuesIn(events, ERROR_REPLY)[0];
+  if (reply === undefined || thrown?.includes(withoutLine(reply))) return undefined;
+  const logs = [...new Set(valuesIn(events, "console.log"))].slice(-LOGS_MAX);
+  const sentences = [`The program never calls critical() after the server's error reply "${withoutLine(reply)}".`];
+  if (logs.length > 0) sentences.push(`It logged "${logs.join('", "')}".`);
+  if (thrown !== undefined) sentences.push(`It ended with "${thrown}".`);
+  return { untested: sentences.join(" "), line: lineOfStep(reply) ?? 0 };
+}
+
+/** A semaphore admits the first few clients and refuses the rest. A program that admits them all is a broken lock. */
+function semaphoreIn(registry: SystemRegistry, lab: LabConfig, runs: readonly OwnRun[]): Untested | undefined {
+  const entry = Math.max(...runs.map(({ history }) => (history.believed[0]?.from ?? 0) - lab.warmUp));
+  const { admitted, events } = runCrowd(registry, lab, entry + 20 * MS);
+  if (admitted < 2) return undefined;
+  const entries = events.filter(({ event }) => event.type === "lock-believes" && event.holds);
+  const askers = new Set(events.filter(isServerRequest).map(({ process }) => process));
+  // No run has enough clients to exhaust a larger semaphore, so only the library's class shows it.
+  const isSemaphore =
+    admitted === OWN_CLIENTS_MAX
+      ? /["']redis-semaphore["'][^]*\bnew [\w.]*Semaphore\((?![^,]*,[^,]*,\s*1\s*[,)])/.test(lab.source?.text ?? "")
+      : entries.length === admitted && askers.size === OWN_CLIENTS_MAX;
+  if (!isSemaphore) return undefined;
+  return {
+    untested: `The program is a semaphore: it admits ${admitted} of ${OWN_CLIENTS_MAX} clients at once. Only locks with one holder are judged, so set its limit to 1.`,
+    line: 0,
+  };
+}
