@@ -4,6 +4,7 @@ export type Micros = number;
 export const MS: Micros = 1_000;
 export const SECOND: Micros = 1_000_000;
 export const HOUR: Micros = 3_600_000_000;
+export const WEEK: Micros = 604_800_000_000;
 
 /** Probabilities and clock drift are in millionths. */
 export const MILLION = 1_000_000;

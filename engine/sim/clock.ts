@@ -17,6 +17,8 @@ export interface ClockState {
   /** Total time spent paused, on this clock. */
   readonly paused: Micros;
   readonly pausedSince: Micros | null;
+  /** Awake time stands still until this monotonic time. `paused` already includes the whole skip. */
+  readonly skipsUntil?: Micros;
 }
 
 export class ProcessClock {
@@ -33,12 +35,12 @@ export class ProcessClock {
 
   /** Returns the same object on every call, to avoid allocation. */
   stamp(at: Micros): Stamp {
-    const { paused, wallOffset } = this.#state;
+    const { paused, wallOffset, skipsUntil = 0 } = this.#state;
     const mono = this.mono(at);
     const stamp = this.#stamp;
     stamp.mono = mono;
     stamp.wall = mono + wallOffset;
-    stamp.awake = mono - paused;
+    stamp.awake = Math.max(mono, skipsUntil) - paused;
     return stamp;
   }
 
@@ -66,15 +68,30 @@ export class ProcessClock {
     this.#state = { ...this.#state, wallOffset: this.#state.wallOffset + by };
   }
 
+  /** Stops awake time between two virtual instants. */
+  skip(at: Micros, until: Micros): void {
+    const skipsUntil = this.#afterSkip(until);
+    this.#state = { ...this.#state, skipsUntil, paused: this.#state.paused + skipsUntil - this.#afterSkip(at) };
+  }
+
+  isSkipping(at: Micros): boolean {
+    const { skipsUntil } = this.#state;
+    return skipsUntil !== undefined && this.mono(at) < skipsUntil;
+  }
+
+  #afterSkip(at: Micros): Micros {
+    return Math.max(this.mono(at), this.#state.skipsUntil ?? 0);
+  }
+
   pause(at: Micros): void {
-    this.#state = { ...this.#state, pausedSince: this.mono(at) };
+    this.#state = { ...this.#state, pausedSince: this.#afterSkip(at) };
   }
 
   resume(at: Micros): void {
     const { paused, pausedSince } = this.#state;
     this.#state = {
       ...this.#state,
-      paused: paused + this.mono(at) - (pausedSince ?? this.mono(at)),
+      paused: paused + this.#afterSkip(at) - (pausedSince ?? this.#afterSkip(at)),
       pausedSince: null,
     };
   }

@@ -104,7 +104,10 @@ export class Machines {
       proc.wakeAt = NEVER;
       return;
     }
-    proc.wakeAt = Math.max(this.#core.now, proc.clock.instantOf(awake));
+    const { now } = this.#core;
+    // As after a pause, the process wakes when a skip ends, since only it knows which timers have expired.
+    const due = proc.clock.isSkipping(now) ? proc.clock.stamp(now).awake : awake;
+    proc.wakeAt = Math.max(now, proc.clock.instantOf(due));
     if (proc.wakeAt < proc.wakeQueuedAt) this.#queueWake(proc);
   }
 

@@ -123,6 +123,17 @@ export class Simulator {
     return NEVER;
   }
 
+  /** Whether only timers are pending: no message is on its way, and no fsync is running. */
+  get isQuiet(): boolean {
+    return this.#core.queue.data.every(({ live, kind }) => !live || kind === "wake");
+  }
+
+  /** The deadlines that the process last listed, on its monotonic clock. They are kept only in a traced run. */
+  timersOf(id: ProcessId): Micros[] {
+    const { others } = this.#core.processOf(id).timers.state();
+    return others.map(({ endsAt }) => endsAt);
+  }
+
   get settings(): RaftSettings {
     return this.#core.settings;
   }

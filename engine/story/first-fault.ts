@@ -15,6 +15,7 @@ const ROUTINE: ReadonlySet<Command["type"]> = new Set([
   "fence",
   "hold-back",
   "step-client",
+  "skip",
 ]);
 
 function isFault(command: Command): boolean {

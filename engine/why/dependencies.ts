@@ -28,6 +28,7 @@ const HARMLESS: ReadonlySet<Command["type"]> = new Set([
   "console",
   "outside",
   "step-client",
+  "skip",
   "fence",
   "snapshot",
   "membership",

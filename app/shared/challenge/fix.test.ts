@@ -105,6 +105,11 @@ it("a second read may be added to a fenced counter, but does not replace its tok
   );
 });
 
+it("an expiry of an hour is an expiry", { timeout: 120_000 }, () => {
+  const challenge = CHALLENGES.get("no-expiry")!;
+  expect(outcomeOf(challenge, edited(startOf(challenge), ['"NX"', '"EX", 3600, "NX"']))).toBe("solved");
+});
+
 describe("a correct lock does not win if its program", { timeout: 120_000 }, () => {
   const challenge = CHALLENGES.get("no-expiry")!;
   const FIRST = "const redis = new Redis();";

@@ -13,7 +13,7 @@ import {
   type RunLimits,
 } from "../../../engine/index.ts";
 import type { Speed } from "../speed.ts";
-import { AnnotationSchema, AT_MAX_US } from "./annotation-schema.ts";
+import { AnnotationSchema, AT_MAX_US, OWN_AT_MAX_US } from "./annotation-schema.ts";
 import { FIRST_RECIPE } from "./fragment.ts";
 import { SeedSchema, SpeedSchema, StorySchema } from "../url/ranges.ts";
 import { ConfigSchema } from "./schema.ts";
@@ -60,8 +60,14 @@ const ViewSchema = v.strictObject({
   story: v.optional(StorySchema),
 });
 
+const WithSource = v.object({ config: v.object({ lab: v.object({ source: v.object({}) }) }) });
+
 export function bodySchema(limits: RunLimits): v.GenericSchema<unknown, LinkBody> {
-  const moment = { at: integer(0, AT_MAX_US), n: integer(0, limits.events) };
+  return v.lazy((body) => bodyUpTo(limits, v.is(WithSource, body) ? OWN_AT_MAX_US : AT_MAX_US));
+}
+
+function bodyUpTo(limits: RunLimits, atMax: number): v.GenericSchema<unknown, LinkBody> {
+  const moment = { at: integer(0, atMax), n: integer(0, limits.events) };
   const after = integer(0, limits.commands);
   const kind = v.pipe(v.string(), v.maxLength(60));
   const mark = v.strictObject({ from: Id, to: Id, kind, after, count: integer(1, Number.MAX_SAFE_INTEGER) });

@@ -3,8 +3,8 @@
  * small run whose arrivals are timed around one request of the holder. Probes are the first jobs of a search.
  */
 import { present } from "../../base/assert.ts";
-import { HOUR, type Micros, SECOND } from "../../base/units.ts";
-import { clientIds, type LabClientSpec, type LabConfig, paramsOf } from "../../labs/config.ts";
+import { type Micros, SECOND } from "../../base/units.ts";
+import { clientIds, type LabClientSpec, type LabConfig, paramsOf, timeLimitsOf } from "../../labs/config.ts";
 import type { RunSpec } from "../../scenario/config.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import { LabExecution } from "./lab-execution.ts";
@@ -157,12 +157,17 @@ export class Probes {
 
   #client(start: Micros, length = this.#work): LabClientSpec {
     const model = this.#lab.clients[this.#model];
-    const work = this.#lab.source?.hasFixedWork ? this.#work : Math.min(HOUR, Math.round(length));
+    const work = this.#lab.source?.hasFixedWork
+      ? this.#work
+      : Math.min(timeLimitsOf(this.#lab).work, Math.round(length));
     return { ...model, startAt: Math.round(start), params: { ...model?.params, work } };
   }
 
   #specOf(clients: readonly LabClientSpec[]): ReturnType<typeof withLab> {
-    return withLab(this.#spec, { ...this.#lab, clients: clients.filter(({ startAt }) => startAt <= HOUR) });
+    return withLab(this.#spec, {
+      ...this.#lab,
+      clients: clients.filter(({ startAt }) => startAt <= timeLimitsOf(this.#lab).startAt),
+    });
   }
 
   #open(spec: RunSpec, recordsVisits = false): LabExecution {

@@ -1,5 +1,5 @@
 /** The times of a fault search. They derive from the lab's TTL and work, so that any settings are searched alike. */
-import { HOUR, type Micros, MS, SECOND } from "../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { goalOf } from "../../labs/catalog.ts";
 import { type LabConfig, paramsOf } from "../../labs/config.ts";
 
@@ -15,7 +15,7 @@ export interface LabTiming {
   readonly medium: Micros;
   /** The lease expires, and the next holder finishes. */
   readonly long: Micros;
-  /** The size of a clock jump, which the simulator limits to an hour. */
+  /** The size of a clock jump. */
   readonly jump: Micros;
   /** One turn, the leases that dead clients left, and recovery. */
   readonly turnBound: Micros;
@@ -33,7 +33,7 @@ export function timingOf(lab: LabConfig): LabTiming {
     short: roundUp(ttl / 3),
     medium,
     long: roundUp(Math.max(2 * ttl, medium + retry + work)),
-    jump: Math.min(HOUR, medium),
+    jump: medium,
     turnBound,
     progressBound: goalOf(lab.system) === "listing" ? Math.max(RECOVERY, 2 * largest("beatEvery")) : turnBound,
   };

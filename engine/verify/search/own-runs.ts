@@ -1,6 +1,6 @@
 /** The small runs in which a user's program is measured: a client alone, and a rival against a stopped holder. */
-import { HOUR, type Micros, SECOND } from "../../base/units.ts";
-import type { LabConfig } from "../../labs/config.ts";
+import { type Micros, SECOND } from "../../base/units.ts";
+import { type LabConfig, OWN_TIME_LIMITS } from "../../labs/config.ts";
 import type { LabEvent } from "../../labs/events.ts";
 import { LabFold, WHOLE_HISTORY } from "../../labs/fold/fold.ts";
 import { OWN_CLIENTS_MAX } from "../../labs/own/source.ts";
@@ -10,6 +10,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { LabView } from "../../trace/lab-view.ts";
 import { Simulation } from "../simulation.ts";
+import { IdleSkipper } from "./lab-idle.ts";
 import { FINAL_STATES } from "./lab-verdicts.ts";
 
 /** Without its work, a lone client must have returned by then. */
@@ -29,6 +30,7 @@ export interface OwnRun {
 class Probe {
   readonly simulation: Simulation;
   readonly #lab: LabConfig;
+  readonly #idle: IdleSkipper;
   readonly #events: TraceEvent[] = [];
   /** The clients that have entered a section, once for each. */
   readonly entries: (ProcessId | null)[] = [];
@@ -36,9 +38,11 @@ class Probe {
 
   constructor(registry: SystemRegistry, base: LabConfig, starts: readonly Micros[]) {
     this.#lab = { ...base, clients: starts.map((startAt) => ({ startAt })) };
+    this.#idle = new IdleSkipper(this.#lab);
     const listener = (traced: TraceEvent): void => {
       const { event, process } = traced;
       this.#events.push({ ...traced });
+      this.#idle.add(traced);
       if (event.type === "lock-believes" && event.holds) this.entries.push(process);
       this.hasEnded ||= event.type === "program-state" && FINAL_STATES.has(event.state);
     };
@@ -49,7 +53,11 @@ class Probe {
   /** @param until relative to the start of the lab */
   run(until: Micros, stop: () => boolean): void {
     const { simulation } = this;
-    simulation.runUntil(this.#lab.warmUp + until, () => this.hasEnded || simulation.sim.n > EVENTS_MAX || stop());
+    this.#idle.runUntil(
+      simulation,
+      this.#lab.warmUp + until,
+      () => this.hasEnded || simulation.sim.n > EVENTS_MAX || stop(),
+    );
   }
 
   get events(): readonly TraceEvent[] {
@@ -72,7 +80,7 @@ export function historyOf(lab: LabConfig, events: readonly TraceEvent[]): LabVie
 
 /** @param client 0 or 1 */
 export function runAlone(registry: SystemRegistry, lab: LabConfig, client: number): OwnRun {
-  const probe = new Probe(registry, lab, client === 0 ? [0] : [HOUR, 0]);
+  const probe = new Probe(registry, lab, client === 0 ? [0] : [OWN_TIME_LIMITS.startAt, 0]);
   probe.run(LONE_RUN_MAX + lab.params.rounds * lab.params.work, () => probe.entries.length > ROUNDS_MAX);
   // The release may still be on its way.
   if (probe.hasEnded) probe.simulation.runUntil(probe.simulation.now + SECOND);

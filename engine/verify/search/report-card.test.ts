@@ -47,6 +47,10 @@ it("a refused run leaves its cell untested", () => {
 
 it("a job that has not run keeps its cell from holding", () => {
   expect(cellAfter([[PASSED], undefined])).toMatchObject({ verdict: "not-tested", reason: "unfinished" });
+  expect(cellAfter([[PASSED], [{ ...PASSED, isTooLong: true }]])).toMatchObject({
+    verdict: "not-tested",
+    reason: "unfinished",
+  });
   expect(cellAfter([[PASSED], undefined], true).verdict).toBe("pending");
 });
 
