@@ -37,7 +37,7 @@ test("the runtime loads only with the editor, which marks the line that breaks a
   await expect(page.getByText("C watches B").first()).toBeVisible();
   expect(loaded).toEqual([]);
   await press(page, "Write your own lock");
-  await expect(editor(page)).toContainText(/A(?:’s request)? here .*an increment is lost/, SEARCH);
+  await expect(editor(page)).toContainText("counter.read();A request lacks its fencing token", SEARCH);
   expect(new Set(loaded)).toEqual(new Set(["code-sandbox", "guest-core", "guest-library-etcd3"]));
   await expect(verdicts(page)).toContainText(/Counter stays right. Violated/);
 
@@ -86,7 +86,7 @@ test("a fix clears the card, and a link shows the same card to another reader", 
   await page.goto("/stories/");
   await page.getByRole("link", { name: "Is my lock safe?" }).click();
   await page.getByRole("link", { name: "Edit a lock" }).click();
-  await expect(status(page)).toContainText("Pass the token to counter.read too", SEARCH);
+  await expect(editor(page)).toContainText("Pass the token to every counter.read", SEARCH);
   await editor(page).getByText("read", { exact: true }).dblclick();
   for (const key of ["End", "ArrowLeft", "ArrowLeft"]) await page.keyboard.press(key);
   await page.keyboard.type("token");

@@ -16,7 +16,8 @@ const uncapitalized = (text: string): string => text.charAt(0).toLowerCase() + t
 const codeAt = (source: string, line: number): string =>
   source
     .split(/\r\n?|\n/)
-    [line - 1]?.trim()
+    .find((_, i) => i + 1 === line)
+    ?.trim()
     .slice(0, 200) ?? "";
 
 function placeLines(file: string, source: string, line: number | null, message: string): string[] {

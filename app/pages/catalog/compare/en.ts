@@ -33,7 +33,6 @@ export const COMPARE_EN = {
   faults: "Every fault, on every lock",
   faultsAbout:
     "Each row is a lock’s report card: a search of hundreds of runs for two holders, a wrong counter, or a client that makes no progress. It has the default settings, and fences reads and writes where the lock has tokens. A cell shows the worst of the three verdicts. “Unavoidable” means that a paused holder outlives its lease. A “Known bug” needs something that the search does not try, such as a clock that runs fast, which can break any lock with a lease. “Held” is not a proof. Open a lock to repeat its search and watch the failures.",
-  synchronous: "with synchronous replication",
   noFault: "No fault",
   properties: { "stale-write": "wrong count", overlap: "two holders", "no-progress": "no progress" },
   throws: "the program throws",

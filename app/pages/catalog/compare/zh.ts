@@ -31,7 +31,6 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   faults: "每种故障，每种锁",
   faultsAbout:
     "每一行是一把锁的成绩单：在几百次运行中搜索两个持有者、错误的计数，或者没有进展的客户端。搜索使用默认设置；如果锁有 token，读取和写入都会检查它。每格显示三个结论中最差的一个。“无法避免”指停顿的持有者错过了租约到期。“已知缺陷”需要搜索不会尝试的条件，例如走得太快的时钟，它能破坏任何带租约的锁。“成立”并不是证明。点开一把锁，可以重新搜索并观看故障。",
-  synchronous: "使用同步复制",
   noFault: "无故障",
   properties: { "stale-write": "计数错误", overlap: "两个持有者", "no-progress": "没有进展" },
   throws: "程序抛出异常",
