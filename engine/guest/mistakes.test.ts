@@ -98,6 +98,11 @@ it("the textbook lock has only limits, and only a whole search says so", () => {
   });
 });
 
+it("a restart shows as a limit even if rivals try once, and the section sends no request", () => {
+  const search = searchOf(labOfText(shape("floating-release.js")), { only: ["leader-crash"] });
+  expect(diagnosisOf(resultsOf(search)).limits.map(({ kind }) => kind)).toContain("server-forgot");
+});
+
 it("a lock whose holder the servers do not show names what was not looked for", () => {
   const search = searchOf(labOfText(sample("redis-expiry-in-value.js")), { only: [] });
   expect(diagnosisOf(resultsOf(search)).unchecked).toContain("deletes-other");

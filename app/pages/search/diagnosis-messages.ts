@@ -27,7 +27,7 @@ const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? "" :
 const EN = {
   title: "Diagnosis",
   counts: (mistakes: number, limits: number) =>
-    `${mistakes === 0 ? "No mistake found" : count(mistakes, "mistake")}, ${count(limits, "limit")}`,
+    `${mistakes === 0 ? "No mistake found" : count(mistakes, "mistake")}${limits === 0 ? "" : `, ${count(limits, "limit")}`}`,
   searching: "Looking for mistakes…",
   unfinished: "No verdict: the search is incomplete",
   mistake: "Mistake:",
@@ -143,7 +143,8 @@ const EN = {
 
 const ZH: typeof EN = {
   title: "诊断",
-  counts: (mistakes, limits) => `${mistakes === 0 ? "未发现错误" : `${mistakes} 个错误`}，${limits} 项局限`,
+  counts: (mistakes, limits) =>
+    `${mistakes === 0 ? "未发现错误" : `${mistakes} 个错误`}${limits === 0 ? "" : `，${limits} 项局限`}`,
   searching: "正在查找错误…",
   unfinished: "没有结论：搜索不完整",
   mistake: "错误：",

@@ -56,10 +56,6 @@ const WITHOUT_FENCING = {
     "A holder that is paused past its lease goes on working when it wakes up. Without fencing, nothing stops its write.",
     "停顿到租约过期的持有者，醒来后会继续工作。没有 fencing，就没有什么能挡住它的写入。",
   ],
-  "delayed-request": [
-    "A slow write can arrive after the next holder has begun. Without fencing, nothing refuses it.",
-    "缓慢的写入可能在下一个持有者开始之后才到达。没有 fencing，就没有什么会拒绝它。",
-  ],
 } as const satisfies Recommendation["failures"];
 const REDIS_FAILURES = {
   "delayed-request": [
