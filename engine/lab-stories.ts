@@ -64,6 +64,13 @@ export {
 export { withCounterLines } from "./labs/listings/counter.ts";
 export { switchedOffIn } from "./labs/listings/switched-off.ts";
 export { isVariableName, type LabSource, lineOfStep, type Untested } from "./labs/own/source.ts";
-export { LIBRARIES, librariesIn } from "./systems/all/libraries.ts";
+export {
+  markedRedlock,
+  PACKAGES,
+  packagesIn,
+  REDLOCK_VERSIONS,
+  versionsIn,
+  withRedlock,
+} from "./systems/all/libraries.ts";
 export { lineKey } from "./labs/threads.ts";
 export { refusalOf } from "./verify/search/report-card.ts";

@@ -1,9 +1,9 @@
-/** On a simulated Redis, the stand-in must log the same lines as the real `ioredis` did on a real Redis. */
+/** On a simulated Redis, a client library must log the same lines as it did in Node on a real Redis. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { TraceTestbed } from "../harness/conformance/redis/trace-testbed.ts";
-import { bodyOf, PROGRAMS, recordingOf } from "../harness/own-locks/ioredis-programs.ts";
+import { CLIENT_PROGRAMS, type ClientProgram } from "../harness/own-locks/client-programs.ts";
 import type { ClientCommand } from "../systems/redis/core/protocol.ts";
 import { compile } from "./compile.ts";
 import type { GuestEffect, GuestInput } from "./protocol.ts";
@@ -24,8 +24,8 @@ class Host {
   /** The fault for the next request that contains the word `faulty`. */
   #armed: string | undefined;
 
-  logOf(program: string): string {
-    const guest = runtime.guest(compile(programOf(bodyOf(program, 6_379), 'import Redis from "ioredis";')));
+  logOf({ library, bodyFor }: ClientProgram): string {
+    const guest = runtime.guest(compile(programOf(bodyFor(6_379), `import Redis from "${library}";`)));
     while (this.#now < LIMIT_MS && this.#inputs.length > 0) {
       const { at, input } = present(this.#inputs.shift(), "an input");
       this.#now = at;
@@ -86,15 +86,12 @@ class Host {
     // The testbed does not report that the server has closed a connection.
     if (args[0]?.toLowerCase() === "quit") this.#close(id);
     for (const subscriber of this.#connections) {
-      const message = this.#redis.nextPush(String(subscriber), 0);
-      if (message !== null) this.#send({ type: "received", id: subscriber, data: { type: "push", message } });
+      for (const message of this.#redis.takePushes(String(subscriber)))
+        this.#send({ type: "received", id: subscriber, data: { type: "push", message } });
     }
   }
 }
 
-it.each(Object.entries(PROGRAMS))("%s", (name, program) => {
-  const recorded = readFileSync(recordingOf(name), "utf8");
-  // One difference is known: `subscribe("a", "b")` resolves with the count after the first channel, not the last.
-  const expected = name === "subscriptions are restored" ? recorded.replace(/^2\n/, "1\n") : recorded;
-  expect(new Host().logOf(program)).toBe(expected);
+it.each(CLIENT_PROGRAMS.map((one) => [one.title, one] as const))("%s", (_, program) => {
+  expect(new Host().logOf(program)).toBe(readFileSync(program.recording, "utf8"));
 });

@@ -11,6 +11,7 @@ import { diagnosisOf, MISTAKE_KINDS } from "../../engine/verify/search/diagnosis
 import type { MistakeKind } from "../../engine/verify/search/lab-types.ts";
 import type { OwnOptions } from "../../engine/verify/search/own-lab.ts";
 import type { SearchResults } from "../../engine/verify/search/report-card.ts";
+import { withInstalledRedlock } from "./installed-redlock.ts";
 import { type Report, reportOf } from "./report.ts";
 import { check, type Checked } from "./search.ts";
 import { problemText, reportText } from "./text.ts";
@@ -21,8 +22,8 @@ Runs your lock as competing clients of a simulated Redis or etcd, tries faults a
 and prints its mistakes, the limits of every lock of its kind, and a table of the faults.
 
 FILE is one JavaScript or TypeScript module. Its default export is a client, which calls critical()
-from lockstep/lab while it holds the lock. It may import ioredis, redlock, redis-semaphore or etcd3.
-docs/guides/check-your-lock.md has an example.
+from lockstep/lab while it holds the lock. It may import ioredis, redis, redlock, redis-semaphore,
+etcd3 or pg. docs/guides/check-your-lock.md has an example.
 
   --fail-on WHAT   "violations" (default): a mistake or any violated cell; "mistakes": only a mistake
   --allow KIND     accept a deliberate mistake, such as never-released; repeatable
@@ -97,7 +98,7 @@ async function checkFile(
   let checked: Checked;
   const progress = new Progress(process.stderr);
   try {
-    source = readTextFile(file, "Cannot read");
+    source = withInstalledRedlock(readTextFile(file, "Cannot read"), file);
     checked = await check(source, assets, progressOn(progress), program);
   } catch (error) {
     if (!(error instanceof UsageError) || !isJson) throw error;

@@ -10,6 +10,7 @@ import { SECOND } from "../../engine/base/units.ts";
 import { lockNamed } from "../../engine/labs/catalog.ts";
 import { serversLabel } from "../../engine/labs/config.ts";
 import { isHolderShown, type LabSource } from "../../engine/labs/own/source.ts";
+import { versionsIn } from "../../engine/systems/all/libraries.ts";
 import { diagnosisOf } from "../../engine/verify/search/diagnosis.ts";
 import type { FailureKind, LabTrialResult, LimitKind, MistakeKind } from "../../engine/verify/search/lab-types.ts";
 import {
@@ -81,6 +82,8 @@ export interface Report {
     readonly longestWorkSeconds: number;
     readonly renews: boolean;
     readonly hasFixedWork: boolean;
+    /** The imported packages, each as `NAME VERSION`. */
+    readonly libraries: readonly string[];
     readonly runtime: LabSource["runtime"];
   } | null;
   readonly runs: number;
@@ -117,7 +120,7 @@ export function reportOf(
   };
   if (searched === undefined) return { ...blank, verdict: "not-tested" };
   const { lab, results } = searched;
-  const { holder, hasFixedWork, runtime } = present(lab.source, "a source");
+  const { holder, hasFixedWork, runtime, text } = present(lab.source, "a source");
   const runs = [...results.plan.baselines, ...results.jobs.flatMap((some = []) => some)].filter(
     ({ status }) => status !== "not-tested",
   );
@@ -151,6 +154,7 @@ export function reportOf(
       longestWorkSeconds: longestWork / SECOND,
       renews: lab.params.beatFirst !== null,
       hasFixedWork,
+      libraries: versionsIn(text, runtime),
       runtime,
     },
     runs: runs.length,

@@ -102,6 +102,7 @@ function notesOf({ card, lab, cutRuns }: Report): string[] {
     ...(lab?.hasFixedWork
       ? ["The section has a fixed length. With work() in it, the search also tries long holds."]
       : []),
+    ...(lab?.libraries.length ? [`Tested with ${lab.libraries.join(", ")}.`] : []),
     `${WORDS.notProof} ${WORDS.facts.notTried}: ${WORDS.notTriedFact(false).toLowerCase()}.`,
   ];
 }

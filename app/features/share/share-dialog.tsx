@@ -18,6 +18,7 @@ import { CopyField } from "./copy-field.tsx";
 import { EmbedDialog, type EmbedSubject } from "./embed/dialog.tsx";
 import { fileNameOf, isOwnStory, runFile } from "./files.ts";
 import { MESSAGES } from "./messages.ts";
+import { seemsToHavePassword } from "./password.ts";
 import { Save } from "./save.tsx";
 import { useExportJob } from "./use-export-job.ts";
 
@@ -52,6 +53,11 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
   const status = (
     <>
       {info.source === undefined ? null : <p>{messages.hasSource}</p>}
+      {seemsToHavePassword(info.source ?? "") && (
+        <p role="alert">
+          <strong>{messages.hasPassword}</strong>
+        </p>
+      )}
       {editedSource === undefined || editedSource === info.source ? null : (
         <p role="alert">
           <strong>{messages.otherSource}</strong>

@@ -8,6 +8,9 @@ import { EngineFailure } from "./engine.ts";
 const LIBRARIES: Readonly<Record<Library, () => Promise<{ readonly default: string }>>> = {
   etcd3: () => import("virtual:guest-library-etcd3"),
   ioredis: () => import("virtual:guest-library-ioredis"),
+  pg: () => import("virtual:guest-library-pg"),
+  redis: () => import("virtual:guest-library-redis"),
+  redlock4: () => import("virtual:guest-library-redlock4"),
   "redis-semaphore": () => import("virtual:guest-library-redis-semaphore"),
   redlock: () => import("virtual:guest-library-redlock"),
 };

@@ -27,11 +27,11 @@ export const UNIT_MUTANTS: readonly UnitMutant[] = [
   },
   {
     name: "an aborted WATCH transaction returns an empty list",
-    file: "guest/inside/ioredis/index.ts",
-    find: "one))) ?? null;",
-    replace: "one))) ?? [];",
+    file: "guest/inside/node/resp.ts",
+    find: 'nilarray: "*-1"',
+    replace: 'nilarray: "*0"',
     testFile: "engine/guest/ioredis.test.ts",
-    meant: "pipelines and transactions",
+    meant: "ioredis: pipelines and transactions",
   },
   {
     name: "a slider states tenfold gaps",

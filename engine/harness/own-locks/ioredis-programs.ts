@@ -1,22 +1,15 @@
-/** The programs that compare the stand-in for `ioredis` with the real package. */
-import { join } from "node:path";
-import { RECORDINGS } from "../recordings.ts";
+/** The programs that compare `ioredis` in a guest with `ioredis` in Node. */
 
-/** `fault(ORDER)` instructs the proxy. `show` logs a result or an error. */
-const PRELUDE = `const fault = (order) => console.log("!" + order);
-const plain = (_, value) => (value instanceof Error ? value.name + ": " + value.message.replace(/ script: .*/, "") : value);
-const show = async (result) => console.log(JSON.stringify(await Promise.resolve(result).catch((error) => error), plain) ?? "undefined");
-const event = (redis, name) => new Promise((resolve) => redis.once(name, resolve));
-const clients = [];
-const open = (options) => (clients.push(new Redis({ host: "127.0.0.1", port: PORT, ...options }).on("error", () => {})), clients.at(-1));
-const ready = async (options) => { const redis = open(options); await event(redis, "ready"); return redis; };`;
+export const PRELUDE = `const open = (options) => (clients.push(new Redis({ host: "127.0.0.1", port: PORT, ...options }).on("error", () => {})), clients.at(-1));
+const ready = async (options) => { const redis = open(options); await event(redis, "ready"); return redis; };
+const close = (client) => client.disconnect();`;
 
 export const PROGRAMS = {
   replies: `const r = open();
     for (const call of [() => r.set("k", 1, "PX", 5000, "NX"), () => r.set("k", 2, "NX"), () => r.get("k"), () => r.incr("k"),
       () => r.mget(["k", "none"]), () => r.hset("h", { a: 1, b: "é" }), () => r.hgetall("h"), () => r.hgetall("none"),
       () => r.incr("h"), () => r.set("k"), () => r.set("n", null), () => r.get("n"), () => r.call("GET", "k"),
-      () => r.call("nonsense"), () => r.zadd("z", 1.5, "m"), () => r.zscore("z", "m"), () => r.set("b", Buffer.from("ü")),
+      () => r.zadd("z", 1.5, "m"), () => r.zscore("z", "m"), () => r.set("b", Buffer.from("ü")),
       () => r.get("b"), () => new Promise((resolve) => r.get("k", (...args) => resolve(args)))]) await show(call());`,
   scripts: `const r = open({ keyPrefix: "p:" });
     await show(r.eval("return {KEYS[1], ARGV[1], 3, false}", 1, "k", "a"));
@@ -60,12 +53,16 @@ export const PROGRAMS = {
     const message = new Promise((resolve) => r.on("message", (...args) => resolve(args)));
     while ((await other.publish("b", "hello")) === 0) await sleep(5);
     await show(message); await show(r.get("k"));`,
+  unsubscribing: `const r = await ready(); await show(r.subscribe("a", "b", "c", "d")); await show(r.unsubscribe("a", "b"));
+    await show(r.unsubscribe()); await show(r.get("k"));`,
+  "options in a URL": `const r = new Redis("redis://127.0.0.1:" + PORT + "/2?keyPrefix=p%3A&connectionName=mine"); clients.push(r);
+    await r.set("k", 1); await show(open({ db: 2 }).keys("*"));`,
+  "the details of an error": `const r = open(); await show(r.sendCommand(new Redis.Command("set", ["k", "v"])));
+    await show(r.incr("k").catch((error) => [error instanceof Redis.ReplyError, error.command]));
+    await show(r.multi([["set", "k"]]).exec().catch((error) => error.previousErrors));`,
+  "a script is sent whole on each connection": `const r = await ready(); r.defineCommand("mine", { numberOfKeys: 0, lua: "return {err = 'no'}" });
+    const sent = () => show(r.mine().catch((error) => error.command.name));
+    await sent(); await sent(); fault("cut"); await event(r, "ready"); await sent();`,
   "reconnecting on an error": `let errors = 0; const r = await ready({ reconnectOnError: () => (++errors === 1 ? 2 : false) });
     await r.set("k", "text"); await show(r.incr("k")); await show(errors);`,
 };
-
-export const bodyOf = (program: string, port: number): string =>
-  `const PORT = ${port}; ${PRELUDE}\ntry { ${program} } finally { for (const one of clients) one.disconnect(); }`;
-
-/** The file with the lines that the program logged with the real package on a real Redis. */
-export const recordingOf = (name: string): string => join(RECORDINGS, "ioredis", `${name.replaceAll(/\W+/g, "-")}.txt`);

@@ -30,7 +30,7 @@ export const DOOR_MESSAGES = defineMessages({
       "There are three ways to find out. Each injects one fault at a time, and shows you the run that breaks the lock.",
     editor: {
       title: "Paste your code",
-      when: "Use it when your lock is in JavaScript or TypeScript, on ioredis, redlock, redis-semaphore or etcd3. Your code runs in this browser, and the line that breaks is marked. This command does the same in a terminal or in CI:",
+      when: "Use it when your lock is in JavaScript or TypeScript, on ioredis, node-redis, pg, redlock, redis-semaphore or etcd3. Your code runs in this browser, and the line that breaks is marked. This command does the same in a terminal or in CI:",
       open: "Edit a lock",
     },
     reportCard: {
@@ -104,7 +104,7 @@ export const DOOR_MESSAGES = defineMessages({
     safeAbout: "有三种办法可以知道。它们都是每次注入一个故障，再把让锁出错的那次运行展示给你。",
     editor: {
       title: "粘贴你的代码",
-      when: "如果你的锁用 JavaScript 或 TypeScript 写成，基于 ioredis、redlock、redis-semaphore 或 etcd3，就用它。代码在浏览器里运行，出错的那一行会被标出来。这条命令在终端或 CI 里做同样的事：",
+      when: "如果你的锁用 JavaScript 或 TypeScript 写成，基于 ioredis、node-redis、pg、redlock、redis-semaphore 或 etcd3，就用它。代码在浏览器里运行，出错的那一行会被标出来。这条命令在终端或 CI 里做同样的事：",
       open: "编辑一把锁",
     },
     reportCard: {

@@ -1,6 +1,6 @@
 /** Completes imports, `lockstep/lab` and the libraries' usual methods. It goes by names, because the page has no type checker. */
 import type { Completion, CompletionContext, CompletionResult } from "@codemirror/autocomplete";
-import { LIBRARIES } from "../../../../engine/lab-stories.ts";
+import { PACKAGES } from "../../../../engine/lab-stories.ts";
 
 /** Each entry is a name, followed by its parameters or its type. */
 const entries = (text: string): Completion[] =>
@@ -12,13 +12,14 @@ const entries = (text: string): Completion[] =>
 const EXPORTS: Readonly<Record<string, readonly Completion[]>> = {
   "lockstep/lab": entries("critical(section, signal?) | counter | sleep(ms) | work() | me: string | servers: string[]"),
   etcd3: entries("Etcd3 | EtcdLeaseInvalidError | EtcdLockFailedError"),
+  redis: entries("createClient(options?) | defineScript(script) | WatchError"),
   redlock: entries("ExecutionError | ResourceLockedError"),
   "redis-semaphore": entries("Mutex | Semaphore | RedlockMutex | RedlockSemaphore | LostLockError | TimeoutError"),
   "node:crypto": entries("randomUUID() | randomBytes(size) | randomInt(min, max) | createHash(algorithm)"),
   "node:events": entries("EventEmitter | once(emitter, name)"),
   "node:timers/promises": entries("setTimeout(ms, value?, options?)"),
 };
-const IMPORTABLE = [...new Set([...Object.keys(EXPORTS), ...LIBRARIES])];
+const IMPORTABLE = [...new Set([...Object.keys(EXPORTS), ...PACKAGES])];
 
 const GLOBALS = entries(
   "AbortController | AbortSignal | performance | setTimeout(fn, ms) | clearTimeout(timer) | setInterval(fn, ms) | clearInterval(timer) | console",
@@ -39,6 +40,9 @@ const METHODS: Readonly<Record<string, readonly Completion[]>> = {
     | key(key) | prefix(prefix) | value(value) | sort(target, order) | exec() | header | revision | succeeded`),
   redlock: entries("acquire(resources, ms) | using(resources, ms, routine) | extend(ms) | release() | expiration"),
   "redis-semaphore": entries("acquire() | tryAcquire() | release() | isAcquired | identifier"),
+  redis:
+    entries(`connect() | set(key, value, { NX, PX }) | get(key) | del(key) | incr(key) | pExpire(key, ms) | eval(script, { keys, arguments })
+    | wait(replicas, ms) | multi() | exec() | watch(key) | close()`),
   ioredis:
     entries(`set(key, value, "PX", ms, "NX") | get(key) | del(key) | incr(key) | pexpire(key, ms) | eval(script, keyCount, ...args)
     | wait(replicas, ms) | multi() | exec() | watch(key) | defineCommand(name, options) | quit()`),

@@ -16,6 +16,7 @@ export const STARTING_IDS = [
   "etcd-fixed",
   "redis-buggy",
   "redis-fixed",
+  "node-redis",
   "redlock",
   "redis-semaphore",
 ] as const;

@@ -1,11 +1,19 @@
 /** Above the editor: where the text comes from, and what it runs on. */
 import { useState } from "react";
 import { SOURCE_MAX } from "../../../../engine/index.ts";
-import { type LabSource, librariesIn } from "../../../../engine/lab-stories.ts";
+import {
+  type LabSource,
+  markedRedlock,
+  packagesIn,
+  REDLOCK_VERSIONS,
+  versionsIn,
+  withRedlock,
+} from "../../../../engine/lab-stories.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { FileButton } from "../../../shared/ui/file-button.tsx";
 import { Button } from "../../../shared/ui/button.tsx";
 import { saveFile } from "../../../shared/ui/save-file.ts";
+import { Select } from "../../../shared/ui/select.tsx";
 import { SEARCH_MESSAGES } from "../../search/messages.ts";
 import css from "./code.module.css";
 import { DraftMenu } from "./draft-menu.tsx";
@@ -33,9 +41,7 @@ export function Toolbar({ program, source, current, onBack }: Props) {
     else edit(read, true);
   };
   const { runtime } = current ?? source;
-  const libraries = librariesIn(source.text).map((name) =>
-    name === "ioredis" ? messages.standIn : messages.unmodified(`${name} ${runtime[name]}`),
-  );
+  const libraries = versionsIn(source.text, runtime).map(messages.unmodified);
   const differs = JSON.stringify(runtime) !== JSON.stringify(source.runtime);
   return (
     <div className={css["toolbar"]}>
@@ -50,6 +56,16 @@ export function Toolbar({ program, source, current, onBack }: Props) {
         <FileButton label={messages.open} accept=".ts,.mts,.js,.mjs" onFile={(file) => void open(file)} />
         <Button onClick={save}>{messages.save}</Button>
       </div>
+      {packagesIn(text).includes("redlock") && (
+        <div className={css["source"]}>
+          <Select
+            label={messages.redlockVersion}
+            value={markedRedlock(text) ?? "5"}
+            options={REDLOCK_VERSIONS.map((value) => ({ value, text: value }))}
+            onChange={(version) => edit(withRedlock(text, version === "4" ? "4" : "5"), false)}
+          />
+        </div>
+      )}
       {drafts.hasUnsaved && (
         <p role="alert">
           {messages.notSaved}{" "}

@@ -205,6 +205,12 @@ export class TraceTestbed {
     return found;
   }
 
+  /** Everything that was pushed to this connection, including the acknowledgements of further channels. */
+  takePushes(name: string): Push[] {
+    this.#settle();
+    return this.#connection(name).pushes.splice(0);
+  }
+
   sleep(ms: number): void {
     this.#sim.runInline(this.#host, this.#sim.now + ms * MS);
   }
