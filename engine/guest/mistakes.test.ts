@@ -46,6 +46,7 @@ const REMEDIES: readonly (readonly [string, string, ...Edit[]])[] = [
   ["ttl-60-ms.js", "work-outlasts 9", ['"PX"', '"EX"']],
   ["work-outlasts-redlock.js", "work-outlasts 9", ["1000", "10000"]],
   ["etcd-buggy", "half-fenced 15", ["read()", "read(token)"]],
+  ["pg-pool.ts", "connection-closes 7", ["new pg.Pool()", "await $&.connect()"]],
 ];
 
 /** Here the lock is sound, and undoing the edit is the remedy. */
@@ -56,6 +57,8 @@ const PLANTED: readonly (readonly [string, string, ...Edit[]])[] = [
   ["etcd-fixed", "never-released 10", ["await lease.revoke()", ""]],
   ["redis-semaphore", "slow-renewal 13", ["retryInterval", "refreshInterval: 6000, retryInterval"]],
   ["redis-fixed", "unexplained 0", ['redis.call("incr", KEYS[2])', "1"]],
+  ["pg", "other-connection 19", ["xact_", ""], ['db.query("COMMIT")', 'pool.query("SELECT pg_advisory_unlock(42)")']],
+  ["pg", "transaction-ends 12", ['await db.query("BEGIN");', ""]],
 ];
 
 it("every kind of mistake has a case", () => {
@@ -85,6 +88,7 @@ it.each([
   "redlock-majority.js",
   "redis-expiry-in-value.js",
   "redis-sorted-set.js",
+  "pg",
 ])("%s raises no alarm", (name) => expect(mistakesOf(edited(name))).toEqual([]));
 
 it("the textbook lock has only limits, and only a whole search says so", () => {

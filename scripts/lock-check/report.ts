@@ -9,7 +9,7 @@ import { present } from "../../engine/base/assert.ts";
 import { SECOND } from "../../engine/base/units.ts";
 import { lockNamed } from "../../engine/labs/catalog.ts";
 import { serversLabel } from "../../engine/labs/config.ts";
-import { isHolderShown, type LabSource } from "../../engine/labs/own/source.ts";
+import { isHolderShown, isOwnAdvisory, type LabSource } from "../../engine/labs/own/source.ts";
 import { versionsIn } from "../../engine/systems/all/libraries.ts";
 import { diagnosisOf } from "../../engine/verify/search/diagnosis.ts";
 import type { FailureKind, LabTrialResult, LimitKind, MistakeKind } from "../../engine/verify/search/lab-types.ts";
@@ -78,7 +78,8 @@ export interface Report {
     readonly independent: boolean;
     readonly lock: string | null;
     readonly holder: LabSource["holder"];
-    readonly ttlSeconds: number;
+    /** Null for an advisory lock. */
+    readonly ttlSeconds: number | null;
     readonly longestWorkSeconds: number;
     readonly renews: boolean;
     readonly hasFixedWork: boolean;
@@ -150,9 +151,9 @@ export function reportOf(
       independent: lockNamed(lab.system).independent === true,
       lock: isHolderShown(lab.source) ? lab.lock : null,
       holder,
-      ttlSeconds: lab.params.ttl / SECOND,
+      ttlSeconds: isOwnAdvisory(lab) ? null : lab.params.ttl / SECOND,
       longestWorkSeconds: longestWork / SECOND,
-      renews: lab.params.beatFirst !== null,
+      renews: !isOwnAdvisory(lab) && lab.params.beatFirst !== null,
       hasFixedWork,
       libraries: versionsIn(text, runtime),
       runtime,

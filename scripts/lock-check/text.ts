@@ -35,8 +35,10 @@ function labLine(lab: NonNullable<Report["lab"]>): string {
   const facts = [
     system,
     servers > 1 && count(servers, independent ? "independent server" : "server"),
-    lock !== null && `${holder} "${lock}"`,
-    holder === "none" ? "keeps no rival out" : `TTL ${ttlSeconds} s${renews ? " with renewal" : ""}`,
+    lock !== null && (ttlSeconds === null ? `advisory lock (${lock})` : `${holder} "${lock}"`),
+    holder === "none"
+      ? "keeps no rival out"
+      : ttlSeconds !== null && `TTL ${ttlSeconds} s${renews ? " with renewal" : ""}`,
     `work of up to ${Number(longestWorkSeconds.toFixed(2))} s`,
   ];
   return `${facts.filter(Boolean).join(", ")}.`;

@@ -56,6 +56,7 @@ export const STAGES = [
   { name: "fault search", full: vitest(...SEARCHES), long: vitestWith({ SEARCH_CASES: "all" }, ...SEARCHES) },
   { name: "own locks", full: vitest(...OWN_LOCKS), long: vitestWith({ SEARCH_CASES: "all" }, ...OWN_LOCKS) },
   { name: "live: ioredis", alone: true, long: vitest("engine/guest/real-ioredis") },
+  { name: "live: pg", alone: true, long: vitest("engine/guest/real-pg") },
   { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION) },
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
   { name: "tooling", alias: "unit and world tests", full: vitest("--project=tooling") },

@@ -1,6 +1,7 @@
 /** The words for each mistake and limit. `engine/guest/mistakes.test.ts` applies each remedy to a sample. */
 import type { FailureKind, LimitKind, MistakeKind } from "../../../engine/lab-stories.ts";
 import { defineMessages } from "../../i18n/messages.ts";
+import { EN_SESSIONS, ZH_SESSIONS } from "./diagnosis-sessions.ts";
 
 interface Parts {
   readonly who: string;
@@ -46,7 +47,9 @@ const EN = {
     "stale-write": () => "An increment is lost.",
     "no-progress": (who) => `${who} never gets the lock.`,
   } as Readonly<Record<FailureKind, (client: string, other: string) => string>>,
+  onPostgres: EN_SESSIONS.reworded as Readonly<Partial<Record<MistakeKind, Partial<MistakeWords>>>>,
   mistakes: {
+    ...EN_SESSIONS.mistakes,
     "deletes-other": {
       title: "The release can delete another client’s lock",
       happens: ({ who, other }) => `${other} has the lock when ${who} deletes the key.`,
@@ -121,6 +124,7 @@ const EN = {
     },
   } as Readonly<Record<MistakeKind, MistakeWords>>,
   limits: {
+    ...EN_SESSIONS.limits,
     "lease-expired": {
       message: (ttl) =>
         `A holder that stalls or is cut off until its TTL of ${ttl} runs out works on without the lock.`,
@@ -162,7 +166,9 @@ const ZH: typeof EN = {
     "stale-write": () => "一次自增丢失了。",
     "no-progress": (who) => `${who} 始终拿不到锁。`,
   },
+  onPostgres: ZH_SESSIONS.reworded,
   mistakes: {
+    ...ZH_SESSIONS.mistakes,
     "deletes-other": {
       title: "释放时可能删掉别人的锁",
       happens: ({ who, other }) => `${who} 删除键时，锁属于 ${other}。`,
@@ -234,6 +240,7 @@ const ZH: typeof EN = {
     },
   },
   limits: {
+    ...ZH_SESSIONS.limits,
     "lease-expired": {
       message: (ttl) => `持有者停顿或被隔离到 ${ttl}的 TTL 用完后，会在没有锁的情况下继续工作。`,
       remedy: "如果这会损坏数据，就让资源检查 fencing token。",

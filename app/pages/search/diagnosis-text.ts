@@ -22,7 +22,8 @@ interface Worded {
 export function mistakeText(mistake: FoundMistake, lang: Lang): Worded & { readonly title: string } {
   const messages = DIAGNOSIS_MESSAGES[lang];
   const { kind, client, other, run, damage } = mistake;
-  const { title, happens, remedy, on } = messages.mistakes[kind];
+  const reworded = systemOf(run) === "postgres" ? messages.onPostgres[kind] : undefined;
+  const { title, happens, remedy, on } = { ...messages.mistakes[kind], ...reworded };
   const lab = labOf(run);
   const { ttl, work } = paramsOf(lab, clientIds(lab).indexOf(client));
   const faults = (run.diagnosis?.faults ?? []).map((fault) => faultClause(run, fault, lang));

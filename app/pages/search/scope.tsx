@@ -1,4 +1,4 @@
-import type { SearchResults } from "../../../engine/lab-stories.ts";
+import { backingSystemOf, type SearchResults } from "../../../engine/lab-stories.ts";
 import { useLang } from "../../i18n/store.ts";
 import { secondsText } from "./describe.ts";
 import { SEARCH_MESSAGES } from "./messages.ts";
@@ -10,7 +10,8 @@ export function Scope({ spec, results }: { readonly spec: LabSpec; readonly resu
   const lang = useLang();
   const messages = SEARCH_MESSAGES[lang];
   const { plan, pairs = [] } = results;
-  const { clients, servers, params } = spec.config.lab;
+  const { clients, servers, params, source, system } = spec.config.lab;
+  const ttl = source && backingSystemOf(system) === "postgres" ? null : secondsText(params.ttl, lang);
   const runs = [...plan.baselines, ...runsOf(results)].filter(({ status }) => status !== "not-tested");
   const competed = runs.filter(({ atRisk }) => atRisk.includes("overlap")).length;
   const cut = runs.filter((run) => run.cut).length;
@@ -20,7 +21,7 @@ export function Scope({ spec, results }: { readonly spec: LabSpec; readonly resu
   const facts = [
     ["runs", messages.runsFact(runs.length, pairs.filter(({ status }) => status !== "not-tested").length)],
     plan.checked.includes("overlap") && (["rivals", messages.rivalsFact(competed, runs.length)] as const),
-    ["setup", messages.setupFact(clients.length, servers, secondsText(params.ttl, lang), [...setups])],
+    ["setup", messages.setupFact(clients.length, servers, ttl, [...setups])],
     ["faults", messages.faultsFact],
     ["notTried", messages.notTriedFact(pairs.length > 0)],
   ] as const;

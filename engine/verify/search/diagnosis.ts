@@ -3,6 +3,7 @@
  * card and `lockstep check` all show this one.
  */
 import type { Micros } from "../../base/units.ts";
+import { isOwnAdvisory } from "../../labs/own/source.ts";
 import { jobsToRepeat } from "./lab-stalls.ts";
 import type { LabFailure, LabTrialResult, LimitKind, Mistake, MistakeKind } from "./lab-types.ts";
 import { refusalOf, type SearchResults } from "./report-card.ts";
@@ -13,6 +14,9 @@ const NEEDS_HOLDER: Readonly<Record<MistakeKind, boolean>> = {
   "no-grant": true,
   "shared-in-process": false,
   "releases-early": true,
+  "other-connection": false,
+  "connection-closes": false,
+  "transaction-ends": false,
   "deletes-other": true,
   "renews-other": true,
   "work-outlasts": true,
@@ -25,7 +29,17 @@ const NEEDS_HOLDER: Readonly<Record<MistakeKind, boolean>> = {
 };
 
 export const MISTAKE_KINDS = Object.keys(NEEDS_HOLDER) as readonly MistakeKind[];
-const LIMIT_KINDS: readonly LimitKind[] = ["lease-expired", "server-forgot", "server-clock", "client-clock"];
+const LIMIT_KINDS: readonly LimitKind[] = [
+  "lease-expired",
+  "server-forgot",
+  "server-clock",
+  "client-clock",
+  "connection-lost",
+  "holder-hangs",
+  "transaction-pooler",
+];
+/** These keep clients waiting, which no fencing token helps. */
+const BLOCKING: readonly LimitKind[] = ["holder-hangs", "transaction-pooler"];
 
 export interface FoundMistake extends Mistake {
   /** The simplest run that shows it. */
@@ -62,10 +76,10 @@ export function diagnosisOf({ plan, jobs, pairs = [] }: SearchResults): Diagnosi
   const made = [...plan.baselines, ...jobs.flatMap((some = []) => some)];
   const runs = [...made, ...pairs].filter((run) => refusalOf(run) === undefined);
   const labs = plan.baselines.flatMap(({ trial }) => trial.spec.config.lab ?? []);
-  const isHidden = plan.holder === "unknown" || plan.holder === "none";
+  const isHidden = (plan.holder === "unknown" || plan.holder === "none") && !labs.some(isOwnAdvisory);
   return {
     mistakes: distinct(runs.flatMap((run) => mistakeIn(run) ?? [])),
-    limits: LIMIT_KINDS.flatMap((kind) => limitIn(runs, kind, plan.hasTokens)),
+    limits: LIMIT_KINDS.flatMap((kind) => limitIn(runs, kind, plan.hasTokens && !BLOCKING.includes(kind))),
     unchecked: MISTAKE_KINDS.filter((kind) => isHidden && NEEDS_HOLDER[kind]),
     longestWork: Math.max(
       0,

@@ -5,6 +5,7 @@
 import { present } from "../../base/assert.ts";
 import { type Micros, SECOND } from "../../base/units.ts";
 import { clientIds, type LabClientSpec, type LabConfig, paramsOf, timeLimitsOf } from "../../labs/config.ts";
+import { isOwnAdvisory } from "../../labs/own/source.ts";
 import type { RunSpec } from "../../scenario/config.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import { LabExecution } from "./lab-execution.ts";
@@ -16,6 +17,8 @@ import type { Visit } from "./lab-visits.ts";
 
 /** A rival that is still retrying after this long is taken to retry for ever. */
 const PATIENCE: Micros = 60 * SECOND;
+/** A pool closes an idle connection, and with it a lock, after a time that is seldom above five minutes. */
+const POOL_IDLE_MAX: Micros = 360 * SECOND;
 
 export interface Probe {
   readonly spec: RunSpec;
@@ -63,6 +66,7 @@ export class Probes {
       ...sites.flatMap((site) => this.#races(site)),
       // The usual setups find a stuck lock through its waiters, but a user's clients may give up instead of waiting.
       ...(lab.source === undefined ? [] : sites.flatMap((site) => this.#abandonments(site))),
+      ...(isOwnAdvisory(lab) ? this.#silences(sites) : []),
     ];
   }
 
@@ -112,6 +116,8 @@ export class Probes {
       this.#specOf([this.#client(0, Math.min(0.8 * this.#ttl, PATIENCE)), this.#client(entry)]),
       ...(work > this.#ttl ? [this.#specOf([first, this.#client((this.#ttl + work) / 2)])] : []),
     ];
+    if (isOwnAdvisory(this.#lab) && isRenewing(this.#lab, this.#model))
+      specs.push(this.#specOf([this.#client(0, POOL_IDLE_MAX), this.#client(POOL_IDLE_MAX - 2 * SECOND)]));
     this.baselines.push(...specs.map((spec) => this.#open(spec).run([])));
   }
 
@@ -147,6 +153,14 @@ export class Probes {
       ...(isToResource(visit) ? [] : [this.#probe(site, [late], { kind: "crash" })]),
       ...(isAcquiring ? [this.#probe(site, [time], outage)] : []),
     ];
+  }
+
+  /** The holder falls silent for ever with its connection open, and a client arrives long afterwards. */
+  #silences(sites: readonly Site[]): Probe[] {
+    const site = sites.find(({ isAcquiring }) => !isAcquiring);
+    if (site === undefined) return [];
+    const late = site.time + this.#work + 2 * this.#timing.long;
+    return (["pause", "partition"] as const).map((kind) => this.#probe(site, [late], { kind }));
   }
 
   #probe({ visit: { client, step, nth }, holder }: Site, arrivals: readonly Micros[], shape: FaultShape): Probe {

@@ -1,11 +1,12 @@
 /** Finds the limit that explains each violation in a run of a user's program, if there is one. */
 import type { Micros } from "../../base/units.ts";
-import { isHolderShown } from "../../labs/own/source.ts";
+import { isHolderShown, isOwnAdvisory } from "../../labs/own/source.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Hold } from "../../trace/lab-view.ts";
 import type { LabFailure, LimitKind } from "./lab-types.ts";
 import { untilOf } from "./lab-verdicts.ts";
 import { endOf, holdOf, lastRequest, type Run, sectionOf, wasTold } from "./own-facts.ts";
+import { sessionLossOf, sessionStallOf } from "./own-sessions.ts";
 
 /** `limit` is undefined if nothing explains it. */
 interface Violation {
@@ -18,7 +19,9 @@ interface Violation {
 export const violationsOf = (run: Run): Violation[] => [
   ...overlaps(run),
   ...lostIncrements(run),
-  ...(run.stall ? [run.stall] : []),
+  ...(run.stall
+    ? [{ ...run.stall, limit: isOwnAdvisory(run.lab) ? sessionStallOf(run, run.stall.at) : undefined }]
+    : []),
 ];
 
 /** Whether a fault held the client up, or kept the servers from it, at some time in this span. */
@@ -41,6 +44,7 @@ const mayHaveForgotten = ({ injected, lab }: Run, to: Micros): boolean =>
 /** Why the section had no lock at this time. Null if it had one, and undefined if no limit explains it. */
 function lossOf(run: Run, section: Hold | undefined, at: Micros): LimitKind | null | undefined {
   if (section === undefined) return undefined;
+  if (isOwnAdvisory(run.lab)) return sessionLossOf(run, section, at);
   if (!isHolderShown(run.lab.source)) return presumedLossOf(run, section, at);
   const { client } = section;
   const hold = holdOf(run, section);

@@ -12,6 +12,7 @@ const entries = (text: string): Completion[] =>
 const EXPORTS: Readonly<Record<string, readonly Completion[]>> = {
   "lockstep/lab": entries("critical(section, signal?) | counter | sleep(ms) | work() | me: string | servers: string[]"),
   etcd3: entries("Etcd3 | EtcdLeaseInvalidError | EtcdLockFailedError"),
+  pg: entries("Client | Pool | DatabaseError"),
   redis: entries("createClient(options?) | defineScript(script) | WatchError"),
   redlock: entries("ExecutionError | ResourceLockedError"),
   "redis-semaphore": entries("Mutex | Semaphore | RedlockMutex | RedlockSemaphore | LostLockError | TimeoutError"),
@@ -38,6 +39,7 @@ const METHODS: Readonly<Record<string, readonly Completion[]>> = {
     entries(`put(key) | get(key) | getAll() | delete() | if(key, column, comparison, value) | then(...operations) | else(...operations) | commit()
     | lease(ttl, options?) | grant() | revoke() | keepaliveOnce() | lock(key) | election(name) | ttl(seconds) | acquire() | release() | watch() | watcher()
     | key(key) | prefix(prefix) | value(value) | sort(target, order) | exec() | header | revision | succeeded`),
+  pg: entries("connect() | query(text, values?) | release(destroy?) | end() | rows | rowCount"),
   redlock: entries("acquire(resources, ms) | using(resources, ms, routine) | extend(ms) | release() | expiration"),
   "redis-semaphore": entries("acquire() | tryAcquire() | release() | isAcquired | identifier"),
   redis:

@@ -19,6 +19,7 @@ export const STARTING_IDS = [
   "node-redis",
   "redlock",
   "redis-semaphore",
+  "pg",
 ] as const;
 export type StartingId = (typeof STARTING_IDS)[number];
 
@@ -30,6 +31,7 @@ export const STARTING_POINTS: ReadonlyMap<string, string> = new Map(
 export function nearestTo({ system, variant }: LabConfig): StartingId {
   if (system === "redlock") return "redlock";
   if (system === "redisson") return "redis-semaphore";
+  if (backingSystemOf(system) === "postgres") return "pg";
   const isFixed = variant === "mended" || variant === "counted";
   if (backingSystemOf(system) === "redis") return isFixed ? "redis-fixed" : "redis-buggy";
   return "etcd-buggy";
