@@ -24,7 +24,7 @@ const SLOW = [
   "e2e/compat/{solutions,stored-programs}.test.ts",
   "e2e/narration/{contract,controls}.test.ts",
   "engine/gateway/{client-faults,gateway}.test.ts",
-  "engine/guest/{mistakes,turns,ioredis,limits,long-ttl,node,replays}.test.ts",
+  "engine/guest/{mistakes,turns,ioredis,limits,long-ttl,node,pg,redis-clients,replays}.test.ts",
   "engine/harness/golden/older-engines.test.ts",
   "engine/labs/{limit,reasons,stories,locks/redisson/programs}.test.ts",
   "engine/node/{client-faults,command,explore/plan,limits,lineages,ports,process-tree}.test.ts",
@@ -41,7 +41,7 @@ const SLOW = [
 /** Each of these is a stage of its own. */
 const SWEEPS = [
   "e2e/narration/narration.test.ts",
-  "engine/guest/{real-ioredis,samples,variants}.test.ts",
+  "engine/guest/{real-ioredis,real-pg,samples,variants}.test.ts",
   "engine/verify/search/{cases,report-cards}.test.ts",
 ];
 

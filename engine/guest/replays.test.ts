@@ -12,7 +12,7 @@ import { labOfText, programOf } from "./testing.ts";
 describe.each(["redlock.ts", "etcd-queue.ts"])("%s", (name) => {
   const lab = labOfText(sample(name));
   const search = searchOf(lab);
-  const forks = search.plan.jobs.flatMap((_, job) => (job % 90 === 0 ? search.run(job) : []));
+  const forks = search.plan.jobs.flatMap((_, job) => (job % 45 === 0 ? search.run(job) : []));
 
   it("gives the same results from a checkpoint as from the start", () => {
     expect(forks.length).toBeGreaterThan(4);

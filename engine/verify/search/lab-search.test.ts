@@ -18,7 +18,7 @@ const BEFORE_WRITE = at("pause", "write");
 describe("a pause before the fair lock's write", () => {
   const failingEnds = (fencing: "off" | "writes" | "reads") =>
     runsIn(resultsOf(searchOf(defaultLab("etcd-fair-mended", fencing)), BEFORE_WRITE))
-      .filter((run) => failureIn(run, "stale-write"))
+      .filter((run) => run.trial.setup !== "probe" && failureIn(run, "stale-write"))
       .map(({ trial }) => trial.faults[0]?.until ?? "longest");
 
   it("loses an increment without fencing, and with fenced writes only if it ends after the rival's read", () => {

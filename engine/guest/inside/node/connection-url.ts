@@ -2,7 +2,7 @@
 import { unsupported } from "../kernel.ts";
 
 const PARTS =
-  /^(\w+:)\/\/(?:([^:/?#]*)(?::([^/?#]*))?@)?(\[.*?\]|[^:/?#]*)(?::(\d*))?(\/[^?#]*)?(?:\?([^#]*))?(?:#.*)?$/;
+  /^([\w+]+:)\/\/(?:([^:/?#]*)(?::([^/?#]*))?@)?(\[.*?\]|[^:/?#]*)(?::(\d*))?(\/[^?#]*)?(?:\?([^#]*))?(?:#.*)?$/;
 
 export class URLSearchParams extends Map<string, string | null> {
   constructor(query = "") {
