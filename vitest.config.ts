@@ -24,7 +24,7 @@ const SLOW = [
   "e2e/compat/{solutions,stored-programs}.test.ts",
   "e2e/narration/{contract,controls}.test.ts",
   "engine/gateway/{client-faults,gateway}.test.ts",
-  "engine/guest/{mistakes,turns,ioredis,limits,long-ttl,node,pg,redis-clients,replays}.test.ts",
+  "engine/guest/{mistakes,modules,turns,ioredis,limits,long-ttl,node,pg,redis-clients,replays}.test.ts",
   "engine/harness/golden/older-engines.test.ts",
   "engine/labs/{limit,reasons,stories,locks/redisson/programs}.test.ts",
   "engine/node/{client-faults,command,explore/plan,limits,lineages,ports,process-tree}.test.ts",

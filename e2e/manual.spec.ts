@@ -71,7 +71,7 @@ const blocksOf = (file: string, language: string): string[] =>
   Array.from(readText(ROOT, file).matchAll(new RegExp(`\`\`\`${language}\n(.*?)\n\`\`\``, "gs")), ([, text]) => text!);
 
 /** These show a bug, and so exit with 1. */
-const FAILING = /lockstep check | buggy$|isolate the holder/;
+const FAILING = /lockstep check (?!.*--print-driver)| buggy$|isolate the holder/;
 /** These serve until they are stopped. `gateway/page.spec.ts` and `package.spec.ts` start them. */
 const SERVERS = /lockstep( --gateway)?( +#.*)?$/;
 
@@ -90,6 +90,7 @@ function guideCommands(): string[] {
 function expectToRun(commands: readonly string[], { folder, project }: Installed): void {
   symlinkSync(join(project, "node_modules"), join(folder, "node_modules"), "junction");
   symlinkSync(join(ROOT, "examples"), join(folder, "examples"), "junction");
+  writeFileSync(join(folder, "lock.js"), blocksOf("docs/guides/check-your-lock.md", "js")[0]!);
   writeFileSync(join(folder, "my-lock.ts"), blocksOf("docs/guides/check-your-lock.md", "ts")[0]!);
   writeFileSync(join(folder, "outage.lockstep.json"), blocksOf("docs/reference/story-files.md", "json")[0]!);
   writeFileSync(join(folder, "quorum.challenge.json"), blocksOf("docs/guides/challenges.md", "json")[0]!);

@@ -63,6 +63,17 @@ export {
 } from "./labs/config.ts";
 export { withCounterLines } from "./labs/listings/counter.ts";
 export { switchedOffIn } from "./labs/listings/switched-off.ts";
+export {
+  confirmed,
+  driverOffset,
+  type Files,
+  guessesIn,
+  isDraft,
+  joinSource,
+  type Place,
+  placeOf,
+  splitSource,
+} from "./labs/own/driver.ts";
 export { isVariableName, type LabSource, lineOfStep, type Untested } from "./labs/own/source.ts";
 export {
   markedRedlock,

@@ -24,3 +24,6 @@ export function childrenOf(node: Node): [field: string, child: Node][] {
     .flatMap((field) => nodesIn(node, field).map((child): [string, Node] => [field, child]))
     .sort(([, a], [, b]) => a.start - b.start);
 }
+
+/** The node and all its descendants, in source order. */
+export const allIn = (node: Node): Node[] => [node, ...childrenOf(node).flatMap(([, child]) => allIn(child))];

@@ -5,26 +5,28 @@ import { SECOND } from "../../engine/base/units.ts";
 import { Progress } from "../../engine/node/explore/progress.ts";
 import { checkWritable, readCommandLine, secondsIn } from "../../engine/node/flags.ts";
 import { saveRun } from "../../engine/node/save.ts";
-import { readTextFile } from "../../engine/node/text-file.ts";
 import { UsageError } from "../../engine/node/usage.ts";
 import { diagnosisOf, MISTAKE_KINDS } from "../../engine/verify/search/diagnosis.ts";
 import type { MistakeKind } from "../../engine/verify/search/lab-types.ts";
 import type { OwnOptions } from "../../engine/verify/search/own-lab.ts";
 import type { SearchResults } from "../../engine/verify/search/report-card.ts";
-import { withInstalledRedlock } from "./installed-redlock.ts";
 import { type Report, reportOf } from "./report.ts";
-import { check, type Checked } from "./search.ts";
-import { problemText, reportText } from "./text.ts";
+import { check, type Checked, draft } from "./search.ts";
+import { locate, type Paths, readSource } from "./source.ts";
+import { atLine, printable, problemText, reportText } from "./text.ts";
 
 const HELP = `Usage: lockstep check FILE [flags]
 
 Runs your lock as competing clients of a simulated Redis or etcd, tries faults at each of its steps,
 and prints its mistakes, the limits of every lock of its kind, and a table of the faults.
 
-FILE is one JavaScript or TypeScript module. Its default export is a client, which calls critical()
-from lockstep/lab while it holds the lock. It may import ioredis, redis, redlock, redis-semaphore,
-etcd3 or pg. docs/guides/check-your-lock.md has an example.
+FILE is your lock module in JavaScript or TypeScript. Lockstep drafts a driver that calls it, and
+prints the driver's guesses. A file whose default export calls critical() from lockstep/lab needs no
+driver. Either may use ioredis, redis, redlock, redis-semaphore, etcd3 or pg.
+docs/guides/check-your-lock.md has examples.
 
+  --print-driver   print the drafted driver, and do not search
+  --driver FILE    call the module with this driver, whose guesses then count as facts
   --fail-on WHAT   "violations" (default): a mistake or any violated cell; "mistakes": only a mistake
   --allow KIND     accept a deliberate mistake, such as never-released; repeatable
   --work TIME      the least time that work() must be able to take, such as 30s (default: 500ms)
@@ -35,6 +37,8 @@ etcd3 or pg. docs/guides/check-your-lock.md has an example.
 Exit code: 0 if the lock passes, 1 if it fails, 2 if it could not be tested to the end.`;
 
 const FLAGS = {
+  "print-driver": { type: "boolean" },
+  driver: { type: "string" },
   "fail-on": { type: "string" },
   allow: { type: "string", multiple: true },
   work: { type: "string" },
@@ -70,18 +74,27 @@ export async function checkCommand(args: readonly string[], assets: string): Pro
     const before = readCommandLine<typeof FLAGS>(args, FLAGS);
     const [file, ...rest] = before.command;
     const after = readCommandLine<typeof FLAGS>(rest, FLAGS);
-    const { json, out, work, help, "fail-on": failOn = "violations" } = { ...before.flags, ...after.flags };
+    const given = { ...before.flags, ...after.flags };
+    const { json, out, work, help, driver: driverFile, "fail-on": failOn = "violations" } = given;
     if (help) return (console.log(HELP), 0);
     if (file === undefined || after.command.length > 0) throw new UsageError(`Name one file.\n\n${HELP}`);
     if (out !== undefined) checkWritable(out, "--out");
     if (out !== undefined && resolve(out) === resolve(file)) throw new UsageError("--out would overwrite the program.");
+    if (out !== undefined && driverFile !== undefined && resolve(out) === resolve(driverFile))
+      throw new UsageError("--out would overwrite the driver.");
     const failsOnCells = oneOf("--fail-on", failOn, ["violations", "mistakes"]) === "violations";
     const allowed = [before, after]
       .flatMap(({ flags }) => flags.allow ?? [])
       .flatMap((kinds) => kinds.split(","))
       .map((kind) => oneOf("--allow", kind, MISTAKE_KINDS));
     const program = { work: work === undefined ? undefined : Math.round(secondsIn("--work", work, 1) * SECOND) };
-    return await checkFile(file, assets, { failsOnCells, allowed, program, isJson: json === true, out });
+    const paths = { file, driverFile };
+    if (given["print-driver"]) {
+      const other = (["driver", "json", "out"] as const).find((flag) => given[flag] !== undefined);
+      if (other !== undefined) throw new UsageError(`--print-driver cannot be combined with --${other}.`);
+      return await printDriver(paths, assets, program);
+    }
+    return await checkFile(paths, assets, { failsOnCells, allowed, program, isJson: json === true, out });
   } catch (error) {
     // Node would exit with 1 after an error of ours, which CI would take for a verdict.
     console.error(error instanceof UsageError ? error.message : error);
@@ -89,41 +102,51 @@ export async function checkCommand(args: readonly string[], assets: string): Pro
   }
 }
 
+/** A draft that does not run is printed too, for the user to finish. */
+async function printDriver(paths: Paths, assets: string, options: OwnOptions): Promise<number> {
+  const checked = await draft(readSource(paths), assets, options);
+  const report = reportOf(paths, checked, null, []);
+  if (report.driver === null && report.problem === null)
+    throw new UsageError(`${paths.file} is already a client, and needs no driver.`);
+  process.stderr.write(problemText(report, checked.source));
+  process.stdout.write(printable(report.driver?.text ?? ""));
+  return report.problem === null ? 0 : NOT_TESTED;
+}
+
 async function checkFile(
-  file: string,
+  paths: Paths,
   assets: string,
   { failsOnCells, allowed, program, isJson, out }: Options,
 ): Promise<number> {
-  let source = "";
   let checked: Checked;
   const progress = new Progress(process.stderr);
   try {
-    source = withInstalledRedlock(readTextFile(file, "Cannot read"), file);
-    checked = await check(source, assets, progressOn(progress), program);
+    checked = await check(readSource(paths), assets, progressOn(progress), program);
   } catch (error) {
     if (!(error instanceof UsageError) || !isJson) throw error;
-    checked = { problem: { untested: error.message, line: 0 } };
+    checked = { source: "", problem: { untested: error.message, line: 0 } };
   } finally {
     progress.erase();
   }
-  const recording = checked.searched?.recording;
+  const { source, searched } = checked;
+  const recording = searched?.recording;
   if (out !== undefined && recording === undefined) console.error(`There is no counterexample to save in ${out}.`);
   const saved = out !== undefined && recording && (await saveRun(recording, { out }, console.error));
-  const report = reportOf(file, checked, saved ? saved.runFile : null, allowed);
+  const report = reportOf(paths, checked, saved ? saved.runFile : null, allowed);
   process.stderr.write(problemText(report, source));
   process.stdout.write(isJson ? `${JSON.stringify(report, null, 2)}\n` : reportText(report, source, failsOnCells));
   return exitCodeOf(report, failsOnCells);
 }
 
 /** Announces the first mistake at once, because the whole card takes longer. */
-function progressOn(progress: Progress): (results: SearchResults) => void {
+function progressOn(progress: Progress): (results: SearchResults, source: string) => void {
   let isAnnounced = false;
-  return (results) => {
+  return (results, source) => {
     const [mistake] = isAnnounced ? [] : diagnosisOf(results).mistakes;
     if (mistake !== undefined) {
       const { title } = DIAGNOSIS_MESSAGES.en.mistakes[mistake.kind];
       progress.erase();
-      console.error(`Found a mistake${mistake.line > 0 ? ` at line ${mistake.line}` : ""}. ${title}.`);
+      console.error(`Found a mistake${atLine(locate(source, mistake.line))}. ${title}.`);
       isAnnounced = true;
     }
     progress.show(`Searching: ${results.jobs.filter(Boolean).length} of ${results.jobs.length} faults`);

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
+import { joinSource, splitSource } from "../../engine/labs/own/driver.ts";
 import { readTextFile } from "../../engine/node/text-file.ts";
 import { markedRedlock, packagesIn, withRedlock } from "../../engine/systems/all/libraries.ts";
 
@@ -12,5 +13,7 @@ export function withInstalledRedlock(source: string, file: string): string {
   const folders = createRequire(resolve(file)).resolve.paths("redlock") ?? [];
   const manifest = folders.map((folder) => join(folder, "redlock", "package.json")).find(existsSync);
   const isOlder = manifest !== undefined && /"version"\s*:\s*"v?[0-4]\./.test(readTextFile(manifest, "Cannot read"));
-  return isOlder ? withRedlock(source, "4") : source;
+  // In the driver, the marker would count as the user's edit.
+  const { module, driver } = splitSource(source);
+  return isOlder ? joinSource({ module: withRedlock(module, "4"), driver }) : source;
 }

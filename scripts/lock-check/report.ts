@@ -9,6 +9,7 @@ import { present } from "../../engine/base/assert.ts";
 import { SECOND } from "../../engine/base/units.ts";
 import { lockNamed } from "../../engine/labs/catalog.ts";
 import { serversLabel } from "../../engine/labs/config.ts";
+import { guessesIn, isDraft, splitSource } from "../../engine/labs/own/driver.ts";
 import { isHolderShown, isOwnAdvisory, type LabSource } from "../../engine/labs/own/source.ts";
 import { versionsIn } from "../../engine/systems/all/libraries.ts";
 import { diagnosisOf } from "../../engine/verify/search/diagnosis.ts";
@@ -21,6 +22,7 @@ import {
   type Verdict,
 } from "../../engine/verify/search/report-card.ts";
 import type { Checked, Example } from "./search.ts";
+import { locate, type Located, type Paths } from "./source.ts";
 
 const WORDS = SEARCH_MESSAGES.en;
 const LOGS_MAX = 20;
@@ -36,7 +38,7 @@ export interface ReportedCell {
   readonly text: string;
 }
 
-interface Diagnosed<Kind> {
+interface Diagnosed<Kind> extends Located {
   readonly kind: Kind;
   /** Null for a limit, and for a mistake that no one line makes. */
   readonly line: number | null;
@@ -44,7 +46,7 @@ interface Diagnosed<Kind> {
   readonly remedy: string;
 }
 
-export interface Counterexample {
+export interface Counterexample extends Located {
   readonly fault: CardRow;
   readonly property: FailureKind;
   readonly title: string;
@@ -56,17 +58,27 @@ export interface Counterexample {
 }
 
 /** How clients ended, if not by returning with their work done. */
-export interface ReportedError {
+export interface ReportedError extends Located {
   readonly ending: "threw" | "gave-up" | "never";
   readonly message: string | null;
-  readonly line: number | null;
   readonly runs: number;
+}
+
+interface ReportedDriver {
+  /** The value of `--driver`. */
+  readonly file: string | null;
+  readonly isDraft: boolean;
+  /** Empty unless the driver is a draft. */
+  readonly guesses: readonly string[];
+  readonly text: string;
 }
 
 export interface Report {
   readonly file: string;
+  /** Null if the file is a client. */
+  readonly driver: ReportedDriver | null;
   readonly verdict: "violated" | "no-violation" | "not-tested";
-  readonly problem: { readonly message: string; readonly line: number | null } | null;
+  readonly problem: (Located & { readonly message: string }) | null;
   readonly mistakes: readonly Diagnosed<MistakeKind>[];
   readonly limits: readonly Diagnosed<LimitKind>[];
   /** The kinds of mistake that `--allow` accepts, and those that could not be looked for. */
@@ -98,14 +110,15 @@ export interface Report {
 }
 
 export function reportOf(
-  file: string,
-  { searched, problem }: Checked,
+  { file, driverFile }: Paths,
+  { source, searched, problem }: Checked,
   runFile: string | null,
   allowed: Report["allowed"],
 ): Report {
-  const stopped = problem === undefined ? null : { message: problem.untested, line: problem.line || null };
+  const stopped = problem === undefined ? null : { message: problem.untested, ...locate(source, problem.line) };
   const blank = {
     file,
+    driver: driverIn(source, driverFile ?? null),
     problem: stopped,
     mistakes: [],
     limits: [],
@@ -141,7 +154,7 @@ export function reportOf(
     problem: stopped ?? (isComplete ? null : noRival),
     mistakes: mistakes.map((mistake) => {
       const { title, message, remedy } = mistakeText(mistake, "en");
-      return { kind: mistake.kind, line: mistake.line || null, message: `${title}. ${message}`, remedy };
+      return { kind: mistake.kind, ...locate(source, mistake.line), message: `${title}. ${message}`, remedy };
     }),
     limits: limits.map((limit) => ({ kind: limit.kind, line: null, ...limitText(limit, "en") })),
     unchecked,
@@ -162,8 +175,14 @@ export function reportOf(
     cutRuns: runs.filter(({ cut }) => cut).length,
     card,
     counterexamples: searched.examples.map(counterexampleOf),
-    errors: errorsIn(runs),
+    errors: errorsIn(runs, source),
   };
+}
+
+function driverIn(source: string, file: string | null): ReportedDriver | null {
+  const { driver: text } = splitSource(source);
+  if (text === undefined) return null;
+  return { file, isDraft: isDraft(text), guesses: isDraft(text) ? guessesIn(text) : [], text };
 }
 
 function counterexampleOf({ cell, run, logs, stepOfFailure }: Example): Counterexample {
@@ -178,7 +197,7 @@ function counterexampleOf({ cell, run, logs, stepOfFailure }: Example): Countere
     title: failureTitle(run, failure, "en"),
     description: describeFailure(run, failure, "en").join(" "),
     clients: lab.clients.length,
-    line: (mistake && mistake.at <= failure.at && mistake.line) || lineOf(site),
+    ...locate(lab.source?.text ?? "", (mistake && mistake.at <= failure.at && mistake.line) || lineOf(site)),
     logs: logs
       .filter(({ at }) => at <= failure.at)
       .slice(-LOGS_MAX)
@@ -186,7 +205,7 @@ function counterexampleOf({ cell, run, logs, stepOfFailure }: Example): Countere
   };
 }
 
-function errorsIn(runs: readonly LabTrialResult[]): ReportedError[] {
+function errorsIn(runs: readonly LabTrialResult[], source: string): ReportedError[] {
   const errors = new Map<string, ReportedError>();
   for (const { troubles } of runs) {
     // Messages that differ only in an id or a time are one error.
@@ -197,7 +216,7 @@ function errorsIn(runs: readonly LabTrialResult[]): ReportedError[] {
       const known = errors.get(key) ?? {
         ending: ending === "error" ? "threw" : ending,
         message: isReleasing ? "hangs in its release" : error,
-        line: line || null,
+        ...locate(source, line),
         runs: 0,
       };
       errors.set(key, { ...known, runs: known.runs + 1 });

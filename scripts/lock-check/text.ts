@@ -3,6 +3,7 @@ import { DIAGNOSIS_MESSAGES } from "../../app/pages/search/diagnosis-messages.ts
 import { SEARCH_MESSAGES } from "../../app/pages/search/messages.ts";
 import { PROPERTIES } from "../../engine/verify/search/report-card.ts";
 import type { Report, ReportedCell, ReportedError } from "./report.ts";
+import type { Located } from "./source.ts";
 
 const WORDS = SEARCH_MESSAGES.en;
 const DIAGNOSIS = DIAGNOSIS_MESSAGES.en;
@@ -10,7 +11,7 @@ const ERRORS_MAX = 8;
 
 const count = (n: number, noun: string): string => `${n.toLocaleString("en")} ${noun}${n === 1 ? "" : "s"}`;
 /** A program's text and messages must not control the terminal. */
-const printable = (text: string): string => text.replaceAll(/[^\P{Cc}\n\t]/gu, "\ufffd");
+export const printable = (text: string): string => text.replaceAll(/[^\P{Cc}\n\t]/gu, "\ufffd");
 
 const uncapitalized = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 const codeAt = (source: string, line: number): string =>
@@ -20,15 +21,46 @@ const codeAt = (source: string, line: number): string =>
     ?.trim()
     .slice(0, 200) ?? "";
 
-function placeLines(file: string, source: string, line: number | null, message: string): string[] {
-  return line === null
-    ? [`${file}: ${message}`]
-    : [`${file}:${line}: ${message}`, `  ${line} | ${codeAt(source, line)}`];
+interface Quote {
+  readonly place: string;
+  readonly line: number;
+  readonly code: string;
 }
 
-export function problemText({ file, problem }: Report, source: string): string {
-  return problem === null ? "" : printable(`${placeLines(file, source, problem.line, problem.message).join("\n")}\n`);
+function quoteOf({ file, driver }: Report, source: string, { line, driverLine }: Located): Quote | undefined {
+  if (line !== null) return { place: `${file}:${line}`, line, code: codeAt(source, line) };
+  if (driver === null || driverLine === undefined) return undefined;
+  const place = driver.file === null ? `${file}, driver line ${driverLine}` : `${driver.file}:${driverLine}`;
+  return { place, line: driverLine, code: codeAt(driver.text, driverLine) };
 }
+
+/** A phrase with a leading space, or nothing if there is no line. */
+export function atLine({ line, driverLine }: Located): string {
+  if (driverLine !== undefined) return ` at driver line ${driverLine}`;
+  return line === null ? "" : ` at line ${line}`;
+}
+
+export function problemText(report: Report, source: string): string {
+  const { file, problem } = report;
+  if (problem === null) return "";
+  const quote = quoteOf(report, source, problem);
+  const code = quote === undefined ? "" : `  ${quote.line} | ${quote.code}\n`;
+  return printable(`${quote?.place ?? file}: ${problem.message}\n${code}`);
+}
+
+function guessLines({ driver }: Report): string[] {
+  if (!driver?.isDraft) return [];
+  return [
+    ...titled(
+      DIAGNOSIS.guesses(driver.guesses.length),
+      driver.guesses.map((guess) => `  - ${guess}`),
+    ),
+    "To edit or confirm the driver, save it with --print-driver > driver.js, and add --driver driver.js.",
+  ];
+}
+
+const paragraphs = (parts: readonly (readonly string[])[]): string =>
+  printable(`${parts.flatMap((lines) => (lines.length === 0 ? [] : lines.join("\n"))).join("\n\n")}\n`);
 
 function labLine(lab: NonNullable<Report["lab"]>): string {
   const { system, servers, independent, lock, holder, ttlSeconds, renews, longestWorkSeconds } = lab;
@@ -60,14 +92,15 @@ function cardLines(card: readonly ReportedCell[]): string[] {
 }
 
 function mistakeLines(
-  { file, allowed }: Report,
+  report: Report,
   source: string,
-  { kind, line, message, remedy }: Report["mistakes"][number],
+  { kind, message, remedy, ...located }: Report["mistakes"][number],
 ): string[] {
   const { title } = DIAGNOSIS.mistakes[kind];
+  const quote = quoteOf(report, source, located);
   return [
-    `${DIAGNOSIS.mistake} ${uncapitalized(title)} (${kind}${allowed.includes(kind) ? ", allowed" : ""})`,
-    ...(line === null ? [] : [`  ${file}:${line} | ${codeAt(source, line)}`]),
+    `${DIAGNOSIS.mistake} ${uncapitalized(title)} (${kind}${report.allowed.includes(kind) ? ", allowed" : ""})`,
+    ...(quote === undefined ? [] : [`  ${quote.place} | ${quote.code}`]),
     `  ${message.slice(`${title}. `.length)}`,
     `  ${DIAGNOSIS.fix} ${uncapitalized(remedy)}`,
   ];
@@ -88,11 +121,11 @@ function closingLine({ verdict, card, runs, mistakes, allowed }: Report, failsOn
     : `No ${mistakes.length > 0 ? "other " : ""}mistake in ${search}.`;
 }
 
-function errorLine({ ending, message, line, runs }: ReportedError): string {
+function errorLine({ ending, message, runs, ...located }: ReportedError): string {
   const what = { threw: `throws ${message}`, "gave-up": "returns without the lock", never: message ?? "never ends" }[
     ending
   ];
-  return `  In ${count(runs, "run")}, a client${line === null ? "" : ` at line ${line}`} ${what}`;
+  return `  In ${count(runs, "run")}, a client${atLine(located)} ${what}`;
 }
 
 function notesOf({ card, lab, cutRuns }: Report): string[] {
@@ -112,10 +145,11 @@ function notesOf({ card, lab, cutRuns }: Report): string[] {
 export function reportText(report: Report, source: string, failsOnCells: boolean): string {
   const { file, verdict, lab, mistakes, limits, unchecked, card, counterexamples, errors, runFile } = report;
   const summary = closingLine(report, failsOnCells);
-  if (lab === null) return `${summary}\n`;
+  if (lab === null) return paragraphs([guessLines(report), [summary]]);
   const counts = verdict === "not-tested" ? DIAGNOSIS.unfinished : DIAGNOSIS.counts(mistakes.length, limits.length);
   const { description = "", logs = [] } = counterexamples[0] ?? {};
   const parts = [
+    guessLines(report),
     [`${file}: ${uncapitalized(counts)}. ${labLine(lab)}`],
     ...mistakes.map((mistake) => mistakeLines(report, source, mistake)),
     unchecked.length === 0 ? [] : [DIAGNOSIS.unchecked(unchecked.join(", "))],
@@ -132,5 +166,5 @@ export function reportText(report: Report, source: string, failsOnCells: boolean
     notesOf(report),
     [...(runFile === null ? [] : [`The counterexample is in ${runFile}.`]), summary],
   ];
-  return printable(`${parts.flatMap((lines) => (lines.length === 0 ? [] : lines.join("\n"))).join("\n\n")}\n`);
+  return paragraphs(parts);
 }

@@ -18,6 +18,7 @@ import {
   type LabFailure,
   type LabFault,
   type LabTrialRun,
+  placeOf,
 } from "../../../engine/lab-stories.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
@@ -45,17 +46,18 @@ export function signalOf(run: LabTrialRun, { kind, cause }: LabFailure, lang: La
   return kind === "overlap" ? RUN_MESSAGES[lang].signals[isNeighbours ? "other-lock" : cause] : undefined;
 }
 
-export function placeText(fault: LabFault, lang: Lang): string {
+export function placeText(run: Pick<LabTrialRun, "trial">, fault: LabFault, lang: Lang): string {
   const [messages, line] = [RUN_MESSAGES[lang], lineOf(fault)];
   if (line === null) return messages.atStep(fault.step);
-  return fault.after > 0 ? messages.during(line) : messages.at(line);
+  const place = placeOf(labOf(run).source?.text ?? "", line);
+  return fault.after > 0 ? messages.during(place) : messages.at(place);
 }
 
 export function faultClause(run: Pick<LabTrialRun, "trial">, { fault, targets }: InjectedLabFault, lang: Lang): string {
   const messages = RUN_MESSAGES[lang];
   return messages.faults[fault.kind]({
     who: clientName(fault.client),
-    where: placeText(fault, lang),
+    where: placeText(run, fault, lang),
     duration: fault.duration === null ? "" : secondsText(Math.abs(fault.duration), lang),
     system: LOCK_MESSAGES[lang].systems[systemOf(run)].name,
     servers: fault.target === "leader" ? targets.join(", ") : "",

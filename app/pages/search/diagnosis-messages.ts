@@ -1,5 +1,6 @@
 /** The words for each mistake and limit. `engine/guest/mistakes.test.ts` applies each remedy to a sample. */
 import type { FailureKind, LimitKind, MistakeKind } from "../../../engine/lab-stories.ts";
+import { lineEn, lineZh } from "../../i18n/lines.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { EN_SESSIONS, ZH_SESSIONS } from "./diagnosis-sessions.ts";
 
@@ -32,7 +33,9 @@ const EN = {
   searching: "Looking for mistakes…",
   unfinished: "No verdict: the search is incomplete",
   mistake: "Mistake:",
-  line: (line: number) => `line ${line}`,
+  line: lineEn,
+  guesses: (count: number) => `A drafted driver calls the module, with ${count} ${count === 1 ? "guess" : "guesses"}:`,
+  ownDriver: "The driver was edited or confirmed, so it calls the module as written.",
   fix: "Fix:",
   watch: "Watch",
   show: "Show its run",
@@ -152,7 +155,9 @@ const ZH: typeof EN = {
   searching: "正在查找错误…",
   unfinished: "没有结论：搜索不完整",
   mistake: "错误：",
-  line: (line) => `第 ${line} 行`,
+  line: lineZh,
+  guesses: (count) => `自动生成的驱动程序按以下 ${count} 项猜测调用模块：`,
+  ownDriver: "驱动程序已被编辑或确认，将按原样调用模块。",
   fix: "修正：",
   watch: "观看",
   show: "显示这次运行",

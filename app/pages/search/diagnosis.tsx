@@ -1,6 +1,6 @@
 /** A user's mistakes with their lines and remedies, and then the limits of that kind of lock. */
 import type { ReactNode } from "react";
-import type { Diagnosis, FoundLimit, FoundMistake } from "../../../engine/lab-stories.ts";
+import { type Diagnosis, type FoundLimit, type FoundMistake, placeOf } from "../../../engine/lab-stories.ts";
 import { useLang } from "../../i18n/store.ts";
 import { labOf } from "./causes.ts";
 import { secondsText } from "./describe.ts";
@@ -21,6 +21,7 @@ export function DiagnosisList({ diagnosis: { mistakes, limits, unchecked, longes
     <section className={css["diagnosis"]} aria-label={messages.title}>
       {mistakes.map((mistake) => {
         const { kind, line, run } = mistake;
+        const source = labOf(run).source?.text ?? "";
         const { title, message, remedy } = mistakeText(mistake, lang);
         return (
           <article key={`${kind} ${line}`} data-mistake={kind}>
@@ -29,7 +30,7 @@ export function DiagnosisList({ diagnosis: { mistakes, limits, unchecked, longes
             </h3>
             {line > 0 && (
               <p>
-                <b>{messages.line(line)}</b> <code>{labOf(run).source?.text.split("\n")[line - 1]?.trim()}</code>
+                <b>{messages.line(placeOf(source, line))}</b> <code>{source.split("\n")[line - 1]?.trim()}</code>
               </p>
             )}
             <p>{message}</p>

@@ -1,6 +1,6 @@
 /** The table of results: a row for each line of pseudo-code, and a column for each kind of fault. */
 import { useMemo, useState } from "react";
-import { declarationOf, type LabConfig, type SearchResults } from "../../../engine/lab-stories.ts";
+import { declarationOf, type LabConfig, placeOf, type SearchResults } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { Code } from "../../views/panels/code/code-pane.tsx";
@@ -90,7 +90,8 @@ function Program({ program, rows, isNamed, ...props }: RowsProps & ProgramRows &
             data-off={row.skipped === "off" ? "" : undefined}
             style={{ "--indent": row.text.length - row.text.trimStart().length }}
           >
-            <span className={css["number"]}>{row.line}</span> <Code tokens={tokens[i] ?? []} />
+            <span className={css["number"]}>{row.line && placeOf(props.lab.source?.text ?? "", row.line).line}</span>{" "}
+            <Code tokens={tokens[i] ?? []} />
           </th>
           <Cells {...props} row={row} />
         </tr>
@@ -107,7 +108,7 @@ function Cells({ row, lab, property, selection, tabStop, onSelect }: RowsProps &
         <span className={row.skipped === "no-step" ? "sr-only" : undefined}>{messages.skipped[row.skipped]}</span>
       </td>
     );
-  const place = row.line === null ? row.text : messages.line(row.line);
+  const place = row.line === null ? row.text : messages.line(placeOf(lab.source?.text ?? "", row.line));
   return row.cells.map(({ id, kind, cell }) => {
     const word = cell === null ? messages.skipped.fault : `${messages.verdicts[cell.verdict]} ${messages.detail(cell)}`;
     const label = `${faultTitle(messages, lab, kind)}, ${place}: ${word}`;

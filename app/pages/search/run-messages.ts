@@ -1,5 +1,6 @@
 /** The phrases that describe one run of a search. A clause has no capital letter and no full stop. */
-import type { LabFaultKind, SetupName } from "../../../engine/lab-stories.ts";
+import type { LabFaultKind, Place, SetupName } from "../../../engine/lab-stories.ts";
+import { lineEn, lineZh } from "../../i18n/lines.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { capitalized } from "./lab-terms.ts";
 
@@ -25,8 +26,8 @@ const EN = {
     const text = clauses.length < 2 ? clauses.join("") : `${clauses.slice(0, -1).join(", ")}, and ${clauses.at(-1)}`;
     return `${capitalized(text)}.`;
   },
-  at: (line: number) => `at line ${line}`,
-  during: (line: number) => `partway through line ${line}`,
+  at: (line: Place) => `at ${lineEn(line)}`,
+  during: (line: Place) => `partway through ${lineEn(line)}`,
   atStep: (step: string) => `at its “${step}” step`,
   roles: { leader: "the leader", primary: "the primary", server: "server" },
   faults: {
@@ -108,8 +109,8 @@ const EN = {
 
 const ZH: typeof EN = {
   sentence: (clauses) => `${clauses.join("，")}。`,
-  at: (line) => `执行到第 ${line} 行时`,
-  during: (line) => `执行第 ${line} 行期间`,
+  at: (line) => `执行到${lineZh(line)}时`,
+  during: (line) => `执行${lineZh(line)}期间`,
   atStep: (step) => `执行到“${step}”步骤时`,
   roles: { leader: "领导者", primary: "主节点", server: "服务器" },
   faults: {

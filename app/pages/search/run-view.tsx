@@ -31,7 +31,7 @@ export function RunView({ run, property, isChosen }: Props) {
   const count = run.account.writes.findLast((write) => write.count)?.count;
   const title = messages.runTitle(
     run.injected.map(({ fault }) =>
-      messages.faultAt(faultTitle(messages, labOf(run), fault.kind), placeText(fault, lang)),
+      messages.faultAt(faultTitle(messages, labOf(run), fault.kind), placeText(run, fault, lang)),
     ),
   );
   const [from, to] = [labOf(run).warmUp, Math.min(run.recording.at, shownUntil(run, failure))];

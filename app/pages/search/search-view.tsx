@@ -2,17 +2,18 @@
 import { type ReactNode, useCallback, useMemo, useState } from "react";
 import {
   diagnosisOf,
-  type FailureKind,
-  type FoundLimit,
-  type FoundMistake,
   failureIn,
+  type FailureKind,
   type Fencing,
   fencingOf,
+  type FoundLimit,
+  type FoundMistake,
   headlineCell,
   type LabConfig,
   type LabTrialResult,
   type LabTrialRun,
   reportCardOf,
+  splitSource,
   withFencing,
 } from "../../../engine/lab-stories.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
@@ -25,6 +26,7 @@ import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";
 import { diagnosisSummary, mistakeText } from "./diagnosis-text.ts";
 import { DiagnosisList } from "./diagnosis.tsx";
 import { Fixes } from "./fixes.tsx";
+import { Guesses } from "./guesses.tsx";
 import { runTitle, summaryOf } from "./headline.ts";
 import { Matrix } from "./matrix.tsx";
 import { SEARCH_MESSAGES } from "./messages.ts";
@@ -82,6 +84,7 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
   const card = useMemo(() => (results === null ? [] : reportCardOf(results)), [results]);
   const worst = headlineCell(card);
   const diagnosis = useMemo(() => lab.source && results && diagnosisOf(results), [lab, results]);
+  const { driver } = splitSource(lab.source?.text ?? "");
   const first = diagnosis?.mistakes[0] ?? diagnosis?.limits[0];
   const selection =
     choice?.spec === spec ? choice.selection : first ? selectionFor(first) : worst && selectionOf(worst);
@@ -112,6 +115,7 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
             <Headline title={summary ?? messages.headlines.running} />
           </div>
           {picker}
+          {driver !== undefined && <Guesses driver={driver} />}
           {diagnosis && <DiagnosisList {...{ diagnosis, actionOf }} />}
           {shown && !mistake && (
             <Counterexample run={shown} property={property}>

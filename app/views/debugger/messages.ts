@@ -1,3 +1,5 @@
+import type { Place } from "../../../engine/lab-stories.ts";
+import { lineEn, lineZh } from "../../i18n/lines.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import type { Status } from "./position.ts";
 
@@ -37,9 +39,9 @@ export const DEBUGGER_MESSAGES = defineMessages({
     later: "Next clients",
     hint: "Click a line to set a breakpoint. To choose who goes first, restart and step.",
     step: (name: string) => `Step ${name}`,
-    line: (line: number) => `line ${line}`,
-    runLine: (line: number) => `run line ${line}`,
-    finishLine: (line: number) => `finish line ${line}`,
+    line: lineEn,
+    runLine: (line: Place) => `run ${lineEn(line)}`,
+    finishLine: (line: Place) => `finish ${lineEn(line)}`,
     start: "start it",
     untilAwake: "until it wakes",
     status: {
@@ -57,10 +59,10 @@ export const DEBUGGER_MESSAGES = defineMessages({
     space: " ",
     restarted: "No client has run a line yet. Step any of them: the others wait until you step them or press Play.",
     started: (name: string) => `${name} started its program.`,
-    hit: (name: string, line: number | null) =>
-      `${name} stopped at a breakpoint${line === null ? " in a background thread" : ` before line ${line}`}.`,
-    back: (name: string, line: number | null) =>
-      line === null ? `Went back to where ${name} is not running.` : `${name} is back before line ${line}.`,
+    hit: (name: string, line: Place | null) =>
+      `${name} stopped at a breakpoint${line === null ? " in a background thread" : ` before ${lineEn(line)}`}.`,
+    back: (name: string, line: Place | null) =>
+      line === null ? `Went back to where ${name} is not running.` : `${name} is back before ${lineEn(line)}.`,
     waitsFor: (status: Status) => WAITS_EN[status] ?? "its start time",
     blocked: (name: string, what: string) => `${name} is waiting for ${what}. Step it again to run until it wakes.`,
     stuck: (name: string, what: string, minutes: number) =>
@@ -68,7 +70,7 @@ export const DEBUGGER_MESSAGES = defineMessages({
     immobile: (name: string, status: Status, error: string | null) =>
       `${name} cannot move: ${IMMOBILE_EN[status]}${status === "failed" && error !== null ? ` (${error})` : ""}.`,
     did: (name: string, action: string) => `${name} ${action}.`,
-    ranLine: (line: number) => `ran line ${line}`,
+    ranLine: (line: Place) => `ran ${lineEn(line)}`,
     ranStep: "ran one step",
     off: "off",
     noListing: "This program has no listing yet.",
@@ -97,9 +99,9 @@ export const DEBUGGER_MESSAGES = defineMessages({
     later: "下一组客户端",
     hint: "点击某一行可设置断点。想决定谁先执行，请选择“从头单步”。",
     step: (name) => `单步 ${name}`,
-    line: (line) => `第 ${line} 行`,
-    runLine: (line) => `执行第 ${line} 行`,
-    finishLine: (line) => `执行完第 ${line} 行`,
+    line: lineZh,
+    runLine: (line) => `执行${lineZh(line)}`,
+    finishLine: (line) => `执行完${lineZh(line)}`,
     start: "启动",
     untilAwake: "直到被唤醒",
     status: {
@@ -117,8 +119,8 @@ export const DEBUGGER_MESSAGES = defineMessages({
     space: "",
     restarted: "还没有客户端执行过任何一行。任选一个单步执行：其余的会等到你单步它们或按下播放。",
     started: (name) => `${name} 启动了程序。`,
-    hit: (name, line) => `${name} 停在${line === null ? "后台线程" : `第 ${line} 行`}的断点处。`,
-    back: (name, line) => (line === null ? `已退回到 ${name} 未在运行的时刻。` : `${name} 退回到第 ${line} 行之前。`),
+    hit: (name, line) => `${name} 停在${line === null ? "后台线程" : lineZh(line)}的断点处。`,
+    back: (name, line) => (line === null ? `已退回到 ${name} 未在运行的时刻。` : `${name} 退回到${lineZh(line)}之前。`),
     waitsFor: (status) => WAITS_ZH[status] ?? "启动时间",
     blocked: (name, what) => `${name} 正在等待${what}。再次单步会一直运行到它被唤醒。`,
     stuck: (name, what, minutes) =>
@@ -126,7 +128,7 @@ export const DEBUGGER_MESSAGES = defineMessages({
     immobile: (name, status, error) =>
       `${name} 无法继续：${IMMOBILE_ZH[status]}${status === "failed" && error !== null ? `（${error}）` : ""}。`,
     did: (name, action) => `${name} ${action}。`,
-    ranLine: (line) => `执行了第 ${line} 行`,
+    ranLine: (line) => `执行了${lineZh(line)}`,
     ranStep: "执行了一步",
     off: "已关闭",
     noListing: "这个程序还没有代码清单。",

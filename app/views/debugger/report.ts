@@ -1,6 +1,13 @@
 /** What a debugger action did, as data that `sentenceOf` puts into words. */
 import { clientName, type LabClientView, type LabView, type ResourceWrite } from "../../../engine/index.ts";
-import { isVariableName, type ListingLine, mainThreadOf, STEP_SPAN, verdictOf } from "../../../engine/lab-stories.ts";
+import {
+  isVariableName,
+  type ListingLine,
+  mainThreadOf,
+  placeOf,
+  STEP_SPAN,
+  verdictOf,
+} from "../../../engine/lab-stories.ts";
 import type { LineMessages } from "./line-messages.ts";
 import type { DebuggerMessages } from "./messages.ts";
 import type { Status } from "./position.ts";
@@ -55,18 +62,19 @@ export function reportOfLine(
   };
 }
 
-export function sentenceOf(report: Report, words: DebuggerMessages, phrases: LineMessages): string {
+/** @param source the text of a user's program */
+export function sentenceOf(report: Report, words: DebuggerMessages, phrases: LineMessages, source = ""): string {
   if (report.kind === "restarted") return words.restarted;
   const { client } = report;
   const name = clientName(client.id);
   switch (report.kind) {
     case "ran":
-      return sentenceOfLine(report, words, phrases);
+      return sentenceOfLine(report, words, phrases, source);
     case "started":
       return words.started(name);
     case "hit":
     case "back":
-      return words[report.kind](name, report.line === undefined ? null : report.line + 1);
+      return words[report.kind](name, report.line === undefined ? null : placeOf(source, report.line + 1));
     case "blocked":
       return words.blocked(name, words.waitsFor(report.status));
     case "stuck":
@@ -76,7 +84,7 @@ export function sentenceOf(report: Report, words: DebuggerMessages, phrases: Lin
   }
 }
 
-function sentenceOfLine(report: RanLine, words: DebuggerMessages, phrases: LineMessages): string {
+function sentenceOfLine(report: RanLine, words: DebuggerMessages, phrases: LineMessages, source: string): string {
   const { client, line, sentence = "", verdict, changed, write, queue } = report;
   const name = clientName(client.id);
   const isRenewing = client.threads.some((thread) => thread.name !== "main" && thread.step !== null);
@@ -87,7 +95,7 @@ function sentenceOfLine(report: RanLine, words: DebuggerMessages, phrases: LineM
   const parts = [
     question !== undefined && verdict !== null
       ? words.checked(name, question, verdict)
-      : words.did(name, action ?? (line === undefined ? words.ranStep : words.ranLine(line + 1))),
+      : words.did(name, action ?? (line === undefined ? words.ranStep : words.ranLine(placeOf(source, line + 1)))),
   ];
   if (write !== undefined) parts.push(words.written(write.fate !== "refused"));
   if (changed.length > 0) parts.push(words.values(changed.map((one) => `${one.name} = ${one.value}`)));

@@ -1,5 +1,6 @@
 /** A Step button for each client on screen, which says what it will do. */
 import { clientName, type LabClientView } from "../../../engine/index.ts";
+import { placeOf } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import css from "./debugger.module.css";
@@ -7,7 +8,7 @@ import { DEBUGGER_MESSAGES, type DebuggerMessages } from "./messages.ts";
 import type { Position } from "./position.ts";
 import { useSelectedClient } from "./selection.ts";
 import { stepClient } from "./session.ts";
-import { usePositionOf } from "./use-clients.ts";
+import { usePositionOf, useSourceText } from "./use-clients.ts";
 
 export const CLIENTS_SHOWN = 3;
 
@@ -34,6 +35,7 @@ export function StepButtons({ clients, selected, earlier, later }: Props) {
   const words = useMessages(DEBUGGER_MESSAGES);
   const player = usePlayer();
   const positionOf = usePositionOf();
+  const source = useSourceText();
   const pager = (client: LabClientView | undefined, label: string, arrow: string) =>
     (earlier ?? later) === undefined ? null : (
       <button
@@ -56,7 +58,7 @@ export function StepButtons({ clients, selected, earlier, later }: Props) {
           data-selected={client === selected ? "" : undefined}
           onClick={() => void stepClient(player, client.id)}
         >
-          <b>{words.step(clientName(client.id))}</b> <span>{effectOf(positionOf(client), words)}</span>
+          <b>{words.step(clientName(client.id))}</b> <span>{effectOf(positionOf(client), words, source)}</span>
         </button>
       ))}
       {pager(later, words.later, "›")}
@@ -64,9 +66,10 @@ export function StepButtons({ clients, selected, earlier, later }: Props) {
   );
 }
 
-function effectOf({ status, line }: Position, words: DebuggerMessages): string {
+function effectOf({ status, line }: Position, words: DebuggerMessages, source: string): string {
   if (status === "not-started") return words.start;
   if (status === "event" || status === "answer") return words.untilAwake;
   if (line === undefined || status === "paused") return words.status[status];
-  return status === "time" ? words.finishLine(line + 1) : words.runLine(line + 1);
+  const place = placeOf(source, line + 1);
+  return status === "time" ? words.finishLine(place) : words.runLine(place);
 }

@@ -22,3 +22,6 @@ export function useQuestion(client: LabClientView): Question | null {
   const isMoving = useRunState((state) => state.playing) && client.liveness === "running";
   return isMoving ? null : questionOf(listingId(client), language, position);
 }
+
+/** The text of the user's program. It is empty for a built-in one. */
+export const useSourceText = (): string => useRunState(({ spec }) => spec.config.lab?.source?.text ?? "");

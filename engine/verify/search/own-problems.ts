@@ -7,6 +7,8 @@ import type { TraceEvent } from "../../sim/events.ts";
 import { LONE_RUN_MAX, type OwnRun, ROUNDS_MAX, runCrowd } from "./own-runs.ts";
 
 const LOGS_MAX = 5;
+export const NEVER_ENTERS =
+  "The program never calls critical() from lockstep/lab, so nothing shows who holds the lock.";
 
 const valuesIn = (events: readonly TraceEvent[], name: string): string[] =>
   events.flatMap(({ event }) => (event.type === "program-knows" && event.name === name && event.value) || []);
@@ -46,7 +48,7 @@ function loneProblemIn({ failure, hasEnded, history: { believed }, events }: Own
   if (believed.length === 0)
     return hasEnded
       ? {
-          untested: "The program never calls critical() from lockstep/lab, so nothing shows who holds the lock.",
+          untested: NEVER_ENTERS,
           line: 0,
         }
       : { untested: `The client does not call critical() ${within}.`, line };

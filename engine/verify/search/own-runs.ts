@@ -4,6 +4,7 @@ import { type LabConfig, OWN_TIME_LIMITS } from "../../labs/config.ts";
 import type { LabEvent } from "../../labs/events.ts";
 import { LabFold, WHOLE_HISTORY } from "../../labs/fold/fold.ts";
 import { OWN_CLIENTS_MAX } from "../../labs/own/source.ts";
+import { systemOf } from "../../labs/systems.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -124,4 +125,18 @@ export function runCrowd(
   }
   if (admitted > 1) simulation.runUntil(lab.warmUp + (starts.length + 2) * gap, () => simulation.sim.n > EVENTS_MAX);
   return { events: probe.events, admitted };
+}
+
+/** The keys and expiries that a lone client sets on its way into its first section. */
+export function factsBeforeEntry(
+  lab: LabConfig,
+  { events, history }: OwnRun,
+): { readonly key?: string | undefined; readonly ttl?: Micros | undefined }[] {
+  const entry = history.believed[0]?.from ?? Infinity;
+  return events.filter(({ at }) => at <= entry).flatMap((one) => systemOf(lab).keyFactsIn?.(one) ?? []);
+}
+
+export function shortestTtlIn(lab: LabConfig, run: OwnRun): Micros | undefined {
+  const ttls = factsBeforeEntry(lab, run).flatMap(({ ttl }) => ttl || []);
+  return ttls.length === 0 ? undefined : Math.min(...ttls);
 }

@@ -5,6 +5,7 @@ import {
   type FoundLimit,
   type FoundMistake,
   type LabSource,
+  placeOf,
   reportCardOf,
 } from "../../../../engine/lab-stories.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
@@ -21,11 +22,11 @@ import { endIdleWorkers, repeatTrial } from "../../search/worker.ts";
 import { Frame } from "../frame.tsx";
 import type { Panel } from "../panel-state.ts";
 import css from "./code.module.css";
-import { Editor } from "./editor.tsx";
 import { Inspector } from "./inspector.tsx";
 import type { LineNote } from "./marks.ts";
 import { CODE_MESSAGES } from "./messages.ts";
 import { clientMarksOf, errorNotes, mistakeNote } from "./notes.ts";
+import { SourceEditor } from "./source-editor.tsx";
 import { Toolbar } from "./toolbar.tsx";
 import { type Program, useProgram } from "./use-program.ts";
 import { VerdictStrip } from "./verdict-strip.tsx";
@@ -103,7 +104,8 @@ interface WorkbenchProps {
 }
 
 /** The part that follows the playhead. */
-function Workbench({ program: { text, outcome, edit }, source, notes, onAction }: WorkbenchProps) {
+function Workbench({ program, source, notes, onAction }: WorkbenchProps) {
+  const { text, outcome } = program;
   const [player, messages] = [usePlayer(), useMessages(CODE_MESSAGES)];
   const [clients = [], selectedId, positionOf] = [useClients(), useSelectedClient(), usePositionOf()];
   const isStepping = useSession(({ report }) => report !== null);
@@ -121,21 +123,19 @@ function Workbench({ program: { text, outcome, edit }, source, notes, onAction }
   const all = problem ? (problem.line === 0 ? [] : [{ line: problem.line, title: problem.untested }]) : notes;
   return (
     <>
-      <Editor
-        {...{ text }}
-        label={messages.editor}
+      <SourceEditor
+        {...{ program, onAction }}
         clients={marks}
         notes={all}
-        shownLine={stepped === undefined ? notes[0]?.line : stepped + 1}
-        onEdit={edit}
+        steppedLine={stepped === undefined ? undefined : stepped + 1}
         onBreakpoints={setLines}
-        onAction={onAction}
       />
       {selected && (
         <Inspector
           {...{ clients, selected }}
           problem={
-            problem && `${messages.problem(problem.line, problem.untested.replace(/\.?$/, "."))} ${messages.lastGood}`
+            problem &&
+            `${messages.problem(placeOf(text, problem.line), problem.untested.replace(/\.?$/, "."))} ${messages.lastGood}`
           }
           hint={hint}
         />

@@ -11,6 +11,7 @@ const entries = (text: string): Completion[] =>
 
 const EXPORTS: Readonly<Record<string, readonly Completion[]>> = {
   "lockstep/lab": entries("critical(section, signal?) | counter | sleep(ms) | work() | me: string | servers: string[]"),
+  "lockstep/driver": entries("load(imports?) | local(name) | logger | unknown(description) | upstash(redis)"),
   etcd3: entries("Etcd3 | EtcdLeaseInvalidError | EtcdLockFailedError"),
   pg: entries("Client | Pool | DatabaseError"),
   redis: entries("createClient(options?) | defineScript(script) | WatchError"),

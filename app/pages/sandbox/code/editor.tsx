@@ -5,7 +5,7 @@ import { javascript, javascriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput } from "@codemirror/language";
 import { Annotation, type ChangeSet, Compartment, Transaction } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
-import { useEffect, useEffectEvent, useRef } from "react";
+import { type KeyboardEvent, useEffect, useEffectEvent, useRef, useState } from "react";
 import css from "./code.module.css";
 import { completeProgram } from "./completions.ts";
 import { breakpointLines, type ClientMark, type LineNote, marks, setClients, setNotes } from "./marks.ts";
@@ -14,6 +14,8 @@ import { THEME } from "./theme.ts";
 interface Props {
   readonly text: string;
   readonly label: string;
+  /** A hidden editor keeps its history, its breakpoints and its size. */
+  readonly isHidden?: boolean;
   readonly clients: readonly ClientMark[];
   readonly notes: readonly LineNote[];
   /** A line to keep in view. */
@@ -27,12 +29,14 @@ interface Props {
 
 const fromPage = Annotation.define<true>();
 const labelled = new Compartment();
-/** When Chrome itself replaces or inserts several lines, it adds inline styles, which the page's policy refuses with an error. */
+/** When Chrome itself replaces highlighted text or inserts several lines, it adds inline styles, which the page's policy refuses with an error. */
 const replacesLines = EditorView.domEventHandlers({
   beforeinput({ inputType, data }, view) {
     const { doc, selection } = view.state;
     const isOneLine = selection.main.to <= doc.lineAt(selection.main.from).to && data?.includes("\n") !== true;
-    if (inputType !== "insertText" || isOneLine) return false;
+    // CodeMirror wraps a selection in a typed bracket or quote.
+    const keepsText = selection.main.empty || /^[([{'"`]$/.test(data ?? "");
+    if (inputType !== "insertText" || (isOneLine && keepsText)) return false;
     view.dispatch(view.state.replaceSelection(data ?? ""), { userEvent: "input.type", scrollIntoView: true });
     return true;
   },
@@ -46,10 +50,14 @@ function replacesAll(changes: ChangeSet): boolean {
   return kept === 0;
 }
 
-export function Editor({ text, label, clients, notes, shownLine, ...handlers }: Props) {
+export function Editor({ text, label, isHidden, clients, notes, shownLine, ...handlers }: Props) {
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
-  const onEdit = useEffectEvent(handlers.onEdit);
+  const [edits, setEdits] = useState(0);
+  const onEdit = useEffectEvent((next: string, isWhole: boolean) => {
+    setEdits((count) => count + 1);
+    handlers.onEdit(next, isWhole);
+  });
   const onBreakpoints = useEffectEvent(handlers.onBreakpoints);
   const onAction = useEffectEvent(handlers.onAction);
 
@@ -83,7 +91,9 @@ export function Editor({ text, label, clients, notes, shownLine, ...handlers }: 
       annotations,
       effects: EditorView.scrollIntoView(0),
     });
-  }, [text]);
+    // An edit can leave `text` as it was, as when the same module is pasted together with its driver.
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies
+  }, [text, edits]);
 
   const [clientsKey, notesKey] = [JSON.stringify(clients), JSON.stringify(notes)];
   useEffect(() => {
@@ -111,6 +121,7 @@ export function Editor({ text, label, clients, notes, shownLine, ...handlers }: 
   }, [shownLine]);
 
   // Outside the shadow root, the page's shortcuts cannot tell that a key was typed into a field.
+  const keepKey = (event: KeyboardEvent): void => event.stopPropagation();
   // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
-  return <div ref={host} className={css["editor"]} data-editor onKeyDown={(event) => event.stopPropagation()} />;
+  return <div ref={host} className={css["editor"]} data-editor inert={isHidden} onKeyDown={keepKey} />;
 }

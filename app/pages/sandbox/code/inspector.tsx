@@ -8,6 +8,7 @@ import { DEBUGGER_MESSAGES } from "../../../views/debugger/messages.ts";
 import { sentenceOf } from "../../../views/debugger/report.ts";
 import { followRun, restart, stepBack, useSession } from "../../../views/debugger/session.ts";
 import { pageOf, StepButtons } from "../../../views/debugger/step-buttons.tsx";
+import { useSourceText } from "../../../views/debugger/use-clients.ts";
 import { Variables } from "../../../views/debugger/variables.tsx";
 import css from "./code.module.css";
 
@@ -24,12 +25,13 @@ export function Inspector({ clients, selected, problem, hint }: Props) {
   const player = usePlayer();
   useEffect(() => followRun(player), [player]);
   const report = useSession((session) => session.report);
+  const source = useSourceText();
   const page = pageOf(clients, selected);
   return (
     <section className={css["inspector"]} aria-label={words.debugger} data-panel="code" tabIndex={-1}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a long hint scrolls */}
       <output data-problem={problem ? "" : undefined} tabIndex={0}>
-        {problem || (report === null ? hint : sentenceOf(report, words, phrases))}
+        {problem || (report === null ? hint : sentenceOf(report, words, phrases, source))}
       </output>
       <Variables clients={page.clients} selected={selected} />
       <footer>

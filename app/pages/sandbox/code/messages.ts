@@ -1,10 +1,19 @@
-import type { CardRow } from "../../../../engine/lab-stories.ts";
+import type { CardRow, Place } from "../../../../engine/lab-stories.ts";
+import { lineEn, lineZh } from "../../../i18n/lines.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
+import { capitalized } from "../../search/lab-terms.ts";
 import type { StartingId } from "./start.ts";
 
 const EN = {
   title: "Write your own lock",
   editor: "Lock program. F9 sets a breakpoint.",
+  driverEditor: "Driver. F9 sets a breakpoint.",
+  files: { module: "Module", driver: "Driver" },
+  hasNote: "has a problem",
+  confirmGuesses: "Confirm guesses",
+  confirmGuessesAbout: "Keep this driver, and treat its guesses as facts",
+  draftAgain: "Draft again",
+  draftAgainAbout: "Draft a new driver. Your edits stay under “Start from”.",
   startFrom: "Start from",
   edited: "Your code",
   linked: "The code in the link",
@@ -31,7 +40,8 @@ const EN = {
   open: "Open",
   save: "Save",
   notText: (name: string, max: number) => `${name} is not a text of at most ${max.toLocaleString("en")} characters.`,
-  problem: (line: number, message: string) => (line === 0 ? message : `Line ${line}: ${message}`),
+  problem: (place: Place, message: string) =>
+    place.line === 0 ? message : `${capitalized(lineEn(place))}: ${message}`,
   lastGood: "The last good run stays.",
   fixedWork: "The section has a fixed length. With work() in it, the search also tries long holds.",
   notSaved: "Your draft is not saved, because this browser’s storage is full or unavailable.",
@@ -59,6 +69,13 @@ const EN = {
 const ZH: typeof EN = {
   title: "编写自己的锁",
   editor: "锁程序。按 F9 设置断点。",
+  driverEditor: "驱动程序。按 F9 设置断点。",
+  files: { module: "模块", driver: "驱动程序" },
+  hasNote: "有问题",
+  confirmGuesses: "确认猜测",
+  confirmGuessesAbout: "保留这个驱动程序，并把其中的猜测视为事实",
+  draftAgain: "重新生成",
+  draftAgainAbout: "生成新的驱动程序。你的修改仍保留在“起点”菜单中。",
   startFrom: "起点",
   edited: "你的代码",
   linked: "链接中的代码",
@@ -85,7 +102,7 @@ const ZH: typeof EN = {
   open: "打开",
   save: "保存",
   notText: (name, max) => `${name} 不是一份不超过 ${max} 个字符的文本。`,
-  problem: (line, message) => (line === 0 ? message : `第 ${line} 行：${message}`),
+  problem: (place, message) => (place.line === 0 ? message : `${lineZh(place)}：${message}`),
   lastGood: "上一次正常的运行保持不变。",
   fixedWork: "临界区的长度是固定的。在其中调用 work()，搜索还会尝试长时间持有。",
   notSaved: "草稿没有保存，因为浏览器的存储已满或不可用。",

@@ -2,10 +2,12 @@
 import { useState } from "react";
 import { SOURCE_MAX } from "../../../../engine/index.ts";
 import {
+  joinSource,
   type LabSource,
   markedRedlock,
   packagesIn,
   REDLOCK_VERSIONS,
+  splitSource,
   versionsIn,
   withRedlock,
 } from "../../../../engine/lab-stories.ts";
@@ -40,6 +42,11 @@ export function Toolbar({ program, source, current, onBack }: Props) {
     if (read === null || read.length > SOURCE_MAX) setRefused({ name: file.name, text });
     else edit(read, true);
   };
+  const chooseRedlock = (version: string): void => {
+    // In the driver, the marker would count as the user's edit.
+    const { module, driver } = splitSource(text);
+    edit(joinSource({ module: withRedlock(module, version === "4" ? "4" : "5"), driver }), false);
+  };
   const { runtime } = current ?? source;
   const libraries = versionsIn(source.text, runtime).map(messages.unmodified);
   const differs = JSON.stringify(runtime) !== JSON.stringify(source.runtime);
@@ -53,7 +60,7 @@ export function Toolbar({ program, source, current, onBack }: Props) {
       </header>
       <div className={css["source"]}>
         <DraftMenu program={program} />
-        <FileButton label={messages.open} accept=".ts,.mts,.js,.mjs" onFile={(file) => void open(file)} />
+        <FileButton label={messages.open} accept=".ts,.mts,.cts,.js,.mjs,.cjs" onFile={(file) => void open(file)} />
         <Button onClick={save}>{messages.save}</Button>
       </div>
       {packagesIn(text).includes("redlock") && (
@@ -62,7 +69,7 @@ export function Toolbar({ program, source, current, onBack }: Props) {
             label={messages.redlockVersion}
             value={markedRedlock(text) ?? "5"}
             options={REDLOCK_VERSIONS.map((value) => ({ value, text: value }))}
-            onChange={(version) => edit(withRedlock(text, version === "4" ? "4" : "5"), false)}
+            onChange={chooseRedlock}
           />
         </div>
       )}

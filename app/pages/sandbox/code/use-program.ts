@@ -1,18 +1,17 @@
 /** Keeps the editor's text and the sandbox's run in step. An edit restarts the run, and a link replaces the text. */
-import { useEffect, useLayoutEffect, useRef, useState } from "react";
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import { messageOf } from "../../../playback/engine/engine.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
-import { type Prepared, prepareProgram } from "../../search/program.ts";
 import { useEditorState } from "../editor-state.ts";
+import { type Outcome, prepareUnchanged, prepareWithDraft } from "./drafting.ts";
 import { type Draft, drafts } from "./drafts.ts";
 import { play, STARTING_POINTS } from "./start.ts";
 
 /** Long enough to skip most of the broken states between two keystrokes. */
 const SETTLE_MS = 50;
 
-type Outcome = Prepared & { readonly text: string };
-
 export interface Program {
+  /** A client, or a module joined with its driver. */
   readonly text: string;
   /** Undefined until the text has been compiled and tried. */
   readonly outcome: Outcome | undefined;
@@ -69,18 +68,30 @@ export function useProgram(source: string): Program {
     return () => useEditorState.setState({ text: undefined });
   }, [text]);
 
+  const edit = (next: string, isWhole: boolean): void => {
+    if (isWhole) drafts.add(next, source);
+    else drafts.edit(next, source);
+    setShown({ text: next, draft: drafts.shown });
+  };
+  const adopt = useEffectEvent((given: string, drafted: string) => {
+    // A keystroke is saved before it is rendered, and must not be lost to the draft for an earlier text.
+    if (drafts.shown?.text === given) edit(drafted, false);
+  });
+
   useEffect(() => {
     let isCurrent = true;
     const start = async (): Promise<void> => {
-      const prepared = await prepareProgram(text);
+      // A link keeps the driver with which it was recorded.
+      const prepared = await (text === run.current.source ? prepareUnchanged : prepareWithDraft)(text);
       if (!isCurrent) return;
+      if (prepared.text !== text) return adopt(text, prepared.text);
       if ("spec" in prepared && text !== run.current.source) {
         run.current.source = text;
         run.current.starting += 1;
         await play(player, prepared.spec).finally(() => (run.current.starting -= 1));
       }
       // The search would compete with the run's start for the cores.
-      if (isCurrent) setOutcome({ text, ...prepared });
+      if (isCurrent) setOutcome(prepared);
     };
     const timer = setTimeout(
       () => start().catch((error: unknown) => isCurrent && setOutcome({ text, untested: messageOf(error), line: 0 })),
@@ -96,11 +107,7 @@ export function useProgram(source: string): Program {
     text,
     outcome: outcome?.text === text ? outcome : undefined,
     draft,
-    edit(next, isWhole) {
-      if (isWhole) drafts.add(next, source);
-      else drafts.edit(next, source);
-      setShown({ text: next, draft: drafts.shown });
-    },
+    edit,
     show: (chosen) => setShown(shownAs(chosen)),
   };
 }

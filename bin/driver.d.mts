@@ -1,0 +1,23 @@
+/** A driver loads a pasted lock module with these. They exist only in the editor and in `lockstep check`. */
+
+// oxlint-disable-next-line typescript/no-explicit-any -- Only the pasted module knows these types.
+type Untyped = any;
+
+/**
+ * Runs the module, and returns its exports.
+ *
+ * @param imports the value of each import that Lockstep does not provide, by its path in the module
+ */
+export function load<Exports = Untyped>(imports?: Readonly<Record<string, unknown>>): Promise<Exports>;
+
+/** A top-level function, class or variable of the loaded module, even if it is not exported. */
+export function local(name: string): Untyped;
+
+/** Stands for a logger, its class or its factory. Every call logs its arguments, and returns the logger. */
+export const logger: Untyped;
+
+/** A value that can be passed around. Any use of it ends the check as "not tested", even inside a `try`. */
+export function unknown(description: string): Untyped;
+
+/** The commands of `@upstash/redis` that locks use, sent through a client of `ioredis`. */
+export function upstash(redis: { call(command: string, ...args: string[]): Promise<unknown> }): Untyped;

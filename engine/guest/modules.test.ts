@@ -1,0 +1,118 @@
+/** A pasted module runs unchanged, and a guess in its driver never decides the verdict. */
+import { expect, it } from "vitest";
+import { pastedModule, sample } from "../harness/own-locks/samples.ts";
+import { confirmed, joinSource } from "../labs/own/driver.ts";
+import type { Untested } from "../labs/own/source.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { diagnosisOf } from "../verify/search/diagnosis.ts";
+import { ownLab } from "../verify/search/own-lab.ts";
+import { probedResultsOf, searchOf } from "../verify/search/testing.ts";
+import { labOfText } from "./testing.ts";
+
+const SET = 'await redis.set(key, "1", "EX", 10, "NX")';
+const refusalOf = (text: string) => ownLab(ALL_SYSTEMS, text) as Untested;
+const moduleOf = (body: string, parameters = "key"): string => `import { redis, audit, isOn, TTL } from "./app";
+export async function acquire(${parameters}) {\n${body}\n}
+export const release = (key) => redis.del(key);`;
+const PLAIN = moduleOf(`return ${SET};`);
+
+it.each([
+  ["class", "never-expires 9"],
+  ["commonjs", "deletes-other 12"],
+  ["handle", "no-grant"],
+  ["nest", "deletes-other 20"],
+  ["node-redis", /^$/],
+  ["upstash", "deletes-other 11"],
+])("diagnoses the module %s at its own lines", (name, expected) => {
+  const { mistakes } = diagnosisOf(probedResultsOf(searchOf(labOfText(pastedModule(name)))));
+  expect(mistakes.map(({ kind, line }) => `${kind} ${line}`).join()).toMatch(expected);
+});
+
+it.each(
+  Object.entries({
+    "a flag in an object": moduleOf(`return { mine: (${SET}) === "OK" };`),
+    "a status": moduleOf(`return { status: (${SET}) ? "held" : "busy" };`),
+    "a tuple": moduleOf(`return [${SET}, key];`),
+    "a re-entrant lock": moduleOf(
+      'return (await redis.get(key)) === callerName || redis.set(key, callerName, "EX", 10, "NX");',
+      "key, callerName",
+    ),
+    "a hashed key": `import { createHash } from "crypto"; import { redis } from "./app";
+      export async function withLock(seat, requestId, fn) {
+        const key = createHash("md5").update(seat).digest("hex");
+        await redis.set(key, requestId, "EX", 10, "NX");
+        if ((await redis.get(key)) === requestId) await fn().finally(() => redis.del(key)); }`,
+    "a TTL in milliseconds": moduleOf('return redis.set(key, "EX", "PX", TTL, "NX");'),
+    "a TTL in seconds": moduleOf('return redis.set(key, "PX", "EX", TTL, "NX");'),
+    "an excerpt without imports or exports": PLAIN.replaceAll(/export |import.*/g, ""),
+    "a fence and zero-width spaces": `\`\`\`js\n${PLAIN.replace("async ", "async \u200b")}\n\`\`\`\n`,
+    "a Redlock instance":
+      'import Redlock from "redlock"; import redis from "./redis"; export default new Redlock([redis]);',
+    "redlock 4 in CommonJS": `const Redis = require("ioredis"); const Redlock = require("redlock");
+    const redlock = new Redlock([new Redis()]); exports.lock = (name, ttl) => redlock.lock(name, ttl);`,
+    etcd: 'import { etcd } from "./etcd"; export const withLock = (name, fn) => etcd.lock(name).ttl(10).do(fn);',
+    "injected settings": `import { nanoid } from "nanoid"; export class Locks {
+    constructor(private store: RedisService, private config: ConfigService) {}
+    async lock({ room, day }) {
+      const handle = { key: room + day, id: nanoid() };
+      return (await this.store.getClient().set(handle.key, handle.id, { NX: true, EX: this.config.get("lock.ttl") })) && handle;
+    }
+    unlock(handle) { return this.store.getClient().del(handle.key); } }`,
+  }),
+)("drives %s", (_, module) => {
+  expect(labOfText(module)).toMatchObject({ source: { holder: "key" }, params: { ttl: 10_000_000 } });
+});
+
+it("keeps the module's own release and its truthy results in the test", () => {
+  const module = `import { redis } from "./app";
+    export const acquire = async (key) => (${SET}) && { key, release: () => redis.del(key) };
+    export const unlock = (lock) => redis.del(lock.key);`;
+  expect(labOfText(module).source?.text).toContain("subject.unlock(held)");
+  expect(labOfText(moduleOf(`return (${SET}.catch(() => true)) && "OK";`)).source?.text).toContain("if (!held) return");
+});
+
+it("drives an advisory lock on the application's pool", () => {
+  const module = `import { pool } from "./db"; export async function withLock(id, fn) {
+    const session = await pool.connect();
+    await session.query("SELECT pg_advisory_lock($1)", [id]);
+    try { await fn(); } finally { await session.query("SELECT pg_advisory_unlock($1)", [id]); session.release(); } }`;
+  expect(labOfText(module).system).toBe("own-postgres");
+});
+
+it.each([
+  [/second client enters/, moduleOf(`${SET}; return true;`)],
+  [/unit may be wrong/, moduleOf('return redis.set(key, "1", "PX", seconds, "NX");', "key, seconds")],
+  [/still taken/, moduleOf(`key += ":lock"; return ${SET};`)],
+  [/every truthy result/, moduleOf(`try { return ${SET}; } catch (error) { return { error }; }`)],
+  [
+    /before it is renewed/,
+    moduleOf('setTimeout(() => redis.expire(key, TTL), 20000); return redis.set(key, "1", "EX", TTL, "NX");'),
+  ],
+])("asks %s until the driver is confirmed", (question, module) => {
+  const { untested, draft = "" } = refusalOf(module);
+  expect(untested).toMatch(question);
+  expect(refusalOf(joinSource({ module, driver: draft })).untested).toBe(untested);
+  expect(ownLab(ALL_SYSTEMS, joinSource({ module, driver: confirmed(draft) }))).toHaveProperty("lab");
+});
+
+it.each([
+  [/audit from.*isOn from/, moduleOf(`try { audit(); } catch {} return isOn && ${SET};`)],
+  [/redis from/, moduleOf('return redis.setNX(key, "1", 9);')],
+  [/as the module loads/, `${PLAIN}\nacquire("demo");`],
+  [/MongoDB/, 'import { locks } from "./db"; export const lock = (_id) => locks.insertOne({ _id });'],
+  [/No function seems/, "export const lockName = 1;"],
+])("refuses with %s and a draft", (reason, module) => {
+  expect(refusalOf(module)).toMatchObject({ untested: expect.stringMatching(reason), draft: expect.any(String) });
+});
+
+it.each([
+  ["Go", "package lock\nfunc Acquire() {}"],
+  ["Java", "public class Lock {}"],
+  ["Python", "def acquire(key):\n  pass"],
+])("points %s to lockstep explore", (language, text) => {
+  expect(refusalOf(text).untested).toMatch(new RegExp(`${language}.*lockstep explore`));
+});
+
+it("ignores a fence around a client", () => {
+  expect(labOfText(`\`\`\`ts\n${sample("redis-fixed")}\`\`\``).source?.holder).toBe("key");
+});

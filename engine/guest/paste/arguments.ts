@@ -1,0 +1,86 @@
+/** Invents the arguments with which a driver calls the module. */
+import { type Node, nodesIn } from "../tree.ts";
+import { constantFor, isOwner, ownValue } from "./constants.ts";
+import { guess, isFollowedBy, objectText, type Subject, unknownText } from "./subject.ts";
+import { nameOf, Use } from "./uses.ts";
+import { ARGUMENTS, clientFor, membersOf, valueFor } from "./values.ts";
+
+export type Parameter = readonly [name: string, use: Use];
+
+export const KEY = /key|name|resource|prefix/i;
+const LISTENER = /^on(?!(Lock)?Acquired)[A-Z]/;
+const SECTION = /^(fn|func|task|routine|callback|cb|work|handler|run)$/;
+const OPTIONS = /^$|opt(ion)?s?$|^(params|args|input|deps|config|settings)$/i;
+
+export const parametersOf = ({ uses }: Subject, f: Node | undefined, within = f): Parameter[] =>
+  nodesIn(f, "params").map((one) => [nameOf(one), uses.of(one, new Use(), new Set(), within)]);
+
+const isSection = ([name, use]: Parameter): boolean =>
+  !LISTENER.test(name) &&
+  !/^(get|is|should|log|now|sleep)|redis/i.test(name) &&
+  !use.hasFallback &&
+  (use.calls.length > 0 || (SECTION.test(name) && use.parts.size === 0));
+
+export const takesSection = (one: Parameter): boolean =>
+  isSection(one) || (OPTIONS.test(one[0]) && fieldsOf(one[1]).some(isSection));
+
+export const fieldsOf = (use: Use): Parameter[] =>
+  membersOf(use).filter(
+    ([key, { calls }]) =>
+      key !== "length" && !(calls.length > 0 && (key in String.prototype || key in Array.prototype)),
+  );
+
+/** An argument differs between clients unless it names the resource, or else a re-entrant lock would admit them all. */
+function scalarFor(subject: Subject, name: string): string {
+  const { source, hints } = subject;
+  const isAdvisory = /pg_\w*advisory/i.test(source);
+  const constant = /key$/i.test(name) ? undefined : constantFor(subject, name);
+  if (constant !== undefined) return constant;
+  if (isFollowedBy(subject, name, /: boolean/) || /^(force|(is|should|auto)[A-Z])/.test(name))
+    return guess(subject, "false", `${name} is false.`);
+  if (isOwner(name) && !isAdvisory && !hints.shared?.includes(name)) return ownValue(subject, name);
+  if (!isAdvisory && !hints.shared?.includes(name)) {
+    subject.unsettled.add(name);
+    return ownValue(subject, name);
+  }
+  const isNumber = isFollowedBy(subject, name, /: (number|bigint)/) || (isAdvisory && !/hash|charCode/i.test(source));
+  return guess(subject, isNumber ? "42" : `"${name}"`, `All clients pass the same ${name}.`);
+}
+
+export function argumentFor(subject: Subject, parameter: Parameter): string {
+  const [name, use] = parameter;
+  if (isSection(parameter)) return "section";
+  const client = clientFor(subject, name, use, ARGUMENTS);
+  if (client !== undefined) return use.hasDefault ? "undefined" : client;
+  if (LISTENER.test(name)) return "() => {}";
+  if (name === "signal") return "new AbortController().signal";
+  const fields = fieldsOf(use);
+  const isOptional = use.hasFallback || isFollowedBy(subject, name, /\?:/);
+  const hasMethods = fields.some(
+    ([key, one]) => one.calls.length > 0 && (!OPTIONS.test(name) || key.startsWith("get")),
+  );
+  if (hasMethods || use.calls.length > 0 || /(service|logger)$/i.test(name))
+    return use.hasFallback
+      ? "undefined"
+      : (valueFor(subject, name, use, ARGUMENTS) ?? unknownText(`the argument ${name}`));
+  if (fields.length > 0 || OPTIONS.test(name)) {
+    const needed = fields.filter(([key]) => !isOptional || /redis|client|^key$/i.test(key));
+    const texts = needed
+      .map((one) => `${one[0]}: ${argumentFor(subject, one)}`)
+      .filter((one) => !one.endsWith(": undefined"));
+    return isOptional && texts.length === 0 ? "undefined" : objectText(texts);
+  }
+  // Leaving out an optional TTL or owner would be the driver's mistake.
+  if (use.hasFallback || (isOptional && !isOwner(name) && !/ttl|expir|key/i.test(name))) return "undefined";
+  const isList =
+    /^(keys|resources)$/.test(name) || use.parts.has("map") || isFollowedBy(subject, name, /: (readonly )?\w+\[\]/);
+  const value = scalarFor(subject, name);
+  subject.given.set(name, isList ? `[${value}]` : value);
+  return `given.${name}`;
+}
+
+export const listOf = (args: readonly string[]): string =>
+  `(${args.slice(0, args.findLastIndex((one) => one !== "undefined") + 1).join(", ")})`;
+
+export const argumentsOf = (subject: Subject, f: Node | undefined, within = f): string =>
+  listOf(parametersOf(subject, f, within).map((one) => argumentFor(subject, one)));
