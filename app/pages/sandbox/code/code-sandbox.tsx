@@ -135,7 +135,7 @@ function Workbench({ program, source, notes, onAction }: WorkbenchProps) {
           {...{ clients, selected }}
           problem={
             problem &&
-            `${messages.problem(placeOf(text, problem.line), problem.untested.replace(/\.?$/, "."))} ${messages.lastGood}`
+            `${messages.problem(placeOf(text, problem.line), problem.untested.replace(/(?<![.?])$/, "."))} ${messages.lastGood}`
           }
           hint={hint}
         />
