@@ -138,7 +138,7 @@ test("a lock without tokens is offered a program with them, a comparison, and it
   await expect(page.getByRole("row", { name: /WAIT.*switched off by the settings/ })).toBeVisible();
   await page
     .getByRole("button", { name: /^Client pause, line \d+: Violated/ })
-    .first()
+    .last()
     .press("ArrowRight");
   await expect(
     page.getByRole("button", { name: /^Client crash, line \d+: Held/ }).and(page.locator(":focus")),
