@@ -10,10 +10,11 @@ import { SECOND } from "../../engine/base/units.ts";
 import { lockNamed } from "../../engine/labs/catalog.ts";
 import { serversLabel } from "../../engine/labs/config.ts";
 import { guessesIn, isDraft, splitSource } from "../../engine/labs/own/driver.ts";
-import { isHolderShown, isOwnAdvisory, type LabSource } from "../../engine/labs/own/source.ts";
+import { isHolderShown, type LabSource } from "../../engine/labs/own/source.ts";
 import { versionsIn } from "../../engine/systems/all/libraries.ts";
 import { diagnosisOf } from "../../engine/verify/search/diagnosis.ts";
 import type { FailureKind, LabTrialResult, LimitKind, MistakeKind } from "../../engine/verify/search/lab-types.ts";
+import { isOwnAdvisory } from "../../engine/verify/search/own-advisory.ts";
 import {
   type CardRow,
   failureIn,

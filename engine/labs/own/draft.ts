@@ -26,12 +26,6 @@ export interface Draft {
   readonly unsettled: readonly string[];
 }
 
-/** Whether the text needs a driver: it may hold a lock, has no driver, and is not meant as a client. */
-export const isModule = (text: string): boolean =>
-  /lock|ac?quire|lease|mutex|redis|etcd|nx|import|require|\b(def|func|class) /i.test(text) &&
-  !/["'`]lockstep\/lab["'`]|^\/\/ ---- lockstep driver ----\r?\n/m.test(text) &&
-  !/\bexport default (async )?(function ?(client|main)? ?)?\(\)/.test(text);
-
 /** A draft with such a comment gets no verdict. */
 export const openPointsIn = (driver: string): string[] =>
   Array.from(driver.matchAll(/^\s*\/\/ Open: (.*)$/gm), ([, point = ""]) => point);

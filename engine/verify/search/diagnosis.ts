@@ -3,9 +3,9 @@
  * card and `lockstep check` all show this one.
  */
 import type { Micros } from "../../base/units.ts";
-import { isOwnAdvisory } from "../../labs/own/source.ts";
 import { jobsToRepeat } from "./lab-stalls.ts";
 import type { LabFailure, LabTrialResult, LimitKind, Mistake, MistakeKind } from "./lab-types.ts";
+import { isOwnAdvisory } from "./own-advisory.ts";
 import { refusalOf, type SearchResults } from "./report-card.ts";
 
 /** Whether each kind can be found only if the servers show who holds the lock. */

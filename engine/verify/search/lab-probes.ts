@@ -5,7 +5,6 @@
 import { present } from "../../base/assert.ts";
 import { type Micros, SECOND } from "../../base/units.ts";
 import { clientIds, type LabClientSpec, type LabConfig, paramsOf, timeLimitsOf } from "../../labs/config.ts";
-import { isOwnAdvisory } from "../../labs/own/source.ts";
 import type { RunSpec } from "../../scenario/config.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import { LabExecution } from "./lab-execution.ts";
@@ -14,6 +13,7 @@ import { contendersOf, isRenewing, withLab } from "./lab-setups.ts";
 import { type LabTiming, RECOVERY, timingOf } from "./lab-timing.ts";
 import type { LabFault, LabTrialResult } from "./lab-types.ts";
 import type { Visit } from "./lab-visits.ts";
+import { isOwnAdvisory } from "./own-advisory.ts";
 
 /** A rival that is still retrying after this long is taken to retry for ever. */
 const PATIENCE: Micros = 60 * SECOND;

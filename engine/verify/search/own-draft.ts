@@ -10,6 +10,12 @@ import { factsBeforeEntry, type OwnRun, runAlone, runBehindHolder, shortestTtlIn
 
 const PATIENCE = 15 * SECOND;
 
+/** Whether the text needs a driver: it may hold a lock, has no driver, and is not meant as a client. */
+export const isModule = (text: string): boolean =>
+  /lock|ac?quire|lease|mutex|redis|etcd|nx|import|require|\b(def|func|class) /i.test(text) &&
+  !/["'`]lockstep\/lab["'`]|^\/\/ ---- lockstep driver ----\r?\n/m.test(text) &&
+  !/\bexport default (async )?(function ?(client|main)? ?)?\(\)/.test(text);
+
 function shapeIn({ events }: OwnRun, client: string): Shape | undefined {
   const parts = events.flatMap(({ event, process }) =>
     process === client && event.type === "program-knows" && event.value?.startsWith(SHAPE_LOG)

@@ -1,10 +1,11 @@
 /** Finds the limit that explains each violation in a run of a user's program, if there is one. */
 import type { Micros } from "../../base/units.ts";
-import { isHolderShown, isOwnAdvisory } from "../../labs/own/source.ts";
+import { isHolderShown } from "../../labs/own/source.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Hold } from "../../trace/lab-view.ts";
 import type { LabFailure, LimitKind } from "./lab-types.ts";
 import { untilOf } from "./lab-verdicts.ts";
+import { isOwnAdvisory } from "./own-advisory.ts";
 import { endOf, holdOf, lastRequest, type Run, sectionOf, wasTold } from "./own-facts.ts";
 import { sessionLossOf, sessionStallOf } from "./own-sessions.ts";
 

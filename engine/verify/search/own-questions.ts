@@ -5,8 +5,9 @@ import { formatValue, type LabConfig, OWN_TIME_LIMITS } from "../../labs/config.
 import { withParams } from "../../labs/form.ts";
 import { openPointsIn } from "../../labs/own/draft.ts";
 import { joinSource, splitSource } from "../../labs/own/driver.ts";
-import { isHolderShown, isOwnAdvisory, type Untested } from "../../labs/own/source.ts";
+import { isHolderShown, type Untested } from "../../labs/own/source.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
+import { isOwnAdvisory } from "./own-advisory.ts";
 import { withSource } from "./own-blank-lab.ts";
 import { NEVER_ENTERS } from "./own-problems.ts";
 import { runAlone, shortestTtlIn } from "./own-runs.ts";
