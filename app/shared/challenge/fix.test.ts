@@ -138,13 +138,13 @@ describe("a correct lock does not win if its program", { timeout: 120_000 }, () 
       "enters after a wait of its own length",
       "forces",
       ['"PX", 5000, ', ""],
-      ["while (", 'for (let i = 20 + 20 * "ABCD".indexOf(me); i > 0 && '],
+      ["while (", 'for (let i = 20 + 20 * "ABCDE".indexOf(me); i > 0 && '],
       [")))", ")); i -= 1)"],
     ],
     ["never releases", "keeps", ["5000", "1500"], [/await redis.eval.*/, ""]],
     ["has a TTL that is too short for the work", "outlasts", ["5000", "900"]],
     ["takes a lock of its own", "none overlap violated", [/"job"/g, "me"]],
-    ["sleeps for different times", "idle", [FIRST, `await sleep("ABCD".indexOf(me) * 6000); ${FIRST}`]],
+    ["sleeps for different times", "idle", [FIRST, `await sleep("ABCDE".indexOf(me) * 6000); ${FIRST}`]],
   ])("%s", (_, outcome, ...edits) => {
     expect(outcomeOf(challenge, edited(challenge.solution, ...edits))).toBe(outcome);
   });
