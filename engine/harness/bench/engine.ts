@@ -52,7 +52,7 @@ export async function runInNode(
 /** Records a run for a page benchmark to open. */
 export async function recordingOf(
   build: Build,
-  name: "crowded" | "busy" | "contending" | "keys",
+  name: "crowded" | "busy" | "contending" | "queued" | "keys",
 ): Promise<RecordedRun> {
   return (await runInNode(await build.program("engine-program"), ["recording", name])) as RecordedRun;
 }

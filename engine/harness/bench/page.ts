@@ -65,7 +65,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     frameTime("frame-time", playing("crowded", 0.1)),
     frameTime("frame-time-locks", locks),
     { ...atMost("late-frames-locks", 1, "% over 20 ms", lateFrames), headline: true, requires: "frame-time-locks" },
-    frameTime("frame-time-stack", playing("contending", 1, "&stack")),
+    frameTime("frame-time-stack", playing("queued", 1, "&stack")),
     frameTime("frame-time-keys", playing("keys", 1)),
     frameTime("frame-time-diagram", inPage(diagramFrames)),
     {
@@ -122,7 +122,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
 const FRAMES_MS = 12_000;
 const STORY_MS = 30_000;
 
-type Recording = "crowded" | "contending" | "keys";
+type Recording = "crowded" | "contending" | "queued" | "keys";
 
 /** The value is the 95th percentile of the frame times. */
 interface Frames extends Measurement {

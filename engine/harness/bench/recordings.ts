@@ -21,7 +21,9 @@ export interface RecordedRun {
 export async function makeRecording(name: string): Promise<RecordedRun> {
   if (name === "crowded") return await crowded();
   if (name === "busy") return await busy();
-  if (name === "contending") return await contending();
+  if (name === "contending") return await contending("fifty-herd");
+  // Only a lock on etcd has the three layers of the whole stack.
+  if (name === "queued") return await contending("fifty-fair");
   if (name === "keys") return await manyKeys();
   throw new Error(`Unknown recording: ${name}`);
 }
@@ -81,9 +83,9 @@ async function busy(): Promise<RecordedRun> {
 /** The view opens this long before a lock story's first client starts. */
 const LEAD = 300 * MS;
 
-/** Fifty clients contend for one lock within seconds, and each release wakes all waiters. Opens before they start. */
-async function contending(): Promise<RecordedRun> {
-  const { spec, commands } = recordOf("fifty-herd");
+/** Fifty clients contend for one lock within seconds. The view opens before they start. */
+async function contending(story: "fifty-herd" | "fifty-fair"): Promise<RecordedRun> {
+  const { spec, commands } = recordOf(story);
   const lab = present(spec.config.lab, "the story's lab");
   const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
   await run.advance(lab.warmUp - LEAD);
