@@ -17,7 +17,7 @@ const TOOLING = ["scripts/check/{tutorials,guards}.test.mjs", "scripts/test/runn
 const SLOW = [
   "app/features/{branches/branches,export/clip}.test.ts",
   "app/features/why/{answers,dependencies}.test.ts",
-  "app/pages/{handoff/starting-point,sandbox/code/watch,search/search}.test.ts",
+  "app/pages/{handoff/starting-point,search/search}.test.ts",
   "app/playback/{own-story,playback,live/sandbox,replay/presentation}.test.ts",
   "app/shared/challenge/{break,fix}.test.ts",
   "app/views/{debugger/pseudo-code,panels/scenes/describe,store/store,wording}.test.ts",
