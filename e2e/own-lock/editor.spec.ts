@@ -43,7 +43,7 @@ test("the runtime loads only with the editor, which marks the line that breaks a
 
   await press(page, "Watch");
   await expect(counter(page)).toContainText("should be 2", SEARCH);
-  await expect(variable(page, "n")).toContainText(["0", "0"]);
+  await expect(variable(page, "n")).toHaveText(["0", "0", "–"]);
   await press(page, "Report card");
   await press(page, "By line");
   await expect(page.getByRole("rowheader", { name: "17 await counter.write(n + 1, token);" })).toBeVisible();
