@@ -19,7 +19,7 @@ const PLAIN = moduleOf(`return ${SET};`);
 it.each([
   ["class", "never-expires 9"],
   ["commonjs", "deletes-other 12"],
-  ["handle", "no-grant"],
+  ["handle", "no-grant 14"],
   ["nest", "deletes-other 20"],
   ["node-redis", /^$/],
   ["upstash", "deletes-other 11"],

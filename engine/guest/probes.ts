@@ -1,5 +1,5 @@
 /** Inserts the calls that tell the guest's kernel which statement runs. No line moves, so there are no source maps. */
-import { childrenOf, lineOf, type Node, nodeIn, nodesIn } from "./tree.ts";
+import { allIn, childrenOf, lineOf, type Node, nodeIn, nodesIn } from "./tree.ts";
 
 const UNPROBED = /^(Import|Export(All|Default)|Function|Empty|Block|Try)/;
 const RETHROW = "}catch(__error){__probes.threw(__error,__line);throw __error}";
@@ -16,8 +16,9 @@ export function withProbes(code: string, tree: Node): string {
     output += code.slice(copied, at) + text;
     copied = at;
   };
+  const fallbacks = new Set(allIn(tree).flatMap((node) => (node.type === "CatchClause" ? returnsIn(node) : [])));
   const probe = (node: Node, names: readonly string[]): string =>
-    `__probes.at(__line=${lineOf(node)},"${[...new Set(names)].join(" ")}",__name=>eval(__name),__call${depth})`;
+    `__probes.${fallbacks.has(node) ? "atFallback" : "at"}(__line=${lineOf(node)},"${[...new Set(names)].join(" ")}",__name=>eval(__name),__call${depth})`;
   const around = (node: Node, before: string, after: string, names: readonly string[], inset = 0): void => {
     insert(node.start + inset, before);
     visitValue(node, names);
@@ -63,6 +64,12 @@ export function withProbes(code: string, tree: Node): string {
 
   visit(tree, []);
   return output + code.slice(copied);
+}
+
+/** The return statements in a node, without those of its inner functions. */
+function returnsIn(node: Node): Node[] {
+  if (node.type === "ReturnStatement") return [node];
+  return node.type.includes("Function") ? [] : childrenOf(node).flatMap(([, child]) => returnsIn(child));
 }
 
 /** `typeof` accepts an undeclared variable, but a probe's argument does not. */

@@ -90,7 +90,7 @@ export const lab: typeof Published = {
     try {
       await new Promise((resolve) => {
         const id = expect<"due">(() => resolve(forget(id)));
-        emit({ type: "enter", id, isSecond });
+        emit({ type: "enter", id, isSecond, fallback: state.fallback });
       });
       const { timers } = tally;
       state.section = own;

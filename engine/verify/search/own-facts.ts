@@ -33,6 +33,10 @@ export const lastRequest = (
 export const nextRequest = ({ requests }: Run, client: ProcessId | null, at: Micros): Request | undefined =>
   requests.find((one) => one.client === client && one.at >= at && isToServer(one));
 
+/** The catch block that turned an error into this section. */
+export const fallbackBefore = ({ fallbacks }: Run, client: ProcessId | null, from: Micros): Request | undefined =>
+  fallbacks.find((one) => one.client === client && one.at === from);
+
 export const lastWrite = ({ changes }: Run, client: ProcessId | null, at: Micros): Request | undefined =>
   changes.findLast((one) => one.by?.client === client && one.at <= at && one.what !== "deleted")?.by;
 

@@ -4,7 +4,7 @@ import { isHolderShown } from "../../labs/own/source.ts";
 import type { Hold } from "../../trace/lab-view.ts";
 import type { LimitKind, Mistake, MistakeKind } from "./lab-types.ts";
 import { FINAL_STATES } from "./lab-verdicts.ts";
-import { endOf, holdOf, type Run, sectionOf } from "./own-facts.ts";
+import { endOf, fallbackBefore, holdOf, type Run, sectionOf } from "./own-facts.ts";
 import type { SessionAction } from "./own-session-ledger.ts";
 
 const saying =
@@ -63,7 +63,8 @@ function ungranted(run: Run, { client, from }: Hold): Mistake[] {
   if (lock && !isSessionLock(lock) && !hasBegun) return blame("transaction-ends", from, lock);
   if (client === null || !isHolderShown(run.lab.source)) return [];
   // A client whose connection failed has sent nothing, so the line is that of a rival's request.
-  return [{ kind: "no-grant", at: from, client, line: (lock ?? run.sessions.find(isLock))?.line ?? 0 }];
+  const cause = fallbackBefore(run, client, from) ?? lock ?? run.sessions.find(isLock);
+  return [{ kind: "no-grant", at: from, client, line: cause?.line ?? 0 }];
 }
 
 function endedEarly(run: Run, section: Hold, hold: Hold): Mistake[] {
