@@ -16,6 +16,9 @@ export function local(name: string): Untyped;
 /** Stands for a logger, its class or its factory. Every call logs its arguments, and returns the logger. */
 export const logger: Untyped;
 
+/** Reports the commands that `wrapper` sends before its first `await` at the module's line, not at the driver's. */
+export function standIn<Result>(wrapper: (...args: Untyped[]) => Result): (...args: Untyped[]) => Result;
+
 /** A value that can be passed around. Any use of it ends the check as "not tested", even inside a `try`. */
 export function unknown(description: string): Untyped;
 

@@ -1,6 +1,7 @@
 /** Invents the arguments with which a driver calls the module. */
 import { type Node, nodesIn } from "../tree.ts";
 import { constantFor, isOwner, ownValue } from "./constants.ts";
+import { isAdvisory } from "./postgres.ts";
 import { guess, isFollowedBy, objectText, type Subject, unknownText } from "./subject.ts";
 import { nameOf, Use } from "./uses.ts";
 import { ARGUMENTS, clientFor, membersOf, valueFor } from "./values.ts";
@@ -33,19 +34,25 @@ export const fieldsOf = (use: Use): Parameter[] =>
 /** An argument differs between clients unless it names the resource, or else a re-entrant lock would admit them all. */
 function scalarFor(subject: Subject, name: string): string {
   const { source, hints } = subject;
-  const isAdvisory = /pg_\w*advisory/i.test(source);
   const constant = /key$/i.test(name) ? undefined : constantFor(subject, name);
   if (constant !== undefined) return constant;
   if (isFollowedBy(subject, name, /: boolean/) || /^(force|(is|should|auto)[A-Z])/.test(name))
     return guess(subject, "false", `${name} is false.`);
-  if (isOwner(name) && !isAdvisory && !hints.shared?.includes(name)) return ownValue(subject, name);
-  if (!isAdvisory && !hints.shared?.includes(name)) {
+  if (isOwner(name) && !isAdvisory(subject) && !hints.shared?.includes(name)) return ownValue(subject, name);
+  if (!isAdvisory(subject) && !hints.shared?.includes(name)) {
     subject.unsettled.add(name);
     return ownValue(subject, name);
   }
-  const isNumber = isFollowedBy(subject, name, /: (number|bigint)/) || (isAdvisory && !/hash|charCode/i.test(source));
+  const isNumber =
+    isFollowedBy(subject, name, /: (number|bigint)/) || (isAdvisory(subject) && !/hash|charCode/i.test(source));
   return guess(subject, isNumber ? "42" : `"${name}"`, `All clients pass the same ${name}.`);
 }
+
+/** An optional object may still hold a TTL for which the module has no default. */
+const isNeededTtl = ({ uses }: Subject, name: string): boolean =>
+  /ttl/i.test(name) &&
+  !uses.nodes.some((one) => one.type === "SpreadElement" || nameOf(one) === "assign") &&
+  uses.references(name).some((one) => uses.originsOf(one).every((origin) => origin["name"] === name));
 
 export function argumentFor(subject: Subject, parameter: Parameter): string {
   const [name, use] = parameter;
@@ -64,7 +71,9 @@ export function argumentFor(subject: Subject, parameter: Parameter): string {
       ? "undefined"
       : (valueFor(subject, name, use, ARGUMENTS) ?? unknownText(`the argument ${name}`));
   if (fields.length > 0 || OPTIONS.test(name)) {
-    const needed = fields.filter(([key]) => !isOptional || /redis|client|^key$/i.test(key));
+    const needed = fields.filter(
+      ([key]) => !isOptional || /redis|client|^key$/i.test(key) || isNeededTtl(subject, key),
+    );
     const texts = needed
       .map((one) => `${one[0]}: ${argumentFor(subject, one)}`)
       .filter((one) => !one.endsWith(": undefined"));

@@ -4,8 +4,9 @@ import { argumentsOf, parametersOf, takesSection } from "./arguments.ts";
 import { grantTestOf, OBSERVATION } from "./grant.ts";
 import { isClass, Paths } from "./paths.ts";
 import { RELEASE, releaseOf } from "./release.ts";
-import type { Subject } from "./subject.ts";
+import { guess, type Subject } from "./subject.ts";
 import { isFunction, nameOf } from "./uses.ts";
+import { CONNECTION_TEST } from "./values.ts";
 
 const NOT_ENTRY =
   /^(is|has|check|extend|renew|refresh|force)|(key|info|status|ttl|owner|redlock|manager|client)$|[bc]lock|read_?lock/i;
@@ -17,6 +18,9 @@ const ACQUIRE = [
   /lock|^take$/i,
 ];
 const START = /^(onModuleInit|(init|initialize|connect|setup)(Redis\w*|Redlock|Lock\w*)?|setRedis(Client)?)$/;
+/** Such a module behaves differently until its client has connected. */
+const NEEDS_CONNECTION =
+  /[=!]= ["']ready["']|(connected|ready|available) = true|enableOfflineQueue: false|\.isReady\b(?!\()/i;
 
 const guarded = (release: string): string[] => [
   "try {",
@@ -86,6 +90,8 @@ function callsThrough(subject: Subject, paths: Paths): string[] | undefined {
   const starts = named(START)
     .filter((f) => !isCalled(f))
     .map(callOf);
+  if (NEEDS_CONNECTION.test(subject.source) || CONNECTION_TEST.test(subject.source))
+    starts.push(guess(subject, "await sleep(200);", "The client has 200 ms to connect before the first call."));
   if (wrappers.length > 0) return [...starts, callOf(entry)];
   const releases = named(RELEASE).filter((f) => !/[fF]orce|All|Key$|Script$/.test(uses.title(f)));
   return [...starts, `const held = ${callOf(entry)}`, ...pairOf(subject, paths, entry, releases)];

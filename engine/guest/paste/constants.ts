@@ -16,13 +16,20 @@ export const isOwner = (name: string): boolean =>
 export const ownValue = (subject: Subject, name: string): string =>
   guess(subject, `\`${name.replaceAll(/\W/g, "")}-\${me}\``, `Each client has its own ${name}.`);
 
+export type Unit = "s" | "ms";
+
+export function unitIn(name: string): Unit | undefined {
+  const words = wordsOf(name);
+  if (/\bms\b|milli/.test(words)) return "ms";
+  return /\b(s|secs?|seconds?)\b/.test(words) ? "s" : undefined;
+}
+
 /** A unit in the name wins over the command, so that a TTL in the wrong unit stays wrong. */
 function duration(subject: Subject, name: string, seconds: number, usual?: "ms"): string {
   const words = wordsOf(name);
   if (/\b(minutes|hours|days)\b/.test(words)) subject.open.add(`What is the value of ${name}?`);
-  const named = /\bms\b|milli/.test(words) ? "ms" : /\b(s|secs?|seconds?)\b/.test(words) ? "s" : undefined;
   const scaled = isFollowedBy(subject, name, / ?\* ?1_?000/) ? "s" : undefined;
-  const isMs = (named ?? scaled ?? usual ?? subject.hints.unit ?? "ms") === "ms";
+  const isMs = (unitIn(name) ?? scaled ?? usual ?? subject.hints.unit ?? "ms") === "ms";
   const value = String(isMs ? seconds * 1000 : seconds);
   return guess(subject, value, `${name} is ${value} ${isMs ? "ms" : "s"}.`);
 }
@@ -32,6 +39,9 @@ export function addressFor(name: string): string | undefined {
   if (/^(database|postgres|pg|db) .*ur[li]$/.test(words)) return '"postgres://localhost/app"';
   if (/^((.* )?(redis|valkey|kv) .*)?ur[li]$/.test(words)) return '"redis://localhost:6379"';
   if (/\brest (api )?token$/.test(words)) return '"token"';
+  if (/^redis (db|database)$/.test(words)) return "0";
+  if (/^(etcd )?(hosts|endpoints)$|^etcd (host|url|endpoint)$/.test(words)) return '"localhost:2379"';
+  if (words === "connection string") return '"postgres://localhost/app"';
   if (/^(redis .*)?host$/.test(words)) return '"localhost"';
   return /^(redis .*)?port$/.test(words) ? "6379" : undefined;
 }
@@ -42,6 +52,8 @@ export function constantFor(subject: Subject, name: string): string | undefined 
   if (/\b(scripts?|lua)\b/.test(words)) return undefined;
   if (words === "node env") return plain('"production"');
   if (/\b(enabled|configured|available|connected|ready|healthy)$/.test(words)) return plain("true");
+  if (/\bdisabled$|^is (test|dev|development)$/.test(words)) return plain("false");
+  if (words.endsWith("drift factor")) return plain("0.01");
   if (/\b(key|prefix|namespace)$/.test(words)) return plain(JSON.stringify(name));
   if (/\bttl\b/.test(words)) return duration(subject, name, 10);
   if (/\b(retries|attempts|tries|retry( count| times| limit)?)$/.test(words)) return plain("3");

@@ -30,6 +30,8 @@ const OTHER_CLIENTS = {
 };
 
 const REDLOCK_4 = /redlock\s*\.(un)?lock\(|["']clientError["']|\w\s*=\s*require\(["']redlock["']\)(?!\.)/i;
+const REDLOCK_5 =
+  /\.using\(|\.acquire\(\s*\[(?![^]*\.unlock\(\))|redlock["']\)\.default|automaticExtensionThreshold|ock\.release\(\)/;
 
 const mentions = (lines: readonly string[], name: string): boolean =>
   new RegExp(`(?<![\\w.])${name}(?![\\w:-])`).test(lines.join("\n").replaceAll(/'.*?'|".*?"/g, ""));
@@ -80,7 +82,7 @@ function bodyOf(subject: Subject, marked: string | undefined): string {
     marked === undefined &&
     /redlock/i.test(subject.source) &&
     REDLOCK_4.test(subject.source) &&
-    !/\.using\(|\.acquire\(\s*\[/.test(subject.source);
+    !REDLOCK_5.test(subject.source);
   noteObstacles(subject);
   const statements = statementsOf(subject, seemsRedlock4 || marked === "4");
   const clients = Object.entries({ redis: REDIS[client], ...OTHER_CLIENTS }).filter(([name]) =>
@@ -102,7 +104,7 @@ function bodyOf(subject: Subject, marked: string | undefined): string {
     ...(seemsRedlock4 ? ["// lockstep: redlock 4"] : []),
     ...new Set(clients.map(([, [statement]]) => statement)),
     ...(mentions(lines, "Redlock") ? ['import Redlock from "redlock";'] : []),
-    `import ${used("load", "local", "logger", "unknown", "upstash")} from "lockstep/driver";`,
+    `import ${used("load", "local", "logger", "standIn", "unknown", "upstash")} from "lockstep/driver";`,
     `import ${used("counter", "critical", "me", "sleep", "work")} from "lockstep/lab";\n`,
     "export default async function client() {",
     ...lines.map((one) => `  ${one}`),

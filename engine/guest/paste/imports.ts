@@ -65,7 +65,7 @@ function importsOf(subject: Subject): string[] {
     if (from === undefined || [...BUILT_IN, ...PACKAGES].some((one) => one === from || one === `node:${from}`))
       continue;
     const where = JSON.stringify(from);
-    const value = STAND_INS.get(from) ?? importedBy(subject, node, where);
+    const value = STAND_INS.get(from.replace(/(?<=^@upstash\/redis)\/.*/, "")) ?? importedBy(subject, node, where);
     const earlier = found.get(where);
     if (value !== undefined)
       found.set(where, Array.isArray(value) && Array.isArray(earlier) ? [...earlier, ...value] : value);

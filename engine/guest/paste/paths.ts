@@ -36,6 +36,9 @@ export class Paths {
       const target = code.slice(up.start, node.start);
       const exported = /^(?:module\.)?exports((?:\.\w+)?)\s*=/.exec(target);
       if (exported) return () => `subject${exported[1]}`;
+      // A lazy singleton is reached through the function that returns it.
+      const returned = node.type === "NewExpression" ? this.#toReturned(nameOf(up)) : undefined;
+      if (returned) return returned;
       const type = uses.functionNamed(/^(\w+)\.prototype\./.exec(target)?.[1] ?? "");
       return this.to(
         type,
@@ -44,19 +47,27 @@ export class Paths {
     }
     if (up.type === "ExportDefaultDeclaration") return () => "subject.default";
     if (up.type === "Property") return this.to(uses.above(up), (path) => `${path}.${nameOf(up)}`);
-    if (up.type.endsWith("Definition")) return this.#toMember(up);
+    if (up.type.endsWith("Definition"))
+      return /^(constructor|get|set)$/.test(String(up["kind"])) ? undefined : this.#toMember(up);
     if (up.type === "ParenthesizedExpression") return this.to(up);
     if (up.type !== "ReturnStatement" && !isFunction(up)) return this.#toVariable(node, up);
     const factory = uses.above(node, isFunction);
+    const getter = factory && uses.above(factory);
+    if (getter?.type === "MethodDefinition" && getter["kind"] === "get") return this.#toMember(getter);
     return this.to(factory, (path) => this.#keep(`await ${path}${argumentsOf(this.#subject, factory)}`));
+  }
+
+  #toReturned(name: string): Path | undefined {
+    const { uses } = this.#subject;
+    const returned = uses.references(name).filter((one) => uses.above(one)?.type === "ReturnStatement");
+    return returned.map((one) => this.to(one)).find(Boolean);
   }
 
   #toMember(member: Node): Path | undefined {
     const { uses, source } = this.#subject;
     const type = uses.above(member, isClass) as Node;
     const name = nameOf(member);
-    if (/^(constructor|get|set)$/.test(String(member["kind"])) || nodeIn(member, "key")?.type !== "Identifier")
-      return undefined;
+    if (nodeIn(member, "key")?.type !== "Identifier") return undefined;
     if (!this.#reachesLocals && new RegExp(`private (static )?(async )?${name}\\b`).test(source)) return undefined;
     if (member["static"]) return this.to(type, (path) => `${path}.${name}`);
     const existing = uses.nodes

@@ -43,20 +43,26 @@ const OTHER_COMMANDS =
 
 /** No run can check this choice: node-redis drops the options of other clients, and sends a bare SET. */
 export function redisClientOf(nodes: readonly Node[], source: string): RedisClient {
-  const named = /(?:from |require\()["'](ioredis|redis|@upstash\/redis)["']/.exec(source)?.[1];
+  const named = /(?:from |require\()["'](ioredis|redis|@upstash\/redis)(?:\/\w+)?["']/.exec(source)?.[1];
   if (named !== undefined) return named as RedisClient;
-  const calls = nodes.filter((one) => WRITES.test(nameOf(nodeIn(one, "callee"))));
+  const calls = nodes.filter((one) => {
+    const method = nameOf(nodeIn(one, "callee"));
+    return method === "setNX" ? fitsClient("redis", method, one) : WRITES.test(method);
+  });
   const options = calls.flatMap((one) => nodesIn(one, "arguments")).flatMap((one) => nodesIn(one, "properties"));
   const words = [...options, ...calls.map((one) => nodeIn(one, "callee"))].map(nameOf);
-  if (words.includes("nx") || source.includes("@vercel/kv")) return "@upstash/redis";
+  // Only a project's wrapper has an option named ttl.
+  const isUpstash = words.some((one) => /^(nx|ex|px)$/.test(one)) && !words.some((one) => one.startsWith("ttl"));
+  if (isUpstash || source.includes("@vercel/kv")) return "@upstash/redis";
   return words.some((one) => /^(NX|PX|EX|condition|keys|setNX|evalSha|sendCommand)$/.test(one)) ? "redis" : "ioredis";
 }
 
 /** A project's wrapper often has a client's method names with other parameters, such as `setNX(key, value, ttl)`. */
 export function fitsClient(client: RedisClient, method: string, call: Node): boolean {
   const [, second, third, fourth] = nodesIn(call, "arguments");
+  if (/^(set|p|eval)[A-Z]/.test(method) && (client !== "redis" || method === "setNx")) return false;
   if (/^setnx$/i.test(method)) return third === undefined || third.type.includes("Function");
-  if (method.startsWith("eval")) return second?.type !== "ArrayExpression" || client === "@upstash/redis";
+  if (/^eval(sha)?$/i.test(method)) return second?.type !== "ArrayExpression" || client === "@upstash/redis";
   if (method !== "set" || third === undefined) return WRITES.test(method) || OTHER_COMMANDS.test(method);
   if (client === "ioredis") return /^(NX|XX|PX|EX|KEEPTTL)$/i.test(nameOf(third));
   // node-redis ignores these arguments, which often goes unnoticed in a cache function beside the lock.

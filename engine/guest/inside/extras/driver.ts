@@ -1,6 +1,6 @@
 /** `lockstep/driver`. Its published types document it. */
 import type * as Published from "../../../../bin/driver.mjs";
-import { emit, modules, unsupported } from "../kernel.ts";
+import { atCurrentLine, emit, modules, unsupported } from "../kernel.ts";
 import { upstash } from "./upstash.ts";
 
 type Scope = (name: string) => unknown;
@@ -53,6 +53,10 @@ function supplied(name: string, value: unknown): unknown {
 const driver: typeof Published = {
   logger,
   upstash,
+  standIn:
+    (wrapper) =>
+    (...args) =>
+      atCurrentLine(() => wrapper(...args)),
   local: (name) => scope(name),
   unknown: (what) => new Proxy(function () {}, Object.fromEntries(TRAPS.map((trap) => [trap, () => refuse(what)]))),
   async load<Exports>(imports: Readonly<Record<string, unknown>> = {}) {
