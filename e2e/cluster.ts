@@ -120,10 +120,14 @@ export async function shareLink(page: Page): Promise<string> {
   return link;
 }
 
+export function jsonIn(link: string): string {
+  const [, packed = ""] = /#s=1\.([\w-]+)/.exec(link) ?? [];
+  return inflateRawSync(Buffer.from(packed, "base64url")).toString();
+}
+
 /** The link's trace hash, which covers every event up to the shared position. */
 export function hashIn(link: string): string {
-  const [, packed = ""] = /#s=1\.([\w-]+)/.exec(link) ?? [];
-  const body: unknown = JSON.parse(inflateRawSync(Buffer.from(packed, "base64url")).toString());
+  const body: unknown = JSON.parse(jsonIn(link));
   return typeof body === "object" && body !== null && "hash" in body ? String(body.hash) : "";
 }
 

@@ -1,9 +1,16 @@
 /** Steps in the lock editor that several tests share. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
+import { ROOT } from "../../scripts/lib/files.mjs";
 import { expect } from "../harness.ts";
 
 /** A whole search takes up to half a minute on an idle machine. */
 export const SEARCH = { timeout: 240_000 };
+
+const GUIDE = readFileSync(join(ROOT, "docs/guides/check-your-lock.md"), "utf8");
+/** The guide's module, which needs a driver. */
+export const MODULE = /```js\n([^]*?)```/.exec(GUIDE)?.[1] ?? "";
 
 export const editor = (page: Page): Locator => page.getByRole("textbox", { name: /^Lock program/ });
 export const verdicts = (page: Page): Locator => page.getByRole("region", { name: "Verdicts" });

@@ -1,14 +1,10 @@
 /** The guide's module, which runs through a drafted driver. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AxeBuilder } from "@axe-core/playwright";
-import { ROOT } from "../../scripts/lib/files.mjs";
 import { shareLink } from "../cluster.ts";
 import { expect, test } from "../installed.ts";
-import { editor, openEditor, press, SEARCH, status } from "./editor.ts";
-
-const GUIDE = readFileSync(join(ROOT, "docs/guides/check-your-lock.md"), "utf8");
-const MODULE = /```js\n([^]*?)```/.exec(GUIDE)?.[1] ?? "";
+import { editor, MODULE, openEditor, press, SEARCH, status } from "./editor.ts";
 
 test("a draft follows its module, an edited driver stays, and a link carries both", async ({ page }) => {
   test.slow();
@@ -21,6 +17,10 @@ test("a draft follows its module, an edited driver stays, and a link carries bot
   await page.keyboard.insertText('const cache = require("./redis");');
   await expect(driver).toContainText("./redis", SEARCH);
 
+  await expect(editor(page)).toBeVisible();
+  await expect(driver).toBeVisible();
+  await page.setViewportSize({ width: 360, height: 650 });
+  await expect(driver).toBeHidden();
   await press(page, /^Driver/);
   await driver.press("ControlOrMeta+Home");
   await page.keyboard.insertText("const = 1;\n");
@@ -28,6 +28,7 @@ test("a draft follows its module, an edited driver stays, and a link carries bot
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await press(page, /^Module/);
   await editor(page).press("Enter");
+  await page.setViewportSize({ width: 1280, height: 720 });
   await page.reload();
   await expect(status(page)).toContainText("Driver line 1: SyntaxError", SEARCH);
 

@@ -17,7 +17,7 @@ test("node-redis locks get their diagnoses, and a link keeps the version of redl
   await replaceText(page, unmarked.replace("Redis()", 'Redis({ password: "example" })'));
   await expect(version).toHaveValue("5");
   await version.selectOption("4");
-  await expect(page.getByText("redlock 4.2.0, unmodified")).toBeVisible(SEARCH);
+  await expect(page.getByText(/redlock 4\.2\.0 ·.* simulated transport/)).toBeVisible(SEARCH);
 
   const link = await shareLink(page);
   await page.goto("about:blank");

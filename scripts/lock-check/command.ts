@@ -17,8 +17,8 @@ import { atLine, printable, problemText, reportText } from "./text.ts";
 
 const HELP = `Usage: lockstep check FILE [flags]
 
-Runs your lock as competing clients of a simulated Redis or etcd, tries faults at each of its steps,
-and prints its mistakes, the limits of every lock of its kind, and a table of the faults.
+Runs your lock as competing clients of a simulated Redis, etcd or PostgreSQL, tries faults at each
+step, and prints its mistakes, the limits of every lock of its kind, and a table of the faults.
 
 FILE is your lock module in JavaScript or TypeScript. Lockstep drafts a driver that calls it, and
 prints the driver's guesses. A file whose default export calls critical() from lockstep/lab needs no

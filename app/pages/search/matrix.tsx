@@ -1,6 +1,12 @@
 /** The table of results: a row for each line of pseudo-code, and a column for each kind of fault. */
 import { useMemo, useState } from "react";
-import { declarationOf, type LabConfig, placeOf, type SearchResults } from "../../../engine/lab-stories.ts";
+import {
+  declarationOf,
+  driverOffset,
+  type LabConfig,
+  placeOf,
+  type SearchResults,
+} from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { Code } from "../../views/panels/code/code-pane.tsx";
@@ -72,6 +78,8 @@ function Program({ program, rows, isNamed, ...props }: RowsProps & ProgramRows &
   const source = rows.map(({ text }) => text.trimStart()).join("\n");
   const syntax = props.lab.source ? "typescript" : "pseudo";
   const tokens = useMemo(() => highlightLines(source, syntax), [source, syntax]);
+  const messages = useMessages(SEARCH_MESSAGES);
+  const separatorLine = driverOffset(props.lab.source?.text ?? "");
   const declared = declarationOf(program);
   return (
     <tbody>
@@ -82,20 +90,28 @@ function Program({ program, rows, isNamed, ...props }: RowsProps & ProgramRows &
           </th>
         </tr>
       ) : null}
-      {rows.map((row, i) => (
-        <tr key={row.line ?? row.text}>
-          <th
-            scope="row"
-            data-selected={row.cells.some(({ id }) => id === props.selection?.id) ? "" : undefined}
-            data-off={row.skipped === "off" ? "" : undefined}
-            style={{ "--indent": row.text.length - row.text.trimStart().length }}
-          >
-            <span className={css["number"]}>{row.line && placeOf(props.lab.source?.text ?? "", row.line).line}</span>{" "}
-            <Code tokens={tokens[i] ?? []} />
-          </th>
-          <Cells {...props} row={row} />
-        </tr>
-      ))}
+      {rows.map((row, i) =>
+        row.line === separatorLine ? (
+          <tr key={row.line}>
+            <th scope="rowgroup" colSpan={props.results.plan.kinds.length + 1}>
+              {messages.driver}
+            </th>
+          </tr>
+        ) : (
+          <tr key={row.line ?? row.text}>
+            <th
+              scope="row"
+              data-selected={row.cells.some(({ id }) => id === props.selection?.id) ? "" : undefined}
+              data-off={row.skipped === "off" ? "" : undefined}
+              style={{ "--indent": row.text.length - row.text.trimStart().length }}
+            >
+              <span className={css["number"]}>{row.line && placeOf(props.lab.source?.text ?? "", row.line).line}</span>{" "}
+              <Code tokens={tokens[i] ?? []} />
+            </th>
+            <Cells {...props} row={row} />
+          </tr>
+        ),
+      )}
     </tbody>
   );
 }

@@ -1,7 +1,6 @@
 /** Judges a "Fix it" challenge by a search: its cells must read "Held", and the clients must still do their work. */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { LabConfig } from "../../labs/config.ts";
-import { splitSource } from "../../labs/own/driver.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { LabFaultKind, LabTrialResult } from "../../verify/search/lab-types.ts";
 import { hasThrown, type PlacedCell, reportCardOf, type SearchResults } from "../../verify/search/report-card.ts";
@@ -54,16 +53,12 @@ export function judgeRepair({ goals }: FixChallenge, results: SearchResults): Ju
   const shortfall = [...plan.baselines, ...jobs.flatMap((runs = []) => runs)].map(shortfallIn).find(Boolean);
   const isComplete = plan.jobs.every((_, job) => jobs[job] !== undefined);
   const holds = cells.length === goals.length && cells.every(({ verdict }) => verdict === "held");
-  // A driver would do the player's part: testing the grant, doing the work and releasing the lock.
-  const hasDriver = plan.baselines.some(
-    ({ trial }) => splitSource(trial.spec.config.lab?.source?.text ?? "").driver !== undefined,
-  );
   return {
     cells,
     violated,
     shortfall,
     isComplete,
-    isSolved: isComplete && !hasDriver && holds && violated === undefined && shortfall === undefined,
+    isSolved: isComplete && holds && violated === undefined && shortfall === undefined,
   };
 }
 

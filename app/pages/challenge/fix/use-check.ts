@@ -12,8 +12,9 @@ import {
 import type { Untested } from "../../../../engine/lab-stories.ts";
 import { labOfRepair } from "../../../shared/challenge/fix-file.ts";
 import { useAsync } from "../../../shared/ui/use-async.ts";
-import { driverOf, type Prepared, prepareProgram } from "../../search/program.ts";
+import { type Prepared, prepareProgram } from "../../search/program.ts";
 import { type Findings, type LabSpec, type Pass, refusalIn, Search, specFor, STARTING } from "../../search/search.ts";
+import { refuseDriver } from "./refuse-driver.ts";
 
 export interface Check {
   readonly pass: Pass;
@@ -26,15 +27,8 @@ export interface Check {
 
 const WAITING = createStore<Findings>(() => ({ singles: STARTING }));
 
-/** A challenge shows no driver, so a repair must not be judged through one. */
-async function prepareClient(text: string): Promise<Prepared> {
-  const prepared = await prepareProgram(text);
-  if (driverOf(prepared) === undefined) return prepared;
-  return { untested: "The program's default export must be a client that calls critical().", line: 0 };
-}
-
 async function prepare({ subject }: FixChallenge, repair: Repair): Promise<Prepared> {
-  if (typeof repair === "string" || "program" in subject) return await prepareClient(String(repair));
+  if (typeof repair === "string" || "program" in subject) return refuseDriver(await prepareProgram(String(repair)));
   return { spec: specFor({ seed: 1 }, labOfRepair(subject, repair)) };
 }
 

@@ -10,10 +10,24 @@ const FILES = ["module", "driver"] as const;
 
 interface Props {
   readonly program: Program;
-  readonly shown: keyof Files;
+  readonly shown: keyof Files | "both";
   /** The files that have a mistake or an error. */
   readonly noted: readonly (keyof Files)[];
   readonly onShow: (file: keyof Files) => void;
+}
+
+export function FileName({ file, noted }: Pick<Props, "noted"> & { readonly file: keyof Files }) {
+  const messages = useMessages(CODE_MESSAGES);
+  return (
+    <span className={css["fileName"]}>
+      {messages.files[file]}{" "}
+      {noted.includes(file) && (
+        <span role="img" aria-label={messages.hasNote}>
+          ✕
+        </span>
+      )}
+    </span>
+  );
 }
 
 export function DriverBar({ program: { text, outcome, edit }, shown, noted, onShow }: Props) {
@@ -25,18 +39,14 @@ export function DriverBar({ program: { text, outcome, edit }, shown, noted, onSh
   // This begins another saved draft, so the edited driver stays in the menu.
   const draftAgain = (): void => edit(module, true);
   return (
-    <section className={css["driver"]} aria-label={messages.files.driver}>
+    <section className={css["driver"]} aria-label={messages.files.driver} data-shown={shown}>
       <header>
-        {FILES.map((file) => (
-          <button key={file} type="button" aria-pressed={file === shown} onClick={() => onShow(file)}>
-            {messages.files[file]}{" "}
-            {noted.includes(file) && (
-              <span role="img" aria-label={messages.hasNote}>
-                ✕
-              </span>
-            )}
-          </button>
-        ))}
+        {shown !== "both" &&
+          FILES.map((file) => (
+            <button key={file} type="button" aria-pressed={file === shown} onClick={() => onShow(file)}>
+              <FileName {...{ file, noted }} />
+            </button>
+          ))}
         <button
           type="button"
           className={css["link"]}

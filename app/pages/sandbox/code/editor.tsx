@@ -116,8 +116,9 @@ export function Editor({ text, label, isHidden, clients, notes, shownLine, ...ha
     // Only the editor scrolls. `scrollIntoView` would also move the page on a phone.
     const { top, bottom } = editor.lineBlockAt(editor.state.doc.line(shownLine).from);
     const { scrollTop, clientHeight } = editor.scrollDOM;
+    const roomAbove = Math.max(0, clientHeight - NOTE_HEIGHT - editor.defaultLineHeight) / 2;
     if (top < scrollTop || bottom + NOTE_HEIGHT > scrollTop + clientHeight)
-      editor.scrollDOM.scrollTo({ top: top - clientHeight / 2 });
+      editor.scrollDOM.scrollTo({ top: top - roomAbove });
   }, [shownLine]);
 
   // Outside the shadow root, the page's shortcuts cannot tell that a key was typed into a field.

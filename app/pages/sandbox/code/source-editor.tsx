@@ -2,9 +2,10 @@
 import { useEffect, useState } from "react";
 import { driverOffset, type Files, joinSource, placeOf, splitSource } from "../../../../engine/lab-stories.ts";
 import { useMessages } from "../../../i18n/store.ts";
+import { useMedia } from "../../../shared/ui/use-media.ts";
 import css from "./code.module.css";
 import { withModule } from "./drafting.ts";
-import { DriverBar } from "./driver-bar.tsx";
+import { DriverBar, FileName } from "./driver-bar.tsx";
 import { Editor } from "./editor.tsx";
 import type { ClientMark, LineNote } from "./marks.ts";
 import { CODE_MESSAGES } from "./messages.ts";
@@ -22,6 +23,9 @@ interface Props {
 
 type Breakpoints = Readonly<Record<keyof Files, readonly number[]>>;
 
+/** A smaller window shows one file at a time. */
+const ROOM_FOR_BOTH = "(width >= 56rem) and (height >= 42rem)";
+
 export function SourceEditor({ program, clients, notes, steppedLine, onBreakpoints, onAction }: Props) {
   const messages = useMessages(CODE_MESSAGES);
   const { text, outcome, edit } = program;
@@ -29,6 +33,8 @@ export function SourceEditor({ program, clients, notes, steppedLine, onBreakpoin
   const offset = driverOffset(text);
   const stepped = steppedLine === undefined ? undefined : placeOf(text, steppedLine);
 
+  const showsBoth = useMedia(ROOM_FOR_BOTH) && driver !== undefined;
+  const noted = notes.map(({ line }) => placeOf(text, line).file);
   const [shown, setShown] = useState<keyof Files>("module");
   const [followed, setFollowed] = useState<number>();
   if (followed !== steppedLine) {
@@ -60,7 +66,7 @@ export function SourceEditor({ program, clients, notes, steppedLine, onBreakpoin
   }
 
   const propsOf = (file: keyof Files) => ({
-    isHidden: file !== shown,
+    isHidden: !showsBoth && file !== shown,
     clients: within(file, clients),
     notes: within(file, notes),
     shownLine: shownLineIn(file),
@@ -68,8 +74,9 @@ export function SourceEditor({ program, clients, notes, steppedLine, onBreakpoin
   });
   return (
     <>
-      <DriverBar {...{ program, shown }} noted={notes.map(({ line }) => placeOf(text, line).file)} onShow={setShown} />
-      <div className={css["files"]}>
+      <DriverBar {...{ program, noted }} shown={showsBoth ? "both" : shown} onShow={setShown} />
+      <div className={css["files"]} data-both={showsBoth ? "" : undefined}>
+        {showsBoth && <FileName file="module" noted={noted} />}
         <Editor
           {...propsOf("module")}
           text={module}
@@ -79,6 +86,7 @@ export function SourceEditor({ program, clients, notes, steppedLine, onBreakpoin
           }
           onAction={onAction}
         />
+        {showsBoth && <FileName file="driver" noted={noted} />}
         {driver !== undefined && (
           <Editor
             {...propsOf("driver")}

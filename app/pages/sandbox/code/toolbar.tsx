@@ -48,7 +48,7 @@ export function Toolbar({ program, source, current, onBack }: Props) {
     edit(joinSource({ module: withRedlock(module, version === "4" ? "4" : "5"), driver }), false);
   };
   const { runtime } = current ?? source;
-  const libraries = versionsIn(source.text, runtime).map(messages.unmodified);
+  const libraries = versionsIn(source.text, runtime);
   const differs = JSON.stringify(runtime) !== JSON.stringify(source.runtime);
   return (
     <div className={css["toolbar"]}>
