@@ -12,6 +12,7 @@ test("a draft follows its module, an edited driver stays, and a link carries bot
   const guesses = page.getByRole("list", { name: /guesses/ });
   await openEditor(page, "redis-buggy", MODULE);
   await expect(guesses).toContainText("acquireLock", SEARCH);
+  await expect(driver.getByText("subject.acquireLock")).toBeInViewport();
   await editor(page).press("ControlOrMeta+Home");
   await page.keyboard.press("Shift+End");
   await page.keyboard.insertText('const cache = require("./redis");');

@@ -18,6 +18,8 @@ interface Props {
   readonly isHidden?: boolean;
   readonly clients: readonly ClientMark[];
   readonly notes: readonly LineNote[];
+  /** The offset in `text` that is scrolled to the top when the page replaces the text. Default: 0. */
+  readonly opensAt?: number;
   /** A line to keep in view. */
   readonly shownLine: number | undefined;
   /** @param isWhole nothing of the previous text is left, as after pasting over all of it */
@@ -50,7 +52,7 @@ function replacesAll(changes: ChangeSet): boolean {
   return kept === 0;
 }
 
-export function Editor({ text, label, isHidden, clients, notes, shownLine, ...handlers }: Props) {
+export function Editor({ text, label, isHidden, clients, notes, opensAt = 0, shownLine, ...handlers }: Props) {
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   const [edits, setEdits] = useState(0);
@@ -86,14 +88,12 @@ export function Editor({ text, label, isHidden, clients, notes, shownLine, ...ha
     if (doc === undefined || doc.toString() === text) return;
     // The first text cannot be undone. A later one can, so that choosing a starting point loses nothing.
     const annotations = [fromPage.of(true), Transaction.addToHistory.of(doc.length > 0)];
-    view.current?.dispatch({
-      changes: { from: 0, to: doc.length, insert: text },
-      annotations,
-      effects: EditorView.scrollIntoView(0),
-    });
+    view.current?.dispatch({ changes: { from: 0, to: doc.length, insert: text }, annotations });
+    // In the same transaction, CodeMirror would clip the offset to the previous text.
+    view.current?.dispatch({ effects: EditorView.scrollIntoView(opensAt, { y: opensAt > 0 ? "start" : "nearest" }) });
     // An edit can leave `text` as it was, as when the same module is pasted together with its driver.
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
-  }, [text, edits]);
+  }, [text, edits, opensAt]);
 
   const [clientsKey, notesKey] = [JSON.stringify(clients), JSON.stringify(notes)];
   useEffect(() => {

@@ -26,6 +26,9 @@ type Breakpoints = Readonly<Record<keyof Files, readonly number[]>>;
 /** A smaller window shows one file at a time. */
 const ROOM_FOR_BOTH = "(width >= 56rem) and (height >= 42rem)";
 
+/** Where a driver starts to use its module. A short editor would otherwise only repeat the guesses. */
+const callsIn = (driver: string): number => Math.max(0, driver.search(/^.*\bsubject[.(]/m));
+
 export function SourceEditor({ program, clients, notes, steppedLine, onBreakpoints, onAction }: Props) {
   const messages = useMessages(CODE_MESSAGES);
   const { text, outcome, edit } = program;
@@ -91,6 +94,7 @@ export function SourceEditor({ program, clients, notes, steppedLine, onBreakpoin
           <Editor
             {...propsOf("driver")}
             text={driver}
+            opensAt={showsBoth ? callsIn(driver) : 0}
             label={messages.driverEditor}
             onEdit={(next, isWhole) => edit(joinSource({ module, driver: next }), isWhole)}
             onAction={(note) => onAction({ ...note, line: note.line + offset })}
