@@ -7,7 +7,7 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { librariesIn } from "../systems/all/libraries.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { ownLab } from "../verify/search/own-lab.ts";
-import { probedResultsOf, searchOf } from "../verify/search/testing.ts";
+import { probedResultsOf, resultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText } from "./testing.ts";
 
 const SET = 'await redis.set(key, "1", "EX", 10, "NX")';
@@ -114,6 +114,11 @@ it("drives an advisory lock through the application's helpers", () => {
     withTransaction(async (tx) => { await tx.query("SELECT pg_advisory_xact_lock($1)", [toKey(name)]); await fn(); });`;
   expect(labOfText(module)).toMatchObject({ system: "own-postgres", source: { holder: "key" } });
 });
+
+it("keeps a node-redis client alive through a restart of its server, as the textbook's lock is", () => {
+  const { limits } = diagnosisOf(resultsOf(searchOf(labOfText(pastedModule("node-redis")))));
+  expect(limits.map(({ kind }) => kind)).toEqual(["lease-expired", "server-forgot", "server-clock"]);
+}, 60_000);
 
 it("keeps the module's own release and its truthy results in the test", () => {
   const module = `import { redis } from "./app";

@@ -103,6 +103,7 @@ function bodyOf(subject: Subject, marked: string | undefined): string {
     ...[...guesses].map((one) => `// Guess: ${one.replaceAll(/\s/g, " ")}`),
     ...(seemsRedlock4 ? ["// lockstep: redlock 4"] : []),
     ...new Set(clients.map(([, [statement]]) => statement)),
+    ...(mentions(lines, "nodeRedis") ? ['import nodeRedis from "redis";'] : []),
     ...(mentions(lines, "Redlock") ? ['import Redlock from "redlock";'] : []),
     `import ${used("load", "local", "logger", "standIn", "unknown", "upstash")} from "lockstep/driver";`,
     `import ${used("counter", "critical", "me", "sleep", "work")} from "lockstep/lab";\n`,

@@ -3,7 +3,7 @@ import { PACKAGES } from "../../systems/all/libraries.ts";
 import { BUILT_IN } from "../compile.ts";
 import { type Node, nodeIn, nodesIn } from "../tree.ts";
 import { requiredBy } from "./module.ts";
-import { objectText, type Subject, unknownText } from "./subject.ts";
+import { guess, objectText, type Subject, unknownText } from "./subject.ts";
 import { nameOf, Use } from "./uses.ts";
 import { fieldFor, membersOf, settingFor, valueFor } from "./values.ts";
 
@@ -58,8 +58,21 @@ function importedBy(subject: Subject, node: Node, where: string): string[] | str
   return valueFor(subject, name, use, where) ?? (use.isRead ? undefined : unknownText(where));
 }
 
+/** Node ends a process whose node-redis client loses its connection unheard, so a server's crash would test nothing. */
+function errorListenerFor(subject: Subject): [string, string][] {
+  const { source, uses } = subject;
+  const createsClient = uses.nodes.some((one) => requiredBy(one) === "redis") && /\bcreateClient\(/.test(source);
+  if (!createsClient || /\(\s*["'`]error["'`]\s*,/.test(source)) return [];
+  const value = guess(
+    subject,
+    '{ ...nodeRedis, createClient: (options) => nodeRedis.createClient(options).on("error", () => {}) }',
+    "The application listens for its Redis client's errors. The module does not, and without a listener a lost connection ends the process.",
+  );
+  return [['"redis"', value]];
+}
+
 function importsOf(subject: Subject): string[] {
-  const found = new Map<string, string[] | string>();
+  const found = new Map<string, string[] | string>(errorListenerFor(subject));
   for (const node of subject.uses.nodes) {
     const from = requiredBy(node);
     if (from === undefined || [...BUILT_IN, ...PACKAGES].some((one) => one === from || one === `node:${from}`))

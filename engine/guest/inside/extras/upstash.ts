@@ -17,9 +17,13 @@ function deserialize(reply: unknown): unknown {
   }
 }
 
+/** Of options that exclude each other, the package sends the first. */
 function flagsOf(options: Readonly<Record<string, unknown>>): unknown[] {
+  if (typeof options !== "object") throw new TypeError("The options of set() must be an object.");
   const expiry = ["ex", "px", "exat", "pxat"].find((name) => typeof options[name] === "number");
-  const flags = ["nx", "xx", "get", "keepTtl"].filter((name) => options[name]).map((name) => name.toUpperCase());
+  const flags = [options["nx"] ? "nx" : "xx", "get", ...(expiry === undefined ? ["keepTtl"] : [])]
+    .filter((name) => options[name])
+    .map((name) => name.toUpperCase());
   return expiry === undefined ? flags : [...flags, expiry.toUpperCase(), options[expiry]];
 }
 
