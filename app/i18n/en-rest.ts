@@ -272,7 +272,7 @@ export const enRest = {
     "A member votes only for a candidate whose log is at least as up to date as its own (§5.4.1). Otherwise a member that missed committed entries can win and overwrite them.",
   "broken.commit-old-term-by-counting": "Commit old entries by counting replicas",
   "broken.commit-old-term-by-counting.about":
-    "A leader commits entries from older terms only together with one from its own term (§5.4.2). Otherwise it commits an entry that a later leader can still overwrite (Figure 8).",
+    "A leader commits entries from older terms only together with one from its own term (§5.4.2). Otherwise it commits an entry that a later leader can still overwrite (Figure 8). This switch also skips the new leader’s no-op.",
   "broken.commit-without-majority": "Commit without a quorum",
   "broken.commit-without-majority.about":
     "An entry is committed once a majority has stored it (§5.3). Otherwise an isolated leader keeps acknowledging writes that the other members never receive.",
@@ -297,6 +297,9 @@ export const enRest = {
   "broken.read-without-quorum": "Read without a quorum check",
   "broken.read-without-quorum.about":
     "Before a leader serves a read, it confirms that it is still the leader (§8). Otherwise a deposed leader returns a stale value.",
+  "broken.skip-no-op": "Skip the new leader’s no-op",
+  "broken.skip-no-op.about":
+    "A new leader appends an empty entry (§8). Otherwise the entries that it inherits stay uncommitted, and reads wait, until a client writes.",
   "broken.read-before-first-commit": "Read before the first commit",
   "broken.read-before-first-commit.about":
     "A new leader serves no read until it has committed an entry of its own term (§8). Otherwise it may not know that its predecessor’s last write is committed, and returns an older value.",
@@ -340,6 +343,9 @@ export const enRest = {
   "story.reads-from-memory": "Stale read from a deposed leader",
   "story.reads-from-memory.about":
     "n1 is isolated, and the others have elected n2, which has committed a new value. The client can still reach n1. Without the rule, n1 immediately returns the stale value.",
+  "story.no-op": "A new leader without its no-op",
+  "story.no-op.about":
+    "n1 acknowledges a write and crashes. The new leader has the write, but cannot commit it or answer a read, because it has no entry of its own term.",
   "story.early-read": "Stale read from a new leader",
   "story.early-read.about":
     "n1 acknowledges a write, and is isolated before n2 learns that it is committed. n2 is elected, and a quorum confirms that it leads. Without the rule, it answers before its own first entry is committed, with the older value.",

@@ -439,7 +439,7 @@ const zhRaft = {
     "只有日志不比投票者旧的候选者才能得到选票（§5.4.1）。没有这条规则，错过了已提交条目的成员也可能当选，并覆盖这些条目。",
   "broken.commit-old-term-by-counting": "靠计数提交旧任期的条目",
   "broken.commit-old-term-by-counting.about":
-    "领导者只能随自己任期的条目一起提交旧任期的条目（§5.4.2）。没有这条规则，它会把仍可能被其他领导者取代的条目当作已提交（图 8）。",
+    "领导者只能随自己任期的条目一起提交旧任期的条目（§5.4.2）。没有这条规则，它会把仍可能被其他领导者取代的条目当作已提交（图 8）。这个开关也会关掉新领导者的空条目。",
   "broken.commit-without-majority": "没有多数派就提交",
   "broken.commit-without-majority.about":
     "条目只有在多数派持有之后才算提交（§5.3）。没有这条规则，被隔离的领导者会继续确认其他成员从未听说过的写入。",
@@ -464,6 +464,9 @@ const zhRaft = {
   "broken.read-without-quorum": "不经询问就答复读取",
   "broken.read-without-quorum.about":
     "领导者在答复读取之前，要先确认自己仍是领导者（§8）。没有这条规则，已被取代的领导者会用旧值答复。",
+  "broken.skip-no-op": "新领导者不追加空条目",
+  "broken.skip-no-op.about":
+    "新领导者会追加一个空条目（§8）。否则在客户端再次写入之前，它继承的条目无法提交，读取也只能等待。",
   "broken.read-before-first-commit": "首次提交之前就答复读取",
   "broken.read-before-first-commit.about":
     "新领导者要先提交一个本任期的条目，才能答复读取（§8）。没有这条规则，它可能还不知道前任的最后一次写入已经提交，于是返回更早的值。",
@@ -507,6 +510,9 @@ const zhRaft = {
   "story.reads-from-memory": "从旧领导者读到旧值",
   "story.reads-from-memory.about":
     "n1 被隔离，其他成员已选出 n2，并写入了新值。客户端仍能连到 n1：没有这条规则，n1 立即用旧值答复。",
+  "story.no-op": "没有空条目的新领导者",
+  "story.no-op.about":
+    "n1 确认一次写入后宕机。新领导者存有这次写入，却因为没有本任期的条目，既不能提交它，也不能答复读取。",
   "story.early-read": "从新领导者读到旧值",
   "story.early-read.about":
     "n1 确认了一次写入，但 n2 还不知道它已提交，n1 就被隔离了。n2 当选，多数派也确认了它的领导地位。没有这条规则，它在自己的第一个条目提交之前就用更早的值答复。",

@@ -1,4 +1,5 @@
 /** The steps of the course that this browser has finished, oldest first. Without storage, there are none. */
+import { stepOfStory } from "../../engine/replay.ts";
 import { textOf } from "./link/text-of.ts";
 
 const KEY = "lockstep.progress";
@@ -7,7 +8,7 @@ const FILE_BYTES_MAX = 100_000;
 export function finishedSteps(): string[] {
   try {
     const saved: unknown = JSON.parse(localStorage.getItem(KEY) ?? "[]");
-    return Array.isArray(saved) ? saved.filter((id) => typeof id === "string") : [];
+    return Array.isArray(saved) ? saved.filter((id) => typeof id === "string").map(stepOfStory) : [];
   } catch {
     return [];
   }
@@ -34,7 +35,7 @@ export async function importProgress(
   try {
     const { progress, finished } = JSON.parse(await textOf(file.slice(0, FILE_BYTES_MAX))) as Record<string, unknown>;
     if (progress !== 1 || !Array.isArray(finished)) return "not-progress";
-    return finishSteps(...new Set((finished as string[]).filter((id) => course.includes(id))))
+    return finishSteps(...new Set((finished as string[]).map(stepOfStory).filter((id) => course.includes(id))))
       ? "imported"
       : "no-storage";
   } catch {

@@ -62,6 +62,11 @@ export const RAFT_RULES = {
    * commit index that may lack its predecessor's last writes.
    */
   "read-before-first-commit": "§8, thesis §6.4",
+  /**
+   * Rule: a new leader appends an empty entry. Without it Raft is still safe, but inherited entries stay uncommitted,
+   * and reads wait, until a client writes.
+   */
+  "skip-no-op": "§8",
 } as const;
 
 export type RaftRule = keyof typeof RAFT_RULES;

@@ -140,8 +140,8 @@ export function tallyVote(peer: PeerState, reply: RequestVoteReply): void {
   if (result !== "won") return;
   if (peer.role === "pre-candidate") return campaign(peer, false, { rule: "pre-votes-won", granted, refused });
   becomeLeader(peer, { rule: "votes-won", granted, refused }, () => {
-    // The no-op would be replicated with the old entries and hide the bug.
-    if (!peer.broken.has("commit-old-term-by-counting")) appendOwn(peer, EMPTY_ENTRY);
+    // The no-op would be replicated with the old entries, and hide the bug of counting them.
+    if (!peer.broken.has("skip-no-op") && !peer.broken.has("commit-old-term-by-counting")) appendOwn(peer, EMPTY_ENTRY);
   });
   broadcastAppend(peer);
 }

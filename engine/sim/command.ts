@@ -84,6 +84,7 @@ export const BROKEN_RULES = [
   "count-learners",
   "read-without-quorum",
   "read-before-first-commit",
+  "skip-no-op",
 ] as const;
 export type BrokenRule = (typeof BROKEN_RULES)[number];
 

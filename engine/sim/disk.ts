@@ -88,6 +88,14 @@ export class Disk {
     return this.#files.get(name)?.now.length ?? 0;
   }
 
+  /** Adds files that are durable at once, as in a disk image. */
+  install(files: readonly DiskFile[]): this {
+    for (const { name, bytes } of files) this.append(name, bytes);
+    this.beginSync();
+    this.endSync();
+    return this;
+  }
+
   /** Copies the bytes, except spliced chunks, so the caller may reuse its buffer. */
   append(name: string, bytes: ByteSequence): void {
     const file = this.#newest?.name === name ? this.#newest : this.#files.get(name);

@@ -36,9 +36,7 @@ export class Launcher {
     else if (isUp(proc) || proc.state === "booting") return "already-running";
     if (image !== null) {
       if (proc.state !== "absent") machines.retire(proc);
-      for (const { name, bytes } of image.files) proc.disk.append(name, bytes);
-      proc.disk.beginSync();
-      proc.disk.endSync();
+      proc.disk.install(image.files);
       this.founding = { cluster: image.cluster, machines: [...(this.founding?.machines ?? []), machine] };
     }
     proc.flags = launch.flags;

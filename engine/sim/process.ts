@@ -143,6 +143,8 @@ export interface ProcessSpec {
   readonly program?: string;
   /** Program-specific configuration. */
   readonly config: unknown;
+  /** What its disk holds when the run starts. */
+  readonly files?: readonly DiskFile[];
   /** The older engine whose rules the process follows. Default: the current engine. */
   readonly engine?: number;
 }

@@ -225,7 +225,7 @@ export class Simulator {
       incarnation: saved?.incarnation ?? 1,
       flags: saved?.flags,
       clock: saved === null ? ProcessClock.started(0, WALL_AT_START) : new ProcessClock(saved.clock),
-      disk: new Disk(saved?.disk ?? null),
+      disk: saved === null ? new Disk().install(spec.files ?? []) : new Disk(saved.disk),
       diskQuality: saved?.diskQuality ?? this.config.disk,
       diskRng: saved === null ? rngFor(this.config.seed, `disk/${id}`) : rngFromState(saved.diskRng),
       syncEndsAt: saved?.syncEndsAt ?? this.#core.now,

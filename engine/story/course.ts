@@ -1,14 +1,15 @@
 /** The course that the page Learn shows, and that "Next" follows. A story's category is its chapter. */
 import { present } from "../base/assert.ts";
 import { CHALLENGE_FILES } from "./challenges/index.ts";
-import { challengeStepId, type Localized, type StoryScript } from "./story-data.ts";
+import { challengeStepId, type Localized, stepOfStory, type StoryScript } from "./story-data.ts";
 
 export const CHAPTERS: readonly StoryScript["category"][] = ["raft", "etcd", "lock", "today"];
 
 /** A challenge, marked with `!`, follows the stories that teach what it needs. Each chapter ends with one. */
 const ORDER: Readonly<Record<StoryScript["category"], string>> = {
-  raft: `first-election crash-the-leader minority !leaderless split-vote vote-refused !lose-a-write !two-leaders
-    log-repair figure-8 !stage-figure-8 pre-vote add-a-member stale-read !read-too-early`,
+  raft: `first-election crash-the-leader log-replication minority !leaderless split-vote vote-refused !lose-a-write
+    !two-leaders log-repair figure-7 figure-8-paper !stage-figure-8 no-op pre-vote add-a-member stale-read
+    !read-too-early`,
   etcd: `one-put revisions watch !old-value lease-and-leader service-discovery failure-detection job-election
     !outlive-the-ttl`,
   lock: `lease pause-open-write !lose-an-update fencing-token fence-the-read !fencing-gap transaction-lock !stop-in-time
@@ -37,7 +38,7 @@ export type CourseStep<Story> = { readonly id: string; readonly chapter: StorySc
 export function courseOf<Story extends Narrated>(stories: readonly Story[]): CourseStep<Story>[] {
   return CHAPTERS.flatMap((chapter) => {
     const own = stories.filter(({ script }) => script.category === chapter);
-    const names = new Set([...ORDER[chapter].split(/\s+/), ...own.map(({ id }) => id)]);
+    const names = new Set([...ORDER[chapter].split(/\s+/), ...own.map(({ id }) => stepOfStory(id))]);
     return [...names].flatMap((id): CourseStep<Story>[] => {
       if (!id.startsWith("!")) return own.flatMap((story) => (story.id === id ? { id, chapter, story } : []));
       const { kind, title, task } = present(CHALLENGE_FILES.get(id.slice(1)), `challenge ${id}`);
@@ -46,5 +47,6 @@ export function courseOf<Story extends Narrated>(stories: readonly Story[]): Cou
   });
 }
 
+/** A story that another has replaced in the course follows that one. */
 export const inCourseOrder = <Story extends Narrated>(stories: readonly Story[]): Story[] =>
-  courseOf(stories).flatMap((step) => ("story" in step ? [step.story] : []));
+  courseOf(stories).flatMap((step) => stories.filter(({ id }) => stepOfStory(id) === step.id));

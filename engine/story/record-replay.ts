@@ -33,6 +33,7 @@ export function recordReplay(
   const recorder = new ReplayRecorder(
     plot.startsAt,
     plot.recorded && { from: plot.recorded.from, to: inMicros(plot.endsAt) },
+    plot.isDetailed,
   );
   const nextSampleAt = samplingOf(plot, fold);
   const { own, refused, leftOut, endsAt } = runPlot(registry, plot, shiftTimes(actions, plot.startsAt), {

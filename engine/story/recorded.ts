@@ -2,7 +2,7 @@
  * Finds facts that a replay has no data for. A replay omits what its stage does not show, so a claim about such data
  * would be vacuous.
  */
-import { type Fact, hasFile } from "./facts.ts";
+import { type Fact, hasFile, isDetailed } from "./facts.ts";
 import { PROGRAM_EVALUATORS } from "./facts/programs.ts";
 import { STORE_EVALUATORS } from "./facts/store.ts";
 import type { Replay } from "./replay.ts";
@@ -10,7 +10,17 @@ import { CARDS_MAX } from "./lab-replay.ts";
 
 const OMITTED_IN_A_CROWD: ReadonlySet<Fact["is"]> = new Set([
   ...(["before", "called", "repeats", "knows", "sees", "writing", "lease", "left", "renewed", "expired"] as const),
-  ...(["sent", "copies", "committed", "acknowledged", "listed", "same-logs", "session"] as const),
+  ...([
+    "sent",
+    "copies",
+    "committed",
+    "acknowledged",
+    "listed",
+    "same-logs",
+    "session",
+    "log",
+    "possible-votes",
+  ] as const),
 ]);
 const NEED_A_FILE: ReadonlySet<Fact["is"]> = new Set([
   "overlap",
@@ -33,6 +43,7 @@ function isRecorded(fact: Fact, replay: Replay): boolean {
   if ("who" in fact && ![...servers, ...programs].some(({ id }) => id === fact.who)) return false;
   if (programs.length > CARDS_MAX && OMITTED_IN_A_CROWD.has(fact.is)) return false;
   if (NEED_A_FILE.has(fact.is)) return hasFile(replay);
+  if (fact.is === "voted" || fact.is === "next-index" || fact.is === "match-index") return isDetailed(replay);
   if (fact.is === "sent") return isOnStage(fact, replay);
   if (fact.is === "call") return account.requests.length > 0;
   if (fact.is in STORE_EVALUATORS) return store !== undefined;

@@ -45,10 +45,14 @@ export class ReplayRecorder {
    * @param own for a user's own run, the span to record on the story's clock. Earlier events are recorded at its start.
    *   Such a run can be of any length and has no claims to check, so only what the stage can show is recorded.
    */
-  constructor(startsAt: Micros, own?: TimeSpan) {
+  constructor(startsAt: Micros, own?: TimeSpan, isDetailed = false) {
     this.#own = own;
     this.#startsAt = startsAt;
-    this.#servers = new ServersRecorder(startsAt, own === undefined ? Number.POSITIVE_INFINITY : LOG_COLUMNS_MAX);
+    this.#servers = new ServersRecorder(
+      startsAt,
+      own === undefined ? Number.POSITIVE_INFINITY : LOG_COLUMNS_MAX,
+      isDetailed,
+    );
     this.#programs = new ProgramsRecorder(startsAt);
     this.#store = new StoreRecorder(own !== undefined);
   }

@@ -26,6 +26,8 @@ export interface Plot {
   readonly steps: readonly StoryStep[];
   /** In seconds of the story. */
   readonly endsAt: number;
+  /** The replay records `votedFor`, `nextIndex` and `matchIndex`, and the stage shows them. */
+  readonly isDetailed?: true | undefined;
   /** For a user's own run: its commands, and the story time from which its replay is recorded. */
   readonly recorded?: { readonly commands: readonly Recorded[]; readonly from: Micros } | undefined;
 }
@@ -97,6 +99,9 @@ export const controlStoryId = (name: string): string => `control-${name}`;
 /** A step of the course is a story, by its id, or a challenge. */
 export const challengeStepId = (id: string): string => `challenge=${id}`;
 
+/** The step that a story completes. The five-server Figure 8 has taken the place of the three-server one. */
+export const stepOfStory = (id: string): string => (id === "figure-8" ? "figure-8-paper" : id);
+
 /** The path of a step's page from the site's root. After the last step comes Learn. */
 export const pathOfStep = (step: string | undefined): string =>
   step === undefined ? "stories/" : `?${step.includes("=") ? "" : "story="}${step}`;
@@ -109,6 +114,8 @@ export interface Staging {
   readonly order?: Localized;
   /** The client that the fault buttons target instead of the leader. */
   readonly victim?: ProcessId;
+  /** Draws the logs as the Raft paper does: whole, with only each entry's term, and with these names for the servers. */
+  readonly paperNames?: readonly string[];
   /** The page offers its own actions, and any of them may fill the logs. */
   readonly isChallenge?: true;
 }
@@ -176,6 +183,9 @@ export interface UserTurn {
 
 export type ScriptedStory = Story & { readonly script: StoryScript };
 
-export function plotOf({ spec, startsAt, steps, endsAt, recorded, branches, reruns }: Story, branch?: string): Plot {
-  return reruns?.[branch ?? ""] ?? { spec, startsAt, endsAt, recorded, steps: branches[branch ?? ""] ?? steps };
+export function plotOf(story: Story, branch?: string): Plot {
+  const { spec, startsAt, steps, endsAt, isDetailed, recorded, branches, reruns } = story;
+  return (
+    reruns?.[branch ?? ""] ?? { spec, startsAt, endsAt, isDetailed, recorded, steps: branches[branch ?? ""] ?? steps }
+  );
 }

@@ -26,7 +26,7 @@ export interface MemberState extends Pick<MemberView, "id" | "liveness" | "role"
   readonly host?: HostRole | undefined;
   /** The votes that a candidate has counted. A live run shows them in its tally instead. */
   readonly votes?: number;
-  /** A replay does not record it. */
+  /** Only a detailed replay records it. */
   readonly votedFor?: ProcessId | null;
 }
 

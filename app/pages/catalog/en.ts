@@ -19,6 +19,7 @@ const ENDINGS: EndingStrings = {
   "leader-deposed": () => ["a healthy leader is deposed"],
   "lost-write": () => ["an acknowledged write is lost"],
   "machines-differ": () => ["state machines diverge"],
+  "unanswered-read": () => ["a read gets no answer"],
   "stale-read": () => ["a stale read"],
   "no-harm": () => ["no harm done"],
   "lost-update": () => ["an update is lost"],

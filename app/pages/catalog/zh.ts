@@ -71,6 +71,7 @@ export const ZH: typeof EN = {
     "leader-deposed": () => ["正常的领导者被迫下台"],
     "lost-write": () => ["已确认的写入丢失"],
     "machines-differ": () => ["服务器之间不一致"],
+    "unanswered-read": () => ["读取得不到答复"],
     "stale-read": () => ["读到旧值"],
     "no-harm": () => ["没有造成损害"],
     "lost-update": () => ["更新丢失"],

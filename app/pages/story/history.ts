@@ -2,6 +2,7 @@
 import { COURSE } from "virtual:stories";
 import * as v from "valibot";
 import { CommandSchema, integer } from "../../../engine/index.ts";
+import { stepOfStory } from "../../../engine/replay.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
 import { finishSteps } from "../../shared/progress.ts";
@@ -40,11 +41,12 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
 /** A step of the course is done at its last scene. */
 function keepProgress(player: ReplayPlayback): void {
   const { id, script } = player.story;
-  let isDone = !COURSE.includes(id);
+  const step = stepOfStory(id);
+  let isDone = !COURSE.includes(step);
   const check = (): void => {
     if (isDone || player.state.posterAge !== null || sceneIndex(player.state) !== script.scenes.length - 1) return;
     isDone = true;
-    finishSteps(id);
+    finishSteps(step);
   };
   check();
   player.subscribe(check);

@@ -128,7 +128,8 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           max={MEMBERS_MAX}
           step={1}
           valueText={String(config.members)}
-          onChange={(members) => set({ members })}
+          // Initial logs fit only the number of members that they were written for.
+          onChange={(members) => setConfig(({ initialLogs: _, ...before }) => ({ ...before, members }))}
         />
         <Range
           label={text("cluster.clients")}

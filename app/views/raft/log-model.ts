@@ -23,7 +23,7 @@ export function logRows(view: Mirror, language: Language, first: number, restart
   return members.map((member): LogRow => {
     const { id, liveness } = member;
     const log = view.logs.get(id) ?? { firstIndex: 1, cells: [] };
-    const progress = leader === undefined || leader.id === id ? undefined : progressOf(id, leader, view);
+    const progress = leader === undefined || leader.id === id ? undefined : leader.progress?.[id];
     return logRow(
       member,
       log,
@@ -37,17 +37,6 @@ export function logRows(view: Mirror, language: Language, first: number, restart
       },
     );
   });
-}
-
-/** The trace reports only changes, so a follower that has never replied still has its values from the election. */
-function progressOf(id: ProcessId, leader: MemberView, view: Mirror) {
-  const reported = leader.progress?.[id];
-  if (reported !== undefined || !leader.conf?.voters.includes(id)) return reported;
-  const { firstIndex = 1, cells = [] } = view.logs.get(leader.id) ?? {};
-  const start = cells.findIndex(({ term, kind }) => term === leader.term && kind === "no-op");
-  // A member that was added during this term started from a later index.
-  if (start < 0 || cells.findLastIndex(({ kind }) => kind === "config") > start) return undefined;
-  return { match: 0, next: firstIndex + start };
 }
 
 function noteOn(member: MemberView, leader: MemberView | undefined, view: Mirror, notes: Notes): string | null {

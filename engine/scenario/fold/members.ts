@@ -293,6 +293,16 @@ export class MemberViews {
     this.#notes.add(traced, "restarted", { incarnation: traced.incarnation, entries: event.entries.length });
   }
 
+  /** The trace reports only changes of a follower's progress, so its first values follow from Figure 2. */
+  #onElected(member: MemberDraft): void {
+    const { id, term, lastIndex, conf } = member;
+    const hasNoOp = this.#logs.cellAt(id, lastIndex)?.term === term;
+    const first = { match: 0, next: hasNoOp ? lastIndex : lastIndex + 1 };
+    const peers = conf === null ? [] : [...conf.voters, ...conf.votersOutgoing, ...conf.learners];
+    member.timer = null;
+    member.progress = Object.fromEntries(peers.filter((peer) => peer !== id).map((peer) => [peer, first]));
+  }
+
   #onRoleChange(traced: TraceEvent, member: MemberDraft, event: ReplicaEventOf<"role-changed">): void {
     const { role, from, term } = event;
     if (term > member.term) member.votedFor = null;
@@ -302,7 +312,7 @@ export class MemberViews {
     member.progress = null;
     if (role === "candidate") member.votedFor = member.id;
     member.ballots = role === "candidate" || role === "pre-candidate" ? { [member.id]: "asked" } : null;
-    if (role === "leader") member.timer = null;
+    if (role === "leader") this.#onElected(member);
     if (role === "follower" && from === "follower") return;
     // A pre-candidate asks for votes in the next term without incrementing its own.
     this.#notes.add(traced, `became-${role}`, {

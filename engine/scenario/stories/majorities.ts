@@ -5,6 +5,7 @@ import {
   breakRule,
   cluster,
   configure,
+  crash,
   heal,
   N1,
   N2,
@@ -14,6 +15,7 @@ import {
   partition,
   read,
   type RuleStory,
+  STEADY,
   write,
 } from "./story.ts";
 
@@ -100,6 +102,23 @@ export const MAJORITY_STORIES = [
     kept: { broken: [] },
     endsAt: 900 * MS,
     expect: { leaders: [N1, N2], violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
+  },
+  {
+    id: "no-op",
+    rule: "skip-no-op",
+    spec: cluster(10, STEADY),
+    commands: [
+      breakRule(250, "skip-no-op"),
+      write(260, "x", N1),
+      // n1 commits x and answers, but is cut off before the followers hear of the commit.
+      at(305, { type: "cut", links: [N2, N3].map((to) => ({ from: N1, to })) }),
+      crash(330, N1),
+      heal(331),
+      read(650, N2),
+    ],
+    kept: { broken: [] },
+    endsAt: 900 * MS,
+    expect: { leaders: [N1, N2], violation: null, harm: { type: "unanswered-read" } },
   },
   {
     id: "paused-leader",

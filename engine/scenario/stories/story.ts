@@ -22,6 +22,8 @@ export type Anomaly =
   | { readonly type: "lost-write"; readonly value: string }
   /** Two running state machines have the same applied index but different values. */
   | { readonly type: "machines-differ" }
+  /** A read has no answer at the end, although the cluster has a leader. */
+  | { readonly type: "unanswered-read" }
   /** A client read this value after a newer write was acknowledged. */
   | { readonly type: "stale-read"; readonly value: string };
 
@@ -72,8 +74,17 @@ export const N2 = "n2" as ProcessId;
 export const N3 = "n3" as ProcessId;
 export const N4 = "n4" as ProcessId;
 export const N5 = "n5" as ProcessId;
+export const N6 = "n6" as ProcessId;
+export const N7 = "n7" as ProcessId;
 export const C1 = "c1" as ProcessId;
 export const C2 = "c2" as ProcessId;
+export const C3 = "c3" as ProcessId;
+
+/** Every message takes 10 ms and every fsync 2 ms, so that a story can place a command between two of them. */
+export const STEADY: Pick<RunConfig, "network" | "disk"> = {
+  network: { ...DEFAULT_CONFIG.network, latencyMin: 10 * MS, latencyMax: 10 * MS },
+  disk: { ...DEFAULT_CONFIG.disk, fsyncMin: 2 * MS, fsyncMax: 2 * MS },
+};
 
 /** Three members, one client, the paper's timing. */
 export function cluster(seed: number, config: Partial<RunConfig> = {}): RunSpec {
@@ -106,6 +117,10 @@ export function read(ms: number, member: ProcessId, client = C1): StoryCommand {
 
 export function partition(ms: number, ...groups: (readonly ProcessId[])[]): StoryCommand {
   return at(ms, { type: "partition", groups });
+}
+
+export function timeOut(ms: number, process: ProcessId): StoryCommand {
+  return at(ms, { type: "time-out", process });
 }
 
 export function heal(ms: number): StoryCommand {

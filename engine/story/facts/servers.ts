@@ -32,6 +32,13 @@ export type ServerFact =
     }
   /** The role of one server, or of any server if `who` is omitted. */
   | { readonly is: "leads" | "asks" | "follows"; readonly who?: ProcessId; readonly term?: number }
+  | { readonly is: "voted"; readonly who: ProcessId; readonly for: ProcessId }
+  /** The terms of all entries in the server's log. */
+  | { readonly is: "log"; readonly who: ProcessId; readonly terms: readonly number[] }
+  /** The number of logs, its own included, that are not more up to date than the server's (§5.4.1). */
+  | { readonly is: "possible-votes"; readonly who: ProcessId; readonly count: number }
+  /** The newest leader's `nextIndex` or `matchIndex` for this follower, or the server's own `commitIndex`. */
+  | { readonly is: "next-index" | "match-index" | "commit-index"; readonly who: ProcessId; readonly index: number }
   | { readonly is: "refuses-vote"; readonly who: ProcessId; readonly rule: string }
   | { readonly is: "committed" | "applied"; readonly who: ProcessId; readonly entry: string }
   /** The number of copies of an entry that the leader knows of: its own, plus those acknowledged to it. */
@@ -98,6 +105,14 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
     matchingServers(fact, replay, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
   leads: (fact, replay, at) => matchingServers(fact, replay, at).some(({ role }) => role === "leader"),
   asks: (fact, replay, at) => matchingServers(fact, replay, at).some(isCampaigning),
+  voted: (fact, replay, at) => matchingServers(fact, replay, at).some(({ votedFor }) => votedFor === fact.for),
+  log: (fact, replay, at) =>
+    matchingServers(fact, replay, at).some((server) => termsOf(logOf(server, replay, at)).join() === fact.terms.join()),
+  "possible-votes": (fact, replay, at) =>
+    matchingServers(fact, replay, at).some((server) => possibleVotes(server, replay, at) === fact.count),
+  "next-index": ({ who, index }, replay, at) => progressAt(who, replay, at)?.next === index,
+  "match-index": ({ who, index }, replay, at) => progressAt(who, replay, at)?.match === index,
+  "commit-index": (fact, replay, at) => matchingServers(fact, replay, at).some(({ commit }) => commit === fact.index),
   "refuses-vote": ({ who, rule }, { refusals }, at) =>
     refusals.some((one) => one.at <= at && one.by === who && one.rule === rule),
   committed: (fact, replay, at) =>
@@ -149,6 +164,32 @@ function matchingServers(
 
 export function logOf({ place }: ServerSnapshot, { servers }: Replay, at: Micros): LogTail {
   return valueAt((servers[place] as Replay["servers"][number]).log, at);
+}
+
+const termsOf = ({ cells }: LogTail): number[] => cells.map(({ term }) => term);
+
+export const lastIndexOf = ({ first, cells }: LogTail): number => first + cells.length - 1;
+
+function possibleVotes(candidate: ServerSnapshot, replay: Replay, at: Micros): number {
+  const lastTermOf = (log: LogTail): number => termsOf(log).at(-1) ?? 0;
+  const own = logOf(candidate, replay, at);
+  return serversAt(replay, at)
+    .map((voter) => logOf(voter, replay, at))
+    .filter((log) => (lastTermOf(own) - lastTermOf(log) || lastIndexOf(own) - lastIndexOf(log)) >= 0).length;
+}
+
+export const isDetailed = ({ servers }: Replay): boolean => servers[0]?.samples[0]?.[1].votedFor !== undefined;
+
+/** What the leader of the highest term knows of a follower's log. */
+export function progressAt(
+  id: ProcessId,
+  replay: Replay,
+  at: Micros,
+): NonNullable<ServerSample["progress"]>[string] | undefined {
+  const [leader] = serversAt(replay, at)
+    .filter(({ role }) => role === "leader")
+    .sort((a, b) => b.term - a.term);
+  return leader?.id === id ? undefined : leader?.progress?.[id];
 }
 
 export function cellAt({ first, cells }: LogTail, index: number): LogCell | undefined {

@@ -19,6 +19,7 @@ interface ServerTracks {
 export class ServersRecorder {
   readonly #startsAt: Micros;
   readonly #entriesMax: number;
+  readonly #isDetailed: boolean;
   readonly #servers = new Map<ProcessId, ServerTracks>();
   readonly #logVersions = new Map<ProcessId, number>();
   /** Every recorded state of a log shares its cells with the others. */
@@ -26,7 +27,8 @@ export class ServersRecorder {
   #firstAt: Micros | undefined;
 
   /** @param entriesMax the number of entries to record, from the end of each log */
-  constructor(startsAt: Micros, entriesMax: number) {
+  constructor(startsAt: Micros, entriesMax: number, isDetailed: boolean) {
+    this.#isDetailed = isDetailed;
     this.#startsAt = startsAt;
     this.#entriesMax = entriesMax;
   }
@@ -50,11 +52,13 @@ export class ServersRecorder {
     return [...this.#servers.values()].toSorted((a, b) => byLengthThenCodeUnits(a.id, b.id));
   }
 
-  #record(now: Micros, { id, liveness, role, term, ballots, commit, value, timer }: MemberView, log?: TracedLog): void {
+  #record(now: Micros, member: MemberView, log?: TracedLog): void {
+    const { id, liveness, role, term, ballots, commit, value, timer, votedFor, progress } = member;
     const tracks = this.#servers.get(id) ?? { id, samples: [], log: [], timer: [] };
     this.#servers.set(id, tracks);
     const votes = Object.values(ballots ?? {}).filter((ballot) => ballot === "granted").length;
-    const sample = { liveness, role, term, votes, commit, value };
+    const details = this.#isDetailed && { votedFor, ...(progress && { progress: { ...progress } }) };
+    const sample = { liveness, role, term, votes, commit, value, ...details };
     const firstAt = this.#firstAt ?? now;
     if (tracks.samples.length === 0 && now > firstAt) tracks.samples.push([firstAt, { ...sample, isAbsent: true }]);
     appendIfChanged(tracks.samples, now, sample);

@@ -1,6 +1,6 @@
 /** Builders for the facts about servers and processes that many scripts use. */
 import type { ProcessId } from "../../sim/command.ts";
-import { type Fact, not } from "../facts.ts";
+import { all, type Fact, not } from "../facts.ts";
 
 export const LEADERLESS: Fact = { is: "leaderless" };
 export const HAS_LEADER = not(LEADERLESS);
@@ -15,3 +15,12 @@ export const leads = (who: ProcessId): Fact => ({ is: "leads", who });
 export const isolated = (who: ProcessId): Fact => ({ is: "reaches", who, count: 1 });
 export const copies = (entry: string, count: number): Fact => ({ is: "copies", entry, count });
 export const confirmed = (value: string): Fact => ({ is: "call", does: "write", value, outcome: "done" });
+export const votedFor = (candidate: ProcessId, ...voters: readonly ProcessId[]): Fact =>
+  all(...voters.map((who): Fact => ({ is: "voted", who, for: candidate })));
+export const hasLog = (who: ProcessId, terms: readonly number[]): Fact => ({ is: "log", who, terms });
+/** The terms in the logs of n1, n2 and so on. */
+export const haveLogs = (...logs: readonly (readonly number[])[]): Fact =>
+  all(...logs.map((terms, i) => hasLog(`n${i + 1}` as ProcessId, terms)));
+export const nextIndex = (who: ProcessId, index: number): Fact => ({ is: "next-index", who, index });
+export const matchIndex = (who: ProcessId, index: number): Fact => ({ is: "match-index", who, index });
+export const commitIndex = (who: ProcessId, index: number): Fact => ({ is: "commit-index", who, index });

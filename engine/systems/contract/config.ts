@@ -41,6 +41,8 @@ export interface ClusterConfig {
   readonly clients: number;
   /** The number of applied entries between snapshots. Default: 1,000. */
   readonly snapshotEntries?: number;
+  /** For the replicated register: the term of each entry on each member's disk at the start. See `initial-logs.ts`. */
+  readonly initialLogs?: readonly (readonly number[])[];
 }
 
 export function timingOf({ timing, customTiming }: Pick<ClusterConfig, "timing" | "customTiming">): Timing {

@@ -6,6 +6,7 @@ import { processProgram } from "../../sim/program.ts";
 import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
 import type { ClusterSystem } from "../contract/system.ts";
 import { callIn, describeRegister } from "./describe.ts";
+import { initialDisk } from "./initial-disk.ts";
 
 const MEMBER = processProgram(
   "member",
@@ -20,8 +21,13 @@ export const REGISTER: ClusterSystem = {
   callIn,
   cluster(config) {
     const members = memberIds(config);
+    const { initialLogs = [] } = config;
+    const term = Math.max(0, ...initialLogs.flat());
     return [
-      ...MEMBER_IDS.map((id) => MEMBER.spec(id, replicaConfig(config), members.includes(id))),
+      ...MEMBER_IDS.map((id, i) => ({
+        ...MEMBER.spec(id, replicaConfig(config), members.includes(id)),
+        ...(initialLogs[i] && { files: initialDisk(id, initialLogs[i], term) }),
+      })),
       ...clientIds(config).map((id) => CLIENT.spec(id, { members, timeout: clientTimeout(config) })),
     ];
   },

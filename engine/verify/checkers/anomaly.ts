@@ -23,6 +23,7 @@ export class AnomalyChecker implements Checker {
   /** For each client, the values that had been overwritten when it last began a read. */
   readonly #overwritten = new Map<ProcessId, readonly string[]>();
   readonly #staleReads = new Set<string>();
+  #openReads = 0;
 
   constructor(anomaly: Anomaly, state: State) {
     this.#anomaly = anomaly;
@@ -55,7 +56,11 @@ export class AnomalyChecker implements Checker {
         return;
       case "write-done":
         return void this.#acknowledged.push(event.value);
+      case "read-asked":
+        this.#openReads += 1;
+        return;
       case "read-done":
+        this.#openReads -= 1;
         if (event.value !== null && this.#overwritten.get(process)?.includes(event.value))
           this.#staleReads.add(event.value);
         return;
@@ -88,6 +93,8 @@ export class AnomalyChecker implements Checker {
         const replicas = running.map(({ id }) => this.#replica(id));
         return replicas.some((a) => replicas.some((b) => a.applied === b.applied && a.value !== b.value));
       }
+      case "unanswered-read":
+        return this.#openReads > 0 && this.#state.leader !== null;
       case "stale-read":
         return this.#staleReads.has(anomaly.value);
     }

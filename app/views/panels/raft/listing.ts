@@ -21,6 +21,7 @@ export const LISTING: readonly { readonly when: Localized; readonly lines: reado
       { code: "timeout = random()", rule: "same-election-timeouts" },
       { code: "broadcast(RequestVote)", notes: ["election-started", "became-candidate"] },
       { code: "if quorum(votes): lead()", notes: ["became-leader"] },
+      { code: "if leader: log.append(no_op)", rule: "skip-no-op" },
     ],
   },
   {

@@ -19,7 +19,10 @@ export const FIGURE_8: ScriptedStory = {
       {
         when: 0.26,
         title: ["One rule of Raft is off. A write, x, reaches only n1.", "关掉 Raft 的一条规则。写入 x 只到达了 n1。"],
-        text: ["It leads term 1, but it is isolated. Then it crashes.", "它是任期 1 的领导者，但已被隔离，随后宕机。"],
+        text: [
+          "It leads term 1, but it is isolated. Then it crashes. New leaders’ no-ops are off too.",
+          "它是任期 1 的领导者，但已被隔离，随后宕机。新领导者的空条目也一并关掉了。",
+        ],
         claims: [
           { is: "leads", who: N1, term: 1 },
           { is: "leaderless" },
@@ -85,8 +88,8 @@ export const FIGURE_8: ScriptedStory = {
         when: { is: "applied", who: N2, entry: "y" },
         title: ["Two values committed at one index.", "同一索引提交了两个值。"],
         text: [
-          "n3 reports that index as committed, and has x there. n2 has never received x, and applies y.",
-          "n3 报告这个位置已提交，指的是 x。n2 从未见过 x，于是应用了 y。",
+          "n3 never replaces a committed entry, so it keeps x and acknowledges that index. n2 counts that as a second copy of y, and applies y.",
+          "n3 从不覆盖已提交的条目，所以它保留 x，并确认了这个索引。n2 把这算作 y 的第二份副本，于是应用了 y。",
         ],
         claims: [
           {
@@ -143,5 +146,6 @@ export const FIGURE_8: ScriptedStory = {
         until: 1.25,
       },
     ],
+    cases: { "figure-8-paper": ["The figure as printed, with five servers", "论文原图（五台服务器）"] },
   },
 };

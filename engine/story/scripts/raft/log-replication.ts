@@ -1,0 +1,117 @@
+/** One write, from the client to every state machine (§5.3), and a write that commits without its client's knowledge. */
+import { cluster, crash, N1, N2, N3, write } from "../../../scenario/stories/story.ts";
+import { stepsOf } from "../../cases.ts";
+import { always, never } from "../../claims.ts";
+import { all, any, type Fact } from "../../facts.ts";
+import type { ScriptedStory } from "../../story-data.ts";
+import { commitIndex, confirmed, copies, down, leads, matchIndex } from "../facts.ts";
+
+const APPLIED_BY_FOLLOWERS = all(...[N2, N3].map((who): Fact => ({ is: "applied", who, entry: "x" })));
+
+export const LOG_REPLICATION: ScriptedStory = {
+  id: "log-replication",
+  spec: cluster(10),
+  startsAt: 0,
+  isDetailed: true,
+  steps: stepsOf([write(260, "x", N1)]),
+  endsAt: 0.65,
+  branches: { unacknowledged: stepsOf([write(260, "x", N1), crash(312, N1)]) },
+  script: {
+    category: "raft",
+    title: ["Log replication", "日志复制"],
+    titleClaims: [],
+    topic: ["AppendEntries, matchIndex and commitIndex", "AppendEntries、matchIndex 与 commitIndex"],
+    poster: 0.3,
+    speed: 0.005,
+    scenes: [
+      {
+        when: 0.26,
+        title: ["A client sends “x” to the leader.", "客户端把“x”发给领导者。"],
+        text: [
+          "Each server has a log, which is a numbered list of entries. So far it holds only the empty entry with which n1 began its term.",
+          "每台服务器都有一份日志，即一串带编号的条目。目前只有 n1 上任时追加的那个空条目。",
+        ],
+        claims: [always(all(leads(N1), copies("", 3))), { is: "sent", kind: "request", to: N1 }],
+        show: "servers",
+      },
+      {
+        when: copies("x", 1),
+        title: ["n1 appends it, and sends AppendEntries.", "n1 追加条目，并发出 AppendEntries。"],
+        text: [
+          "The entry gets index 2 and the current term. One copy could be lost, so the client must wait.",
+          "这个条目的索引是 2，任期是当前任期。只有一份副本还可能丢失，所以客户端必须等待。",
+        ],
+        claims: [{ is: "copies", entry: "x", index: 2, term: 1, count: 2 }, never(confirmed("x"))],
+        still: copies("x", 1),
+        show: "servers",
+      },
+      {
+        when: copies("x", 2),
+        title: ["The followers store it, and reply.", "跟随者存下条目，然后回复。"],
+        text: [
+          "Each checks that its previous entry matches the leader’s, and writes the new one to disk first.",
+          "每台先检查自己的前一个条目与领导者的一致，再把新条目写入磁盘。",
+        ],
+        claims: [all(copies("x", 3), commitIndex(N1, 1)), never(confirmed("x"))],
+        show: "servers",
+      },
+      {
+        when: commitIndex(N1, 2),
+        title: ["One reply makes a majority: “x” is committed.", "一个回复就凑足多数派：“x”已提交。"],
+        text: [
+          "matchIndex records what each follower has confirmed. With two of three copies, n1 moves commitIndex to 2 and applies “x”.",
+          "matchIndex 记录每个跟随者确认到了哪里。三台中已有两台存下，n1 便把 commitIndex 推进到 2，并应用“x”。",
+        ],
+        claims: [
+          all(any(all(matchIndex(N2, 2), matchIndex(N3, 1)), all(matchIndex(N2, 1), matchIndex(N3, 2))), {
+            is: "applied",
+            who: N1,
+            entry: "x",
+          }),
+        ],
+        show: "servers",
+      },
+      {
+        when: any(confirmed("x"), commitIndex(N2, 2), commitIndex(N3, 2)),
+        title: ["The client gets its OK, and the followers apply.", "客户端收到成功的回复，跟随者也应用了它。"],
+        text: [
+          "They learn commitIndex from the leader’s next message. All apply the same entries in the same order, so all have the same value.",
+          "它们从领导者的下一条消息得知 commitIndex。大家按相同顺序应用相同的条目，所以值也相同。",
+        ],
+        claims: [all(confirmed("x"), APPLIED_BY_FOLLOWERS)],
+        show: "servers",
+      },
+      {
+        chapter: {
+          label: ["What if the leader crashes first?", "如果领导者先宕机呢？"],
+          topic: ["Unacknowledged writes", "未得到确认的写入"],
+          heading: ["No answer\ndoes not mean no.", "没有回复，\n不等于没有写入。"],
+          headingClaims: [APPLIED_BY_FOLLOWERS, never(confirmed("x"))],
+        },
+        branch: "unacknowledged",
+        when: copies("x", 1),
+        title: ["n1 replicates “x”, and crashes.", "n1 复制了“x”，随即宕机。"],
+        text: [
+          "It has not committed the entry, and the client gets no answer.",
+          "它还没有提交这个条目，客户端也得不到回复。",
+        ],
+        claims: [
+          all(down(N1), copies("x", 3), { is: "call", does: "write", value: "x", outcome: "unknown" }),
+          never(commitIndex(N1, 2)),
+        ],
+        show: "servers",
+        pace: [{ to: down(N1), seconds: 4 }],
+      },
+      {
+        when: { is: "leads", term: 2 },
+        title: ["The next leader commits it.", "下一任领导者提交了它。"],
+        text: [
+          "It has “x” in its log, and commits it with its own first entry. A client that retries may therefore write twice.",
+          "它的日志里有“x”，于是连同自己的第一个条目一起提交。因此客户端重试可能写入两次。",
+        ],
+        claims: [APPLIED_BY_FOLLOWERS, never(confirmed("x"))],
+        show: "servers",
+      },
+    ],
+  },
+};
