@@ -2,8 +2,9 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Locator } from "@playwright/test";
 import { NARRATED_STORIES } from "../engine/story/catalog.ts";
-import { member } from "./cluster.ts";
+import { member, shareLink } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { chooseInMenu } from "./header.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
@@ -57,6 +58,21 @@ test("a paused scene shows what its text describes", async ({ page }) => {
   await page.getByRole("button", { name: /^Scene 2: Three of five confirm it/ }).click();
   // The two other followers' acknowledgements are still on their way, and so is a repeated one.
   await expect(page.locator("[data-kind=append-ok]")).toHaveCount(3);
+});
+
+test("Figure 7 shows whole logs, votes and nextIndex, and its link opens with the same logs", async ({ page }) => {
+  const row = page.locator("[data-row=n7]");
+  await page.goto("/?story=figure-7");
+  await page.getByRole("button", { name: /^Scene 2:/ }).click();
+  await expect(row.getByRole("cell").locator("small")).toContainText("1 1 1 2 2 2 3 3 3 3 3".split(" "));
+  await expect(row.locator("[data-field]")).toHaveText(["0", "11"]);
+  await expect(member(page, "n7")).toContainText("voted n1");
+  await chooseInMenu(page, /sandbox/i);
+  await expect(page.getByRole("button", { name: /^Write/ })).toBeVisible();
+  const link = await shareLink(page);
+  await page.goto("about:blank");
+  await page.goto(link);
+  await expect(row).toContainText("t3");
 });
 
 const SAMPLE = ["watch"];

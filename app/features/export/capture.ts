@@ -20,10 +20,11 @@ export interface StillOptions extends Appearance {
  * @param seconds how long the span plays, for a run that has no scenes to set its pace
  */
 export async function captureSpan(playback: Playback, span: TimeSpan, lang: Lang, seconds: number): Promise<Clip> {
-  const { narration } = playback.info();
+  const { narration, bundle } = playback.info();
   const [replay] = await Promise.all([playback.replay(span), narration ?? loadLang(lang)]);
   if (narration === undefined) return plainClip(await titleOf(playback, lang), replay, span, seconds);
-  return { title: narration.heading, replay, timeScale: narration.timeScale, scenes: narration.scenes };
+  const { heading: title, timeScale, scenes } = narration;
+  return { title, replay, timeScale, scenes, paperNames: bundle?.story.script.staging?.paperNames };
 }
 
 /** An image of the current position. */

@@ -35,7 +35,7 @@ import { drawServers } from "./draw/servers.ts";
 import { type Appearance, type DrawStyle, drawStyleOf } from "./draw/style.ts";
 import { headlineAt } from "./headline.ts";
 
-export interface Clip {
+export interface Clip extends Pick<StageFrame, "paperNames"> {
   readonly title: Localized;
   readonly replay: Replay;
   readonly timeScale: TimeScale;
@@ -43,7 +43,13 @@ export interface Clip {
 }
 
 export function clipOf(script: StoryScript, replay: Replay, chapter: Chapter): Clip {
-  return { title: chapter.heading, replay, timeScale: timeScaleOf(chapter, script.speed), scenes: chapter.scenes };
+  return {
+    title: chapter.heading,
+    replay,
+    timeScale: timeScaleOf(chapter, script.speed),
+    scenes: chapter.scenes,
+    paperNames: script.staging?.paperNames,
+  };
 }
 
 /** The default duration of an animation, if no story sets the pace. */
@@ -79,7 +85,7 @@ export function framesOf(clip: Clip, span: TimeSpan, appearance: Appearance, cou
 
 /** @param span the image is tall enough for every caption in it */
 function painterOf(clip: Clip, span: TimeSpan, appearance: Appearance, usual: ImageFrame) {
-  const { title, replay, timeScale, scenes } = clip;
+  const { title, replay, timeScale, scenes, paperNames } = clip;
   const style = drawStyleOf(appearance);
   const shown = scenes.filter(({ from, to }) => from <= span.to && to >= span.from);
   const frame = frameFor(
@@ -98,7 +104,7 @@ function painterOf(clip: Clip, span: TimeSpan, appearance: Appearance, usual: Im
   const bands = toMarkup(drawLanes(style, lanes, below, axis));
   return (playbackTime: number, at: Micros): string => {
     const scene = scenes[segmentAt(timeScale, playbackTime).scene];
-    const moment = { replay, timeScale, playbackTime, at, highlight: highlightAt(scene, at) };
+    const moment = { replay, timeScale, playbackTime, at, paperNames, highlight: highlightAt(scene, at) };
     const time = style.strings.seconds((at / SECOND).toFixed(axis.to - axis.from < 10 * SECOND ? 3 : 1));
     const box = { ...inside, height: inside.height - (isFull ? 0 : height + 12) };
     return drawFrame(style, frame, { title: style.of(title), time, ...captionAt(style, moment, scene) }, [

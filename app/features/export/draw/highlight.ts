@@ -6,6 +6,8 @@ import type { DrawStyle } from "./style.ts";
 export interface StageFrame extends ReplayFrame {
   /** One of `highlightsOf(replay)`. */
   readonly highlight: string | undefined;
+  /** See `Staging`. */
+  readonly paperNames?: readonly string[] | undefined;
 }
 
 /** Draws nothing unless `name` is the frame's highlight. */

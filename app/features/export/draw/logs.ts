@@ -15,17 +15,21 @@ const LINE_PX = 19;
 const NAME_WIDTH = 30;
 const GAP = 3;
 /** Columns are as wide as their labels need at this size, within these bounds. */
-const LABEL = { size: 12, bold: true, least: 36, most: 150 };
+const LABEL = { size: 12, bold: true, least: 36, most: 150, term: 17 };
 
 /** An image has smaller text than the stage, and no column for the terms. */
 const TEXT_DENSITY = 1.6;
 
 type Column = Pick<Rect, "x" | "width">;
 
+const endOf = (column: Column | undefined): number => (column ? column.x + column.width : 0);
+/** The paper's name for a server stands beside ours. */
+const nameWidthIn = ({ showsOnlyTerms }: LogModel): number => (showsOnlyTerms ? 1.5 * NAME_WIDTH : NAME_WIDTH);
+
 export function drawLogs(style: DrawStyle, moment: StageFrame, box: Rect): Shapes {
   const { replay, at } = moment;
   const strings = CLUSTER_MESSAGES[style.lang];
-  const model = logModel(replay, at, style.strings, box.width * TEXT_DENSITY);
+  const model = logModel(replay, at, style.strings, box.width * TEXT_DENSITY, moment.paperNames);
   const { length } = model.rows;
   const call = callsAt(replay, at).at(-1);
   const rows = { ...box, y: box.y + LINE_PX, height: Math.min(box.height - 2.4 * LINE_PX, 46 * length) };
@@ -34,11 +38,13 @@ export function drawLogs(style: DrawStyle, moment: StageFrame, box: Rect): Shape
   return [
     text(LOG_MESSAGES[style.lang].index, box.x, box.y + 6, { ...small, room: NAME_WIDTH }),
     columns
-      .slice(0, -1)
+      .slice(0, model.columns)
       .map(({ x, width }, i) =>
         text(String(model.first + i), x + width / 2, box.y + 6, { ...small, anchor: "middle" }),
       ),
-    text(style.strings.applied, box.x + box.width, box.y + 6, { ...small, anchor: "end" }),
+    model.fields.map((heading, i) =>
+      text(heading, endOf(columns[model.columns + i]), box.y + 6, { ...small, anchor: "end" }),
+    ),
     model.rows.map((row, i) => drawLog(style, model, row, columns, cellOf(rows, i, 1, length, length > 5 ? 2 : 4))),
     drawHighlight(style, moment, "logs", { ...box, height: rows.height + LINE_PX }, 4, 5),
     call &&
@@ -51,21 +57,27 @@ export function drawLogs(style: DrawStyle, moment: StageFrame, box: Rect): Shape
   ];
 }
 
-/** The entries' columns, followed by the column of the applied values. */
+/** The entries' columns, followed by those of the fields. */
 function columnsOf(model: LogModel, box: Rect): Column[] {
   const entries = model.rows.flatMap((row) => rowLayout(model, row).entries);
   const labels = [
     ...Array.from({ length: model.columns }, (_, i) =>
       entries.filter(({ index }) => index === model.first + i).map(({ label }) => label),
     ),
-    model.rows.flatMap(({ fields }) => fields.map((field) => field.text)),
+    ...model.fields.map((heading, i) => [
+      // Only the last heading of a plain grid has free room to its left.
+      model.fields.length > 1 ? heading : "",
+      ...model.rows.map(({ fields }) => fields[i]?.text ?? ""),
+    ]),
   ];
-  const needs = labels.map((column) =>
-    Math.min(LABEL.most, Math.max(LABEL.least, ...column.map((label) => widthOf(label, LABEL) + 8))),
+  const needs = labels.map((column, i) =>
+    model.showsOnlyTerms && i < model.columns
+      ? LABEL.term
+      : Math.min(LABEL.most, Math.max(LABEL.least, ...column.map((label) => widthOf(label, LABEL) + 8))),
   );
-  const scale = (box.width - NAME_WIDTH + GAP) / sum(needs);
+  const scale = (box.width - nameWidthIn(model) + GAP) / sum(needs);
   return needs.map((need, i) => ({
-    x: box.x + NAME_WIDTH + scale * sum(needs.slice(0, i)),
+    x: box.x + nameWidthIn(model) + scale * sum(needs.slice(0, i)),
     width: scale * need - GAP,
   }));
 }
@@ -77,10 +89,11 @@ function drawLog(style: DrawStyle, model: LogModel, row: LogRow, columns: readon
   const type = { size: Math.min(15, box.height * 0.8), fill: style.ink, bold: true };
   const remark = { size: Math.min(11, type.size), fill: style["ink-2"] };
   const { before, entries } = rowLayout(model, row);
-  const left = box.x + NAME_WIDTH;
+  const left = box.x + nameWidthIn(model);
   const snapshot = { ...box, x: left, width: (columns[before]?.x ?? left) - left - GAP };
   return [
     text(row.id, box.x, y, type),
+    model.showsOnlyTerms && text(row.status, left - GAP, y, { ...remark, anchor: "end" }),
     before > 0 && [
       rect(snapshot, 4, style.line),
       text(messages.snapshot, left + 3, y, { ...remark, room: snapshot.width - 6 }),
@@ -90,8 +103,12 @@ function drawLog(style: DrawStyle, model: LogModel, row: LogRow, columns: readon
       const fill = isCommitted ? style["on-term"] : style.ink;
       const inner = { ...type, fill, anchor: "middle", room: cell.width - 4 } as const;
       const [x, isTall] = [cell.x + cell.width / 2, cell.height > 26];
+      const outline = isCommitted ? {} : { "fill-opacity": 0.3, ...stroke(style.mark, 1.2, "3 2") };
+      const frame = rect(cell, 4, style.term(term), outline);
+      if (model.showsOnlyTerms)
+        return [frame, text(String(term), x, y, { ...inner, size: Math.min(type.size, 13), room: cell.width })];
       return [
-        rect(cell, 4, style.term(term), isCommitted ? {} : { "fill-opacity": 0.3, ...stroke(style.mark, 1.2, "3 2") }),
+        frame,
         kind === "no-op"
           ? text(messages.noOp, x, y - (isTall ? 6 : 0), { ...inner, size: remark.size, bold: false })
           : text(label, x, y - (isTall ? 6 : 0), { ...inner, size: Math.min(type.size, 13) }),
@@ -99,13 +116,13 @@ function drawLog(style: DrawStyle, model: LogModel, row: LogRow, columns: readon
       ];
     }),
     text(row.note ?? "", left, y, remark),
-    row.fields.map((field) =>
-      text(field.text, box.x + box.width, y, {
+    row.fields.map((field, i) =>
+      text(field.text, endOf(columns[model.columns + i]), y, {
         ...type,
         size: Math.min(type.size, 13),
         fill: field.isViolation ? style.danger : style.ink,
         anchor: "end",
-        room: columns.at(-1)?.width ?? 0,
+        room: columns[model.columns + i]?.width ?? 0,
       }),
     ),
   ];

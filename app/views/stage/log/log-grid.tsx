@@ -20,12 +20,13 @@ const flag = (on: boolean | undefined): "" | undefined => (on === true ? "" : un
 
 export function LogGrid({ label, ...props }: Props & { readonly label: string }) {
   const messages = useMessages(LOG_MESSAGES);
-  const { first, columns, namesEveryTerm, fields, rows, footer } = props.model;
+  const { first, columns, namesEveryTerm, showsOnlyTerms, fields, rows, footer } = props.model;
   return (
     <table
       className={css["grid"]}
       aria-label={label}
       data-every-term={flag(namesEveryTerm)}
+      data-only-terms={flag(showsOnlyTerms)}
       style={{ "--columns": columns, "--fields": fields.length }}
     >
       <thead>
@@ -152,7 +153,7 @@ function Row({ model, row, cursor, onPoint }: Props & { readonly row: LogRow }) 
 }
 
 /** @param children shown at the end of the line */
-export function LogLegend({ children }: { readonly children?: ReactNode }) {
+export function LogLegend({ hasNoOp = true, children }: { readonly hasNoOp?: boolean; readonly children?: ReactNode }) {
   const messages = useMessages(LOG_MESSAGES);
   return (
     <div className={css["legend"]}>
@@ -161,10 +162,12 @@ export function LogLegend({ children }: { readonly children?: ReactNode }) {
         <span data-long="">{messages.uncommitted}</span>
         <span data-short="">{messages.uncommittedShort}</span>
       </span>
-      <span data-key="no-op">
-        {messages.noOp}
-        <span data-long="">{messages.noOpMeaning}</span>
-      </span>
+      {hasNoOp && (
+        <span data-key="no-op">
+          {messages.noOp}
+          <span data-long="">{messages.noOpMeaning}</span>
+        </span>
+      )}
       {children}
     </div>
   );

@@ -16,6 +16,8 @@ export interface LogModel {
   readonly columns: number;
   /** By default, only the first visible entry of a term names it. */
   readonly namesEveryTerm?: boolean;
+  /** Each cell has its term and no value, as in the figures of the Raft paper. */
+  readonly showsOnlyTerms?: boolean;
   /** The headings of the columns to the right of the entries. */
   readonly fields: readonly string[];
   readonly rows: readonly LogRow[];

@@ -155,6 +155,7 @@ export const FIGURE_7: ScriptedStory = {
         claims: [all(repaired(N7), { is: "same-logs" })],
         still: { is: "same-logs" },
         show: "servers",
+        until: 0.19,
       },
       {
         chapter: {

@@ -63,7 +63,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
   branches: { safe: stepsOf([...UNTIL_PANEL_C, ...N5_RETURNS]) },
   script: {
     category: "raft",
-    title: ["Figure 8: on a majority,\nand still overwritten.", "图 8：多数派已存下，\n仍被覆盖。"],
+    title: ["Figure 8: a majority\nis not enough.", "图 8：存于多数派\n还不够。"],
     titleClaims: [PANEL_C, PANEL_D],
     topic: ["Figure 8 of the Raft paper, with five servers", "Raft 论文图 8（五台服务器）"],
     poster: 0.5,
@@ -83,7 +83,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
       },
       {
         when: down(N1),
-        title: ["(b) n1 crashes. n5 leads term 3.", "(b) n1 宕机，n5 成为任期 3 的领导者。"],
+        title: ["(b) n1 crashes. n5 wins term 3.", "(b) n1 宕机，n5 成为任期 3 的领导者。"],
         text: [
           "n3 and n4 vote for it. It accepts a different entry at index 2, which reaches no other server.",
           "n3 和 n4 投票给它。它在索引 2 写下另一个条目，但没有复制给任何服务器。",
@@ -94,7 +94,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
       },
       {
         when: down(N5),
-        title: ["(c) n5 crashes. n1 leads term 4.", "(c) n5 宕机，n1 成为任期 4 的领导者。"],
+        title: ["(c) n5 crashes. n1 wins term 4.", "(c) n5 宕机，n1 成为任期 4 的领导者。"],
         text: [
           "It replicates index 2 to n3. Three of five have that entry, but it is from an older term, so commitIndex stays at 1.",
           "它把索引 2 复制给 n3。五台中有三台存下了这个条目，但它属于旧任期，所以 commitIndex 仍是 1。",
@@ -128,6 +128,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
         still: PANEL_D,
         show: "servers",
         pace: [{ to: copies("y", 4), seconds: 5 }],
+        until: 0.72,
       },
       {
         chapter: {

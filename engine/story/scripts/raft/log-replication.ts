@@ -80,6 +80,7 @@ export const LOG_REPLICATION: ScriptedStory = {
         ],
         claims: [all(confirmed("x"), APPLIED_BY_FOLLOWERS)],
         show: "servers",
+        until: 0.36,
       },
       {
         chapter: {
@@ -111,6 +112,7 @@ export const LOG_REPLICATION: ScriptedStory = {
         ],
         claims: [APPLIED_BY_FOLLOWERS, never(confirmed("x"))],
         show: "servers",
+        until: 0.62,
       },
     ],
   },

@@ -68,6 +68,7 @@ export const NO_OP: ScriptedStory = {
         claims: [all(hasLog(N2, [1, 1, 2]), commitIndex(N2, 3)), READS_X],
         show: "servers",
         pace: [{ to: commitIndex(N2, 3), seconds: 5 }],
+        until: 0.73,
       },
     ],
     cases: { "early-read": ["A new leader that does not wait", "不肯等待的新领导者"] },

@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import type { RegisterCall } from "../../../../../engine/index.ts";
-import { callsAt, isStale } from "../../../../../engine/replay.ts";
+import { callsAt, isDetailed, isStale } from "../../../../../engine/replay.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../../playback/replay/use.ts";
 import "../../../../shared/ui/css.ts";
@@ -12,7 +12,15 @@ import { useStoryStrings } from "../../strings.ts";
 import { answerOf } from "./call-text.ts";
 import css from "./cluster-data.module.css";
 import { CLUSTER_MESSAGES } from "./messages.ts";
-import { logModel, showsConsole, showsLogs, SHORT_VALUE, transcriptModel, valueLength } from "./models.ts";
+import {
+  hasFullHeadings,
+  logModel,
+  showsConsole,
+  showsLogs,
+  SHORT_VALUE,
+  transcriptModel,
+  valueLength,
+} from "./models.ts";
 import { PutProgress } from "./put-progress.tsx";
 import { isSinglePut, STORE_ROWS, storeModel } from "./store-model.ts";
 import { useHighlight } from "../use-highlight.ts";
@@ -110,17 +118,20 @@ function Logs() {
       size === null ? 0 : (16 * size.width) / Number.parseFloat(getComputedStyle(document.documentElement).fontSize),
     [size],
   );
-  const model = logModel(replay, at, strings, width);
+  const paperNames = useReplayPlayback().story.script.staging?.paperNames;
+  const model = logModel(replay, at, strings, width, paperNames);
   return (
     <div
       ref={ref}
       className={css["logs"]}
       data-highlighted={highlighted("logs")}
       data-long={length > SHORT_VALUE ? "" : undefined}
+      data-indexes={isDetailed(replay) ? (hasFullHeadings(width) ? "full" : "short") : undefined}
+      data-paper={paperNames && ""}
       style={{ "--length": length }}
     >
       <LogGrid label={strings.logs} model={model} />
-      <LogLegend />
+      <LogLegend hasNoOp={!paperNames} />
     </div>
   );
 }

@@ -2,9 +2,11 @@
 import { type Micros, nameIn } from "../../../../../engine/index.ts";
 import {
   commitsDiffer,
+  isDetailed,
+  lastIndexOf,
   LOG_COLUMNS_MAX,
   logOf,
-  type LogTail,
+  progressAt,
   type Replay,
   serversAt,
   type ShownScene,
@@ -19,12 +21,11 @@ import { isEverHighlighted } from "../highlight.ts";
 const LOG_COLUMNS_MIN = 4;
 const LINES_MAX = 100;
 
-const lastIndexOf = ({ first, cells }: LogTail): number => first + cells.length - 1;
-
 /** A Raft story shows the logs if they are more than the leaders' no-op entries, or if a caption points at them. */
-export function showsLogs({ account, cluster }: Replay, scenes: readonly ShownScene[]): boolean {
+export function showsLogs({ account, cluster, servers }: Replay, scenes: readonly ShownScene[]): boolean {
   return (
     account.requests.length > 0 ||
+    servers.some(({ log }) => log[0]?.[1].cells.some(({ kind }) => kind === "write")) ||
     cluster.some(([, { conf }]) => conf !== undefined) ||
     isEverHighlighted(scenes, "logs")
   );
@@ -58,20 +59,60 @@ function columnsMax(replay: Replay, width: number): number {
   );
 }
 
-/** @param width the grid's width in pixels, at a 16 px font */
-export function logModel(replay: Replay, at: Micros, strings: StoryStrings, width: number): LogModel {
-  const finalLengths = replay.servers.map(({ log }) => lastIndexOf(valueAt(log, Number.POSITIVE_INFINITY)));
-  const columns = Math.min(columnsMax(replay, width), Math.max(LOG_COLUMNS_MIN, ...finalLengths));
+/** In pixels: a column of indexes, and the widths from which a grid has room for two, and for their full headings. */
+const INDEXES = { column: 48, bothFrom: 380, fullFrom: 520 };
+
+export const hasFullHeadings = (width: number): boolean => width >= INDEXES.fullFrom;
+
+/** matchIndex explains a commit. The paper's figures are also about repairs, which nextIndex explains. */
+function indexesShown(replay: Replay, width: number, isPaper: boolean): ("match" | "next")[] {
+  if (!isDetailed(replay)) return [];
+  if (!isPaper) return ["match"];
+  return width >= INDEXES.bothFrom ? ["match", "next"] : ["next"];
+}
+
+/** The paper's longest log, with a no-op. */
+const PAPER_COLUMNS_MAX = 13;
+
+function columnsOf(replay: Replay, width: number, isPaper: boolean): number {
+  const lengths = replay.servers.flatMap(({ log }) =>
+    (isPaper ? log : log.slice(-1)).map(([, one]) => lastIndexOf(one)),
+  );
+  const room = isDetailed(replay) ? width - INDEXES.column : width;
+  return Math.min(isPaper ? PAPER_COLUMNS_MAX : columnsMax(replay, room), Math.max(LOG_COLUMNS_MIN, ...lengths));
+}
+
+/**
+ * @param width the grid's width in pixels, at a 16 px font
+ * @param paperNames see `Staging`
+ */
+export function logModel(
+  replay: Replay,
+  at: Micros,
+  strings: StoryStrings,
+  width: number,
+  paperNames?: readonly string[],
+): LogModel {
+  const isPaper = paperNames !== undefined;
+  const columns = columnsOf(replay, width, isPaper);
   const isViolation = commitsDiffer(replay, at);
   const servers = serversAt(replay, at);
   const first = Math.max(1, ...servers.map((server) => lastIndexOf(logOf(server, replay, at)) - columns + 1));
+  const indexes = indexesShown(replay, width, isPaper);
   const rows = servers.map((server) => {
     const { first: firstIndex, cells } = logOf(server, replay, at);
+    const progress = progressAt(server.id, replay, at);
+    const fields = [
+      ...indexes.map((name) => ({ text: String(progress?.[name] ?? "–") })),
+      ...(isPaper ? [] : [{ text: server.value ?? "", isViolation }]),
+    ];
     // A small ring has no room for the terms, so they are here too.
-    const own = { status: strings.term(server.term), fields: [{ text: server.value ?? "", isViolation }] };
-    return logRow(server, { firstIndex, cells }, { first, lang: strings.lang }, { ...own, hasSnapshot: true });
+    const status = paperNames?.[server.place] ?? strings.term(server.term);
+    return logRow(server, { firstIndex, cells }, { first, lang: strings.lang }, { status, fields, hasSnapshot: true });
   });
-  return { first, columns, namesEveryTerm: true, fields: [strings.applied], rows };
+  const headings = indexes.map((name) => (hasFullHeadings(width) ? `${name}Index` : name));
+  const fields = isPaper ? headings : [...headings, strings.applied];
+  return { first, columns, namesEveryTerm: true, showsOnlyTerms: isPaper, fields, rows };
 }
 
 /** Highlights the scene's commands, or else the latest one. */
