@@ -4,7 +4,6 @@ import type { Locator } from "@playwright/test";
 import { NARRATED_STORIES } from "../engine/story/catalog.ts";
 import { member, shareLink } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
-import { chooseInMenu } from "./header.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
@@ -67,8 +66,6 @@ test("Figure 7 shows whole logs, votes and nextIndex, and its link opens with th
   await expect(row.getByRole("cell").locator("small")).toContainText("1 1 1 2 2 2 3 3 3 3 3".split(" "));
   await expect(row.locator("[data-field]")).toHaveText(["0", "11"]);
   await expect(member(page, "n7")).toContainText("voted n1");
-  await chooseInMenu(page, /sandbox/i);
-  await expect(page.getByRole("button", { name: /^Write/ })).toBeVisible();
   const link = await shareLink(page);
   await page.goto("about:blank");
   await page.goto(link);

@@ -87,6 +87,8 @@ export const RAFT = {
             ],
       claims: [
         { is: "leads", who, term: Number(term) },
+        // A leader that is cut off from its quorum keeps the role, but no longer leads the cluster.
+        { is: "not", fact: { is: "leaderless" } },
         ...(holder && client ? [{ is: "holds", who: client } as const] : []),
       ],
       rank: "change",
