@@ -11,7 +11,6 @@ import {
   serversAt,
   type ShownScene,
   storeAt,
-  valueAt,
 } from "../../../../../engine/replay.ts";
 import type { TranscriptModel } from "../../../stage/console/model.ts";
 import { type LogModel, logRow } from "../../../stage/log/model.ts";
