@@ -15,7 +15,7 @@ const LINE_PX = 19;
 const NAME_WIDTH = 30;
 const GAP = 3;
 /** Columns are as wide as their labels need at this size, within these bounds. */
-const LABEL = { size: 12, bold: true, least: 36, most: 150, term: 17 };
+const LABEL = { size: 12, bold: true, least: 36, most: 150, term: 22 };
 
 /** An image has smaller text than the stage, and no column for the terms. */
 const TEXT_DENSITY = 1.6;
