@@ -57,3 +57,18 @@ test("Time out now elects a follower, and a second partition adds a third side",
   await press(page, "Partition");
   await expect(sides).toHaveText(["1 of 5: no quorum", "2 of 5: no quorum", "2 of 5: no quorum"]);
 });
+
+test("a write to the new leader does not wait for one to the old leader", async ({ page }) => {
+  await openCluster(page);
+  await pause(page);
+  await choose(page, "n5", "Isolate");
+  await press(page, "Write x=1");
+  await openPanel(page, "Write");
+  await page.getByLabel("Speed").selectOption("0.1");
+  await press(page, "Play");
+  await expect(page.getByText(/Goes to n[1-4], the leader/)).toBeVisible();
+  await press(page, "Write x=2");
+  const outcomeOf = (value: string) => page.getByRole("rowheader", { name: value }).locator("[data-outcome]");
+  await expect(outcomeOf("x=2")).toHaveAttribute("data-outcome", "done");
+  await expect(outcomeOf("x=1")).toHaveAttribute("data-outcome", "pending");
+});

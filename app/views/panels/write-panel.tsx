@@ -53,7 +53,7 @@ export default function WritePanel() {
   }, [focusRequests, interaction]);
 
   const write = async (by: ProcessId, typed: string): Promise<void> => {
-    const refused = await player.dispatch({ type: "write", client: by, member, value: typed, concurrent: true });
+    const refused = await player.dispatch({ type: "write", client: by, member, value: typed, immediate: true });
     if (refused === null) setValue("");
   };
   const submit = (event: FormEvent): void => {
@@ -109,7 +109,7 @@ export default function WritePanel() {
         aria-label={text("read.heading")}
         onSubmit={(event) => {
           event.preventDefault();
-          if (client !== null) void player.dispatch({ type: "read", client, member, serializable });
+          if (client !== null) void player.dispatch({ type: "read", client, member, serializable, immediate: true });
         }}
       >
         <Select

@@ -32,7 +32,7 @@ export function WriteButton() {
   const write = (): void => {
     if (client === undefined) return;
     setSent({ at: readRunState(player.runId).view.at, count });
-    void player.dispatch({ type: "write", client, member: leader, value, concurrent: true });
+    void player.dispatch({ type: "write", client, member: leader, value, immediate: true });
   };
   return (
     <>

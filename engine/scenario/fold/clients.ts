@@ -1,4 +1,5 @@
 /** Reduces trace events to the view of each client: its current step, and the outcome and fate of its requests. */
+import type { Micros } from "../../base/units.ts";
 import type { ReplicaEvent, RequestKey } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
@@ -118,8 +119,10 @@ export class Clients {
     });
   }
 
-  /** Resets the view after the client crashed. */
-  onCrash(client: ClientDraft): void {
+  /** Resets the view after the client crashed. It will never learn the outcomes of its pending requests. */
+  onCrash(client: ClientDraft, at: Micros): void {
+    for (const call of client.requests)
+      if (call.outcome === "pending") this.#update(call, { outcome: "unknown", answeredAt: at });
     client.step = "idle";
     client.member = null;
   }

@@ -8,11 +8,11 @@ declare module "../command.ts" {
   interface Commands {
     /**
      * Writes through `member`. If that is null, the client chooses one. A `concurrent` write does not wait for earlier
-     * requests to the same member.
+     * requests to the same member. An `immediate` write or read does not wait for requests to any member.
      */
-    write: { client: ProcessId; member: ProcessId | null; value: string; concurrent?: true };
+    write: { client: ProcessId; member: ProcessId | null; value: string; concurrent?: true; immediate?: true };
     /** A `serializable` read returns the member's local value, which may be stale. */
-    read: { client: ProcessId; member: ProcessId | null; serializable: boolean };
+    read: { client: ProcessId; member: ProcessId | null; serializable: boolean; immediate?: true };
     console: { client: ProcessId; input: ConsoleInput };
     /**
      * Suspends a client's program before its next step, or resumes it. Its timers, library and messages keep running.

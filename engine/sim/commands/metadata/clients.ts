@@ -12,6 +12,7 @@ export const CLIENTS_METADATA = {
       member: v.nullable(processId()),
       value: v.pipe(text(VALUE_LENGTH_MAX), v.minLength(1)),
       concurrent: v.exactOptional(v.literal(true)),
+      immediate: v.exactOptional(v.literal(true)),
     },
     // The fuzzer writes continuously. This fault crashes a client, possibly before its write is answered.
     generators: {
@@ -20,7 +21,12 @@ export const CLIENTS_METADATA = {
     strings: { "command.write": ["Write", "写入"] },
   },
   read: {
-    range: { client: processId(), member: v.nullable(processId()), serializable: v.boolean() },
+    range: {
+      client: processId(),
+      member: v.nullable(processId()),
+      serializable: v.boolean(),
+      immediate: v.exactOptional(v.literal(true)),
+    },
     generators: "the fuzzer reads continuously",
     strings: { "command.read": ["Read", "读取"] },
   },
