@@ -1,6 +1,7 @@
 /** The site's entry point. The story page is bundled with it; the sandbox and talks are loaded on demand. */
 import "./shared/styles/base.css";
 import { loadStoryBundle, STORY_IDS } from "./pages/load-story.ts";
+import { loadLayout } from "./pages/story/layout.ts";
 import { startStory } from "./pages/story/start.tsx";
 import { parseParams, queryParam } from "./shared/url/location.ts";
 import { ownStory, routeOf } from "./shared/url/site.ts";
@@ -18,10 +19,16 @@ async function start(): Promise<void> {
   if (linked === "sandbox") return await startSandbox(root);
   if (linked === "own") return await (await import("./pages/own/start.tsx")).startOwn(root);
   const route = routeOf(parseParams(location.search), STORY_IDS, own);
-  if (route.page === "story") await startStory(root, await loadStoryBundle(route.id));
+  if (route.page === "story") await startBuiltIn(root, route.id);
   else if (route.page === "control") await (await import("./pages/control/start.tsx")).startControl(root, route.id);
   else if (route.page === "talk") await (await import("./pages/talk/start.tsx")).startTalk(root);
   else await startSandbox(root);
+}
+
+async function startBuiltIn(root: HTMLElement, id: string): Promise<void> {
+  // Only the first story comes laid out. For the others, the two downloads overlap.
+  const [bundle] = await Promise.all([loadStoryBundle(id), id !== STORY_IDS[0] && loadLayout()]);
+  await startStory(root, bundle);
 }
 
 async function startChallenge(root: HTMLElement): Promise<void> {

@@ -5,46 +5,15 @@
 import { type Micros, SECOND } from "../base/units.ts";
 import { violatedAt, witnessedAt } from "./claims.ts";
 import { activeLeader, firstAt, holdsAt, isCampaigning, serversAt } from "./facts.ts";
-import { type Headings, headingsOf } from "./headings.ts";
+import { headingsOf } from "./headings.ts";
 import type { Aside } from "./aside.ts";
-import type { RecordedAction, Replay, TimeSpan } from "./replay.ts";
+import type { RecordedAction, Replay } from "./replay.ts";
 import { hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
 import type { Localized, SceneTime, StoryScene, StoryScript, UserTurn } from "./story-data.ts";
 import { targetOf } from "./turn.ts";
+import { type Chapter, chapterOf, type EvaluatedTurn, type ShownScene } from "./chapter-data.ts";
 
-/** A scene with its time span resolved and its placeholders filled in. */
-export interface ShownScene
-  extends TimeSpan,
-    Pick<StoryScene, "title" | "text" | "claims" | "show" | "caption" | "note" | "moment"> {
-  /** Its index in the script, or null for an aside. */
-  readonly index: number | null;
-  /** The time of the still frame that is shown when the user steps from scene to scene. */
-  readonly stillTime: Micros;
-  /**
-   * True if the script chose the still frame. A player that would otherwise stop at the scene's end stops there too.
-   */
-  readonly hasStill: boolean;
-  readonly turn?: EvaluatedTurn;
-}
-
-/** A turn (a scene that asks the user to act), with whether and how the user solved it in this replay. */
-export interface EvaluatedTurn extends UserTurn {
-  /** When the outcome is reached, and the action that led there. Both are null if it is not reached. */
-  readonly doneAt: Micros | null;
-  readonly doneBy: RecordedAction | null;
-  /** The user has acted, and the outcome is not reached. */
-  readonly isWrong: boolean;
-}
-
-export interface Chapter extends TimeSpan, Headings {
-  /** The index of the chapter's first scene in the script. */
-  readonly first: number;
-  readonly scenes: readonly ShownScene[];
-  readonly slowed: readonly (TimeSpan & { readonly seconds: number })[];
-  /** The indexes of the scenes that are not shown: they follow an unsolved turn, or their claims do not hold. */
-  readonly missed: readonly number[];
-  readonly waits: boolean;
-}
+export * from "./chapter-data.ts";
 
 interface PlacedScene
   extends Aside,
@@ -60,13 +29,6 @@ interface PlacedScene
 const TAIL_SECONDS = 1.5;
 /** The limit per user action. Later events are part of the run's ordinary course. */
 const CONSEQUENCES_MAX = 4;
-
-/** The indexes of all scenes in the chapter that contains scene `index`. */
-export function chapterOf({ scenes }: StoryScript, index: number): number[] {
-  const starts = (upTo: number): number =>
-    scenes.slice(0, upTo + 1).filter(({ chapter }) => chapter !== undefined).length;
-  return [...scenes.keys()].filter((other) => starts(other) === starts(index));
-}
 
 export function layOut(script: StoryScript, index: number, replay: Replay): Chapter {
   const sceneIndexes = chapterOf(script, index);
@@ -99,14 +61,6 @@ export function layOut(script: StoryScript, index: number, replay: Replay): Chap
     waits,
   };
 }
-
-/** The scene that is still waiting for the user to act, if any. */
-export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: EvaluatedTurn }) | undefined {
-  return scenes.find((scene): scene is ShownScene & { turn: EvaluatedTurn } => scene.turn?.doneBy === null);
-}
-
-/** A caption about one moment is not shown before that moment, although the first scene begins with the story. */
-export const isCaptionDue = ({ moment, stillTime }: ShownScene, at: Micros): boolean => !moment || at >= stillTime;
 
 const tailOf = ({ speed }: StoryScript): Micros => TAIL_SECONDS * speed * SECOND;
 

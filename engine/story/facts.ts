@@ -7,14 +7,20 @@ import type { ProcessId } from "../sim/command.ts";
 import { isDown } from "../sim/sim-process.ts";
 import type { ProcessLiveness } from "../trace/liveness.ts";
 import type { Evaluators } from "./facts/evaluators.ts";
-import { PROGRAM_EVALUATORS, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
+import { instantsOf } from "./facts/instants.ts";
+import { programsAt } from "./facts/program-state.ts";
+import { PROGRAM_EVALUATORS, type ProgramFact } from "./facts/programs.ts";
 import { SAFETY_EVALUATORS, type SafetyFact } from "./facts/safety.ts";
-import { SERVER_EVALUATORS, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
-import { STORE_EVALUATORS, type StoreFact, storeInstants } from "./facts/store.ts";
+import { serversAt } from "./facts/server-state.ts";
+import { SERVER_EVALUATORS, type ServerFact } from "./facts/servers.ts";
+import { STORE_EVALUATORS, type StoreFact } from "./facts/store.ts";
 import type { Replay } from "./replay.ts";
 
+export * from "./facts/instants.ts";
+export * from "./facts/program-state.ts";
 export * from "./facts/programs.ts";
 export * from "./facts/safety.ts";
+export * from "./facts/server-state.ts";
 export * from "./facts/servers.ts";
 export * from "./facts/store.ts";
 
@@ -56,19 +62,6 @@ export function holdsAt(fact: Fact, replay: Replay, at: Micros): boolean {
 /** The first time at or after `from` at which the fact holds, or null. */
 export function firstAt(fact: Fact, replay: Replay, from: Micros): Micros | null {
   return [from, ...instantsOf(replay).filter((at) => at > from)].find((at) => holdsAt(fact, replay, at)) ?? null;
-}
-
-const instantsByReplay = new WeakMap<Replay, readonly Micros[]>();
-
-/** The times at which any fact can change, in ascending order. */
-export function instantsOf(replay: Replay): readonly Micros[] {
-  const instants =
-    instantsByReplay.get(replay) ??
-    [...new Set([...serverInstants(replay), ...programInstants(replay), ...storeInstants(replay)])].sort(
-      (a, b) => a - b,
-    );
-  instantsByReplay.set(replay, instants);
-  return instants;
 }
 
 function livenessOf(who: ProcessId, replay: Replay, at: Micros): ProcessLiveness | undefined {

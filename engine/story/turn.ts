@@ -1,7 +1,7 @@
 /** Builds the command that solves a turn when the user presses "Show me". */
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
-import { activeLeader } from "./facts.ts";
+import { activeLeader } from "./facts/server-state.ts";
 import type { Replay } from "./replay.ts";
 import type { UserTurn } from "./story-data.ts";
 

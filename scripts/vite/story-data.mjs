@@ -14,15 +14,17 @@ import { virtualModule } from "./virtual-module.mjs";
 export function narratedStories() {
   return {
     ...virtualModule("stories", async (id) => {
-      const { CONTROL_NAMES, COURSE, NARRATED_STORIES, replayOf } = await loadStories();
+      const { chaptersOf, CONTROL_NAMES, COURSE, NARRATED_STORIES, replayOf } = await loadStories();
       if (id.endsWith("/topics")) return topicsOf(NARRATED_STORIES);
       // The query keeps a browser from using a cached replay of another version.
       const url = `new URL(/* @vite-ignore */ "../replays/" + id + ".js?${hashSources(["engine"])}", import.meta.url)`;
       const load = `const load = (id) => import(/* @vite-ignore */ ${url}.href);`;
       if (id.endsWith("/controls")) return load + controlsOf(CONTROL_NAMES, (story) => `load("${story}")`);
-      const index = indexOf(NARRATED_STORIES, (story, i) =>
-        i === 0 ? `({ default: ${packedLiteral(replayOf(story))} })` : `load("${story.id}")`,
-      );
+      const index = indexOf(NARRATED_STORIES, (story, i) => {
+        if (i > 0) return `load("${story.id}")`;
+        const built = replayOf(story);
+        return `({ default: ${packedLiteral(built, chaptersOf(built))} })`;
+      });
       return `${load}\n${index}\nexport const COURSE = ${JSON.stringify(COURSE)};`;
     }),
     hotUpdate({ file, server }) {

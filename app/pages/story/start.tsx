@@ -11,9 +11,13 @@ import { siteUrl } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
 import { loadStoryLang } from "./language.ts";
+import { layoutFor, loadLayout } from "./layout.ts";
 import { type OwnParts, StoryPage } from "./story-page.tsx";
 
-const compute: Compute = async (task) => await (await import("../../playback/engine/loader.ts")).computeOnWorker(task);
+const compute: Compute = async (task) => {
+  const [{ computeOnWorker }] = await Promise.all([import("../../playback/engine/loader.ts"), loadLayout()]);
+  return await computeOnWorker(task);
+};
 
 export async function startStory(root: HTMLElement, bundle: StoryBundle, own?: OwnParts): Promise<void> {
   // The first click waits for this download, so it overlaps the first render. An import starts in the next microtask.
@@ -21,7 +25,7 @@ export async function startStory(root: HTMLElement, bundle: StoryBundle, own?: O
   await loadStoryLang(currentLang()).catch(() => null);
   currentTheme();
   document.documentElement.dataset["view"] = "story";
-  const playback = createReplayPlayback(bundle, compute);
+  const playback = createReplayPlayback(bundle, compute, await layoutFor(bundle));
   if (queryParam("autoplay") === "0") playback.pause();
   flushSync(() =>
     renderRoot(

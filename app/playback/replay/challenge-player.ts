@@ -11,7 +11,7 @@ import {
 } from "../../../engine/challenge.ts";
 import { type Command, type CommandRefusal, inMicros, type Micros, type StepKind } from "../../../engine/index.ts";
 import { narrate } from "../../../engine/narrator.ts";
-import type { RecordedAction, Replay, ScriptedStory } from "../../../engine/replay.ts";
+import { layOut, type RecordedAction, type Replay, type ScriptedStory } from "../../../engine/replay.ts";
 import type { Compute, RunInfo } from "../playback.ts";
 import { withClock } from "./create.ts";
 import { ReplayPlayer } from "./replay-player.ts";
@@ -42,7 +42,12 @@ export class ChallengePlayer extends ReplayPlayer {
   readonly #goalTimes = new WeakMap<Replay, readonly Micros[]>();
 
   constructor(challenge: BreakChallenge, replay: Replay, compute: Compute, onDispatch?: (command: Command) => void) {
-    super({ story: storyOf(challenge), replay }, compute, { autoplay: false, ...(onDispatch && { onDispatch }) });
+    super(
+      { story: storyOf(challenge), replay },
+      compute,
+      { autoplay: false, ...(onDispatch && { onDispatch }) },
+      layOut,
+    );
     this.challenge = challenge;
     this.store.subscribe(({ at }, before) => at === before.at || this.objection.setState(null));
   }

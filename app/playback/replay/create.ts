@@ -1,9 +1,9 @@
 import type { Compute, StoryBundle } from "../playback.ts";
 import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
-import { ReplayPlayer } from "./replay-player.ts";
+import { type LayOut, ReplayPlayer } from "./replay-player.ts";
 
-export function createReplayPlayback(bundle: StoryBundle, compute: Compute): ReplayPlayback {
-  return withClock(new ReplayPlayer(bundle, compute, defaultOptions()));
+export function createReplayPlayback(bundle: StoryBundle, compute: Compute, layOut: LayOut): ReplayPlayback {
+  return withClock(new ReplayPlayer(bundle, compute, defaultOptions(), layOut));
 }
 
 /** Limits the jump after a slow frame or a hidden tab, so that no caption is skipped. */

@@ -1,14 +1,25 @@
 /** Facts about a lab's client programs, their lock, and the shared file that the lock protects. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { cutsAt, holdAt, leaderAt, spansAt } from "../../trace/account.ts";
-import type { VersionedRow } from "../../trace/lab-view.ts";
-import type { ProcessLiveness } from "../../trace/liveness.ts";
-import { isIsolated } from "../../trace/quorum.ts";
+import { holdAt, spansAt } from "../../trace/account.ts";
 import { BELIEFS, covers, joined } from "../../trace/spans.ts";
-import type { HostSample, ProgramSample } from "../lab-replay.ts";
+import type { ProgramSample } from "../lab-replay.ts";
 import { type Replay, valueAt } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";
+import {
+  holdersAt,
+  hostsAt,
+  isUnreachable,
+  isWriteRefused,
+  observedBy,
+  primaryAt,
+  programReplayOf,
+  programsAt,
+  rowAt,
+  secondsLeft,
+  servedBy,
+  variablesAt,
+} from "./program-state.ts";
 
 export type ProgramFact =
   /** About one client: its own belief, its position according to the servers, or the result of its last write. */
@@ -68,8 +79,7 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   expired: ({ who }, replay, at) => expiredAt(replay, who, at) !== null,
   wrote: ({ who }, { account }, at) =>
     account.writes.findLast((write) => write.at <= at && write.fate !== "refused")?.client === who,
-  refused: ({ who }, { account }, at) =>
-    account.writes.findLast((write) => write.at <= at && write.client === who)?.fate === "refused",
+  refused: ({ who }, replay, at) => isWriteRefused(replay, who, at),
   before: ({ who, step }, replay, at) => programAt(replay, who, at)?.step === step,
   lease: ({ who, seconds }, replay, at) =>
     Math.abs((programAt(replay, who, at)?.lease?.span ?? 0) - seconds * SECOND) < MS,
@@ -109,8 +119,7 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   },
   left: ({ who, seconds }, replay, at) => secondsLeft(programAt(replay, who, at)?.lease ?? null, at) === seconds,
   sees: ({ who, whom }, replay, at) => observedBy(replay, who, at).whom.join() === whom.join(),
-  unreachable: ({ who, from }, { account }, at) =>
-    isIsolated(who, from ? [from] : account.servers, cutsAt(account, at)),
+  unreachable: ({ who, from }, replay, at) => isUnreachable(replay, who, at, from),
   primary: ({ who }, replay, at) =>
     who === undefined ? primaryAt(replay, at) !== null : primaryAt(replay, at) === who,
   primaries: ({ count }, replay, at) => primariesAt(replay, at).length === count,
@@ -134,31 +143,6 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   },
 };
 
-/** The times at which a `ProgramFact` can change. */
-export function programInstants({ programs, account, messages, lab }: Replay): Micros[] {
-  if (lab === undefined) return [];
-  const tracks = [lab.hosts, lab.row, ...programs.flatMap(({ samples, variables }) => [samples, variables])];
-  const sent = [...programs.flatMap(({ wire }) => wire), ...messages.filter(({ kind }) => kind === "request")];
-  return [
-    ...tracks.flat().map(([at]) => at),
-    ...account.holds.flatMap(({ from, to }) => [from, to ?? from]).filter((at) => at >= 0),
-    ...[...account.writes, ...sent].map(({ at }) => at),
-    ...programs.flatMap(({ notifiedAt }) => notifiedAt),
-  ];
-}
-
-const programReplayOf = ({ programs }: Replay, who: ProcessId) => programs.find(({ id }) => id === who);
-
-/** Whether the lab's clients need mutual exclusion to protect a shared file. */
-export const hasFile = ({ account: { subject } }: Pick<Replay, "account">): boolean =>
-  subject === "lock" || subject === "lead";
-
-export type ProgramSnapshot = ProgramSample & { readonly id: ProcessId };
-
-export function programsAt(replay: Replay, at: Micros): ProgramSnapshot[] {
-  return replay.programs.map(({ id, samples }) => ({ ...valueAt(samples, at), id }));
-}
-
 export function programAt(replay: Replay, who: ProcessId, at: Micros): ProgramSample | undefined {
   const program = programReplayOf(replay, who);
   return program && valueAt(program.samples, at);
@@ -166,17 +150,6 @@ export function programAt(replay: Replay, who: ProcessId, at: Micros): ProgramSa
 
 export function holderAt(replay: Replay, at: Micros): ProcessId | null {
   return holdAt(replay.account, at)?.client ?? null;
-}
-
-/** The lock's holder, the clients that a registry lists, or those whose version of the row is current. */
-export function holdersAt({ account }: Pick<Replay, "account">, at: Micros): ProcessId[] {
-  if (account.subject === "version") return spansAt(account, at, "holder").map(({ process }) => process);
-  return account.holds.flatMap((hold) => (covers(hold, at) && hold.client) || []);
-}
-
-/** Rounded. The stage and the claims both use this function, so that they agree on the number. */
-export function secondsLeft(lease: ProgramSample["lease"], at: Micros): number {
-  return Math.round(((lease?.endsAt ?? at) - at) / SECOND);
 }
 
 /** When the servers removed the client from the queue because its lease expired, or null if they have not. */
@@ -194,54 +167,14 @@ function renewedAt(replay: Replay, who: ProcessId, at: Micros): Micros | null {
   return countedAt > joinedAt && countedAt <= at ? countedAt : null;
 }
 
-/** The clients that have believed that they hold the lock, in the order in which they first did. */
-export function servedBy({ account }: Pick<Replay, "account">, at: Micros): ProcessId[] {
-  return [
-    ...new Set(
-      account.spans.flatMap(({ kind, from, process }) => (from <= at && BELIEFS.includes(kind) ? process : [])),
-    ),
-  ];
-}
-
-export function variablesAt(replay: Replay, who: ProcessId, at: Micros): Readonly<Record<string, string>> {
-  const program = programReplayOf(replay, who);
-  return program === undefined ? {} : valueAt(program.variables, at);
-}
-
-/** The value that an observer sees, and the clients named in that value. */
-export function observedBy(
-  { account }: Pick<Replay, "account">,
-  who: ProcessId,
-  at: Micros,
-): { text: string; whom: ProcessId[] } {
-  const text = spansAt(account, at, "value").find(({ process }) => process === who)?.text ?? "";
-  return { text, whom: account.clients.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
-}
-
 export function wakeUpsAt({ programs }: Replay, at: Micros, who?: ProcessId): number {
   return programs
     .filter(({ id }) => id === (who ?? id))
     .reduce((sum, { notifiedAt }) => sum + notifiedAt.findLastIndex((one) => one <= at) + 1, 0);
 }
 
-export function rowAt({ lab }: Replay, at: Micros): VersionedRow | null {
-  return lab === undefined ? null : valueAt(lab.row, at);
-}
-
-export function hostsAt({ lab, servers }: Replay, at: Micros): (HostSample & { readonly liveness: ProcessLiveness })[] {
-  const hosts = lab === undefined ? [] : valueAt(lab.hosts, at);
-  return servers.flatMap(({ id, samples }) =>
-    hosts.filter((host) => host.id === id).map((host) => ({ ...host, liveness: valueAt(samples, at).liveness })),
-  );
-}
-
 /** A former primary that restarts acts as a primary until it is demoted. */
 export function primariesAt({ account }: Replay, at: Micros): ProcessId[] {
   const paused = spansAt(account, at, "paused").map(({ process }) => process);
   return spansAt(account, at, "primary").flatMap(({ process }) => (paused.includes(process) ? [] : process));
-}
-
-export function primaryAt({ account }: Replay, at: Micros): ProcessId | null {
-  const span = leaderAt(account, at);
-  return span?.kind === "primary" ? span.process : null;
 }

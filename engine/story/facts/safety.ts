@@ -4,7 +4,8 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { LogCell } from "../../trace/view.ts";
 import { type Replay, valueAt } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";
-import { callsAt, cellAt, isStale, logOf, serversAt } from "./servers.ts";
+import { cellAt, serversAt } from "./server-state.ts";
+import { callsAt, isStale, logOf } from "./servers.ts";
 
 export type SafetyFact =
   /** A write has been committed, so far. With `late`, that happened in a later term than the write's own. */

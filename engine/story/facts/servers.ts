@@ -1,12 +1,13 @@
 /** Facts about Raft servers and their logs. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { cutsAt, leaderAt, spansAt } from "../../trace/account.ts";
-import { type ClusterState, majority, type MemberState, reachedBy } from "../../trace/quorum.ts";
-import type { ConfView, FlightKind, LogCell, MemberRole, RegisterCall } from "../../trace/view.ts";
+import { cutsAt, spansAt } from "../../trace/account.ts";
+import { majority } from "../../trace/quorum.ts";
+import type { FlightKind, MemberRole, RegisterCall } from "../../trace/view.ts";
 import { type LogTail, type Replay, type ServerSample, valueAt } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";
-import { hostsAt } from "./programs.ts";
+import { hostsAt } from "./program-state.ts";
+import { activeLeader, cellAt, confAt, reachableFrom, serversAt, type ServerSnapshot } from "./server-state.ts";
 
 export type ServerFact =
   /** No leader reaches a quorum; a quorum is connected; no link is cut; all logs are equal. */
@@ -141,19 +142,6 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
   },
 };
 
-/** The times at which a `ServerFact` can change. */
-export function serverInstants({ servers, cluster, refusals, messages, account }: Replay): Micros[] {
-  const tracks = [cluster, ...servers.flatMap(({ samples, log }) => [samples, log])];
-  const firstSent = new Map(messages.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
-  return [
-    ...tracks.flat().map(([at]) => at),
-    ...account.spans.flatMap(({ kind, from, to }) => (kind === "cut" ? [Math.max(0, from), to ?? 0] : [])),
-    ...firstSent.values(),
-    ...account.requests.flatMap(({ askedAt, answeredAt }) => [askedAt, answeredAt ?? askedAt]),
-    ...refusals.map(({ at }) => at),
-  ];
-}
-
 function matchingServers(
   fact: { readonly who?: ProcessId; readonly term?: number },
   replay: Replay,
@@ -192,64 +180,17 @@ export function progressAt(
   return leader?.id === id ? undefined : leader?.progress?.[id];
 }
 
-export function cellAt({ first, cells }: LogTail, index: number): LogCell | undefined {
-  return cells[index - first];
-}
-
 function committedBy(server: ServerSnapshot, replay: Replay, at: Micros): LogTail {
   const { first, cells } = logOf(server, replay, at);
   return { first, cells: cells.filter((_, i) => first + i <= server.commit) };
-}
-
-export type ServerSnapshot = ServerSample & { readonly id: ProcessId; readonly place: number };
-
-/** `place` is the index in `replay.servers`, which also has the servers that are absent at this time. */
-export function serversAt(replay: Replay, at: Micros): ServerSnapshot[] {
-  return replay.servers
-    .map(({ id, samples }, place) => ({ ...valueAt(samples, at), id, place }))
-    .filter(({ isAbsent }) => !isAbsent);
 }
 
 export function isCampaigning({ role, liveness }: ServerSample): boolean {
   return liveness === "running" && (role === "candidate" || role === "pre-candidate");
 }
 
-export function confAt(replay: Replay, at: Micros): ConfView {
-  return (
-    valueAt(replay.cluster, at).conf ?? {
-      voters: serversAt(replay, at).map(({ id }) => id),
-      votersOutgoing: [],
-      learners: [],
-      learnersNext: [],
-    }
-  );
-}
-
 export function majorityOf(replay: Replay, at: Micros): number {
   return majority(confAt(replay, at).voters.length);
-}
-
-export function clusterAt(replay: Replay, at: Micros): ClusterState {
-  const [conf, hosts] = [confAt(replay, at), hostsAt(replay, at)];
-  const roleOf = (id: ProcessId) => hosts.find((host) => host.id === id)?.role;
-  return {
-    members: serversAt(replay, at).map((server) => ({ ...server, conf, host: roleOf(server.id) })),
-    cuts: cutsAt(replay.account, at),
-    conf,
-    leader: leaderAt(replay.account, at)?.process ?? null,
-  };
-}
-
-/** The running voters that this server can exchange messages with, itself included. */
-export function reachableFrom(server: ServerSnapshot, replay: Replay, at: Micros): MemberState[] {
-  const cluster = clusterAt(replay, at);
-  return reachedBy(server, cluster).filter(({ id }) => cluster.conf.voters.includes(id));
-}
-
-/** The leader that reaches a quorum in its term, or null. Any other server in the leader role is stale. */
-export function activeLeader(replay: Replay, at: Micros): ServerSnapshot | null {
-  const [leader] = spansAt(replay.account, at, "leader");
-  return serversAt(replay, at).find(({ id }) => id === leader?.process) ?? null;
 }
 
 /** The requests that had started by time `at`, with the outcome that they had at that time. */

@@ -64,13 +64,6 @@ export const STORE_EVALUATORS: Evaluators<StoreFact> = {
   },
 };
 
-/** The times at which a `StoreFact` can change. */
-export function storeInstants({ store }: Replay): Micros[] {
-  return Object.values({ ...store })
-    .flat()
-    .map(({ at }) => at);
-}
-
 /** The items of one `StoreReplay` list, up to time `at`. */
 export function storeAt<Name extends keyof StoreReplay>(
   { store }: Replay,

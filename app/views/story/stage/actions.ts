@@ -3,8 +3,8 @@ import { clientName, type Command, isDown, type Micros, cutsAt } from "../../../
 import {
   activeLeader,
   cutOff,
-  holdsAt,
   hostsAt,
+  isUnreachable,
   primaryAt,
   programsAt,
   type ProgramSnapshot,
@@ -69,7 +69,7 @@ function clientFaults(strings: StoryText, program: ProgramSnapshot, replay: Repl
   const { id: process, liveness } = program;
   const name = clientName(process);
   const back: Fault = [strings.bringBack(name), toggleCommand(program)];
-  const isCut = holdsAt({ is: "unreachable", who: process }, replay, at);
+  const isCut = isUnreachable(replay, process, at);
   return [
     isDown(liveness) ? back : [strings.crash(name), { type: "crash", process }],
     liveness === "paused" ? back : [strings.lab.freeze(name), isDown(liveness) ? null : { type: "pause", process }],

@@ -4,7 +4,8 @@ import { clientName } from "../../../../engine/index.ts";
 import {
   clampedRatio,
   hasFile,
-  holdsAt,
+  isUnreachable,
+  isWriteRefused,
   variablesAt,
   playbackTimeAt,
   type ProgramReplay,
@@ -64,7 +65,7 @@ function WritePath({ program: { id, samples }, token }: Pick<Props, "program"> &
   const { replay, at } = useReplayFrame();
   const sent = replay.messages.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
   const progress = sent === undefined ? 0 : clampedRatio(at - sent.at, sent.duration);
-  const refused = holdsAt({ is: "refused", who: id }, replay, at);
+  const refused = isWriteRefused(replay, id, at);
   const shown = refused || (sent ? sent.from === id && progress < 1 : valueAt(samples, at).write !== undefined);
   return (
     <div className={css["toFile"]} data-used={sent !== undefined && !refused ? "" : undefined} aria-hidden>
@@ -98,7 +99,7 @@ function Wire({ program: { id, samples, wire } }: { readonly program: ProgramRep
   const { replay, at, timeScale, playbackTime } = useReplayFrame();
   // Requests are labelled if the story shows the program's own lines.
   const showsLabels = useReplayPlayback().story.script.staging?.lines !== undefined;
-  const isCut = holdsAt({ is: "unreachable", who: id }, replay, at);
+  const isCut = isUnreachable(replay, id, at);
   const isLost = wire.some(
     (one) => one.lost && one.at <= at && playbackTime - playbackTimeAt(timeScale, one.at) < LOST_MARKER_SECONDS,
   );

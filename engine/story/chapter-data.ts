@@ -1,0 +1,54 @@
+/** A chapter that has been laid out. Playing it needs none of the layout code in `chapter.ts`. */
+import type { Micros } from "../base/units.ts";
+import type { Headings } from "./headings.ts";
+import type { RecordedAction, TimeSpan } from "./replay.ts";
+import type { StoryScene, StoryScript, UserTurn } from "./story-data.ts";
+
+/** A scene with its time span resolved and its placeholders filled in. */
+export interface ShownScene
+  extends TimeSpan,
+    Pick<StoryScene, "title" | "text" | "claims" | "show" | "caption" | "note" | "moment"> {
+  /** Its index in the script, or null for an aside. */
+  readonly index: number | null;
+  /** The time of the still frame that is shown when the user steps from scene to scene. */
+  readonly stillTime: Micros;
+  /**
+   * True if the script chose the still frame. A player that would otherwise stop at the scene's end stops there too.
+   */
+  readonly hasStill: boolean;
+  readonly turn?: EvaluatedTurn;
+}
+
+/** A turn (a scene that asks the user to act), with whether and how the user solved it in this replay. */
+export interface EvaluatedTurn extends UserTurn {
+  /** When the outcome is reached, and the action that led there. Both are null if it is not reached. */
+  readonly doneAt: Micros | null;
+  readonly doneBy: RecordedAction | null;
+  /** The user has acted, and the outcome is not reached. */
+  readonly isWrong: boolean;
+}
+
+export interface Chapter extends TimeSpan, Headings {
+  /** The index of the chapter's first scene in the script. */
+  readonly first: number;
+  readonly scenes: readonly ShownScene[];
+  readonly slowed: readonly (TimeSpan & { readonly seconds: number })[];
+  /** The indexes of the scenes that are not shown: they follow an unsolved turn, or their claims do not hold. */
+  readonly missed: readonly number[];
+  readonly waits: boolean;
+}
+
+/** The indexes of all scenes in the chapter that contains scene `index`. */
+export function chapterOf({ scenes }: StoryScript, index: number): number[] {
+  const starts = (upTo: number): number =>
+    scenes.slice(0, upTo + 1).filter(({ chapter }) => chapter !== undefined).length;
+  return [...scenes.keys()].filter((other) => starts(other) === starts(index));
+}
+
+/** The scene that is still waiting for the user to act, if any. */
+export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: EvaluatedTurn }) | undefined {
+  return scenes.find((scene): scene is ShownScene & { turn: EvaluatedTurn } => scene.turn?.doneBy === null);
+}
+
+/** A caption about one moment is not shown before that moment, although the first scene begins with the story. */
+export const isCaptionDue = ({ moment, stillTime }: ShownScene, at: Micros): boolean => !moment || at >= stillTime;
