@@ -21,11 +21,11 @@ const isolate = (...ids: ProcessId[]): Command => ({
   type: "partition",
   groups: [...ids.map((id) => [id]), MEMBERS.filter((id) => !ids.includes(id))],
 });
-const callsOf = (run: Run): RegisterCall[] => run.keyframe().clients.flatMap(({ requests }) => requests);
+const callsOf = (run: Run): RegisterCall[] => (run.keyframe().clients ?? []).flatMap(({ requests }) => requests);
 const outcomesOf = (run: Run): string[] => callsOf(run).map(({ outcome }) => outcome);
 
 function leaderOf(run: Run): ProcessId {
-  const leaders = run.keyframe().members.filter(({ role }) => role === "leader");
+  const leaders = (run.keyframe().members ?? []).filter(({ role }) => role === "leader");
   return leaders.reduce((newest, one) => (one.term > newest.term ? one : newest)).id;
 }
 
@@ -34,7 +34,7 @@ async function play(run: Run, ...steps: (Command | number)[]): Promise<void> {
   for (const step of steps) {
     // oxlint-disable-next-line no-await-in-loop
     if (typeof step === "number") await run.advance(run.position.at + step * MS);
-    else expect(run.command(step)).toBeNull();
+    else if (run.command(step) !== null) throw new Error(`Refused: ${JSON.stringify(step)}`);
   }
   expect(run.keyframe().violation).toBeNull();
 }

@@ -1,7 +1,7 @@
 /** The first story comes laid out, so the code that checks claims and places scenes is not among the first scripts. */
 import { present } from "../../../engine/index.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
-import type { LayOut } from "../../playback/replay/replay-player.ts";
+import type { LayOut } from "../../playback/replay/controls.ts";
 
 let layOut: LayOut | undefined;
 

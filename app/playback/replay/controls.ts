@@ -1,7 +1,16 @@
 /** Story controls. A turn is a scene that asks the user to act. A stop is a point at which a presentation waits. */
 import type { StoreApi } from "zustand/vanilla";
 import type { Micros } from "../../../engine/index.ts";
-import type { Downtime, Plot, RecordedAction, RecordedControl, Replay, ScriptedStory } from "../../../engine/replay.ts";
+import type {
+  Chapter,
+  Downtime,
+  Plot,
+  RecordedAction,
+  RecordedControl,
+  Replay,
+  ScriptedStory,
+  StoryScript,
+} from "../../../engine/replay.ts";
 import type { Playback } from "../playback.ts";
 import type { ReplayState } from "./state.ts";
 import type { Stop } from "./stops.ts";
@@ -78,6 +87,9 @@ export interface ControlPlayback extends PresentationPlayback {
 }
 
 export const isControl = (playback: Playback): playback is ControlPlayback => "control" in playback;
+
+/** The player is given its layout function, so that the first page can load that code after its first paint. */
+export type LayOut = (script: StoryScript, index: number, replay: Replay) => Chapter;
 
 export interface ReplayOptions {
   /** Whether playback may start without the play button. False if the user prefers reduced motion. */

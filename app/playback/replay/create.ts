@@ -1,6 +1,6 @@
 import type { Compute, StoryBundle } from "../playback.ts";
-import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
-import { type LayOut, ReplayPlayer } from "./replay-player.ts";
+import type { LayOut, ReplayOptions, ReplayPlayback } from "./controls.ts";
+import { ReplayPlayer } from "./replay-player.ts";
 
 export function createReplayPlayback(bundle: StoryBundle, compute: Compute, layOut: LayOut): ReplayPlayback {
   return withClock(new ReplayPlayer(bundle, compute, defaultOptions(), layOut));
