@@ -28,6 +28,7 @@ export function ControlSlider({ player, disabled = false }: Props) {
   const { label } = present(values[index], "a value");
   const last = values.length - 1;
   const zones = zonesOf(player.story, values);
+  const legend = zones.filter((zone) => zone === zones.find(({ title }) => title[0] === zone.title[0]));
   const onLanes = (seconds: number): string => `${(100 * (seconds * SECOND - from)) / (to - from)}%`;
   const place = (i: number): string => `${(100 * Math.max(0, Math.min(last, i))) / last}%`;
   return (
@@ -67,7 +68,7 @@ export function ControlSlider({ player, disabled = false }: Props) {
         </div>
       </div>
       <ul className={css["legend"]}>
-        {zones.map(({ first: key, tone, title }) => (
+        {legend.map(({ first: key, tone, title }) => (
           <li key={key} data-tone={tone}>
             <span aria-hidden>{SIGNS[tone]}</span> {of(title)}
           </li>

@@ -1,6 +1,8 @@
 /** The definition of a slider: one parameter of a run, and the sentence that states the outcome at each value. */
+import { present } from "../../base/assert.ts";
 import type { Micros } from "../../base/units.ts";
 import type { SceneClaim } from "../claims.ts";
+import { type Fact, firstAt } from "../facts.ts";
 import type { Replay } from "../replay.ts";
 import type { ControlValue, Downtime, Localized, Plot, StoryScene, StoryScript } from "../story-data.ts";
 
@@ -19,9 +21,12 @@ export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<St
   readonly timeOf?: (value: number) => number;
   /** For an experiment of many runs: their results at this value. The picture is then one of those runs. */
   readonly measure?: (value: number) => readonly Downtime[];
+  /** Set if timing matters. At a green value, this happens at no phase. At an amber one, it does at some. */
+  readonly failure?: Fact;
   label(value: number): Localized;
-  plot(value: number): Plot;
-  /** Reads the outcome from the run. It must not infer it from the value. */
+  /** @param phase in [0, 1): where the fault falls between two renewals or retries. Default: that of the picture */
+  plot(value: number, phase?: number): Plot;
+  /** Reads the outcome from the run. The value may only tell a safe run from a lucky one. */
   outcome(replay: Replay, value: number): ControlOutcome;
 }
 
@@ -34,6 +39,12 @@ export interface ControlOutcome extends Pick<ControlValue, "tone"> {
   /** The moment that the picture shows. */
   readonly at: Micros;
 }
+
+/** The run went well, and would not have with other timing. */
+export const LUCKY: Pick<ControlOutcome, "tone" | "verdict"> = { tone: "warn", verdict: ["Only by luck", "全凭运气"] };
+
+export const timeOf = (fact: Fact, replay: Replay, from: Micros = 0): Micros =>
+  present(firstAt(fact, replay, from), `a time at which "${fact.is}" holds`);
 
 export const range = (first: number, last: number): number[] =>
   Array.from({ length: last - first + 1 }, (_, i) => first + i);

@@ -2,6 +2,18 @@
 import type { Control } from "./control.ts";
 import { WAITERS } from "./herd.ts";
 import { PAUSE, RENEWAL, TTL, WORK } from "./leases.ts";
+import { MEMBERS } from "./members.ts";
 import { CRASHES, ELECTION_TIMEOUT } from "./raft.ts";
+import { SHORTEST_LEASE } from "./shortest-lease.ts";
 
-export const CONTROLS: readonly Control[] = [PAUSE, RENEWAL, TTL, WORK, WAITERS, CRASHES, ELECTION_TIMEOUT];
+export const CONTROLS: readonly Control[] = [
+  PAUSE,
+  RENEWAL,
+  TTL,
+  SHORTEST_LEASE,
+  WORK,
+  WAITERS,
+  CRASHES,
+  MEMBERS,
+  ELECTION_TIMEOUT,
+];
