@@ -35,13 +35,15 @@ test("a story leads to its slider, whose picture and sentence follow the keyboar
 test("the experiment measures 200 crashes, and a point opens its run", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/?control=election-timeout");
-  await page.getByRole("slider", { name: /^Election timeout/ }).fill("4");
-  await expect(page.getByRole("figure")).toContainText("150 to 200 ms median 307 ms");
+  await page.getByRole("slider", { name: /^Election timeout/ }).fill("5");
+  await expect(page.getByRole("figure")).toContainText(
+    /paper’s timer rule median 202 ms.*etcd’s timer rule median 346 ms/,
+  );
   const plot = await boxOf(page.getByRole("figure").locator("svg"));
   await page.mouse.click(plot.x + plot.width, plot.y);
-  await expect(page.getByRole("region", { name: "Selected run" })).toContainText(/^2,130 ms without a leader.*leads$/);
+  await expect(page.getByRole("region", { name: "Selected run" })).toContainText(/^1,998 ms without a leader.*leads$/);
   await page.getByRole("slider", { name: "Selected run" }).press("Home");
-  await expect(page.getByRole("region", { name: "Selected run" })).toContainText(/^103 ms.*Term 2: n\d leads$/);
+  await expect(page.getByRole("region", { name: "Selected run" })).toContainText(/^106 ms.*Term 2: n\d leads$/);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
@@ -111,9 +113,9 @@ test("an exported slider works offline, and as a talk under a clicker", async ({
   await page.getByRole("link", { name: "Present" }).click();
   await expect(page.getByText("A is paused for 1 s")).toBeVisible();
   await page.keyboard.press("PageDown");
-  await expect(page.getByText("A is paused for 14 s")).toBeVisible();
+  await expect(page.getByText("A is paused for 9 s")).toBeVisible();
   await pause(page).press("ArrowRight");
-  await expect(sentence(page)).toHaveText(/^A near miss/);
+  await expect(sentence(page)).toHaveText(/^Only by luck/);
 });
 
 test.describe("by touch", () => {

@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { ControlPlayer } from "../../app/playback/replay/control-player.ts";
 import type { Compute } from "../../app/playback/playback.ts";
-import { type Coordinator, present, type ProcessId } from "../../engine/index.ts";
+import { type Coordinator, present, type ProcessId, TIMER_RULES } from "../../engine/index.ts";
 import { A, B } from "../../engine/labs/stories/parts.ts";
-import { type Plot, plotOf } from "../../engine/replay.ts";
+import { NO_DOWNTIMES, type Plot, plotOf } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { CONTROLS } from "../../engine/story/controls/index.ts";
 import { storyOfControl } from "../../engine/story/controls/stories.ts";
@@ -51,6 +51,9 @@ it.each([
   ["renewal", 6, 7],
   ["ttl", 5, 6],
   ["work", 10, 11],
+  ["work", 9, 10],
+  ["shortest-lease", 2, 5],
+  ["members", 3, 4],
   ["waiters", 1, 2],
   ["crashes", 2, 3],
 ])("%s: the sentences at %d and %d are false of each other's run", async (name, ...pair) => {
@@ -137,9 +140,10 @@ it("a command withdraws the sentence", async () => {
 describe("the election experiment", () => {
   const { player } = playerOf("election-timeout");
 
-  it("is set up as in the paper, and a trial's downtime is that of its replay", async () => {
+  it.each(TIMER_RULES)("%s: is set up as in the paper, and a trial's downtime is that of its replay", async (rule) => {
     const trials = await engine.runFailovers(
       200,
+      rule,
       Array.from({ length: 20 }, (_, i) => i * 10),
     );
     const delays = trials.map(({ plot, downtime }) => {
@@ -165,17 +169,22 @@ describe("the election experiment", () => {
     );
     for (const [index, { value }] of player.control.values.entries()) {
       await player.choose(index);
-      await expect.poll(() => player.slider.getState().downtimes[index]?.length, { timeout: 30_000 }).toBe(200);
-      const elected = (player.slider.getState().downtimes[index] ?? [])
-        .filter((ms) => ms !== null)
-        .sort((a, b) => a - b);
-      const [stuck, median, slowest] = [200 - elected.length, elected[99], elected.at(-1)].map((n) =>
-        n?.toLocaleString("en"),
-      );
-      const stated = median === undefined ? [stuck] : stuck === "0" ? [median, slowest] : [median, stuck];
-      expect(player.story.script.scenes[index]?.text[0].match(/\d[\d,]*/g)).toEqual(expect.arrayContaining(stated));
-      const ms = (time: string | undefined) => (time === undefined ? "over 3 s" : `${time} ms`);
-      expect(manual).toContain(`${value} ms | ${ms(median)} | ${ms(stuck === "0" ? slowest : undefined)} | ${stuck} |`);
+      const downtimes = () => player.slider.getState().downtimes[index] ?? NO_DOWNTIMES;
+      await expect.poll(() => downtimes().paper.length, { timeout: 30_000 }).toBe(200);
+      for (const rule of TIMER_RULES) {
+        const elected = downtimes()
+          [rule].filter((ms) => ms !== null)
+          .sort((a, b) => a - b);
+        const [stuck, median, slowest] = [200 - elected.length, elected[99], elected.at(-1)].map((n) =>
+          n?.toLocaleString("en"),
+        );
+        const stated = `\\b${stuck === "0" ? slowest : stuck} [^,]*with (the )?${rule}`;
+        expect(player.story.script.scenes[index]?.text[0]).toMatch(new RegExp(stated));
+        const ms = (time: string | undefined) => (time === undefined ? "over 3 s" : `${time} ms`);
+        expect(manual).toContain(
+          `${value} ms | ${rule} | ${ms(median)} | ${ms(stuck === "0" ? slowest : undefined)} | ${stuck} |`,
+        );
+      }
     }
   });
 });

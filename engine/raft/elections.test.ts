@@ -13,6 +13,21 @@ function heartbeat(from: NodeId, term: number) {
   return message({ type: "Heartbeat", from, to: N1, term, leaderCommit: 0, context: null });
 }
 
+describe.each([
+  ["paper", 3],
+  ["etcd", 0],
+] as const)("the timer rule %s", (timerRule, elapsed) => {
+  it(`leaves the timer at ${elapsed} ticks after a refused vote, and restarts it after a granted one`, () => {
+    const peer = follower({ timerRule, restored: { entries: log(1) } });
+    peer.tick(3);
+    peer.step(message(ask({ term: 2 })));
+    expect(peer.checkpoint()).toMatchObject({ term: 2, electionElapsed: elapsed });
+    peer.tick(1);
+    peer.step(message(ask({ term: 2, from: N3, last: { term: 1, index: 1 } })));
+    expect(peer.checkpoint()).toMatchObject({ electionElapsed: 0 });
+  });
+});
+
 describe("voting", () => {
   it("§5.2: grants one vote per term, and repeats it for the same candidate", () => {
     const peer = follower();

@@ -4,7 +4,7 @@ import type { Reason, VoteDetails } from "./events.ts";
 import { compareEntryId } from "./log.ts";
 import { jointVoteResult } from "./quorum.ts";
 import { appendOwn, broadcastAppend } from "./replication.ts";
-import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from "./roles.ts";
+import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate, drawElectionTimeout } from "./roles.ts";
 import type { PeerState } from "./state.ts";
 import { emit, isPromotable, resetElectionTimer, send, sendAfterPersist } from "./state.ts";
 import type { RequestVote, RequestVoteReply, Term } from "./types.ts";
@@ -75,6 +75,8 @@ export function handleRequestVote(peer: PeerState, request: RequestVote): void {
   emit(peer, { type: "vote-cast", ...voteDetails(peer, request) });
   replyVote(peer, request, request.term, true);
   if (request.pre) return;
+  // Under etcd's rule, the new term has already drawn a timeout.
+  if (peer.constants.timerRule === "paper") drawElectionTimeout(peer);
   resetElectionTimer(peer);
   peer.vote = request.from;
 }

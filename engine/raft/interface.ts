@@ -2,6 +2,7 @@
 import type { BrokenRules } from "./broken.ts";
 import type { ConfChange } from "./conf-change.ts";
 import type { Emit, Reason } from "./events.ts";
+import type { TimerRule } from "./timer-rule.ts";
 import type {
   Ack,
   ConfState,
@@ -51,6 +52,8 @@ export interface PeerConfig {
   readonly electionTicks: number;
   /** The timeout is drawn from [electionTicks, electionTicks + electionSpreadTicks - 1]; electionTicks when left out. */
   readonly electionSpreadTicks?: number;
+  /** Default: etcd's. */
+  readonly timerRule?: TimerRule;
   readonly heartbeatTicks: number;
   readonly preVote?: boolean;
   readonly checkQuorum?: boolean;

@@ -155,6 +155,7 @@ function constantsOf(config: PeerConfig): Constants {
   return {
     electionTicks,
     electionSpreadTicks: spread,
+    timerRule: config.timerRule ?? "etcd",
     heartbeatTicks,
     stepDownOnRemoval: config.stepDownOnRemoval ?? false,
     disableProposalForwarding: config.disableProposalForwarding ?? false,

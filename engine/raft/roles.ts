@@ -6,14 +6,16 @@ import { emit, type PeerState, resetElectionTimer, setLeader } from "./state.ts"
 import type { NodeId, RaftRole, Term } from "./types.ts";
 
 /** Resets per-role state on every transition except to pre-candidate. A new term also clears the vote. */
-function reset(peer: PeerState, term: Term, next: RaftRole): void {
+function reset(peer: PeerState, term: Term, next: RaftRole, keepsTimer = false): void {
   if (peer.term !== term) {
     peer.term = term;
     peer.vote = null;
   }
   peer.heartbeatElapsed = 0;
-  drawElectionTimeout(peer);
-  resetElectionTimer(peer);
+  if (!keepsTimer) {
+    drawElectionTimeout(peer);
+    resetElectionTimer(peer);
+  }
   if (peer.transferee !== null) abortTransfer(peer, { rule: "role-changed", role: next });
   peer.votes.clear();
   for (const progress of peer.peers)
@@ -37,8 +39,15 @@ function enterRole(peer: PeerState, role: RaftRole, leader: NodeId | null, why: 
   if (peer.emit !== null) peer.emit({ type: "role-changed", from, role, term: peer.term, why });
 }
 
+/** See `TimerRule`. A leader has no election timer to keep. */
+function keepsElectionTimer(peer: PeerState, { rule }: Reason): boolean {
+  return (
+    peer.constants.timerRule === "paper" && peer.role !== "leader" && (rule === "higher-term" || rule === "votes-lost")
+  );
+}
+
 export function becomeFollower(peer: PeerState, term: Term, leader: NodeId | null, why: Reason): void {
-  reset(peer, term, "follower");
+  reset(peer, term, "follower", leader === null && keepsElectionTimer(peer, why));
   enterRole(peer, "follower", leader, why);
 }
 

@@ -10,6 +10,7 @@ import type { Emit, RaftEvent } from "./events.ts";
 import type { Limits, ReadOnlyMode, ReadState, Sendable } from "./interface.ts";
 import type { RaftLog } from "./log.ts";
 import type { Progress } from "./progress.ts";
+import type { TimerRule } from "./timer-rule.ts";
 import type { Ack, ConfState, HardState, LogIndex, NodeId, RaftRole, Snapshot, Term } from "./types.ts";
 
 /** A ReadIndex request. */
@@ -30,6 +31,7 @@ export interface PendingRead extends ReadRequest {
 export interface Constants {
   readonly electionTicks: number;
   readonly electionSpreadTicks: number;
+  readonly timerRule: TimerRule;
   readonly heartbeatTicks: number;
   readonly stepDownOnRemoval: boolean;
   readonly disableProposalForwarding: boolean;

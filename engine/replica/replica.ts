@@ -24,6 +24,7 @@ import {
   restorePeer,
   type Sendable,
 } from "../raft/peer.ts";
+import type { TimerRule } from "../raft/timer-rule.ts";
 import type { EntryId, HardState, LogEntry, Message, NodeId, Snapshot } from "../raft/types.ts";
 import type { ProcessId, RaftSettings } from "../sim/command.ts";
 import type { DiskFile, Env, ForwardedCommand, Out, Process, ProcessInput, Stamp } from "../sim/process.ts";
@@ -52,6 +53,8 @@ export interface ReplicaConfig {
   readonly tick: Micros;
   readonly electionTicks: number;
   readonly electionSpreadTicks: number;
+  /** Default: etcd's. */
+  readonly timerRule?: TimerRule;
   readonly heartbeatTicks: number;
   /** A snapshot is taken each time this many entries were applied since the last (etcd's --snapshot-count). */
   readonly snapshotEntries: number;
@@ -319,12 +322,13 @@ export class Replica implements Process {
   }
 
   #peerConfig(): PeerConfig {
-    const { electionTicks, electionSpreadTicks, heartbeatTicks } = this.#config;
+    const { electionTicks, electionSpreadTicks, heartbeatTicks, timerRule = "etcd" } = this.#config;
     const { preVote, checkQuorum, readOnly } = this.#settings;
     return {
       id: this.#id,
       electionTicks,
       electionSpreadTicks,
+      timerRule,
       heartbeatTicks,
       preVote,
       checkQuorum,

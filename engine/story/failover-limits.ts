@@ -1,8 +1,12 @@
-/** The size of the election experiment, and its statistics. The page imports this without the simulator. */
-import type { Downtime } from "./story-data.ts";
+/** The size and conditions of the election experiment, and its statistics. The page imports this without the simulator. */
+import type { Downtime, Downtimes } from "./story-data.ts";
 
 export const TRIALS = 200;
 export const DOWNTIME_MAX_MS = 3_000;
+/** A LAN, in microseconds. A round trip with one fsync takes about 15 ms, which is the paper's broadcast time. */
+export const FAILOVER_LATENCY = { latencyMin: 100, latencyMax: 200 };
+export const FAILOVER_FSYNC = { fsyncMin: 13_000, fsyncMax: 16_000 };
+export const NO_DOWNTIMES: Downtimes = { paper: [], etcd: [] };
 
 /** The trials' numbers, from the fastest election to those that elected no leader. */
 export function ranked(downtimes: readonly Downtime[]): number[] {

@@ -4,13 +4,14 @@
  */
 import { MS, SECOND } from "../base/units.ts";
 import { at as step } from "../labs/stories/parts.ts";
+import type { TimerRule } from "../raft/timer-rule.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { at, C1, cluster, N1, N3, N4, N5, type StoryCommand } from "../scenario/stories/story.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
 import { Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
-import { DOWNTIME_MAX_MS } from "./failover-limits.ts";
+import { DOWNTIME_MAX_MS, FAILOVER_FSYNC, FAILOVER_LATENCY } from "./failover-limits.ts";
 import type { Downtime, Plot } from "./story-data.ts";
 
 export interface Failover {
@@ -21,16 +22,9 @@ export interface Failover {
 
 export const TIMEOUT_MIN_MS = TIMINGS.paper.electionTicks;
 const HEARTBEAT_MS = TIMEOUT_MIN_MS / 2;
-/** n1 is elected within 19 ms, so its third heartbeat has left by this time, and at most 5 ms earlier. */
-const LAST_HEARTBEAT_MS = 245;
-/** A round trip with its disk write takes about 15 ms, which is the paper's broadcast time. */
-const NETWORK = {
-  latencyMin: 6 * MS,
-  latencyMax: 8 * MS,
-  lossPerMillion: 0,
-  duplicatePerMillion: 0,
-  reorderPerMillion: 0,
-};
+/** n1 is elected within 34 ms, so its third heartbeat has left by this time, and at most 8 ms earlier. */
+const LAST_HEARTBEAT_MS = 259;
+const NETWORK = { ...FAILOVER_LATENCY, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
 /** Multiples of the golden ratio spread the crashes evenly over the heartbeat interval, for any number of trials. */
 const GOLDEN = (Math.sqrt(5) - 1) / 2;
 
@@ -46,22 +40,29 @@ const writeAt = (ms: number, value: string): StoryCommand =>
 /** Between n1's last two heartbeats, its four followers get logs of four different lengths. */
 const SETUP: readonly StoryCommand[] = [
   at(1, { type: "time-out", process: N1 }),
-  writeAt(172, "a"),
-  fallsBehind(178, N5),
-  writeAt(198, "b"),
-  fallsBehind(203, N4),
-  writeAt(216, "c"),
-  fallsBehind(221, N3),
-  at(238, { type: "mend", links: [N3, N4, N5].flatMap(toFollower) }),
+  fallsBehind(184, N5),
+  writeAt(185, "a"),
+  fallsBehind(204, N4),
+  writeAt(205, "b"),
+  fallsBehind(224, N3),
+  writeAt(225, "c"),
+  at(248, { type: "mend", links: [N3, N4, N5].flatMap(toFollower) }),
 ];
 
 /** @param timeoutMaxMs the upper end of the range of election timeouts */
-export function runFailover(registry: SystemRegistry, timeoutMaxMs: number, trial: number): Failover {
-  const crashAt = Math.round((LAST_HEARTBEAT_MS + ((trial * GOLDEN) % 1) * (HEARTBEAT_MS - 5)) * MS);
+export function runFailover(
+  registry: SystemRegistry,
+  timeoutMaxMs: number,
+  timerRule: TimerRule,
+  trial: number,
+): Failover {
+  const crashAt = Math.round((LAST_HEARTBEAT_MS + ((trial * GOLDEN) % 1) * (HEARTBEAT_MS - 8)) * MS);
   const spec = cluster(trial + 1, {
     members: 5,
     checkQuorum: false,
     network: NETWORK,
+    disk: { ...FAILOVER_FSYNC, tornWrites: true },
+    timerRule,
     customTiming: { electionSpreadTicks: timeoutMaxMs - TIMEOUT_MIN_MS + 1, heartbeatTicks: HEARTBEAT_MS },
   });
   const steps = [

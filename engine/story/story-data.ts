@@ -4,6 +4,7 @@
  */
 import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/story-data.ts";
+import type { TimerRule } from "../raft/timer-rule.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Command, ProcessId, Recorded } from "../sim/command.ts";
 import type { SceneClaim } from "./claims.ts";
@@ -75,12 +76,14 @@ export interface RecordedControl {
   readonly values: readonly ControlValue[];
   /** The span of the lanes that the first and last values mark, in seconds, if a value is a time on the lanes. */
   readonly extent?: readonly [number, number];
-  /** For the election experiment: the results at the initial value, and at the last, which is the baseline. */
-  readonly downtimes?: { readonly initial: readonly Downtime[]; readonly baseline: readonly Downtime[] };
+  /** For the election experiment: the results at the initial value. */
+  readonly downtimes?: Downtimes;
 }
 
 /** The time without a leader after a crash, in milliseconds. Null if none was elected within the limit. */
 export type Downtime = number | null;
+/** The result of each trial under each rule. */
+export type Downtimes = Readonly<Record<TimerRule, readonly Downtime[]>>;
 
 export interface ControlValue {
   readonly value: number;

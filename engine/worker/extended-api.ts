@@ -23,7 +23,8 @@ export function createExtendedApi(registry: SystemRegistry): ExtendedApi {
       await onProgress?.(0);
       return recordReplay(registry, plot, userActions, onProgress);
     },
-    runFailovers: async (timeoutMaxMs, trials) => trials.map((trial) => runFailover(registry, timeoutMaxMs, trial)),
+    runFailovers: async (timeoutMaxMs, rule, trials) =>
+      trials.map((trial) => runFailover(registry, timeoutMaxMs, rule, trial)),
     recordingAt: async (plot, userActions, at) => recordingAt(registry, plot, userActions, at),
   };
 }

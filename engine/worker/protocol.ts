@@ -7,6 +7,7 @@
  */
 import type { Both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
+import type { TimerRule } from "../raft/timer-rule.ts";
 import type { Branches } from "../scenario/branches.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { DebugRequest, DebugResult } from "../scenario/debug-request.ts";
@@ -113,7 +114,7 @@ export interface ExtendedApi {
   /** Returns a story with the user's actions as a shareable run, positioned at story time `at`. */
   recordingAt(plot: Plot, userActions: readonly RecordedAction[], at: Micros): Promise<RunRecording>;
   /** Runs these trials of the election experiment. */
-  runFailovers(timeoutMaxMs: number, trials: readonly number[]): Promise<Failover[]>;
+  runFailovers(timeoutMaxMs: number, rule: TimerRule, trials: readonly number[]): Promise<Failover[]>;
   /** Records a replay of one time span of a run. */
   recordExcerpt(run: RecordedStory, excerpt: Excerpt): Promise<Replay>;
   /** Compares two branches up to `until`, with times relative to `origin`. */

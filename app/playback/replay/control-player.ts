@@ -1,7 +1,16 @@
 /** Plays a slider: a story with one chapter per value. Each value rests on the frame that its sentence describes. */
 import { createStore } from "zustand/vanilla";
-import { present } from "../../../engine/index.ts";
-import { lengthOf, type Plot, plotOf, type RecordedControl, type Replay, TRIALS } from "../../../engine/replay.ts";
+import { present, type TimerRule } from "../../../engine/index.ts";
+import {
+  type Downtime,
+  lengthOf,
+  NO_DOWNTIMES,
+  type Plot,
+  plotOf,
+  type RecordedControl,
+  type Replay,
+  TRIALS,
+} from "../../../engine/replay.ts";
 import type { Compute, RunInfo, StoryBundle } from "../playback.ts";
 import type { ControlPlayback, PresentationOptions, SliderState } from "./controls.ts";
 import { Presentation } from "./presentation.ts";
@@ -25,9 +34,8 @@ export class ControlPlayer extends Presentation implements ControlPlayback {
     super(bundle, compute, { ...options, autoplay: false });
     this.control = present(bundle.story.script.control, "a slider");
     this.#playsTrials = options.autoplay;
-    const { initial, values, downtimes } = this.control;
-    if (downtimes)
-      this.slider.setState({ downtimes: { [initial]: downtimes.initial, [values.length - 1]: downtimes.baseline } });
+    const { initial, downtimes } = this.control;
+    if (downtimes) this.slider.setState({ downtimes: { [initial]: downtimes } });
     this.enterScene(bundle.replay, initial);
   }
 
@@ -65,10 +73,10 @@ export class ControlPlayer extends Presentation implements ControlPlayback {
     });
   }
 
-  playTrial(trial: number): Promise<void> {
+  playTrial(rule: TimerRule, trial: number): Promise<void> {
     return this.#enqueue(async () => {
       const index = this.state.chapter.first;
-      const [failover] = await this.#runTrials(index, [trial]);
+      const [failover] = await this.#runTrials(index, rule, [trial]);
       const { plot } = present(failover, "the trial");
       const replay = await this.record(plot, []);
       if (this.state.chapter.first !== index) return;
@@ -99,22 +107,26 @@ export class ControlPlayer extends Presentation implements ControlPlayback {
     return this.#queue;
   }
 
-  #runTrials(index: number, trials: readonly number[]) {
+  #runTrials(index: number, rule: TimerRule, trials: readonly number[]) {
     const { value } = present(this.control.values[index], "a value");
-    return this.compute((engine) => engine.runFailovers(value, trials));
+    return this.compute((engine) => engine.runFailovers(value, rule, trials));
   }
 
   /** Completes the experiment for whichever value is on screen. */
   async #measure(): Promise<void> {
     const index = this.state.chapter.first;
-    const done = this.slider.getState().downtimes[index] ?? [];
-    if (!this.control.downtimes || this.#isMeasuring || done.length >= TRIALS) return;
+    const done = this.slider.getState().downtimes[index] ?? NO_DOWNTIMES;
+    if (!this.control.downtimes || this.#isMeasuring || done.paper.length >= TRIALS) return;
     this.#isMeasuring = true;
-    const trials = Array.from({ length: BATCH }, (_, i) => done.length + i);
-    const results = await this.#runTrials(index, trials).finally(() => (this.#isMeasuring = false));
-    this.slider.setState(({ downtimes }) => ({
-      downtimes: { ...downtimes, [index]: [...done, ...results.map(({ downtime }) => downtime)] },
-    }));
+    const trials = Array.from({ length: BATCH }, (_, i) => done.paper.length + i);
+    const extended = async (rule: TimerRule): Promise<Downtime[]> => {
+      const results = await this.#runTrials(index, rule, trials);
+      return [...done[rule], ...results.map(({ downtime }) => downtime)];
+    };
+    const [paper, etcd] = await Promise.all([extended("paper"), extended("etcd")]).finally(
+      () => (this.#isMeasuring = false),
+    );
+    this.slider.setState(({ downtimes }) => ({ downtimes: { ...downtimes, [index]: { paper, etcd } } }));
     await this.#measure();
   }
 }

@@ -1,7 +1,14 @@
 /** Story controls. A turn is a scene that asks the user to act. A stop is a point at which a presentation waits. */
 import type { StoreApi } from "zustand/vanilla";
-import type { Micros } from "../../../engine/index.ts";
-import type { Downtime, Plot, RecordedAction, RecordedControl, Replay, ScriptedStory } from "../../../engine/replay.ts";
+import type { Micros, TimerRule } from "../../../engine/index.ts";
+import type {
+  Downtimes,
+  Plot,
+  RecordedAction,
+  RecordedControl,
+  Replay,
+  ScriptedStory,
+} from "../../../engine/replay.ts";
 import type { Playback } from "../playback.ts";
 import type { ReplayState } from "./state.ts";
 import type { Stop } from "./stops.ts";
@@ -60,7 +67,7 @@ export interface SliderState {
   /** The index of the value that the user has chosen and whose run is not yet on screen. */
   readonly wanted: number | null;
   /** The election experiment's results so far, by the index of the value. */
-  readonly downtimes: Readonly<Record<number, readonly Downtime[]>>;
+  readonly downtimes: Readonly<Record<number, Downtimes>>;
 }
 
 /** A presentation of a slider. `state.chapter.first` is the index of the value on screen. */
@@ -72,7 +79,7 @@ export interface ControlPlayback extends PresentationPlayback {
   /** Resolves when the latest choice is on screen. Choices that are made during a run replace each other. */
   choose(index: number): Promise<void>;
   /** Plays another trial of the election experiment at the current value. */
-  playTrial(trial: number): Promise<void>;
+  playTrial(rule: TimerRule, trial: number): Promise<void>;
   /** Starts the engine ahead of the first choice. */
   warmUp(): void;
 }

@@ -3,23 +3,23 @@ import { least } from "d3-array";
 import { scaleLinear, scaleLog } from "d3-scale";
 import { curveStepAfter, line } from "d3-shape";
 import type { MouseEvent } from "react";
-import { type Downtime, DOWNTIME_MAX_MS, medianTrial, ranked, TRIALS } from "../../../engine/replay.ts";
+import { TIMER_RULES, type TimerRule } from "../../../engine/index.ts";
+import { type Downtimes, DOWNTIME_MAX_MS, medianTrial, ranked, TRIALS } from "../../../engine/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import css from "./control.module.css";
 import { CONTROL_MESSAGES } from "./messages.ts";
 
-interface Series {
-  readonly name: string;
-  readonly downtimes: readonly Downtime[];
+interface Trial {
+  readonly rule: TimerRule;
+  readonly trial: number;
 }
 
 interface Props {
-  readonly current: Series;
-  readonly baseline: Series | null;
-  readonly selected: number;
+  readonly downtimes: Downtimes;
+  readonly selected: Trial;
   readonly selectedText: string;
-  readonly onSelect: (trial: number) => void;
+  readonly onSelect: (trial: Trial) => void;
 }
 
 const TICKS = [100, 300, 1_000, DOWNTIME_MAX_MS];
@@ -31,40 +31,47 @@ const DOT_EVERY = 10;
 
 export const formatMs = (ms: number): string => ms.toLocaleString("en");
 
-export function DowntimeChart({ current, baseline, selected, selectedText, onSelect }: Props) {
+export function DowntimeChart({ downtimes, selected, selectedText, onSelect }: Props) {
   const messages = useMessages(CONTROL_MESSAGES);
   const [measure, size] = useSize();
   const x = scaleLog([DOWNTIME_MIN_MS, DOWNTIME_MAX_MS], [0, size?.width ?? 0]).clamp(true);
   const y = scaleLinear([0, 1], [size?.height ?? 0, 0]);
   // A run without a leader lies at the right edge, above the end of the curve.
-  const pointsOf = ({ downtimes }: Series) =>
-    ranked(downtimes).map((trial, rank) => {
-      const downtime = downtimes[trial] ?? null;
-      return { trial, isStuck: downtime === null, cx: x(downtime ?? DOWNTIME_MAX_MS), cy: y((rank + 1) / TRIALS) };
+  const pointsOf = (rule: TimerRule) =>
+    ranked(downtimes[rule]).map((trial, rank) => {
+      const downtime = downtimes[rule][trial] ?? null;
+      return {
+        rule,
+        trial,
+        isStuck: downtime === null,
+        cx: x(downtime ?? DOWNTIME_MAX_MS),
+        cy: y((rank + 1) / TRIALS),
+      };
     });
-  const curveOf = (series: Series): string => {
-    const steps = pointsOf(series).flatMap(({ isStuck, cx, cy }): [number, number][] => (isStuck ? [] : [[cx, cy]]));
+  const curveOf = (rule: TimerRule): string => {
+    const steps = pointsOf(rule).flatMap(({ isStuck, cx, cy }): [number, number][] => (isStuck ? [] : [[cx, cy]]));
     return line().curve(curveStepAfter)([[0, y(0)], ...steps, [x(DOWNTIME_MAX_MS), steps.at(-1)?.[1] ?? y(0)]]) ?? "";
   };
-  const summaryOf = ({ downtimes }: Series): string => {
-    const median = downtimes[medianTrial(downtimes)] ?? null;
-    if (downtimes.length < TRIALS) return messages.progress(downtimes.length, TRIALS);
+  const summaryOf = (rule: TimerRule): string => {
+    const results = downtimes[rule];
+    const median = results[medianTrial(results)] ?? null;
+    if (results.length < TRIALS) return messages.progress(results.length, TRIALS);
     return median === null ? "" : messages.median(formatMs(median));
   };
-  const points = pointsOf(current);
-  const rank = points.findIndex(({ trial }) => trial === selected);
+  const points = TIMER_RULES.flatMap(pointsOf);
+  const rank = points.findIndex(({ rule, trial }) => rule === selected.rule && trial === selected.trial);
   const selectNearest = ({ currentTarget, clientX, clientY }: MouseEvent): void => {
     const { left, top } = currentTarget.parentElement?.getBoundingClientRect() ?? { left: 0, top: 0 };
     const nearest = least(points, ({ cx, cy }) => Math.hypot(left + cx - clientX, top + cy - clientY));
-    if (nearest) onSelect(nearest.trial);
+    if (nearest) onSelect(nearest);
   };
   return (
-    <figure className={css["chart"]} data-runs={points.length}>
+    <figure className={css["chart"]} data-runs={downtimes.paper.length}>
       <figcaption>
         {messages.share(TRIALS)}
-        {[current, baseline].map((series, i) => (
-          <span key={i} data-series={i === 0 ? "current" : "baseline"} data-absent={series ? undefined : ""}>
-            <b>{series?.name}</b> {series && summaryOf(series)}
+        {TIMER_RULES.map((rule) => (
+          <span key={rule} data-series={rule}>
+            <b>{messages.rules[rule]}</b> {summaryOf(rule)}
           </span>
         ))}
       </figcaption>
@@ -83,14 +90,24 @@ export function DowntimeChart({ current, baseline, selected, selectedText, onSel
               {formatMs(tick)}
             </text>
           ))}
-          {baseline && <path data-series="baseline" d={curveOf(baseline)} />}
-          <path data-series="current" d={curveOf(current)} />
-          {points.map(({ trial, isStuck, cx, cy }, i) =>
+          {TIMER_RULES.map((rule) => (
+            <path key={rule} data-series={rule} d={curveOf(rule)} />
+          ))}
+          {points.map(({ rule, trial, isStuck, cx, cy }, i) =>
             i % DOT_EVERY === DOT_EVERY - 1 ? (
-              <circle key={trial} cx={cx} cy={cy} r="0.25em" data-stuck={isStuck ? "" : undefined} />
+              <circle
+                key={rule + trial}
+                data-series={rule}
+                cx={cx}
+                cy={cy}
+                r="0.25em"
+                data-stuck={isStuck ? "" : undefined}
+              />
             ) : null,
           )}
-          {points[rank] && <circle data-selected cx={points[rank].cx} cy={points[rank].cy} r="0.5em" />}
+          {points[rank] && (
+            <circle data-selected data-series={selected.rule} cx={points[rank].cx} cy={points[rank].cy} r="0.5em" />
+          )}
         </svg>
         {/* The range input below does the same for the keyboard. */}
         <div role="presentation" onClick={selectNearest} />
@@ -101,7 +118,7 @@ export function DowntimeChart({ current, baseline, selected, selectedText, onSel
           value={Math.max(0, rank)}
           aria-label={messages.trial}
           aria-valuetext={selectedText}
-          onChange={({ target }) => onSelect(points[target.valueAsNumber]?.trial ?? selected)}
+          onChange={({ target }) => onSelect(points[target.valueAsNumber] ?? selected)}
         />
       </div>
       <p>{messages.axis}</p>

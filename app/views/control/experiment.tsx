@@ -1,7 +1,14 @@
 /** The election experiment: the distribution of the time without a leader, beside the cluster of one of its runs. */
 import { useStore } from "zustand";
-import { present } from "../../../engine/index.ts";
-import { activeLeader, DOWNTIME_MAX_MS, isCampaigning, serversAt } from "../../../engine/replay.ts";
+import {
+  activeLeader,
+  DOWNTIME_MAX_MS,
+  FAILOVER_FSYNC,
+  FAILOVER_LATENCY,
+  isCampaigning,
+  NO_DOWNTIMES,
+  serversAt,
+} from "../../../engine/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { ControlPlayback } from "../../playback/replay/controls.ts";
 import { useReplayFrame, useReplayState } from "../../playback/replay/use.ts";
@@ -10,33 +17,31 @@ import { DowntimeChart, formatMs } from "./chart.tsx";
 import css from "./control.module.css";
 import { CONTROL_MESSAGES } from "./messages.ts";
 
-const NONE = [] as const;
+const inMs = (from: number, to: number): string => `${from / 1_000}–${to / 1_000}`;
+const LATENCY_MS = inMs(FAILOVER_LATENCY.latencyMin, FAILOVER_LATENCY.latencyMax);
+const FSYNC_MS = inMs(FAILOVER_FSYNC.fsyncMin, FAILOVER_FSYNC.fsyncMax);
 
 export function Experiment({ player }: { readonly player: ControlPlayback }) {
   const messages = useMessages(CONTROL_MESSAGES);
   const { first } = useReplayState(({ chapter }) => chapter);
-  const downtimes = useStore(player.slider, (slider) => slider.downtimes[first] ?? NONE);
-  const { values } = player.control;
-  const nameOf = (index: number): string =>
-    messages.range(present(values[0], "a value").value, present(values.at(index), "a value").value);
+  const downtimes = useStore(player.slider, (slider) => slider.downtimes[first] ?? NO_DOWNTIMES);
+  const rule = player.plot.spec.config.timerRule ?? "etcd";
   // A trial's seed is its number, counted from 1.
   const trial = player.plot.spec.seed - 1;
-  const downtime = downtimes[trial];
+  const downtime = downtimes[rule][trial];
   const result =
     downtime === undefined
       ? "…"
       : downtime === null
         ? messages.stuck(DOWNTIME_MAX_MS / 1_000)
         : messages.took(formatMs(downtime));
-  const baseline = { name: nameOf(-1), downtimes: player.control.downtimes?.baseline ?? NONE };
   return (
     <div className={css["experiment"]}>
       <DowntimeChart
-        current={{ name: nameOf(first), downtimes }}
-        baseline={first === values.length - 1 ? null : baseline}
-        selected={trial}
-        selectedText={result}
-        onSelect={(chosen) => void player.playTrial(chosen)}
+        downtimes={downtimes}
+        selected={{ rule, trial }}
+        selectedText={messages.rules[rule] + messages.colon + result}
+        onSelect={(chosen) => void player.playTrial(chosen.rule, chosen.trial)}
       />
       <section className={css["trial"]} aria-label={messages.trial}>
         <b>{result}</b>
@@ -45,6 +50,7 @@ export function Experiment({ player }: { readonly player: ControlPlayback }) {
         </div>
         <Term />
       </section>
+      <p>{messages.conditions(LATENCY_MS, FSYNC_MS)}</p>
     </div>
   );
 }

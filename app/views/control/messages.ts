@@ -4,7 +4,9 @@ export const CONTROL_MESSAGES = defineMessages({
   en: {
     share: (trials: number) => `Share of ${trials} crashes with a new leader by this time`,
     axis: "Time without a leader (ms, log scale)",
-    range: (from: number, to: number) => (from === to ? `${from} ms` : `${from} to ${to} ms`),
+    rules: { paper: "The paper’s timer rule", etcd: "etcd’s timer rule" },
+    conditions: (latency: string, fsync: string) =>
+      `A staged worst case: unequal logs, timers in step, no PreVote. Network ${latency} ms, fsync ${fsync} ms. Candidates fsync before they ask for votes, and these split more often than in the paper.`,
     median: (ms: string) => `median ${ms} ms`,
     progress: (done: number, trials: number) => `${done} of ${trials} so far`,
     trial: "Selected run",
@@ -18,7 +20,9 @@ export const CONTROL_MESSAGES = defineMessages({
   zh: {
     share: (trials) => `${trials} 次宕机中，此时已选出新领导者的比例`,
     axis: "没有领导者的时长（毫秒，对数刻度）",
-    range: (from, to) => (from === to ? `${from} 毫秒` : `${from} 到 ${to} 毫秒`),
+    rules: { paper: "论文的计时器规则", etcd: "etcd 的计时器规则" },
+    conditions: (latency, fsync) =>
+      `刻意安排的最坏情况：日志长短不一，计时器同时启动，没有 PreVote。网络 ${latency} 毫秒，fsync ${fsync} 毫秒。候选者先 fsync 再拉票，选票比论文中更常被瓜分。`,
     median: (ms) => `中位数 ${ms} 毫秒`,
     progress: (done, trials) => `已完成 ${done} / ${trials}`,
     trial: "选中的运行",

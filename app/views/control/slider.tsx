@@ -59,7 +59,10 @@ export function ControlSlider({ player, disabled = false }: Props) {
             onChange={({ target }) => void player.choose(target.valueAsNumber)}
           />
           {values.map(({ value, tick }, i) =>
-            last < TICKS_MAX || i === 0 || i === last || (i < last - 1 && i > 1 && i === zones.at(-1)?.first) ? (
+            last < TICKS_MAX ||
+            i === 0 ||
+            i === last ||
+            (i < last - 1 && i > 1 && zones.some((zone) => zone.first === i && zone.last > i)) ? (
               <small key={value} style={{ left: place(i) }} aria-hidden>
                 {last < TICKS_MAX && i < last ? value : tick}
               </small>

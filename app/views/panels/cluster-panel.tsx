@@ -20,6 +20,7 @@ import { Select } from "../../shared/ui/select.tsx";
 import { QUOTA_KB, quotaOf, quotaText } from "./etcd/quota.ts";
 import { MembersSection } from "./members-section.tsx";
 import css from "./panels.module.css";
+import { TimerRuleField } from "./timer-rule-field.tsx";
 
 const PROFILES: readonly TimingProfile[] = ["paper", "wide", "etcd"];
 const CLIENTS_MAX = 3;
@@ -147,6 +148,12 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         options={PROFILES.map((profile) => ({ value: profile, text: text(`cluster.timing.${profile}`) }))}
         what={describeTiming(language, timingOf(config))}
         onChange={(value) => set({ timing: PROFILES.find((profile) => profile === value) ?? config.timing })}
+      />
+      <TimerRuleField
+        value={config.timerRule}
+        onChange={(timerRule) =>
+          setConfig(({ timerRule: _, ...before }) => ({ ...before, ...(timerRule && { timerRule }) }))
+        }
       />
       {isEtcd ? (
         <EtcdRunFields

@@ -50,6 +50,6 @@ export async function sliderCrashes({ site, newPage }: BrowserFixture): Promise<
   const { page } = await newPage();
   await page.goto(`${site.address}?control=election-timeout`);
   await page.getByRole("figure").waitFor();
-  const [, ...times] = await sweep(page, [3, 4, 1, 0], ' [data-runs="200"]');
+  const [, ...times] = await sweep(page, [3, 5, 2, 1, 0], ' [data-runs="200"]');
   return { value: Math.max(...times), note: `the slowest range; ${spread(times)}` };
 }

@@ -4,7 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import type { SceneClaim } from "../claims.ts";
 import { type Fact, firstAt } from "../facts.ts";
 import type { Replay } from "../replay.ts";
-import type { ControlValue, Downtime, Localized, Plot, StoryScene, StoryScript } from "../story-data.ts";
+import type { ControlValue, Downtimes, Localized, Plot, StoryScene, StoryScript } from "../story-data.ts";
 
 export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<StoryScene, "show"> {
   readonly name: string;
@@ -20,7 +20,7 @@ export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<St
   /** The story time that a value stands for, in seconds, if the slider shares its scale with the lanes. */
   readonly timeOf?: (value: number) => number;
   /** For an experiment of many runs: their results at this value. The picture is then one of those runs. */
-  readonly measure?: (value: number) => readonly Downtime[];
+  readonly measure?: (value: number) => Downtimes;
   /** Set if timing matters. At a green value, this happens at no phase. At an amber one, it does at some. */
   readonly failure?: Fact;
   label(value: number): Localized;

@@ -1,6 +1,7 @@
 /** Sliders on Raft: crashed members against the quorum, and the range of the election timeout. */
 import { present } from "../../base/assert.ts";
 import { MS } from "../../base/units.ts";
+import type { TimerRule } from "../../raft/timer-rule.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { cluster, crash, N1, N2, N3, N4, N5, write } from "../../scenario/stories/story.ts";
 import { stepsOf } from "../cases.ts";
@@ -9,7 +10,7 @@ import { all, firstAt } from "../facts.ts";
 import { runFailover, TIMEOUT_MIN_MS } from "../failover.ts";
 import { DOWNTIME_MAX_MS, medianTrial, TRIALS } from "../failover-limits.ts";
 import { confirmed, copies, down, HAS_LEADER } from "../scripts/facts.ts";
-import type { Downtime } from "../story-data.ts";
+import type { Downtime, Downtimes } from "../story-data.ts";
 import { type Control, type ControlOutcome, range } from "./control.ts";
 
 export const CRASHES: Control = {
@@ -57,12 +58,12 @@ export const CRASHES: Control = {
   },
 };
 
-const measured = new Map<number, readonly Downtime[]>();
+const measured = new Map<number, Downtimes>();
 
-function downtimesAt(timeoutMaxMs: number): readonly Downtime[] {
-  const downtimes =
-    measured.get(timeoutMaxMs) ??
-    range(0, TRIALS - 1).map((trial) => runFailover(ALL_SYSTEMS, timeoutMaxMs, trial).downtime);
+function downtimesAt(timeoutMaxMs: number): Downtimes {
+  const under = (rule: TimerRule): Downtime[] =>
+    range(0, TRIALS - 1).map((trial) => runFailover(ALL_SYSTEMS, timeoutMaxMs, rule, trial).downtime);
+  const downtimes = measured.get(timeoutMaxMs) ?? { paper: under("paper"), etcd: under("etcd") };
   measured.set(timeoutMaxMs, downtimes);
   return downtimes;
 }
@@ -72,17 +73,17 @@ export const ELECTION_TIMEOUT: Control = {
   story: "split-vote",
   question: ["Why is the election timeout random?", "选举超时为什么是随机的？"],
   values: [150, 151, 155, 175, 200, 300],
-  initial: 155,
+  initial: 200,
   unit: "ms",
   speed: 0.1,
   show: "servers",
-  from: 0.24,
+  from: 0.25,
   measure: downtimesAt,
   label: (value) =>
     value === TIMEOUT_MIN_MS
       ? [`Election timeout: always ${value} ms`, `选举超时：固定为 ${value} 毫秒`]
       : [`Election timeout: ${TIMEOUT_MIN_MS} to ${value} ms`, `选举超时：${TIMEOUT_MIN_MS} 到 ${value} 毫秒`],
-  plot: (value) => runFailover(ALL_SYSTEMS, value, medianTrial(downtimesAt(value))).plot,
+  plot: (value) => runFailover(ALL_SYSTEMS, value, "paper", medianTrial(downtimesAt(value).paper)).plot,
   outcome(replay, value) {
     const crashed = present(firstAt(down(N1), replay, 0), "the crash");
     // The sentence is about all trials, so it claims of the one on screen only what each of them has.
@@ -94,35 +95,26 @@ export const ELECTION_TIMEOUT: Control = {
   },
 };
 
-function distributionOf(downtimes: readonly Downtime[]): Pick<ControlOutcome, "tone" | "verdict" | "text"> {
-  const elected = downtimes.filter((downtime) => downtime !== null);
-  const [stuck, limit] = [TRIALS - elected.length, DOWNTIME_MAX_MS / 1_000];
-  const median = downtimes[medianTrial(downtimes)] ?? null;
-  const ms = (time: number): string => time.toLocaleString("en");
-  if (median === null)
+function distributionOf({ paper, etcd }: Downtimes): Pick<ControlOutcome, "tone" | "verdict" | "text"> {
+  const stuck = (downtimes: readonly Downtime[]): number => downtimes.filter((one) => one === null).length;
+  const slowest = (downtimes: readonly Downtime[]): string =>
+    Math.max(...downtimes.filter((one) => one !== null)).toLocaleString("en");
+  const limit = DOWNTIME_MAX_MS / 1_000;
+  if (stuck(paper) + stuck(etcd) > 0)
     return {
       tone: "bad",
-      verdict: ["Mostly no leader", "多数选不出领导者"],
+      verdict: ["Votes keep splitting", "选票一再被瓜分"],
       text: [
-        `After ${stuck} of ${TRIALS} crashes, the members are still holding elections ${limit} s later.`,
-        `${TRIALS} 次宕机中，有 ${stuck} 次在 ${limit} 秒后仍在选举。`,
-      ],
-    };
-  if (stuck > 0)
-    return {
-      tone: "warn",
-      verdict: ["Some elections drag on", "部分选举久拖不决"],
-      text: [
-        `The median failover takes ${ms(median)} ms, but ${stuck} of ${TRIALS} ${stuck === 1 ? "takes" : "take"} more than ${limit} s.`,
-        `故障转移耗时的中位数为 ${ms(median)} 毫秒，但 ${TRIALS} 次中有 ${stuck} 次超过 ${limit} 秒。`,
+        `${stuck(paper)} of ${TRIALS} runs have no leader after ${limit} s with the paper’s rule, and ${stuck(etcd)} with etcd’s.`,
+        `按论文的规则，${TRIALS} 次中有 ${stuck(paper)} 次在 ${limit} 秒后仍没有领导者；按 etcd 的规则有 ${stuck(etcd)} 次。`,
       ],
     };
   return {
     tone: "good",
     verdict: ["Always a leader", "每次都选出领导者"],
     text: [
-      `The median of ${TRIALS} failovers takes ${ms(median)} ms, and the slowest ${ms(Math.max(...elected))} ms.`,
-      `${TRIALS} 次故障转移耗时的中位数为 ${ms(median)} 毫秒，最慢的一次为 ${ms(Math.max(...elected))} 毫秒。`,
+      `The slowest failover takes ${slowest(paper)} ms with the paper’s rule, and ${slowest(etcd)} ms with etcd’s.`,
+      `按论文的规则，最慢的一次故障转移耗时 ${slowest(paper)} 毫秒；按 etcd 的规则为 ${slowest(etcd)} 毫秒。`,
     ],
   };
 }

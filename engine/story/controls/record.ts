@@ -36,16 +36,16 @@ export function recordControl(control: Control, { script }: ScriptedStory, repla
     name,
     story,
     initial,
-    values: runs.map(({ value, label, tone }, i) => ({
+    values: runs.map(({ value, label, tone, verdict }, i) => ({
       value,
       label,
       tick: `${value} ${unit}`.trim(),
       tone,
       // A talk stops at both ends, at the initial value, and on each side of a change of outcome.
-      isStop: i === initial || runs[i - 1]?.tone !== tone || runs[i + 1]?.tone !== tone,
+      isStop: i === initial || [runs[i - 1], runs[i + 1]].some((other) => other?.verdict[0] !== verdict[0]),
     })),
     ...(timeOf && { extent: [timeOf(first), timeOf(last)] }),
-    ...(measure && { downtimes: { initial: measure(control.initial), baseline: measure(last) } }),
+    ...(measure && { downtimes: measure(control.initial) }),
   };
   const shipped = present(runs[initial], "the initial value among the values");
   return {

@@ -32,10 +32,11 @@ export function startSettings({ preVote, checkQuorum }: ClusterConfig): RaftSett
 }
 
 export function replicaConfig(config: ClusterConfig): ReplicaConfig {
-  const { snapshotEntries = SNAPSHOT_ENTRIES } = config;
+  const { snapshotEntries = SNAPSHOT_ENTRIES, timerRule } = config;
   return {
     voters: memberIds(config).map((id) => id as string as NodeId),
     ...timingOf(config),
+    ...(timerRule && { timerRule }),
     snapshotEntries,
     catchUpEntries: Math.floor(snapshotEntries / 2),
   };

@@ -1,6 +1,7 @@
 /** The configuration that a run passes to a system, and the metadata that a system declares. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { InvariantName } from "../../check/violation.ts";
+import type { TimerRule } from "../../raft/timer-rule.ts";
 import type { DiskQuality, LinkQuality, ProcessId } from "../../sim/command.ts";
 import type { OptionSpecs, OptionValues } from "./options.ts";
 
@@ -33,6 +34,8 @@ export interface ClusterConfig {
   readonly timing: TimingProfile;
   /** Replaces parts of the profile, in its ticks. */
   readonly customTiming?: Pick<Timing, "electionSpreadTicks" | "heartbeatTicks">;
+  /** Default: etcd's. */
+  readonly timerRule?: TimerRule;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
   readonly network: LinkQuality;

@@ -24,8 +24,11 @@ export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
         ? defaultLines(strings, program, replay, at)
         : scriptedLines(strings, own, program, at);
   const frozen = spansAt(replay.account, at, "paused").find(({ process }) => process === program.id);
+  // The current microsecond counts, so that the last frame of a pause shows its whole length.
   const shown =
-    frozen === undefined ? lines : withPauseLine(lines, strings.frozenHere(Math.floor((at - frozen.from) / SECOND)));
+    frozen === undefined
+      ? lines
+      : withPauseLine(lines, strings.frozenHere(Math.floor((at + 1 - frozen.from) / SECOND)));
   return (
     <ol className={css["lines"]} data-own={own === undefined ? undefined : ""}>
       {shown.map(({ mark, text }) => (
