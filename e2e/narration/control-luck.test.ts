@@ -1,6 +1,7 @@
 /** A slider's colours are earned: with other timing, no green value fails, and every amber one does. */
 import { expect, it } from "vitest";
 import { MS, present } from "../../engine/index.ts";
+import { at } from "../../engine/labs/stories/parts.ts";
 import type { Plot } from "../../engine/replay.ts";
 import type { Control } from "../../engine/story/controls/control.ts";
 import { CONTROLS } from "../../engine/story/controls/index.ts";
@@ -14,8 +15,8 @@ const SEEDS = [7, 1, 2, 3, 10];
 
 function withJitter(plot: Plot, seed: number): Plot {
   const { config } = plot.spec;
-  const network = { ...config.network, latencyMin: 1 * MS, latencyMax: 9 * MS };
-  return { ...plot, spec: { seed, config: { ...config, network } } };
+  const quality = { ...config.network, latencyMin: 1 * MS, latencyMax: 9 * MS };
+  return { ...plot, spec: { seed, config }, steps: [at(0, { type: "network", quality }), ...plot.steps] };
 }
 
 function canFail({ plot, failure }: Control, value: number, phases: number[], seeds: number[]): boolean {

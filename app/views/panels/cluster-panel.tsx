@@ -149,12 +149,14 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         what={describeTiming(language, timingOf(config))}
         onChange={(value) => set({ timing: PROFILES.find((profile) => profile === value) ?? config.timing })}
       />
-      <TimerRuleField
-        value={config.timerRule}
-        onChange={(timerRule) =>
-          setConfig(({ timerRule: _, ...before }) => ({ ...before, ...(timerRule && { timerRule }) }))
-        }
-      />
+      {config.lab === undefined ? (
+        <TimerRuleField
+          value={config.timerRule}
+          onChange={(timerRule) =>
+            setConfig(({ timerRule: _, ...before }) => ({ ...before, ...(timerRule && { timerRule }) }))
+          }
+        />
+      ) : null}
       {isEtcd ? (
         <EtcdRunFields
           release={config.etcd?.release}
