@@ -11,17 +11,21 @@ import { replayOf } from "../../scripts/test/replays.ts";
 const PHASES = [0.9999, 0.55];
 /** The green values next to another colour have the least margin, and get the same search as the amber ones. */
 const FINE_PHASES = [...PHASES, 0.1, 0.8];
-const SEEDS = [7, 1, 2, 3, 10];
+/** The first two have slow elections, without a split vote. */
+const SEEDS = [7, 32, 1];
 
-function withJitter(plot: Plot, seed: number): Plot {
+/** The network slows down with the last step, so that a margin of zero is not enough. */
+function withSlowdown(plot: Plot, seed: number): Plot {
   const { config } = plot.spec;
-  const quality = { ...config.network, latencyMin: 1 * MS, latencyMax: 9 * MS };
-  return { ...plot, spec: { seed, config }, steps: [at(0, { type: "network", quality }), ...plot.steps] };
+  const quality = { ...config.network, latencyMin: 15 * MS, latencyMax: 25 * MS };
+  const when = plot.steps.at(-1)?.when;
+  const from = when && "at" in when ? when.at - 0.001 : 0;
+  return { ...plot, spec: { seed, config }, steps: [...plot.steps, at(from, { type: "network", quality })] };
 }
 
 function canFail({ plot, failure }: Control, value: number, phases: number[], seeds: number[]): boolean {
   const fails = (run: Plot): boolean => firstAt(present(failure, "a failure"), replayOf(run), 0) !== null;
-  return phases.some((phase) => seeds.some((seed) => fails(withJitter(plot(value, phase), seed))));
+  return phases.some((phase) => seeds.some((seed) => fails(withSlowdown(plot(value, phase), seed))));
 }
 
 it.each(CONTROLS.filter(({ failure }) => failure))("$name: green is safe, and amber is luck", (control) => {

@@ -10,10 +10,10 @@ import { type Control, LUCKY, range, timeOf } from "./control.ts";
 
 /** As in etcd's Go client, which also gives a lease up when no renewal is answered within its TTL. */
 const RENEWALS_PER_TTL = 3;
-/** In seconds: up to 2 until a follower times out, and up to 1 until a waiting renewal looks for the leader again. */
-const FAILOVER_MAX = 3;
-/** Two thirds of the TTL are left when a renewal is due, and they must outlast the failover. */
-const SAFE_TTL = Math.ceil(FAILOVER_MAX / (1 - 1 / RENEWALS_PER_TTL));
+/** In seconds, unless the vote splits: twice the election timeout. */
+const FAILOVER_MAX = 2;
+/** The crash can cost one renewal. The next is the last before the deadline, so it must find a leader. */
+const SAFE_TTL = FAILOVER_MAX * RENEWALS_PER_TTL;
 /** With this seed, the election takes about 1.6 s. */
 const SEED = 7;
 const GAVE_UP: Fact = all(wrote(A), not(believes(A)));
@@ -28,7 +28,7 @@ export const SHORTEST_LEASE: Control = {
   speed: 1,
   show: "lock",
   failure: GAVE_UP,
-  label: (value) => [`A asks for ${value} s, then the leader crashes`, `A 申请 ${value} 秒的租约，随后领导者宕机`],
+  label: (value) => [`A asks for a lease of ${value} s`, `A 申请 ${value} 秒的租约`],
   plot(value, phase = 0.9) {
     const interval = value / RENEWALS_PER_TTL;
     const renewal = { beatFirst: seconds(interval), beatEvery: seconds(interval), ownDeadline: true };
@@ -59,8 +59,8 @@ export const SHORTEST_LEASE: Control = {
         tone: "bad",
         verdict: ["A gives up", "A 放弃了锁"],
         text: [
-          `etcd keeps the ${granted} s lease, but answers no renewal in time, so A must stop. Ask for ${SAFE_TTL} s or more.`,
-          `etcd 保留了 ${granted} 秒的租约，却没能及时答复续约，A 只好停下。应至少申请 ${SAFE_TTL} 秒。`,
+          `The leader crashes. The lease survives, but no renewal is answered in time. Ask for ${SAFE_TTL} s or more.`,
+          `领导者宕机了。租约还在，但续约都没有及时得到答复。应至少申请 ${SAFE_TTL} 秒。`,
         ],
         claims: [...claims, all(GAVE_UP, holds(A))],
         at: gaveUp,
@@ -71,8 +71,8 @@ export const SHORTEST_LEASE: Control = {
         ...kept,
         ...LUCKY,
         text: [
-          `This renewal is in time. An election can hold one up for ${FAILOVER_MAX} s, so ask for ${SAFE_TTL} s or more.`,
-          `这次续约赶上了。但选举可能让续约耽搁 ${FAILOVER_MAX} 秒，所以应至少申请 ${SAFE_TTL} 秒。`,
+          `A renews in time, but an election of ${FAILOVER_MAX} s can cost it two renewals in a row. Ask for ${SAFE_TTL} s or more.`,
+          `这次续约赶上了。但 ${FAILOVER_MAX} 秒的选举可能让续约连续失败两次。应至少申请 ${SAFE_TTL} 秒。`,
         ],
       };
     return {
@@ -80,8 +80,8 @@ export const SHORTEST_LEASE: Control = {
       tone: "good",
       verdict: ["A carries on", "A 继续工作"],
       text: [
-        `A renews after a third of its ${granted} s lease. The rest outlasts an election, unless the vote splits.`,
-        `${granted} 秒的租约过去三分之一时 A 就续约。只要选票不被瓜分，余下的时间足够完成选举。`,
+        `A renews three times per ${granted} s. A leader change costs it at most one renewal, unless the vote splits.`,
+        `A 每 ${granted} 秒续约三次。只要选票不被瓜分，更换领导者最多让一次续约失败。`,
       ],
     };
   },
