@@ -3,7 +3,7 @@ import { least } from "d3-array";
 import { scaleLinear, scaleLog } from "d3-scale";
 import { curveStepAfter, line } from "d3-shape";
 import type { MouseEvent } from "react";
-import { TIMER_RULES, type TimerRule } from "../../../engine/index.ts";
+import type { TimerRule } from "../../../engine/index.ts";
 import { type Downtimes, DOWNTIME_MAX_MS, medianTrial, ranked, TRIALS } from "../../../engine/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
@@ -22,6 +22,7 @@ interface Props {
   readonly onSelect: (trial: Trial) => void;
 }
 
+const CURVES: readonly TimerRule[] = ["paper", "etcd"];
 const TICKS = [100, 300, 1_000, DOWNTIME_MAX_MS];
 const SHARES = [0, 0.5, 1];
 /** No election ends sooner than half the shortest timeout after the crash. */
@@ -58,7 +59,7 @@ export function DowntimeChart({ downtimes, selected, selectedText, onSelect }: P
     if (results.length < TRIALS) return messages.progress(results.length, TRIALS);
     return median === null ? "" : messages.median(formatMs(median));
   };
-  const points = TIMER_RULES.flatMap(pointsOf);
+  const points = CURVES.flatMap(pointsOf);
   const rank = points.findIndex(({ rule, trial }) => rule === selected.rule && trial === selected.trial);
   const selectNearest = ({ currentTarget, clientX, clientY }: MouseEvent): void => {
     const { left, top } = currentTarget.parentElement?.getBoundingClientRect() ?? { left: 0, top: 0 };
@@ -69,7 +70,7 @@ export function DowntimeChart({ downtimes, selected, selectedText, onSelect }: P
     <figure className={css["chart"]} data-runs={downtimes.paper.length}>
       <figcaption>
         {messages.share(TRIALS)}
-        {TIMER_RULES.map((rule) => (
+        {CURVES.map((rule) => (
           <span key={rule} data-series={rule}>
             <b>{messages.rules[rule]}</b> {summaryOf(rule)}
           </span>
@@ -90,7 +91,7 @@ export function DowntimeChart({ downtimes, selected, selectedText, onSelect }: P
               {formatMs(tick)}
             </text>
           ))}
-          {TIMER_RULES.map((rule) => (
+          {CURVES.map((rule) => (
             <path key={rule} data-series={rule} d={curveOf(rule)} />
           ))}
           {points.map(({ rule, trial, isStuck, cx, cy }, i) =>
