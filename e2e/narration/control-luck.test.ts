@@ -23,9 +23,9 @@ function withSlowdown(plot: Plot, seed: number): Plot {
   return { ...plot, spec: { seed, config }, steps: [...plot.steps, at(from, { type: "network", quality })] };
 }
 
-function canFail({ plot, failure }: Control, value: number, phases: number[], seeds: number[]): boolean {
-  const fails = (run: Plot): boolean => firstAt(present(failure, "a failure"), replayOf(run), 0) !== null;
-  return phases.some((phase) => seeds.some((seed) => fails(withSlowdown(plot(value, phase), seed))));
+function canFail(control: Control, value: number, phases: number[], seeds: number[]): boolean {
+  const fails = (run: Plot): boolean => firstAt(present(control.failure, "a failure"), replayOf(run), 0) !== null;
+  return phases.some((phase) => seeds.some((seed) => fails(withSlowdown(control.plot(value, phase), seed))));
 }
 
 it.each(CONTROLS.filter(({ failure }) => failure))("$name: green is safe, and amber is luck", (control) => {

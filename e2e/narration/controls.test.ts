@@ -172,9 +172,8 @@ describe("the election experiment", () => {
       const downtimes = () => player.slider.getState().downtimes[index] ?? NO_DOWNTIMES;
       await expect.poll(() => downtimes().paper.length, { timeout: 30_000 }).toBe(200);
       for (const rule of TIMER_RULES) {
-        const elected = downtimes()
-          [rule].filter((ms) => ms !== null)
-          .sort((a, b) => a - b);
+        const results = downtimes()[rule];
+        const elected = results.filter((ms) => ms !== null).sort((a, b) => a - b);
         const [stuck, median, slowest] = [200 - elected.length, elected[99], elected.at(-1)].map((n) =>
           n?.toLocaleString("en"),
         );

@@ -87,6 +87,11 @@ function LiveSettings() {
   );
 }
 
+function without(config: RunConfig, field: "initialLogs" | "timerRule"): RunConfig {
+  const { [field]: _omitted, ...others } = config;
+  return others;
+}
+
 function withQuota(config: RunConfig, typed: string): RunConfig {
   const { quotaBytes, ...others } = config.etcd ?? {};
   return typed === quotaText(quotaBytes) ? config : { ...config, etcd: { ...others, ...quotaOf(typed) } };
@@ -130,7 +135,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           step={1}
           valueText={String(config.members)}
           // Initial logs fit only the number of members that they were written for.
-          onChange={(members) => setConfig(({ initialLogs: _, ...before }) => ({ ...before, members }))}
+          onChange={(members) => setConfig((before) => ({ ...without(before, "initialLogs"), members }))}
         />
         <Range
           label={text("cluster.clients")}
@@ -153,7 +158,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         <TimerRuleField
           value={config.timerRule}
           onChange={(timerRule) =>
-            setConfig(({ timerRule: _, ...before }) => ({ ...before, ...(timerRule && { timerRule }) }))
+            setConfig((before) => ({ ...without(before, "timerRule"), ...(timerRule && { timerRule }) }))
           }
         />
       ) : null}
