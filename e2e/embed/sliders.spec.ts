@@ -7,6 +7,7 @@ import { type FrameLocator, type Locator, mergeTests, type Page } from "@playwri
 import { present } from "../../engine/index.ts";
 import { chooseInMenu } from "../header.ts";
 import { test as withPackage } from "../installed.ts";
+import { openPanel } from "../cluster.ts";
 import { eventsOf, expect, test as withHosts } from "./host.ts";
 import { serveMkDocs } from "./mkdocs.ts";
 
@@ -134,4 +135,17 @@ test.describe("by touch", () => {
     await pause(frame).tap({ position: { x: 40, y: 22 } });
     await expect(sentence(frame)).toHaveText(/^Nothing is lost/);
   });
+});
+
+test("the sandbox starts a run with the paper's timer rule", async ({ page }) => {
+  await page.goto("/?sandbox=raft");
+  const panel = await openPanel(page, "Cluster");
+  const rule = panel.getByLabel("Election timer rule");
+  const start = panel.locator("button[type=submit]").last();
+  const unchanged = await start.innerText();
+  await rule.selectOption("paper");
+  await expect(start).not.toHaveText(unchanged);
+  await start.click();
+  await expect(start).toHaveText(unchanged);
+  await expect(rule).toHaveValue("paper");
 });
