@@ -22,7 +22,7 @@ const SLOW = [
   "app/shared/challenge/{break,fix}.test.ts",
   "app/views/{debugger/pseudo-code,panels/scenes/describe,store/store,wording}.test.ts",
   "e2e/compat/{solutions,stored-programs}.test.ts",
-  "e2e/narration/{contract,controls}.test.ts",
+  "e2e/narration/{contract,control-luck,controls}.test.ts",
   "engine/gateway/{client-faults,gateway}.test.ts",
   "engine/guest/{mistakes,modules,turns,ioredis,limits,long-ttl,node,pg,redis-clients,replays}.test.ts",
   "engine/harness/golden/older-engines.test.ts",

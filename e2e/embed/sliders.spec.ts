@@ -7,6 +7,7 @@ import { type FrameLocator, type Locator, mergeTests, type Page } from "@playwri
 import { present } from "../../engine/index.ts";
 import { chooseInMenu } from "../header.ts";
 import { test as withPackage } from "../installed.ts";
+import { openPanel } from "../cluster.ts";
 import { eventsOf, expect, test as withHosts } from "./host.ts";
 import { serveMkDocs } from "./mkdocs.ts";
 
@@ -35,13 +36,15 @@ test("a story leads to its slider, whose picture and sentence follow the keyboar
 test("the experiment measures 200 crashes, and a point opens its run", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/?control=election-timeout");
-  await page.getByRole("slider", { name: /^Election timeout/ }).fill("4");
-  await expect(page.getByRole("figure")).toContainText("150 to 200 ms median 307 ms");
+  await page.getByRole("slider", { name: /^Election timeout/ }).fill("5");
+  await expect(page.getByRole("figure")).toContainText(
+    /paper’s timer rule median 202 ms.*etcd’s timer rule median 346 ms/,
+  );
   const plot = await boxOf(page.getByRole("figure").locator("svg"));
   await page.mouse.click(plot.x + plot.width, plot.y);
-  await expect(page.getByRole("region", { name: "Selected run" })).toContainText(/^2,130 ms without a leader.*leads$/);
+  await expect(page.getByRole("region", { name: "Selected run" })).toContainText(/^1,998 ms without a leader.*leads$/);
   await page.getByRole("slider", { name: "Selected run" }).press("Home");
-  await expect(page.getByRole("region", { name: "Selected run" })).toContainText(/^103 ms.*Term 2: n\d leads$/);
+  await expect(page.getByRole("region", { name: "Selected run" })).toContainText(/^106 ms.*Term 2: n\d leads$/);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
@@ -111,9 +114,9 @@ test("an exported slider works offline, and as a talk under a clicker", async ({
   await page.getByRole("link", { name: "Present" }).click();
   await expect(page.getByText("A is paused for 1 s")).toBeVisible();
   await page.keyboard.press("PageDown");
-  await expect(page.getByText("A is paused for 14 s")).toBeVisible();
+  await expect(page.getByText("A is paused for 9 s")).toBeVisible();
   await pause(page).press("ArrowRight");
-  await expect(sentence(page)).toHaveText(/^A near miss/);
+  await expect(sentence(page)).toHaveText(/^Only by luck/);
 });
 
 test.describe("by touch", () => {
@@ -132,4 +135,17 @@ test.describe("by touch", () => {
     await pause(frame).tap({ position: { x: 40, y: 22 } });
     await expect(sentence(frame)).toHaveText(/^Nothing is lost/);
   });
+});
+
+test("the sandbox starts a run with the paper's timer rule", async ({ page }) => {
+  await page.goto("/?sandbox=raft");
+  const panel = await openPanel(page, "Cluster");
+  const rule = panel.getByLabel("Election timer rule");
+  const start = panel.locator("button[type=submit]").last();
+  const unchanged = await start.innerText();
+  await rule.selectOption("paper");
+  await expect(start).not.toHaveText(unchanged);
+  await start.click();
+  await expect(start).toHaveText(unchanged);
+  await expect(rule).toHaveValue("paper");
 });

@@ -20,6 +20,7 @@ import { Select } from "../../shared/ui/select.tsx";
 import { QUOTA_KB, quotaOf, quotaText } from "./etcd/quota.ts";
 import { MembersSection } from "./members-section.tsx";
 import css from "./panels.module.css";
+import { TimerRuleField } from "./timer-rule-field.tsx";
 
 const PROFILES: readonly TimingProfile[] = ["paper", "wide", "etcd"];
 const CLIENTS_MAX = 3;
@@ -86,6 +87,11 @@ function LiveSettings() {
   );
 }
 
+function without(config: RunConfig, field: "initialLogs" | "timerRule"): RunConfig {
+  const { [field]: _omitted, ...others } = config;
+  return others;
+}
+
 function withQuota(config: RunConfig, typed: string): RunConfig {
   const { quotaBytes, ...others } = config.etcd ?? {};
   return typed === quotaText(quotaBytes) ? config : { ...config, etcd: { ...others, ...quotaOf(typed) } };
@@ -129,7 +135,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           step={1}
           valueText={String(config.members)}
           // Initial logs fit only the number of members that they were written for.
-          onChange={(members) => setConfig(({ initialLogs: _, ...before }) => ({ ...before, members }))}
+          onChange={(members) => setConfig((before) => ({ ...without(before, "initialLogs"), members }))}
         />
         <Range
           label={text("cluster.clients")}
@@ -148,6 +154,14 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         what={describeTiming(language, timingOf(config))}
         onChange={(value) => set({ timing: PROFILES.find((profile) => profile === value) ?? config.timing })}
       />
+      {config.lab === undefined ? (
+        <TimerRuleField
+          value={config.timerRule}
+          onChange={(timerRule) =>
+            setConfig((before) => ({ ...without(before, "timerRule"), ...(timerRule && { timerRule }) }))
+          }
+        />
+      ) : null}
       {isEtcd ? (
         <EtcdRunFields
           release={config.etcd?.release}
