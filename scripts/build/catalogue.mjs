@@ -1,11 +1,11 @@
-/** `stories/`, `story/ID/`, `compare/` and `404.html`, which `app/pages/catalog` renders from the stories' outcomes. */
+/** Learn and the pages of stories, questions, cases and comparisons, which `app/pages/catalog` renders. */
 import { join } from "node:path";
 import { readText, write } from "../lib/files.mjs";
 import { bundleScript, importSource } from "../vite/bundle.mjs";
 import { sourceHash } from "../vite/policy.mjs";
 import { fitForHosts } from "./hosting.mjs";
 import { inlineIcon } from "./icon.mjs";
-import { readOutcomes } from "./stories.mjs";
+import { readOutcomes, readReplays } from "./stories.mjs";
 
 /** @param {string} index */
 export async function pageShell(index) {
@@ -23,7 +23,11 @@ export async function buildCatalogue({ files, folderOf }, { url, devIndex, stori
   const index = devIndex ?? readText(folderOf("app"), "template.html");
   const searchScript = await bundleScript("app/pages/catalog/browser/start-search.ts");
   const site = { ...(await pageShell(index)), searchScript, url };
-  const pages = [...(stories === undefined ? pagesOf : storyPagesOf)(readOutcomes(folderOf("outcomes")), site)];
+  const outcomes = readOutcomes(folderOf("outcomes"));
+  const sliders = readReplays(folderOf("replays"))
+    .filter(({ story }) => story.script.control !== undefined)
+    .map(({ story, replay }) => ({ script: story.script, replay }));
+  const pages = [...(stories === undefined ? pagesOf(outcomes, sliders, site) : storyPagesOf(outcomes, site))];
   for (const [path, text] of pages)
     if (!path.endsWith(".png")) write(join(files, path), devIndex === undefined ? fitForHosts(path, text) : text);
   const previews = pages.filter(([path]) => path.endsWith(".png"));

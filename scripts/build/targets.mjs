@@ -68,9 +68,9 @@ export function targetsFor({ releases = [], url, devIndex, stories }) {
     catalogue: {
       title: "catalogue pages and posters",
       sources: [...APP, "scripts/picture"],
-      needs: devIndex === undefined ? ["app", "outcomes"] : ["outcomes"],
+      needs: devIndex === undefined ? ["app", "replays", "outcomes"] : ["replays", "outcomes"],
       settings: [url, devIndex, stories],
-      serves: /^\/(?:story|stories|compare|404\.html)(?:\/|$)/,
+      serves: /^\/(?:story|stories|question|cases|compare|404\.html)(?:\/|$)/,
       build: async (job) => (await import("./catalogue.mjs")).buildCatalogue(job, { url, devIndex, stories }),
     },
     manual: {

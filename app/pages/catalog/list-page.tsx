@@ -1,21 +1,38 @@
 /** Learn, at `stories/`. `browser/results.ts` fills the search results with copies of its rows. */
 import { STACK_PATH } from "../../shared/url/site.ts";
 import { SECOND } from "../../../engine/index.ts";
-import { type CaseOutcome, courseOf, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
-import { axisFor } from "./axis.ts";
+import { courseOf, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
+import { CaseLinks } from "./cases-page.tsx";
 import { compareEntries } from "./compare/compare-pages.tsx";
 import { challengeEntries, ContinueButton, Course } from "./course.tsx";
 import { DOORS, doorEntries } from "./doors/door-pages.tsx";
-import { headingOf, isCase, isStory, toneOf } from "./entry.ts";
+import { headingOf, isCase, isStory } from "./entry.ts";
 import { Bilingual, CHINESE, ENGLISH } from "./messages.tsx";
+import { paperEntries } from "./paper-names.ts";
+import { questionEntries, Questions } from "./questions.tsx";
 import { pageOf, PageRow, Row } from "./rows.tsx";
+import { type Slider, sliderEntries, Sliders } from "./sliders.tsx";
 import { Axis, Legend } from "./thumbnail.tsx";
 
 /** Offered for a query that resembles nothing. */
 const STARTING_POINTS = ["first-election", "one-put", "pause-open-write"];
 
-export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[] }) {
+export function ListPage({
+  outcomes,
+  sliders,
+}: {
+  readonly outcomes: readonly RunOutcome[];
+  readonly sliders: readonly Slider[];
+}) {
   const [stories, cases] = [inCourseOrder(outcomes.filter(isStory)), outcomes.filter(isCase)];
+  const pages = [
+    ...doorEntries(),
+    ...compareEntries(outcomes),
+    ...challengeEntries(courseOf(stories)),
+    ...questionEntries(),
+    ...sliderEntries(sliders),
+    ...paperEntries(),
+  ];
   return (
     <main className="list">
       <h1>
@@ -70,27 +87,16 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
         {stories.map((story) => (
           <Row key={story.id} outcome={story} axis={story.endsAt} />
         ))}
-        {[...doorEntries(), ...compareEntries(outcomes), ...challengeEntries(courseOf(stories))].map((page) => (
+        {pages.map((page) => (
           <PageRow key={page.id} page={page} />
         ))}
       </ul>
       <template>
         <PageRow page={{ id: "", path: "docs/", kind: "manual", title: () => "", about: () => "" }} />
       </template>
-      <section className="cases">
-        <h2>
-          <Bilingual render={(strings) => strings.cases(cases.length)} />
-          <small>
-            <Bilingual render={({ casesAbout }) => casesAbout} />
-            <a href="../compare/">
-              <Bilingual render={({ sandbox }) => sandbox.text("lab.compare.all")} />
-            </a>
-          </small>
-        </h2>
-        {[...new Set(cases.map(groupOf))].map((name) => (
-          <Group key={name} name={name} cases={cases.filter((one) => groupOf(one) === name)} />
-        ))}
-      </section>
+      <Questions />
+      <Sliders sliders={sliders} />
+      <CaseLinks cases={cases} />
       <p>
         <a href="../LICENSES.txt">
           <Bilingual render={({ view }) => view.licences} />
@@ -99,8 +105,6 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
     </main>
   );
 }
-
-export const groupOf = ({ program, subject }: RunOutcome): string => program?.lock ?? subject;
 
 function Search() {
   return (
@@ -147,39 +151,5 @@ function ResultCount({ stories, cases }: { readonly stories: number; readonly ca
         ))}
       </fieldset>
     </div>
-  );
-}
-
-function Group({ name, cases }: { readonly name: string; readonly cases: readonly CaseOutcome[] }) {
-  const axis = axisFor(cases.map(({ endsAt }) => endsAt));
-  const key = `lab.system.${name}`;
-  return (
-    <details id={name}>
-      <summary>
-        <b>
-          <Bilingual render={({ sandbox, rules }) => (name === "raft" ? rules : (sandbox.find(key) ?? name))} />
-        </b>
-        <span className="text">
-          <Bilingual
-            render={({ sandbox, rulesAbout }) => (name === "raft" ? rulesAbout : sandbox.find(`${key}.about`))}
-          />
-        </span>
-        {(["wrong", "well"] as const).map((tone) => (
-          <span key={tone} className="ending" data-tone={tone}>
-            {cases.filter(({ ending }) => toneOf(ending) === tone).length}{" "}
-            <small>
-              <Bilingual render={({ tones }) => tones[tone]} />
-            </small>
-          </span>
-        ))}
-      </summary>
-      <Legend of={cases} />
-      <Axis axis={axis} />
-      <ul>
-        {cases.map((one) => (
-          <Row key={one.id} outcome={one} axis={axis} />
-        ))}
-      </ul>
-    </details>
   );
 }

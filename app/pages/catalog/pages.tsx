@@ -1,17 +1,24 @@
 /** The catalogue's files, for `scripts/build/catalogue.mjs`. Only `browser/` of this folder runs in a browser. */
+import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
 import type { RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
+import { type Question, QUESTIONS } from "../../../engine/questions.ts";
 import { storyPath } from "../../shared/url/site.ts";
+import { indexFile } from "./browser/index-files.ts";
+import { casesPage } from "./cases-page.tsx";
 import { comparePages } from "./compare/compare-pages.tsx";
 import { doorPages } from "./doors/door-pages.tsx";
-import { isStory } from "./entry.ts";
+import { isCase, isStory } from "./entry.ts";
 import { ListPage } from "./list-page.tsx";
 import { type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
 import { postersOf, previewsOf } from "./posters.ts";
+import { QuestionPage, questionPath } from "./questions.tsx";
+import { Row } from "./rows.tsx";
+import type { Slider } from "./sliders.tsx";
 import { type Assets, assetFiles, body, type PageShell, staticPage } from "./static-page.tsx";
 import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
-import { defaultImageTags, metas, tags, tagsOf } from "./tags.tsx";
+import { defaultImageTags, metas, questionTags, tags, tagsOf } from "./tags.tsx";
 
 export interface SiteInput extends PageShell {
   /** Only the list has it. */
@@ -22,8 +29,14 @@ export interface SiteInput extends PageShell {
 
 const ASSETS: Assets = { style, path: "stories/plain" };
 
-export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): ReadonlyMap<string, string> {
-  const list = body(<ListPage outcomes={outcomes} />, "../", "learn");
+export function pagesOf(
+  outcomes: readonly RunOutcome[],
+  sliders: readonly Slider[],
+  site: SiteInput,
+): ReadonlyMap<string, string> {
+  const cases = outcomes.filter(isCase);
+  const caseRows = cases.map((one) => <Row key={one.id} outcome={one} axis={one.endsAt} />);
+  const list = body(<ListPage outcomes={outcomes} sliders={sliders} />, "../", "learn");
   const preview = site.url === undefined ? {} : defaultImageTags(site.url);
   return new Map([
     [
@@ -44,18 +57,20 @@ export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): Reado
         ),
       }),
     ],
+    indexFile("cases", renderToStaticMarkup(caseRows)),
     ...assetFiles(site, ASSETS),
-    ...[...comparePages(outcomes), ...doorPages(outcomes)].map(
+    ...[...comparePages(outcomes), ...doorPages(outcomes), casesPage(cases)].map(
       ({ path, root, title, description, main }): [string, string] => [
         `${path}index.html`,
         staticPage(site, ASSETS, {
           tags: tags(title, description, ENGLISH, preview),
-          content: body(main, root, path.startsWith("/stories/") ? "learn" : undefined),
+          content: body(main, root, path.startsWith("/compare/") ? undefined : "learn"),
           root,
         }),
       ],
     ),
     ...storyPagesOf(outcomes, site),
+    ...QUESTIONS.flatMap((question) => [ENGLISH, CHINESE].map((strings) => questionPageOf(site, question, strings))),
     ...homeOf(site),
   ]);
 }
@@ -78,10 +93,22 @@ function pageOf(site: SiteInput, outcome: RunOutcome, strings: CatalogStrings): 
   const page = isStory(outcome)
     ? storyPage(site, outcome, named)
     : staticPage(site, ASSETS, { tags: named, content: body(<CasePage outcome={outcome} />, UP), root: UP });
-  return [
-    `/${storyPath(outcome.id, strings.sandbox.lang).replace(/\/$/, "/index.html")}`,
-    page.replace('lang="en"', `lang="${strings.sandbox.lang}"`),
-  ];
+  return fileOf(storyPath(outcome.id, strings.sandbox.lang), page, strings);
+}
+
+function questionPageOf(site: SiteInput, question: Question, strings: CatalogStrings): [string, string] {
+  const path = questionPath(question) + (strings === CHINESE ? "zh.html" : "");
+  const page = staticPage(site, ASSETS, {
+    tags: questionTags(question, path, strings, site.url),
+    content: body(<QuestionPage question={question} />, UP, "learn"),
+    root: UP,
+    usesSite: true,
+  });
+  return fileOf(path, page, strings);
+}
+
+function fileOf(path: string, page: string, { sandbox }: CatalogStrings): [string, string] {
+  return [`/${path.replace(/\/$/, "/index.html")}`, page.replace('lang="en"', `lang="${sandbox.lang}"`)];
 }
 
 /** The home page has no `og:url`, which would strip the fragment from links to runs. */

@@ -25,7 +25,7 @@ export function postersOf(outcome: RunOutcome): SvgFile[] {
   );
 }
 
-export const previewPath = ({ id }: RunOutcome, { sandbox }: CatalogStrings): string =>
+export const previewPath = ({ id }: Pick<RunOutcome, "id">, { sandbox }: CatalogStrings): string =>
   `story/${id}/preview.${sandbox.lang}.png`;
 
 /** The build converts these to PNG, because link previews do not support SVG. */

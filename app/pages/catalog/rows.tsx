@@ -5,7 +5,7 @@ import { describeEnding, headingOf, isCase, minutesOf, extraSearchText, subtitle
 import { Bilingual, CHINESE, ENGLISH, type Translate } from "./messages.tsx";
 import { RunThumbnail } from "./thumbnail.tsx";
 
-/** Relative to `stories/`. */
+/** Relative to `stories/` and `cases/`. */
 export const pageOf = ({ id }: RunOutcome): string => `../story/${encodeURIComponent(id)}/`;
 
 export function Row({ outcome, axis }: { readonly outcome: RunOutcome; readonly axis: Micros }) {
@@ -48,7 +48,7 @@ export interface PageEntry {
   readonly id: string;
   /** From the site's root. */
   readonly path: string;
-  readonly kind: "guide" | "comparison" | "manual" | "break" | "fix";
+  readonly kind: "guide" | "comparison" | "manual" | "break" | "fix" | "answer" | "slider" | "definition";
   readonly title: Translate;
   readonly about: Translate;
   /** Further text for the search. */
@@ -56,7 +56,7 @@ export interface PageEntry {
 }
 
 /** A story that teaches a topic comes before a challenge on it. */
-const WEIGHTS = { guide: 3, comparison: 1.5, manual: 1.5, break: 1, fix: 1 };
+const WEIGHTS = { guide: 3, comparison: 1.5, manual: 1.5, break: 1, fix: 1, answer: 2, slider: 2, definition: 1 };
 
 export function PageRow({ page: { id, path, kind, title, about, more } }: { readonly page: PageEntry }) {
   return (

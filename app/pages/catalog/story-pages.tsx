@@ -2,7 +2,7 @@
 import { COMPARISONS } from "../../../engine/lab-stories.ts";
 import type { CaseOutcome, RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { scenesOf, termOf, textOf, titleOf } from "./entry.ts";
-import { groupOf } from "./list-page.tsx";
+import { groupOf } from "./cases-page.tsx";
 import { Bilingual } from "./messages.tsx";
 import { Verdict } from "./rows.tsx";
 import { Axis, Legend, RunThumbnail, StoryThumbnail } from "./thumbnail.tsx";
@@ -27,7 +27,7 @@ export function CasePage({ outcome }: { readonly outcome: CaseOutcome }) {
         <a className="button play" href={`${UP}?story=${encodeURIComponent(outcome.id)}`}>
           <Bilingual render={({ run }) => run} />
         </a>
-        <a href={`${UP}stories/#${groupOf(outcome)}`}>
+        <a href={`${UP}cases/#${groupOf(outcome)}`}>
           <Bilingual render={({ alike }) => alike} />
         </a>
         {COMPARISONS.filter(({ stories }) => stories.includes(outcome.id)).map(({ id }) => (

@@ -1,6 +1,7 @@
 /** The title and meta tags of a static page, for search engines and link previews. */
 import { renderToStaticMarkup } from "react-dom/server";
 import type { RunOutcome } from "../../../engine/outcomes.ts";
+import type { Question } from "../../../engine/questions.ts";
 import { topicAndTitle } from "../../i18n/messages.ts";
 import { storyPath } from "../../shared/url/site.ts";
 import { isStory, termOf, textOf, titleOf } from "./entry.ts";
@@ -20,6 +21,15 @@ export function tagsOf(outcome: RunOutcome, own: CatalogStrings, url: string | u
       ? topicAndTitle(outcome.script.topic, outcome.script.title, strings.sandbox.lang)
       : titleOf(outcome, strings);
   return tags(title, `${textOf(outcome, own)} (${termOf(outcome, own)})`, own, preview);
+}
+
+/** @param path the page's own path in this language, from the site's root */
+export function questionTags(question: Question, path: string, own: CatalogStrings, url: string | undefined): string {
+  const { title, answer, run } = question;
+  // A slider has no preview image.
+  const image = "story" in run ? imageTags(url + previewPath({ id: run.story }, own), own.of(title)) : {};
+  const preview = url === undefined ? {} : { "og:url": url + path, ...image };
+  return tags(({ of }) => of(title), own.of(answer), own, preview);
 }
 
 type Tags = Readonly<Record<string, string>>;

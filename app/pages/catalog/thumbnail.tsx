@@ -31,7 +31,7 @@ const NAMES_MAX = 5;
 const WAIT_FRACTION_MIN = 0.008;
 
 /** The main lanes, with only the bands that the legend explains. */
-export function lanesIn(outcome: RunOutcome, lang: Lang = "en"): Lane[] {
+export function lanesIn(outcome: RunOutcome | Pick<StoryOutcome, "replay" | "endsAt">, lang: Lang = "en"): Lane[] {
   const { endsAt } = outcome;
   const { account } = "replay" in outcome ? outcome.replay : outcome;
   const lanes = "replay" in outcome ? replayLanes(outcome.replay, lang) : lanesOf(account, endsAt, lang);
@@ -59,6 +59,11 @@ export function StoryThumbnail({ story }: { readonly story: StoryOutcome }) {
   const chapter = present(story.chapters[0], "a chapter");
   const timeScale = timeScaleOf(chapter, story.script.speed);
   return <Thumbnail lanes={lanesIn(story)} axis={playbackAxis(timeScale, 0, 1)} width={1} />;
+}
+
+export function ReplayThumbnail({ replay }: Pick<StoryOutcome, "replay">) {
+  const { endsAt } = replay;
+  return <Thumbnail lanes={lanesIn({ replay, endsAt })} axis={linearAxis({ from: 0, to: endsAt }, 0, 1)} width={1} />;
 }
 
 interface ThumbnailProps {

@@ -3,7 +3,7 @@ import { SECOND } from "../../../../engine/index.ts";
 import { setQuery, withAppearance } from "../../../shared/url/location.ts";
 import { axisFor, percent, ticksOf } from "../axis.ts";
 import { all, queryValue, one } from "./document.ts";
-import { loadManualIndex, type ManualEntry } from "./manual-index.ts";
+import { loadIndexFile, type ManualEntry } from "./index-files.ts";
 import { Index, type Searchable } from "./search.ts";
 
 interface Entry extends Searchable {
@@ -17,18 +17,21 @@ interface Entry extends Searchable {
 export function initSearch(): void {
   let index: Index<Entry> | undefined;
   const indexed = (): Index<Entry> => {
-    if (index === undefined) loadManualIndex("../", addManual);
-    return (index ??= new Index(all("#index .row, .cases .row").map(entryOf)));
+    if (index === undefined) {
+      const cases = loadIndexFile("cases").then((html) => add(caseEntriesOf(html ?? "")));
+      const manual = loadIndexFile("docs").then((sections) => add(sections?.map(manualEntryOf) ?? []));
+      void Promise.all([cases, manual]).then(() => one(".results").toggleAttribute("data-complete", true));
+    }
+    return (index ??= new Index(all("#index .row").map(entryOf)));
   };
-  const addManual = (sections: readonly ManualEntry[]): void => {
-    indexed().add(sections.map(manualEntryOf));
+  const add = (entries: readonly Entry[]): void => {
+    indexed().add(entries);
     const focused = document.activeElement?.closest<HTMLElement>(".rows .row")?.dataset["id"];
     refresh(queryValue("ending"));
     all(".rows .row")
       .find(({ dataset }) => dataset["id"] === focused)
       ?.querySelector("a")
       ?.focus();
-    one(".results").dataset["manual"] = "";
   };
   const field = one("#q") as HTMLInputElement;
   const refresh = (ending: string): void => {
@@ -74,11 +77,23 @@ function entryOf(row: HTMLElement): Entry {
   };
 }
 
+function caseEntriesOf(html: string): Entry[] {
+  const list = Object.assign(document.createElement("ul"), { innerHTML: html });
+  return all(".row", list).map(entryOf);
+}
+
+/** A row that was loaded later is not in the page, so its link has not followed changes of language and theme. */
+function copyOf(row: HTMLElement): HTMLElement {
+  const copy = row.cloneNode(true) as HTMLElement;
+  for (const link of all<HTMLAnchorElement>("a", copy)) link.href = withAppearance(link.href);
+  return copy;
+}
+
 function manualEntryOf({ path, anchor, title, lead, weight, words }: ManualEntry): Entry {
   const row = one("li", (one("template") as HTMLTemplateElement).content).cloneNode(true) as HTMLElement;
   const id = anchor === "" ? path : `${path}#${anchor}`;
   row.dataset["id"] = id;
-  Object.assign(one("a", row), { href: withAppearance(new URL(`../${id}`, location.href).href), textContent: title });
+  Object.assign(one("a", row), { href: new URL(`../${id}`, location.href).href, textContent: title });
   one(".text", row).textContent = lead;
   // The id is left out, because its folders' names would match every section.
   return { id: "", page: path, row, tone: undefined, weight, span: 0, name: title, text: words };
@@ -98,7 +113,7 @@ function show(index: Index<Entry>, query: string, ending: string): void {
     radio.checked = radio.value === chosen;
     radio.disabled = ended(radio.value).length === 0;
   }
-  draw(ended(chosen));
+  draw(ended(chosen), index.answer(query));
 }
 
 /** Without any, the list has the entries that the page was built with. */
@@ -106,16 +121,19 @@ function offerNearest(entries: readonly Entry[]): void {
   for (const item of all(".nearest li")) if (item.dataset["usual"] === undefined) item.remove();
   for (const item of all(".nearest li")) item.hidden = entries.length > 0;
   for (const { row } of entries)
-    one(".nearest ul").appendChild(document.createElement("li")).append(one("a", row).cloneNode(true));
+    one(".nearest ul")
+      .appendChild(document.createElement("li"))
+      .append(one("a", copyOf(row)));
 }
 
-function draw(entries: readonly Entry[]): void {
+function draw(entries: readonly Entry[], answer: Entry | undefined): void {
   const spans = entries.flatMap(({ span }) => span || []);
   const axis = axisFor(spans.length > 0 ? spans : [SECOND]);
   const [rows, timeScale] = [one(".rows"), one(".results .axis > svg")];
   rows.replaceChildren(
     ...entries.map(({ row, span }) => {
-      const copy = row.cloneNode(true) as Element;
+      const copy = copyOf(row);
+      copy.toggleAttribute("data-answers", row === answer?.row);
       if (span === 0) return copy;
       one(".run", copy).toggleAttribute("data-cut", span > axis);
       one(".run > svg", copy).setAttribute("width", percent(span / axis));

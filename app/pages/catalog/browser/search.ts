@@ -1,6 +1,8 @@
 /** Finds the entries that have all parts of a query, in any order, whatever their synonyms, word forms and typos. */
 import MiniSearch, { type Query } from "minisearch";
 import { editDistance } from "../../../../engine/index.ts";
+import { namesIn, PAPER_NAME, QUESTION, restAfterQuestion } from "./answers.ts";
+import { PHRASINGS } from "./phrasings.ts";
 import { type Topic, TOPICS } from "./vocabulary.ts";
 
 export interface Searchable {
@@ -15,11 +17,14 @@ const WORD_PATTERN = /\p{Script=Han}+|\d+(?:\.\d+)*|(?:(?!\p{Script=Han})\p{L})+
 const HAN = /\p{Script=Han}/u;
 const STOP_WORDS = new Set(
   `a an the of s to in on for with and or is are be do does did i my me we it this that how what why when should can
-  must not use using about 的 了 是 吗 呢 我 和 与 什么 怎么 如何 为什么 应该 用 什么是`.split(/\s+/),
+  must not use using about if happen happens will would could there you your get gets really actually possible explain
+  会 能 可以 怎样 怎么办 是否 为啥 的 了 是 吗 呢 我 和 与 什么 怎么 如何 为什么 应该 用 什么是`.split(/\s+/),
 );
 /** More words than this are no query. */
 const WORDS_MAX = 20;
 const NEAREST = 5;
+/** A query is about something else if a larger share of its keywords is foreign to the stories and answers. */
+const FOREIGN_SHARE_MAX = 0.22;
 
 const normalize = (text: string): string => text.normalize("NFKC").toLowerCase().trim();
 const wordsOf = (text: string): string[] => normalize(text).match(WORD_PATTERN) ?? [];
@@ -51,13 +56,21 @@ function segments(word: string): string[] {
   return Array.from(new Intl.Segmenter("zh", { granularity: "word" }).segment(word), ({ segment }) => segment);
 }
 
+const keywordsOf = (text: string): string[] =>
+  wordsOf(text)
+    .flatMap(segments)
+    .filter((word) => !STOP_WORDS.has(word));
+
 export class Index<Entry extends Searchable> {
   readonly #entries: Entry[] = [];
   readonly #index: MiniSearch;
   /** How often each word occurs, for correcting typos. */
   readonly #counts = new Map<string, number>();
+  /** The terms of the first entries. Later ones are left out, so that an answer does not depend on what has loaded. */
+  readonly #familiar: ReadonlySet<string>;
 
   constructor(entries: readonly Entry[]) {
+    this.#familiar = new Set(entries.flatMap(({ name, text }) => termsOf(`${name} ${text}`)));
     this.#index = new MiniSearch({
       fields: ["name", "text", "topics", "explains"],
       tokenize: (text, field) => (field === "name" || field === "text" ? termsOf(text) : text.split(" ")),
@@ -89,11 +102,32 @@ export class Index<Entry extends Searchable> {
     }
   }
 
-  /** An exact id comes first. */
+  /** The answer to a question comes first, then an exact id, then the definitions of names in the query. */
   search(query: string): Entry[] {
     const found = this.#find(this.#partsOf(query), "AND");
     const exact = this.#entries.filter(({ id }) => id === normalize(query));
-    return [...new Set([...exact, ...found])];
+    const answer = this.answer(query);
+    return [...new Set([...(answer === undefined ? [] : [answer]), ...exact, ...this.#definitions(query), ...found])];
+  }
+
+  /** The common question that the query asks, if that is clear. */
+  answer(query: string): Entry | undefined {
+    const keywords = keywordsOf(query);
+    for (const question of Object.keys(PHRASINGS)) {
+      const entry = this.#entries.find(({ id }) => id === QUESTION + question);
+      const rest = entry === undefined ? null : restAfterQuestion(query, question, `${entry.name} ${entry.text}`);
+      if (rest === null) continue;
+      const foreign = keywordsOf(rest).filter((word) => termsOf(word).some((term) => !this.#familiar.has(term)));
+      if (foreign.length <= FOREIGN_SHARE_MAX * keywords.length) return entry;
+    }
+    return undefined;
+  }
+
+  #definitions(query: string): Entry[] {
+    const names = this.#entries.flatMap(({ id }) => (id.startsWith(PAPER_NAME) ? id.slice(PAPER_NAME.length) : []));
+    return namesIn(query, keywordsOf(query), names).flatMap((name) =>
+      this.#entries.filter(({ id }) => id === PAPER_NAME + name),
+    );
   }
 
   /** For a query that finds nothing: the entries that have some of its parts. */

@@ -18,7 +18,7 @@ document.documentElement.dataset["search"] = queryValue("q") === "" ? "idle" : "
 
 addEventListener("DOMContentLoaded", () => {
   if (all(".missing").length > 0 && !redirectToRepairedUrl()) adaptToUrl();
-  if (all(".list").length > 0) {
+  if (all(".course").length > 0) {
     showProgress();
     initProgressFiles();
     // Back may restore the page as it was before the reader finished a story.
@@ -33,13 +33,23 @@ addEventListener("DOMContentLoaded", () => {
   initThemeSwitch();
   closeMenusOnUse();
   propagateAppearance();
-  for (const group of all<HTMLDetailsElement>("details")) if (location.hash === `#${group.id}`) group.open = true;
+  showTargetedGroup();
+  addEventListener("hashchange", showTargetedGroup);
 });
+
+/** Opens the group that the fragment names. Learn only has a link to each group of cases, which is then followed. */
+function showTargetedGroup(): void {
+  const isTargeted = ({ id }: Element): boolean => location.hash === `#${id}`;
+  for (const group of all<HTMLDetailsElement>("details").filter(isTargeted)) group.open = true;
+  const link = all<HTMLAnchorElement>(".cases a").find(isTargeted);
+  if (link !== undefined && queryValue("q") === "") location.replace(link.href);
+}
 
 /** The 404 page is built for `story/ID/` but served at any URL, so this derives its links from the actual URL. */
 function adaptToUrl(): void {
   const known = one(".missing").dataset["root"] ?? "/";
-  const [, root = known, id = ""] = /^(.*\/)(?:story|stories|compare)(?:\/([^/]*)|$)/.exec(location.pathname) ?? [];
+  const [, root = known, id = ""] =
+    /^(.*\/)(?:story|stories|compare|question|cases)(?:\/([^/]*)|$)/.exec(location.pathname) ?? [];
   for (const link of all<HTMLAnchorElement>("a:not([lang])"))
     link.href = new URL(link.getAttribute("href") ?? "", `${location.origin}${root}story/id/`).href;
   if (id === "") return;

@@ -38,7 +38,7 @@ export const TOPICS: readonly Topic[] = [
   topic("quorum, majority, 多数派, 法定人数, 过半", "minority"),
   topic(
     "consensus, replicated state machine, state machine replication, 共识算法, 一致性算法, 共识",
-    "first-election log-repair figure-8",
+    "first-election log-replication figure-8-paper",
   ),
   topic(
     "leader election, master election, 选主, 领导者选举, 选举",
@@ -52,7 +52,13 @@ export const TOPICS: readonly Topic[] = [
     "replication lag, replica lag, asynchronous replication, async replication, 异步复制, 主从延迟, 复制延迟",
     "redisson-replica postgres-lock-table redis-lock",
   ),
-  topic("log replication, append entries, appendentries, 日志复制", "log-repair one-put"),
+  topic("log replication, append entries, appendentries, 日志复制", "log-replication log-repair one-put"),
+  topic("figure 2, fig 2, figure2, 图 2", "paper/AppendEntries paper/RequestVote paper/currentTerm"),
+  topic("figure 7, fig 7, figure7, 图 7", "figure-7"),
+  topic("figure 8, fig 8, figure8, 图 8", "figure-8-paper figure-8 question/earlier-terms"),
+  topic("figure 13, fig 13, figure13, 图 13", "paper/InstallSnapshot log-repair"),
+  topic("figure 16, fig 16, figure16, 图 16", "control-election-timeout split-vote"),
+  topic("no op, noop, empty entry, 空条目, 空日志", "no-op"),
   topic(
     "linearizability, linearizable, strong consistency, stale read, read index, readindex, 线性一致性, 线性一致, 强一致, 脏读",
     "stale-read",

@@ -187,7 +187,7 @@ function Advice() {
       {LAB_SYSTEMS.filter((lock) => has(`lab.take.${lock}`)).map((lock) => (
         <div key={lock}>
           <dt>
-            <a href={`../stories/#${lock}`}>
+            <a href={`../cases/#${lock}`}>
               <Bilingual render={(strings) => lockName(strings, lock)} />
             </a>
           </dt>

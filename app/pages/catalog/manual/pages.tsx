@@ -1,5 +1,5 @@
 /** The manual's files under `docs/`, for `scripts/build/manual.mjs`. */
-import { SEARCH_EVENT, SEARCH_FILE, type ManualEntry } from "../browser/manual-index.ts";
+import { indexFile, type ManualEntry } from "../browser/index-files.ts";
 import { Bilingual, CHINESE, ENGLISH } from "../messages.tsx";
 import { type Assets, assetFiles, body, type PageShell, staticPage } from "../static-page.tsx";
 import style from "../styles/manual.css?inline";
@@ -16,11 +16,9 @@ const WEIGHTS: Readonly<Record<string, number>> = { guides: 1, reference: 0.6, i
 export function manualOf(sources: ReadonlyMap<string, string>, shell: PageShell): ReadonlyMap<string, string> {
   const pages = Array.from(sources, ([file, markdown]) => manualPageOf(file, markdown));
   const groups = groupsOf(pages);
-  const entries = JSON.stringify(pages.flatMap(entriesOf));
   return new Map([
     ...assetFiles(shell, ASSETS),
-    // The pages' policy forbids `fetch`, so the index is a script.
-    [`/${SEARCH_FILE}`, `dispatchEvent(new CustomEvent("${SEARCH_EVENT}",{detail:${entries}}))`],
+    indexFile("docs", pages.flatMap(entriesOf)),
     ...pages.map((page): [string, string] => {
       const root = rootFrom(page.path);
       return [

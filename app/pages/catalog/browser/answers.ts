@@ -1,0 +1,40 @@
+/** Recognises which common question a query asks, and which of the Raft paper's names it mentions. */
+import { ALSO_ABOUT_REDIS, PHRASINGS, SUBJECTS } from "./phrasings.ts";
+
+/** The ids of search entries begin with these. */
+export const QUESTION = "question/";
+export const PAPER_NAME = "paper/";
+
+const plain = (text: string): string =>
+  text
+    .normalize("NFKC")
+    .toLowerCase()
+    .replaceAll(/n['’]t\b/g, " not")
+    .replaceAll(/[\s_-]+/g, " ");
+
+/** If the query is a phrasing of the entry's question, returns the rest of the query, and otherwise null. */
+export function restAfterQuestion(query: string, id: string, answer: string): string | null {
+  const text = plain(query);
+  const phrasing = PHRASINGS[id]?.find((patterns) => patterns.every((pattern) => text.search(pattern) >= 0));
+  if (phrasing === undefined) return null;
+  const covered = plain(answer) + (ALSO_ABOUT_REDIS.includes(id) ? " redis" : "");
+  if (text.match(SUBJECTS)?.some((subject) => !covered.includes(subject))) return null;
+  return phrasing.reduce((rest, pattern) => rest.replaceAll(pattern, " "), text);
+}
+
+/**
+ * The names that the query mentions, in camelCase, in snake_case or as separate words. An everyday word such as "data"
+ * counts only by itself, or beside an unmistakable name.
+ *
+ * @param keywords the query's words without its stop words
+ */
+export function namesIn(query: string, keywords: readonly string[], names: readonly string[]): string[] {
+  const partsOf = (name: string): string[] => name.split(/(?=[A-Z])/);
+  const patternOf = (name: string): RegExp => new RegExp(`\\b${partsOf(name).join(" ?")}s?\\b`, "gi");
+  const mentioned = (name: string, text: string): boolean => patternOf(name).test(text);
+  const compound = names.filter((name) => partsOf(name).length > 1 && mentioned(name, plain(query)));
+  const isAlone = keywords.filter((word) => !/^(?:raft|paper|field|means?)$/.test(word)).length === 1;
+  if (compound.length === 0 && !isAlone) return [];
+  const rest = compound.reduce((text, name) => text.replaceAll(patternOf(name), " "), plain(query));
+  return [...compound, ...names.filter((name) => mentioned(name, rest))];
+}
