@@ -32,11 +32,21 @@ const QUERIES = {
   "clock skew": "compare/clock-jumps",
   "Figure 8": "figure-8",
   compaction: "revisions",
+  "figure 7": "figure-7",
+  "图 16": "control-election-timeout",
+  "how long should the TTL be": "control-ttl",
+  "odd number": "question/odd-number",
+  votedFor: "paper/votedFor",
+  prev_log_term: "paper/prevLogTerm",
+  "last included index": "paper/lastIncludedIndex",
+  "log[]": "paper/log",
+  done: "paper/done",
   embed: "docs-and-talks",
 };
 
 test("the search knows the field's words, and offers the nearest topics if nothing matches", async ({ page }) => {
-  await page.goto("/stories/");
+  await page.goto("/stories/?q=raft");
+  await expect(page.locator("[data-complete]")).toBeAttached();
   const idsIn = (rows: string) =>
     page.locator(rows).evaluateAll((all) => all.map((row) => row.getAttribute("data-id")));
   expect(await idsIn(".row")).toEqual(expect.arrayContaining(TOPICS.flatMap(({ best }) => best).filter(Boolean)));

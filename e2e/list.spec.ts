@@ -15,11 +15,16 @@ test("the list is one small response, and every story and case has a page", { ta
   expect(asked).toEqual(["/stories/"]);
   const html = (await response?.text()) ?? "";
   expect(gzipSync(html).length).toBeLessThan(140_000);
-  // A browser draws what it has: the course comes first, and the many cases behind them.
+  // A browser draws what it has: the course comes first, and the search index behind it.
   expect(gzipSync(html.slice(0, html.indexOf('id="index"'))).length).toBeLessThan(25_000);
-  const pages = await page
-    .locator(".row[data-span] a")
-    .evaluateAll((links: HTMLAnchorElement[]) => links.map(({ pathname }) => pathname));
+  const listed = () =>
+    page
+      .locator(".row[data-span] a")
+      .evaluateAll((links: HTMLAnchorElement[]) => links.map(({ pathname }) => pathname));
+  const stories = await listed();
+  await page.getByRole("link", { name: /^Browse all/ }).click();
+  await page.waitForURL("/cases/");
+  const pages = [...stories, ...(await listed())];
   expect(pages.toSorted()).toEqual(ALL_STORIES.map(({ id }) => `/story/${id}/`).sort());
   for (const path of pages) expect((await request.head(path)).status(), path).toBe(200);
 });
@@ -52,7 +57,7 @@ test("by keyboard: a search shows its cases on one axis with their endings, and 
 test("under a path prefix, language and theme carry over to a case and to a story", async ({ page, prefixed }) => {
   await page.goto(`${prefixed}stories/?theme=dark&q=old-leader-3.4`);
   await page.getByRole("link", { name: "中文" }).click();
-  await page.locator(".rows a").first().click();
+  await page.locator('.rows [data-id="old-leader-3.4"]:first-child a').click();
   await expect(page.getByRole("link", { name: "运行这个案例" })).toHaveAttribute(
     "href",
     /\/a\/b\/\?story=old-leader-3\.4&lang=zh-CN&theme=dark$/,
@@ -79,9 +84,11 @@ test.describe("without JavaScript", () => {
   test.use({ javaScriptEnabled: false });
 
   test("cases and scenes can be read, in both languages", async ({ page }) => {
-    await page.goto("/stories/");
+    await page.goto("/stories/#redlock");
+    await page.locator("a#redlock").click();
     await page.locator("#redlock summary").click();
     await expect(page.locator("#redlock .row .ending").first()).toBeVisible();
+    await page.goto("/stories/");
     await page.getByRole("link", { name: /^Start: Leader election/ }).click();
     await expect(page.locator("ol li")).toHaveCount(
       NARRATED_STORIES.find(({ id }) => id === "first-election")!.script.scenes.length,
@@ -101,7 +108,9 @@ for (const [looks, width] of [
   }, async ({ page }) => {
     await page.setViewportSize({ width, height: 1_080 });
     for (const path of [
-      `/stories/?${looks}#optimistic`,
+      `/stories/?${looks}`,
+      `/cases/?${looks}#optimistic`,
+      `/question/no-op/?${looks}`,
       `/stories/?q=fencing&${looks}`,
       `/story/old-leader-3.4?${looks}`,
       `/stories/?q=paxos&${looks}`,

@@ -99,6 +99,7 @@ export const EN = {
     about: "A short answer, and the run that shows it.",
     open: "Open this run on a full page",
     all: "All questions",
+    similar: "No exact answer. Is your question one of these?",
     related: "Related questions",
   },
   sliders: {

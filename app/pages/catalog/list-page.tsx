@@ -39,6 +39,12 @@ export function ListPage({
         <Bilingual render={({ lead }) => lead} />
       </h1>
       <Search />
+      <div className="similar">
+        <h2>
+          <Bilingual render={({ questions }) => questions.similar} />
+        </h2>
+        <ul />
+      </div>
       <ResultCount stories={stories.length} cases={cases.length} />
       <div className="nearest">
         <h2>

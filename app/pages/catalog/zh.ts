@@ -51,6 +51,7 @@ export const ZH: typeof EN = {
     about: "简短的回答，加上演示它的运行。",
     open: "在完整页面中打开这次运行",
     all: "全部问题",
+    similar: "没有完全对应的解答。你想问的是不是：",
     related: "相关问题",
   },
   sliders: {

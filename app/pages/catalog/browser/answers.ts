@@ -1,5 +1,5 @@
 /** Recognises which common question a query asks, and which of the Raft paper's names it mentions. */
-import { ALSO_ABOUT_REDIS, PHRASINGS, SUBJECTS } from "./phrasings.ts";
+import { ALSO_ABOUT_REDIS, JARGON, PHRASINGS, SUBJECTS } from "./phrasings.ts";
 
 /** The ids of search entries begin with these. */
 export const QUESTION = "question/";
@@ -12,13 +12,28 @@ const plain = (text: string): string =>
     .replaceAll(/n['’]t\b/g, " not")
     .replaceAll(/[\s_-]+/g, " ");
 
+export const hasJargon = (query: string): boolean => plain(query).search(JARGON) >= 0;
+
+function coversSubjects(text: string, id: string, answer: string): boolean {
+  const covered = plain(answer) + (ALSO_ABOUT_REDIS.includes(id) ? " redis" : "");
+  return text.match(SUBJECTS)?.every((subject) => covered.includes(subject)) ?? true;
+}
+
+/** How much of a question's phrasings the query has. A pattern counts for less the more questions share it. */
+export function resemblance(query: string, id: string, answer: string): number {
+  const text = plain(query);
+  if (!coversSubjects(text, id, answer)) return 0;
+  const usesOf = (pattern: RegExp): number =>
+    Object.values(PHRASINGS).filter((phrasings) => phrasings.flat().includes(pattern)).length;
+  const matched = [...new Set(PHRASINGS[id]?.flat())].filter((pattern) => text.search(pattern) >= 0);
+  return matched.reduce((sum, pattern) => sum + 1 / Math.sqrt(usesOf(pattern)), 0);
+}
+
 /** If the query is a phrasing of the entry's question, returns the rest of the query, and otherwise null. */
 export function restAfterQuestion(query: string, id: string, answer: string): string | null {
   const text = plain(query);
   const phrasing = PHRASINGS[id]?.find((patterns) => patterns.every((pattern) => text.search(pattern) >= 0));
-  if (phrasing === undefined) return null;
-  const covered = plain(answer) + (ALSO_ABOUT_REDIS.includes(id) ? " redis" : "");
-  if (text.match(SUBJECTS)?.some((subject) => !covered.includes(subject))) return null;
+  if (phrasing === undefined || !coversSubjects(text, id, answer)) return null;
   return phrasing.reduce((rest, pattern) => rest.replaceAll(pattern, " "), text);
 }
 

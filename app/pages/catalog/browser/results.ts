@@ -50,7 +50,7 @@ export function initSearch(): void {
   addEventListener("keydown", (event) => {
     const [key, next] =
       event.target === field
-        ? ["Enter", all(".rows a, .nearest a").find((link) => link.offsetParent !== null)]
+        ? ["Enter", all(".similar a, .rows a, .nearest a").find((link) => link.offsetParent !== null)]
         : ["/", field];
     if (event.key !== key || event.isComposing || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
@@ -105,6 +105,10 @@ const bestOfEachPage = (entries: readonly Entry[]): Entry[] =>
 function show(index: Index<Entry>, query: string, ending: string): void {
   const found = bestOfEachPage(index.search(query));
   if (found.length === 0) offerNearest(index.nearest(query));
+  // A sentence's words often occur together in a section of the manual by chance, so such results do not settle it.
+  const isSettled = found.some(({ id }) => id !== "");
+  const similar = isSettled ? [] : index.similarQuestions(query);
+  one(".similar ul").replaceChildren(...similar.map(({ row }) => copyOf(row)));
   const ended = (how?: string): Entry[] => found.filter(({ tone }) => how === "all" || tone === how);
   const chosen = ended(ending).length > 0 ? ending : "all";
   document.documentElement.dataset["search"] = found.length > 0 ? "found" : "none";

@@ -1,7 +1,7 @@
 /** Finds the entries that have all parts of a query, in any order, whatever their synonyms, word forms and typos. */
 import MiniSearch, { type Query } from "minisearch";
 import { editDistance } from "../../../../engine/index.ts";
-import { namesIn, PAPER_NAME, QUESTION, restAfterQuestion } from "./answers.ts";
+import { hasJargon, namesIn, PAPER_NAME, QUESTION, resemblance, restAfterQuestion } from "./answers.ts";
 import { PHRASINGS } from "./phrasings.ts";
 import { type Topic, TOPICS } from "./vocabulary.ts";
 
@@ -18,13 +18,17 @@ const HAN = /\p{Script=Han}/u;
 const STOP_WORDS = new Set(
   `a an the of s to in on for with and or is are be do does did i my me we it this that how what why when should can
   must not use using about if happen happens will would could there you your get gets really actually possible explain
-  会 能 可以 怎样 怎么办 是否 为啥 的 了 是 吗 呢 我 和 与 什么 怎么 如何 为什么 应该 用 什么是`.split(/\s+/),
+  was were has have had its at by from as so but any just ok still ever purpose point reason
+  会 能 可以 怎样 怎么办 是否 为啥 到底 有没有 会不会 能不能 是不是 的 了 是 吗 呢 我 和 与 什么 怎么 如何 为什么 应该 用 什么是`.split(
+    /\s+/,
+  ),
 );
 /** More words than this are no query. */
 const WORDS_MAX = 20;
 const NEAREST = 5;
-/** A query is about something else if a larger share of its keywords is foreign to the stories and answers. */
-const FOREIGN_SHARE_MAX = 0.22;
+const SIMILAR_QUESTIONS = 3;
+/** A query with fewer words is a list of keywords. */
+const SENTENCE_WORDS_MIN = 5;
 
 const normalize = (text: string): string => text.normalize("NFKC").toLowerCase().trim();
 const wordsOf = (text: string): string[] => normalize(text).match(WORD_PATTERN) ?? [];
@@ -112,15 +116,34 @@ export class Index<Entry extends Searchable> {
 
   /** The common question that the query asks, if that is clear. */
   answer(query: string): Entry | undefined {
-    const keywords = keywordsOf(query);
     for (const question of Object.keys(PHRASINGS)) {
       const entry = this.#entries.find(({ id }) => id === QUESTION + question);
       const rest = entry === undefined ? null : restAfterQuestion(query, question, `${entry.name} ${entry.text}`);
-      if (rest === null) continue;
-      const foreign = keywordsOf(rest).filter((word) => termsOf(word).some((term) => !this.#familiar.has(term)));
-      if (foreign.length <= FOREIGN_SHARE_MAX * keywords.length) return entry;
+      if (rest !== null && (hasJargon(query) || this.#isFamiliar(rest))) return entry;
     }
     return undefined;
+  }
+
+  /** For a sentence that has no clear answer: the questions that share the most ideas and words with it. */
+  similarQuestions(query: string): Entry[] {
+    const isSentence = wordsOf(query).flatMap(segments).length >= SENTENCE_WORDS_MIN;
+    if (!isSentence || this.answer(query) !== undefined || this.#definitions(query).length > 0) return [];
+    const byWords = this.#find(this.#partsOf(query), "OR").filter(({ id }) => id.startsWith(QUESTION));
+    return byWords
+      .map((entry, rank) => {
+        const ideas = resemblance(query, entry.id.slice(QUESTION.length), `${entry.name} ${entry.text}`);
+        return { entry, score: ideas * (1 + 2 / (rank + 1)) };
+      })
+      .filter(({ score }) => score > 1)
+      .sort((a, b) => b.score - a.score)
+      .slice(0, SIMILAR_QUESTIONS)
+      .map(({ entry }) => entry);
+  }
+
+  #isFamiliar(text: string): boolean {
+    return keywordsOf(text)
+      .flatMap(termsOf)
+      .every((term) => this.#familiar.has(term));
   }
 
   #definitions(query: string): Entry[] {

@@ -65,7 +65,10 @@ export const TOPICS: readonly Topic[] = [
   ),
   topic("prevote, pre vote, 预投票", "pre-vote"),
   topic("time to live, ttl, expiry, expiration, lease, 租约, 过期, 超时释放", "lease"),
-  topic("keep alive, keepalive, renewal, renew, watchdog, watch dog, 看门狗, 续约", "redisson-watchdog lease"),
+  topic(
+    "keep alive, keepalive, renewal, renew, watchdog, watch dog, 看门狗, 续约",
+    "redisson-watchdog lease control-renewal",
+  ),
   topic("heartbeat, heart beat, 心跳"),
   topic(
     "optimistic locking, optimistic concurrency, compare and swap, compare and set, cas, occ, 乐观锁",
