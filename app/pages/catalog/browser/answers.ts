@@ -9,6 +9,8 @@ const plain = (text: string): string =>
   text
     .normalize("NFKC")
     .toLowerCase()
+    // The digits of a release number are not a number of members.
+    .replaceAll(/\bv?3(?:\.\d+)+/g, " ")
     .replaceAll(/n['’]t\b/g, " not")
     .replaceAll(/[\s_-]+/g, " ");
 

@@ -18,7 +18,7 @@ const CLIENT = anyOf(
 const LOCK = anyOf("(un|dead)?lock*, mutex*, setnx, 锁");
 const LEASE = anyOf("leases?, ttls?, time to live, 租约, 租期");
 const WRITE = anyOf(
-  "writ*, entry, entries, puts?, requests?, commands?, proposals?, logs?, data, keys?, txn, transactions?, 写入?, 条目, 日志, 请求, 数据",
+  "writ*, entry, entries, puts?, requests?, commands?, proposals?, logs?, values?, replicat*, data, keys?, txn, transactions?, 写入?, 条目, 日志, 请求, 数据",
 );
 const COMMIT = anyOf(
   "commit*, appl(y|ied), succe*, effect, persist*, stored, saved, written, (go|goes|went) through, 提交, 生效, 成功",
@@ -27,7 +27,7 @@ const ELECTION = anyOf(
   "(re)?elect*, vot*, candidates?, wins?, becomes? (the |a )?leader, 选举, 当选, 选票, 投票, 候选., 成为, 选主",
 );
 const CRASH = anyOf(
-  "crash*, die[sd]?, dead, down, fail(s|ed|ures?)?, kill*, offline, gone, unreachable, unavailable, oom, power, 断电, 掉线, 死[了掉], 宕机, 崩溃, 挂[了掉]?, 故障, 坏",
+  "crash*, die[sd]?, dead, down, fail(s|ed|ures?)?, kill*, offline, exit*, terminat*, 退出, gone, unreachable, unavailable, oom, power, 断电, 掉线, 死[了掉], 宕机, 崩溃, 挂[了掉]?, 故障, 坏",
 );
 const FAILOVER = anyOf(
   "fail ?over*, switch*, promot*, new leader, leader* chang*, 切换, 切主, re ?election, 重新选[主举], 换主, 故障转移, 新.?领导者?",
@@ -54,7 +54,7 @@ export const PHRASINGS: Readonly<Record<string, readonly (readonly RegExp[])[]>>
       ),
       COMMIT,
     ],
-    [QUORUM, WRITE, anyOf("overwrit*, 覆盖")],
+    [QUORUM, WRITE, anyOf("not (yet )?committed, overwrit*, 覆盖")],
   ],
   redlock: [
     [
@@ -116,7 +116,9 @@ export const PHRASINGS: Readonly<Record<string, readonly (readonly RegExp[])[]>>
   "stale-read": [
     [
       anyOf("read*, 读"),
-      anyOf("stale, old (data|values?), outdated, latest, consisten*, lineariz*, 一致, followers?, 旧, 过期, 最新"),
+      anyOf(
+        "stale, old (data|values?), outdated, latest, local*, 本地, consisten*, lineariz*, 一致, followers?, 旧, 过期, 最新",
+      ),
       anyOf("can, do, does, why, is, are, how, 吗, 会, 为什么, 如何"),
     ],
   ],
@@ -161,6 +163,7 @@ export const PHRASINGS: Readonly<Record<string, readonly (readonly RegExp[])[]>>
   "quorum-lost": [
     [QUORUM, CRASH],
     [QUORUM, LOSS],
+    [anyOf("(without|no) (a )?quorum")],
     [MEMBER, anyOf("only, 只"), anyOf("alive, left, remain*, 剩, 存活")],
     [anyOf("how many, 几, 多少"), MEMBER, CRASH],
   ],
@@ -169,7 +172,7 @@ export const PHRASINGS: Readonly<Record<string, readonly (readonly RegExp[])[]>>
 
 /** Words that place a query in this field, whatever else it says. "Leader", "lease" and "lock" do not. */
 export const JARGON = anyOf(`raft, etcd*, redis*, redlock, ttl, quorum, clusters?, followers?, entry, entries,
-  distributed, mutex, fencing tokens?, no ?op, pre ?vote, oom, gc, timeouts?, context deadline, 节点, 集群, 分布式, 日志, 死锁, 宕机, 请求, 客户端, 任期`);
+  distributed, mutex, fencing tokens?, no ?op, pre ?vote, oom, gc, timeouts?, context deadline, 节点, 集群, 分布式, 日志, 死锁, 宕机, 请求, 客户端, 任期, 分区, commit(ted)?, \\d+ ?ms`);
 
 /** An answer that does not mention the system or feature that a query names is about something else. */
 export const SUBJECTS = anyOf(`redis, zookeeper, postgres*, mysql, mongo*, kafka, paxos, zab, consul, cassandra,
