@@ -41,7 +41,7 @@ export function Questions() {
 
 export function QuestionPage({ question }: { readonly question: Question }) {
   const { title, answer, run } = question;
-  const attributes = "story" in run ? { story: run.story, at: `scene:${run.scene}` } : run;
+  const attributes: object = "story" in run ? { story: run.story, at: `scene:${run.scene}` } : run;
   const query = "story" in run ? `story=${run.story}&scene=${run.scene}` : `control=${run.control}&value=${run.value}`;
   const group = QUESTION_GROUPS.find(({ questions }) => questions.includes(question))?.questions ?? [];
   return (
