@@ -45,8 +45,8 @@ export function QuestionPage({ question }: { readonly question: Question }) {
   const query = "story" in run ? `story=${run.story}&scene=${run.scene}` : `control=${run.control}&value=${run.value}`;
   const group = QUESTION_GROUPS.find(({ questions }) => questions.includes(question))?.questions ?? [];
   return (
-    <main className="single question">
-      <h1>
+    <main className="single question" aria-labelledby="question">
+      <h1 id="question">
         <Bilingual render={({ of }) => of(title)} />
       </h1>
       <p>
