@@ -1,6 +1,8 @@
 /** Finds the entries that have all parts of a query, in any order, whatever their synonyms, word forms and typos. */
 import MiniSearch, { type Query } from "minisearch";
 import { editDistance } from "../../../../engine/index.ts";
+import { hasJargon, namesIn, PAPER_NAME, QUESTION, resemblance, restAfterQuestion } from "./answers.ts";
+import { PHRASINGS } from "./phrasings.ts";
 import { type Topic, TOPICS } from "./vocabulary.ts";
 
 export interface Searchable {
@@ -15,11 +17,18 @@ const WORD_PATTERN = /\p{Script=Han}+|\d+(?:\.\d+)*|(?:(?!\p{Script=Han})\p{L})+
 const HAN = /\p{Script=Han}/u;
 const STOP_WORDS = new Set(
   `a an the of s to in on for with and or is are be do does did i my me we it this that how what why when should can
-  must not use using about 的 了 是 吗 呢 我 和 与 什么 怎么 如何 为什么 应该 用 什么是`.split(/\s+/),
+  must not use using about if happen happens will would could there you your get gets really actually possible explain
+  was were has have had its at by from as so but any just ok still ever purpose point reason
+  会 能 可以 怎样 怎么办 是否 为啥 到底 有没有 会不会 能不能 是不是 的 了 是 吗 呢 我 和 与 什么 怎么 如何 为什么 应该 用 什么是`.split(
+    /\s+/,
+  ),
 );
 /** More words than this are no query. */
 const WORDS_MAX = 20;
 const NEAREST = 5;
+const SIMILAR_QUESTIONS = 3;
+/** A query with fewer words is a list of keywords. */
+const SENTENCE_WORDS_MIN = 5;
 
 const normalize = (text: string): string => text.normalize("NFKC").toLowerCase().trim();
 const wordsOf = (text: string): string[] => normalize(text).match(WORD_PATTERN) ?? [];
@@ -51,13 +60,21 @@ function segments(word: string): string[] {
   return Array.from(new Intl.Segmenter("zh", { granularity: "word" }).segment(word), ({ segment }) => segment);
 }
 
+const keywordsOf = (text: string): string[] =>
+  wordsOf(text)
+    .flatMap(segments)
+    .filter((word) => !STOP_WORDS.has(word));
+
 export class Index<Entry extends Searchable> {
   readonly #entries: Entry[] = [];
   readonly #index: MiniSearch;
   /** How often each word occurs, for correcting typos. */
   readonly #counts = new Map<string, number>();
+  /** The terms of the first entries. Later ones are left out, so that an answer does not depend on what has loaded. */
+  readonly #familiar: ReadonlySet<string>;
 
   constructor(entries: readonly Entry[]) {
+    this.#familiar = new Set(entries.flatMap(({ name, text }) => termsOf(`${name} ${text}`)));
     this.#index = new MiniSearch({
       fields: ["name", "text", "topics", "explains"],
       tokenize: (text, field) => (field === "name" || field === "text" ? termsOf(text) : text.split(" ")),
@@ -89,11 +106,51 @@ export class Index<Entry extends Searchable> {
     }
   }
 
-  /** An exact id comes first. */
+  /** The answer to a question comes first, then an exact id, then the definitions of names in the query. */
   search(query: string): Entry[] {
     const found = this.#find(this.#partsOf(query), "AND");
     const exact = this.#entries.filter(({ id }) => id === normalize(query));
-    return [...new Set([...exact, ...found])];
+    const answer = this.answer(query);
+    return [...new Set([...(answer === undefined ? [] : [answer]), ...exact, ...this.#definitions(query), ...found])];
+  }
+
+  /** The common question that the query asks, if that is clear. */
+  answer(query: string): Entry | undefined {
+    for (const question of Object.keys(PHRASINGS)) {
+      const entry = this.#entries.find(({ id }) => id === QUESTION + question);
+      const rest = entry === undefined ? null : restAfterQuestion(query, question, `${entry.name} ${entry.text}`);
+      if (rest !== null && (hasJargon(query) || this.#isFamiliar(rest))) return entry;
+    }
+    return undefined;
+  }
+
+  /** For a sentence that has no clear answer: the questions that share the most ideas and words with it. */
+  similarQuestions(query: string): Entry[] {
+    const isSentence = wordsOf(query).flatMap(segments).length >= SENTENCE_WORDS_MIN;
+    if (!isSentence || this.answer(query) !== undefined || this.#definitions(query).length > 0) return [];
+    const byWords = this.#find(this.#partsOf(query), "OR").filter(({ id }) => id.startsWith(QUESTION));
+    return byWords
+      .map((entry, rank) => {
+        const ideas = resemblance(query, entry.id.slice(QUESTION.length), `${entry.name} ${entry.text}`);
+        return { entry, score: ideas * (1 + 2 / (rank + 1)) };
+      })
+      .filter(({ score }) => score > 1)
+      .sort((a, b) => b.score - a.score)
+      .slice(0, SIMILAR_QUESTIONS)
+      .map(({ entry }) => entry);
+  }
+
+  #isFamiliar(text: string): boolean {
+    return keywordsOf(text)
+      .flatMap(termsOf)
+      .every((term) => this.#familiar.has(term));
+  }
+
+  #definitions(query: string): Entry[] {
+    const names = this.#entries.flatMap(({ id }) => (id.startsWith(PAPER_NAME) ? id.slice(PAPER_NAME.length) : []));
+    return namesIn(query, keywordsOf(query), names).flatMap((name) =>
+      this.#entries.filter(({ id }) => id === PAPER_NAME + name),
+    );
   }
 
   /** For a query that finds nothing: the entries that have some of its parts. */
