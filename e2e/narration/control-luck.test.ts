@@ -28,12 +28,16 @@ function canFail(control: Control, value: number, phases: number[], seeds: numbe
   return phases.some((phase) => seeds.some((seed) => fails(withSlowdown(control.plot(value, phase), seed))));
 }
 
-it.each(CONTROLS.filter(({ failure }) => failure))("$name: green is safe, and amber is luck", { timeout: 180_000 }, (control) => {
-  const tones = control.values.map((value) => control.outcome(replayOf(control.plot(value)), value).tone);
-  for (const [i, value] of control.values.entries()) {
-    if (tones[i] === "bad") continue;
-    const isClose = tones.slice(Math.max(0, i - 1), i + 2).some((tone) => tone !== "good");
-    const fails = isClose ? canFail(control, value, FINE_PHASES, SEEDS) : canFail(control, value, PHASES, [7]);
-    expect.soft(fails, `at ${value}`).toBe(tones[i] === "warn");
-  }
-});
+it.each(CONTROLS.filter(({ failure }) => failure))(
+  "$name: green is safe, and amber is luck",
+  { timeout: 180_000 },
+  (control) => {
+    const tones = control.values.map((value) => control.outcome(replayOf(control.plot(value)), value).tone);
+    for (const [i, value] of control.values.entries()) {
+      if (tones[i] === "bad") continue;
+      const isClose = tones.slice(Math.max(0, i - 1), i + 2).some((tone) => tone !== "good");
+      const fails = isClose ? canFail(control, value, FINE_PHASES, SEEDS) : canFail(control, value, PHASES, [7]);
+      expect.soft(fails, `at ${value}`).toBe(tones[i] === "warn");
+    }
+  },
+);
