@@ -8,3 +8,4 @@ export * from "./story/challenge/moves.ts";
 export * from "./story/challenge/repair.ts";
 export * from "./story/challenge/start.ts";
 export { CHALLENGE_FILES } from "./story/challenges/index.ts";
+export { revisionsOf } from "./story/challenges/revisions.ts";

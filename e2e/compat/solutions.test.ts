@@ -1,6 +1,6 @@
 /** A solution link that a student has handed in stays accepted, and an author's challenge file stays valid. */
 import { assert, expect, it } from "vitest";
-import { answerIn, builtIn } from "../../app/pages/challenge/open.ts";
+import { builtIn, submissionIn } from "../../app/pages/challenge/open.ts";
 import { parseChallenge } from "../../app/shared/challenge/file.ts";
 import { labOfRepair } from "../../app/shared/challenge/fix-file.ts";
 import {
@@ -11,6 +11,7 @@ import {
   judgeRepair,
   type Move,
   type Repair,
+  revisionsOf,
   solvedAt,
 } from "../../engine/challenge.ts";
 import { labOfText } from "../../engine/guest/testing.ts";
@@ -41,13 +42,16 @@ it.each(LINKS)("%s is accepted", { timeout: 180_000 }, (name) => {
   const { searchParams, hash } = new URL(storedLink(name), "https://a.example");
   const opened = builtIn(searchParams.get("challenge") ?? "");
   assert(opened.ok);
-  const { challenge } = opened.value;
-  const answer = answerIn(hash, challenge);
-  assert(answer?.ok);
-  if (challenge.kind === "break") expectToBreak(challenge, answer.value as Move[]);
-  else expectToFix(challenge, answer.value as Repair);
+  const submission = submissionIn(hash, opened.value);
+  assert(submission?.ok);
+  const { answer, judge, isEarlier } = submission.value;
+  const { challenge } = judge;
+  expect(isEarlier).toBe(challenge.kind === "break");
+  if (challenge.kind === "break") expectToBreak(challenge, answer as Move[]);
+  else expectToFix(challenge, answer as Repair);
 });
 
-it.each(RELEASED_CHALLENGES)("the released file of %s is valid", (id) => {
+it.each(RELEASED_CHALLENGES)("the released file of %s is valid, and is its first revision", (id) => {
+  expect(revisionsOf(id)[0]).toEqual(JSON.parse(storedText(`challenges/${id}.json`)));
   expect(parseChallenge(JSON.parse(storedText(`challenges/${id}.json`)))).toMatchObject({ ok: true });
 });

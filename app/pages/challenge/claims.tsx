@@ -6,6 +6,7 @@ import type { LinkResult } from "../../shared/link/link.ts";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import css from "./challenge.module.css";
 import { CHALLENGE_MESSAGES } from "./messages.ts";
+import type { Submission } from "./open.ts";
 
 /** Words why an answer is not accepted. */
 export type Rejection = (lang: Lang) => string;
@@ -24,8 +25,8 @@ export interface Claim {
 }
 
 /** @param link null if the link has no answer */
-export function claimOf(link: LinkResult<Answer> | null): Claim {
-  if (link?.ok) return { opened: { answer: link.value, isLinked: true } };
+export function claimOf(link: LinkResult<Submission> | null): Claim {
+  if (link?.ok) return { opened: { answer: link.value.answer, isLinked: true } };
   return {
     opened: { answer: undefined, isLinked: true },
     rejection: (lang) =>

@@ -12,17 +12,18 @@ import { pathOf } from "./links.ts";
 import { CHALLENGE_MESSAGES } from "./messages.ts";
 
 interface ShareProps {
-  readonly source: NamedChallenge["source"];
+  readonly named: NamedChallenge;
   readonly solution: Answer | undefined;
   readonly onClose: () => void;
 }
 
-export function ShareChallenge({ source, solution, onClose }: ShareProps) {
+export function ShareChallenge({ named, solution, onClose }: ShareProps) {
+  const { source } = named;
   const [messages, share] = [useMessages(CHALLENGE_MESSAGES), useMessages(SHARE_MESSAGES)];
   const paths = useAsync(
     useCallback(
-      () => Promise.all([pathOf(source), solution === undefined ? null : pathOf(source, solution)]),
-      [source, solution],
+      () => Promise.all([pathOf(named), solution === undefined ? null : pathOf(named, solution)]),
+      [named, solution],
     ),
   );
   const [plain, solved] = Array.isArray(paths) ? paths : [];

@@ -1,15 +1,18 @@
 /** Finds the challenge that a URL, a link or a file names, and the answer that a link adds to it. */
-import { type Challenge, CHALLENGE_FILES } from "../../../engine/challenge.ts";
+import { CHALLENGE_FILES, revisionsOf } from "../../../engine/challenge.ts";
 import { type Answer, decodeChallenge, named, type NamedChallenge, parseAnswer } from "../../shared/challenge/file.ts";
 import { type LinkResult, refuse } from "../../shared/link/link.ts";
 
 export const CHALLENGE_IDS: readonly string[] = [...CHALLENGE_FILES.keys()];
 
-export function builtIn(id: string): LinkResult<NamedChallenge> {
+/** @param revision default: the current one */
+export function builtIn(id: string, revision = revisionsOf(id).length): LinkResult<NamedChallenge> {
   if (!CHALLENGE_FILES.has(id))
     return refuse({ why: "not-valid", path: "challenge", expected: CHALLENGE_IDS.join(" | ") });
-  const read = named(CHALLENGE_FILES.get(id));
-  return read.ok ? { ok: true, value: { ...read.value, source: id } } : read;
+  const file = revisionsOf(id)[revision - 1];
+  if (file === undefined) return refuse({ why: "newer" });
+  const read = named(file);
+  return read.ok ? { ok: true, value: { ...read.value, source: id, revision } } : read;
 }
 
 export function challengeIn(link: string): LinkResult<NamedChallenge> {
@@ -19,9 +22,29 @@ export function challengeIn(link: string): LinkResult<NamedChallenge> {
   return typeof challenge === "string" ? builtIn(challenge) : named(challenge);
 }
 
+export interface Submission {
+  readonly answer: Answer;
+  /** The definition that judges the answer. For a challenge of the course, that is the link's revision. */
+  readonly judge: NamedChallenge;
+  /** The link has an earlier revision, or is a "Break it" link from before links had one. */
+  readonly isEarlier: boolean;
+}
+
 /** The link's answer, for this challenge, whichever one the link itself names. Null if it has none. */
-export function answerIn(link: string, challenge: Challenge): LinkResult<Answer> | null {
+export function submissionIn(link: string, current: NamedChallenge): LinkResult<Submission> | null {
   const body = decodeChallenge(link);
   if (!body.ok) return body;
-  return body.value.answer === undefined ? null : parseAnswer(challenge, body.value.answer);
+  if (body.value.answer === undefined) return null;
+  const { source, challenge } = current;
+  const { revision } = body.value;
+  const isOfCourse = typeof source === "string" && body.value.challenge === source;
+  const lacksRevision = isOfCourse && revision === undefined && challenge.kind === "break";
+  const judge: LinkResult<NamedChallenge> = isOfCourse
+    ? builtIn(source, lacksRevision ? 1 : revision)
+    : { ok: true, value: current };
+  if (!judge.ok) return judge;
+  const answer = parseAnswer(judge.value.challenge, body.value.answer);
+  if (!answer.ok) return answer;
+  const isEarlier = lacksRevision || judge.value.revision !== current.revision;
+  return { ok: true, value: { answer: answer.value, judge: judge.value, isEarlier } };
 }

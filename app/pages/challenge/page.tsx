@@ -21,7 +21,7 @@ import { type Claim, claimOf, type Opened, type Rejection, shownClaim, Verdicts 
 import { ShareChallenge, VerifyLink } from "./dialogs.tsx";
 import { pathOf, splitLinks } from "./links.ts";
 import { CHALLENGE_MESSAGES } from "./messages.ts";
-import { answerIn } from "./open.ts";
+import { type Submission, submissionIn } from "./open.ts";
 import type { Surroundings } from "./parts.tsx";
 import { saveAttempt, savedAttempt } from "./saved-attempt.ts";
 
@@ -38,7 +38,7 @@ export interface AttemptProps extends Surroundings {
 
 interface Props {
   readonly named: NamedChallenge;
-  readonly linked: LinkResult<Answer> | null;
+  readonly linked: LinkResult<Submission> | null;
   readonly Attempt: ComponentType<AttemptProps>;
 }
 
@@ -52,7 +52,8 @@ const boardOf = (claims: readonly Claim[], otherwise: Opened): Board => ({
   opened: shownClaim(claims)?.opened ?? otherwise,
 });
 
-export function ChallengePage({ named: { challenge, source }, linked, Attempt }: Props) {
+export function ChallengePage({ named, linked, Attempt }: Props) {
+  const { challenge, source } = named;
   const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
   const [solution, setSolution] = useState<Answer>();
   const [dialog, setDialog] = useState<ReactNode>(null);
@@ -67,7 +68,7 @@ export function ChallengePage({ named: { challenge, source }, linked, Attempt }:
   // If the URL kept a link's answer, a reload would put it in place of the player's own.
   const hasLeftLink = linked !== null && claims.length === 0;
   useEffect(() => {
-    if (hasLeftLink) void pathOf(source).then((path) => replaceUrl(siteUrl(path)));
+    if (hasLeftLink) void pathOf({ source }).then((path) => replaceUrl(siteUrl(path)));
   }, [hasLeftLink, source]);
 
   const onVerdict = useCallback(
@@ -92,11 +93,11 @@ export function ChallengePage({ named: { challenge, source }, linked, Attempt }:
     [step, place],
   );
   const close = (): void => setDialog(null);
-  const share = (): void => setDialog(<ShareChallenge {...{ source, solution }} onClose={close} />);
+  const share = (): void => setDialog(<ShareChallenge {...{ named, solution }} onClose={close} />);
   const verify = (text: string): void => {
     close();
     setSolution(undefined);
-    const pasted = splitLinks(text).map((link) => claimOf(answerIn(link, challenge)));
+    const pasted = splitLinks(text).map((link) => claimOf(submissionIn(link, named)));
     setBoard(boardOf(pasted, opened));
   };
   const save = (): void => {

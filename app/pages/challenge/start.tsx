@@ -15,7 +15,7 @@ import { openFile } from "../open-file.ts";
 import { Chooser } from "./chooser.tsx";
 import { pathOf } from "./links.ts";
 import { CHALLENGE_MESSAGES } from "./messages.ts";
-import { answerIn, builtIn, CHALLENGE_IDS, challengeIn } from "./open.ts";
+import { builtIn, CHALLENGE_IDS, challengeIn, submissionIn } from "./open.ts";
 import { ChallengePage } from "./page.tsx";
 
 const SHOWN_LENGTH = 40;
@@ -45,20 +45,21 @@ function choose(root: HTMLElement, problem: ((lang: Lang) => string) | null): vo
 /** The URL becomes the challenge's link, so that it can be reloaded and shared. */
 async function showFile(root: HTMLElement, file: Blob): Promise<void> {
   const named = await readChallengeFile(file);
-  if (named.ok) replaceUrl(siteUrl(await pathOf(named.value.source)));
+  if (named.ok) replaceUrl(siteUrl(await pathOf(named.value)));
   await show(root, named, "file");
 }
 
 async function show(root: HTMLElement, named: LinkResult<NamedChallenge>, from: "file" | "link"): Promise<void> {
   if (!named.ok) return choose(root, (lang) => describeFileProblem(lang, named.problem, from));
-  const { challenge } = named.value;
+  const linked = isLink(location.hash) ? submissionIn(location.hash, named.value) : null;
+  const shown = linked?.ok ? linked.value.judge : named.value;
+  const { challenge } = shown;
   try {
     const Attempt =
       challenge.kind === "break"
         ? await (await import("./break/attempt.tsx")).breakAttempt(challenge)
         : (await import("./fix/attempt.tsx")).fixAttempt(challenge);
-    const linked = isLink(location.hash) ? answerIn(location.hash, challenge) : null;
-    renderRoot(root, <ChallengePage named={named.value} {...{ linked, Attempt }} />);
+    renderRoot(root, <ChallengePage named={shown} {...{ linked, Attempt }} />);
   } catch (error) {
     await show(root, refuse({ why: "not-replayable", detail: messageOf(error) }), from);
   }

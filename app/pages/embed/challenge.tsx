@@ -34,16 +34,16 @@ const WIDE_HEIGHT = 700;
 export async function challengeContent({ challenge: id, file, link = "", src }: EmbedOptions): Promise<EmbedContent> {
   const named = id === undefined ? (file ? await readChallengeFile(file) : challengeIn(link)) : builtIn(id);
   if (!named.ok) throw await invalidSource(currentLang(), file ? "file" : "link", named.problem, src);
-  const { challenge, source } = named.value;
+  const { challenge } = named.value;
   if (challenge.kind === "fix") {
-    const url = hasSite() ? pageUrl(await pathOf(source)) : "";
+    const url = hasSite() ? pageUrl(await pathOf(named.value)) : "";
     throw new NotOpenedError("failed", { why: "needs-site" }, `${CHALLENGE_MESSAGES[currentLang()].needsSite} ${url}`);
   }
   const [player] = await Promise.all([
     createChallengePlayback(challenge, (task) => task(engine.coordinator), reportAction),
     loadExtraViews(),
   ]);
-  return new ChallengeContent(player, source);
+  return new ChallengeContent(player, named.value);
 }
 
 class ChallengeContent implements EmbedContent {
@@ -53,11 +53,11 @@ class ChallengeContent implements EmbedContent {
   readonly acceptsCommands = true;
   readonly #challenge: BreakChallenge;
 
-  constructor(playback: ChallengePlayback, source: NamedChallenge["source"]) {
+  constructor(playback: ChallengePlayback, named: NamedChallenge) {
     [this.playback, this.#challenge] = [playback, playback.challenge];
     this.view = (
       <PlaybackContext value={playback}>
-        <ChallengeView key={JSON.stringify(source)} source={source} />
+        <ChallengeView key={JSON.stringify(named.source)} named={named} />
       </PlaybackContext>
     );
   }
@@ -94,7 +94,7 @@ class ChallengeContent implements EmbedContent {
   }
 }
 
-function ChallengeView({ source }: Pick<NamedChallenge, "source">) {
+function ChallengeView({ named }: { readonly named: NamedChallenge }) {
   const [measure, size] = useSize();
   useEffect(() => {
     if (size === null) return;
@@ -103,28 +103,28 @@ function ChallengeView({ source }: Pick<NamedChallenge, "source">) {
   }, [size]);
   const byline = (
     <>
-      {typeof source === "string" ? null : <AuthorsByline source={source} />} <SiteLink source={source} />
+      {typeof named.source === "string" ? null : <AuthorsByline source={named.source} />} <SiteLink named={named} />
     </>
   );
   return (
     <div className={`${page["page"]} ${css["embedded"]}`}>
       <div ref={measure}>
-        <BreakBoard byline={byline} onward={<SolutionLink source={source} />} />
+        <BreakBoard byline={byline} onward={<SolutionLink named={named} />} />
       </div>
     </div>
   );
 }
 
-function SiteLink({ source }: Pick<NamedChallenge, "source">) {
-  const path = useAsync(useCallback(() => pathOf(source), [source]));
+function SiteLink({ named }: { readonly named: NamedChallenge }) {
+  const path = useAsync(useCallback(() => pathOf(named), [named]));
   return typeof path === "string" && hasSite() ? <FullPageLink path={path} /> : null;
 }
 
 /** A sandboxed frame cannot write to the clipboard, so the link is text to select. */
-function SolutionLink({ source }: Pick<NamedChallenge, "source">) {
+function SolutionLink({ named }: { readonly named: NamedChallenge }) {
   const [messages, { challenge }] = [useMessages(CHALLENGE_MESSAGES), useChallenge()];
   const moves = useChallengeValue(({ taken }) => JSON.stringify(movesOf(challenge, taken)));
-  const path = useAsync(useCallback(() => pathOf(source, JSON.parse(moves) as Move[]), [source, moves]));
+  const path = useAsync(useCallback(() => pathOf(named, JSON.parse(moves) as Move[]), [named, moves]));
   return typeof path === "string" ? (
     <label>
       {messages.solutionLink}{" "}

@@ -68,7 +68,7 @@ const FileSchema = v.strictObject({
   ),
   actions: listOf(ActionSchema, 1, 8),
   faults: integer(0, 9),
-  solution: v.pipe(MovesSchema, v.minLength(1)),
+  solution: v.optional(v.pipe(MovesSchema, v.minLength(1))),
 });
 
 export function readBreak(given: unknown): BreakChallenge {
@@ -87,12 +87,12 @@ export function readBreak(given: unknown): BreakChallenge {
   };
   const twice = actions.findIndex((action, i) => actions.findIndex((other) => other.do === action.do) < i);
   if (twice >= 0) throw invalid(`actions.${twice}.do`, `!"${actions[twice]?.do}"`);
-  const foul = actionsOf(challenge, challenge.solution);
+  const { solution = [] } = challenge;
+  const foul = actionsOf(challenge, solution);
   if (Array.isArray(foul)) return challenge;
-  const [path, { do: name }] = [`solution.${foul.move}`, present(challenge.solution[foul.move], "a move")];
+  const [path, { do: name }] = [`solution.${foul.move}`, present(solution[foul.move], "a move")];
   if (foul.why === "over-budget") throw invalid("faults", `>= cost(solution.0 … ${foul.move})`);
-  if (foul.why === "out-of-time")
-    throw invalid(`${path}.at`, `${challenge.solution[foul.move - 1]?.at ?? 0} … ${start.seconds}`);
+  if (foul.why === "out-of-time") throw invalid(`${path}.at`, `${solution[foul.move - 1]?.at ?? 0} … ${start.seconds}`);
   const choices = challenge.actions.find((action) => action.do === name)?.choices;
   throw choices
     ? invalid(`${path}.on`, choices.map(({ on }) => on ?? "undefined").join(" | "))
@@ -121,6 +121,7 @@ function plotOf({ seed, cluster, lock, off, warmUp, steps, seconds }: v.InferOut
       action: { do: "command", command },
     })),
     endsAt: seconds,
+    ...(lab === undefined && { isDetailed: true }),
   };
 }
 

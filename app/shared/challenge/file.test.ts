@@ -78,7 +78,7 @@ it("a file is the same challenge in any spacing and encoding, and another after 
 });
 
 it.each([...CHALLENGE_FILES])("%s fits in a link", async (_, file) => {
-  const link = await encodeChallenge(file, [0]);
+  const link = await encodeChallenge({ source: file }, [0]);
   const url = `https://example.org/#${link.ok && link.value}`;
   expect([isChallengeLink(url), decodeChallenge(url)]).toEqual([
     true,

@@ -3,6 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { Challenge, Move, Repair } from "../../../engine/challenge.ts";
+import { integer } from "../../../engine/index.ts";
 import { type LinkResult, packLink, refuse, tooLarge, unpackLink } from "../link/link.ts";
 import { parseObject } from "../link/run-file.ts";
 import { textOf } from "../link/text-of.ts";
@@ -22,6 +23,8 @@ export type Answer = readonly Move[] | Repair;
 export interface NamedChallenge {
   readonly challenge: Challenge;
   readonly source: string | object;
+  /** For a challenge of the course; see `revisionsOf`. */
+  readonly revision?: number | undefined;
 }
 
 function attempt<Value>(parse: () => Value): LinkResult<Value> {
@@ -61,10 +64,16 @@ export function named(source: unknown): LinkResult<NamedChallenge> {
   return parsed.ok ? { ok: true, value: { challenge: parsed.value, source: source as object } } : parsed;
 }
 
-const LinkSchema = v.strictObject({ challenge: v.unknown(), answer: v.optional(v.unknown()) });
+const LinkSchema = v.strictObject({
+  challenge: v.unknown(),
+  answer: v.optional(v.unknown()),
+  revision: v.optional(integer(1)),
+});
 
-export const encodeChallenge = (source: NamedChallenge["source"], answer?: Answer): Promise<LinkResult<string>> =>
-  packLink({ challenge: source, answer });
+export const encodeChallenge = (
+  { source, revision }: Omit<NamedChallenge, "challenge">,
+  answer?: Answer,
+): Promise<LinkResult<string>> => packLink({ challenge: source, answer, revision });
 
 /** Neither part is validated yet, because the reader chooses the definition that the answer is judged by. */
 export function decodeChallenge(text: string): LinkResult<v.InferOutput<typeof LinkSchema>> {
@@ -77,6 +86,10 @@ export function parseAnswer(challenge: Challenge, given: unknown): LinkResult<An
     challenge.kind === "break" ? read(MovesSchema, given, "answer") : readRepair(challenge.subject, given, "answer"),
   );
 }
+
+/** The file as it is handed out. */
+export const withoutSolution = (source: object): object =>
+  Object.fromEntries(Object.entries(source).filter(([name]) => name !== "solution"));
 
 /** Tells an author's challenge from an altered copy. Spacing, line ends and encoding do not matter. */
 export const fingerprintOf = (source: object): string =>

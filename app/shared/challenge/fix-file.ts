@@ -38,14 +38,14 @@ const FileSchema = v.strictObject({
       5,
     ),
   ),
-  solution: v.unknown(),
+  solution: v.optional(v.unknown()),
 });
 
 export function readFix(given: unknown): FixChallenge {
   const { challenge: _, program, lock, settings, solution, ...rest } = read(FileSchema, given);
   if (program !== undefined) {
     if (lock ?? settings) throw invalid(lock ? "lock" : "settings", "program | lock, settings");
-    return { ...rest, subject: { program }, solution: read(Lines, solution, "solution") };
+    return { ...rest, subject: { program }, solution: read(v.optional(Lines), solution, "solution") };
   }
   if (lock === undefined || settings === undefined)
     throw invalid(lock ? "settings" : "program", "program | lock, settings");
@@ -54,7 +54,7 @@ export function readFix(given: unknown): FixChallenge {
     for (const [k, choice] of choices.entries())
       readLab(withChanges(lab, choice.lock), `settings.${i}.choices.${k}.lock`);
   const subject = { lab, settings };
-  return { ...rest, subject, solution: readRepair(subject, solution, "solution") };
+  return { ...rest, subject, solution: solution === undefined ? undefined : readRepair(subject, solution, "solution") };
 }
 
 /** A repair can only replace the program, or choose among the settings that the challenge offers. */

@@ -29,8 +29,8 @@ export interface BreakChallenge extends Texts {
   readonly actions: readonly Action[];
   /** The budget: the most that the player's actions may cost together. */
   readonly faults: number;
-  /** The cheapest that is known. */
-  readonly solution: readonly Move[];
+  /** The cheapest that is known. Homework has none. */
+  readonly solution?: readonly Move[] | undefined;
 }
 
 export interface Goal {
@@ -78,7 +78,7 @@ export interface FixChallenge extends Texts {
   readonly kind: "fix";
   readonly goals: readonly CellGoal[];
   readonly subject: { readonly program: string } | { readonly lab: LabConfig; readonly settings: readonly Setting[] };
-  readonly solution: Repair;
+  readonly solution?: Repair | undefined;
 }
 
 /** A cell of the report card that must read "Held". */

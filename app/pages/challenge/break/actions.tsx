@@ -29,7 +29,7 @@ const nameOf = ({ action, on }: Offer, lang: Lang): string =>
   `${verbOf(action, lang)} ${on === undefined ? "" : processName(on)}`.trim();
 
 export function bestKnown(challenge: BreakChallenge): number {
-  const actions = actionsOf(challenge, challenge.solution);
+  const actions = actionsOf(challenge, challenge.solution ?? []);
   return Array.isArray(actions) ? costOf(challenge, actions) : challenge.faults;
 }
 
