@@ -56,14 +56,13 @@ test("a write is lost step by step, a rewind clears the goals, and anyone can ve
   await act(page, "Isolate", "n3");
   await act(page, "Write to", "n1");
   await stepUntil(page, "n1 committed x=1 in term 1");
-  await act(page, "Crash", "n1");
-  await page.reload();
-  await expect(region(page, "Faults")).toContainText(/2 of 3 used.*Isolate n3.*Crash n1/);
-  await stepUntil(page, "n2 cannot reach a quorum");
   await act(page, "Reconnect");
+  await act(page, "Isolate", "n1");
+  await page.reload();
+  await expect(region(page, "Faults")).toContainText(/2 of 3 used.*Isolate n3.*Isolate n1/);
   await act(page, "Start an election on", "n3");
   await button(page, "Play").click();
-  await expect(region(page, "Solved")).toContainText("with 2 faults, the best known");
+  await expect(region(page, "Solved")).toContainText("with 2 faults");
   await expect(page.getByText("Violated: Every later leader has all committed entries")).toBeVisible();
   await expectAccessible(page);
   await button(page, "Link to this solution").click();

@@ -35,6 +35,8 @@ const SECONDS_MAX = { paper: 10, other: 120 };
 const PLAYBACK_SECONDS = 20;
 
 const Seconds = v.pipe(v.number(), v.minValue(0), v.maxValue(SECONDS_MAX.other));
+/** A step with a negative time belongs to the set-up, which runs before the player takes over. */
+const StepTime = v.pipe(v.number(), v.minValue(-SECONDS_MAX.other), v.maxValue(SECONDS_MAX.other));
 const Name = v.pipe(v.string(), v.nonEmpty(), v.maxLength(40));
 
 export const MovesSchema = listOf(v.strictObject({ at: Seconds, do: Name, on: v.optional(Name) }), 0, MOVES_MAX);
@@ -45,7 +47,7 @@ const StartSchema = v.strictObject({
   lock: v.optional(Changes),
   off: v.optional(listOf(v.picklist(BROKEN_RULES), 0, BROKEN_RULES.length), []),
   warmUp: v.optional(Seconds),
-  steps: v.optional(listOf(v.strictObject({ at: Seconds, command: CommandSchema }), 0, 40), []),
+  steps: v.optional(listOf(v.strictObject({ at: StepTime, command: CommandSchema }), 0, 40), []),
   seconds: v.pipe(Seconds, v.minValue(0.1)),
 });
 
@@ -111,11 +113,14 @@ function plotOf({ seed, cluster, lock, off, warmUp, steps, seconds }: v.InferOut
   const limit = config.timing === "paper" ? SECONDS_MAX.paper : SECONDS_MAX.other;
   if (seconds > limit) throw invalid("start.seconds", `<=${limit}`);
   if ((warmUp ?? 0) > limit) throw invalid("start.warmUp", `<=${limit}`);
+  const startsAt = warmUp === undefined ? (lab?.warmUp ?? 0) : inMicros(warmUp);
+  const early = steps.findIndex(({ at }) => startsAt + inMicros(at) < 0);
+  if (early >= 0) throw invalid(`start.steps.${early}.at`, ">= -start.warmUp");
   const { preVote, checkQuorum } = config;
   const settings: Command = { type: "settings", settings: { preVote, checkQuorum, readOnly: "safe", broken: off } };
   return {
     spec: { seed, config },
-    startsAt: warmUp === undefined ? (lab?.warmUp ?? 0) : inMicros(warmUp),
+    startsAt,
     steps: [...(off.length > 0 ? [{ at: 0, command: settings }] : []), ...steps].map(({ at, command }) => ({
       when: { at },
       action: { do: "command", command },

@@ -1,7 +1,9 @@
 /** Every "Break it" challenge is solved by its solution, and neither by doing nothing nor by a plausible wrong attempt. */
 import { describe, expect, it } from "vitest";
 import { actionsOf, type BreakChallenge, costOf, goalTimes, type Move, solvedAt } from "../../../engine/challenge.ts";
-import { holdsAt } from "../../../engine/replay.ts";
+import { courseOf } from "../../../engine/outcomes.ts";
+import { activeLeader, holdsAt, instantsOf, lostWriteAt } from "../../../engine/replay.ts";
+import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { minimize } from "../../../engine/verify/minimize.ts";
 import { replayOf } from "../../../scripts/test/replays.ts";
 import { challengesOf } from "./testing.ts";
@@ -33,12 +35,12 @@ const ATTEMPTS: Record<string, readonly [wrong: string, goals: number, other: st
   "two-leaders": [
     "0.01 isolate n3; 0.4 reconnect; 0.4 isolate n1; 0.4 crash n2; 0.4 restart n2; 0.4 time-out n3",
     1,
-    "0.01 crash n3; 0.231 isolate n1; 0.231 crash n2; 0.231 restart n2; 0.231 restart n3; 0.232 time-out n3",
+    "0.01 crash n3; 0.21 isolate n1; 0.21 crash n2; 0.21 restart n2; 0.21 restart n3; 0.212 time-out n3",
   ],
   "stage-figure-8": [
     "0.4 isolate n1; 0.4 write n1; 1 reconnect; 1 crash n2; 2 crash n1; 2 restart n2",
     1,
-    "0.3 isolate n1; 0.3 write n1; 0.9 isolate n2; 0.9 write n2; 1 crash n2; 1.1 reconnect; 2 crash n1; 2.1 restart n2",
+    "0.1 isolate n1; 0.1 write n1; 0.5 isolate n2; 0.5 write n2; 0.6 crash n2; 0.7 reconnect; 2 crash n1; 2.1 restart n2",
   ],
   "read-too-early": [
     "0.3 write n1; 0.6 isolate n1; 0.6 read n1; 1.5 read n2",
@@ -57,10 +59,10 @@ describe.each([...CHALLENGES])("%s", (id, challenge) => {
   const [wrong, goals, other] = ATTEMPTS[id]!;
 
   it("is solved by its solution, in which the shrinker finds no fault to spare", () => {
-    const { replay, isSolved, cost } = runOf(challenge, challenge.solution);
-    expect([isSolved, replay.userActions.length, replay.leftOut]).toEqual([true, challenge.solution.length, []]);
+    const { replay, isSolved, cost } = runOf(challenge, challenge.solution!);
+    expect([isSolved, replay.userActions.length, replay.leftOut]).toEqual([true, challenge.solution!.length, []]);
     const shrunk = minimize(
-      challenge.solution,
+      challenge.solution!,
       (moves) => runOf(challenge, moves).isSolved,
       (moves, from, to) => moves.filter((_, i) => i < from || i >= to),
     );
@@ -80,11 +82,67 @@ describe.each([...CHALLENGES])("%s", (id, challenge) => {
 it.each([...CHALLENGES].filter(([, { isRuleOff }]) => isRuleOff))(
   "%s breaks an invariant, and is not solved with its rule on",
   (_, challenge) => {
-    const { plot, solution } = challenge;
+    const { plot, solution = [] } = challenge;
     expect(runOf(challenge, solution).replay.broken).toBeDefined();
     expect(runOf(challenge, solution, { ...plot, steps: plot.steps.slice(1) }).isSolved).toBe(false);
   },
 );
+
+describe("a lost write is replaced in a log", () => {
+  const afterFirstGoal = (challenge: BreakChallenge, moves: string) =>
+    (goalTimes(challenge, runOf(challenge, movesIn(moves)).replay)[0]! + 1) / 1e6;
+
+  function expectReplaced(challenge: BreakChallenge, moves: readonly Move[]) {
+    const { replay } = runOf(challenge, moves);
+    const at = solvedAt(challenge, replay)!;
+    const { write, other } = lostWriteAt(replay, at)!;
+    expect(holdsAt({ is: "copies", entry: write.label, count: 1 }, replay, at)).toBe(true);
+    expect(holdsAt({ is: "copies", entry: other.label, term: other.term, count: 2 }, replay, at)).toBe(true);
+  }
+
+  it.each(["lose-a-write", "stage-figure-8"])("by the solution of %s", (id) => {
+    expectReplaced(CHALLENGES.get(id)!, CHALLENGES.get(id)!.solution!);
+  });
+
+  it.each([0, 0.1, 0.3, 0.9])("by the hints of lose-a-write, from %d s", (from) => {
+    const challenge = CHALLENGES.get("lose-a-write")!;
+    const first = `${from} isolate n3; ${from} write n1`;
+    const at = afterFirstGoal(challenge, first);
+    expectReplaced(challenge, movesIn(`${first}; ${at} reconnect; ${at} isolate n1; ${at} time-out n3`));
+  });
+
+  it.each([0, 0.1, 0.3, 0.9])("by the hints of stage-figure-8, from %d s", (from) => {
+    const challenge = CHALLENGES.get("stage-figure-8")!;
+    const first = `${from} isolate n1; ${from} write n1`;
+    const { replay } = runOf(challenge, movesIn(first));
+    const elected = instantsOf(replay).find((one) => (activeLeader(replay, one)?.term ?? 0) > 1)!;
+    const { id } = activeLeader(replay, elected)!;
+    const second = [
+      first,
+      ...["reconnect", `isolate ${id}`, `write ${id}`].map((move) => `${elected / 1e6} ${move}`),
+    ].join("; ");
+    const at = afterFirstGoal(challenge, second);
+    expectReplaced(challenge, movesIn(`${second}; ${at} reconnect; ${at} isolate n1`));
+  });
+});
+
+it("the challenges before the story on PreVote follow the paper's rules", () => {
+  const steps = courseOf(NARRATED_STORIES).map(({ id }) => id);
+  const early = [...CHALLENGES].filter(([id]) => steps.indexOf(`challenge=${id}`) < steps.indexOf("pre-vote"));
+  expect(early).toHaveLength(4);
+  for (const [, { plot }] of early)
+    expect(plot.spec.config).toMatchObject({ preVote: false, checkQuorum: false, timerRule: "paper" });
+});
+
+it.each([
+  ["old-value", "mode", "day"],
+  ["outlive-the-ttl", "worker", "up"],
+])("no first move spoils the set-up of %s", (id, key, value) => {
+  for (const member of ["n1", "n2", "n3"]) {
+    const { replay } = runOf(CHALLENGES.get(id)!, movesIn(`0 isolate ${member}`));
+    expect(holdsAt({ is: "key", key, value }, replay, 0)).toBe(true);
+  }
+});
 
 it("a read is not stale because two concurrent writes took effect in the other order", () => {
   const challenge = CHALLENGES.get("read-too-early")!;

@@ -18,9 +18,9 @@ export const LOG_REPLICATION: ScriptedStory = {
   branches: { unacknowledged: stepsOf([write(260, "x", N1), crash(312, N1)]) },
   script: {
     category: "raft",
-    title: ["Log replication", "日志复制"],
+    title: ["How a write reaches\nevery server", "一次写入如何\n到达每台服务器"],
     titleClaims: [],
-    topic: ["AppendEntries, matchIndex and commitIndex", "AppendEntries、matchIndex 与 commitIndex"],
+    topic: ["Log replication", "日志复制"],
     poster: 0.3,
     speed: 0.005,
     scenes: [
