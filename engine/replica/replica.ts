@@ -322,13 +322,13 @@ export class Replica implements Process {
   }
 
   #peerConfig(): PeerConfig {
-    const { electionTicks, electionSpreadTicks, heartbeatTicks, timerRule = "etcd" } = this.#config;
+    const { electionTicks, electionSpreadTicks, heartbeatTicks, timerRule } = this.#config;
     const { preVote, checkQuorum, readOnly } = this.#settings;
     return {
       id: this.#id,
       electionTicks,
       electionSpreadTicks,
-      timerRule,
+      ...(timerRule && { timerRule }),
       heartbeatTicks,
       preVote,
       checkQuorum,
