@@ -139,6 +139,7 @@ export const PHRASINGS: Readonly<Record<string, readonly (readonly RegExp[])[]>>
     [anyOf(`${SEVERAL} leaders?, [两多]个 ?(领导者?|leader|主)`)],
     [anyOf("split ?brain, 脑裂"), MEMBER],
     [LEADER, PARTITION],
+    [anyOf("raft"), anyOf("network partitions?, 网络分区")],
   ],
   "stale-candidate": [
     [LEADER, WRITE, COMMIT, anyOf("guarantee*, ensur*, all, 保证, 所有")],
@@ -159,6 +160,7 @@ export const PHRASINGS: Readonly<Record<string, readonly (readonly RegExp[])[]>>
   "unacknowledged-write": [
     [WRITE, UNANSWERED, COMMIT],
     [LEADER, CRASH, UNANSWERED, WRITE],
+    [LEADER, CRASH, anyOf("before( [a-z]+){0,3} (commit*|reply*|ack*), 提交之?前")],
   ],
   "quorum-lost": [
     [QUORUM, CRASH],

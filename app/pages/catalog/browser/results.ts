@@ -103,10 +103,11 @@ const bestOfEachPage = (entries: readonly Entry[]): Entry[] =>
   entries.filter((entry) => entries.find(({ page }) => page === entry.page) === entry);
 
 function show(index: Index<Entry>, query: string, ending: string): void {
-  const found = bestOfEachPage(index.search(query));
+  const matches = bestOfEachPage(index.search(query));
+  const found = index.withExplanations(query, matches);
   if (found.length === 0) offerNearest(index.nearest(query));
   // A sentence's words often occur together in a section of the manual by chance, so such results do not settle it.
-  const isSettled = found.some(({ id }) => id !== "");
+  const isSettled = matches.some(({ id }) => id !== "");
   const similar = isSettled ? [] : index.similarQuestions(query);
   one(".similar ul").replaceChildren(...similar.map(({ row }) => copyOf(row)));
   const ended = (how?: string): Entry[] => found.filter(({ tone }) => how === "all" || tone === how);

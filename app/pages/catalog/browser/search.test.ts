@@ -32,3 +32,9 @@ it.each([
 it("offers the entries with some of the words, if none has all", () => {
   expect(new Index(ENTRIES).nearest("figure paxos").map(({ id }) => id)).toEqual(["pause"]);
 });
+
+it("adds the entry that explains a question's topic, but not that of a list of keywords", () => {
+  const index = new Index([...ENTRIES, { id: "watch", name: "Events", text: "" }]);
+  const idsFor = (query: string) => index.withExplanations(query, index.search(query)).map(({ id }) => id);
+  expect([idsFor("how does a watch work"), idsFor("watch paxos")]).toEqual([["watch"], []]);
+});

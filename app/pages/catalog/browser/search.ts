@@ -30,6 +30,8 @@ const SIMILAR_QUESTIONS = 3;
 /** A query with fewer words is a list of keywords. */
 const SENTENCE_WORDS_MIN = 5;
 
+const IS_QUESTION = /^(?:how|what|why|when|where|who|can|do|does|is|are|should|will) |怎|如何|什么|吗/;
+
 const normalize = (text: string): string => text.normalize("NFKC").toLowerCase().trim();
 const wordsOf = (text: string): string[] => normalize(text).match(WORD_PATTERN) ?? [];
 const stemOf = (word: string): string => word.replace(/(?<=^[a-z]{4,})(?:ing|ed|es|e|s)$/, "");
@@ -49,8 +51,8 @@ function termsOf(text: string): string[] {
 const phraseOf = (words: readonly string[]): string =>
   words.map((word) => (HAN.test(word) ? word : ` ${stemOf(word)} `)).join("");
 
-const PHRASES = TOPICS.flatMap(({ words }, i) =>
-  words.map((text) => ({ phrase: phraseOf(wordsOf(text)), term: `#${i}` })),
+const PHRASES = TOPICS.flatMap(({ words, best: [best] }, i) =>
+  words.map((text) => ({ phrase: phraseOf(wordsOf(text)), term: `#${i}`, best })),
 )
   // "fencing token" is taken before "token".
   .sort((a, b) => b.phrase.length - a.phrase.length);
@@ -112,6 +114,20 @@ export class Index<Entry extends Searchable> {
     const exact = this.#entries.filter(({ id }) => id === normalize(query));
     const answer = this.answer(query);
     return [...new Set([...(answer === undefined ? [] : [answer]), ...exact, ...this.#definitions(query), ...found])];
+  }
+
+  /**
+   * A question's other words, such as "work" or "handle", are rarely in the entry that explains its topic. So those
+   * entries join the results, after any answers and sliders at their head.
+   */
+  withExplanations(query: string, found: readonly Entry[]): Entry[] {
+    const text = IS_QUESTION.test(normalize(query)) ? phraseOf(wordsOf(query)) : "";
+    const ids = PHRASES.flatMap(({ phrase, best }) => (text.includes(phrase) && best) || []);
+    const explanations = ids.flatMap((id) => this.#entries.filter((entry) => entry.id === id));
+    const head = found
+      .slice(0, 3)
+      .filter(({ id }) => [QUESTION, PAPER_NAME, "control-"].some((kind) => id.startsWith(kind)));
+    return [...new Set([...head, ...explanations, ...found])];
   }
 
   /** The common question that the query asks, if that is clear. */

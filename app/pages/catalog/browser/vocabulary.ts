@@ -53,6 +53,17 @@ export const TOPICS: readonly Topic[] = [
     "redisson-replica postgres-lock-table redis-lock",
   ),
   topic("log replication, append entries, appendentries, 日志复制", "log-replication log-repair one-put"),
+  topic(
+    "catch up, far behind, fall behind, log conflict, conflicting entries, diverge, 追赶, 日志冲突",
+    "log-repair figure-7",
+  ),
+  topic(
+    "add a node, add a member, add a server, remove a node, remove a member, membership change, 成员变更, 扩容",
+    "add-a-member",
+  ),
+  topic("entry committed, write committed, commit rule, 提交规则", "log-replication figure-8-paper"),
+  topic("same term, one vote, 同一任期", "first-election"),
+  topic("watch, watcher, 监听", "watch"),
   topic("figure 2, fig 2, figure2, 图 2", "paper/AppendEntries paper/RequestVote paper/currentTerm"),
   topic("figure 7, fig 7, figure7, 图 7", "figure-7"),
   topic("figure 8, fig 8, figure8, 图 8", "figure-8-paper figure-8 question/earlier-terms"),
