@@ -11,6 +11,7 @@ async function start(): Promise<void> {
   const root = document.querySelector<HTMLElement>("#root");
   if (root === null) throw new Error("the document has no #root");
   const own = ownStory();
+  if (queryParam("mark") !== null) return (await import("./pages/mark/start.tsx")).startMarking(root);
   if (queryParam("challenge") !== null) return await startChallenge(root);
   const linked =
     own === undefined && location.hash !== "" && (await (await import("./pages/link-route.ts")).routeOfLink());

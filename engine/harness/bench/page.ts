@@ -10,6 +10,7 @@ import { recordingOf } from "./engine.ts";
 import { measureFirstMistake, measureSearch, measureSecondWorker, measureSlowestCard } from "./find-failure.ts";
 import { linkTo } from "./link.ts";
 import { measureCatalogue } from "./list.ts";
+import { markClass } from "./marking.ts";
 import type { RecordedRun } from "./recordings.ts";
 import { diagramAnswers, diagramFrames, diagramOpening } from "./space-time.ts";
 import { sliderCrashes, sliderInput } from "./slider.ts";
@@ -53,6 +54,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     atMost("initial-scripts", 120_000, "gzip bytes", inPage(initialScripts)),
     wait("slider-input", 100, sliderInput),
     wait("slider-crashes", 1_500, sliderCrashes),
+    wait("mark-30-links", 10_000, markClass),
     wait("embed-click", 1_000, (fixture) => article(fixture, "wait")),
     wait("embed-processor", 1_000, (fixture) => article(fixture, "processor")),
     atMost(

@@ -2,19 +2,11 @@
 import { useCallback, useEffect, useMemo } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import {
-  faultsToSearch,
-  type FixChallenge,
-  type Judgement,
-  judgeRepair,
-  type Repair,
-} from "../../../../engine/challenge.ts";
+import { faultsToSearch, type FixChallenge, type Judgement, type Repair } from "../../../../engine/challenge.ts";
 import type { Untested } from "../../../../engine/lab-stories.ts";
-import { labOfRepair } from "../../../shared/challenge/fix-file.ts";
 import { useAsync } from "../../../shared/ui/use-async.ts";
-import { type Prepared, prepareProgram } from "../../search/program.ts";
-import { type Findings, type LabSpec, type Pass, refusalIn, Search, specFor, STARTING } from "../../search/search.ts";
-import { refuseDriver } from "./refuse-driver.ts";
+import { type Findings, type LabSpec, type Pass, Search, STARTING } from "../../search/search.ts";
+import { judgePass, prepareRepair, problemIn } from "./check.ts";
 
 export interface Check {
   readonly pass: Pass;
@@ -27,14 +19,9 @@ export interface Check {
 
 const WAITING = createStore<Findings>(() => ({ singles: STARTING }));
 
-async function prepare({ subject }: FixChallenge, repair: Repair): Promise<Prepared> {
-  if (typeof repair === "string" || "program" in subject) return refuseDriver(await prepareProgram(String(repair)));
-  return { spec: specFor({ seed: 1 }, labOfRepair(subject, repair)) };
-}
-
 /** @param request another object starts another search, even for the same repair */
 export function useCheck(challenge: FixChallenge, request: { readonly repair: Repair }): Check {
-  const prepared = useAsync(useCallback(() => prepare(challenge, request.repair), [challenge, request]));
+  const prepared = useAsync(useCallback(() => prepareRepair(challenge, request.repair), [challenge, request]));
   const spec = prepared && "spec" in prepared ? prepared.spec : undefined;
   const search = useMemo(() => spec && new Search(spec, faultsToSearch(challenge)), [spec, challenge]);
   useEffect(() => {
@@ -42,16 +29,12 @@ export function useCheck(challenge: FixChallenge, request: { readonly repair: Re
     return () => search?.cancel();
   }, [search]);
   const { singles: pass } = useStore(search?.store ?? WAITING);
-  const judgement = useMemo(() => {
-    const { plan, jobs, status } = pass;
-    return plan ? judgeRepair(challenge, { plan, jobs, isRunning: status === "running" }) : undefined;
-  }, [challenge, pass]);
-  const refusal = refusalIn(pass);
+  const judgement = useMemo(() => judgePass(challenge, pass), [challenge, pass]);
   const problem =
     prepared instanceof Error
       ? { untested: prepared.message, line: 0 }
       : prepared && "untested" in prepared
         ? prepared
-        : refusal && { untested: refusal.error ?? "", line: refusal.line ?? 0 };
+        : problemIn(pass);
   return { pass, search, spec, problem, judgement };
 }

@@ -1,0 +1,21 @@
+/** The steps of checking a repair, which the board and marking share. */
+import { type FixChallenge, type Judgement, judgeRepair, type Repair } from "../../../../engine/challenge.ts";
+import type { Untested } from "../../../../engine/lab-stories.ts";
+import { labOfRepair } from "../../../shared/challenge/fix-file.ts";
+import { type Prepared, prepareProgram } from "../../search/program.ts";
+import { type Pass, refusalIn, specFor } from "../../search/search.ts";
+import { refuseDriver } from "./refuse-driver.ts";
+
+export async function prepareRepair({ subject }: FixChallenge, repair: Repair): Promise<Prepared> {
+  if (typeof repair === "string" || "program" in subject) return refuseDriver(await prepareProgram(String(repair)));
+  return { spec: specFor({ seed: 1 }, labOfRepair(subject, repair)) };
+}
+
+export function judgePass(challenge: FixChallenge, { plan, jobs, status }: Pass): Judgement | undefined {
+  return plan ? judgeRepair(challenge, { plan, jobs, isRunning: status === "running" }) : undefined;
+}
+
+export function problemIn(pass: Pass): Untested | undefined {
+  const refusal = refusalIn(pass);
+  return refusal && { untested: refusal.error ?? "", line: refusal.line ?? 0 };
+}

@@ -1,0 +1,35 @@
+/** Asks which challenge is to be marked. */
+import { CHALLENGE_FILES } from "../../../engine/challenge.ts";
+import { useLang, useMessages } from "../../i18n/store.ts";
+import { FileButton } from "../../shared/ui/file-button.tsx";
+import { siteUrl } from "../../shared/url/site.ts";
+import type { Rejection } from "../challenge/claims.tsx";
+import { CHALLENGE_MESSAGES } from "../challenge/messages.ts";
+import { Frame } from "./frame.tsx";
+import { MARK_MESSAGES } from "./messages.ts";
+
+interface Props {
+  readonly problem: Rejection | null;
+  readonly onFile: (file: File) => void;
+}
+
+export function Chooser({ problem, onFile }: Props) {
+  const messages = useMessages(MARK_MESSAGES);
+  const lang = useLang();
+  return (
+    <Frame title={messages.title}>
+      {problem && <p role="alert">{problem(lang)}</p>}
+      <p>{messages.choose}</p>
+      <p>
+        <FileButton label={CHALLENGE_MESSAGES[lang].openFile} onFile={onFile} />
+      </p>
+      <ul>
+        {[...CHALLENGE_FILES].map(([id, { title }]) => (
+          <li key={id}>
+            <a href={siteUrl(`?mark&challenge=${id}`)}>{title[lang === "en" ? 0 : 1]}</a>
+          </li>
+        ))}
+      </ul>
+    </Frame>
+  );
+}

@@ -1,0 +1,53 @@
+/** Decides whether a link answers the challenge that is being marked. */
+import type { Challenge } from "../../../engine/challenge.ts";
+import { isEqual } from "../../../engine/index.ts";
+import { localize } from "../../i18n/messages.ts";
+import { decodeChallenge, named, type NamedChallenge, withoutSolution } from "../../shared/challenge/file.ts";
+import { isChallengeLink } from "../../shared/link/fragment.ts";
+import type { LinkProblem } from "../../shared/problem.ts";
+import { describeFileProblem } from "../../views/file-problem.ts";
+import type { Rejection } from "../challenge/claims.tsx";
+import { builtIn, type Submission, submissionIn } from "../challenge/open.ts";
+import { MARK_MESSAGES } from "./messages.ts";
+
+export interface HandIn extends Submission {
+  /** The link has this challenge with other rules. The teacher's rules judge it nevertheless. */
+  readonly isAltered: boolean;
+}
+
+const noAnswer: Rejection = (lang) => MARK_MESSAGES[lang].noAnswer;
+
+function unreadable(problem: LinkProblem): Rejection {
+  return (lang) => describeFileProblem(lang, problem, "link");
+}
+
+/** Everything that decides a verdict, which leaves out texts, hints and the solution. */
+function rulesOf(challenge: Challenge): unknown {
+  const goals = challenge.goals.map((goal) => ({ ...goal, text: null }));
+  if (challenge.kind === "break") {
+    const actions = challenge.actions.map((action) => [action.do, action.cost, action.choices]);
+    return [goals, actions, challenge.plot, challenge.faults];
+  }
+  const { subject } = challenge;
+  if ("program" in subject) return [goals, subject.program];
+  return [goals, subject.lab, subject.settings.map(({ choices }) => choices.map(({ lock }) => lock))];
+}
+
+export function readHandIn(link: string, current: NamedChallenge): HandIn | Rejection {
+  if (link === "") return (lang) => MARK_MESSAGES[lang].noLink;
+  const body = decodeChallenge(link);
+  if (!body.ok) {
+    const isBroken = ["cut", "damaged", "too-large"].includes(body.problem.why);
+    return isBroken || isChallengeLink(link) ? unreadable(body.problem) : noAnswer;
+  }
+  const source = body.value.challenge;
+  const linked = typeof source === "string" ? builtIn(source) : named(withoutSolution(Object(source) as object));
+  if (!linked.ok) return unreadable(linked.problem);
+  const { title } = linked.value.challenge;
+  const isAltered = !isEqual(rulesOf(linked.value.challenge), rulesOf(current.challenge));
+  const isCopy = typeof source !== "string" && isEqual(title, current.challenge.title);
+  if (isAltered && !isCopy) return (lang) => MARK_MESSAGES[lang].another(localize(title, lang));
+  const submission = submissionIn(link, current);
+  if (submission === null) return noAnswer;
+  return submission.ok ? { ...submission.value, isAltered } : unreadable(submission.problem);
+}

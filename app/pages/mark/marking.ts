@@ -1,0 +1,112 @@
+/** Marks the rows of a list, one after another. */
+import { createStore } from "zustand/vanilla";
+import type { Move, Repair } from "../../../engine/challenge.ts";
+import { messageOf } from "../../playback/engine/engine.ts";
+import { type Answer, type NamedChallenge, withoutSolution } from "../../shared/challenge/file.ts";
+import { describeFileProblem } from "../../views/file-problem.ts";
+import { pathOf } from "../challenge/links.ts";
+import { type HandIn, readHandIn } from "./hand-in.ts";
+import type { Entry, List, ListProblem } from "./list.ts";
+import type { Verdict } from "./verdict.ts";
+
+export interface Row extends Entry {
+  /** Undefined until the row has been marked. */
+  readonly verdict?: Verdict;
+  readonly handIn?: HandIn;
+  /** Equal for identical answers. */
+  readonly answerKey?: string;
+  /** The path on this site that shows the answer. */
+  readonly watch?: string | undefined;
+}
+
+interface State {
+  readonly rows: readonly Row[];
+  readonly isRunning: boolean;
+  /** Why the last list was refused. The rows of the list before it remain. */
+  readonly problem: ListProblem | null;
+}
+
+export class Marking {
+  readonly store = createStore<State>(() => ({ rows: [], isRunning: false, problem: null }));
+  readonly named: NamedChallenge;
+  readonly #verdicts = new Map<string, Verdict>();
+  #abort = new AbortController();
+  /** A cancelled row may still be using the engine, so the next pass waits for it. */
+  #pass: Promise<void> = Promise.resolve();
+
+  constructor(named: NamedChallenge) {
+    this.named = named;
+  }
+
+  start(list: List): void {
+    if (typeof list === "string") return this.store.setState({ problem: list });
+    this.store.setState({ rows: list, problem: null });
+    this.resume();
+  }
+
+  resume(): void {
+    this.#abort.abort();
+    this.#abort = new AbortController();
+    const { signal } = this.#abort;
+    this.store.setState({ isRunning: true });
+    this.#pass = this.#pass.then(() => this.#markAll(signal));
+  }
+
+  cancel(): void {
+    this.#abort.abort();
+    this.store.setState({ isRunning: false });
+  }
+
+  async #markAll(signal: AbortSignal): Promise<void> {
+    for (const [i, row] of this.store.getState().rows.entries()) {
+      if (row.verdict) continue;
+      // oxlint-disable-next-line no-await-in-loop -- the rows share the engine
+      const marked = await this.#mark(row, signal).catch((error: unknown) => ({ ...row, verdict: failure(error) }));
+      if (signal.aborted) return;
+      this.store.setState(({ rows }) => ({ rows: rows.with(i, marked) }));
+    }
+    this.store.setState({ isRunning: false });
+  }
+
+  async #mark(entry: Entry, signal: AbortSignal): Promise<Row> {
+    await nextTask();
+    signal.throwIfAborted();
+    const handIn = readHandIn(entry.link, this.named);
+    if (typeof handIn === "function") return { ...entry, verdict: { outcome: "unjudged", reason: handIn } };
+    const key = JSON.stringify([handIn.judge.revision, handIn.answer]);
+    const verdict = this.#verdicts.get(key) ?? (await verdictOn(handIn, signal).catch(failure));
+    if (!signal.aborted && verdict.outcome !== "unjudged") this.#verdicts.set(key, verdict);
+    return { ...entry, handIn, verdict, answerKey: keyOf(handIn.answer), watch: await watchPath(handIn) };
+  }
+}
+
+/** Lets the page paint and take a click between rows. Unlike a timer, a message is not slowed in a background tab. */
+function nextTask(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise((resolve) => {
+    port1.addEventListener("message", () => resolve(port1.close()));
+    port1.start();
+    port2.postMessage(null);
+  });
+}
+
+async function verdictOn({ judge: { challenge }, answer }: HandIn, signal: AbortSignal): Promise<Verdict> {
+  return challenge.kind === "break"
+    ? await (await import("./judge-break.ts")).judgeBreak(challenge, answer as readonly Move[])
+    : await (await import("./judge-fix.ts")).judgeFix(challenge, answer as Repair, signal);
+}
+
+function failure(error: unknown): Verdict {
+  const problem = { why: "not-replayable", detail: messageOf(error) } as const;
+  return { outcome: "unjudged", reason: (lang) => describeFileProblem(lang, problem, "link") };
+}
+
+/** Programs that differ only in spacing are identical. */
+const keyOf = (answer: Answer): string =>
+  JSON.stringify(typeof answer === "string" ? answer.replaceAll(/\s/g, "") : answer);
+
+/** Built anew, because a pasted URL could lead anywhere. Undefined if the answer does not fit in a link. */
+function watchPath({ judge: { source, revision }, answer }: HandIn): Promise<string | undefined> {
+  const handedOut = typeof source === "string" ? source : withoutSolution(source);
+  return pathOf({ source: handedOut, revision }, answer).catch(() => undefined);
+}

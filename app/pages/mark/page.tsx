@@ -1,0 +1,43 @@
+/** Takes a list of names and links, and shows how it is marked. */
+import { useId, useRef } from "react";
+import { useStore } from "zustand";
+import { localize } from "../../i18n/messages.ts";
+import { useLang, useMessages } from "../../i18n/store.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { FileButton } from "../../shared/ui/file-button.tsx";
+import { siteUrl } from "../../shared/url/site.ts";
+import { Frame } from "./frame.tsx";
+import { readList } from "./list.ts";
+import css from "./mark.module.css";
+import type { Marking } from "./marking.ts";
+import { MARK_MESSAGES } from "./messages.ts";
+import { Results } from "./results.tsx";
+
+export function MarkPage({ marking, onFile }: { readonly marking: Marking; readonly onFile: (file: File) => void }) {
+  const messages = useMessages(MARK_MESSAGES);
+  const lang = useLang();
+  const problem = useStore(marking.store, (state) => state.problem);
+  const list = useRef<HTMLTextAreaElement>(null);
+  const id = useId();
+  return (
+    <Frame title={messages.titleFor(localize(marking.named.challenge.title, lang))}>
+      <p className={css["bar"]}>
+        <a href={siteUrl("?mark")}>{messages.change}</a>
+        <a href={siteUrl("docs/guides/marking/")}>{messages.guide}</a>
+      </p>
+      <label htmlFor={id}>
+        <b>{messages.list}</b> {messages.about}
+      </label>
+      {/* Some browsers check spelling on a server. */}
+      <textarea id={id} ref={list} rows={5} wrap="off" spellCheck={false} />
+      <p className={css["bar"]}>
+        <Button look="solid" onClick={() => marking.start(readList(list.current?.value ?? ""))}>
+          {messages.mark}
+        </Button>
+        <FileButton label={messages.open} accept=".csv,.tsv,.txt" onFile={onFile} />
+      </p>
+      {problem && <p role="alert">{messages.problems[problem]}</p>}
+      <Results marking={marking} />
+    </Frame>
+  );
+}
