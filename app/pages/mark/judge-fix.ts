@@ -22,7 +22,7 @@ export async function judgeFix(challenge: FixChallenge, repair: Repair, signal: 
   const judgement = judgePass(challenge, pass);
   if (judgement?.isSolved) return { outcome: "solved" };
   // The judgement holds whole runs, so a row keeps only its wording.
-  const reasons = { en: reasonOf(challenge, judgement, "en"), zh: reasonOf(challenge, judgement, "zh") };
+  const reasons = { en: reasonOf(challenge, judgement, "en"), "zh-CN": reasonOf(challenge, judgement, "zh-CN") };
   return { outcome: "unsolved", reason: (lang) => reasons[lang] };
 }
 

@@ -28,7 +28,7 @@ export async function readListFile(file: Blob): Promise<List> {
 export function readList(given: string): List {
   if (given.length > BYTES_MAX) return "too-large";
   if (given.includes("\0")) return "not-text";
-  const lines = given.split(/\r\n?|\n/).filter((line) => /[^\s,;]/.test(line));
+  const lines = given.split(/\r\n?|\n/).filter((line) => /[^\s,;`]/.test(line));
   const linked = lines.filter(hasLink).length;
   if (linked === 0) return "no-links";
   if (linked > ROWS_MAX) return "too-many";
