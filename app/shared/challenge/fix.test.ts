@@ -80,7 +80,7 @@ describe.each([...CHALLENGES])("%s", { timeout: 120_000 }, (id, challenge) => {
   });
 
   it("is solved by its solution", () => {
-    expect(outcomeOf(challenge, challenge.solution)).toBe("solved");
+    expect(outcomeOf(challenge, challenge.solution!)).toBe("solved");
   });
 
   it(`is not solved by ${name}`, () => {
@@ -97,10 +97,10 @@ it("a blind release is found even if it is a short expiry", { timeout: 120_000 }
 
 it("a second read may be added to a fenced counter, but does not replace its token", { timeout: 120_000 }, () => {
   const challenge = CHALLENGES.get("fence-both")!;
-  const checked = edited(challenge.solution, ["await work();", "$& if ((await counter.read(token)) !== n) return;"]);
+  const checked = edited(challenge.solution!, ["await work();", "$& if ((await counter.read(token)) !== n) return;"]);
   expect(outcomeOf(challenge, checked)).toBe("solved");
   const loop = "let n; do { n = await counter.read(); await work(); } while ((await counter.read()) !== n);";
-  expect(outcomeOf(challenge, edited(challenge.solution, [/const n =[^]*work\(\);/, loop]))).toBe(
+  expect(outcomeOf(challenge, edited(challenge.solution!, [/const n =[^]*work\(\);/, loop]))).toBe(
     "pause stale-write violated",
   );
 });
@@ -146,11 +146,11 @@ describe("a correct lock does not win if its program", { timeout: 120_000 }, () 
     ["takes a lock of its own", "none overlap violated", [/"job"/g, "me"]],
     ["sleeps for different times", "idle", [FIRST, `await sleep("ABCDE".indexOf(me) * 6000); ${FIRST}`]],
   ])("%s", (_, outcome, ...edits) => {
-    expect(outcomeOf(challenge, edited(challenge.solution, ...edits))).toBe(outcome);
+    expect(outcomeOf(challenge, edited(challenge.solution!, ...edits))).toBe(outcome);
   });
 
   it.each(["", 'if (me === "A") await critical(increment);'])("has only this body: %j", (body) => {
-    const text = edited(challenge.solution, [/const redis =[^}]*/, body]);
+    const text = edited(challenge.solution!, [/const redis =[^}]*/, body]);
     expect(() => outcomeOf(challenge, text)).toThrow("never calls critical()");
   });
 });
