@@ -6,6 +6,7 @@ export * from "./story/challenge/challenge.ts";
 export * from "./story/challenge/goals.ts";
 export * from "./story/challenge/moves.ts";
 export * from "./story/challenge/repair.ts";
+export * from "./story/challenge/rule-on.ts";
 export * from "./story/challenge/start.ts";
 export { CHALLENGE_FILES } from "./story/challenges/index.ts";
 export { revisionsOf } from "./story/challenges/revisions.ts";

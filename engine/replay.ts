@@ -8,5 +8,6 @@ export type { ForkComparison } from "./story/compare-branches.ts";
 export * from "./story/time-scale.ts";
 export * from "./story/story-data.ts";
 export * from "./story/turn.ts";
+export type * from "./story/protocol-replay.ts";
 export type * from "./story/store-replay.ts";
 export * from "./story/failover-limits.ts";

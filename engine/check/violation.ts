@@ -40,7 +40,7 @@ export const RULES = {
   "pre-vote-is-free": "thesis §9.6",
   /** The target of a leadership transfer has the leader's whole log. */
   "transfer-to-complete": "thesis §3.10",
-  /** A read reflects every entry that was committed when it was issued. */
+  /** A read's index covers every entry that was committed when the leader received it. The value is not checked. */
   "linearizable-read": "§8, thesis §6.4",
   /** An acknowledged write is committed at the index that was reported. */
   "acknowledged-write": "§8",

@@ -13,6 +13,7 @@ import type { Simulation } from "../verify/simulation.ts";
 import { withAsides } from "./asides.ts";
 import { runPlot } from "./run-plot.ts";
 import { ReplayRecorder } from "./recorder.ts";
+import { ProtocolRecorder } from "./recorders/protocol.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import type { Plot } from "./story-data.ts";
 
@@ -35,12 +36,14 @@ export function recordReplay(
     plot.recorded && { from: plot.recorded.from, to: inMicros(plot.endsAt) },
     plot.isDetailed,
   );
+  const protocol = plot.hasProtocol && new ProtocolRecorder(plot.startsAt);
   const nextSampleAt = samplingOf(plot, fold);
   const { own, refused, leftOut, endsAt } = runPlot(registry, plot, shiftTimes(actions, plot.startsAt), {
     listener(event, state) {
       fold.add(event);
       checks.add(event);
       recorder.add(event, state);
+      protocol?.add(event);
       if (event.id % PROGRESS_EVENTS === 0) onProgress?.(Math.max(0, event.at - plot.startsAt));
     },
     afterInstant(at, simulation) {
@@ -50,6 +53,7 @@ export function recordReplay(
       fold.settle(at, sim.n, checks.violation);
       const frame = fold.sample();
       recorder.sample(frame, state);
+      protocol?.sample(frame, fold.candidacies);
       // A key in Redis expires without an event.
       const { queue = [] } = (frame.parts?.lab?.fields ?? {}) as Partial<LabView>;
       return Math.min(...queue.flatMap(({ expiresAt }) => (expiresAt !== null && expiresAt > at ? expiresAt : [])));
@@ -61,6 +65,7 @@ export function recordReplay(
   return withAsides({
     ...recorder.replay(fold),
     ...broken,
+    ...(protocol && { protocol: protocol.replay(violation) }),
     ...(refused && { refused }),
     endsAt: endsAt + back,
     userActions: shiftTimes(own, back),

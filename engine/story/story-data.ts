@@ -29,6 +29,8 @@ export interface Plot {
   readonly endsAt: number;
   /** The replay records `votedFor`, `nextIndex` and `matchIndex`, and the stage shows them. */
   readonly isDetailed?: true | undefined;
+  /** The replay records every message, note and vote. */
+  readonly hasProtocol?: true;
   /** For a user's own run: its commands, and the story time from which its replay is recorded. */
   readonly recorded?: { readonly commands: readonly Recorded[]; readonly from: Micros } | undefined;
 }

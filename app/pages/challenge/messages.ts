@@ -19,7 +19,6 @@ const EN = {
   faults: "Faults",
   used: (count: number, of: number) => `${count} of ${of} used`,
   best: (count: number) => `Best known: ${count}`,
-  unused: "Unused",
   actions: "Actions",
   verbs: {
     crash: "Crash",
@@ -133,7 +132,6 @@ export const CHALLENGE_MESSAGES = defineMessages({
     faults: "故障",
     used: (count, of) => `已用 ${count}/${of}`,
     best: (count) => `已知最少：${count}`,
-    unused: "未使用",
     actions: "操作",
     verbs: {
       crash: "宕机",

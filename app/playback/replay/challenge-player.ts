@@ -8,10 +8,13 @@ import {
   obstacleTo,
   type Offer,
   offerOf,
+  type RuleOutcome,
+  ruleOutcome,
+  withRulesOn,
 } from "../../../engine/challenge.ts";
 import { type Command, type CommandRefusal, inMicros, type Micros, type StepKind } from "../../../engine/index.ts";
 import { narrate } from "../../../engine/narrator.ts";
-import { layOut, type RecordedAction, type Replay, type ScriptedStory } from "../../../engine/replay.ts";
+import { layOut, type Plot, type RecordedAction, type Replay, type ScriptedStory } from "../../../engine/replay.ts";
 import type { Compute, RunInfo } from "../playback.ts";
 import { withClock } from "./create.ts";
 import { ReplayPlayer } from "./replay-player.ts";
@@ -19,12 +22,22 @@ import type { ReplayState } from "./state.ts";
 
 export type ChallengePlayback = ChallengePlayer;
 
+/** The player's moves, replayed with the rule on. It has its own player, so the attempt is not touched. */
+export interface RuleOnRun extends RuleOutcome {
+  readonly player: ChallengePlayback;
+  /** The number of moves that the simulator refused in this run. */
+  readonly impossible: number;
+}
+
+const recordOn = (compute: Compute, plot: Plot, actions: readonly RecordedAction[]): Promise<Replay> =>
+  compute((engine) => engine.recordReplay({ ...plot, hasProtocol: true }, actions));
+
 export async function createChallengePlayback(
   challenge: BreakChallenge,
   compute: Compute,
   onDispatch?: (command: Command) => void,
 ): Promise<ChallengePlayback> {
-  const replay = await compute((engine) => engine.recordReplay(challenge.plot, []));
+  const replay = await recordOn(compute, challenge.plot, []);
   return withClock(new ChallengePlayer(challenge, replay, compute, onDispatch));
 }
 
@@ -35,10 +48,14 @@ function storyOf({ plot, title, task, speed }: BreakChallenge): ScriptedStory {
   return { ...plot, id: "challenge", branches: {}, script };
 }
 
+const isSameMoment = (a: ReplayState, b: ReplayState): boolean => a.replay === b.replay && a.at === b.at;
+
 export class ChallengePlayer extends ReplayPlayer {
   readonly challenge: BreakChallenge;
   /** Why the last command had no effect. `refused` is the simulator's answer. */
-  readonly objection = createStore<Obstacle | "forbidden" | "refused" | null>(() => null);
+  readonly objection = createStore<Obstacle | "forbidden" | "refused" | "read-only" | null>(() => null);
+  readonly ruleOn = createStore<RuleOnRun | null>(() => null);
+  #isReadOnly = false;
   readonly #goalTimes = new WeakMap<Replay, readonly Micros[]>();
 
   constructor(challenge: BreakChallenge, replay: Replay, compute: Compute, onDispatch?: (command: Command) => void) {
@@ -50,6 +67,37 @@ export class ChallengePlayer extends ReplayPlayer {
     );
     this.challenge = challenge;
     this.store.subscribe(({ at }, before) => at === before.at || this.objection.setState(null));
+    this.store.subscribe((state, before) => isSameMoment(state, before) || this.closeRuleOn());
+  }
+
+  /** The player whose run is on the board. */
+  get shown(): ChallengePlayback {
+    return this.ruleOn.getState()?.player ?? this;
+  }
+
+  async openRuleOn(): Promise<void> {
+    this.pause();
+    const { state, taken } = this;
+    const challenge = withRulesOn(this.challenge);
+    const replay = await recordOn(this.compute, challenge.plot, taken).catch(() => null);
+    if (!isSameMoment(state, this.state)) return;
+    this.store.setState({ failed: replay === null });
+    if (replay === null) return;
+    const outcome = ruleOutcome(this.challenge, state.replay, replay);
+    const player = withClock(new ChallengePlayer(challenge, replay, this.compute));
+    player.#isReadOnly = true;
+    player.stopAt(outcome.at);
+    this.ruleOn.setState({ ...outcome, player, impossible: taken.length - replay.userActions.length }, true);
+  }
+
+  closeRuleOn(): void {
+    this.ruleOn.getState()?.player.pause();
+    this.ruleOn.setState(null);
+  }
+
+  override pause(): void {
+    super.pause();
+    this.ruleOn.getState()?.player.pause();
   }
 
   /** When the goals are reached in the run, including those after the playhead. */
@@ -86,7 +134,8 @@ export class ChallengePlayer extends ReplayPlayer {
 
   override async dispatch(command: Command): Promise<CommandRefusal | null> {
     const offer = offerOf(this.challenge, command);
-    const objection = offer === undefined ? "forbidden" : this.obstacleTo(offer);
+    const obstacle = offer === undefined ? "forbidden" : this.obstacleTo(offer);
+    const objection = this.#isReadOnly ? "read-only" : obstacle;
     this.objection.setState(objection);
     if (objection !== null) return { rule: "invalid", field: "command", problem: objection };
     const refusal = await super.dispatch(numbered(this.challenge, command, this.taken));
@@ -118,15 +167,19 @@ export class ChallengePlayer extends ReplayPlayer {
     if (!wasSolved && this.isSolved) this.showOutcome();
   }
 
-  /** An `event` is one that has a sentence, or a goal. A `message` step also stops at each change of state. */
+  /** An `event` is one that has a sentence, or a goal. A `message` step also stops at each message and note. */
   override async step(kind: StepKind): Promise<void> {
-    if (kind !== "event") return await super.step(kind === "message" ? "event" : kind);
-    this.stopAt(Math.min(this.state.at + this.#stride, ...this.#events().filter((at) => at > this.state.at)));
+    if (kind !== "event" && kind !== "message") return await super.step(kind);
+    this.stopAt(Math.min(this.state.at + this.#stride, ...this.#stops(kind).filter((at) => at > this.state.at)));
   }
 
   override async stepBack(kind: StepKind): Promise<void> {
-    if (kind !== "event") return await super.stepBack(kind === "message" ? "event" : kind);
-    this.stopAt(Math.max(0, this.state.at - this.#stride, ...this.#events().filter((at) => at < this.state.at)));
+    if (kind !== "event" && kind !== "message") return await super.stepBack(kind);
+    this.stopAt(Math.max(0, this.state.at - this.#stride, ...this.#stops(kind).filter((at) => at < this.state.at)));
+  }
+
+  protected override record(plot: Plot, actions: readonly RecordedAction[]): Promise<Replay> {
+    return recordOn(this.compute, plot, actions);
   }
 
   protected override arrange(): Pick<ReplayState, "chapter" | "timeScale"> {
@@ -152,6 +205,17 @@ export class ChallengePlayer extends ReplayPlayer {
   /** The most that one step moves, so that a quiet stretch has moments to act in. */
   get #stride(): Micros {
     return Math.round(this.state.chapter.to / 10);
+  }
+
+  /** The stops within one stride of the playhead. */
+  #stops(kind: "event" | "message"): Micros[] {
+    const times = kind === "event" ? this.#events() : [...this.#events(), ...this.#messages()];
+    return times.filter((at) => Math.abs(at - this.state.at) <= this.#stride);
+  }
+
+  #messages(): Micros[] {
+    const { flights = [], notes = [] } = this.state.replay.protocol ?? {};
+    return [...flights.flatMap(({ sentAt, endsAt }) => [sentAt, endsAt ?? sentAt]), ...notes.map(({ at }) => at)];
   }
 
   #events(): Micros[] {

@@ -1,7 +1,7 @@
 import type { Flight, FlightKind, Micros } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 
-export function flightName({ text }: Language, flight: Flight): string {
+export function flightName({ text }: Language, flight: Pick<Flight, "kind" | "entryCount">): string {
   return flight.kind === "append" && flight.entryCount > 0
     ? text("flight.entries", { count: flight.entryCount })
     : text(`flight.${flight.kind}`);

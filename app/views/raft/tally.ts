@@ -1,12 +1,23 @@
 /** Derives the vote tally of a candidacy: the state of each voter's slot, and the reason for each denial. */
-import { type Candidacy, majority, type Note, type ProcessId, type SimulationView } from "../../../engine/index.ts";
+import {
+  type Candidacy,
+  type Flight,
+  majority,
+  type MemberView,
+  type Note,
+  type ProcessId,
+} from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 /** In display order, so that the granted votes fill the tally towards the majority line. */
 const STATES = ["self", "granted", "in-flight", "denied", "ignored", "no-reply"] as const;
 type SlotState = (typeof STATES)[number];
-type Traffic = Pick<SimulationView, "flights" | "members">;
+
+export interface Traffic {
+  readonly flights: ReadonlyMap<Flight["id"], Pick<Flight, "kind" | "from" | "to" | "term" | "lost">>;
+  readonly members: ReadonlyMap<ProcessId, Pick<MemberView, "fsyncs">>;
+}
 
 /** The latest candidacy of each candidate in the latest election, with the most relevant first. */
 export function latestElection(all: readonly Candidacy[]): readonly Candidacy[] {

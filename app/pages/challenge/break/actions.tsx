@@ -18,7 +18,7 @@ import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { ChallengeMark } from "../../../shared/ui/challenge-mark.tsx";
 import { useStoryStrings } from "../../../views/story/messages.ts";
 import { formatInstant } from "../../../views/story/strings.ts";
-import css from "../challenge.module.css";
+import css from "./board.module.css";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
 import { useChallenge } from "./use.ts";
 
@@ -28,9 +28,9 @@ const verbOf = ({ label, do: name }: Action, lang: Lang): string =>
 const nameOf = ({ action, on }: Offer, lang: Lang): string =>
   `${verbOf(action, lang)} ${on === undefined ? "" : processName(on)}`.trim();
 
-export function bestKnown(challenge: BreakChallenge): number {
-  const actions = actionsOf(challenge, challenge.solution ?? []);
-  return Array.isArray(actions) ? costOf(challenge, actions) : challenge.faults;
+export function bestKnown(challenge: BreakChallenge): number | undefined {
+  const actions = challenge.solution && actionsOf(challenge, challenge.solution);
+  return Array.isArray(actions) ? costOf(challenge, actions) : undefined;
 }
 
 export function Faults() {
@@ -40,18 +40,18 @@ export function Faults() {
     const offer = at <= now ? offerOf(challenge, command) : undefined;
     return offer ? Array.from({ length: offer.action.cost }, () => ({ at, name: nameOf(offer, strings.lang) })) : [];
   });
+  const best = bestKnown(challenge);
   if (challenge.faults === 0) return null;
   return (
     <section className={css["faults"]} aria-label={messages.faults}>
       <h2>
         {messages.faults} <small>{messages.used(used.length, challenge.faults)}</small>{" "}
-        <small>{messages.best(bestKnown(challenge))}</small>
+        {best !== undefined && <small>{messages.best(best)}</small>}
       </h2>
-      <ul data-many={challenge.faults > 3 ? "" : undefined}>
-        {Array.from({ length: challenge.faults }, (_, i) => used[i]).map((fault, i) => (
-          <li key={i} data-used={fault && ""} title={fault?.name}>
-            <ChallengeMark kind="break" />
-            <span>{fault?.name ?? messages.unused}</span> <small>{fault && formatInstant(strings, fault.at, 2)}</small>
+      <ul>
+        {used.map(({ name, at }, i) => (
+          <li key={i} title={`${name} · ${formatInstant(strings, at, 2)}`}>
+            <ChallengeMark kind="break" /> <span>{name}</span>
           </li>
         ))}
       </ul>

@@ -12,7 +12,7 @@ import { replayAnswer } from "./verify.ts";
 
 export async function breakAttempt(challenge: BreakChallenge): Promise<ComponentType<AttemptProps>> {
   const [player] = await Promise.all([createChallengePlayback(challenge, computeOnWorker), loadExtraViews()]);
-  addEventListener("keydown", (event) => handleKey(event, player));
+  addEventListener("keydown", (event) => handleKey(event, player.shown));
   return (props) => <Attempt player={player} {...props} />;
 }
 
@@ -62,7 +62,7 @@ function Attempt({
   }, [player, opened, onVerdict, onAttempt, onSolution]);
   return (
     <PlaybackProvider playback={player}>
-      <BreakBoard {...around} />
+      <BreakBoard Provider={PlaybackProvider} {...around} />
     </PlaybackProvider>
   );
 }

@@ -1,50 +1,97 @@
 /** A "Break it" challenge, on the site or in an embed. */
+import { type ComponentType, type ReactNode, useRef } from "react";
+import { flushSync } from "react-dom";
+import { useStore } from "zustand";
 import { costOf, heldFor } from "../../../../engine/challenge.ts";
 import { useMessages } from "../../../i18n/store.ts";
+import type { Playback } from "../../../playback/playback.ts";
+import { PlaybackContext } from "../../../playback/use.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { useStoryStrings } from "../../../views/story/messages.ts";
 import { Stage } from "../../../views/story/stage/stage.tsx";
 import { formatInstant } from "../../../views/story/strings.ts";
-import css from "../challenge.module.css";
+import layout from "../challenge.module.css";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
 import { Brief, Checklist, type GoalRow, Help, Solved, type Surroundings } from "../parts.tsx";
 import { Actions, bestKnown, Faults } from "./actions.tsx";
+import css from "./board.module.css";
 import { evidenceOf } from "./evidence.ts";
+import { Findings } from "./findings.tsx";
+import { BOARD_MESSAGES } from "./messages.ts";
+import { RuleOn } from "./rule-on.tsx";
 import { Transport } from "./transport.tsx";
 import { useChallenge, useChallengeValue } from "./use.ts";
 
-export function BreakBoard({ onward, ...brief }: Surroundings) {
+interface ProviderProps {
+  readonly playback: Playback;
+  readonly children: ReactNode;
+}
+
+interface BoardProps extends Surroundings {
+  /** Gives the views the run that is shown. The site's also answers "Why?" about it. */
+  readonly Provider?: ComponentType<ProviderProps>;
+}
+
+function PlainProvider({ playback, children }: ProviderProps) {
+  return <PlaybackContext value={playback}>{children}</PlaybackContext>;
+}
+
+export function BreakBoard({ onward, Provider = PlainProvider, ...brief }: BoardProps) {
   const [messages, player] = [useMessages(CHALLENGE_MESSAGES), useChallenge()];
   const { challenge } = player;
   const isSolved = useChallengeValue((now) => now.isSolved);
   const cost = useChallengeValue(({ taken }) => costOf(challenge, taken));
   const canUndo = useChallengeValue(({ taken }) => taken.length > 0);
+  const boardMessages = useMessages(BOARD_MESSAGES);
+  const ruleOn = useStore(player.ruleOn);
+  const shown = ruleOn?.player ?? player;
+  const opener = useRef<HTMLButtonElement>(null);
+  const goBack = (): void => {
+    flushSync(() => player.closeRuleOn());
+    opener.current?.focus();
+  };
+  // No cost equals or beats -1, so the text then makes no comparison.
+  const detail = messages.solvedWith(cost, bestKnown(challenge) ?? -1);
   return (
-    <main className={css["board"]} data-kind="break">
-      <div className={css["side"]}>
-        <Brief challenge={challenge} {...brief} />
-        <Goals />
-        <Faults />
-        {isSolved ? (
-          <Solved lesson={challenge.lesson} detail={messages.solvedWith(cost, bestKnown(challenge))}>
-            {onward}
-          </Solved>
-        ) : (
-          <Actions />
-        )}
-        <Help hints={challenge.hints}>
-          <Button aria-disabled={!canUndo} onClick={() => void (canUndo && player.undo())}>
-            {messages.undo}
-          </Button>
-          <Button onClick={() => void player.restore([], 0)}>{messages.again}</Button>
-        </Help>
-      </div>
-      <div className={css["run"]}>
-        <div className={css["stage"]}>
-          <Stage />
+    <main className={`${layout["board"]} ${css["board"]}`} data-kind="break">
+      <div className={layout["side"]}>
+        <Brief challenge={shown.challenge} {...brief} />
+        <div className={css["dock"]} data-pinned={isSolved ? undefined : ""}>
+          <Provider playback={shown}>
+            <Goals />
+            <Faults />
+          </Provider>
+          {!isSolved && <Actions />}
         </div>
-        <Transport />
+        {ruleOn && <RuleOn run={ruleOn} onBack={goBack} />}
+        {isSolved && !ruleOn && (
+          <Solved lesson={challenge.lesson} detail={detail}>
+            {onward}
+            {challenge.isRuleOff && (
+              <Button ref={opener} onClick={() => void player.openRuleOn()}>
+                {boardMessages.replay}
+              </Button>
+            )}
+          </Solved>
+        )}
+        <div className={css["help"]} hidden={ruleOn !== null}>
+          <Help hints={challenge.hints}>
+            <Button aria-disabled={!canUndo} onClick={() => void (canUndo && player.undo())}>
+              {messages.undo}
+            </Button>
+            <Button onClick={() => void player.restore([], 0)}>{messages.again}</Button>
+          </Help>
+        </div>
+      </div>
+      <div className={`${layout["run"]} ${css["run"]}`}>
+        <Provider playback={shown}>
+          <div className={css["stage"]}>
+            <Stage />
+          </div>
+          <Findings />
+          <Transport />
+        </Provider>
       </div>
     </main>
   );

@@ -1,16 +1,15 @@
 /** Play, step and rewind, the latest event in words, and the lanes with the player's faults. */
-import { useCallback, useState } from "react";
+import { use, useState } from "react";
 import { useStore } from "zustand";
 import { offerOf } from "../../../../engine/challenge.ts";
 import { SECOND } from "../../../../engine/index.ts";
 import { narrate } from "../../../../engine/narrator.ts";
-import { useLang, useMessages } from "../../../i18n/store.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { isOver } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Icon } from "../../../shared/ui/icon.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
-import { useAsync } from "../../../shared/ui/use-async.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { ChallengeMark } from "../../../shared/ui/challenge-mark.tsx";
 import { useStoryStrings } from "../../../views/story/messages.ts";
@@ -18,14 +17,20 @@ import { formatInstant } from "../../../views/story/strings.ts";
 import { Lanes } from "../../../views/story/timeline/lanes.tsx";
 import { Playhead, Slider } from "../../../views/story/timeline/playhead.tsx";
 import { ticksFor } from "../../../views/timeline/scale.ts";
-import css from "../challenge.module.css";
+import WhySuggestion from "../../../views/why-button/suggestion.tsx";
+import { AskWhyContext } from "../../../views/why-button/why-button.tsx";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
-import { useChallenge, useChallengeValue } from "./use.ts";
+import css from "./board.module.css";
+import { captionAt } from "./captions.ts";
+import { BOARD_MESSAGES } from "./messages.ts";
+import { useChallenge, useChallengeValue, useDictionary } from "./use.ts";
+import { Votes } from "./votes.tsx";
 
 export function Transport() {
   const [messages, strings, player] = [useMessages(CHALLENGE_MESSAGES), useStoryStrings(), useChallenge()];
   const [grain, setGrain] = useState<keyof typeof messages.grains>("event");
   const playing = useReplayState((state) => state.playing);
+  const canAskWhy = use(AskWhyContext) !== null;
   const time = useReplayState(({ at }) => formatInstant(strings, at, 3));
   return (
     <section className={css["time"]} aria-label={strings.time}>
@@ -48,15 +53,23 @@ export function Transport() {
         />
         <b role="timer">{time}</b>
       </div>
-      <Sentence />
+      {canAskWhy && (
+        <div className={css["why"]}>
+          <WhySuggestion />
+        </div>
+      )}
+      <Sentence isByMessage={grain === "message"} />
+      <Votes />
       <Chart />
     </section>
   );
 }
 
 /** A screen reader hears it at each step, but not for every event during playback. */
-function Sentence() {
+function Sentence({ isByMessage }: { readonly isByMessage: boolean }) {
+  const language = useDictionary();
   const [messages, strings, player] = [useMessages(CHALLENGE_MESSAGES), useStoryStrings(), useChallenge()];
+  const objections = { ...messages.obstacles, "read-only": BOARD_MESSAGES[language.lang].readOnly };
   const objection = useStore(player.objection);
   const playing = useReplayState((state) => state.playing);
   const sentence = useChallengeValue(({ state, isSolved }) => {
@@ -64,6 +77,8 @@ function Sentence() {
     if (failed) return messages.engineFailed;
     if (isSolved && at === player.goalTimes.at(-1)) return `${messages.solved}.`;
     if (isOver(state) && !isSolved) return messages.ended;
+    const caption = isByMessage && !state.playing && at > 0 && captionAt(replay, at, language);
+    if (caption) return caption;
     const event = replay.account.events.findLast((one) => 0 < one.at && one.at <= at && narrate(one, replay.account));
     const goal = player.challenge.goals[player.goalTimes.lastIndexOf(at)];
     if (goal && event?.at !== at) return messages.goalReached + strings.of(goal.text);
@@ -72,24 +87,9 @@ function Sentence() {
   });
   return (
     <p className={css["sentence"]} role="status" aria-live={playing ? "off" : "polite"}>
-      {objection === null ? sentence : <b>{messages.obstacles[objection]}</b>} <Violation />
+      {objection === null ? sentence : <b>{objections[objection]}</b>}
     </p>
   );
-}
-
-/** The invariants' names are in the sandbox's dictionary, which is loaded only for this. */
-function Violation() {
-  const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
-  const rule = useReplayState(({ replay: { broken }, at }) => (broken && broken.at <= at ? broken.rule : null));
-  const name = useAsync(
-    useCallback(async () => {
-      if (rule === null) return undefined;
-      const { languageOf, loadLang } = await import("../../../i18n/language.ts");
-      await loadLang(lang);
-      return languageOf(lang).find(`check.${rule}`) ?? rule;
-    }, [rule, lang]),
-  );
-  return typeof name === "string" ? <b>{messages.violated + name}</b> : null;
 }
 
 function Chart() {

@@ -1,0 +1,45 @@
+/** Words one instant of a run as the sandbox does: what arrived, what the receiver did, and what it sent. */
+import { type Micros, nameIn, type Note } from "../../../../engine/index.ts";
+import type { RecordedFlight, Replay } from "../../../../engine/replay.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { flightName } from "../../../views/cluster/flight-labels.ts";
+import { noteText } from "../../../views/panels/note-text.ts";
+import { BOARD_MESSAGES } from "./messages.ts";
+
+/** Empty if nothing happens at that instant. */
+export function captionAt({ protocol, account }: Replay, at: Micros, language: Language): string {
+  const messages = BOARD_MESSAGES[language.lang];
+  const { flights = [], notes = [] } = protocol ?? {};
+  const ended = flights.filter(({ endsAt }) => endsAt === at);
+  const received = ended.filter(({ lost }) => lost === null);
+  const sent = flights.filter(({ sentAt, endsAt }) => sentAt === at && endsAt !== at);
+  /** The messages of a broadcast get the same title. */
+  const titleOf = (flight: RecordedFlight, among: readonly RecordedFlight[]): string => {
+    const kind = flightName(language, flight);
+    const alike = among.filter((one) => one.from === flight.from && flightName(language, one) === kind);
+    const receivers = new Set(alike.map(({ to }) => nameIn(account, to)));
+    return language.text("flight.title", {
+      kind,
+      from: nameIn(account, flight.from),
+      to: language.list([...receivers]),
+    });
+  };
+  const describeLoss = (flight: RecordedFlight): string[] => {
+    if (flight.lost === null) return [];
+    const alike = ended.filter(({ lost }) => lost === flight.lost);
+    return [messages.lost(titleOf(flight, alike), language.text(`flight.lost.${flight.lost}`))];
+  };
+  // The sandbox adds that a majority has stored the entry, which may be false with a rule off.
+  const describeNote = (note: Note): string =>
+    note.what === "committed"
+      ? messages.commits(String(note.process), Number(note.figures["index"]))
+      : noteText(note, account, language).title;
+  const outcome = account.events.findLast((event) => event.at === at) ?? notes.findLast((note) => note.at === at);
+  const sentences = new Set([
+    ...received.map((flight) => messages.received(titleOf(flight, received))),
+    ...(outcome ? [describeNote(outcome)] : []),
+    ...sent.map((flight) => messages.sent(titleOf(flight, sent))),
+    ...ended.flatMap(describeLoss),
+  ]);
+  return [...sentences].join(" ");
+}

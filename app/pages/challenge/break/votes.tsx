@@ -1,0 +1,30 @@
+import type { Micros } from "../../../../engine/index.ts";
+import { isDetailed, type ProtocolReplay, valueAt } from "../../../../engine/replay.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { useReplayFrame } from "../../../playback/replay/use.ts";
+import { TallyCard } from "../../../views/raft/tally-card.tsx";
+import type { Traffic } from "../../../views/raft/tally.ts";
+import css from "./board.module.css";
+import { BOARD_MESSAGES } from "./messages.ts";
+
+/** The sandbox's vote tally, at the playhead. A challenge about a lock has none. */
+export function Votes() {
+  const messages = useMessages(BOARD_MESSAGES);
+  const { replay, at } = useReplayFrame();
+  const { protocol } = replay;
+  if (protocol === undefined || !isDetailed(replay)) return null;
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- Many reasons make it scroll.
+    <section className={css["votes"]} aria-label={messages.election} tabIndex={0}>
+      <TallyCard candidacies={valueAt(protocol.candidacies, at)} view={trafficAt(protocol, at)} />
+    </section>
+  );
+}
+
+function trafficAt({ flights, syncing }: ProtocolReplay, at: Micros): Traffic {
+  const inFlight = flights.filter(({ sentAt, endsAt }) => sentAt <= at && at < (endsAt ?? Infinity));
+  return {
+    flights: new Map(inFlight.map((flight) => [flight.id, { ...flight, lost: null }])),
+    members: new Map(valueAt(syncing, at).map((id) => [id, { fsyncs: 1 }])),
+  };
+}
