@@ -14,11 +14,19 @@ import {
 } from "../../../engine/challenge.ts";
 import { type Command, type CommandRefusal, inMicros, type Micros, type StepKind } from "../../../engine/index.ts";
 import { narrate } from "../../../engine/narrator.ts";
-import { layOut, type Plot, type RecordedAction, type Replay, type ScriptedStory } from "../../../engine/replay.ts";
-import type { Compute, RunInfo } from "../playback.ts";
+import {
+  exactlyAt,
+  layOut,
+  type Plot,
+  type RecordedAction,
+  type Replay,
+  type ScriptedStory,
+} from "../../../engine/replay.ts";
+import type { Compute, RunInfo, Topic } from "../playback.ts";
+import { topicOf } from "../view.ts";
 import { withClock } from "./create.ts";
 import { ReplayPlayer } from "./replay-player.ts";
-import type { ReplayState } from "./state.ts";
+import { playhead, type ReplayState } from "./state.ts";
 
 export type ChallengePlayback = ChallengePlayer;
 
@@ -48,6 +56,9 @@ function storyOf({ plot, title, task, speed }: BreakChallenge): ScriptedStory {
   return { ...plot, id: "challenge", branches: {}, script };
 }
 
+/** The stage omits messages that are too brief at the playback speed. Stepping by message slows time to show them all. */
+const MESSAGE_SLOWDOWN = 10_000;
+
 const isSameMoment = (a: ReplayState, b: ReplayState): boolean => a.replay === b.replay && a.at === b.at;
 
 export class ChallengePlayer extends ReplayPlayer {
@@ -56,6 +67,8 @@ export class ChallengePlayer extends ReplayPlayer {
   readonly objection = createStore<Obstacle | "forbidden" | "refused" | "read-only" | null>(() => null);
   readonly ruleOn = createStore<RuleOnRun | null>(() => null);
   #isReadOnly = false;
+  /** Not a # field, because the base constructor reads it through `arrange`. */
+  private isSlowed = false;
   readonly #goalTimes = new WeakMap<Replay, readonly Micros[]>();
 
   constructor(challenge: BreakChallenge, replay: Replay, compute: Compute, onDispatch?: (command: Command) => void) {
@@ -95,6 +108,11 @@ export class ChallengePlayer extends ReplayPlayer {
     this.ruleOn.setState(null);
   }
 
+  override play(): void {
+    this.#setSlowed(false);
+    super.play();
+  }
+
   override pause(): void {
     super.pause();
     this.ruleOn.getState()?.player.pause();
@@ -125,6 +143,16 @@ export class ChallengePlayer extends ReplayPlayer {
 
   obstacleTo(offer: Offer): Obstacle | null {
     return obstacleTo(this.challenge, offer, { ...this.state, earlier: this.taken });
+  }
+
+  /** A challenge is one long scene, so a refused vote is the topic only until the next leader is elected. */
+  override topic(): Topic | null {
+    const topic = super.topic();
+    if (topic?.kind !== "refused-vote") return topic;
+    const { replay, at } = this.state;
+    const since = replay.account.spans.findLast(({ kind, from }) => kind === "leader" && from <= at)?.from ?? 0;
+    const hasRefusedVote = replay.refusals.some((refusal) => since <= refusal.at && refusal.at <= at);
+    return topicOf(replay.account, at, { isViolated: false, hasRefusedVote, holdsElections: true });
   }
 
   /** A challenge has no page under `story/`. */
@@ -170,11 +198,13 @@ export class ChallengePlayer extends ReplayPlayer {
   /** An `event` is one that has a sentence, or a goal. A `message` step also stops at each message and note. */
   override async step(kind: StepKind): Promise<void> {
     if (kind !== "event" && kind !== "message") return await super.step(kind);
+    this.#setSlowed(kind === "message");
     this.stopAt(Math.min(this.state.at + this.#stride, ...this.#stops(kind).filter((at) => at > this.state.at)));
   }
 
   override async stepBack(kind: StepKind): Promise<void> {
     if (kind !== "event" && kind !== "message") return await super.stepBack(kind);
+    this.#setSlowed(kind === "message");
     this.stopAt(Math.max(0, this.state.at - this.#stride, ...this.#stops(kind).filter((at) => at < this.state.at)));
   }
 
@@ -198,8 +228,23 @@ export class ChallengePlayer extends ReplayPlayer {
     }));
     return {
       chapter: { ...span, first: 0, title, heading: title, scenes: shown, slowed: [], missed: [], waits: false },
-      timeScale: [{ ...span, scene: 0, starts: 0, lasts: endsAt / speed, speedChange: null }],
+      timeScale: [
+        {
+          ...span,
+          scene: 0,
+          starts: 0,
+          lasts: (endsAt / speed) * (this.isSlowed ? MESSAGE_SLOWDOWN : 1),
+          speedChange: null,
+        },
+      ],
     };
+  }
+
+  #setSlowed(isSlowed: boolean): void {
+    if (isSlowed === this.isSlowed) return;
+    this.isSlowed = isSlowed;
+    const { timeScale } = this.arrange();
+    this.store.setState({ timeScale, ...playhead(timeScale, exactlyAt(timeScale, this.state.at)) });
   }
 
   /** The most that one step moves, so that a quiet stretch has moments to act in. */

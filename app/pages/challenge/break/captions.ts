@@ -6,6 +6,8 @@ import { flightName } from "../../../views/cluster/flight-labels.ts";
 import { noteText } from "../../../views/panels/note-text.ts";
 import { BOARD_MESSAGES } from "./messages.ts";
 
+const firstSentence = (text: string): string => text.split(/(?<=\.) |(?<=。)/u)[0] ?? text;
+
 /** Empty if nothing happens at that instant. */
 export function captionAt({ protocol, account }: Replay, at: Micros, language: Language): string {
   const messages = BOARD_MESSAGES[language.lang];
@@ -33,7 +35,7 @@ export function captionAt({ protocol, account }: Replay, at: Micros, language: L
   const describeNote = (note: Note): string =>
     note.what === "committed"
       ? messages.commits(String(note.process), Number(note.figures["index"]))
-      : noteText(note, account, language).title;
+      : firstSentence(noteText(note, account, language).title);
   const outcome = account.events.findLast((event) => event.at === at) ?? notes.findLast((note) => note.at === at);
   const sentences = new Set([
     ...received.map((flight) => messages.received(titleOf(flight, received))),

@@ -25,8 +25,9 @@ export const BOARD_MESSAGES = defineMessages({
     missed: (goal: string) => `This run never reaches the goal “${goal}”.`,
     reachedHere: "With the rule off, you reached it at this moment.",
     now: (evidence: string) => `Now ${evidence}.`,
-    ownTerm: (id: string, entry: string, term: number) =>
-      `${id} committed ${entry} only together with an entry of its own term, ${term}.`,
+    withheld: (id: string, entry: string, term: number, ownTerm: number) =>
+      `${id} knows that a majority has ${entry}, but does not commit it: the entry is from term ${term}, and ${id} leads term ${ownTerm} (§5.4.2).`,
+    noOpsOff: "New leaders still skip their no-op, as in your run.",
     diverged: (time: string) => `The runs already differ at ${time}, so your later moves may meet a different state.`,
     impossible: (count: number) => `${count} of your moves ${count === 1 ? "is" : "are"} not possible in this run.`,
   },
@@ -53,7 +54,9 @@ export const BOARD_MESSAGES = defineMessages({
     missed: (goal) => `这次运行始终没有达成目标“${goal}”。`,
     reachedHere: "规则关闭时，你在这一刻达成了它。",
     now: (evidence) => `现在，${evidence}。`,
-    ownTerm: (id, entry, term) => `${id} 连同自己任期 ${term} 的条目一起，才提交了 ${entry}。`,
+    withheld: (id, entry, term, ownTerm) =>
+      `${id} 知道多数派存有 ${entry}，却不提交它：该条目属于任期 ${term}，而 ${id} 领导的是任期 ${ownTerm}（§5.4.2）。`,
+    noOpsOff: "与你的那次运行一样，新领导者仍不追加空条目。",
     diverged: (time) => `两次运行在 ${time} 就已不同，所以你之后的操作可能遇到不同的状态。`,
     impossible: (count) => `你有 ${count} 个操作在这次运行中无法执行。`,
   },

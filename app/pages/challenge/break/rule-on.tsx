@@ -15,7 +15,7 @@ export function RuleOn({ run, onBack }: { readonly run: RuleOnRun; readonly onBa
   const language = useDictionary();
   const { lang, seconds } = language;
   const messages = BOARD_MESSAGES[lang];
-  const { player, at, missed, note, lateCommit, divergedAt, impossible } = run;
+  const { player, at, missed, note, withheld, divergedAt, impossible } = run;
   const { replay } = player.state;
   const evidence = missed && localize(evidenceOf(missed.when, replay, at), lang);
   const line = (time: number, text: string) => (
@@ -31,9 +31,11 @@ export function RuleOn({ run, onBack }: { readonly run: RuleOnRun; readonly onBa
     <section ref={focus} className={css["ruleOn"]} aria-label={messages.ruleOn} tabIndex={-1}>
       <h2>{messages.ruleOn}</h2>
       <p>{missed ? messages.missed(localize(missed.text, lang)) : messages.stillSolved}</p>
-      {lateCommit && line(lateCommit.at, messages.ownTerm(lateCommit.by, lateCommit.label, lateCommit.inTerm))}
+      {withheld &&
+        line(at, messages.withheld(withheld.by, withheld.label || messages.noOp, withheld.term, withheld.inTerm))}
+      {withheld && <small>{messages.noOpsOff}</small>}
       {note && line(at, noteLine(note, replay.account, language))}
-      {missed && !note && !lateCommit && line(at, `${messages.reachedHere} ${evidence && messages.now(evidence)}`)}
+      {missed && !note && !withheld && line(at, `${messages.reachedHere} ${evidence && messages.now(evidence)}`)}
       {divergedAt !== undefined && <small>{messages.diverged(seconds(divergedAt))}</small>}
       {impossible > 0 && <small>{messages.impossible(impossible)}</small>}
       <div>
