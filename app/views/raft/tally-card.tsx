@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { type Candidacy, majority } from "../../../engine/index.ts";
+import { type Candidacy, majority, type Micros } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
@@ -14,15 +14,20 @@ const CAPTIONED_MAX = 5;
 export function TallyCard({
   candidacies,
   view,
+  now,
 }: {
   readonly candidacies: readonly Candidacy[];
   readonly view: Traffic;
+  /** Of several rivals, the one that gets an answer or wins at this instant is shown. */
+  readonly now?: Micros;
 }) {
   const language = useLanguage();
   const messages = useMessages(RAFT_MESSAGES);
   const [chosen, setChosen] = useState<number | null>(null);
   const rivals = latestElection(candidacies);
-  const shown = rivals.find(({ id }) => id === chosen) ?? rivals[0];
+  const isNews = ({ outcome, to, votes }: Candidacy): boolean =>
+    (outcome === "won" && to === now) || Object.values(votes).some(({ at }) => at === now);
+  const shown = rivals.find(({ id }) => id === chosen) ?? rivals.find(isNews) ?? rivals[0];
   return (
     <section className={css["tally"]} aria-label={messages.votes} data-outcome={shown?.outcome}>
       {shown === undefined ? (

@@ -6,17 +6,19 @@ import { TallyCard } from "../../../views/raft/tally-card.tsx";
 import type { Traffic } from "../../../views/raft/tally.ts";
 import css from "./board.module.css";
 import { BOARD_MESSAGES } from "./messages.ts";
+import { useChallenge } from "./use.ts";
 
 /** The sandbox's vote tally, at the playhead. A challenge about a lock has none. */
 export function Votes() {
   const messages = useMessages(BOARD_MESSAGES);
   const { replay, at } = useReplayFrame();
+  const { startsAt } = useChallenge().story;
   const { protocol } = replay;
   if (protocol === undefined || !isDetailed(replay)) return null;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- Many reasons make it scroll.
     <section className={css["votes"]} aria-label={messages.election} tabIndex={0}>
-      <TallyCard candidacies={valueAt(protocol.candidacies, at)} view={trafficAt(protocol, at)} />
+      <TallyCard candidacies={valueAt(protocol.candidacies, at)} view={trafficAt(protocol, at)} now={startsAt + at} />
     </section>
   );
 }

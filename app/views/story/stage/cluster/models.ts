@@ -98,22 +98,19 @@ export function logModel(
   const servers = serversAt(replay, at);
   const first = Math.max(1, ...servers.map((server) => lastIndexOf(logOf(server, replay, at)) - columns + 1));
   const indexes = indexesShown(replay, width, isPaper);
-  // On a phone, a second column beside matchIndex would cut the entries' values short.
-  const isTight = indexes.length > 0 && width < INDEXES.bothFrom && valueLength(replay) > 1;
-  const hidesApplied = isPaper || isTight;
   const rows = servers.map((server) => {
     const { first: firstIndex, cells } = logOf(server, replay, at);
     const progress = progressAt(server.id, replay, at);
     const fields = [
       ...indexes.map((name) => ({ text: String(progress?.[name] ?? "–") })),
-      ...(hidesApplied ? [] : [{ text: server.value ?? "", isViolation }]),
+      ...(isPaper ? [] : [{ text: server.value ?? "", isViolation }]),
     ];
     // A small ring has no room for the terms, so they are here too.
     const status = paperNames?.[server.place] ?? strings.term(server.term);
     return logRow(server, { firstIndex, cells }, { first, lang: strings.lang }, { status, fields, hasSnapshot: true });
   });
   const headings = indexes.map((name) => (hasFullHeadings(width) ? `${name}Index` : name));
-  const fields = hidesApplied ? headings : [...headings, strings.applied];
+  const fields = isPaper ? headings : [...headings, strings.applied];
   return { first, columns, namesEveryTerm: true, showsOnlyTerms: isPaper, fields, rows };
 }
 
