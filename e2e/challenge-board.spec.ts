@@ -58,7 +58,7 @@ test("on a phone the goals and actions are in view, messages have captions, and 
   await expect(page.getByText("voted n1")).toBeVisible();
   await act(page, "Crash", "n2");
   await act(page, "Restart", "n2");
-  await expect(page.getByTitle("Crash n2")).not.toContainText("voted");
+  await expect(button(page, "n2: follower, term 1")).not.toContainText("voted");
 });
 
 test("an embed admits that moves succeed with the rule on", async ({ page }) => {
