@@ -8,23 +8,44 @@ import {
   obstacleTo,
   type Offer,
   offerOf,
+  type RuleOutcome,
+  ruleOutcome,
+  withRulesOn,
 } from "../../../engine/challenge.ts";
 import { type Command, type CommandRefusal, inMicros, type Micros, type StepKind } from "../../../engine/index.ts";
 import { narrate } from "../../../engine/narrator.ts";
-import { layOut, type RecordedAction, type Replay, type ScriptedStory } from "../../../engine/replay.ts";
-import type { Compute, RunInfo } from "../playback.ts";
+import {
+  exactlyAt,
+  layOut,
+  type Plot,
+  type RecordedAction,
+  type Replay,
+  type ScriptedStory,
+} from "../../../engine/replay.ts";
+import type { Compute, RunInfo, Topic } from "../playback.ts";
+import { topicOf } from "../view.ts";
 import { withClock } from "./create.ts";
 import { ReplayPlayer } from "./replay-player.ts";
-import type { ReplayState } from "./state.ts";
+import { playhead, type ReplayState } from "./state.ts";
 
 export type ChallengePlayback = ChallengePlayer;
+
+/** The player's moves, replayed with the rule on. It has its own player, so the attempt is not touched. */
+export interface RuleOnRun extends RuleOutcome {
+  readonly player: ChallengePlayback;
+  /** The number of moves that the simulator refused in this run. */
+  readonly impossible: number;
+}
+
+const recordOn = (compute: Compute, plot: Plot, actions: readonly RecordedAction[]): Promise<Replay> =>
+  compute((engine) => engine.recordReplay({ ...plot, hasProtocol: true }, actions));
 
 export async function createChallengePlayback(
   challenge: BreakChallenge,
   compute: Compute,
   onDispatch?: (command: Command) => void,
 ): Promise<ChallengePlayback> {
-  const replay = await compute((engine) => engine.recordReplay(challenge.plot, []));
+  const replay = await recordOn(compute, challenge.plot, []);
   return withClock(new ChallengePlayer(challenge, replay, compute, onDispatch));
 }
 
@@ -35,10 +56,19 @@ function storyOf({ plot, title, task, speed }: BreakChallenge): ScriptedStory {
   return { ...plot, id: "challenge", branches: {}, script };
 }
 
+/** The stage omits messages that are too brief at the playback speed. Stepping by message slows time to show them all. */
+const MESSAGE_SLOWDOWN = 10_000;
+
+const isSameMoment = (a: ReplayState, b: ReplayState): boolean => a.replay === b.replay && a.at === b.at;
+
 export class ChallengePlayer extends ReplayPlayer {
   readonly challenge: BreakChallenge;
   /** Why the last command had no effect. `refused` is the simulator's answer. */
-  readonly objection = createStore<Obstacle | "forbidden" | "refused" | null>(() => null);
+  readonly objection = createStore<Obstacle | "forbidden" | "refused" | "read-only" | null>(() => null);
+  readonly ruleOn = createStore<RuleOnRun | null>(() => null);
+  #isReadOnly = false;
+  /** Not a # field, because the base constructor reads it through `arrange`. */
+  private isSlowed = false;
   readonly #goalTimes = new WeakMap<Replay, readonly Micros[]>();
 
   constructor(challenge: BreakChallenge, replay: Replay, compute: Compute, onDispatch?: (command: Command) => void) {
@@ -50,6 +80,42 @@ export class ChallengePlayer extends ReplayPlayer {
     );
     this.challenge = challenge;
     this.store.subscribe(({ at }, before) => at === before.at || this.objection.setState(null));
+    this.store.subscribe((state, before) => isSameMoment(state, before) || this.closeRuleOn());
+  }
+
+  /** The player whose run is on the board. */
+  get shown(): ChallengePlayback {
+    return this.ruleOn.getState()?.player ?? this;
+  }
+
+  async openRuleOn(): Promise<void> {
+    this.pause();
+    const { state, taken } = this;
+    const challenge = withRulesOn(this.challenge);
+    const replay = await recordOn(this.compute, challenge.plot, taken).catch(() => null);
+    if (!isSameMoment(state, this.state)) return;
+    this.store.setState({ failed: replay === null });
+    if (replay === null) return;
+    const outcome = ruleOutcome(this.challenge, state.replay, replay);
+    const player = withClock(new ChallengePlayer(challenge, replay, this.compute));
+    player.#isReadOnly = true;
+    player.stopAt(outcome.at);
+    this.ruleOn.setState({ ...outcome, player, impossible: taken.length - replay.userActions.length }, true);
+  }
+
+  closeRuleOn(): void {
+    this.ruleOn.getState()?.player.pause();
+    this.ruleOn.setState(null);
+  }
+
+  override play(): void {
+    this.#setSlowed(false);
+    super.play();
+  }
+
+  override pause(): void {
+    super.pause();
+    this.ruleOn.getState()?.player.pause();
   }
 
   /** When the goals are reached in the run, including those after the playhead. */
@@ -79,6 +145,16 @@ export class ChallengePlayer extends ReplayPlayer {
     return obstacleTo(this.challenge, offer, { ...this.state, earlier: this.taken });
   }
 
+  /** A challenge is one long scene, so a refused vote is the topic only until the next leader is elected. */
+  override topic(): Topic | null {
+    const topic = super.topic();
+    if (topic?.kind !== "refused-vote") return topic;
+    const { replay, at } = this.state;
+    const since = replay.account.spans.findLast(({ kind, from }) => kind === "leader" && from <= at)?.from ?? 0;
+    const hasRefusedVote = replay.refusals.some((refusal) => since <= refusal.at && refusal.at <= at);
+    return topicOf(replay.account, at, { isViolated: false, hasRefusedVote, holdsElections: true });
+  }
+
   /** A challenge has no page under `story/`. */
   override info(): RunInfo {
     return { ...super.info(), view: {} };
@@ -86,7 +162,8 @@ export class ChallengePlayer extends ReplayPlayer {
 
   override async dispatch(command: Command): Promise<CommandRefusal | null> {
     const offer = offerOf(this.challenge, command);
-    const objection = offer === undefined ? "forbidden" : this.obstacleTo(offer);
+    const obstacle = offer === undefined ? "forbidden" : this.obstacleTo(offer);
+    const objection = this.#isReadOnly ? "read-only" : obstacle;
     this.objection.setState(objection);
     if (objection !== null) return { rule: "invalid", field: "command", problem: objection };
     const refusal = await super.dispatch(numbered(this.challenge, command, this.taken));
@@ -118,15 +195,21 @@ export class ChallengePlayer extends ReplayPlayer {
     if (!wasSolved && this.isSolved) this.showOutcome();
   }
 
-  /** An `event` is one that has a sentence, or a goal. A `message` step also stops at each change of state. */
+  /** An `event` is one that has a sentence, or a goal. A `message` step also stops at each message and note. */
   override async step(kind: StepKind): Promise<void> {
-    if (kind !== "event") return await super.step(kind === "message" ? "event" : kind);
-    this.stopAt(Math.min(this.state.at + this.#stride, ...this.#events().filter((at) => at > this.state.at)));
+    if (kind !== "event" && kind !== "message") return await super.step(kind);
+    this.#setSlowed(kind === "message");
+    this.stopAt(Math.min(this.state.at + this.#stride, ...this.#stops(kind).filter((at) => at > this.state.at)));
   }
 
   override async stepBack(kind: StepKind): Promise<void> {
-    if (kind !== "event") return await super.stepBack(kind === "message" ? "event" : kind);
-    this.stopAt(Math.max(0, this.state.at - this.#stride, ...this.#events().filter((at) => at < this.state.at)));
+    if (kind !== "event" && kind !== "message") return await super.stepBack(kind);
+    this.#setSlowed(kind === "message");
+    this.stopAt(Math.max(0, this.state.at - this.#stride, ...this.#stops(kind).filter((at) => at < this.state.at)));
+  }
+
+  protected override record(plot: Plot, actions: readonly RecordedAction[]): Promise<Replay> {
+    return recordOn(this.compute, plot, actions);
   }
 
   protected override arrange(): Pick<ReplayState, "chapter" | "timeScale"> {
@@ -145,13 +228,39 @@ export class ChallengePlayer extends ReplayPlayer {
     }));
     return {
       chapter: { ...span, first: 0, title, heading: title, scenes: shown, slowed: [], missed: [], waits: false },
-      timeScale: [{ ...span, scene: 0, starts: 0, lasts: endsAt / speed, speedChange: null }],
+      timeScale: [
+        {
+          ...span,
+          scene: 0,
+          starts: 0,
+          lasts: (endsAt / speed) * (this.isSlowed ? MESSAGE_SLOWDOWN : 1),
+          speedChange: null,
+        },
+      ],
     };
+  }
+
+  #setSlowed(isSlowed: boolean): void {
+    if (isSlowed === this.isSlowed) return;
+    this.isSlowed = isSlowed;
+    const { timeScale } = this.arrange();
+    this.store.setState({ timeScale, ...playhead(timeScale, exactlyAt(timeScale, this.state.at)) });
   }
 
   /** The most that one step moves, so that a quiet stretch has moments to act in. */
   get #stride(): Micros {
     return Math.round(this.state.chapter.to / 10);
+  }
+
+  /** The stops within one stride of the playhead. */
+  #stops(kind: "event" | "message"): Micros[] {
+    const times = kind === "event" ? this.#events() : [...this.#events(), ...this.#messages()];
+    return times.filter((at) => Math.abs(at - this.state.at) <= this.#stride);
+  }
+
+  #messages(): Micros[] {
+    const { flights = [], notes = [] } = this.state.replay.protocol ?? {};
+    return [...flights.flatMap(({ sentAt, endsAt }) => [sentAt, endsAt ?? sentAt]), ...notes.map(({ at }) => at)];
   }
 
   #events(): Micros[] {
