@@ -3,9 +3,10 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AxeBuilder } from "@axe-core/playwright";
 import { type FrameLocator, mergeTests, type Page } from "@playwright/test";
-import { packLink } from "../app/shared/link/link.ts";
+import { packLink, unpackLink } from "../app/shared/link/link.ts";
+import { revisionsOf } from "../engine/challenge.ts";
 import { eventsOf, expect, serveFolder, test as withHosts } from "./embed/host.ts";
-import { chooseInMenu } from "./header.ts";
+import { chooseInMenu, openMenu } from "./header.ts";
 import { test as withPackage } from "./installed.ts";
 
 const test = mergeTests(withHosts, withPackage);
@@ -116,60 +117,171 @@ test.describe("by touch, on a phone", () => {
   });
 });
 
-test("a teacher's file opens, names its mistakes, and judges links by its own rules", async ({ page }) => {
-  const file = { ...fileOf("leaderless"), title: "<b>Mine</b>" };
-  await page.goto("/?challenge=<i>");
-  await expect(page.getByRole("alert")).toHaveText("There is no challenge named “<i>”.");
-  await page.locator("[type=file]").setInputFiles(upload({ ...file, faults: -1 }));
-  await expect(page.getByRole("alert")).toContainText("invalid value at faults");
-  await page.locator("[type=file]").setInputFiles(upload(file));
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("<b>Mine</b>");
-  await page.reload();
-  await expect(page.getByText(/^An author’s challenge/)).toBeVisible();
-  const crashes = (count: number) => Array.from({ length: count }, (_, i) => ({ at: 0, do: "crash", on: `n${i + 1}` }));
-  for (const [body, verdict] of [
-    [{ challenge: { ...file, faults: 4 }, answer: crashes(4) }, "Action 4 exceeds the budget"],
-    [{ challenge: file, answer: crashes(3) }, "is accepted"],
-    [
-      { challenge: { ...file, start: { cluster: { members: 3 }, seconds: 3 } }, answer: crashes(2) },
-      "does not reach the goal",
-    ],
-    [{ challenge: file, answer: [{ at: 0, do: "pause", on: "n1" }] }, "not one that this challenge offers"],
-  ] as const) {
-    await checkLinks(page, await linkOf(body));
-    await expect(page.getByRole("alert")).toContainText(verdict);
-  }
-});
+const crashes = (count: number) => Array.from({ length: count }, (_, i) => ({ at: 0, do: "crash", on: `n${i + 1}` }));
+const progressOf = (page: Page) => page.evaluate(() => localStorage.getItem("lockstep.progress"));
+const textIn = (page: Page, name: string) => page.getByRole("textbox", { name }).inputValue();
+const SEARCH = { timeout: 60_000 };
 
-async function checkLinks(page: Page, text: string): Promise<void> {
-  await chooseInMenu(page, "Check a solution link");
-  await page.getByRole("dialog").getByRole("textbox").fill(text);
-  await page.getByRole("dialog").getByRole("button", { name: "Check a solution link" }).click();
+async function openFile(page: Page, file: object): Promise<void> {
+  await page.goto("/?challenge");
+  await page.locator("[type=file]").setInputFiles(upload(file));
 }
 
-test("every pasted link gets its own verdict, and the player's moves outlast links and reloads", async ({ page }) => {
+async function savedBy(page: Page, click: () => Promise<void>): Promise<object> {
+  const [download] = await Promise.all([page.waitForEvent("download"), click()]);
+  return JSON.parse(readFileSync(await download.path(), "utf8"));
+}
+
+async function crashAndFinish(page: Page, ...members: string[]): Promise<void> {
+  for (const member of members) await act(page, "Crash", member);
+  await page.getByRole("slider").press("End");
+}
+
+async function showSolution(page: Page, id: string): Promise<void> {
+  for (const _ of fileOf(id)["hints"] as unknown[]) {
+    await expect(button(page, "Show the solution")).toHaveCount(0);
+    await button(page, /^(Hint|Next hint)$/).click();
+  }
+  await button(page, "Show the solution").click();
+}
+
+async function typeProgram(page: Page, text: string): Promise<void> {
+  await page.getByRole("textbox", { name: "The lock program" }).press("ControlOrMeta+a");
+  await page.keyboard.insertText(text);
+  await button(page, "Check my fix").click();
+}
+
+test("an author replaces a failing solution by playing, and hands out nothing that contains it", async ({
+  page,
+  context,
+}) => {
+  const handout = { ...fileOf("leaderless"), title: "<b>Mine</b>", solution: undefined };
+  await page.goto("/?challenge=<i>");
+  await expect(page.getByRole("alert")).toHaveText("There is no challenge named “<i>”.");
+  await page.locator("[type=file]").setInputFiles(upload({ ...handout, faults: -1 }));
+  await expect(page.getByRole("alert")).toContainText("invalid value at faults");
+  await page.locator("[type=file]").setInputFiles(upload({ ...handout, solution: crashes(1) }));
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("<b>Mine</b>");
+  await expect(page.getByRole("alert")).toContainText(/Your solution fails.*does not reach the goal/);
+  await expect(region(page, "Faults")).not.toContainText("Best known: 1");
+  await button(page, "Start again").click();
+  await crashAndFinish(page, "n3", "n4", "n5");
+  await button(page, "Record as my solution").click();
+  await expect(region(page, "Faults")).toContainText("Best known: 3");
+  await page.reload();
+  await expect(page.getByRole("alert")).toContainText("Your solution works");
+  await expectAccessible(page);
+  const own = await savedBy(page, () => button(page, "Save with my solution").click());
+  expect(own).toMatchObject({ ...handout, solution: [{ on: "n3" }, { on: "n4" }, { on: "n5" }] });
+  expect(await savedBy(page, () => button(page, "Save for the class").click())).toEqual(handout);
+  const link = page.url();
+  const { hash } = new URL(link);
+  expect(unpackLink(link)).toEqual({ ok: true, value: { challenge: handout } });
+  await expect(region(page, "For the author").getByRole("link")).toHaveAttribute("href", link.replace("?", "?mark&"));
+  await button(page, "Share").click();
+  expect(await textIn(page, "Link to this challenge")).toBe(link);
+  expect(await textIn(page, "Embed it in a page")).toContain(`s="${hash.slice("#s=".length)}"`);
+  await expect(page.getByText("Link to this solution")).toHaveCount(0);
+
+  // Links from earlier releases contain the solution.
+  const student = await context.newPage();
+  await student.goto(`/?challenge${await linkOf({ challenge: own })}`);
+  await expect(student).toHaveURL(link);
+  await expect(student.getByTitle("Fingerprint")).toHaveText(await page.getByTitle("Fingerprint").innerText());
+  await crashAndFinish(student, "n1", "n2", "n3");
+  expect(await savedBy(student, () => chooseInMenu(student, "Save this challenge’s file"))).toEqual(handout);
+  await button(student, "Link to this solution").click();
+  await expect(student.getByText(/For the author|I wrote this|my solution/)).toHaveCount(0);
+  expect(unpackLink(await textIn(student, "Link to this solution"))).toEqual({
+    ok: true,
+    value: { challenge: handout, answer: expect.any(Array) },
+  });
+});
+
+test("an author records a program, and is told when one fails", { tag: "@long" }, async ({ page }) => {
+  test.slow();
+  const file = fileOf("no-expiry");
+  await openFile(page, { ...file, solution: file["program"] });
+  await expect(region(page, "For the author")).toContainText("Your solution fails", SEARCH);
+  await openFile(page, { ...file, solution: undefined });
+  await button(page, "I wrote this challenge").click();
+  await typeProgram(page, (file["solution"] as string[]).join("\n"));
+  await button(page, "Record as my solution").click(SEARCH);
+  await expect(region(page, "For the author")).toContainText("Your solution works", SEARCH);
+  expect(await savedBy(page, () => button(page, "Save with my solution").click())).toEqual(file);
+});
+
+test("the course's solution never counts, and leaves the player's attempt alone", async ({ page }) => {
   await page.goto("/?challenge=leaderless");
-  const bare = page.url();
-  const good = bare + (await linkOf({ challenge: "leaderless", answer: fileOf("leaderless")["solution"] }));
-  const failing = bare + (await linkOf({ challenge: "leaderless", answer: [] }));
   await act(page, "Crash", "n4");
-  await checkLinks(page, `${good}\nSam: ${failing}, ${bare} ${good}`);
-  await expect(page.getByRole("alert")).toHaveText([/is accepted/, /does not reach/, /not a link to a/, /is accepted/]);
-  await expect(region(page, "Solved")).toBeVisible();
-  await checkLinks(page, bare);
-  await expect(page.getByRole("alert")).toContainText("not a link to a solution");
-  await expect(region(page, "Solved")).toHaveCount(0);
+  await showSolution(page, "leaderless");
+  await button(page, "Pause").click();
+  await page.getByRole("slider").press("End");
+  await button(page, "Undo").click();
+  await expect(page.locator("[aria-busy=true]")).toHaveCount(0);
+  await button(page, "Step forward").click();
+  await crashAndFinish(page, "n5");
+  await expect(region(page, "The course’s solution")).toBeVisible();
+  await expect(button(page, "Link to this solution")).toHaveCount(0);
+  await button(page, "Start again").click();
+  await expect(page.getByRole("alert")).toHaveCount(0);
   await expect(region(page, "Faults")).toContainText("0 of 3 used");
-  expect(await page.evaluate(() => localStorage.getItem("lockstep.progress"))).toBeNull();
+  expect(await progressOf(page)).toBeNull();
   await button(page, "Back to my own attempt").click();
   await expect(region(page, "Faults")).toContainText(/1 of 3 used.*Crash n4/);
+  await crashAndFinish(page, "n1", "n2");
+  await expect(button(page, "Link to this solution")).toBeVisible();
+  expect(await progressOf(page)).toContain("leaderless");
+});
 
-  await page.goto(good);
-  await expect(region(page, "Solved")).toBeVisible();
+test("the course's fix does not count when it is checked again", { tag: "@long" }, async ({ page }) => {
+  test.slow();
+  await page.goto("/?challenge=no-expiry");
+  const editor = page.getByRole("textbox", { name: "The lock program" });
+  const start = (await editor.textContent()) ?? "";
+  await typeProgram(page, "// Mine");
+  await showSolution(page, "no-expiry");
+  await expect(region(page, "The course’s solution")).toBeVisible(SEARCH);
+  await button(page, "Check my fix").click();
+  await expect(region(page, "The course’s solution")).toBeVisible(SEARCH);
+  await expect(button(page, "Link to this solution")).toHaveCount(0);
+  await button(page, "Start again").click();
+  await editor.press("ControlOrMeta+z");
+  await expect(editor).toHaveText(start);
+  expect(await progressOf(page)).toBeNull();
+  await page.reload();
+  await expect(editor).toHaveText("// Mine");
+});
+
+test("a link opens on its own revision, and each revision keeps the player's moves", async ({ page }) => {
+  await page.goto("/?challenge=leaderless");
+  const bare = page.url();
+  const toCurrent = page.getByRole("link", { name: "Open the current revision" });
+  await act(page, "Crash", "n4");
+  await page.goto(bare + (await linkOf({ challenge: "leaderless", answer: crashes(3) })));
+  await expect(page.getByRole("alert")).toContainText("is accepted");
+  expect(await progressOf(page)).toBeNull();
   await button(page, "Undo").click();
-  await expect(page).toHaveURL(bare);
+  await expect
+    .poll(() => unpackLink(page.url()))
+    .toEqual({ ok: true, value: { challenge: "leaderless", revision: 1 } });
   await page.reload();
   await expect(region(page, "Faults")).toContainText("2 of 3 used");
+  await toCurrent.click();
+  await expect(region(page, "Faults")).toContainText(/1 of 3 used.*Crash n4/);
+
+  const revision = revisionsOf("leaderless").length;
+  await page.goto(bare + (await linkOf({ challenge: "leaderless", answer: crashes(4), revision })));
+  await expect(page.getByRole("alert")).toContainText("Action 4 exceeds the budget");
+  await expect(toCurrent).toHaveCount(0);
+  await button(page, "Back to my own attempt").click();
+  await expect(region(page, "Faults")).toContainText(/1 of 3 used.*Crash n4/);
+  await expect(page).toHaveURL(bare);
+  await openMenu(page);
+  await expect(page.getByRole("link", { name: "Check solution links" })).toHaveAttribute(
+    "href",
+    bare.replace("?", "?mark&"),
+  );
 });
 
 test("progress is exported and imported", async ({ page }) => {
@@ -207,6 +319,9 @@ test("a teacher's file is embedded from a kit", async ({ page, installed }) => {
   writeFileSync(join(installed.folder, "mine.json"), JSON.stringify(fileOf("redisson-two-holders")));
   const { stdout, stderr } = installed.lockstep("export", "mine.json", "kit/", "--url", "/kit/");
   expect(stderr).toBe("");
+  expect(JSON.parse(readFileSync(join(installed.folder, "kit/mine.lockstep.json"), "utf8"))).not.toHaveProperty(
+    "solution",
+  );
   writeFileSync(
     join(installed.folder, "index.html"),
     `<!doctype html><html lang="en">${stdout.slice(stdout.indexOf("<script"))}`,
@@ -229,8 +344,6 @@ test("a setting is fixed after its counterexample, and the link is searched agai
   await expect(region(page, "Goal")).toContainText("Not checked yet");
   await button(page, "Check my fix").click();
   await expect(region(page, "Solved")).toBeVisible({ timeout: 60_000 });
-  await checkLinks(page, page.url());
-  await expect(region(page, "Solved")).toHaveCount(0);
   await page.goto(`/?challenge=stop-in-time${await linkOf({ challenge: "stop-in-time", answer: [1, 0, 0, 0] })}`);
   await expect(page.getByRole("alert").first()).toContainText("is not accepted", { timeout: 60_000 });
 });
@@ -239,17 +352,12 @@ test("a program is fixed in the editor, but not by skipping the counter", async 
   test.slow();
   await page.goto("/?challenge=no-expiry");
   const solution = (fileOf("no-expiry")["solution"] as string[]).join("\n");
-  const check = async (text: string) => {
-    await page.getByRole("textbox", { name: "The lock program" }).press("ControlOrMeta+a");
-    await page.keyboard.insertText(text);
-    await button(page, "Check my fix").click();
-  };
   await expect(region(page, "Smallest counterexample")).toContainText("crashes", { timeout: 60_000 });
-  await check("export default (");
+  await typeProgram(page, "export default (");
   await expect(page.getByText(/^Line 1: /)).toBeVisible();
-  await check(solution.replace("critical(increment)", "critical(work)"));
+  await typeProgram(page, solution.replace("critical(increment)", "critical(work)"));
   await expect(region(page, "Goal")).toContainText("A does not read, work() and write", { timeout: 60_000 });
-  await check(solution);
+  await typeProgram(page, solution);
   await button(page, "Link to this solution").click({ timeout: 60_000 });
   await page.goto(await page.getByRole("textbox", { name: "Link to this solution" }).inputValue());
   await expect(page.getByRole("alert").first()).toContainText("is accepted", { timeout: 60_000 });

@@ -50,16 +50,18 @@ export async function writeKit(request: KitRequest, readSite: ReadSite): Promise
   files.set("player.html", Buffer.from(playerPage(manifest, { chunks, flag: "copy" })));
   files.set(KIT_NOTICES, Buffer.from(`\uFEFF${noticesOf(manifest, blocks)}`));
   const base = (request.url ?? likelyUrl(out)).replace(/([^/])$/, "$1/");
-  const srcOf = (source: Pick<RunSource, "kind" | "given">): string =>
-    `src="${escapeXml(base + encodeURIComponent(addStoryFile(source, files, out)))}"`;
+  const srcOf = (source: Pick<RunSource, "kind" | "given">, content: Buffer): string =>
+    `src="${escapeXml(base + encodeURIComponent(addStoryFile(source, content, files, out)))}"`;
   const attributes = sources.map((source) =>
     source.kind === "story"
       ? source.story.script?.control
         ? `control="${source.story.script.control.name}"`
         : `story="${source.story.id}"`
-      : srcOf(source),
+      : srcOf(source, source.kind === "file" ? readFileSync(source.given) : fileOfLink(source.given)),
   );
-  attributes.push(...named.flatMap(({ given, challenge }) => (challenge ? srcOf({ kind: "file", given }) : [])));
+  attributes.push(
+    ...named.flatMap(({ given, challenge }) => (challenge ? srcOf({ kind: "file", given }, challenge.handout) : [])),
+  );
   await updateFolder(out, files, { ...before, all, parts }, force);
   const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
   return [
@@ -86,10 +88,10 @@ function partsOf(source: Source): string[] {
 /** @returns the file's name in the kit */
 function addStoryFile(
   { kind, given }: Pick<RunSource, "kind" | "given">,
+  content: Buffer,
   files: Map<string, Buffer>,
   folder: string,
 ): string {
-  const content = kind === "file" ? readFileSync(given) : fileOfLink(given);
   const isFree = (digest: string | null): boolean => digest === null || digest === digestOf(content);
   const isUnused = (name: string): boolean => isFree(digestOf(files.get(name) ?? content));
   let name = `${basename(given).replace(/(?:\.lockstep)?\.json$/i, "")}.lockstep.json`;

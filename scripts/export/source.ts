@@ -49,13 +49,21 @@ export async function readSource(given: string): Promise<Source> {
   return { ...origin, run };
 }
 
+export interface ChallengeSource {
+  readonly plot: BreakChallenge["plot"];
+  /** The file without its solution. */
+  readonly handout: Buffer;
+}
+
 /** Null unless the argument is a challenge's file. Only a kit can hold one. */
-export async function readChallenge(given: string): Promise<BreakChallenge | null> {
+export async function readChallenge(given: string): Promise<ChallengeSource | null> {
   const file = (sizeOfFile(given) ?? Infinity) <= FILE_LIMITS.bytes && new Blob([readFileSync(given)]);
   if (!file || !(await isChallengeFile(file))) return null;
-  const { challenge } = valueOf(await readChallengeFile(file), { kind: "file", given });
-  if (challenge.kind === "break") return challenge;
-  throw new Error(`${given}: ${CHALLENGE_MESSAGES.en.needsSite}`);
+  const { challenge, source } = valueOf(await readChallengeFile(file), { kind: "file", given });
+  if (challenge.kind === "fix") throw new Error(`${given}: ${CHALLENGE_MESSAGES.en.needsSite}`);
+  const handout =
+    challenge.solution === undefined ? readFileSync(given) : Buffer.from(`${JSON.stringify(source, null, 2)}\n`);
+  return { plot: challenge.plot, handout };
 }
 
 function sliderNamed(given: string): Story | undefined {

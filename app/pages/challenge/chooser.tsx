@@ -30,7 +30,8 @@ export function Chooser({ problem, onFile }: Props) {
         )}
         <p>
           <FileButton label={messages.openFile} onFile={onFile} />{" "}
-          <a href={siteUrl("docs/guides/challenges/")}>{messages.format}</a>
+          <a href={siteUrl("docs/guides/challenges/")}>{messages.format}</a> ·{" "}
+          <a href={siteUrl("?mark")}>{messages.marking}</a>
         </p>
         <ul>
           {[...CHALLENGE_FILES].map(([id, { title }]) => (

@@ -1,13 +1,11 @@
-import { useCallback, useId, useState } from "react";
+import { useCallback } from "react";
 import { CopyField } from "../../features/share/copy-field.tsx";
 import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
-import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { isLocal, siteUrl } from "../../shared/url/site.ts";
-import css from "./challenge.module.css";
 import { pathOf } from "./links.ts";
 import { CHALLENGE_MESSAGES } from "./messages.ts";
 
@@ -43,28 +41,6 @@ export function ShareChallenge({ named, solution, onClose }: ShareProps) {
           {isLocal(site) ? <p>{share.local}</p> : null}
         </>
       )}
-    </Dialog>
-  );
-}
-
-export function VerifyLink({
-  onLink,
-  onClose,
-}: {
-  readonly onLink: (link: string) => void;
-  readonly onClose: () => void;
-}) {
-  const [messages, id] = [useMessages(CHALLENGE_MESSAGES), useId()];
-  const [link, setLink] = useState("");
-  return (
-    <Dialog title={messages.verify} close={messages.close} onClose={onClose}>
-      <div className={css["paste"]}>
-        <label htmlFor={id}>{messages.paste}</label>
-        <textarea id={id} rows={4} value={link} onChange={({ target }) => setLink(target.value)} />
-        <Button look="solid" onClick={() => onLink(link)}>
-          {messages.verify}
-        </Button>
-      </div>
     </Dialog>
   );
 }

@@ -1,161 +1,129 @@
-/** The site's page around a challenge: the course, the reader's progress, sharing, and the verdict on a link. */
-import { type ComponentType, type ReactNode, useCallback, useEffect, useState } from "react";
+/** The site's page around a challenge: the course, sharing, the author's controls, and the verdict on a link. */
+import { type ComponentType, useEffect, useMemo, useState } from "react";
 import { COURSE } from "virtual:stories";
-import { CHALLENGE_FILES } from "../../../engine/challenge.ts";
 import { challengeStepId, pathOfStep } from "../../../engine/replay.ts";
 import { localize } from "../../i18n/messages.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
-import { type Answer, fingerprintOf, type NamedChallenge } from "../../shared/challenge/file.ts";
+import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
 import type { LinkResult } from "../../shared/link/link.ts";
-import { finishSteps } from "../../shared/progress.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { saveFile } from "../../shared/ui/save-file.ts";
 import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { replaceUrl } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
+import { describeFileProblem } from "../../views/file-problem.ts";
 import { Header } from "../../views/header/header.tsx";
 import page from "../../views/story/page.module.css";
+import { AUTHOR_MESSAGES, AuthorPanel, type OpenFile, RecordSolution } from "./author.tsx";
 import { AuthorsByline } from "./byline.tsx";
 import css from "./challenge.module.css";
-import { type Claim, claimOf, type Opened, type Rejection, shownClaim, Verdicts } from "./claims.tsx";
-import { ShareChallenge, VerifyLink } from "./dialogs.tsx";
-import { pathOf, splitLinks } from "./links.ts";
+import type { Opened } from "./claims.tsx";
+import { CourseSolutionContext } from "./course-solution.ts";
+import { ShareChallenge } from "./dialogs.tsx";
+import { download, fileOf } from "./files.ts";
+import { MarkingLink } from "./marking-link.tsx";
 import { CHALLENGE_MESSAGES } from "./messages.ts";
-import { type Submission, submissionIn } from "./open.ts";
+import { Notices } from "./notices.tsx";
+import type { Submission } from "./open.ts";
 import type { Surroundings } from "./parts.tsx";
-import { saveAttempt, savedAttempt } from "./saved-attempt.ts";
+import { boardPath } from "./revision.ts";
+import { savedAttempt } from "./saved-attempt.ts";
+import { type BoardEvents, type BoardState, useBoard } from "./use-board.ts";
 
-/** What the page gives the view of either kind of challenge. The callbacks are stable. */
-export interface AttemptProps extends Surroundings {
+/** What the page gives the view of either kind of challenge. */
+export interface AttemptProps extends Surroundings, BoardEvents {
   readonly opened: Opened;
-  /** A link's answer has been run and judged. */
-  readonly onVerdict: (opened: Opened, rejection: Rejection | null) => void;
-  /** The player has changed the answer, which is their own from now on. */
-  readonly onAttempt: (answer: Answer) => void;
-  /** The answer on screen solves the challenge, or with undefined no longer does. */
-  readonly onSolution: (answer: Answer | undefined, isOwn: boolean) => void;
 }
 
 interface Props {
   readonly named: NamedChallenge;
   readonly linked: LinkResult<Submission> | null;
+  readonly file: OpenFile | undefined;
   readonly Attempt: ComponentType<AttemptProps>;
 }
 
-interface Board {
-  readonly opened: Opened;
-  readonly claims: readonly Claim[];
+function firstBoard(linked: Props["linked"], authors: Answer | undefined, saved: Answer | undefined): BoardState {
+  if (linked?.ok) return { opened: { origin: "link", answer: linked.value.answer } };
+  if (linked !== null)
+    return {
+      opened: { origin: "link", answer: undefined },
+      rejection: (lang) => describeFileProblem(lang, linked.problem, "link"),
+    };
+  return {
+    opened: authors === undefined ? { origin: "player", answer: saved } : { origin: "author", answer: authors },
+  };
 }
 
-const boardOf = (claims: readonly Claim[], otherwise: Opened): Board => ({
-  claims,
-  opened: shownClaim(claims)?.opened ?? otherwise,
-});
-
-export function ChallengePage({ named, linked, Attempt }: Props) {
+export function ChallengePage({ named, linked, file, Attempt }: Props) {
   const { challenge, source } = named;
-  const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
-  const [solution, setSolution] = useState<Answer>();
-  const [dialog, setDialog] = useState<ReactNode>(null);
-  const step = challengeStepId(typeof source === "string" ? source : fingerprintOf(source));
-  const place = COURSE.indexOf(step) + 1;
-  const ownAttempt = (): Opened => ({ answer: savedAttempt(step, challenge), isLinked: false });
-  const [board, setBoard] = useState(() => boardOf(linked ? [claimOf(linked)] : [], ownAttempt()));
-  const { opened, claims } = board;
-  const [unsaved, setUnsaved] = useState<Answer>();
-  usePageTitle(localize(challenge.title, lang));
+  const messages = useMessages(CHALLENGE_MESSAGES);
+  const authorMessages = useMessages(AUTHOR_MESSAGES);
+  const isOfCourse = typeof source === "string";
+  const place = isOfCourse ? COURSE.indexOf(challengeStepId(source)) + 1 : 0;
+  const authorsSolution = file && challenge.solution;
+  const saved = useMemo(() => savedAttempt(named), [named]);
+  const board = useBoard(named, firstBoard(linked, authorsSolution, saved), saved);
+  const { origin, solution, open } = board;
+  // A file without a solution may be an author's draft, or the copy that a student was given.
+  const [isAuthor, setIsAuthor] = useState(authorsSolution !== undefined);
+  const [isSharing, setIsSharing] = useState(false);
+  usePageTitle(localize(challenge.title, useLang()));
 
   // If the URL kept a link's answer, a reload would put it in place of the player's own.
-  const hasLeftLink = linked !== null && claims.length === 0;
+  const hasLeftLink = linked !== null && origin !== "link";
   useEffect(() => {
-    if (hasLeftLink) void pathOf({ source }).then((path) => replaceUrl(siteUrl(path)));
-  }, [hasLeftLink, source]);
+    if (hasLeftLink) void boardPath(named).then((path) => replaceUrl(siteUrl(path)));
+  }, [hasLeftLink, named]);
 
-  const onVerdict = useCallback(
-    (judged: Opened, rejection: Rejection | null) => {
-      const judge = (claim: Claim): Claim => (claim.opened === judged ? { rejection, ...claim } : claim);
-      setBoard((last) => boardOf(last.claims.map(judge), last.opened));
-    },
-    [setBoard],
+  const courseSolution = useMemo(
+    () => ({ isShown: origin === "course", show: () => open("course", challenge.solution) }),
+    [origin, open, challenge],
   );
-  const onAttempt = useCallback(
-    (answer: Answer) => {
-      setUnsaved(saveAttempt(step, answer) ? undefined : answer);
-      setBoard((last) => ({ ...last, claims: [] }));
-    },
-    [step, setBoard],
-  );
-  const onSolution = useCallback(
-    (answer: Answer | undefined, isOwn: boolean) => {
-      setSolution(answer);
-      if (isOwn && answer !== undefined && place > 0) finishSteps(step);
-    },
-    [step, place],
-  );
-  const close = (): void => setDialog(null);
-  const share = (): void => setDialog(<ShareChallenge {...{ named, solution }} onClose={close} />);
-  const verify = (text: string): void => {
-    close();
-    setSolution(undefined);
-    const pasted = splitLinks(text).map((link) => claimOf(submissionIn(link, named)));
-    setBoard(boardOf(pasted, opened));
-  };
-  const save = (): void => {
-    const [name, file] = typeof source === "string" ? [source, CHALLENGE_FILES.get(source)] : ["my", source];
-    saveFile(new Blob([JSON.stringify(file, null, 2)], { type: "application/json" }), `${name}.challenge.json`);
-  };
-
+  const share = (): void => setIsSharing(true);
   const menu = (
     <>
-      <button type="button" onClick={() => setDialog(<VerifyLink onLink={verify} onClose={close} />)}>
-        {messages.verify}
-      </button>
-      <button type="button" onClick={save}>
-        {messages.saveFile}
-      </button>
+      <MarkingLink named={named} />
+      {!isAuthor && (
+        <button type="button" onClick={() => download(fileOf(named), isOfCourse ? source : "my")}>
+          {messages.saveFile}
+        </button>
+      )}
       <a href={siteUrl("?challenge")}>{messages.openFile}</a>
       <hr />
     </>
   );
-  const byline =
-    typeof source === "string" ? (
-      <>
-        <span>{messages.step(place, COURSE.length)}</span> <a href={siteUrl("stories/")}>{messages.back}</a>
-      </>
-    ) : (
-      <AuthorsByline source={source} />
-    );
+  const byline = isOfCourse ? (
+    <>
+      <span>{messages.step(place, COURSE.length)}</span> <a href={siteUrl("stories/")}>{messages.back}</a>
+    </>
+  ) : (
+    <AuthorsByline source={source} />
+  );
   const notice = (
     <>
-      <Verdicts claims={claims} />
-      {claims.length > 0 && ownAttempt().answer !== undefined && (
-        <Button onClick={() => setBoard(boardOf([], ownAttempt()))}>{messages.ownAttempt}</Button>
-      )}
-      {unsaved !== undefined && (
-        <p className={css["verdict"]} role="alert">
-          {messages.notSaved}{" "}
-          {typeof unsaved === "string" && (
-            <Button onClick={() => saveFile(new Blob([unsaved], { type: "text/plain" }), "lock.ts")}>
-              {messages.download}
-            </Button>
-          )}
-        </p>
-      )}
+      {file && !isAuthor && <Button onClick={() => setIsAuthor(true)}>{authorMessages.claim}</Button>}
+      {file && isAuthor && <AuthorPanel {...{ named, file, board }} />}
+      <Notices {...{ named, board }} />
     </>
   );
+  const canRecord = file !== undefined && isAuthor && origin !== "author" && solution !== undefined;
+  // Share selects the solution's link, which an author could hand out by mistake.
+  const sharedSolution = isAuthor ? undefined : solution;
   const onward = (
     <>
       {place > 0 && (
         <a href={siteUrl(pathOfStep(COURSE[place]))}>{place < COURSE.length ? messages.next : messages.back}</a>
       )}
-      <Button onClick={share}>{messages.solutionLink}</Button>
+      {canRecord && <RecordSolution {...{ named, file, solution }} />}
+      {sharedSolution !== undefined && <Button onClick={share}>{messages.solutionLink}</Button>}
     </>
   );
   return (
     <div className={`${page["page"]} ${css["page"]}`}>
       <Header current="learn" menu={menu} onShare={share} />
-      <Attempt {...{ byline, notice, onward, opened, onVerdict, onAttempt, onSolution }} />
-      {dialog}
+      <CourseSolutionContext value={isOfCourse ? courseSolution : null}>
+        <Attempt opened={board.opened} {...board.events} {...{ byline, notice, onward }} />
+      </CourseSolutionContext>
+      {isSharing && <ShareChallenge named={named} solution={sharedSolution} onClose={() => setIsSharing(false)} />}
     </div>
   );
 }

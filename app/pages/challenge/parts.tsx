@@ -1,12 +1,14 @@
 /** The parts of the left column that both kinds of challenge have. */
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useContext, useState } from "react";
 import type { Challenge } from "../../../engine/challenge.ts";
 import { localize } from "../../i18n/messages.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { ChallengeMark } from "../../shared/ui/challenge-mark.tsx";
 import css from "./challenge.module.css";
+import { CourseSolutionContext } from "./course-solution.ts";
 import { CHALLENGE_MESSAGES } from "./messages.ts";
+import notices from "./notices.module.css";
 
 /** What the page or the embed adds to a challenge. */
 export interface Surroundings {
@@ -70,12 +72,13 @@ export function Checklist({ rows }: { readonly rows: readonly GoalRow[] }) {
   );
 }
 
-const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "nearest" });
+export const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "nearest" });
 
-/** The hints, which appear one at a time, under a row of buttons. */
+/** The hints, which appear one at a time, under a row of buttons. The course's solution is offered after the last. */
 export function Help({ hints, children }: Pick<Challenge, "hints"> & { readonly children: ReactNode }) {
   const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
   const [count, setCount] = useState(0);
+  const solution = useContext(CourseSolutionContext);
   return (
     <div className={css["help"]}>
       <p>
@@ -93,6 +96,11 @@ export function Help({ hints, children }: Pick<Challenge, "hints"> & { readonly 
           </li>
         ))}
       </ol>
+      {solution !== null && count === hints.length && (
+        <p ref={reveal} className={notices["offer"]}>
+          <Button onClick={solution.show}>{messages.showSolution}</Button>
+        </p>
+      )}
     </div>
   );
 }
@@ -103,10 +111,11 @@ export function Solved({
   children,
 }: Pick<Challenge, "lesson"> & { readonly detail?: string; readonly children: ReactNode }) {
   const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
+  const heading = useContext(CourseSolutionContext)?.isShown ? messages.shownSolution : messages.solved;
   return (
-    <section ref={reveal} className={css["solved"]} aria-label={messages.solved}>
+    <section ref={reveal} className={css["solved"]} aria-label={heading}>
       <h2>
-        {messages.solved} <small>{detail}</small>
+        {heading} <small>{detail}</small>
       </h2>
       {lesson && <p>{localize(lesson, lang)}</p>}
       <p className={css["onward"]}>{children}</p>

@@ -11,6 +11,7 @@ import {
   parseAnswer,
   parseChallenge,
   readChallengeFile,
+  withoutSolution,
 } from "./file.ts";
 import { challengesOf } from "./testing.ts";
 
@@ -71,7 +72,10 @@ it.each([null, 7, [], "text", { challenge: 2 }])("%j is refused", (given) => {
 it("a file is the same challenge in any spacing and encoding, and another after any change", async () => {
   const file = CHALLENGE_FILES.get("leaderless")!;
   const saved = Buffer.from(`\uFEFF${JSON.stringify(file, null, 4).replaceAll("\n", "\r\n")}`, "utf16le");
-  expect(await readChallengeFile(new Blob([saved]))).toMatchObject({ ok: true, value: { source: file } });
+  expect(await readChallengeFile(new Blob([saved]))).toMatchObject({
+    ok: true,
+    value: { source: withoutSolution(file) },
+  });
   expect(fingerprintOf(fileWith("leaderless", "faults", 4))).not.toBe(fingerprintOf(file));
   expect(await readChallengeFile(new Blob(['{\n"challenge": 1,\n}\n']))).toMatchObject({
     problem: { detail: "line 3, column 1" },

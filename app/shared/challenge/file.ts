@@ -22,6 +22,7 @@ export type Answer = readonly Move[] | Repair;
 /** A challenge with the JSON that it was read from, or with its id if it is one of the course. */
 export interface NamedChallenge {
   readonly challenge: Challenge;
+  /** Links and the fingerprint are made from this, so it never has the file's `solution`. */
   readonly source: string | object;
   /** For a challenge of the course; see `revisionsOf`. */
   readonly revision?: number | undefined;
@@ -61,7 +62,9 @@ export async function readChallengeFile(file: Blob): Promise<LinkResult<NamedCha
 
 export function named(source: unknown): LinkResult<NamedChallenge> {
   const parsed = parseChallenge(source);
-  return parsed.ok ? { ok: true, value: { challenge: parsed.value, source: source as object } } : parsed;
+  return parsed.ok
+    ? { ok: true, value: { challenge: parsed.value, source: withoutSolution(source as object) } }
+    : parsed;
 }
 
 const LinkSchema = v.strictObject({

@@ -1,29 +1,42 @@
 /** Connects a "Break it" challenge to the site's page. */
-import { type ComponentType, useLayoutEffect } from "react";
+import { type ComponentType, useEffect, useLayoutEffect } from "react";
 import { actionsOf, type BreakChallenge, type Move, movesOf } from "../../../../engine/challenge.ts";
 import { isEqual } from "../../../../engine/index.ts";
 import { computeOnWorker } from "../../../playback/engine/loader.ts";
 import { type ChallengePlayback, createChallengePlayback } from "../../../playback/replay/challenge-player.ts";
 import { loadExtraViews } from "../../../views/story/extra.ts";
 import { PlaybackProvider } from "../../playback-provider.tsx";
+import { isClaim } from "../claims.tsx";
 import type { AttemptProps } from "../page.tsx";
 import { BreakBoard } from "./board.tsx";
 import { replayAnswer } from "./verify.ts";
 
 export async function breakAttempt(challenge: BreakChallenge): Promise<ComponentType<AttemptProps>> {
   const [player] = await Promise.all([createChallengePlayback(challenge, computeOnWorker), loadExtraViews()]);
-  addEventListener("keydown", (event) => handleKey(event, player.shown));
   return (props) => <Attempt player={player} {...props} />;
+}
+
+/** The board shows the solution's cost as "Best known", so an author's solution has to work first. */
+export async function withoutFailingSolution(challenge: BreakChallenge): Promise<BreakChallenge> {
+  if (challenge.solution === undefined) return challenge;
+  const rejection = await replayAnswer(await createChallengePlayback(challenge, computeOnWorker), challenge.solution);
+  return rejection === null ? challenge : { ...challenge, solution: undefined };
 }
 
 function Attempt({
   player,
   opened,
   onAttempt,
+  onRestart,
   onVerdict,
   onSolution,
   ...around
 }: AttemptProps & { readonly player: ChallengePlayback }) {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => handleKey(event, player.shown);
+    addEventListener("keydown", onKey);
+    return () => removeEventListener("keydown", onKey);
+  }, [player]);
   useLayoutEffect(() => {
     let isCurrent = true;
     let unsubscribe: (() => void) | undefined;
@@ -37,8 +50,9 @@ function Attempt({
         const actions = Array.isArray(state.pending) ? state.pending : state.replay.userActions;
         if (isEqual(before, [isSolved, actions])) return;
         before = [isSolved, actions];
-        if (actions !== first) onAttempt(movesOf(player.challenge, actions));
-        const isOwn = actions !== first || !opened.isLinked;
+        if (actions.length === 0 && (actions !== first || opened.origin === "course")) onRestart([]);
+        else if (actions !== first) onAttempt(movesOf(player.challenge, actions));
+        const isOwn = actions !== first || opened.origin === "player";
         onSolution(isSolved ? movesOf(player.challenge, player.taken) : undefined, isOwn);
       };
       report();
@@ -46,11 +60,16 @@ function Attempt({
     };
     const open = async (): Promise<void> => {
       const moves = (opened.answer ?? []) as readonly Move[];
-      if (opened.isLinked && opened.answer !== undefined) {
+      if (isClaim(opened.origin) && opened.answer !== undefined) {
         const rejection = await replayAnswer(player, moves);
-        if (isCurrent) onVerdict(opened, rejection);
+        if (isCurrent) onVerdict(rejection);
       } else await resume(player, moves);
-      if (isCurrent) follow();
+      if (!isCurrent) return;
+      follow();
+      if (opened.origin === "course" && player.taken.length > 0) {
+        await player.seek(0);
+        player.play();
+      }
     };
     // The rerun takes a moment, during which the previous outcome must not stay on the board.
     void player.seek(0);
@@ -59,7 +78,7 @@ function Attempt({
       isCurrent = false;
       unsubscribe?.();
     };
-  }, [player, opened, onVerdict, onAttempt, onSolution]);
+  }, [player, opened, onVerdict, onAttempt, onRestart, onSolution]);
   return (
     <PlaybackProvider playback={player}>
       <BreakBoard Provider={PlaybackProvider} {...around} />

@@ -12,10 +12,12 @@ import { pseudoCodeOf } from "../../search/matrix-model.ts";
 import { SEARCH_MESSAGES } from "../../search/messages.ts";
 import { Progress } from "../../search/progress.tsx";
 import css from "../challenge.module.css";
+import { isClaim, type Opened, type Origin } from "../claims.tsx";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
 import type { AttemptProps } from "../page.tsx";
 import { Brief, Checklist, type GoalRow, Help, Solved } from "../parts.tsx";
 import { FailedRun } from "./outcome.tsx";
+import { type Phase, phaseOf } from "./phase.ts";
 import { type Check, useCheck } from "./use-check.ts";
 
 const Editor = lazy(async () => ({ default: (await import("../../sandbox/code/editor.tsx")).Editor }));
@@ -28,17 +30,32 @@ export const fixAttempt =
 const startOf = ({ subject }: FixChallenge): Repair =>
   "program" in subject ? subject.program : subject.settings.map(() => 0);
 
+/** The repair that was last sent to the search. */
+interface Request {
+  readonly repair: Repair;
+  readonly origin: Origin;
+  readonly opened: Opened;
+}
+
+/** The message for each phase that ends a check without a win. */
+const SETBACKS: Partial<Record<Phase, "unsolved" | "engineFailed">> = {
+  refused: "unsolved",
+  failed: "unsolved",
+  crashed: "engineFailed",
+};
+
 function Attempt({
   challenge,
   opened,
   onAttempt,
+  onRestart,
   onVerdict,
   onSolution,
   onward,
   ...brief
 }: AttemptProps & { readonly challenge: FixChallenge }) {
   const [messages, lang] = [useMessages(CHALLENGE_MESSAGES), useLang()];
-  const given = { repair: (opened.answer ?? startOf(challenge)) as Repair, opened, isLinked: opened.isLinked };
+  const given: Request = { repair: (opened.answer ?? startOf(challenge)) as Repair, opened, origin: opened.origin };
   const [repair, setRepair] = useState(given.repair);
   const [request, setRequest] = useState(given);
   if (opened !== request.opened) {
@@ -47,39 +64,38 @@ function Attempt({
   }
   const check = useCheck(challenge, request);
   const { pass, search, problem, judgement } = check;
-  const isChecked = isEqual(repair, request.repair);
-  const isSolved = isChecked && judgement?.isSolved === true;
+  const phase: Phase = isEqual(repair, request.repair) ? phaseOf(check) : "edited";
+  const setback = SETBACKS[phase];
+  const hasSearch = phase !== "edited" && phase !== "refused";
   const violated = judgement?.violated;
-  const hasFailed =
-    Boolean(problem ?? violated ?? judgement?.shortfall) || (judgement?.isComplete === true && !judgement.isSolved);
-  const hasStopped = pass.status === "failed";
 
   useEffect(() => {
-    const reason = hasFailed ? "unsolved" : "engineFailed";
-    if (request.isLinked && isChecked && (isSolved || hasFailed || hasStopped))
-      onVerdict(request.opened, isSolved ? null : (shown) => CHALLENGE_MESSAGES[shown][reason]);
-    onSolution(isSolved ? request.repair : undefined, !request.isLinked);
-  }, [isChecked, isSolved, hasFailed, hasStopped, request, onVerdict, onSolution]);
+    onSolution(phase === "solved" ? request.repair : undefined, request.origin === "player");
+    if (!isClaim(request.origin) || request.opened.answer === undefined) return;
+    if (phase === "solved") onVerdict(null);
+    else if (setback) onVerdict((shown) => CHALLENGE_MESSAGES[shown][setback]);
+  }, [phase, setback, request, onVerdict, onSolution]);
 
   const edit = (next: Repair): void => {
     setRepair(next);
     onAttempt(next);
   };
-  const submit = (next: Repair): void => {
-    edit(next);
-    onSolution(undefined, true);
-    setRequest({ repair: next, opened, isLinked: false });
+  const submit = (next: Repair, report: (repair: Repair) => void): void => {
+    setRepair(next);
+    setRequest({ repair: next, opened, origin: "player" });
+    report(next);
   };
+  const solved = opened.origin === "course" ? messages.shownSolution : messages.solved;
   const example = violated?.example ?? judgement?.shortfall?.run;
   const line = problem?.line ?? lineOfStep(violated?.example?.trial.faults[0]?.step ?? "");
   return (
     <main className={css["board"]} data-kind="fix">
       <div className={css["side"]}>
         <Brief challenge={challenge} {...brief} />
-        <Checklist rows={rowsOf(challenge, isChecked && !problem ? check : undefined, lang)} />
-        {isSolved && <Solved lesson={challenge.lesson}>{onward}</Solved>}
+        <Checklist rows={rowsOf(challenge, hasSearch ? check : undefined, lang)} />
+        {phase === "solved" && <Solved lesson={challenge.lesson}>{onward}</Solved>}
         <Help hints={challenge.hints}>
-          <Button onClick={() => submit(startOf(challenge))}>{messages.again}</Button>
+          <Button onClick={() => submit(startOf(challenge), onRestart)}>{messages.again}</Button>
         </Help>
       </div>
       <div className={css["run"]}>
@@ -89,11 +105,13 @@ function Attempt({
           ) : (
             <Suspense>
               <Editor
+                // A new editor has no undo history that could bring the course's solution back.
+                key={opened.origin}
                 text={String(repair)}
                 label={messages.program}
                 clients={[]}
-                notes={isChecked && line ? [{ line }] : []}
-                shownLine={isChecked && problem ? line || undefined : undefined}
+                notes={phase !== "edited" && line ? [{ line }] : []}
+                shownLine={phase === "refused" ? line || undefined : undefined}
                 onEdit={edit}
                 onBreakpoints={ignore}
                 onAction={ignore}
@@ -101,21 +119,19 @@ function Attempt({
             </Suspense>
           )}
           <div className={css["submit"]}>
-            <Button look="solid" onClick={() => submit(repair)}>
+            <Button look="solid" onClick={() => submit(repair, onAttempt)}>
               {messages.check}
             </Button>
-            {isChecked && !problem && (
+            {hasSearch && (
               <Progress pass={pass} onCancel={() => search?.cancel()} onRestart={() => setRequest({ ...request })} />
             )}
           </div>
           {"lab" in challenge.subject && <Listing lab={check.spec?.config.lab ?? challenge.subject.lab} />}
         </div>
-        <div className={css["outcome"]} data-stale={isChecked ? undefined : ""}>
-          <p role="status" data-problem={isChecked && problem ? "" : undefined}>
-            {isChecked ? problem && messages.line(problem.line, problem.untested) : messages.changed}
-            <span className="sr-only">
-              {isSolved ? messages.solved : isChecked && hasFailed ? messages.unsolved : ""}
-            </span>
+        <div className={css["outcome"]} data-stale={phase === "edited" ? "" : undefined}>
+          <p role="status" data-problem={phase === "refused" ? "" : undefined}>
+            {phase === "edited" ? messages.changed : problem && messages.line(problem.line, problem.untested)}
+            <span className="sr-only">{phase === "solved" ? solved : setback && messages[setback]}</span>
           </p>
           {example && !problem && <FailedRun example={example} property={violated?.property ?? "no-progress"} />}
         </div>
