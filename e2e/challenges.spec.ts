@@ -215,7 +215,7 @@ test("the course's solution never counts, and leaves the player's attempt alone"
   await page.goto("/?challenge=leaderless");
   await act(page, "Crash", "n4");
   await showSolution(page, "leaderless");
-  await button(page, "Pause").click();
+  await expect(button(page, "Pause").or(region(page, "The course’s solution"))).toBeVisible();
   await page.getByRole("slider").press("End");
   await button(page, "Undo").click();
   await expect(page.locator("[aria-busy=true]")).toHaveCount(0);

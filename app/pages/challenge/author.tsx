@@ -79,9 +79,8 @@ export function AuthorPanel({ named, file, board }: Props & { readonly board: Bo
         <Button onClick={() => download(fileOf(named), "class")}>{messages.saveForClass}</Button>
         {hasSolution && !isOnBoard && <Button onClick={() => board.open("author", solution)}>{messages.run}</Button>}
       </div>
-      <p>
-        {messages.handedOut} <MarkingLink named={named} />
-      </p>
+      <p>{messages.handedOut}</p>
+      <MarkingLink named={named} />
     </section>
   );
 }

@@ -3,6 +3,7 @@ import type { Lang } from "../../i18n/lang.ts";
 import { useLang } from "../../i18n/store.ts";
 import type { Answer } from "../../shared/challenge/file.ts";
 import css from "./challenge.module.css";
+import { reveal } from "./parts.tsx";
 
 /** Words why an answer is not accepted. */
 export type Rejection = (lang: Lang) => string;
@@ -32,7 +33,7 @@ export function Verdict({ rejection, wording }: Props) {
   const lang = useLang();
   const outcome = rejection === undefined ? "checking" : rejection === null ? "accepted" : "rejected";
   return (
-    <p className={css["verdict"]} role="alert" data-outcome={outcome}>
+    <p ref={outcome === "checking" ? undefined : reveal} className={css["verdict"]} role="alert" data-outcome={outcome}>
       <b>{wording[outcome]}</b> {rejection?.(lang)}
     </p>
   );
