@@ -217,8 +217,9 @@ test("the course's solution never counts, and leaves the player's attempt alone"
   await showSolution(page, "leaderless");
   await expect(button(page, "Pause").or(region(page, "The course’s solution"))).toBeVisible();
   await page.getByRole("slider").press("End");
+  await expect(region(page, "The course’s solution")).toBeVisible();
   await button(page, "Undo").click();
-  await expect(page.locator("[aria-busy=true]")).toHaveCount(0);
+  await expect(region(page, "Actions")).toBeVisible();
   await button(page, "Step forward").click();
   await crashAndFinish(page, "n5");
   await expect(region(page, "The course’s solution")).toBeVisible();
