@@ -13,9 +13,3 @@ export async function pathOf(named: Omit<NamedChallenge, "challenge">, answer?: 
   if (!link.ok) throw new RangeError(link.problem.why);
   return `${query}#${link.value}`;
 }
-
-/** Splits pasted text where each address or bare fragment begins. Mail wraps long links, so a line end splits nothing. */
-export function splitLinks(text: string): string[] {
-  const starts = [...text.matchAll(/https?:\/\/[^\s#,;]*(?:#s=)?|\bs=\d+\./g)].map(({ index }) => index);
-  return starts.length === 0 ? [text] : starts.map((start, i) => text.slice(start, starts[i + 1]));
-}

@@ -1,6 +1,6 @@
 /** Opens `?mark` for a challenge of the course, or for the one in the URL's link or in a file. */
 import type { ReactElement } from "react";
-import { type NamedChallenge, readChallengeFile, withoutSolution } from "../../shared/challenge/file.ts";
+import { type NamedChallenge, readChallengeFile } from "../../shared/challenge/file.ts";
 import { isLink } from "../../shared/link/fragment.ts";
 import type { LinkResult } from "../../shared/link/link.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
@@ -44,7 +44,7 @@ export function startMarking(root: HTMLElement): void {
     if (marking) return marking.start(await readListFile(file));
     const named = await readChallengeFile(file);
     if (named.ok) {
-      const path = await pathOf({ source: withoutSolution(named.value.source as object) });
+      const path = await pathOf(named.value);
       replaceUrl(siteUrl(path.replace("?", "?mark&")));
     }
     show(named, "file");
