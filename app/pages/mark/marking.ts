@@ -2,7 +2,7 @@
 import { createStore } from "zustand/vanilla";
 import type { Move, Repair } from "../../../engine/challenge.ts";
 import { messageOf } from "../../playback/engine/engine.ts";
-import { type Answer, type NamedChallenge, withoutSolution } from "../../shared/challenge/file.ts";
+import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import { pathOf } from "../challenge/links.ts";
 import { type HandIn, readHandIn } from "./hand-in.ts";
@@ -106,7 +106,6 @@ const keyOf = (answer: Answer): string =>
   JSON.stringify(typeof answer === "string" ? answer.replaceAll(/\s/g, "") : answer);
 
 /** Built anew, because a pasted URL could lead anywhere. Undefined if the answer does not fit in a link. */
-function watchPath({ judge: { source, revision }, answer }: HandIn): Promise<string | undefined> {
-  const handedOut = typeof source === "string" ? source : withoutSolution(source);
-  return pathOf({ source: handedOut, revision }, answer).catch(() => undefined);
+function watchPath({ judge, answer }: HandIn): Promise<string | undefined> {
+  return pathOf(judge, answer).catch(() => undefined);
 }

@@ -19,6 +19,7 @@ import { Playhead, Slider } from "../../../views/story/timeline/playhead.tsx";
 import { ticksFor } from "../../../views/timeline/scale.ts";
 import WhySuggestion from "../../../views/why-button/suggestion.tsx";
 import { AskWhyContext } from "../../../views/why-button/why-button.tsx";
+import { CourseSolutionContext } from "../course-solution.ts";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
 import css from "./board.module.css";
 import { captionAt } from "./captions.ts";
@@ -72,10 +73,11 @@ function Sentence({ isByMessage }: { readonly isByMessage: boolean }) {
   const objections = { ...messages.obstacles, "read-only": BOARD_MESSAGES[language.lang].readOnly };
   const objection = useStore(player.objection);
   const playing = useReplayState((state) => state.playing);
+  const solved = use(CourseSolutionContext)?.isShown ? messages.shownSolution : messages.solved;
   const sentence = useChallengeValue(({ state, isSolved }) => {
     const { replay, at, failed } = state;
     if (failed) return messages.engineFailed;
-    if (isSolved && at === player.goalTimes.at(-1)) return `${messages.solved}.`;
+    if (isSolved && at === player.goalTimes.at(-1)) return `${solved}.`;
     if (isOver(state) && !isSolved) return messages.ended;
     const caption = isByMessage && !state.playing && at > 0 && captionAt(replay, at, language);
     if (caption) return caption;
