@@ -92,23 +92,27 @@ describe("a lost write is replaced in a log", () => {
   const afterFirstGoal = (challenge: BreakChallenge, moves: string) =>
     (goalTimes(challenge, runOf(challenge, movesIn(moves)).replay)[0]! + 1) / 1e6;
 
-  function expectReplaced(challenge: BreakChallenge, moves: readonly Move[]) {
+  function copiesAfter(challenge: BreakChallenge, moves: readonly Move[]) {
     const { replay } = runOf(challenge, moves);
     const at = solvedAt(challenge, replay)!;
     const { write, other } = lostWriteAt(replay, at)!;
-    expect(holdsAt({ is: "copies", entry: write.label, count: 1 }, replay, at)).toBe(true);
-    expect(holdsAt({ is: "copies", entry: other.label, term: other.term, count: 2 }, replay, at)).toBe(true);
+    const countOf = (which: { entry: string; term?: number }) =>
+      [0, 1, 2, 3].find((count) => holdsAt({ is: "copies", ...which, count }, replay, at));
+    return { write: countOf({ entry: write.label }), rival: countOf({ entry: other.label, term: other.term }) };
   }
 
   it.each(["lose-a-write", "stage-figure-8"])("by the solution of %s", (id) => {
-    expectReplaced(CHALLENGES.get(id)!, CHALLENGES.get(id)!.solution!);
+    expect(copiesAfter(CHALLENGES.get(id)!, CHALLENGES.get(id)!.solution!)).toEqual({ write: 1, rival: 2 });
   });
 
   it.each([0, 0.1, 0.3, 0.9])("by the hints of lose-a-write, from %d s", (from) => {
     const challenge = CHALLENGES.get("lose-a-write")!;
     const first = `${from} isolate n3; ${from} write n1`;
     const at = afterFirstGoal(challenge, first);
-    expectReplaced(challenge, movesIn(`${first}; ${at} reconnect; ${at} isolate n1; ${at} time-out n3`));
+    expect(copiesAfter(challenge, movesIn(`${first}; ${at} reconnect; ${at} isolate n1; ${at} time-out n3`))).toEqual({
+      write: 1,
+      rival: 2,
+    });
   });
 
   it.each([0, 0.1, 0.3, 0.9])("by the hints of stage-figure-8, from %d s", (from) => {
@@ -122,7 +126,10 @@ describe("a lost write is replaced in a log", () => {
       ...["reconnect", `isolate ${id}`, `write ${id}`].map((move) => `${elected / 1e6} ${move}`),
     ].join("; ");
     const at = afterFirstGoal(challenge, second);
-    expectReplaced(challenge, movesIn(`${second}; ${at} reconnect; ${at} isolate n1`));
+    expect(copiesAfter(challenge, movesIn(`${second}; ${at} reconnect; ${at} isolate n1`))).toEqual({
+      write: 1,
+      rival: 2,
+    });
   });
 });
 

@@ -93,10 +93,10 @@ export function useProgram(source: string): Program {
       // The search would compete with the run's start for the cores.
       if (isCurrent) setOutcome(prepared);
     };
-    const timer = setTimeout(
-      () => start().catch((error: unknown) => isCurrent && setOutcome({ text, untested: messageOf(error), line: 0 })),
-      SETTLE_MS,
-    );
+    const fail = (error: unknown): void => {
+      if (isCurrent) setOutcome({ text, untested: messageOf(error), line: 0 });
+    };
+    const timer = setTimeout(() => void start().catch(fail), SETTLE_MS);
     return () => {
       isCurrent = false;
       clearTimeout(timer);
