@@ -1,5 +1,5 @@
 /** Elections, failovers, log repair and changes of membership. */
-import { holdAt } from "../../trace/account.ts";
+import { holdAt, spansAt } from "../../trace/account.ts";
 import type { Localized } from "../story-data.ts";
 import { type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
@@ -76,6 +76,8 @@ export const RAFT = {
   "became-leader"({ name, who, at, account, nameOf, figures: { term } }) {
     const { client = null, leases = [] } = (account.subject === "lock" && holdAt(account, at)) || {};
     const holder = client !== null && leases.some(({ span }) => span !== null) ? nameOf(client) : null;
+    // Votes that were already sent can elect a member that no longer reaches a quorum.
+    const hasQuorum = spansAt(account, at, "leader").length > 0;
     return {
       title: [`${name} leads term ${term}.`, `${name} 成为任期 ${term} 的领导者。`],
       text:
@@ -88,7 +90,7 @@ export const RAFT = {
       claims: [
         { is: "leads", who, term: Number(term) },
         // A leader that is cut off from its quorum keeps the role, but no longer leads the cluster.
-        { is: "not", fact: { is: "leaderless" } },
+        ...(hasQuorum ? [{ is: "not", fact: { is: "leaderless" } } as const] : []),
         ...(holder && client ? [{ is: "holds", who: client } as const] : []),
       ],
       rank: "change",
