@@ -180,7 +180,9 @@ test("an author replaces a failing solution by playing, and hands out nothing th
   await expect(region(page, "For the author").getByRole("link")).toHaveAttribute("href", link.replace("?", "?mark&"));
   await button(page, "Share").click();
   expect(await textIn(page, "Link to this challenge")).toBe(link);
-  expect(await textIn(page, "Embed it in a page")).toContain(`s="${hash.slice("#s=".length)}"`);
+  await page.getByRole("dialog").getByRole("button", { name: "Embed" }).click();
+  await page.getByRole("radio", { name: "the code" }).check();
+  await expect.poll(() => textIn(page, "Code to paste")).toContain(`s="${hash.slice("#s=".length)}"`);
   await expect(page.getByText("Link to this solution")).toHaveCount(0);
 
   // Links from earlier releases contain the solution.

@@ -1,6 +1,6 @@
 /** A solution link that a student has handed in stays accepted, and an author's challenge file stays valid. */
 import { assert, expect, it } from "vitest";
-import { builtIn, submissionIn } from "../../app/pages/challenge/open.ts";
+import { builtIn, submissionIn } from "../../app/shared/challenge/open.ts";
 import { parseChallenge } from "../../app/shared/challenge/file.ts";
 import { labOfRepair } from "../../app/shared/challenge/fix-file.ts";
 import {

@@ -24,7 +24,8 @@ test("the Embed dialog offers a run from its start, for the folder that the user
   await expect(page.getByRole("button", { name: /^n5: crashed/ })).toBeVisible();
   const { dialog, folder, command, code, preview } = await openDialog(page);
   await expect(dialog.getByRole("radio", { name: "from the start to this moment" })).toBeChecked();
-  await expect(code).toHaveValue(/^<script async src="\/lockstep\/lockstep\.js">/);
+  await dialog.getByRole("radio", { name: "the code" }).check();
+  await expect(code).toHaveValue(/^<script async src="lockstep\/lockstep\.js">/);
   expect(unpack(`#s=${/ s="([^"]+)"/.exec(await code.inputValue())?.[1]}`)).toHaveProperty("story");
   await folder.fill("https://docs.example/assets/sim");
   await expect(code).toHaveValue(/src="https:\/\/docs\.example\/assets\/sim\/lockstep\.js"/);
@@ -52,6 +53,7 @@ test("the Embed dialog saves a captioned story as the file that its snippet name
   await expect(preview.getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
   for (const name of ["a file", "MkDocs"]) await dialog.getByRole("radio", { name, exact: true }).check();
   await folder.fill("/sim/");
+  await dialog.getByText("Write a smaller kit with a command").click();
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     dialog.getByRole("button", { name: /^Save / }).click(),

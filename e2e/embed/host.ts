@@ -93,9 +93,9 @@ async function listen(listener: RequestListener): Promise<string> {
 }
 
 /** Serves a folder as a static host would, and returns its URL with a trailing slash. The folder may not exist yet. */
-export async function serveFolder(folder: string): Promise<string> {
+export async function serveFolder(folder: string, headers = new Map<string, string>()): Promise<string> {
   const root = pathToFileURL(`${folder}/`);
-  return `${await listen(({ url = "/" }, response) => respond((path) => built(path, root), url, response))}/`;
+  return `${await listen(({ url = "/" }, response) => respond((path) => built(path, root), url, response.setHeaders(headers)))}/`;
 }
 
 function built(path: string, root = DIST): Buffer | undefined {

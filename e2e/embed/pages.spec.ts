@@ -53,6 +53,7 @@ test("the Embed dialog's snippet plays on a dark Chinese page with only the poli
   await chooseInMenu(page, "Embed");
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Where will Lockstep’s files live?").fill(hosts.site);
+  await dialog.getByText("What a Content-Security-Policy must allow").click();
   const [line, policy] = [
     await dialog.getByLabel("Code to paste").inputValue(),
     await dialog.locator("code").innerText(),

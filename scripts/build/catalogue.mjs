@@ -19,7 +19,7 @@ export async function pageShell(index) {
  */
 export async function buildCatalogue({ files, folderOf }, { url, devIndex, stories }) {
   /** @type {typeof import("../../app/pages/catalog/pages.tsx")} */
-  const { pagesOf, storyPagesOf } = await importSource("app/pages/catalog/pages.tsx");
+  const { posterSubjectsFile, pagesOf, storyPagesOf } = await importSource("app/pages/catalog/pages.tsx");
   const index = devIndex ?? readText(folderOf("app"), "template.html");
   const searchScript = await bundleScript("app/pages/catalog/browser/start-search.ts");
   const site = { ...(await pageShell(index)), searchScript, url };
@@ -28,6 +28,7 @@ export async function buildCatalogue({ files, folderOf }, { url, devIndex, stori
     .filter(({ story }) => story.script.control !== undefined)
     .map(({ story, replay }) => ({ script: story.script, replay }));
   const pages = [...(stories === undefined ? pagesOf(outcomes, sliders, site) : storyPagesOf(outcomes, site))];
+  pages.push(await posterSubjectsFile(outcomes));
   for (const [path, text] of pages)
     if (!path.endsWith(".png")) write(join(files, path), devIndex === undefined ? fitForHosts(path, text) : text);
   const previews = pages.filter(([path]) => path.endsWith(".png"));

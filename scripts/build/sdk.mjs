@@ -7,13 +7,22 @@ import { UserError } from "../../bin/errors.mjs";
 import { ROOT, write } from "../lib/files.mjs";
 import { runPackage, TOOLS } from "../lib/process.mjs";
 import { bundleScript, importSource } from "../vite/bundle.mjs";
+import { SMALLEST_GIF } from "./hosting.mjs";
 
 const MODULES = ["protocol", "embed", "element", "slide", "reveal", "react"];
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildSdk({ files }) {
-  write(join(files, "lockstep.js"), await classic("app/sdk/script.ts"));
-  write(join(files, "lockstep-reveal.js"), await classic("app/sdk/reveal-script.ts"));
+  /** @type {typeof import("./player-format.ts")} */
+  const { playerFileOf, SCRIPTS_PATH } = await importSource("scripts/build/player-format.ts");
+  const scripts = Object.entries({
+    "lockstep.js": Buffer.from(await classic("app/sdk/script.ts")),
+    "lockstep-reveal.js": Buffer.from(await classic("app/sdk/reveal-script.ts")),
+    "player/here.gif": SMALLEST_GIF,
+  });
+  for (const [path, content] of scripts) write(join(files, path), content);
+  const encoded = Object.fromEntries(scripts.map(([path, content]) => [path, content.toString("base64")]));
+  write(join(files, SCRIPTS_PATH), playerFileOf(SCRIPTS_PATH, encoded));
   await writeModules(join(files, "sdk"));
 }
 

@@ -82,7 +82,7 @@ export function targetsFor({ releases = [], url, devIndex, stories }) {
     sdk: {
       title: "the embed SDK",
       sources: APP,
-      serves: /^\/(?:lockstep(?:-reveal)?\.js$|sdk\/)/,
+      serves: /^\/(?:lockstep(?:-reveal)?\.js$|player\/(?:scripts\.js|here\.gif)$|sdk\/)/,
       build: async (job) => (await import("./sdk.mjs")).buildSdk(job),
     },
     player: {

@@ -6,7 +6,11 @@ import { parseArgs } from "node:util";
 export const helpOf = (command: string): string => `Usage: ${command} SOURCE FILE [options]
        ${command} [SOURCE…] DIR/ [options]
 
-SOURCE is a story's id, a slider as control-NAME, a link (in quotes), a run file or a story file.
+SOURCE is an id, a URL (in quotes) or a file, which names one of these:
+  a story          figure-8, a link from Share, a run file or a story file
+  a slider         control-pause
+  a challenge      lose-a-write, its link or its file (only in a kit)
+  a live sandbox   "?sandbox=locks&stack", or a link from Share (only in a kit)
 
 The last argument selects the output:
   FILE.html        one file that plays offline, in an iframe and as a talk

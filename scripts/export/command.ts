@@ -1,12 +1,11 @@
 /** `lockstep export` and `npm run picture`. The build bundles this file, so the installed command needs only Node. */
 import { standalonePage } from "../../app/features/export/standalone-page.ts";
-import { parsePlayerFile } from "../../app/shared/player/files.ts";
 import { lockstepLine } from "../../engine/node/launcher.ts";
 import { renderImage, type VideoEncoder } from "../picture/render.ts";
 import { helpOf, parseRequest, type Request } from "./arguments.ts";
 import { missingLibrariesIn } from "../../engine/index.ts";
 import { installRuntime } from "../lock-check/runtime.ts";
-import { type ReadSite, writeKit } from "./kit.ts";
+import { playerFilesOf, type ReadSite, writeKit } from "./kit.ts";
 import { writeOutput } from "./output.ts";
 import { bundleOf, readSource } from "./source.ts";
 
@@ -49,13 +48,12 @@ function withRuntime(task: () => Promise<string>, { runtime }: ExportHost): Prom
 /** @returns the text to print */
 async function carryOut(request: Request, host: ExportHost): Promise<string> {
   if (request.kind === "kit") return await writeKit(request, host.readSite);
-  const readPlayerFile = async (path: string) => parsePlayerFile(String(await host.readSite(path)));
   const content =
     request.kind === ".html"
       ? await standalonePage(
           await bundleOf(await readSource(request.source), request.lang),
           request.lang,
-          readPlayerFile,
+          playerFilesOf(host.readSite),
         )
       : await renderImage(request, host.assets, host.encodeVideo);
   writeOutput(request.out, content);

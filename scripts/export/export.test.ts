@@ -7,7 +7,7 @@ import { tempFolder } from "../test/temp.mjs";
 import { parseRequest } from "./arguments.ts";
 import { readRecord, updateFolder } from "./kit-folder.ts";
 import { likelyUrl } from "./kit-url.ts";
-import { readSource } from "./source.ts";
+import { readAnySource, readSource } from "./source.ts";
 
 const parse = (line: string) => parseRequest(line.split(" "), "lockstep export");
 
@@ -35,9 +35,27 @@ describe("a source", () => {
     async (url) => expect(await readSource(url)).toMatchObject({ story: { id: "lease" } }),
   );
 
-  it("is not taken for a built-in story if its URL changes the run", async () => {
-    await expect(readSource("https://a.example/?story=lease&seed=3")).rejects.toThrow(/is not a story id/);
+  it.each([
+    ["lose-a-write", { challenge: "lose-a-write" }],
+    ["https://a.example/b/?lang=en&challenge=leaderless", { challenge: "leaderless" }],
+    ["https://a.example/?story=lease&seed=3", { sandbox: "locks", story: "lease", seed: "3" }],
+    ["https://a.example/?sandbox&story=fair-lock&utm_source=x", { sandbox: "locks", story: "fair-lock" }],
+    ["?sandbox=locks&stack", { sandbox: "locks", stack: "true" }],
+    ["sandbox=etcd", { sandbox: "etcd" }],
+    ["https://a.example/player.html#members=3", { sandbox: "raft", members: "3" }],
+  ])("%s is embedded with %o, and only in a kit", async (given, named) => {
+    expect(await readAnySource(given)).toHaveProperty("named", named);
+    await expect(readSource(given)).rejects.toThrow(/needs a folder/);
   });
+
+  it.each([
+    ["?sandbox=raft&members=99", /members cannot be "99"/],
+    ["?sandbox&story=fair-lok", /Did you mean fair-lock/],
+    ["?challenge=nothing", /lose-a-write/],
+    ["?challenge=no-expiry", /“Fix it” challenge cannot be embedded/],
+    ["?sandbox=locks&edit", /does not contain your program/],
+    ["https://a.example/?lang=en", /is not a story id/],
+  ])("%s is refused", (given, message) => expect(readAnySource(given)).rejects.toThrow(message));
 });
 
 describe("a kit's folder", () => {

@@ -2,14 +2,13 @@
  * Updates a kit's folder without harming other files. A record in the folder lists the files that earlier exports
  * wrote, with their digests, and the stories and systems that earlier embeds still need.
  */
-import { createHash } from "node:crypto";
 import { existsSync, lstatSync, readFileSync, statSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
+import { digestOf, jsonFile, type KitFiles, type KitRecord, RECORD_PATH } from "../../app/shared/player/kit.ts";
 import { writeOutput } from "./output.ts";
 
-const RECORD = "player/kit.json";
 const RecordSchema = v.object({
   all: v.boolean(),
   parts: v.array(v.string()),
@@ -18,23 +17,14 @@ const RecordSchema = v.object({
 /** The blocks of another release are the only files that an export removes. */
 const BLOCK = /^player\/[\w.-]+\.[\da-f]{8}\.js$/;
 
-export type KitRecord = v.InferOutput<typeof RecordSchema>;
-export type KitFiles = ReadonlyMap<string, Buffer>;
-
 export function readRecord(folder: string): KitRecord {
-  const path = join(folder, RECORD);
+  const path = join(folder, RECORD_PATH);
   if (!existsSync(path)) return { all: false, parts: [], files: {} };
   try {
     return v.parse(RecordSchema, JSON.parse(readFileSync(path, "utf8")));
   } catch (cause) {
     throw new Error(`${path} is not the record of a kit. Remove it, or export to another folder.`, { cause });
   }
-}
-
-/** Git may check text files out with CR LF, which is not an edit. */
-export function digestOf(content: Buffer): string {
-  const normalized = content.toString("latin1").replaceAll("\r\n", "\n");
-  return createHash("sha256").update(normalized, "latin1").digest("hex").slice(0, 16);
 }
 
 /** Null if the path is not a file. */
@@ -61,7 +51,7 @@ export async function updateFolder(folder: string, files: KitFiles, record: KitR
   const digests = new Map(Object.entries(record.files).filter(([name]) => !stale.includes(name)));
   // A story file that was already in the folder stays the user's own.
   for (const [name, content] of changed) digests.set(name, digestOf(content));
-  writeOutput(join(folder, RECORD), `${JSON.stringify({ ...record, files: Object.fromEntries(digests) }, null, 2)}\n`);
+  writeOutput(join(folder, RECORD_PATH), jsonFile({ ...record, files: Object.fromEntries(digests) }));
 }
 
 function checkPlace(path: string): void {

@@ -1,12 +1,10 @@
 /** The Share dialog and the Embed dialog, for any playback. */
 import { useCallback, useState } from "react";
-import { RUN_FILE_ENDING } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
-import { localize, oneLine } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { linkFragment, type SharedLink, sharedRecording } from "../../playback/link.ts";
-import type { Playback, RunInfo } from "../../playback/playback.ts";
+import type { Playback } from "../../playback/playback.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -15,12 +13,14 @@ import { Check } from "../../shared/ui/field.tsx";
 import { isLocal, siteUrl, storyPath } from "../../shared/url/site.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { CopyField } from "./copy-field.tsx";
-import { EmbedDialog, type EmbedSubject } from "./embed/dialog.tsx";
+import { EmbedDialog } from "./embed/dialog.tsx";
+import { EMBED_MESSAGES } from "./embed/messages.ts";
+import { ownFile } from "./embed/opening.ts";
+import { openingsOfRun } from "./embed/run-openings.ts";
 import { fileNameOf, isOwnStory, runFile } from "./files.ts";
 import { MESSAGES } from "./messages.ts";
 import { seemsToHavePassword } from "./password.ts";
 import { Save } from "./save.tsx";
-import { useExportJob } from "./use-export-job.ts";
 
 interface Props {
   readonly what: "share" | "embed";
@@ -47,7 +47,11 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
   const [isEmbedding, setEmbedding] = useState(false);
   const outcome = useLinkFragment(playback, masked, false);
   const asStory = useLinkFragment(playback, masked, true);
-  const { status: saving, save } = useExportJob();
+  const recording = useAsync(useCallback(() => playback.recording(), [playback]));
+  const makeFile = useCallback(async () => {
+    const file = runFile(await sharedRecording(playback, { masked, asStory: true }), language.lang);
+    return ownFile(fileNameOf(info), new Uint8Array(await file.arrayBuffer()));
+  }, [playback, masked, info, language.lang]);
   const isOwn = isOwnStory(info);
   const fragment = outcome?.ok ? outcome.value : null;
   const status = (
@@ -80,28 +84,15 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
       {outcome?.ok === false ? <p role="alert">{describeProblem(language, outcome.problem)}</p> : null}
       {outcome?.ok === true && outcome.isTrimmed ? <p role="alert">{messages.trimmed}</p> : null}
       {isOwn && outcome?.ok === true && asStory?.ok === false ? <p role="alert">{messages.storyTooLarge}</p> : null}
-      {saving === "" ? null : <p role="status">{saving}</p>}
     </>
   );
-  const fileName = fileNameOf(info) + RUN_FILE_ENDING;
-  const storyToEmbed = {
-    hasCaptions: isOwn,
-    fragment:
-      asStory === undefined
-        ? null
-        : asStory.ok && !asStory.isTrimmed
-          ? asStory.value
-          : isTooLarge(asStory)
-            ? "too-large"
-            : null,
-    fileName,
-    saveFile: () =>
-      void save(fileName, async () =>
-        runFile(await sharedRecording(playback, { masked, asStory: true }), language.lang),
-      ),
-  };
+  const spec = recording instanceof Error ? undefined : recording?.spec;
   const embed = (close: () => void) => (
-    <EmbedDialog {...embedSubject(info, language)} fragment={fragment} asStory={storyToEmbed} onClose={close}>
+    <EmbedDialog
+      openings={openingsOfRun(info, { spec, moment: outcome, asStory, makeFile }, language)}
+      footer={info.narration && info.view.story !== undefined && <TalkLinks story={info.view.story} />}
+      onClose={close}
+    >
       {status}
     </EmbedDialog>
   );
@@ -143,25 +134,16 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
   );
 }
 
-function embedSubject(
-  { view: { story, stack }, title, isEdited, narration, bundle }: RunInfo,
-  { lang, find }: Language,
-): EmbedSubject {
-  const storyTitle =
-    title === undefined ? (find(`labstory.${story}`) ?? find(`story.${story}`)) : oneLine(localize(title, lang));
-  const { control, controls = {} } = bundle?.story.script ?? {};
-  // The initial value is left out, because an embed needs its engine for any other.
-  const value = narration?.scene === control?.initial ? undefined : control?.values[narration?.scene ?? -1]?.value;
-  return {
-    controls: control
-      ? [{ name: control.name, title: storyTitle ?? control.name, value }]
-      : Object.entries(controls).map(([name, question]) => ({ name, title: localize(question, lang) })),
-    story: storyTitle === null ? undefined : story,
-    isStack: stack,
-    scene: narration && narration.scene + 1,
-    title: storyTitle ?? "Lockstep",
-    linkTitle: isEdited || storyTitle === null ? "Lockstep" : storyTitle,
-  };
+function TalkLinks({ story }: { readonly story: string }) {
+  const messages = useMessages(EMBED_MESSAGES);
+  return (
+    <p>
+      <a href={siteUrl(`?present&story=${story}`)}>{messages.present}</a> ·{" "}
+      <a href={siteUrl("talk.html")} download>
+        {messages.file}
+      </a>
+    </p>
+  );
 }
 
 function describeProblem({ lang, text, number }: Language, problem: LinkProblem): string {
@@ -170,9 +152,6 @@ function describeProblem({ lang, text, number }: Language, problem: LinkProblem)
     return messages.tooLarge(text(`link.limit.${problem.of}`, { limit: number(problem.limit) }));
   return problem.why === "not-valid" ? messages.notValid(problem.path) : messages.noRun;
 }
-
-const isTooLarge = (link: SharedLink): boolean =>
-  link.isTrimmed === true || (!link.ok && link.problem.why === "too-large");
 
 /** Undefined while a link is being made, so an unmasked link is never shown after masking is turned on. */
 function useLinkFragment(playback: Playback, masked: boolean, asStory: boolean): SharedLink | undefined {

@@ -133,3 +133,5 @@ function storyPage({ index }: SiteInput, story: StoryOutcome, named: string): st
     return html.replace(place, () => text);
   }, bare);
 }
+
+export { posterSubjectsFile } from "./posters.ts";

@@ -1,28 +1,25 @@
 /** Draws each story's images: posters of its key moment for embeds, and its verdict for link previews. */
-import { present, SECOND } from "../../../engine/index.ts";
+import { present } from "../../../engine/index.ts";
 import type { RunOutcome } from "../../../engine/outcomes.ts";
-import { caseImage } from "../../features/export/case.ts";
-import { clipOf, imageAt } from "../../features/export/clip.ts";
-import { type ImageFrame, NARROW, WIDE } from "../../features/export/draw/frame.ts";
-import type { Appearance } from "../../features/export/draw/style.ts";
+import { WIDE } from "../../features/export/draw/frame.ts";
+import { POSTER_SUBJECTS_PATH, drawMoment, drawPosters, type PosterSubject } from "../../features/export/posters.ts";
+import { playerFileOf } from "../../shared/player/files.ts";
+import { packText } from "../../shared/player/packed.ts";
 import { describeEnding, isCase, termOf, titleOf } from "./entry.ts";
 import { type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
-import { withSharedStyles } from "./shared-styles.ts";
 
 /** The path is relative to the site's root. */
 type SvgFile = [path: string, svg: string];
 
 export function postersOf(outcome: RunOutcome): SvgFile[] {
-  return [ENGLISH, CHINESE].flatMap((strings) =>
-    (["light", "dark"] as const).flatMap((theme) =>
-      [WIDE, NARROW].map(
-        (frame): SvgFile => [
-          `/story/${outcome.id}/poster.${strings.sandbox.lang}.${theme}${frame.isNarrow ? ".narrow" : ""}.svg`,
-          withSharedStyles(draw(outcome, "poster", strings, theme, frame)),
-        ],
-      ),
-    ),
-  );
+  return drawPosters(outcome.id, subjectOf(outcome)).map(([path, svg]) => [`/${path}`, svg]);
+}
+
+export async function posterSubjectsFile(outcomes: readonly RunOutcome[]): Promise<[path: string, script: string]> {
+  const lacksReplay = (outcome: RunOutcome): boolean =>
+    isCase(outcome) || outcome.chapters[0]?.scenes.some(({ turn }) => turn !== undefined) === true;
+  const subjects = Object.fromEntries(outcomes.filter(lacksReplay).map((outcome) => [outcome.id, subjectOf(outcome)]));
+  return [`/${POSTER_SUBJECTS_PATH}`, playerFileOf(POSTER_SUBJECTS_PATH, await packText(JSON.stringify(subjects)))];
 }
 
 export const previewPath = ({ id }: Pick<RunOutcome, "id">, { sandbox }: CatalogStrings): string =>
@@ -32,7 +29,7 @@ export const previewPath = ({ id }: Pick<RunOutcome, "id">, { sandbox }: Catalog
 export function previewsOf(outcome: RunOutcome): SvgFile[] {
   return [ENGLISH, CHINESE].map((strings) => [
     `/${previewPath(outcome, strings)}`,
-    draw(outcome, "verdict", strings, "light", WIDE),
+    drawMoment(subjectOf(outcome), "verdict", { lang: strings.sandbox.lang, theme: "light", frame: WIDE }),
   ]);
 }
 
@@ -41,23 +38,17 @@ export function verdictOf(outcome: RunOutcome, strings: CatalogStrings): string 
   return strings.of(present(outcome.chapters[0]?.scenes.at(-1), "a scene").title);
 }
 
-function draw(
-  outcome: RunOutcome,
-  moment: "poster" | "verdict",
-  strings: CatalogStrings,
-  theme: Appearance["theme"],
-  frame: ImageFrame,
-): string {
-  const appearance = { lang: strings.sandbox.lang, theme };
-  if (isCase(outcome))
-    return caseImage(
-      outcome,
-      { title: titleOf(outcome, strings), caption: verdictOf(outcome, strings) },
-      appearance,
-      frame,
-    );
-  const { script, replay, chapters } = outcome;
-  const chapter = present(chapters[0], "a chapter");
-  const at = moment === "poster" ? Math.min(chapter.to, script.poster * SECOND) : chapter.to;
-  return imageAt(clipOf(script, replay, chapter), at, appearance, frame);
+function subjectOf(outcome: RunOutcome): PosterSubject {
+  if (!isCase(outcome))
+    return { script: outcome.script, replay: outcome.replay, chapter: present(outcome.chapters[0], "a chapter") };
+  const textIn = (strings: CatalogStrings) => ({
+    title: titleOf(outcome, strings),
+    caption: verdictOf(outcome, strings),
+  });
+  return {
+    // A poster shows only the lanes, which need no events.
+    account: { ...outcome.account, events: [] },
+    endsAt: outcome.endsAt,
+    text: { en: textIn(ENGLISH), "zh-CN": textIn(CHINESE) },
+  };
 }

@@ -3,6 +3,7 @@ import { CopyField } from "../../features/share/copy-field.tsx";
 import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
+import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { isLocal, siteUrl } from "../../shared/url/site.ts";
@@ -12,11 +13,11 @@ import { CHALLENGE_MESSAGES } from "./messages.ts";
 interface ShareProps {
   readonly named: NamedChallenge;
   readonly solution: Answer | undefined;
+  readonly onEmbed: () => void;
   readonly onClose: () => void;
 }
 
-export function ShareChallenge({ named, solution, onClose }: ShareProps) {
-  const { source } = named;
+export function ShareChallenge({ named, solution, onEmbed, onClose }: ShareProps) {
   const [messages, share] = [useMessages(CHALLENGE_MESSAGES), useMessages(SHARE_MESSAGES)];
   const paths = useAsync(
     useCallback(
@@ -25,8 +26,6 @@ export function ShareChallenge({ named, solution, onClose }: ShareProps) {
     ),
   );
   const [plain, solved] = Array.isArray(paths) ? paths : [];
-  const site = new URL(".", location.href).href;
-  const attribute = typeof source === "string" ? `challenge="${source}"` : `s="${plain?.split("#s=")[1]}"`;
   return (
     <Dialog title={messages.share} close={messages.close} onClose={onClose}>
       {paths instanceof Error ? <p role="alert">{messages.tooLarge}</p> : null}
@@ -34,12 +33,15 @@ export function ShareChallenge({ named, solution, onClose }: ShareProps) {
       {plain === undefined ? null : (
         <>
           <CopyField label={messages.challengeLink} content={siteUrl(plain)} isSelected={!solved} />
-          <CopyField
-            label={messages.embed}
-            content={`<script src="${site}lockstep.js"></script>\n<lockstep-story ${attribute}></lockstep-story>`}
-          />
-          {isLocal(site) ? <p>{share.local}</p> : null}
+          {isLocal(location.href) ? <p>{share.local}</p> : null}
         </>
+      )}
+      {named.challenge.kind === "break" ? (
+        <div>
+          <Button onClick={onEmbed}>{messages.embed}</Button>
+        </div>
+      ) : (
+        <p>{messages.needsSite}</p>
       )}
     </Dialog>
   );

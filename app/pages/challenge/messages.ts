@@ -67,7 +67,7 @@ const EN = {
   solutionLink: "Link to this solution",
   challengeLink: "Link to this challenge",
   share: "Share this challenge",
-  embed: "Embed it in a page",
+  embed: "Embed",
   close: "Close",
   tooLarge: "This does not fit in a link.",
   saveFile: "Save this challenge’s file",

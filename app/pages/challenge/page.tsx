@@ -10,6 +10,7 @@ import { Button } from "../../shared/ui/button.tsx";
 import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { replaceUrl } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import { Header } from "../../views/header/header.tsx";
 import page from "../../views/story/page.module.css";
@@ -23,11 +24,13 @@ import { download, fileOf } from "./files.ts";
 import { MarkingLink } from "./marking-link.tsx";
 import { CHALLENGE_MESSAGES } from "./messages.ts";
 import { Notices } from "./notices.tsx";
-import type { Submission } from "./open.ts";
+import type { Submission } from "../../shared/challenge/open.ts";
 import type { Surroundings } from "./parts.tsx";
 import { boardPath } from "./revision.ts";
 import { savedAttempt } from "./saved-attempt.ts";
 import { type BoardEvents, type BoardState, useBoard } from "./use-board.ts";
+
+const EmbedChallenge = lazyPanel(() => import("./embed-dialog.tsx"));
 
 /** What the page gives the view of either kind of challenge. */
 export interface AttemptProps extends Surroundings, BoardEvents {
@@ -65,7 +68,7 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
   const { origin, solution, open } = board;
   // A file without a solution may be an author's draft, or the copy that a student was given.
   const [isAuthor, setIsAuthor] = useState(authorsSolution !== undefined);
-  const [isSharing, setIsSharing] = useState(false);
+  const [dialog, setDialog] = useState<"share" | "embed" | null>(null);
   usePageTitle(localize(challenge.title, useLang()));
 
   // If the URL kept a link's answer, a reload would put it in place of the player's own.
@@ -78,9 +81,16 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
     () => ({ isShown: origin === "course", show: () => open("course", challenge.solution) }),
     [origin, open, challenge],
   );
-  const share = (): void => setIsSharing(true);
+  const share = (): void => setDialog("share");
+  const embed = (): void => setDialog("embed");
+  const closeDialog = (): void => setDialog(null);
   const menu = (
     <>
+      {challenge.kind === "break" && (
+        <button type="button" onClick={embed}>
+          {messages.embed}
+        </button>
+      )}
       <MarkingLink named={named} />
       {!isAuthor && (
         <button type="button" onClick={() => download(fileOf(named), isOfCourse ? source : "my")}>
@@ -123,7 +133,10 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
       <CourseSolutionContext value={isOfCourse ? courseSolution : null}>
         <Attempt opened={board.opened} {...board.events} {...{ byline, notice, onward }} />
       </CourseSolutionContext>
-      {isSharing && <ShareChallenge named={named} solution={sharedSolution} onClose={() => setIsSharing(false)} />}
+      {dialog === "share" && (
+        <ShareChallenge named={named} solution={sharedSolution} onEmbed={embed} onClose={closeDialog} />
+      )}
+      {dialog === "embed" && <EmbedChallenge named={named} onClose={closeDialog} />}
     </div>
   );
 }

@@ -18,7 +18,7 @@ import { Chooser } from "./chooser.tsx";
 import { keepFile, keptFile } from "./files.ts";
 import { pathOf } from "./links.ts";
 import { CHALLENGE_MESSAGES } from "./messages.ts";
-import { builtIn, CHALLENGE_IDS, challengeIn, type Submission, submissionIn } from "./open.ts";
+import { builtIn, CHALLENGE_IDS, challengeIn, type Submission, submissionIn } from "../../shared/challenge/open.ts";
 import { type AttemptProps, ChallengePage } from "./page.tsx";
 import { revisionIn } from "./revision.ts";
 

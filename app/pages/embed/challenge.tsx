@@ -19,7 +19,7 @@ import { AuthorsByline } from "../challenge/byline.tsx";
 import css from "../challenge/challenge.module.css";
 import { pathOf } from "../challenge/links.ts";
 import { CHALLENGE_MESSAGES } from "../challenge/messages.ts";
-import { builtIn, challengeIn } from "../challenge/open.ts";
+import { builtIn, challengeIn } from "../../shared/challenge/open.ts";
 import { hasSite, pageUrl } from "./appearance.ts";
 import { type ContentStatus, type EmbedContent, RequestError } from "./content.ts";
 import { engine } from "./engine.ts";

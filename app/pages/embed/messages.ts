@@ -32,7 +32,8 @@ const EN = {
     `The story file ${url} could not be fetched. Check the connection and the page’s connect-src policy. A file on another origin needs CORS headers.`,
   fromDisk: (url: string) =>
     `A page that is opened from disk cannot read ${url}. Serve the page over HTTP, or embed the story’s link with the s attribute.`,
-  noHost: "A plain iframe cannot load src. Use <lockstep-story src>, or embed the story’s link with s.",
+  noHost:
+    "A plain iframe cannot load src, unless its kit was made with that file. Use <lockstep-story src>, or embed the story’s link with s.",
   broken: "Invariant violated:",
   changed: "You changed this run.",
   cluster: (system: string, members: number, seed: number) =>
@@ -64,7 +65,7 @@ const ZH: typeof EN = {
   isHtml: (url) => `服务器返回的是 HTML 页面，而不是场景文件 ${url}。请检查 src，它是相对于页面的路径。`,
   notFetched: (url) => `无法获取场景文件 ${url}。请检查网络和页面的 connect-src 策略；跨域的文件需要 CORS 响应头。`,
   fromDisk: (url) => `从磁盘打开的页面无法读取 ${url}。请通过 HTTP 提供页面，或改用 s 属性嵌入场景的链接。`,
-  noHost: "普通的 iframe 无法加载 src。请使用 <lockstep-story src>，或改用 s 嵌入场景的链接。",
+  noHost: "普通的 iframe 只能加载生成套件时包含的 src。请使用 <lockstep-story src>，或改用 s 嵌入场景的链接。",
   broken: "不变式被违反：",
   changed: "你改动过这次运行。",
   cluster: (system, members, seed) => `${system}，${members} 台服务器，种子 ${seed}`,

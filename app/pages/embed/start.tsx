@@ -6,8 +6,11 @@ import { currentLang } from "../../i18n/store.ts";
 import type { Answer } from "../../sdk/protocol.ts";
 import { isLink } from "../../shared/link/fragment.ts";
 import { redirectToRelease } from "../../shared/link/releases.ts";
+import { loadPlayerFile, storedFilePath } from "../../shared/player/files.ts";
+import { bytesOf } from "../../shared/player/packed.ts";
+import { parseParams } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
-import { applyAppearance } from "./appearance.ts";
+import { applyAppearance, hasSite } from "./appearance.ts";
 import { watchSlot } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { Frame } from "./frame.tsx";
@@ -49,7 +52,9 @@ async function openFromUrl(defaults: EmbedOptions, handshake: Promise<MessagePor
   applyAppearance(options);
   try {
     await openEmbed(
-      options.src === undefined ? options : { ...options, file: await fileFrom(handshake) },
+      options.src === undefined
+        ? options
+        : { ...options, file: (await storedFile(options.src)) ?? (await fileFrom(handshake)) },
       invalidOptions,
     );
     return null;
@@ -57,6 +62,19 @@ async function openFromUrl(defaults: EmbedOptions, handshake: Promise<MessagePor
     const failure = error instanceof NotOpenedError ? error : notLoaded(currentLang(), error);
     useFrame.setState({ failure: failure.message });
     return failure;
+  }
+}
+
+/** A page on disk cannot fetch a story file, and a plain iframe has no page to fetch it. A kit has a copy for both. */
+async function storedFile(src: string): Promise<Blob | null> {
+  // The element and `mount` always add this parameter.
+  const isFetched = parseParams(location.hash).has("anew") && location.protocol !== "file:";
+  if (hasSite() || isFetched) return null;
+  try {
+    const name = decodeURIComponent(src.replace(/.*\//, ""));
+    return new Blob([bytesOf(String(await loadPlayerFile(storedFilePath(name))))]);
+  } catch {
+    return null;
   }
 }
 

@@ -7,7 +7,7 @@ import { isChallengeLink } from "../../shared/link/fragment.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import type { Rejection } from "../challenge/claims.tsx";
-import { builtIn, type Submission, submissionIn } from "../challenge/open.ts";
+import { builtIn, type Submission, submissionIn } from "../../shared/challenge/open.ts";
 import { MARK_MESSAGES } from "./messages.ts";
 
 export interface HandIn extends Submission {

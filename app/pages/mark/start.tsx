@@ -12,7 +12,7 @@ import { describeFileProblem } from "../../views/file-problem.ts";
 import type { Rejection } from "../challenge/claims.tsx";
 import { pathOf } from "../challenge/links.ts";
 import { CHALLENGE_MESSAGES } from "../challenge/messages.ts";
-import { builtIn, CHALLENGE_IDS, challengeIn } from "../challenge/open.ts";
+import { builtIn, CHALLENGE_IDS, challengeIn } from "../../shared/challenge/open.ts";
 import { Chooser } from "./chooser.tsx";
 import { readListFile } from "./list.ts";
 import { Marking } from "./marking.ts";

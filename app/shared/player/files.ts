@@ -10,6 +10,14 @@ export type ReadPlayerFile = (path: string) => Promise<unknown>;
 const STORE = "(self.lockstepFiles??={})";
 
 export const MANIFEST_PATH = `player/${MANIFEST}.js`;
+/** A page cannot read `lockstep.js` as text, so this file has the embed scripts for a kit, in base64 by their paths. */
+export const SCRIPTS_PATH = "player/scripts.js";
+
+/** A kit's copy of a story file, in base64. A page on disk and a plain iframe cannot fetch the file itself. */
+export function storedFilePath(name: string): string {
+  const escape = (sign: string): string => `_${sign.charCodeAt(0).toString(16)}`;
+  return `player/file-${name.replace(/[^a-z\d.-]/gi, escape).slice(-200)}.js`;
+}
 
 export function blockPath(block: string, version: string): string {
   return `player/${block}.${version}.js`;

@@ -11,8 +11,8 @@ export function unpackText({ bytes, base64 }: Packed): string {
   return new TextDecoder().decode(inflate(bytesOf(base64), bytes).bytes);
 }
 
-function bytesOf(base64: string): Uint8Array {
-  const { fromBase64 } = Uint8Array as { fromBase64?: (text: string) => Uint8Array };
+export function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
+  const { fromBase64 } = Uint8Array as { fromBase64?: (text: string) => Uint8Array<ArrayBuffer> };
   if (fromBase64 !== undefined) return fromBase64(base64);
   const letters = atob(base64);
   return new Uint8Array(letters.length).map((_, i) => letters.charCodeAt(i));
@@ -21,6 +21,9 @@ function bytesOf(base64: string): Uint8Array {
 export async function packText(text: string): Promise<Packed> {
   const plain = new Blob([text]);
   const packed = await new Response(plain.stream().pipeThrough(new CompressionStream("deflate-raw"))).arrayBuffer();
-  const letters = Array.from(new Uint8Array(packed), (byte) => String.fromCharCode(byte)).join("");
-  return { bytes: plain.size, base64: btoa(letters) };
+  return { bytes: plain.size, base64: base64Of(new Uint8Array(packed)) };
+}
+
+export function base64Of(bytes: Uint8Array): string {
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 }

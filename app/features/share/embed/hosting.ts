@@ -1,7 +1,8 @@
 /** Where an embed's files will live, and the command that writes them there. */
-import { type SnippetKind, standalonePage } from "./snippets.ts";
+import { controlStoryId } from "../../../../engine/replay.ts";
+import { siteUrl } from "../../../shared/url/site.ts";
+import { type EmbedAttributes, parametersOf, type SnippetKind } from "./snippets.ts";
 
-export const DEFAULT_FOLDER = "/lockstep/";
 const STORAGE_KEY = "lockstep.embed-folder";
 /** The folder that each tool copies unchanged to the root of its site. */
 const STATIC_FOLDERS: Partial<Record<SnippetKind, string>> = {
@@ -10,6 +11,16 @@ const STATIC_FOLDERS: Partial<Record<SnippetKind, string>> = {
   Docusaurus: "static/",
   React: "public/",
 };
+
+/** An embed that loads its files from here needs no kit. */
+export const thisSite = (): string => new URL(".", siteUrl("")).href;
+
+/** A folder next to the page works under any prefix, and from disk. A site generator moves pages, so it needs a fixed path. */
+export function usualFolder(kind: SnippetKind): string {
+  return kind in STATIC_FOLDERS || kind === "Markdown/MDX" ? "/lockstep/" : "lockstep/";
+}
+
+export const isRelative = (folder: string): boolean => !/^(?:\/|https?:)/.test(folder);
 
 /** Adds the final slash. Null unless the text is an http(s) URL or a path that is safe in a URL and in a shell. */
 export function parseFolder(typed: string): string | null {
@@ -65,11 +76,28 @@ export function siteRootsOf(folder: string): { readonly roots: readonly string[]
   };
 }
 
+/** Where the kit goes in the author's project. @param root one of `siteRootsOf(folder)` */
+export function projectPath(kind: SnippetKind, folder: string, root: string): string {
+  const path = pathOf(folder)
+    .slice(root.length - 1)
+    .replace(/^(?:\.{0,2}\/)+/, "");
+  return `${STATIC_FOLDERS[kind] ?? ""}${path}`;
+}
+
+/** The id or URL by which `lockstep export` takes this embed. */
+export function sourceOf(named: EmbedAttributes, site: string): string {
+  if (named.s !== undefined) return `${site}#s=${named.s}`;
+  if (named.control !== undefined) return controlStoryId(named.control);
+  if (named.challenge !== undefined) return named.challenge;
+  if (named.story !== undefined && named.sandbox === undefined) return named.story;
+  return `?${parametersOf(named)}`;
+}
+
 /**
  * The command works in a clone and in a project that has the package. Without `--no-install`, npx would fetch somebody
  * else's package.
  *
- * @param source a story's id, a link, or the name of a story file
+ * @param source an id, a URL or a file's name
  * @param root one of `siteRootsOf(folder)`
  */
 export function exportCommand(
@@ -78,11 +106,6 @@ export function exportCommand(
   folder: string,
   root = siteRootsOf(folder).likely,
 ): string {
-  const path = pathOf(folder)
-    .slice(root.length - 1)
-    .replace(/^(?:\.{0,2}\/)+/, "");
-  const target = `${STATIC_FOLDERS[kind] ?? ""}${path}` || "./";
-  const page = kind === "iframe" && source.endsWith(".json") ? standalonePage(source) : "";
-  const url = root === "/" || page !== "" ? "" : ` --url ${quoted(folder)}`;
-  return `npx --no-install lockstep export ${quoted(source)} ${quoted(target + page)}${url}`;
+  const url = root === "/" ? "" : ` --url ${quoted(folder)}`;
+  return `npx --no-install lockstep export ${quoted(source)} ${quoted(projectPath(kind, folder, root) || "./")}${url}`;
 }

@@ -30,7 +30,7 @@ it.each([
   ["MkDocs", "lease", "/lockstep/", "lease docs/lockstep/"],
   ["HTML", "a b.lockstep.json", "https://cdn.example/x/", '"a b.lockstep.json" x/'],
   ["HTML", "https://a.example/#s=1.x", "/", '"https://a.example/#s=1.x" ./'],
-  ["iframe", "-a.lockstep.json", "../lockstep/", '"./-a.lockstep.json" lockstep/-a.html'],
+  ["iframe", "-a.lockstep.json", "../lockstep/", '"./-a.lockstep.json" lockstep/'],
   ["MkDocs", "lease", "/handbook/lockstep/", "lease docs/lockstep/ --url /handbook/lockstep/"],
   [
     "MkDocs",
@@ -38,7 +38,7 @@ it.each([
     "https://me.github.io/repo/assets/sim/",
     'lease docs/assets/sim/ --url "https://me.github.io/repo/assets/sim/"',
   ],
-  ["iframe", "a.lockstep.json", "/repo/sim/", "a.lockstep.json sim/a.html"],
+  ["iframe", "a.lockstep.json", "/repo/sim/", "a.lockstep.json sim/ --url /repo/sim/"],
   ["HTML", "https://a.example/$x!/#s=1.x", "a/b/", '"https://a.example/%24x%21/#s=1.x" a/b/'],
 ] as const)("the command for %s exports %s to %s", (kind, source, folder, words) => {
   expect(exportCommand(kind, source, folder)).toBe(`npx --no-install lockstep export ${words}`);
@@ -52,19 +52,22 @@ it("the author can say which part of the folder is the site's prefix", () => {
 describe.each(KINDS)("the %s snippet for exported files", (kind) => {
   const options = { site: "/x/", isExported: true, lang: "en", title: "</script><b>{{a}}" } as const;
 
-  it.each([{ story: "lease" }, { s: "1.a_b" }, { src: "/x/a.lockstep.json" }])(
-    "names only those files: %o",
-    (named) => {
-      const snippet = snippetFor(kind, { ...options, named });
-      const files = [...snippet.matchAll(/(?:src|href)="([^"#]*)/g)].map(([, url]) => url);
-      expect(files).not.toEqual([]);
-      for (const file of files)
-        expect(file).toMatch(
-          /^\/x\/(?:lockstep(?:-reveal)?\.js|player\.html|story\/lease\/poster.*svg|a\.lockstep\.json|a\.html)$/,
-        );
-      expect(snippet).not.toMatch(/<b>|\{\{/);
-    },
-  );
+  it.each([
+    { story: "lease" },
+    { s: "1.a_b" },
+    { challenge: "leaderless" },
+    { sandbox: "etcd" },
+    { src: "/x/a.lockstep.json" },
+  ])("names only those files: %o", (named) => {
+    const snippet = snippetFor(kind, { ...options, named });
+    const files = [...snippet.matchAll(/(?:src|href)="([^"#]*)/g)].map(([, url]) => url);
+    expect(files).not.toEqual([]);
+    for (const file of files)
+      expect(file).toMatch(
+        /^\/x\/(?:lockstep(?:-reveal)?\.js|player\.html|story\/lease\/poster.*svg|a\.lockstep\.json)$/,
+      );
+    expect(snippet).not.toMatch(/<b>|\{\{/);
+  });
 });
 
 it("lists connect-src only for a story file", () => {

@@ -12,22 +12,22 @@ export const KINDS = [
 ] as const;
 export type SnippetKind = (typeof KINDS)[number];
 
+export const isSlide = (kind: SnippetKind): boolean => kind === "reveal.js" || kind === "Marp";
+
+type SourceAttribute = "story" | "at" | "control" | "value" | "challenge" | "s" | "src";
+type SandboxAttribute = "sandbox" | "stack" | "members" | "seed" | "timing" | "speed";
+/** The attributes that say what an embed shows. */
+export type EmbedAttributes = { readonly [Name in SourceAttribute | SandboxAttribute]?: string };
+
 export interface SnippetOptions {
   /** The URL or path of the folder with Lockstep's files, with a trailing slash. */
   readonly site: string;
-  /** The folder holds only the files that `lockstep export` writes, and so none of the site's pages. */
+  /** The folder is a kit, and so has none of the site's pages. */
   readonly isExported?: boolean;
   readonly title: string;
   /** The language of the fallback image, for readers without JavaScript. */
   readonly lang: "en" | "zh-CN";
-  readonly named: {
-    readonly control?: string;
-    readonly value?: string;
-    readonly story?: string;
-    readonly s?: string;
-    readonly src?: string;
-    readonly at?: string;
-  };
+  readonly named: EmbedAttributes;
 }
 
 const entity = (sign: string): string => `&#${sign.charCodeAt(0)};`;
@@ -36,10 +36,17 @@ const escaped = (text: string): string => text.replaceAll(/[&<>"{}*`[\]]/g, enti
 /** Between tags, Markdown interprets more characters than in an attribute. */
 const escapedText = (text: string): string => escaped(text).replaceAll(/[_~|$\\\n]/g, entity);
 
+export function attributesText(named: EmbedAttributes): string {
+  return Object.entries(named)
+    .map(([name, value]) => `${name}="${escaped(value)}"`)
+    .join(" ");
+}
+
 export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string {
-  const [site, named] = [escaped(embedded.site), Object.entries(embedded.named)];
-  const attributes = named.map(([name, value]) => `${name}="${escaped(value)}"`).join(" ");
-  const fragment = escaped(parametersOf(embedded));
+  const { named } = embedded;
+  const site = escaped(embedded.site);
+  const attributes = attributesText(named);
+  const fragment = escaped(parametersOf(named));
   const script = `<script async src="${site}lockstep.js"></script>`;
   const element = (more = ""): string => `<lockstep-story ${more}${attributes}>${fallback(embedded)}</lockstep-story>`;
   switch (kind) {
@@ -57,46 +64,59 @@ export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string 
     case "React":
       return `import "lockstep/embed/react";\n\nexport const Story = () => (\n  ${element(`site="${site}" `)}\n);`;
     case "reveal.js":
-      return `<section data-lockstep="${embedded.named.story ?? fragment}"><script src="${site}lockstep-reveal.js"></script>${fallback(embedded, " data-lockstep-fallback")}</section>`;
+      return `<section data-lockstep="${named.sandbox === undefined ? (named.story ?? fragment) : fragment}"><script src="${site}lockstep-reveal.js"></script>${fallback(embedded, " data-lockstep-fallback")}</section>`;
     case "Marp":
       return `${script}\n${element('size="talk" keys="slide" start="still" ')}`;
-    // A plain iframe cannot fetch a file, so it shows the standalone page that is exported from that file.
-    case "iframe": {
-      const src =
-        embedded.named.src === undefined
-          ? `${site}player.html#${fragment}`
-          : escaped(standalonePage(embedded.named.src));
-      return `<iframe src="${src}" title="${escaped(embedded.title)}" loading="lazy" sandbox="allow-scripts" width="100%" height="${embedded.named.control === undefined ? 600 : 680}" frameborder="0"></iframe>`;
-    }
+    case "iframe":
+      return `<iframe src="${site}player.html#${fragment}" title="${escaped(embedded.title)}" loading="lazy" sandbox="allow-scripts" width="100%" height="${iframeHeight(named)}" frameborder="0"></iframe>`;
   }
 }
 
-export const standalonePage = (file: string): string => file.replace(/(?:\.lockstep)?\.json$/, ".html");
+function iframeHeight({ control, challenge, stack }: EmbedAttributes): number {
+  return (control ?? challenge ?? stack) === undefined ? 600 : 680;
+}
 
 /** Slashes and colons are valid in a fragment, and easier to read and edit unescaped. */
-function parametersOf({ named }: SnippetOptions): string {
+export function parametersOf(named: EmbedAttributes): string {
   return String(new URLSearchParams(named)).replaceAll(/%2F|%3A/g, decodeURIComponent);
 }
 
-function fallback(
-  { site, isExported, title, lang, named: { story, control, s, src } }: SnippetOptions,
-  more = "",
-): string {
-  const player = `${site}${isExported === true ? "player.html" : ""}`;
-  if (control !== undefined)
-    return `<a${more} href="${escaped(`${player}${isExported === true ? "#" : "?"}control=${control}`)}">${escapedText(title)}</a>`;
-  if (story === undefined) return `<a${more} href="${escaped(src ?? `${player}#s=${s}`)}">${escapedText(title)}</a>`;
-  const folder = `${site}story/${story}/`;
-  const poster = `<img src="${escaped(folder)}poster.${lang}.light.svg" alt="${escaped(title)}" width="100%" loading="lazy" />`;
-  return `<a${more} href="${escaped(isExported === true ? `${player}#story=${story}` : folder)}">${poster}</a>`;
+function fallback(embedded: SnippetOptions, more = ""): string {
+  const { site, title, lang, named } = embedded;
+  const content =
+    named.story === undefined
+      ? escapedText(title)
+      : `<img src="${escaped(site)}story/${named.story}/poster.${lang}.light.svg" alt="${escaped(title)}" width="100%" loading="lazy" />`;
+  return `<a${more} href="${escaped(fallbackUrl(embedded))}">${content}</a>`;
 }
 
-export function policyFor(kind: SnippetKind, { site, named: { src } }: Pick<SnippetOptions, "site" | "named">): string {
-  const sourceOf = (url: string): string => (/^https?:/i.test(url) ? new URL(url).origin : "'self'");
-  if (kind === "iframe") return `frame-src ${sourceOf(src ?? site)}`;
-  const needed = [...(kind === "React" ? [] : ["script-src"]), "img-src", "frame-src"];
-  return [
-    ...needed.map((directive) => `${directive} ${sourceOf(site)}`),
-    ...(src === undefined ? [] : [`connect-src ${sourceOf(src)}`]),
-  ].join("; ");
+function fallbackUrl({ site, isExported, named }: SnippetOptions): string {
+  if (isExported === true) return `${site}player.html#${parametersOf(named)}`;
+  if (named.story !== undefined) return `${site}story/${named.story}/`;
+  if (named.s !== undefined) return `${site}#s=${named.s}`;
+  return named.src ?? `${site}?${parametersOf(named)}`;
+}
+
+/** A policy that is sent for a whole site also governs a kit's `player.html`, which needs these sources. */
+const PLAYER_NEEDS: Readonly<Record<string, readonly string[]>> = {
+  "script-src": ["'self'", "'unsafe-inline'", "'wasm-unsafe-eval'"],
+  "style-src": ["'self'", "'unsafe-inline'"],
+  "img-src": ["'self'", "data:"],
+  "worker-src": ["blob:"],
+};
+
+export function policyFor(
+  kind: SnippetKind,
+  { site, isExported, named: { src } }: Pick<SnippetOptions, "site" | "isExported" | "named">,
+): string {
+  const policy = new Map(isExported === true ? Object.entries(PLAYER_NEEDS) : []);
+  const allow = (directive: string, url: string): void => {
+    const source = /^https?:/i.test(url) ? new URL(url).origin : "'self'";
+    policy.set(directive, [...new Set([source, ...(policy.get(directive) ?? [])])]);
+  };
+  if (kind !== "iframe" && kind !== "React") allow("script-src", site);
+  if (kind !== "iframe") allow("img-src", site);
+  allow("frame-src", site);
+  if (kind !== "iframe" && src !== undefined) allow("connect-src", src);
+  return [...policy].map(([directive, sources]) => [directive, ...sources].join(" ")).join("; ");
 }

@@ -1,7 +1,7 @@
 /** Finds the challenge that a URL, a link or a file names, and the answer that a link adds to it. */
 import { CHALLENGE_FILES, revisionsOf } from "../../../engine/challenge.ts";
-import { type Answer, decodeChallenge, named, type NamedChallenge, parseAnswer } from "../../shared/challenge/file.ts";
-import { type LinkResult, refuse } from "../../shared/link/link.ts";
+import { type Answer, decodeChallenge, named, type NamedChallenge, parseAnswer } from "./file.ts";
+import { type LinkResult, refuse } from "../link/link.ts";
 
 export const CHALLENGE_IDS: readonly string[] = [...CHALLENGE_FILES.keys()];
 

@@ -1,0 +1,135 @@
+/** "Download kit", used as a writer would: download, unzip next to a page, and paste. */
+import { readFileSync } from "node:fs";
+import { cp } from "node:fs/promises";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { FrameLocator, Page } from "@playwright/test";
+import { unzipSync } from "fflate";
+import { listFiles, readText, write } from "../../scripts/lib/files.mjs";
+import { chooseInMenu } from "../header.ts";
+import { SITE } from "../site.ts";
+import { expect, serveFolder, test } from "./host.ts";
+import { OUTAGE, releasedLink, storyLink } from "./stories.ts";
+
+interface Subject {
+  readonly url: string;
+  /** The choice under "Show", unless it is the default. */
+  readonly show?: string;
+  /** What the embed shows once it works. */
+  readonly sees: RegExp;
+  readonly isVariant?: boolean;
+  /** What the reader does, which needs the kit's engine. Default: crash a server. */
+  readonly use?: (frame: FrameLocator) => Promise<void>;
+}
+
+const ownStory = (story: object): string => `#s=${storyLink("e8-raft-futures", story)}`;
+const PROGRAM = readText("e2e/links/release-2c5ae4ac/own-redis.link.txt")
+  .trim()
+  .replace(/^[^#]*/, "");
+
+async function crashServer(frame: FrameLocator): Promise<void> {
+  await frame.getByRole("button", { name: /^n1\b/ }).first().click();
+  await expect(frame.getByRole("button", { name: /^n1\b.*crashed/ }).first()).toBeVisible();
+}
+
+const SUBJECTS = {
+  "a story": { url: "?story=crash-the-leader&autoplay=0", sees: /leader/ },
+  "a story without a turn": { url: "?story=first-election&autoplay=0", sees: /leader/, isVariant: true },
+  "a case": {
+    url: "?sandbox&story=three-clients-mended",
+    show: "the whole story",
+    sees: /Three clients/,
+    isVariant: true,
+  },
+  "your own story": { url: ownStory(OUTAGE), sees: /Our <b>outage/ },
+  "your own program": { url: PROGRAM, sees: /counter/i },
+  "a slider": {
+    url: "?control=pause",
+    sees: /pause/,
+    async use(frame) {
+      const before = await frame.locator("body").innerText();
+      await frame.getByRole("slider").first().press("Home");
+      await expect(frame.locator("body")).not.toHaveText(before, { useInnerText: true });
+    },
+  },
+  "a challenge": { url: "?challenge=leaderless", sees: /Start again/ },
+  "a sandbox's link": { url: `#s=${releasedLink("e8-raft-own")}`, show: "this moment", sees: /n5/ },
+  "a sandbox's parameters": { url: "?sandbox=raft&members=7&seed=3", show: "a new sandbox", sees: /n7/ },
+  "the whole stack": { url: "?sandbox=locks&stack", sees: /Raft/ },
+} satisfies Record<string, Subject>;
+
+/** Downloads the subject's kit, and unzips it in `blog`. */
+async function takeKit(page: Page, { url, show }: Omit<Subject, "sees">, format: string, blog: string) {
+  await page.goto("about:blank");
+  await page.goto(`/${url}`);
+  await page
+    .getByRole("button", { name: /^n1\b/ })
+    .or(page.getByRole("slider", { name: /pause/i }))
+    .first()
+    .waitFor();
+  await chooseInMenu(page, "Embed");
+  const dialog = page.getByRole("dialog");
+  for (const name of show === undefined ? [format] : [show, format])
+    await dialog.getByRole("radio", { name, exact: true }).check();
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    dialog.getByRole("button", { name: "Download kit" }).click(),
+  ]);
+  for (const [path, content] of Object.entries(unzipSync(readFileSync(await download.path()))))
+    write(join(blog, path), content);
+  await dialog.getByText("What a Content-Security-Policy must allow").click();
+  const policy = (await dialog.locator("code").innerText()).replaceAll("\n", " ");
+  return { code: await dialog.getByLabel("Code to paste").inputValue(), policy };
+}
+
+async function writePage(blog: string, code: string): Promise<string> {
+  const reveal = `<link rel="stylesheet" href="reveal/reveal.css"><div class="reveal"><div class="slides">${code}</div></div>
+    <script src="reveal/reveal.js"></script><script>Reveal.initialize()</script>`;
+  const isDeck = code.startsWith("<section");
+  if (isDeck) await cp(join(SITE, "examples/deck/reveal"), join(blog, "reveal"), { recursive: true });
+  const head = '<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,">';
+  write(join(blog, "post.html"), head + (isDeck ? reveal : `<main style="width:720px">${code}</main>`));
+  return pathToFileURL(join(blog, "post.html")).href;
+}
+
+for (const format of ["HTML", "reveal.js", "iframe"])
+  for (const [name, subject] of Object.entries<Subject>(SUBJECTS))
+    test(
+      `${name} works in a downloaded kit as ${format}, under a sub-path and the dialog's policy`,
+      {
+        tag: format === "HTML" && !subject.isVariant ? [] : "@long",
+      },
+      async ({ page }, { outputDir }) => {
+        const blog = join(outputDir, "blog");
+        const { code, policy } = await takeKit(page, subject, format, blog);
+        const posters = listFiles(join(blog, "lockstep")).filter((path) => path.endsWith(".svg"));
+        for (const path of posters) expect(readText(blog, "lockstep", path), path).toBe(readText(SITE, path));
+
+        await writePage(blog, code);
+        const site = await serveFolder(
+          outputDir,
+          new Map([["content-security-policy", `default-src 'none'; ${policy}`]]),
+        );
+        await page.goto(`${site}blog/post.html`);
+        const hasImage = format === "HTML" && code.includes("<img");
+        if (hasImage) await page.getByRole("button", { name: /Play/ }).click();
+        const frame = page.frameLocator("iframe");
+        await expect(frame.locator("#root")).toContainText(subject.sees);
+        const poster = frame.getByRole("button", { name: /^Play: / });
+        if (!hasImage && (await poster.isVisible())) await poster.click();
+        await (subject.use ?? crashServer)(frame);
+      },
+    );
+
+test("a second kit is unzipped over the first, and both stories play in a deck on disk", async ({ page, context }, {
+  outputDir,
+}) => {
+  const namesake = { ...OUTAGE, captions: [{ at: 0.5, heading: "Another day." }] };
+  const first = await takeKit(page, { url: ownStory(OUTAGE) }, "reveal.js", outputDir);
+  const second = await takeKit(page, { url: ownStory(namesake) }, "reveal.js", outputDir);
+  // The browser logs that a page on disk cannot fetch, so this page is not watched.
+  const deck = await context.newPage();
+  await deck.goto(await writePage(outputDir, first.code + second.code));
+  for (const [i, heading] of ["All is well.", "Another day."].entries())
+    await expect(deck.locator("iframe").nth(i).contentFrame().locator("h1")).toHaveText(heading);
+});
