@@ -1,4 +1,4 @@
-/** Follows the README with the installed package: from a staged run to a docs page and an offline talk. */
+/** Follows the guide with the installed package: from a staged run to a docs page and an offline talk. */
 import { spawn } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ import { addSuggested, download, setTime } from "./editor.ts";
 import { chooseInMenu } from "../header.ts";
 
 const GUIDE =
-  /## Put your own run in docs and talks(.*?)\n## /s.exec(readFileSync(join(ROOT, "README.md"), "utf8"))?.[1] ?? "";
+  /## Embed it in your docs(.*?)\n## /s.exec(readFileSync(join(ROOT, "docs/guides/publishing.md"), "utf8"))?.[1] ?? "";
 const block = (lang: string): string => new RegExp(`\`\`\`${lang}\n(.*?)\n\`\`\``, "s").exec(GUIDE)?.[1] ?? "";
 
 const CAPTIONS = [

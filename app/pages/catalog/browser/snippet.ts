@@ -1,5 +1,4 @@
 /** Writes the embed code for the chosen story, with this site's URL. */
-import { exportCommand } from "../../../features/share/embed/hosting.ts";
 import { snippetFor } from "../../../features/share/embed/snippets.ts";
 import { pickLang } from "../../../i18n/lang.ts";
 import { withAppearance } from "../../../shared/url/location.ts";
@@ -15,7 +14,6 @@ export function initSnippet(): void {
     code.value = snippetFor("HTML", { site, lang, title: choice.selectedOptions[0]?.text ?? "", named: { story } });
     for (const link of all<HTMLAnchorElement>("a[data-opens]"))
       link.href = withAppearance(site + link.dataset["opens"] + story);
-    one("[data-slot=local] code").textContent = exportCommand("HTML", story, "/lockstep/");
     copied.hidden = true;
   };
   show();

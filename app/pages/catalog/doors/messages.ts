@@ -61,7 +61,7 @@ export const DOOR_MESSAGES = defineMessages({
       about:
         "Paste this into HTML or Markdown. It loads the story from this site. To host the files yourself, or for React, Docusaurus and others, choose Embed in the story’s ⋯ menu.",
       local:
-        "This site runs on your computer, so your readers cannot reach it. This command writes the files to publish, and prints the code for them:",
+        "This site runs on your computer, so your readers cannot reach it. To host the files yourself, open the story, choose Embed in the ⋯ menu, and click Download kit.",
       open: "Open the story",
       present: "Present it as slides",
     },
@@ -71,7 +71,7 @@ export const DOOR_MESSAGES = defineMessages({
         "Stage the run in a sandbox, or let the report card find one.",
         "Choose Annotate in the ⋯ menu, and add a title and captions.",
         "For a talk, click Download as HTML. The file works offline, and with a clicker.",
-        "For docs, click Save story file, and export it with this command:",
+        "For docs, click Embed and then Download kit. Unzip it next to your page, and paste the code.",
       ],
       open: "Open the lock sandbox",
     },
@@ -134,7 +134,8 @@ export const DOOR_MESSAGES = defineMessages({
       copied: "已复制。",
       about:
         "把它粘贴到 HTML 或 Markdown 里，场景会从本站加载。如果想自己托管文件，或者使用 React、Docusaurus 等，请在场景的 ⋯ 菜单里选择“嵌入”。",
-      local: "本站运行在你的电脑上，读者访问不到。下面的命令会写出需要发布的文件，并打印对应的代码：",
+      local:
+        "本站运行在你的电脑上，读者访问不到。要自己托管这些文件，请打开场景，在 ⋯ 菜单里选择嵌入，再点击“下载套件”。",
       open: "打开这个场景",
       present: "作为幻灯片演示",
     },
@@ -144,7 +145,7 @@ export const DOOR_MESSAGES = defineMessages({
         "在沙盒里演一遍，或者让成绩单找出一次运行。",
         "在 ⋯ 菜单里选择“添加字幕”，写上标题和字幕。",
         "用于演讲时，下载 HTML 文件。它可以离线使用，也支持翻页笔。",
-        "用于文档时，保存场景文件，再用这条命令导出：",
+        "用于文档时，在嵌入对话框里点击“下载套件”，解压到页面旁边，再粘贴代码。",
       ],
       open: "打开锁的沙盒",
     },

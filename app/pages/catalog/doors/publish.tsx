@@ -57,7 +57,6 @@ export function Publish({ stories }: { readonly stories: readonly StoryOutcome[]
         </p>
         <p data-slot="local" hidden>
           <Say what={({ embed }) => embed.local} />
-          <code />
         </p>
       </section>
       <section>
@@ -65,7 +64,6 @@ export function Publish({ stories }: { readonly stories: readonly StoryOutcome[]
           <Say what={({ own }) => own.title} />
         </h2>
         <Steps of={({ own }) => own.steps} />
-        <code>npx --no-install lockstep export outage.lockstep.json docs/lockstep/</code>
         <p>
           <a href="../../?sandbox=locks">
             <Say what={({ own }) => own.open} />
