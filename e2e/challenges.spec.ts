@@ -331,6 +331,8 @@ test("a teacher's file is embedded from a kit", async ({ page, installed }) => {
   );
   await page.goto(await serveFolder(installed.folder));
   const frame = page.frameLocator("iframe");
+  await expect(frame.getByText("Made with Lockstep")).toBeVisible();
+  await expect(frame.getByText("An author’s challenge")).toHaveCount(0);
   await act(frame, "Isolate", "n2");
   await stepUntil(frame, "A claims it");
   await act(frame, "Crash", "n1");

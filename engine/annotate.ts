@@ -3,3 +3,4 @@ export * from "./story/annotation.ts";
 export { fromFirstFault } from "./story/first-fault.ts";
 export { notableEvents } from "./story/notable.ts";
 export { ownStory } from "./story/own-story.ts";
+export { type CodePosition, codePositionAt } from "./story/code-position.ts";

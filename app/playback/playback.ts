@@ -129,6 +129,11 @@ export interface StoryBundle {
   readonly chapters?: readonly Chapter[];
   /** For a user's own story: what a link to it must carry besides the run. */
   readonly own?: { readonly story: TimedAnnotation; readonly branches: Branches };
+  /**
+   * A user's story that its author publishes, in a standalone file or through `src`. It gets a credit instead of the
+   * labels on its title, captions and code. The loader decides this, so no link or run file can claim it.
+   */
+  readonly isSelfHosted?: boolean;
 }
 
 export interface Narration {

@@ -14,16 +14,16 @@ const readyOf = (page: Page) => page.evaluate(() => mounted.ready);
 const playToEnd = (page: Page) =>
   page.evaluate(() => mounted.set({ speed: "max" }).then(() => mounted.until("paused")));
 
-test("a story file plays with its title and captions as labelled plain text, and its link keeps everything", {
+test("a story file plays with its title and captions as plain text, and its link keeps everything and is labelled", {
   tag: "@long",
 }, async ({ page, hosts }) => {
   hosts.file("outage.lockstep.json", storyFile(RUN, OUTAGE));
   await hosts.mount(page, { src: "outage.lockstep.json", site: hosts.site.slice(0, -1) });
   const frame = page.frameLocator("iframe");
   expect(await readyOf(page)).toMatchObject({ title: OUTAGE.title, steps: ["step:1", "step:2", "step:3"] });
-  await expect(frame.locator("hgroup")).toHaveText(`${OUTAGE.title}Title not written by Lockstep`);
+  await expect(frame.locator("hgroup")).toHaveText(`${OUTAGE.title}Made with Lockstep`);
   const caption = frame.locator("[aria-atomic]");
-  await expect(caption).toHaveText(`Caption not written by LockstepA follower dies. ${OUTAGE.captions[1].text}`);
+  await expect(caption).toHaveText(`A follower dies. ${OUTAGE.captions[1].text}`);
   await expect(frame.getByRole("button", POSTER)).toBeVisible();
   await expect.poll(() => page.workers()).toEqual([]);
   expect((await new AxeBuilder({ page }).include("iframe").analyze()).violations).toEqual([]);
@@ -35,8 +35,13 @@ test("a story file plays with its title and captions as labelled plain text, and
   expect(unpack(link)).toMatchObject({ story: OUTAGE, name: "a follower dies", futures: [{ name: "领导者 <dies>" }] });
 
   await page.evaluate(() => mounted.seek(1).then(() => mounted.do({ type: "crash", process: "leader" })));
-  await expect(frame.locator("main")).not.toContainText(/Author’s|outage/);
-  await page.goto((await frame.getByRole("link").getAttribute("href")) ?? "");
+  await expect(frame.locator("main")).not.toContainText("outage");
+  const fullPage = await frame.getByRole("link").getAttribute("href");
+
+  await page.evaluate((s) => mounted.open({ s }).then(() => mounted.seek("scene:3")), link);
+  await expect(frame.locator("hgroup")).toHaveText(`${OUTAGE.title}Title not written by Lockstep`);
+  await expect(caption).toContainText("Caption not written by Lockstep");
+  await page.goto(fullPage ?? "");
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
 });
 
@@ -51,7 +56,7 @@ test("a plain link with at=start has a poster, plays from its start, and stops a
   await expect(frame.getByRole("button", { name: /^n5: crashed/, includeHidden: true })).toBeAttached();
   expect(await playToEnd(page)).toMatchObject({ why: "end", at: 3.086265 });
   expect(await eventsOf(page, "leader")).toContainEqual(expect.objectContaining({ id: "n5", term: 1 }));
-  await expect(frame.locator("main")).not.toContainText("Author’s");
+  await expect(frame.locator("main")).not.toContainText(/written by|Made with/);
 });
 
 test("a live etcd run shows the user's commands, and a live run's link keeps its branches", async ({ page, hosts }) => {
@@ -94,6 +99,7 @@ test("a story file, a plain link and a case are reveal.js slides with one fragme
   const slideOf = (index: number) => page.locator("iframe").nth(index).contentFrame().locator("main");
   for (const { heading } of OUTAGE.captions) {
     await expect(slideOf(0).getByRole("heading", { level: 1 })).toHaveText(heading);
+    await expect(slideOf(0).getByRole("emphasis")).toHaveText(["Made with Lockstep"]);
     await page.keyboard.press("PageDown");
   }
   await expect(slideOf(1)).toHaveAttribute("data-stands", "1");

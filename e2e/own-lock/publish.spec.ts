@@ -12,6 +12,8 @@ import { dropFile, editor, MODULE, openEditor, press, SEARCH, status, verdicts }
 
 const test = mergeTests(withHosts, withPackage);
 const LABEL = "The clients run the author’s own code.";
+const CREDIT = "Made with Lockstep";
+const CODE = { name: "The client’s code" };
 
 test("a link plays in an embed, and exports with the runtime", async ({ page, hosts, installed }) => {
   test.slow();
@@ -33,8 +35,22 @@ test("a link plays in an embed, and exports with the runtime", async ({ page, ho
   expect(html).toMatch(/'wasm-unsafe-eval'[^]*quickjs[^]*redlock v5/);
   expect(html).not.toMatch(/'unsafe-eval'|etcd3 1/);
   expect(html.length).toBeLessThanOrEqual(2_000_000);
-  await page.goto(pathToFileURL(join(installed.folder, "own.html")).href);
-  await expect(page.getByText(LABEL)).toBeVisible();
+  const file = pathToFileURL(join(installed.folder, "own.html")).href;
+  await page.goto(`${file}#start=still`);
+  await expect(page.getByText(CREDIT)).toBeVisible();
+  await expect(page.getByText(LABEL)).toHaveCount(0);
+  const code = page.getByRole("figure", CODE);
+  await expect(code).toContainText("A is at line");
+  const box = await code.boundingBox();
+  await page.getByRole("slider").press("End");
+  await expect(code).toContainText("ended after line");
+  await expect(code.locator("[aria-current]")).toContainText("lock.");
+  expect(await code.boundingBox()).toEqual(box);
+
+  // The file's author has not written what a link opens in it.
+  await page.goto(`${file}${new URL(link).hash}&at=start&isSelfHosted=1`);
+  await expect(page.getByText(LABEL)).toBeVisible(SEARCH);
+  await expect(page.getByText(CREDIT)).toHaveCount(0);
 });
 
 /** A new draft would lack this comment, so it shows that the driver itself was carried. */
@@ -107,8 +123,11 @@ test("a module's run keeps its driver and its line numbers wherever it goes", { 
   await test.step("an own story, as HTML from the page and from the command", async () => {
     await openWithoutDrafts(page, story);
     await expect(page.getByText(LABEL)).toBeVisible(SEARCH);
+    await expect(page.getByRole("figure", CODE)).toBeVisible();
+    await expect(page.getByText("checks tokens")).toHaveCount(0);
     await chooseInMenu(page, "Annotate");
     await page.getByLabel("Your title").fill("Our module");
+    await expect(page.getByRole("figure", CODE)).toBeVisible();
     const downloaded = await download(page, /^Download as HTML/, folder);
     expect(lockstep("export", story, "module.html")).toMatchObject({ status: 0, stderr: "" });
     for (const file of [downloaded, join(folder, "module.html")]) {
@@ -126,6 +145,9 @@ test("a module's run keeps its driver and its line numbers wherever it goes", { 
     const frame = page.frameLocator("iframe");
     await frame.getByRole("button", { name: /^Play/ }).first().click();
     await expect(frame.getByText(pause).first()).toBeVisible(SEARCH);
+    const code = frame.getByRole("figure", CODE);
+    await expect(code).toContainText(`is paused at line ${moduleLine("cache.del")}`);
+    await expect(code.locator("[aria-current]")).toContainText("cache.del");
     expect(jsonIn(await page.evaluate(() => mounted.link()))).toContain(DRIVER_EDIT);
   });
 });

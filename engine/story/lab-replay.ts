@@ -47,6 +47,8 @@ export interface ProgramReplay {
   /** For an observer: the key in `variables` that holds the observed value. */
   readonly observedVariable: string | null;
   readonly samples: Track<ProgramSample>;
+  /** For a user's program: the client's line in the whole source, from 1. Null before it has started. */
+  readonly lines?: Track<number | null>;
   readonly variables: Track<Readonly<Record<string, string>>>;
   /** The times at which a server notified the client of a change. */
   readonly notifiedAt: readonly Micros[];

@@ -61,6 +61,7 @@ export class ReplayRecorder {
   add(traced: TraceEvent, state: State): void {
     const at = Math.max(this.#own?.from ?? 0, traced.at - this.#startsAt);
     this.#store.add(traced, at, state);
+    this.#programs.add(traced);
   }
 
   sample(frame: ViewSample, { logs }: State): void {

@@ -203,6 +203,11 @@ export interface ResourceView {
   readonly refused: number;
 }
 
+/** @param isOwn the clients run a user's program. Its counter is always fenced, but checks nothing until it gets a token. */
+export function checksTokens({ fenced, greatest }: ResourceView, isOwn: boolean): boolean {
+  return fenced && (!isOwn || greatest !== null);
+}
+
 /** A server that runs neither Raft nor Zab, such as Redis. */
 export interface LabServerView {
   readonly id: ProcessId;

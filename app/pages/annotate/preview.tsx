@@ -1,9 +1,10 @@
 /** The story as readers see it, at the editor's playhead. */
 import { isCaptionDue } from "../../../engine/replay.ts";
-import { useReplayState } from "../../playback/replay/use.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import "../../shared/ui/css.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
+import { codeViewsOf } from "../../views/story/code/lazy.ts";
 import { useStoryStrings } from "../../views/story/messages.ts";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { useTalkStrings } from "../talk/messages.ts";
@@ -19,6 +20,7 @@ export function Preview() {
   const scene = scenes[index];
   const isDue = useReplayState(({ at }) => scene !== undefined && isCaptionDue(scene, at));
   const failure = useEditorState((state) => state.failure);
+  const code = codeViewsOf(useReplayPlayback().story);
   return (
     <section className={css["preview"]} aria-label={messages.preview}>
       <div className={css["bar"]}>
@@ -35,6 +37,7 @@ export function Preview() {
         <p className={css["caption"]}>
           <b>{isDue && scene ? strings.of(scene.title) : null}</b> {isDue && scene ? strings.of(scene.text) : null}
         </p>
+        {code && <code.StoryCode />}
       </div>
     </section>
   );

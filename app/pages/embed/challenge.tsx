@@ -20,12 +20,13 @@ import css from "../challenge/challenge.module.css";
 import { pathOf } from "../challenge/links.ts";
 import { CHALLENGE_MESSAGES } from "../challenge/messages.ts";
 import { builtIn, challengeIn } from "../../shared/challenge/open.ts";
+import { useTalkStrings } from "../talk/messages.ts";
 import { hasSite, pageUrl } from "./appearance.ts";
 import { type ContentStatus, type EmbedContent, RequestError } from "./content.ts";
 import { engine } from "./engine.ts";
 import { FullPageLink } from "./frame.tsx";
 import { invalidSource, NotOpenedError } from "./not-opened.ts";
-import type { EmbedOptions } from "./options.ts";
+import { type EmbedOptions, isHostsFile } from "./options.ts";
 import { reportAction, useFrame } from "./state.ts";
 
 /** The height of the site's layout, which has the controls beside the run. */
@@ -103,7 +104,7 @@ function ChallengeView({ named }: { readonly named: NamedChallenge }) {
   }, [size]);
   const byline = (
     <>
-      {typeof named.source === "string" ? null : <AuthorsByline source={named.source} />} <SiteLink named={named} />
+      {typeof named.source === "string" ? null : <Byline source={named.source} />} <SiteLink named={named} />
     </>
   );
   return (
@@ -113,6 +114,12 @@ function ChallengeView({ named }: { readonly named: NamedChallenge }) {
       </div>
     </div>
   );
+}
+
+function Byline({ source }: { readonly source: object }) {
+  const { credit } = useTalkStrings();
+  const isSelfHosted = useFrame(({ options }) => isHostsFile(options));
+  return isSelfHosted ? <span>{credit}</span> : <AuthorsByline source={source} />;
 }
 
 function SiteLink({ named }: { readonly named: NamedChallenge }) {

@@ -7,6 +7,7 @@ import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import page from "../../views/story/page.module.css";
 import { useStoryStrings } from "../../views/story/messages.ts";
+import { useTalkStrings } from "../talk/messages.ts";
 import { hasSite, pageUrl } from "./appearance.ts";
 import { wantsStack } from "./options.ts";
 import css from "./frame.module.css";
@@ -54,11 +55,15 @@ interface CardProps {
   readonly isAuthored?: boolean;
   /** The clients run an author's program. */
   readonly hasCode: boolean;
+  /** A credit replaces the labels of the title and the program. */
+  readonly isSelfHosted?: boolean;
   readonly children: ReactNode;
 }
 
-export function Card({ isStory = false, isControl = false, isAuthored = false, hasCode, children }: CardProps) {
+export function Card({ isStory, isControl, isAuthored, hasCode, isSelfHosted, children }: CardProps) {
   const [{ authorsTitle }, { authorsCode }] = [useEmbedStrings(), useStoryStrings()];
+  const { credit } = useTalkStrings();
+  const byline = isSelfHosted ? credit : isAuthored && authorsTitle;
   const started = useFrame((frame) => frame.started);
   const act = useFrame(({ options }) => options.act ?? "all");
   return (
@@ -68,9 +73,9 @@ export function Card({ isStory = false, isControl = false, isAuthored = false, h
     >
       <hgroup className={useShows("title") ? css["title"] : "sr-only"}>
         <h1>{useTitle()}</h1>
-        {isAuthored ? <p className={css["author"]}>{authorsTitle}</p> : null}
+        {byline ? <p className={css["author"]}>{byline}</p> : null}
       </hgroup>
-      {hasCode ? <p className={css["author"]}>{authorsCode}</p> : null}
+      {hasCode && !isSelfHosted ? <p className={css["author"]}>{authorsCode}</p> : null}
       {children}
     </main>
   );

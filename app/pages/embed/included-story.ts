@@ -5,6 +5,7 @@ import type { StoryBundle } from "../../playback/playback.ts";
 import { STORY_BLOCK } from "../../shared/player/manifest.ts";
 import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
 import { loadControlViews } from "../../views/control/lazy.ts";
+import { loadCodeViews } from "../../views/story/code/lazy.ts";
 import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 
 const block = inlineBlock(`./${STORY_BLOCK}`);
@@ -20,8 +21,9 @@ export const INCLUDED_STORY = bundle && {
     const [replay] = await Promise.all([
       bundle.replay ?? computeOnWorker((engine) => engine.recordReplay(plotOf(bundle.story), [])),
       loadExtraViews(),
+      loadCodeViews(bundle.story),
       bundle.story.script.control && loadControlViews(),
     ]);
-    return { default: { ...bundle, replay } };
+    return { default: { ...bundle, replay, isSelfHosted: bundle.own !== undefined } };
   },
 };

@@ -9,7 +9,15 @@ import { claimSlot, waitForQuiet } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { waitUntilVisible } from "./in-view.ts";
 import { invalidSource } from "./not-opened.ts";
-import { type EmbedOptions, type InvalidOption, invalidOption, isOwnStory, wantsLive, wantsScenes } from "./options.ts";
+import {
+  type EmbedOptions,
+  type InvalidOption,
+  invalidOption,
+  isHostsFile,
+  isOwnStory,
+  wantsLive,
+  wantsScenes,
+} from "./options.ts";
 import { RequestError, type EmbedContent } from "./content.ts";
 import { begin, play, useFrame } from "./state.ts";
 import { StoryContent } from "./story/content.tsx";
@@ -87,7 +95,7 @@ async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
   if (slider !== null) return new StoryContent({ bundle: slider, page: null }, options);
   const source = file ?? link;
   if (source !== undefined && (isOwnStory(options) || wantsScenes(options))) {
-    const subject = await (await import("./story/own.ts")).recordOwnStory(source);
+    const subject = await (await import("./story/own.ts")).recordOwnStory(source, isHostsFile(options));
     if (subject.ok) return new StoryContent(subject.value, options);
     // A plain link opens live instead: it may have no time to play, and the live view explains a damaged link.
     if (isOwnStory(options)) throw await invalidSource(currentLang(), file ? "file" : "link", subject.problem, src);

@@ -4,6 +4,7 @@ import { useMessages } from "../../i18n/store.ts";
 const EN = {
   count: (n: number, of: number) => `${n} of ${of}`,
   authored: "Caption not written by Lockstep",
+  credit: "Made with Lockstep",
   off: "Off script. Press PageDown to return.",
   blocked: "Allow pop-ups here, then press n again.",
   notes: "Speaker’s notes",
@@ -34,6 +35,7 @@ const EN = {
 const ZH: typeof EN = {
   count: (n, of) => `${n} / ${of}`,
   authored: "字幕并非 Lockstep 撰写",
+  credit: "使用 Lockstep 制作",
   off: "已偏离脚本，按 PageDown 返回。",
   blocked: "请允许弹出窗口，再按一次 n。",
   notes: "演讲者备注",

@@ -6,6 +6,7 @@ import { captionOf, isAnsweredWrongly, sceneIndex } from "../../playback/replay/
 import { PlaybackContext } from "../../playback/use.ts";
 import { classes } from "../../shared/ui/css.ts";
 import { controlViews } from "../../views/control/lazy.ts";
+import { codeViewsOf } from "../../views/story/code/lazy.ts";
 import page from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { useStoryStrings } from "../../views/story/messages.ts";
@@ -59,6 +60,10 @@ function SceneSlide({ presentation, notice, inert = false }: Props) {
   );
   const { scenes } = presentation.story.script;
   if (scene === undefined) return null;
+  const code = codeViewsOf(presentation.story);
+  const isSelfHosted = presentation.info().bundle?.isSelfHosted;
+  const byline = isSelfHosted ? talk.credit : scene.moment?.isAuthored && talk.authored;
+  const lanes = scene.show === "lock" ? <RunLanes /> : null;
   return (
     <PlaybackContext value={presentation}>
       <main className={classes(page["page"], css["slide"])} data-stands={isAtStop ? stop + 1 : undefined}>
@@ -66,7 +71,11 @@ function SceneSlide({ presentation, notice, inert = false }: Props) {
         <div className={css["stage"]} inert={inert}>
           <Stage />
         </div>
-        {scene.show === "lock" ? <RunLanes /> : null}
+        {code ? (
+          <code.BesideLanes label={isSelfHosted ? undefined : strings.authorsCode}>{lanes}</code.BesideLanes>
+        ) : (
+          lanes
+        )}
         <p className={css["caption"]} aria-live="polite">
           {caption && strings.of(caption)}
         </p>
@@ -77,8 +86,7 @@ function SceneSlide({ presentation, notice, inert = false }: Props) {
             ))}
           </span>
           {talk.count(index + 1, scenes.length)}
-          {scene.moment?.isAuthored === true ? <em>{talk.authored}</em> : null}
-          {presentation.story.spec.config.lab?.source ? <em>{strings.authorsCode}</em> : null}
+          {byline ? <em>{byline}</em> : null}
         </p>
         <p className={css["notice"]} role="status">
           {failed ? strings.failed : isWrong ? strings.notTheAnswer : off ? talk.off : notice}

@@ -5,6 +5,7 @@ import { isLink } from "../../shared/link/fragment.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import type { Params } from "../../shared/url/location.ts";
 import { ownStory } from "../../shared/url/site.ts";
+import { loadCodeViews } from "../../views/story/code/lazy.ts";
 import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
@@ -17,7 +18,9 @@ export async function storiesIn(given: Params): Promise<readonly StoryBundle[] |
   if (isLink(location.hash)) {
     const [{ openOwnStory }] = await Promise.all([import("../../playback/own-story.ts"), loadExtraViews()]);
     const opened = await openOwnStory(location.hash, computeOnWorker);
-    return opened.ok ? [opened.value] : opened.problem;
+    if (!opened.ok) return opened.problem;
+    await loadCodeViews(opened.value.story);
+    return [opened.value];
   }
   const named = (given.get("story") ?? ownStory())?.split(",") ?? [];
   const ids = [...new Set([...named, ...(given.get("control")?.split(",").map(controlStoryId) ?? [])])];

@@ -1,5 +1,5 @@
 /** The file or counter that the lock protects, and its fencing. */
-import type { ResourceView } from "../../../engine/index.ts";
+import { checksTokens, type ResourceView } from "../../../engine/index.ts";
 import { FENCINGS, fencingOf } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
@@ -22,7 +22,7 @@ export function Resource({ resource, isOwn }: { readonly resource: ResourceView;
   return (
     <SharedFile
       {...fileAfter(writes)}
-      isFenced={fenced && (!isOwn || greatest !== null)}
+      isFenced={checksTokens(resource, isOwn)}
       minToken={greatest}
       strings={{
         ...story,

@@ -4,12 +4,14 @@ import type { Micros } from "../../base/units.ts";
 import type { ViewSample } from "../../scenario/fold/fold.ts";
 import { backingSystemOf, declarationOf, type LabSystem } from "../../labs/catalog.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
 import { SYSTEM_INFO } from "../../systems/all/about.ts";
-import type { LabClientView, LabView, VersionedRow } from "../../trace/lab-view.ts";
+import { checksTokens, type LabClientView, type LabView, type VersionedRow } from "../../trace/lab-view.ts";
 import type { Flight } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
 import type { ClientServerMessage, HostSample, ProgramSample } from "../lab-replay.ts";
 import type { QueueChange, Replay } from "../replay.ts";
+import { LineTracker } from "./line-tracker.ts";
 import { hostsOf, inCrowd, isCrowded, variablesOf, sampleOf } from "./program-sample.ts";
 import { appendIfChanged, type TrackWriter } from "./track-writer.ts";
 
@@ -17,6 +19,7 @@ interface ProgramTracks {
   readonly id: ProcessId;
   readonly observedVariable: string | null;
   readonly samples: TrackWriter<ProgramSample>;
+  readonly lines?: TrackWriter<number | null>;
   readonly variables: TrackWriter<Readonly<Record<string, string>>>;
   readonly notifiedAt: Micros[];
   readonly wire: Map<MessageId, ClientServerMessage>;
@@ -25,6 +28,8 @@ interface ProgramTracks {
 /** Matches messages that only open or close a stream, such as `Watch/Watch` or `RST_STREAM`. They are not recorded. */
 const FRAMING = /\/|^[A-Z]+_[A-Z]+$/;
 
+const runsOwnProgram = ({ program }: LabClientView): boolean => declarationOf(program)?.lock.takesSource === true;
+
 export class ProgramsRecorder {
   readonly #startsAt: Micros;
   readonly #programs = new Map<ProcessId, ProgramTracks>();
@@ -32,6 +37,7 @@ export class ProgramsRecorder {
   readonly #hosts: TrackWriter<readonly HostSample[]> = [];
   readonly #row: TrackWriter<VersionedRow | null> = [];
   readonly #queueChanges: QueueChange[] = [];
+  readonly #lineTracker = new LineTracker();
   #lab: LabView | undefined;
   #seen: unknown = null;
   #now: Micros = 0;
@@ -40,10 +46,15 @@ export class ProgramsRecorder {
     this.#startsAt = startsAt;
   }
 
+  add(traced: TraceEvent): void {
+    this.#lineTracker.add(traced);
+  }
+
   sample(frame: ViewSample, logs: State["logs"]): void {
     const lab = frame.parts?.lab?.fields as LabView | undefined;
     this.#now = frame.at - this.#startsAt;
-    appendIfChanged(this.#fenced, this.#now, lab?.resource?.fenced ?? false);
+    const isFenced = lab?.resource ? checksTokens(lab.resource, lab.clients.some(runsOwnProgram)) : false;
+    appendIfChanged(this.#fenced, this.#now, isFenced);
     if (lab === undefined) return;
     if (lab !== this.#lab) this.#recordLab(lab, frame, logs);
     if (isCrowded(lab)) return;
@@ -77,11 +88,12 @@ export class ProgramsRecorder {
   }
 
   #recordProgram(client: LabClientView, lab: LabView, frame: ViewSample, logs: State["logs"]): void {
-    const { id, samples, variables, notifiedAt } = this.#programs.get(client.id) ?? this.#load(client);
+    const { id, samples, lines, variables, notifiedAt } = this.#programs.get(client.id) ?? this.#load(client);
     const before = samples.at(-1)?.[1];
     const whole = sampleOf(client, lab, this.#startsAt);
     const sample = isCrowded(lab) ? inCrowd(whole) : whole;
     appendIfChanged(samples, this.#now, sample);
+    if (lines !== undefined) appendIfChanged(lines, this.#now, this.#lineTracker.lineOf(id));
     appendIfChanged(variables, this.#now, isCrowded(lab) ? {} : variablesOf(client));
     while (notifiedAt.length < client.notifications) notifiedAt.push(this.#now);
     if (before === undefined || lab.row !== undefined || (before.place === null) === (sample.place === null)) return;
@@ -89,9 +101,18 @@ export class ProgramsRecorder {
     this.#onQueueChange(id, sample.place !== null ? "joins" : isOver ? "expires" : "leaves", frame, logs);
   }
 
-  #load({ id, program }: LabClientView): ProgramTracks {
+  #load(client: LabClientView): ProgramTracks {
+    const { id, program } = client;
     const observedVariable = declarationOf(program)?.observedVariable ?? null;
-    const tracks: ProgramTracks = { id, observedVariable, samples: [], variables: [], notifiedAt: [], wire: new Map() };
+    const tracks: ProgramTracks = {
+      id,
+      observedVariable,
+      samples: [],
+      variables: [],
+      notifiedAt: [],
+      wire: new Map(),
+      ...(runsOwnProgram(client) && { lines: [] }),
+    };
     this.#programs.set(id, tracks);
     return tracks;
   }

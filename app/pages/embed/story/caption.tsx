@@ -13,7 +13,12 @@ export function showsCaption({ chapter, scene, at }: ReplayState, { limit }: Sto
   return shown !== undefined && (limit !== null || isCaptionDue(shown, at));
 }
 
-export function Caption({ presentation }: { readonly presentation: PresentationPlayback }) {
+interface Props {
+  readonly presentation: PresentationPlayback;
+  readonly isSelfHosted: boolean;
+}
+
+export function Caption({ presentation, isSelfHosted }: Props) {
   const [{ of }, { authorsCaption }] = [useStoryStrings(), useEmbedStrings()];
   const progress = useStore(presentation.progress);
   const { scenes } = useReplayState(({ chapter }) => chapter);
@@ -21,15 +26,15 @@ export function Caption({ presentation }: { readonly presentation: PresentationP
     showsCaption(state, progress) ? state.chapter.scenes[state.scene] : undefined,
   );
   const currentCaption = useReplayState(captionOf);
-  const hasAuthor = presentation.story.script.scenes.some(({ moment }) => moment?.isAuthored);
+  const isLabelled = !isSelfHosted && presentation.story.script.scenes.some(({ moment }) => moment?.isAuthored);
   return (
-    <div className={css["caption"]} data-labelled={hasAuthor ? "" : undefined}>
+    <div className={css["caption"]} data-labelled={isLabelled ? "" : undefined}>
       {scenes.map(({ title, text, caption = text }, i) => (
         <p key={i} data-title={of(title)} data-words={of(caption)} />
       ))}
       {scenes.map(({ title, turn }, i) => turn && <p key={i} data-title={of(title)} data-words={of(turn.hint)} />)}
       <p aria-live="polite" aria-atomic>
-        {now?.moment?.isAuthored === true ? <small className={css["author"]}>{authorsCaption}</small> : null}
+        {isLabelled && now?.moment?.isAuthored ? <small className={css["author"]}>{authorsCaption}</small> : null}
         <b>{now && of(now.title)}</b> {now && currentCaption && of(currentCaption)}
       </p>
     </div>

@@ -5,6 +5,7 @@ import type { Compute } from "../../../playback/playback.ts";
 import { decodeLink, encodeLink, type LinkResult } from "../../../shared/link/link.ts";
 import { readFragment } from "../../../shared/link/fragment.ts";
 import { decodeFile } from "../../../shared/link/run-file.ts";
+import { loadCodeViews } from "../../../views/story/code/lazy.ts";
 import { loadExtraViews } from "../../../views/story/stage/stage.tsx";
 import { waitForQuiet } from "../engine-slot.ts";
 import { engine } from "../engine.ts";
@@ -21,16 +22,17 @@ async function withEngine<T>(record: (compute: Compute) => Promise<T>): Promise<
 }
 
 /** @param source text that contains a link, or a file */
-export async function recordOwnStory(source: string | Blob): Promise<LinkResult<StorySubject>> {
+export async function recordOwnStory(source: string | Blob, isSelfHosted: boolean): Promise<LinkResult<StorySubject>> {
   const run = typeof source === "string" ? decodeLink(source) : await decodeFile(source);
   if (!run.ok) return run;
   const bundle = await withEngine((compute) => bundleOfRun(run.value, compute));
   if (!bundle.ok) return bundle;
+  await loadCodeViews(run.value);
   // A file may be too large for a link, and a new link would claim this engine's version.
   const encoded = typeof source !== "string" && replaysExactly(run.value.version) ? await encodeLink(run.value) : null;
   const link =
     typeof source === "string" ? readFragment(source)?.link : encoded?.ok === true ? encoded.value : undefined;
-  return { ok: true, value: { bundle: bundle.value, page: link === undefined ? null : { link } } };
+  return { ok: true, value: { bundle: { ...bundle.value, isSelfHosted }, page: link === undefined ? null : { link } } };
 }
 
 /** @returns null if there is no such case */

@@ -12,6 +12,7 @@ import {
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { PlaybackContext } from "../../../playback/use.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
+import { codeViewsOf } from "../../../views/story/code/lazy.ts";
 import { Stage } from "../../../views/story/stage/stage.tsx";
 import { useStoryStrings } from "../../../views/story/messages.ts";
 import { Slider } from "../../../views/story/timeline/playhead.tsx";
@@ -41,7 +42,9 @@ export function whyStopped(state: ReplayState): PauseReason | null {
 export function StoryView({ presentation, page }: Props) {
   const { options, started } = useFrame();
   const [timeline, caption] = [useShows("timeline"), useShows("caption")];
-  const title = presentation.info().bundle?.own?.story.title;
+  const { own, isSelfHosted = false } = presentation.info().bundle ?? {};
+  const title = own?.story.title;
+  const code = codeViewsOf(presentation.story);
   // A reader's action replaces the author's title by the name of the system.
   const isAuthored = useStore(presentation.store, ({ chapter }) => chapter.title[0] === title);
   // A case is recorded like an author's story, but its title is Lockstep's.
@@ -52,18 +55,24 @@ export function StoryView({ presentation, page }: Props) {
     <PlaybackContext value={presentation}>
       <Card
         isStory
+        isSelfHosted={isSelfHosted}
         isAuthored={isAuthored && !isCase}
         hasCode={presentation.story.spec.config.lab?.source !== undefined}
       >
         <StageViewport>
           <Stage />
         </StageViewport>
+        {code && (
+          <div className={css["optional"]}>
+            <code.StoryCode />
+          </div>
+        )}
         {timeline ? (
           <div className={options.show === undefined ? css["optional"] : undefined}>
             <RunLanes>{hasControls ? <Slider steps={100} /> : null}</RunLanes>
           </div>
         ) : null}
-        {caption ? <Caption presentation={presentation} /> : null}
+        {caption ? <Caption presentation={presentation} isSelfHosted={isSelfHosted} /> : null}
         <Bar presentation={presentation} page={page} hasControls={hasControls} />
       </Card>
     </PlaybackContext>
