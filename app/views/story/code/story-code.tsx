@@ -51,7 +51,7 @@ export function BelowStage({ children }: { readonly children: ReactNode }) {
   return (
     <div className={css["below"]}>
       {children}
-      <StoryCode />
+      <StoryCode rows={4} />
     </div>
   );
 }

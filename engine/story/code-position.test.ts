@@ -5,10 +5,10 @@ import { labRunConfig } from "../scenario/labs.ts";
 import { C1 } from "../scenario/stories/story.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command } from "../sim/command.ts";
-import { codePositionAt } from "../story/code-position.ts";
-import { recordReplay } from "../story/record-replay.ts";
-import type { Replay } from "../story/replay.ts";
-import { labOfText, programOf } from "./testing.ts";
+import { codePositionAt } from "./code-position.ts";
+import { recordReplay } from "./record-replay.ts";
+import type { Replay } from "./replay.ts";
+import { labOfText, programOf } from "../guest/testing.ts";
 
 /** The first line is line 3. */
 const BODY = `const redis = new Redis();
