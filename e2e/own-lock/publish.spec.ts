@@ -36,15 +36,15 @@ test("a link plays in an embed, and exports with the runtime", async ({ page, ho
   expect(html).not.toMatch(/'unsafe-eval'|etcd3 1/);
   expect(html.length).toBeLessThanOrEqual(2_000_000);
   const file = pathToFileURL(join(installed.folder, "own.html")).href;
-  await page.goto(`${file}#start=still`);
+  await page.goto(`${file}#at=0.5&start=still`);
   await expect(page.getByText(CREDIT)).toBeVisible();
   await expect(page.getByText(LABEL)).toHaveCount(0);
   const code = page.getByRole("figure", CODE);
-  await expect(code).toContainText("A is at line");
+  await expect(code).toContainText("A is at line 10");
+  await expect(code.locator("[aria-current]")).toContainText("await work();");
   const box = await code.boundingBox();
-  await page.getByRole("slider").press("End");
-  await expect(code).toContainText("ended after line");
-  await expect(code.locator("[aria-current]")).toContainText("lock.");
+  await page.getByRole("slider").press("Home");
+  await expect(code.locator("[aria-current]")).toContainText(".using(");
   expect(await code.boundingBox()).toEqual(box);
 
   // The file's author has not written what a link opens in it.
