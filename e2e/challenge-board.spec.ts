@@ -69,3 +69,14 @@ test("an embed admits that moves succeed with the rule on", async ({ page }) => 
   await expect(page.getByText("Your moves still reach every goal")).toBeVisible();
   await expect(button(page, "Space-time")).toHaveCount(0);
 });
+
+test("Undo keeps an earlier move of the same instant", { tag: "@long" }, async ({ page }) => {
+  const answer = ["n2", "n3"].map((on) => ({ at: 0.5, do: "isolate", on }));
+  await open(page, { challenge: fileOf("lose-a-write"), answer });
+  const faults = page.getByRole("listitem").filter({ hasText: /^\s*(Isolate|Crash) n\d/ });
+  await expect(faults).toHaveCount(2);
+  await button(page, "Undo").click();
+  await expect(page.getByRole("timer")).toHaveText("0.500 s");
+  await act(page, "Crash", "n1");
+  await expect(faults).toHaveText([/Isolate n2/, /Crash n1/]);
+});

@@ -107,6 +107,8 @@ export interface StageEventMap {
     readonly steps: readonly Mark[];
     readonly marks: readonly Mark[];
     readonly endsAt: number | null;
+    /** A challenge waits for its player, so a host should not start it. */
+    readonly isChallenge?: boolean;
   };
   readonly title: { readonly title: string };
   readonly playing: object;

@@ -42,7 +42,7 @@ async function fill(deck: Deck, slide: HTMLElement, site: string): Promise<void>
 }
 
 function follow(deck: Deck, slide: HTMLElement, stage: Stage): void {
-  const { steps } = stage.ready;
+  const { steps, isChallenge } = stage.ready;
   const className = slide.closest(".past") === null ? "fragment" : "fragment visible";
   const fragments = steps.slice(1).map(() => Object.assign(document.createElement("span"), { className }));
   slide.append(...fragments);
@@ -56,8 +56,8 @@ function follow(deck: Deck, slide: HTMLElement, stage: Stage): void {
     // A hidden iframe would keep the keyboard focus.
     if (shown < 0 && document.activeElement === stage.frame) window.focus();
     const step = steps[shown];
-    const going =
-      step !== undefined ? stage.seek(step, shown === before + 1) : shown < 0 ? stage.pause() : stage.play();
+    const waits = shown < 0 || isChallenge;
+    const going = step !== undefined ? stage.seek(step, shown === before + 1) : waits ? stage.pause() : stage.play();
     going.catch(() => null); // the iframe displays its own failure
   };
   for (const type of ["ready", "slidechanged", "fragmentshown", "fragmenthidden", "resize"])

@@ -1,5 +1,5 @@
 /** Checks a page for clipped, overlapping or covered text, and for menus that leave the window. */
-import { type Page, test, type ViewportSize } from "@playwright/test";
+import { type Frame, type Page, test, type ViewportSize } from "@playwright/test";
 import { expect } from "../harness.ts";
 import * as probe from "./probe.ts";
 
@@ -16,14 +16,14 @@ async function settle(): Promise<void> {
 }
 
 /** A defect counts once two measurements in a row agree, so a view that is still updating does not fail. */
-export async function layoutDefects(page: Page, previous: readonly string[] = []): Promise<string[]> {
+export async function layoutDefects(page: Page | Frame, previous: readonly string[] = []): Promise<string[]> {
   const defects = await page.evaluate<string[]>(SCRIPT);
   return defects.length === 0 || defects.join() === previous.join() ? defects : await layoutDefects(page, defects);
 }
 
 /** Fails the test without stopping it, so that one run reports every defect. Each report has a screenshot. */
-export async function expectCleanLayout(page: Page, moment: string): Promise<void> {
-  const defects = await layoutDefects(page);
+export async function expectCleanLayout(page: Page, moment: string, frame: Frame = page.mainFrame()): Promise<void> {
+  const defects = await layoutDefects(frame);
   const { width, height } = page.viewportSize() as ViewportSize;
   const name = `${moment}, ${width}x${height}`;
   if (defects.length > 0)

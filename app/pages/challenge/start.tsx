@@ -83,6 +83,6 @@ async function show(
 
 async function viewOf({ challenge, source }: NamedChallenge): Promise<ComponentType<AttemptProps>> {
   if (challenge.kind === "fix") return (await import("./fix/attempt.tsx")).fixAttempt(challenge);
-  const { breakAttempt, withoutFailingSolution } = await import("./break/attempt.tsx");
-  return await breakAttempt(typeof source === "string" ? challenge : await withoutFailingSolution(challenge));
+  const { breakAttempt } = await import("./break/attempt.tsx");
+  return await breakAttempt(challenge, typeof source === "string");
 }

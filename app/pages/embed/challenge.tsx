@@ -4,6 +4,7 @@ import { type BreakChallenge, type Move, movesOf } from "../../../engine/challen
 import { inMicros } from "../../../engine/index.ts";
 import { localize } from "../../i18n/messages.ts";
 import { currentLang, useMessages } from "../../i18n/store.ts";
+import type { Compute } from "../../playback/playback.ts";
 import { type ChallengePlayback, createChallengePlayback } from "../../playback/replay/challenge-player.ts";
 import { isOver } from "../../playback/replay/state.ts";
 import { PlaybackContext } from "../../playback/use.ts";
@@ -15,6 +16,7 @@ import { loadExtraViews } from "../../views/story/extra.ts";
 import page from "../../views/story/page.module.css";
 import { BreakBoard } from "../challenge/break/board.tsx";
 import { useChallenge, useChallengeValue } from "../challenge/break/use.ts";
+import { withoutFailingSolution } from "../challenge/break/verify.ts";
 import { AuthorsByline } from "../challenge/byline.tsx";
 import css from "../challenge/challenge.module.css";
 import { pathOf } from "../challenge/links.ts";
@@ -35,15 +37,14 @@ const WIDE_HEIGHT = 700;
 export async function challengeContent({ challenge: id, file, link = "", src }: EmbedOptions): Promise<EmbedContent> {
   const named = id === undefined ? (file ? await readChallengeFile(file) : challengeIn(link)) : builtIn(id);
   if (!named.ok) throw await invalidSource(currentLang(), file ? "file" : "link", named.problem, src);
-  const { challenge } = named.value;
+  const { challenge, source } = named.value;
   if (challenge.kind === "fix") {
     const url = hasSite() ? pageUrl(await pathOf(named.value)) : "";
     throw new NotOpenedError("failed", { why: "needs-site" }, `${CHALLENGE_MESSAGES[currentLang()].needsSite} ${url}`);
   }
-  const [player] = await Promise.all([
-    createChallengePlayback(challenge, (task) => task(engine.coordinator), reportAction),
-    loadExtraViews(),
-  ]);
+  const compute: Compute = (task) => task(engine.coordinator);
+  const checked = typeof source === "string" ? challenge : await withoutFailingSolution(challenge, compute);
+  const [player] = await Promise.all([createChallengePlayback(checked, compute, reportAction), loadExtraViews()]);
   return new ChallengeContent(player, named.value);
 }
 
@@ -65,7 +66,13 @@ class ChallengeContent implements EmbedContent {
 
   about() {
     const { title, plot } = this.#challenge;
-    return { title: localize(title, currentLang()), steps: [], marks: ["start" as const], endsAt: plot.endsAt };
+    return {
+      title: localize(title, currentLang()),
+      steps: [],
+      marks: ["start" as const],
+      endsAt: plot.endsAt,
+      isChallenge: true,
+    };
   }
 
   status(): ContentStatus {
@@ -108,7 +115,7 @@ function ChallengeView({ named }: { readonly named: NamedChallenge }) {
     </>
   );
   return (
-    <div className={`${page["page"]} ${css["embedded"]}`}>
+    <div className={`${page["page"]} ${css["embedded"]}`} data-embedded>
       <div ref={measure}>
         <BreakBoard byline={byline} onward={<SolutionLink named={named} />} />
       </div>

@@ -143,8 +143,8 @@ async function start(show: EmbedContent, options: EmbedOptions): Promise<void> {
   if (when === "visible" || (when === "still" && !hasScenes)) await waitUntilVisible();
   if (!hasScenes) await waitForQuiet();
   if (!isUntouched()) return;
-  if (when === "now" || (when === "visible" && !matchMedia("(prefers-reduced-motion: reduce)").matches))
-    return await play();
+  const plays = when === "now" || (when === "visible" && !matchMedia("(prefers-reduced-motion: reduce)").matches);
+  if (plays && !show.about().isChallenge) return await play();
   await begin(show);
   await engine.sleep();
 }

@@ -79,7 +79,9 @@ export function SandboxHeader({ onHelp, onReturn, viewSwitch }: Props & { readon
       )}
       <Header {...{ menu, onSection, loadLang }} current={subject} onShare={onHelp && (() => setDialog("share"))}>
         <h1 className="sr-only">{text("app.name")}</h1>
-        <p className={css["runName"]}>{onHelp && runName}</p>
+        <p className={css["runName"]} title={onHelp && runName}>
+          <span className={story === undefined ? css["tagline"] : undefined}>{onHelp && runName}</span>
+        </p>
         {viewSwitch}
       </Header>
       {dialog && (

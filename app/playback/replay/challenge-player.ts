@@ -178,9 +178,12 @@ export class ChallengePlayer extends ReplayPlayer {
     this.stopAt(at);
   }
 
+  /** Stops just before the last move, but not before an earlier move of the same instant, which must stay taken. */
   async undo(): Promise<void> {
     const { taken } = this;
-    await this.restore(taken.slice(0, -1), (taken.at(-1)?.at ?? 1) - 1);
+    const kept = taken.slice(0, -1);
+    const justBefore = (taken.at(-1)?.at ?? 0) - 1;
+    await this.restore(kept, Math.max(justBefore, kept.at(-1)?.at ?? 0));
   }
 
   /** Goes to the moment at which the last goal is reached, or else to the end. */

@@ -9,18 +9,15 @@ import { PlaybackProvider } from "../../playback-provider.tsx";
 import { isClaim } from "../claims.tsx";
 import type { AttemptProps } from "../page.tsx";
 import { BreakBoard } from "./board.tsx";
-import { replayAnswer } from "./verify.ts";
+import { replayAnswer, withoutFailingSolution } from "./verify.ts";
 
-export async function breakAttempt(challenge: BreakChallenge): Promise<ComponentType<AttemptProps>> {
-  const [player] = await Promise.all([createChallengePlayback(challenge, computeOnWorker), loadExtraViews()]);
+export async function breakAttempt(
+  challenge: BreakChallenge,
+  isOfCourse: boolean,
+): Promise<ComponentType<AttemptProps>> {
+  const checked = isOfCourse ? challenge : await withoutFailingSolution(challenge, computeOnWorker);
+  const [player] = await Promise.all([createChallengePlayback(checked, computeOnWorker), loadExtraViews()]);
   return (props) => <Attempt player={player} {...props} />;
-}
-
-/** The board shows the solution's cost as "Best known", so an author's solution has to work first. */
-export async function withoutFailingSolution(challenge: BreakChallenge): Promise<BreakChallenge> {
-  if (challenge.solution === undefined) return challenge;
-  const rejection = await replayAnswer(await createChallengePlayback(challenge, computeOnWorker), challenge.solution);
-  return rejection === null ? challenge : { ...challenge, solution: undefined };
 }
 
 function Attempt({

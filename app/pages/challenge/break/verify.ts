@@ -1,5 +1,6 @@
-import { actionsOf, type Move } from "../../../../engine/challenge.ts";
-import type { ChallengePlayback } from "../../../playback/replay/challenge-player.ts";
+import { actionsOf, type BreakChallenge, type Move } from "../../../../engine/challenge.ts";
+import type { Compute } from "../../../playback/playback.ts";
+import { type ChallengePlayback, createChallengePlayback } from "../../../playback/replay/challenge-player.ts";
 import type { Rejection } from "../claims.tsx";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
 
@@ -12,4 +13,11 @@ export async function replayAnswer(player: ChallengePlayback, moves: readonly Mo
   if (player.state.replay.userActions.length < actions.length) return (lang) => CHALLENGE_MESSAGES[lang].impossible;
   player.showOutcome();
   return player.isSolved ? null : (lang) => CHALLENGE_MESSAGES[lang].unsolved;
+}
+
+/** The board shows the solution's cost as "Best known", so an author's solution has to work first. */
+export async function withoutFailingSolution(challenge: BreakChallenge, compute: Compute): Promise<BreakChallenge> {
+  if (challenge.solution === undefined) return challenge;
+  const rejection = await replayAnswer(await createChallengePlayback(challenge, compute), challenge.solution);
+  return rejection === null ? challenge : { ...challenge, solution: undefined };
 }

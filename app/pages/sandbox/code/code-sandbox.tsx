@@ -28,7 +28,7 @@ import { CODE_MESSAGES } from "./messages.ts";
 import { clientMarksOf, errorNotes, mistakeNote } from "./notes.ts";
 import { SourceEditor } from "./source-editor.tsx";
 import { Toolbar } from "./toolbar.tsx";
-import { type Program, useProgram } from "./use-program.ts";
+import { isLinked, type Program, useProgram } from "./use-program.ts";
 import { VerdictStrip } from "./verdict-strip.tsx";
 import { watchRun } from "./watch.ts";
 
@@ -45,6 +45,8 @@ export default function CodeSandbox({ source, panels, onCard, onBack }: Props) {
   const running = useRunState(({ spec }) => spec) as LabSpec;
   const program = useProgram(source.text);
   const { outcome, text } = program;
+  // In one column, a link's run comes before its code. An edit must not reorder the page.
+  const [runLeads] = useState(() => isLinked(program));
   const spec = outcome && "spec" in outcome ? outcome.spec : undefined;
   const [, { singles }, found] = useSearch(spec ?? running, spec !== undefined);
   const results = spec && found;
@@ -81,7 +83,7 @@ export default function CodeSandbox({ source, panels, onCard, onBack }: Props) {
     </>
   );
   const subject = (
-    <div className={css["subject"]}>
+    <div className={css["subject"]} data-leads={runLeads ? "" : undefined}>
       <VerdictStrip {...{ card, diagnosis, onCard, onWatch }} pass={spec ? singles : outcome ? null : STARTING} />
       <LockStage />
     </div>
