@@ -38,10 +38,10 @@ const SUBJECTS = {
   "a case": {
     url: "?sandbox&story=three-clients-mended",
     show: "the whole story",
-    sees: /Three clients/,
+    sees: /the lock/,
     isVariant: true,
   },
-  "your own story": { url: ownStory(OUTAGE), sees: /Our <b>outage/ },
+  "your own story": { url: ownStory(OUTAGE), sees: /Made with Lockstep/ },
   "your own program": { url: PROGRAM, sees: /counter/i },
   "a slider": {
     url: "?control=pause",

@@ -1,7 +1,7 @@
 /** Checks that every kind of embed fits a slide and an article's column, without scrolling. */
 import type { Frame, Page, ViewportSize } from "@playwright/test";
 import type { StoryElement } from "../../app/sdk/element.ts";
-import { builtIn, CHALLENGE_IDS } from "../../app/pages/challenge/open.ts";
+import { builtIn, CHALLENGE_IDS } from "../../app/shared/challenge/open.ts";
 import { present } from "../../engine/base/assert.ts";
 import { SECOND } from "../../engine/base/units.ts";
 import { actionsOf, type BreakChallenge } from "../../engine/challenge.ts";
