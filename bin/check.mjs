@@ -10,7 +10,7 @@ import { findArtifacts } from "./artifacts.mjs";
  */
 export async function runCheck(args) {
   const folder = await (await findArtifacts()).checker();
-  /** @type {typeof import("../scripts/lock-check/command.ts")} */
+  /** @type {typeof import("../app/cli/check/command.ts")} */
   const { checkCommand } = await import(pathToFileURL(join(folder, "check.mjs")).href);
   return await checkCommand(args, folder);
 }

@@ -6,13 +6,13 @@ import { findArtifacts } from "./artifacts.mjs";
  * Runs the bundled export command.
  *
  * @param {string[]} args
- * @param {Pick<import("../scripts/export/command.ts").ExportHost, "command" | "encodeVideo">} [host]
+ * @param {Pick<import("../app/cli/export/command.ts").ExportHost, "command" | "encodeVideo">} [host]
  * @returns {Promise<number>} the exit code
  */
 export async function runExport(args, host) {
   const artifacts = await findArtifacts();
   const assets = await artifacts.exporter();
-  /** @type {typeof import("../scripts/export/command.ts")} */
+  /** @type {typeof import("../app/cli/export/command.ts")} */
   const { exportCommand } = await import(pathToFileURL(join(assets, "export.mjs")).href);
   /** @type {ReturnType<typeof artifacts.site> | undefined} An image needs no site. */
   let site;

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { sample, shape } from "../engine/harness/own-locks/samples.ts";
 import { ROOT } from "../scripts/lib/files.mjs";
-import type { Report } from "../scripts/lock-check/report.ts";
+import type { Report } from "../app/cli/check/report.ts";
 import { hashIn, shareLink } from "./cluster.ts";
 import { expect, type Installed, test } from "./installed.ts";
 import { dropFile, editor } from "./own-lock/editor.ts";

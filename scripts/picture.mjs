@@ -15,7 +15,7 @@ export async function main(args) {
   });
 }
 
-/** @type {import("./picture/render.ts").VideoEncoder} */
+/** @type {import("../app/cli/export/image.ts").VideoEncoder} */
 async function encodeVideo(video) {
   const executablePath = await findChromium();
   if (executablePath === null)

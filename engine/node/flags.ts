@@ -1,10 +1,10 @@
 /** Flags and help text of `lockstep etcd`. Usage errors are reported before the cluster starts. */
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { parseArgs, type ParseArgsConfig } from "node:util";
+import { parseArgs } from "node:util";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
-import { editDistance } from "../base/nearest.ts";
+import { checkOption, type FlagTable, type FlagValues } from "./arguments.ts";
 import type { FaultFile } from "../gateway/faults/file.ts";
 import { UsageError } from "./usage.ts";
 import { lockstepLine } from "./launcher.ts";
@@ -70,8 +70,7 @@ export const FLAGS = {
   help: { ...SWITCH, short: "h" },
 } as const;
 
-type FlagTable = NonNullable<ParseArgsConfig["options"]>;
-export type Flags<Table extends FlagTable = typeof FLAGS> = ReturnType<typeof parseArgs<{ options: Table }>>["values"];
+export type Flags<Table extends FlagTable = typeof FLAGS> = FlagValues<Table>;
 
 export interface CommandLine<Table extends FlagTable = typeof FLAGS> {
   readonly flags: Flags<Table>;
@@ -90,7 +89,7 @@ export function readCommandLine<Table extends FlagTable = typeof FLAGS>(
     .slice(0, all.findIndex(({ kind }) => kind !== "option") >>> 0)
     .filter((one) => one.kind === "option");
   const end = all[options.length]?.index ?? args.length;
-  for (const option of options) checkOption(option, table);
+  for (const option of options) checkOption(option, table, "put -- before your command, or see --help.");
   const last = options.at(-1);
   if (
     args[end] !== "--" &&
@@ -117,22 +116,6 @@ export function readCommandLine<Table extends FlagTable = typeof FLAGS>(
 
 function isOwnFlag(arg: string, table: FlagTable): boolean {
   return arg.startsWith("--") && Object.hasOwn(table, arg.slice(2));
-}
-
-function checkOption(
-  { name, rawName, value }: { name: string; rawName: string; value: string | undefined },
-  table: FlagTable,
-): void {
-  if (!Object.hasOwn(table, name)) {
-    const [similar] = Object.keys(table)
-      .filter((flag) => name.length > 2 && editDistance(name, flag) <= 2)
-      .sort((a, b) => editDistance(name, a) - editDistance(name, b));
-    const hint = similar === undefined ? "put -- before your command, or see --help." : `did you mean --${similar}?`;
-    throw new UsageError(`There is no flag ${rawName}: ${hint}`);
-  }
-  const takesValue = table[name]?.type === "string";
-  if (takesValue && (value === undefined || value.startsWith("--"))) throw new UsageError(`${rawName} needs a value.`);
-  if (!takesValue && value !== undefined) throw new UsageError(`${rawName} takes no value.`);
 }
 
 export function optionsOf({ seed, members, release, page, out, ...rest }: Flags): EtcdOptions {

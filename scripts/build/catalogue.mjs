@@ -32,5 +32,5 @@ export async function buildCatalogue({ files, folderOf }, { url, devIndex, stori
   for (const [path, text] of pages)
     if (!path.endsWith(".png")) write(join(files, path), devIndex === undefined ? fitForHosts(path, text) : text);
   const previews = pages.filter(([path]) => path.endsWith(".png"));
-  if (previews.length > 0) await (await import("../picture/raster.mjs")).writePreviews(files, previews);
+  if (previews.length > 0) await (await import("./raster.mjs")).writePreviews(files, previews);
 }

@@ -11,8 +11,8 @@ import { writeNotices } from "./notices.mjs";
  */
 export async function buildChecker({ files }) {
   const { wasm, ...rest } = await guestAssets();
-  write(join(files, "check.mjs"), (await bundle("scripts/lock-check/command.ts", "node")).code);
-  write(join(files, "worker.mjs"), (await bundle("scripts/lock-check/worker.ts", "node")).code);
+  write(join(files, "check.mjs"), (await bundle("app/cli/check/command.ts", "node")).code);
+  write(join(files, "worker.mjs"), (await bundle("app/cli/check/worker.ts", "node")).code);
   write(join(files, "guest.wasm"), Buffer.from(wasm));
   write(join(files, "guest.json"), JSON.stringify(rest));
   writeNotices(files);

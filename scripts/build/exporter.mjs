@@ -13,7 +13,7 @@ const FONTS = ["DejaVuSans", "DejaVuSans-Bold", "DejaVuSansMono", "DejaVuSansMon
  */
 export async function buildExporter({ files }) {
   const [resvg, fonts] = [join(ROOT, "node_modules/@resvg/resvg-wasm"), join(ROOT, "node_modules/dejavu-fonts-ttf")];
-  write(join(files, "export.mjs"), (await bundle("scripts/export/command.ts", "node")).code);
+  write(join(files, "export.mjs"), (await bundle("app/cli/export/command.ts", "node")).code);
   write(join(files, "resvg.wasm"), readFileSync(join(resvg, "index_bg.wasm")));
   for (const name of FONTS) write(join(files, `fonts/${name}.ttf`), readFileSync(join(fonts, `ttf/${name}.ttf`)));
   recordPackage(fonts);

@@ -67,7 +67,7 @@ export function targetsFor({ releases = [], url, devIndex, stories }) {
     },
     catalogue: {
       title: "catalogue pages and posters",
-      sources: [...APP, "scripts/picture"],
+      sources: APP,
       needs: devIndex === undefined ? ["app", "replays", "outcomes"] : ["replays", "outcomes"],
       settings: [url, devIndex, stories],
       serves: /^\/(?:story|stories|question|cases|compare|404\.html)(?:\/|$)/,
@@ -128,12 +128,12 @@ export function targetsFor({ releases = [], url, devIndex, stories }) {
     },
     exporter: {
       title: "the export command",
-      sources: [...APP, "scripts/export", "scripts/lock-check", "scripts/picture"],
+      sources: APP,
       build: async (job) => (await import("./exporter.mjs")).buildExporter(job),
     },
     checker: {
       title: "the check command",
-      sources: [...APP, "scripts/lock-check"],
+      sources: APP,
       build: async (job) => (await import("./checker.mjs")).buildChecker(job),
     },
     "gateway-page": {

@@ -17,6 +17,8 @@ const MODULES = [
   "engine/sim/command.ts",
   "engine/trace/view.ts",
   "engine/harness/bench.ts",
+  "app/pages/page.ts",
+  "scripts/tool.ts",
 ];
 const PLANTED = "engine/raft/planted.ts";
 
@@ -85,7 +87,7 @@ describe("the engine has no access to its environment", () => {
 describe("imports point one way", () => {
   it("valid imports pass", async () => {
     const tree = treeWith({ "app/playback/live/planted.ts": 'export * from "../../shared/speed.ts";' });
-    expect(await checkLayers(tree)).toEqual({ code: 0, modules: 6, problems: [] });
+    expect(await checkLayers(tree)).toEqual({ code: 0, modules: 7, problems: [] });
   });
 
   it.each([
@@ -109,6 +111,8 @@ describe("imports point one way", () => {
       "../playback/live/live-player.ts",
       "features use only",
     ],
+    ["a command imports a page", "app/cli/planted.ts", "../pages/page.ts", "layer: app/cli"],
+    ["a command imports a script", "app/cli/planted.ts", "../../scripts/tool.ts", "shipped code imports the tooling"],
     ["a page imports a player class", "app/pages/planted.ts", "../playback/live/live-player.ts", "concrete player"],
     [
       "the Node host imports a harness",

@@ -7,7 +7,7 @@ import type { Playback } from "../../playback/playback.ts";
 import { imageBlob } from "./canvas.ts";
 import { type Clip, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
-import { runTitle } from "./run-title.ts";
+import { runTitle } from "../../views/run-title.ts";
 
 export interface StillOptions extends Appearance {
   readonly as: "svg" | "png";

@@ -17,7 +17,7 @@ import type { LinkResult } from "../../shared/link/link.ts";
 import { replayOf as storedReplayOf } from "../../../scripts/test/replays.ts";
 import { type Clip, clipOf, framesOf, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
 import { NARROW } from "./draw/frame.ts";
-import { runTitle } from "./run-title.ts";
+import { runTitle } from "../../views/run-title.ts";
 
 const engine = inPageCoordinator();
 const compute: Compute = (task) => task(engine as never);

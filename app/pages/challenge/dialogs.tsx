@@ -1,5 +1,6 @@
 import { useCallback } from "react";
 import { CopyField } from "../../features/share/copy-field.tsx";
+import { EMBED_MESSAGES } from "../../features/share/embed/messages.ts";
 import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
@@ -18,7 +19,9 @@ interface ShareProps {
 }
 
 export function ShareChallenge({ named, solution, onEmbed, onClose }: ShareProps) {
-  const [messages, share] = [useMessages(CHALLENGE_MESSAGES), useMessages(SHARE_MESSAGES)];
+  const messages = useMessages(CHALLENGE_MESSAGES);
+  const share = useMessages(SHARE_MESSAGES);
+  const { needsSite } = useMessages(EMBED_MESSAGES);
   const paths = useAsync(
     useCallback(
       () => Promise.all([pathOf(named), solution === undefined ? null : pathOf(named, solution)]),
@@ -41,7 +44,7 @@ export function ShareChallenge({ named, solution, onEmbed, onClose }: ShareProps
           <Button onClick={onEmbed}>{messages.embed}</Button>
         </div>
       ) : (
-        <p>{messages.needsSite}</p>
+        <p>{needsSite}</p>
       )}
     </Dialog>
   );

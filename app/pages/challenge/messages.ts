@@ -110,7 +110,6 @@ const EN = {
     idle: () => "The lock is unused for over 2 s while a client waits",
   } satisfies Record<Shortfall["why"], unknown>,
   line: (line: number, problem: string) => (line > 0 ? `Line ${line}: ${problem}` : problem),
-  needsSite: "A “Fix it” challenge cannot be embedded, because it needs the search. Link to it instead.",
 };
 
 export const CHALLENGE_MESSAGES = defineMessages({
@@ -222,6 +221,5 @@ export const CHALLENGE_MESSAGES = defineMessages({
       idle: () => "有客户端在等待，锁却闲置了 2 秒以上",
     },
     line: (line, problem) => (line > 0 ? `第 ${line} 行：${problem}` : problem),
-    needsSite: "“修好它”挑战需要搜索，无法嵌入。请改用链接。",
   },
 });

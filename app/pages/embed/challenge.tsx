@@ -2,6 +2,7 @@
 import { type ReactNode, useCallback, useEffect } from "react";
 import { type BreakChallenge, type Move, movesOf } from "../../../engine/challenge.ts";
 import { inMicros } from "../../../engine/index.ts";
+import { EMBED_MESSAGES } from "../../features/share/embed/messages.ts";
 import { localize } from "../../i18n/messages.ts";
 import { currentLang, useMessages } from "../../i18n/store.ts";
 import type { Compute } from "../../playback/playback.ts";
@@ -40,7 +41,7 @@ export async function challengeContent({ challenge: id, file, link = "", src }: 
   const { challenge, source } = named.value;
   if (challenge.kind === "fix") {
     const url = hasSite() ? pageUrl(await pathOf(named.value)) : "";
-    throw new NotOpenedError("failed", { why: "needs-site" }, `${CHALLENGE_MESSAGES[currentLang()].needsSite} ${url}`);
+    throw new NotOpenedError("failed", { why: "needs-site" }, `${EMBED_MESSAGES[currentLang()].needsSite} ${url}`);
   }
   const compute: Compute = (task) => task(engine.coordinator);
   const checked = typeof source === "string" ? challenge : await withoutFailingSolution(challenge, compute);

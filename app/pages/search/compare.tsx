@@ -13,7 +13,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { Select } from "../../shared/ui/select.tsx";
 import { programName } from "../../views/panels/lab/names.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import { Progress } from "./progress.tsx";
 import css from "./report-card.module.css";
 import { ReportCard, type Selection } from "./report-card.tsx";

@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { type FailureKind, failureIn, hasThrown, type LabTrialRun } from "../../../engine/lab-stories.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
-import { describeRun } from "./describe.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
+import { describeRun } from "../../views/report/describe.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
 
 interface Props {

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { type Diagnosis, type FoundLimit, type FoundMistake, placeOf } from "../../../engine/lab-stories.ts";
 import { useLang } from "../../i18n/store.ts";
-import { labOf } from "./causes.ts";
-import { secondsText } from "./describe.ts";
-import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";
-import { limitText, mistakeText } from "./diagnosis-text.ts";
+import { labOf } from "../../views/report/causes.ts";
+import { secondsText } from "../../views/report/describe.ts";
+import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";
+import { limitText, mistakeText } from "../../views/report/diagnosis-text.ts";
 import css from "./diagnosis.module.css";
 
 interface Props {

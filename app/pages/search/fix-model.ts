@@ -16,9 +16,9 @@ import {
   withProgram,
   withServers,
 } from "../../../engine/lab-stories.ts";
-import { overrunOf } from "./causes.ts";
-import { isLock } from "./lab-terms.ts";
-import type { SearchMessages } from "./messages.ts";
+import { overrunOf } from "../../views/report/causes.ts";
+import { isLock } from "../../views/report/lab-terms.ts";
+import type { SearchMessages } from "../../views/report/messages.ts";
 
 export const FAIR_LOCK = "etcd-fair-mended";
 const EXPIRIES = ["expired", "lease-ended", "session-ended"];

@@ -11,10 +11,10 @@ import {
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { programName } from "../../views/panels/lab/names.ts";
-import { labOf } from "./causes.ts";
-import { secondsText } from "./describe.ts";
+import { labOf } from "../../views/report/causes.ts";
+import { secondsText } from "../../views/report/describe.ts";
 import { FAIR_LOCK, type Fix, fixesFor, type Outlook, outlookOf, withOther } from "./fix-model.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
 import { type LabSpec, type Pass, specFor, useSearch } from "./search.ts";
 

@@ -1,7 +1,7 @@
 /** The guesses of a drafted driver, on which every verdict about its module depends. */
 import { guessesIn, isDraft } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";
+import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";
 import css from "./diagnosis.module.css";
 
 export function Guesses({ driver }: { readonly driver: string }) {

@@ -12,10 +12,10 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { Code } from "../../views/panels/code/code-pane.tsx";
 import { highlightLines } from "../../views/panels/code/highlight.ts";
 import { programName } from "../../views/panels/lab/names.ts";
-import { faultTitle } from "./lab-terms.ts";
+import { faultTitle } from "../../views/report/lab-terms.ts";
 import css from "./matrix.module.css";
-import { matrixOf, type ProgramRows, type Row } from "./matrix-model.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
+import { matrixOf, type ProgramRows, type Row } from "../../views/report/matrix-model.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import pageCss from "./page.module.css";
 import { moveFocus, type Selection, SIGNS } from "./report-card.tsx";
 

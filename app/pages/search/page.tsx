@@ -24,7 +24,7 @@ import { describeFileProblem } from "../../views/file-problem.ts";
 import { LockMenu } from "../../views/lock/picker.tsx";
 import { Notices } from "../../views/panels/notices.tsx";
 import { fragmentAt } from "./links.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
 import { prepareProgram } from "./program.ts";
 import { OpenInSandbox } from "./run-actions.tsx";

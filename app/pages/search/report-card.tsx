@@ -14,8 +14,8 @@ import {
 } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { runUrl } from "../../shared/url/location.ts";
-import { faultTitle, serverRoleOf, verdictWord } from "./lab-terms.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
+import { faultTitle, serverRoleOf, verdictWord } from "../../views/report/lab-terms.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./report-card.module.css";
 import { runsOf } from "./search.ts";
 

@@ -14,9 +14,9 @@ import { useAsync } from "../../shared/ui/use-async.ts";
 import { isLocal, siteUrl } from "../../shared/url/site.ts";
 import { useSelectedClient } from "../../views/debugger/selection.ts";
 import { goTo } from "../handoff/source.ts";
-import { labOf } from "./causes.ts";
+import { labOf } from "../../views/report/causes.ts";
 import { fragmentAt, fragmentOf } from "./links.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
 import { storyOf } from "./story.ts";
 

@@ -6,11 +6,11 @@ import { useSize } from "../../shared/ui/use-size.ts";
 import { LaneRows } from "../../views/stage/timeline/lane-rows.tsx";
 import { lanesOf, withMarks } from "../../views/stage/timeline/lanes.ts";
 import { ticksFor } from "../../views/timeline/scale.ts";
-import { labOf } from "./causes.ts";
-import { placeText, secondsText, shownUntil } from "./describe.ts";
-import { faultTitle } from "./lab-terms.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
-import { RUN_MESSAGES } from "./run-messages.ts";
+import { labOf } from "../../views/report/causes.ts";
+import { placeText, secondsText, shownUntil } from "../../views/report/describe.ts";
+import { faultTitle } from "../../views/report/lab-terms.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
+import { RUN_MESSAGES } from "../../views/report/run-messages.ts";
 import css from "./run-view.module.css";
 
 /** On a small screen, the run of a cell is far below it. */

@@ -1,7 +1,7 @@
 import { backingSystemOf, type SearchResults } from "../../../engine/lab-stories.ts";
 import { useLang } from "../../i18n/store.ts";
-import { secondsText } from "./describe.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
+import { secondsText } from "../../views/report/describe.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
 import { type LabSpec, runsOf } from "./search.ts";
 

@@ -21,11 +21,11 @@ import { runTrial } from "../../../engine/verify/search/lab-trial.ts";
 import { defaultLab, resultsOf, searchOf } from "../../../engine/verify/search/testing.ts";
 import { decodeLink } from "../../shared/link/link.ts";
 import { lanesOf } from "../../views/stage/timeline/lanes.ts";
-import { describeFailure, describeRun } from "./describe.ts";
+import { describeFailure, describeRun } from "../../views/report/describe.ts";
 import { fixesFor, outlookOf } from "./fix-model.ts";
-import { failureTitle, runTitle, summaryOf } from "./headline.ts";
+import { failureTitle, runTitle, summaryOf } from "../../views/report/headline.ts";
 import { fragmentOf } from "./links.ts";
-import { matrixOf } from "./matrix-model.ts";
+import { matrixOf } from "../../views/report/matrix-model.ts";
 import { storyOf } from "./story.ts";
 
 const labOf = (program: string): LabConfig => withClients(searchedLab(defaultLab(program, "off")), 2);

@@ -7,11 +7,11 @@ import type { Lang } from "../../i18n/lang.ts";
 import { localize } from "../../i18n/messages.ts";
 import type { SharedRecording } from "../../playback/link.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
-import { labOf, neighbourIn } from "./causes.ts";
-import { describeRun, faultClause, shownUntil, systemOf } from "./describe.ts";
-import { faultTitle } from "./lab-terms.ts";
-import { SEARCH_MESSAGES } from "./messages.ts";
-import { RUN_MESSAGES } from "./run-messages.ts";
+import { labOf, neighbourIn } from "../../views/report/causes.ts";
+import { describeRun, faultClause, shownUntil, systemOf } from "../../views/report/describe.ts";
+import { faultTitle } from "../../views/report/lab-terms.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
+import { RUN_MESSAGES } from "../../views/report/run-messages.ts";
 
 interface Moment extends Omit<Caption, "at"> {
   readonly at: Micros;

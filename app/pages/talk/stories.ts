@@ -33,6 +33,6 @@ export async function storiesIn(given: Params): Promise<readonly StoryBundle[] |
 async function loadOther(id: string): Promise<StoryBundle | null> {
   const control = CONTROL_NAMES.find((name) => controlStoryId(name) === id);
   if (control !== undefined) return await loadControlBundle(control);
-  const [{ bundleOfCase }] = await Promise.all([import("../case-story.ts"), loadExtraViews()]);
+  const [{ bundleOfCase }] = await Promise.all([import("../../views/case-story.ts"), loadExtraViews()]);
   return await bundleOfCase(id, computeOnWorker);
 }

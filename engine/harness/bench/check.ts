@@ -1,6 +1,6 @@
 /** Benchmarks users' programs: `lockstep check`, with new threads for each search, and a run that is debugged. */
 import { findArtifacts } from "../../../bin/artifacts.mjs";
-import { check } from "../../../scripts/lock-check/search.ts";
+import { check } from "../../../app/cli/check/search.ts";
 import { HOUR, SECOND } from "../../base/units.ts";
 import { type LabConfig, WARM_UP } from "../../labs/config.ts";
 import { labRunConfig } from "../../scenario/labs.ts";

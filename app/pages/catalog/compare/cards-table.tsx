@@ -11,8 +11,8 @@ import {
 } from "../../../../engine/lab-stories.ts";
 import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/outcomes.ts";
 import { variantName } from "../../../views/panels/lab/names.ts";
-import { capitalized } from "../../search/lab-terms.ts";
-import { SEARCH_MESSAGES } from "../../search/messages.ts";
+import { capitalized } from "../../../views/report/lab-terms.ts";
+import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
 import { Bilingual } from "../messages.tsx";
 import { lockName } from "./chart.tsx";
 

@@ -37,7 +37,7 @@ export async function recordOwnStory(source: string | Blob, isSelfHosted: boolea
 
 /** @returns null if there is no such case */
 export async function recordCase(id: string): Promise<StorySubject | null> {
-  const { bundleOfCase } = await import("../../case-story.ts");
+  const { bundleOfCase } = await import("../../../views/case-story.ts");
   const bundle = await withEngine((compute) => bundleOfCase(id, compute));
   return bundle && { bundle, page: { story: id } };
 }

@@ -1,7 +1,7 @@
 import type { CardRow, Place } from "../../../../engine/lab-stories.ts";
 import { lineEn, lineZh } from "../../../i18n/lines.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
-import { capitalized } from "../../search/lab-terms.ts";
+import { capitalized } from "../../../views/report/lab-terms.ts";
 import type { StartingId } from "./start.ts";
 
 const EN = {

@@ -3,9 +3,9 @@ import { clientName, type LabClientView } from "../../../../engine/index.ts";
 import { type ClientTrouble, type FoundMistake } from "../../../../engine/lab-stories.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Position } from "../../../views/debugger/position.ts";
-import { DIAGNOSIS_MESSAGES } from "../../search/diagnosis-messages.ts";
-import { mistakeText } from "../../search/diagnosis-text.ts";
-import { SEARCH_MESSAGES } from "../../search/messages.ts";
+import { DIAGNOSIS_MESSAGES } from "../../../views/report/diagnosis-messages.ts";
+import { mistakeText } from "../../../views/report/diagnosis-text.ts";
+import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
 import type { ClientMark, LineNote } from "./marks.ts";
 import { CODE_MESSAGES } from "./messages.ts";
 

@@ -16,7 +16,7 @@ import { FileButton } from "../../../shared/ui/file-button.tsx";
 import { Button } from "../../../shared/ui/button.tsx";
 import { saveFile } from "../../../shared/ui/save-file.ts";
 import { Select } from "../../../shared/ui/select.tsx";
-import { SEARCH_MESSAGES } from "../../search/messages.ts";
+import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
 import css from "./code.module.css";
 import { DraftMenu } from "./draft-menu.tsx";
 import { drafts } from "./drafts.ts";

@@ -7,10 +7,10 @@ import {
   PROPERTIES,
 } from "../../../../engine/lab-stories.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
-import { DIAGNOSIS_MESSAGES } from "../../search/diagnosis-messages.ts";
-import { diagnosisSummary } from "../../search/diagnosis-text.ts";
+import { DIAGNOSIS_MESSAGES } from "../../../views/report/diagnosis-messages.ts";
+import { diagnosisSummary } from "../../../views/report/diagnosis-text.ts";
 import { DiagnosisList } from "../../search/diagnosis.tsx";
-import { SEARCH_MESSAGES } from "../../search/messages.ts";
+import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
 import { SIGNS } from "../../search/report-card.tsx";
 import { type Pass, refusalIn, runsOf } from "../../search/search.ts";
 import { NoWorker } from "../../search/worker.ts";

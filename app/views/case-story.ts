@@ -1,7 +1,7 @@
 import { ANNOTATION_LIMITS } from "../../engine/annotate.ts";
 import { inMicros, SECOND } from "../../engine/index.ts";
 import { plotOf } from "../../engine/replay.ts";
-import { runTitle } from "../features/export/run-title.ts";
+import { runTitle } from "./run-title.ts";
 import { currentLang } from "../i18n/store.ts";
 import { storyNamed } from "../playback/live/stories.ts";
 import { bundleOfRun } from "../playback/own-story.ts";

@@ -1,19 +1,19 @@
 /** Resolves a source and the moments that the options name to a drawable clip. */
-import { type Clip, clipOf, plainClip } from "../../app/features/export/clip.ts";
-import { runTitle } from "../../app/features/export/run-title.ts";
-import type { Lang } from "../../app/i18n/lang.ts";
-import { loadLang } from "../../app/i18n/language.ts";
-import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
-import type { SharedRun } from "../../app/shared/link/link.ts";
-import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
-import { chapterOf, type ScriptedStory, type Story, type TimeSpan } from "../../engine/replay.ts";
-import { rerunCommands } from "../../engine/scenario/rerun.ts";
-import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
-import { replayOf } from "../../engine/story/excerpt.ts";
-import { recordReplay } from "../../engine/story/record-replay.ts";
-import { runPlot } from "../../engine/story/run-plot.ts";
-import { solveChapter } from "../../engine/story/solved.ts";
-import { bundleOf, readSource } from "../export/source.ts";
+import { type Clip, clipOf, plainClip } from "../../features/export/clip.ts";
+import { runTitle } from "../../views/run-title.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { loadLang } from "../../i18n/language.ts";
+import { isAsWritten, storyNamed } from "../../playback/live/stories.ts";
+import type { SharedRun } from "../../shared/link/link.ts";
+import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../../engine/index.ts";
+import { chapterOf, type ScriptedStory, type Story, type TimeSpan } from "../../../engine/replay.ts";
+import { rerunCommands } from "../../../engine/scenario/rerun.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { replayOf } from "../../../engine/story/excerpt.ts";
+import { recordReplay } from "../../../engine/story/record-replay.ts";
+import { runPlot } from "../../../engine/story/run-plot.ts";
+import { solveChapter } from "../../../engine/story/solved.ts";
+import { bundleOf, readSource } from "./source.ts";
 
 export interface PictureRequest {
   readonly source: string;

@@ -1,7 +1,7 @@
 /** Guesses the path at which a site serves a kit's folder, for the snippet that the export prints. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
-import { foldersUpFrom } from "../../engine/node/launcher.ts";
+import { foldersUpFrom } from "../../../engine/node/launcher.ts";
 
 /** MkDocs, Vite and Docusaurus copy these folders to the root of their site. */
 const STATIC_FOLDERS = new Set(["docs", "public", "static"]);

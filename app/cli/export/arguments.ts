@@ -1,7 +1,7 @@
 /** Parses the arguments of `lockstep export` and `npm run picture`. */
 import { statSync } from "node:fs";
 import { extname } from "node:path";
-import { parseArgs } from "node:util";
+import { oneOf, readArguments } from "../../../engine/node/arguments.ts";
 
 export const helpOf = (command: string): string => `Usage: ${command} SOURCE FILE [options]
        ${command} [SOURCE…] DIR/ [options]
@@ -77,9 +77,10 @@ export type ImageRequest = Exclude<Request, { kind: "kit" | ".html" }>;
 
 /** Throws an error that names the wrong argument. @returns null if the user asks for help */
 export function parseRequest(args: string[], command: string) {
-  const { values, positionals } = parseFlags(args, command);
+  const { flags: values, operands } = readArguments(args, OPTIONS);
   if (values.help === true) return null;
-  const [out, sources] = [positionals.at(-1), positionals.slice(0, -1)];
+  const out = operands.at(-1);
+  const sources = operands.slice(0, -1);
   if (out === undefined) throw new Error(helpOf(command));
   if (sources.length === 0 && !/[/\\]$/.test(out))
     throw new Error(`Give a SOURCE and an output, such as: ${command} figure-8 story.html. See ${command} --help.`);
@@ -113,15 +114,6 @@ export function parseRequest(args: string[], command: string) {
   };
 }
 
-function parseFlags(args: string[], command: string) {
-  try {
-    return parseArgs({ args, allowPositionals: true, options: OPTIONS });
-  } catch (cause) {
-    const [sentence] = (cause as Error).message.split(/\.\s/, 1);
-    throw new Error(`${sentence}. See ${command} --help.`, { cause });
-  }
-}
-
 function kindOf(out: string): keyof typeof ALLOWED {
   if (/[/\\]$/.test(out)) return "kit";
   const extensions = [".html", ".svg", ".png", ".gif", ".webm"] as const;
@@ -129,12 +121,6 @@ function kindOf(out: string): keyof typeof ALLOWED {
   if (extension !== undefined) return extension;
   if (out.length < 200 && statSync(out, { throwIfNoEntry: false })?.isDirectory()) return "kit";
   throw new Error(`The output "${out.slice(0, 80)}" must end in .html, .svg, .png or .gif, or in / for a kit.`);
-}
-
-function oneOf<const Word extends string>(name: string, given: string, words: readonly Word[]): Word {
-  const word = words.find((one) => one === given);
-  if (word === undefined) throw new Error(`${name} is "${given}", and must be one of ${words.join(", ")}.`);
-  return word;
 }
 
 function within(name: string, given: string | undefined, least: number, most: number): number | undefined {

@@ -1,17 +1,17 @@
 /** Resolves a SOURCE that names something on the site, by its id or its page's URL. */
-import { sandboxOf } from "../../app/features/share/embed/run-openings.ts";
-import type { EmbedAttributes } from "../../app/features/share/embed/snippets.ts";
-import { specOf } from "../../app/playback/live/open-url.ts";
-import { nearestStory, storyNamed } from "../../app/playback/live/stories.ts";
-import { FIRST_LOCK_STORY, FIRST_SPEC } from "../../app/playback/live/subjects.ts";
-import { CHALLENGE_IDS } from "../../app/shared/challenge/open.ts";
-import { readParameters } from "../../app/shared/url/parameters.ts";
-import { SANDBOX_PARAMETERS } from "../../app/shared/url/site.ts";
-import { controlStoryId, type Story } from "../../engine/replay.ts";
-import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
-import { CONTROLS } from "../../engine/story/controls/index.ts";
-import { storyOfControl } from "../../engine/story/controls/stories.ts";
-import { recordReplay } from "../../engine/story/record-replay.ts";
+import { sandboxOf } from "../../features/share/embed/run-openings.ts";
+import type { EmbedAttributes } from "../../features/share/embed/snippets.ts";
+import { specOf } from "../../playback/live/open-url.ts";
+import { nearestStory, storyNamed } from "../../playback/live/stories.ts";
+import { FIRST_LOCK_STORY, FIRST_SPEC } from "../../playback/live/subjects.ts";
+import { CHALLENGE_IDS } from "../../shared/challenge/open.ts";
+import { readParameters } from "../../shared/url/parameters.ts";
+import { SANDBOX_PARAMETERS } from "../../shared/url/site.ts";
+import { controlStoryId, type Story } from "../../../engine/replay.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { CONTROLS } from "../../../engine/story/controls/index.ts";
+import { storyOfControl } from "../../../engine/story/controls/stories.ts";
+import { recordReplay } from "../../../engine/story/record-replay.ts";
 
 export interface StorySource {
   readonly kind: "story";

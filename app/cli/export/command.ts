@@ -1,10 +1,10 @@
 /** `lockstep export` and `npm run picture`. The build bundles this file, so the installed command needs only Node. */
-import { standalonePage } from "../../app/features/export/standalone-page.ts";
-import { lockstepLine } from "../../engine/node/launcher.ts";
-import { renderImage, type VideoEncoder } from "../picture/render.ts";
+import { standalonePage } from "../../features/export/standalone-page.ts";
+import { lockstepLine } from "../../../engine/node/launcher.ts";
+import { renderImage, type VideoEncoder } from "./image.ts";
 import { helpOf, parseRequest, type Request } from "./arguments.ts";
-import { missingLibrariesIn } from "../../engine/index.ts";
-import { installRuntime } from "../lock-check/runtime.ts";
+import { missingLibrariesIn } from "../../../engine/index.ts";
+import { installRuntime } from "../runtime.ts";
 import { playerFilesOf, type ReadSite, writeKit } from "./kit.ts";
 import { writeOutput } from "./output.ts";
 import { bundleOf, readSource } from "./source.ts";

@@ -8,7 +8,7 @@ import {
   paramsOf,
 } from "../../../engine/lab-stories.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
+import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { labOf } from "./causes.ts";
 import { faultClause, secondsText, systemOf } from "./describe.ts";
 import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";

@@ -1,24 +1,24 @@
 /** Resolves a SOURCE argument: an id, a page's URL, a link or a file. */
 import { readFileSync, statSync } from "node:fs";
-import type { Lang } from "../../app/i18n/lang.ts";
-import { bundleOfCase } from "../../app/pages/case-story.ts";
-import { CHALLENGE_MESSAGES } from "../../app/pages/challenge/messages.ts";
-import { storyNamed } from "../../app/playback/live/stories.ts";
-import { bundleOfRun } from "../../app/playback/own-story.ts";
-import type { Compute, StoryBundle } from "../../app/playback/playback.ts";
-import type { EmbedAttributes } from "../../app/features/share/embed/snippets.ts";
-import { type NamedChallenge, readChallengeFile } from "../../app/shared/challenge/file.ts";
-import { builtIn, challengeIn } from "../../app/shared/challenge/open.ts";
-import { jsonFile } from "../../app/shared/player/kit.ts";
-import { isChallengeLink, isLink } from "../../app/shared/link/fragment.ts";
-import { decodeLink, type LinkResult, type SharedRun } from "../../app/shared/link/link.ts";
-import { decodeFile, isChallengeFile } from "../../app/shared/link/run-file.ts";
-import { describeFileProblem } from "../../app/views/file-problem.ts";
-import type { BreakChallenge } from "../../engine/challenge.ts";
-import { type Coordinator, FILE_LIMITS, present, replaysExactly } from "../../engine/index.ts";
-import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
-import { recordReplay } from "../../engine/story/record-replay.ts";
-import { createExtendedApi } from "../../engine/worker/extended-api.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { bundleOfCase } from "../../views/case-story.ts";
+import { EMBED_MESSAGES } from "../../features/share/embed/messages.ts";
+import { storyNamed } from "../../playback/live/stories.ts";
+import { bundleOfRun } from "../../playback/own-story.ts";
+import type { Compute, StoryBundle } from "../../playback/playback.ts";
+import type { EmbedAttributes } from "../../features/share/embed/snippets.ts";
+import { type NamedChallenge, readChallengeFile } from "../../shared/challenge/file.ts";
+import { builtIn, challengeIn } from "../../shared/challenge/open.ts";
+import { jsonFile } from "../../shared/player/kit.ts";
+import { isChallengeLink, isLink } from "../../shared/link/fragment.ts";
+import { decodeLink, type LinkResult, type SharedRun } from "../../shared/link/link.ts";
+import { decodeFile, isChallengeFile } from "../../shared/link/run-file.ts";
+import { describeFileProblem } from "../../views/file-problem.ts";
+import type { BreakChallenge } from "../../../engine/challenge.ts";
+import { type Coordinator, FILE_LIMITS, present, replaysExactly } from "../../../engine/index.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { recordReplay } from "../../../engine/story/record-replay.ts";
+import { createExtendedApi } from "../../../engine/worker/extended-api.ts";
 import { builtInSource, pageNamed, type SandboxSource, type StorySource } from "./built-in.ts";
 
 export interface Origin {
@@ -85,7 +85,7 @@ function runSource(result: LinkResult<SharedRun>, origin: Origin): RunSource {
 
 function challengeSource(result: LinkResult<NamedChallenge>, origin: Origin): ChallengeSource {
   const { challenge, source } = valueOf(result, origin);
-  if (challenge.kind === "fix") throw new Error(`${shownName(origin)}: ${CHALLENGE_MESSAGES.en.needsSite}`);
+  if (challenge.kind === "fix") throw new Error(`${shownName(origin)}: ${EMBED_MESSAGES.en.needsSite}`);
   const common = { kind: "challenge", story: challenge.plot } as const;
   if (typeof source === "string") return { ...common, named: { challenge: source } };
   const isHandout = origin.kind === "file" && challenge.solution === undefined;

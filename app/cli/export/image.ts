@@ -1,9 +1,9 @@
 /** Renders one frame of a source as SVG or PNG, or a time range as GIF or WebM. */
-import { framesOf, imageAt, secondsOf, STILL_SECONDS, VIDEO_FRAMES_A_SECOND } from "../../app/features/export/clip.ts";
-import { GIF_FRAMES_A_SECOND, gifOf } from "../../app/features/export/gif.ts";
-import type { ImageRequest } from "../export/arguments.ts";
+import { framesOf, imageAt, secondsOf, STILL_SECONDS, VIDEO_FRAMES_A_SECOND } from "../../features/export/clip.ts";
+import { GIF_FRAMES_A_SECOND, gifOf } from "../../features/export/gif.ts";
+import type { ImageRequest } from "./arguments.ts";
 import { createRasterizer } from "./rasterizer.ts";
-import { find } from "./source.ts";
+import { find } from "./image-source.ts";
 
 export type VideoEncoder = (video: { frames: string[]; perSecond: number; width: number }) => Promise<Uint8Array>;
 

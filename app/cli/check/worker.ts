@@ -1,18 +1,18 @@
 /** A thread of `lockstep check`. Programs run only here, so that the command can stop one that escapes its limits. */
 import { parentPort, workerData } from "node:worker_threads";
-import { present } from "../../engine/base/assert.ts";
-import type { LabConfig } from "../../engine/labs/config.ts";
-import { labRunConfig } from "../../engine/scenario/labs.ts";
-import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
-import { shrink } from "../../engine/verify/search/lab-counterexamples.ts";
-import { LabExecution } from "../../engine/verify/search/lab-execution.ts";
-import { LabSearch } from "../../engine/verify/search/lab-search.ts";
-import { runTrial } from "../../engine/verify/search/lab-trial.ts";
-import type { LabFailure, LabTrial } from "../../engine/verify/search/lab-types.ts";
-import { failureIn } from "../../engine/verify/search/report-card.ts";
-import { ownLab, type OwnOptions } from "../../engine/verify/search/own-lab.ts";
-import { clientName } from "../../engine/trace/names.ts";
-import { installRuntime } from "./runtime.ts";
+import { present } from "../../../engine/base/assert.ts";
+import type { LabConfig } from "../../../engine/labs/config.ts";
+import { labRunConfig } from "../../../engine/scenario/labs.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { shrink } from "../../../engine/verify/search/lab-counterexamples.ts";
+import { LabExecution } from "../../../engine/verify/search/lab-execution.ts";
+import { LabSearch } from "../../../engine/verify/search/lab-search.ts";
+import { runTrial } from "../../../engine/verify/search/lab-trial.ts";
+import type { LabFailure, LabTrial } from "../../../engine/verify/search/lab-types.ts";
+import { failureIn } from "../../../engine/verify/search/report-card.ts";
+import { ownLab, type OwnOptions } from "../../../engine/verify/search/own-lab.ts";
+import { clientName } from "../../../engine/trace/names.ts";
+import { installRuntime } from "../runtime.ts";
 
 export interface WorkerData {
   /** The folder of the runtime's files. */

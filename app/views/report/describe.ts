@@ -21,7 +21,7 @@ import {
   placeOf,
 } from "../../../engine/lab-stories.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
+import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";
 import { serverRoleOf } from "./lab-terms.ts";
 import { lineOf } from "./matrix-model.ts";

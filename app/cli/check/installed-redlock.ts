@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
-import { joinSource, splitSource } from "../../engine/labs/own/driver.ts";
-import { readTextFile } from "../../engine/node/text-file.ts";
-import { markedRedlock, packagesIn, withRedlock } from "../../engine/systems/all/libraries.ts";
+import { joinSource, splitSource } from "../../../engine/labs/own/driver.ts";
+import { readTextFile } from "../../../engine/node/text-file.ts";
+import { markedRedlock, packagesIn, withRedlock } from "../../../engine/systems/all/libraries.ts";
 
 /** Marks the source with the installed version, unless it names one itself. */
 export function withInstalledRedlock(source: string, file: string): string {

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import { STALL_SECONDS } from "../../engine/labs/own/source.ts";
+import { STALL_SECONDS } from "../../../engine/labs/own/source.ts";
 import type { WorkerApi, WorkerData } from "./worker.ts";
 
 /** An ordinary turn takes under a millisecond, so only those that outlast a poll count as stalls. */

@@ -1,15 +1,16 @@
 /** `lockstep check FILE`. */
 import { resolve } from "node:path";
-import { DIAGNOSIS_MESSAGES } from "../../app/pages/search/diagnosis-messages.ts";
-import { SECOND } from "../../engine/base/units.ts";
-import { Progress } from "../../engine/node/explore/progress.ts";
-import { checkWritable, readCommandLine, secondsIn } from "../../engine/node/flags.ts";
-import { saveRun } from "../../engine/node/save.ts";
-import { UsageError } from "../../engine/node/usage.ts";
-import { diagnosisOf, MISTAKE_KINDS } from "../../engine/verify/search/diagnosis.ts";
-import type { MistakeKind } from "../../engine/verify/search/lab-types.ts";
-import type { OwnOptions } from "../../engine/verify/search/own-lab.ts";
-import type { SearchResults } from "../../engine/verify/search/report-card.ts";
+import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";
+import { SECOND } from "../../../engine/base/units.ts";
+import { Progress } from "../../../engine/node/explore/progress.ts";
+import { oneOf, readArguments } from "../../../engine/node/arguments.ts";
+import { checkWritable, secondsIn } from "../../../engine/node/flags.ts";
+import { saveRun } from "../../../engine/node/save.ts";
+import { UsageError } from "../../../engine/node/usage.ts";
+import { diagnosisOf, MISTAKE_KINDS } from "../../../engine/verify/search/diagnosis.ts";
+import type { MistakeKind } from "../../../engine/verify/search/lab-types.ts";
+import type { OwnOptions } from "../../../engine/verify/search/own-lab.ts";
+import type { SearchResults } from "../../../engine/verify/search/report-card.ts";
 import { type Report, reportOf } from "./report.ts";
 import { check, type Checked, draft } from "./search.ts";
 import { locate, type Paths, readSource } from "./source.ts";
@@ -56,12 +57,6 @@ interface Options {
   readonly out: string | undefined;
 }
 
-function oneOf<Choice extends string>(flag: string, given: string, choices: readonly Choice[]): Choice {
-  const choice = choices.find((one) => one === given);
-  if (choice === undefined) throw new UsageError(`${flag} ${given}: choose from ${choices.join(", ")}.`);
-  return choice;
-}
-
 function exitCodeOf({ verdict, mistakes, allowed }: Report, failsOnCells: boolean): number {
   if (verdict === "not-tested") return NOT_TESTED;
   return Number(failsOnCells ? verdict === "violated" : mistakes.some(({ kind }) => !allowed.includes(kind)));
@@ -70,21 +65,17 @@ function exitCodeOf({ verdict, mistakes, allowed }: Report, failsOnCells: boolea
 /** @param assets the folder of the worker and the runtime */
 export async function checkCommand(args: readonly string[], assets: string): Promise<number> {
   try {
-    // Flags may come before and after the file.
-    const before = readCommandLine<typeof FLAGS>(args, FLAGS);
-    const [file, ...rest] = before.command;
-    const after = readCommandLine<typeof FLAGS>(rest, FLAGS);
-    const given = { ...before.flags, ...after.flags };
+    const { flags: given, operands } = readArguments(args, FLAGS);
+    const [file] = operands;
     const { json, out, work, help, driver: driverFile, "fail-on": failOn = "violations" } = given;
     if (help) return (console.log(HELP), 0);
-    if (file === undefined || after.command.length > 0) throw new UsageError(`Name one file.\n\n${HELP}`);
+    if (file === undefined || operands.length > 1) throw new UsageError(`Name one file.\n\n${HELP}`);
     if (out !== undefined) checkWritable(out, "--out");
     if (out !== undefined && resolve(out) === resolve(file)) throw new UsageError("--out would overwrite the program.");
     if (out !== undefined && driverFile !== undefined && resolve(out) === resolve(driverFile))
       throw new UsageError("--out would overwrite the driver.");
     const failsOnCells = oneOf("--fail-on", failOn, ["violations", "mistakes"]) === "violations";
-    const allowed = [before, after]
-      .flatMap(({ flags }) => flags.allow ?? [])
+    const allowed = (given.allow ?? [])
       .flatMap((kinds) => kinds.split(","))
       .map((kind) => oneOf("--allow", kind, MISTAKE_KINDS));
     const program = { work: work === undefined ? undefined : Math.round(secondsIn("--work", work, 1) * SECOND) };

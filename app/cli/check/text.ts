@@ -1,7 +1,7 @@
 /** The report of `lockstep check` for a terminal. */
-import { DIAGNOSIS_MESSAGES } from "../../app/pages/search/diagnosis-messages.ts";
-import { SEARCH_MESSAGES } from "../../app/pages/search/messages.ts";
-import { PROPERTIES } from "../../engine/verify/search/report-card.ts";
+import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
+import { PROPERTIES } from "../../../engine/verify/search/report-card.ts";
 import type { Report, ReportedCell, ReportedError } from "./report.ts";
 import type { Located } from "./source.ts";
 

@@ -1,27 +1,27 @@
 /** What `lockstep check` found, as the object that `--json` prints. The words are those of the page's search. */
-import { describeFailure } from "../../app/pages/search/describe.ts";
-import { limitText, mistakeText } from "../../app/pages/search/diagnosis-text.ts";
-import { failureTitle } from "../../app/pages/search/headline.ts";
-import { faultTitle, verdictWord } from "../../app/pages/search/lab-terms.ts";
-import { lineOf } from "../../app/pages/search/matrix-model.ts";
-import { SEARCH_MESSAGES } from "../../app/pages/search/messages.ts";
-import { present } from "../../engine/base/assert.ts";
-import { SECOND } from "../../engine/base/units.ts";
-import { lockNamed } from "../../engine/labs/catalog.ts";
-import { serversLabel } from "../../engine/labs/config.ts";
-import { guessesIn, isDraft, splitSource } from "../../engine/labs/own/driver.ts";
-import { isHolderShown, type LabSource } from "../../engine/labs/own/source.ts";
-import { versionsIn } from "../../engine/systems/all/libraries.ts";
-import { diagnosisOf } from "../../engine/verify/search/diagnosis.ts";
-import type { FailureKind, LabTrialResult, LimitKind, MistakeKind } from "../../engine/verify/search/lab-types.ts";
-import { isOwnAdvisory } from "../../engine/verify/search/own-advisory.ts";
+import { describeFailure } from "../../views/report/describe.ts";
+import { limitText, mistakeText } from "../../views/report/diagnosis-text.ts";
+import { failureTitle } from "../../views/report/headline.ts";
+import { faultTitle, verdictWord } from "../../views/report/lab-terms.ts";
+import { lineOf } from "../../views/report/matrix-model.ts";
+import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
+import { present } from "../../../engine/base/assert.ts";
+import { SECOND } from "../../../engine/base/units.ts";
+import { lockNamed } from "../../../engine/labs/catalog.ts";
+import { serversLabel } from "../../../engine/labs/config.ts";
+import { guessesIn, isDraft, splitSource } from "../../../engine/labs/own/driver.ts";
+import { isHolderShown, type LabSource } from "../../../engine/labs/own/source.ts";
+import { versionsIn } from "../../../engine/systems/all/libraries.ts";
+import { diagnosisOf } from "../../../engine/verify/search/diagnosis.ts";
+import type { FailureKind, LabTrialResult, LimitKind, MistakeKind } from "../../../engine/verify/search/lab-types.ts";
+import { isOwnAdvisory } from "../../../engine/verify/search/own-advisory.ts";
 import {
   type CardRow,
   failureIn,
   reportCardOf,
   type UntestedReason,
   type Verdict,
-} from "../../engine/verify/search/report-card.ts";
+} from "../../../engine/verify/search/report-card.ts";
 import type { Checked, Example } from "./search.ts";
 import { locate, type Located, type Paths } from "./source.ts";
 

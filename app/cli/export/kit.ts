@@ -1,15 +1,15 @@
 /** Writes a kit with only the stories and systems that its sources need, and prints the markup for each source. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { posterPaths } from "../../app/features/export/posters.ts";
-import { attributesOfLink } from "../../app/features/share/embed/opening.ts";
-import { attributesText, type EmbedAttributes } from "../../app/features/share/embed/snippets.ts";
-import { escapeXml } from "../../app/shared/draw/svg.ts";
-import { unpackFragment } from "../../app/shared/link/fragment.ts";
-import { parsePlayerFile, type ReadPlayerFile } from "../../app/shared/player/files.ts";
-import { assembleKit, digestOf, jsonFile } from "../../app/shared/player/kit.ts";
-import { RUN_FILE_FORM } from "../../engine/index.ts";
-import { systemsOfStory } from "../../engine/outcomes.ts";
+import { posterPaths } from "../../features/export/posters.ts";
+import { attributesOfLink } from "../../features/share/embed/opening.ts";
+import { attributesText, type EmbedAttributes } from "../../features/share/embed/snippets.ts";
+import { escapeXml } from "../../shared/draw/svg.ts";
+import { unpackFragment } from "../../shared/link/fragment.ts";
+import { parsePlayerFile, type ReadPlayerFile } from "../../shared/player/files.ts";
+import { assembleKit, digestOf, jsonFile } from "../../shared/player/kit.ts";
+import { RUN_FILE_FORM } from "../../../engine/index.ts";
+import { systemsOfStory } from "../../../engine/outcomes.ts";
 import type { KitRequest } from "./arguments.ts";
 import { digestAt, readRecord, updateFolder } from "./kit-folder.ts";
 import { likelyUrl } from "./kit-url.ts";

@@ -6,7 +6,7 @@ import { existsSync, lstatSync, readFileSync, statSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
-import { digestOf, jsonFile, type KitFiles, type KitRecord, RECORD_PATH } from "../../app/shared/player/kit.ts";
+import { digestOf, jsonFile, type KitFiles, type KitRecord, RECORD_PATH } from "../../shared/player/kit.ts";
 import { writeOutput } from "./output.ts";
 
 const RecordSchema = v.object({

@@ -1,14 +1,14 @@
 /** Searches a program on several threads. The result does not depend on their number, unless the search stops early. */
 import { availableParallelism } from "node:os";
-import { present } from "../../engine/base/assert.ts";
-import type { LabConfig } from "../../engine/labs/config.ts";
-import { joinSource, splitSource } from "../../engine/labs/own/driver.ts";
-import { STALLED, type Untested } from "../../engine/labs/own/source.ts";
-import type { RunToShare } from "../../engine/scenario/run-file.ts";
-import { diagnosisOf } from "../../engine/verify/search/diagnosis.ts";
-import { jobsToRepeat } from "../../engine/verify/search/lab-stalls.ts";
-import type { LabTrialResult } from "../../engine/verify/search/lab-types.ts";
-import type { OwnOptions } from "../../engine/verify/search/own-lab.ts";
+import { present } from "../../../engine/base/assert.ts";
+import type { LabConfig } from "../../../engine/labs/config.ts";
+import { joinSource, splitSource } from "../../../engine/labs/own/driver.ts";
+import { STALLED, type Untested } from "../../../engine/labs/own/source.ts";
+import type { RunToShare } from "../../../engine/scenario/run-file.ts";
+import { diagnosisOf } from "../../../engine/verify/search/diagnosis.ts";
+import { jobsToRepeat } from "../../../engine/verify/search/lab-stalls.ts";
+import type { LabTrialResult } from "../../../engine/verify/search/lab-types.ts";
+import type { OwnOptions } from "../../../engine/verify/search/own-lab.ts";
 import {
   failureIn,
   headlineCell,
@@ -16,7 +16,7 @@ import {
   refusalOf,
   reportCardOf,
   type SearchResults,
-} from "../../engine/verify/search/report-card.ts";
+} from "../../../engine/verify/search/report-card.ts";
 import { Stalled, Thread } from "./thread.ts";
 import type { WorkerApi } from "./worker.ts";
 

@@ -3,7 +3,7 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { librariesIn } from "../../engine/systems/all/libraries.ts";
+import { librariesIn } from "../../../engine/systems/all/libraries.ts";
 import { withInstalledRedlock } from "./installed-redlock.ts";
 
 it.each([

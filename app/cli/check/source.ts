@@ -1,7 +1,7 @@
 /** Reads the files of `lockstep check` as one source, and maps that source's lines back to them. */
-import { confirmed, joinSource, placeOf, splitSource } from "../../engine/labs/own/driver.ts";
-import { readTextFile } from "../../engine/node/text-file.ts";
-import { UsageError } from "../../engine/node/usage.ts";
+import { confirmed, joinSource, placeOf, splitSource } from "../../../engine/labs/own/driver.ts";
+import { readTextFile } from "../../../engine/node/text-file.ts";
+import { UsageError } from "../../../engine/node/usage.ts";
 import { withInstalledRedlock } from "./installed-redlock.ts";
 
 export interface Paths {

@@ -12,12 +12,12 @@ import {
   type PlacedCell,
 } from "../../../engine/lab-stories.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
+import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { aftermathOf, faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";
 import { poolOf, signalOf, systemOf } from "./describe.ts";
 import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";
 import { SEARCH_MESSAGES, type SearchMessages } from "./messages.ts";
-import type { Pass } from "./search.ts";
+import type { Pass } from "../../pages/search/search.ts";
 
 function causeOf(run: LabTrialRun, failure: Pick<LabFailure, "at">): keyof SearchMessages["causes"] {
   const [first, second] = faultsBefore(run, failure);

@@ -14,7 +14,7 @@ import {
   type SearchResults,
   switchedOffIn,
 } from "../../../engine/lab-stories.ts";
-import { listingId, listingOf } from "../../views/panels/code/listings.ts";
+import { listingId, listingOf } from "../panels/code/listings.ts";
 
 export interface Row {
   /** From 1. Null for a step that the listing does not show, whose text is then the step's name. */

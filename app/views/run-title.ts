@@ -1,8 +1,8 @@
-import type { RunSpec } from "../../../engine/index.ts";
-import type { Localized } from "../../../engine/replay.ts";
-import type { Lang } from "../../i18n/lang.ts";
-import { languageOf, loadLang } from "../../i18n/language.ts";
-import { defineMessages } from "../../i18n/messages.ts";
+import type { RunSpec } from "../../engine/index.ts";
+import type { Localized } from "../../engine/replay.ts";
+import type { Lang } from "../i18n/lang.ts";
+import { languageOf, loadLang } from "../i18n/language.ts";
+import { defineMessages } from "../i18n/messages.ts";
 
 const MESSAGES = defineMessages({
   en: { etcd: "An etcd cluster", raft: "A Raft cluster" },
