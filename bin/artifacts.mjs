@@ -9,9 +9,7 @@ import { folderSite } from "./server.mjs";
  * @typedef {object} Artifacts
  * @property {() => Promise<import("./server.mjs").Site>} site
  * @property {() => Promise<string>} gatewayPage the folder of gateway.html
- * @property {() => Promise<string>} gatewayHost the folder of node.mjs
- * @property {() => Promise<string>} exporter the folder of export.mjs
- * @property {() => Promise<string>} checker the folder of check.mjs
+ * @property {() => Promise<string>} commands the folder of node.mjs, check.mjs and export.mjs
  */
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
@@ -25,9 +23,7 @@ export async function findArtifacts() {
   return {
     site: async () => folderSite(packaged("dist")),
     gatewayPage: async () => packaged("dist-gateway/page"),
-    gatewayHost: async () => packaged("dist-gateway"),
-    exporter: async () => packaged("dist-export"),
-    checker: async () => packaged("dist-check"),
+    commands: async () => packaged("dist-gateway"),
   };
 }
 

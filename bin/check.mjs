@@ -9,7 +9,7 @@ import { findArtifacts } from "./artifacts.mjs";
  * @returns {Promise<number>} the exit code
  */
 export async function runCheck(args) {
-  const folder = await (await findArtifacts()).checker();
+  const folder = await (await findArtifacts()).commands();
   /** @type {typeof import("../app/cli/check/command.ts")} */
   const { checkCommand } = await import(pathToFileURL(join(folder, "check.mjs")).href);
   return await checkCommand(args, folder);

@@ -8,6 +8,6 @@ import { findArtifacts } from "./artifacts.mjs";
  * @returns {Promise<typeof import("../engine/node/index.ts")>}
  */
 export async function loadEngine() {
-  const folder = await (await findArtifacts()).gatewayHost();
+  const folder = await (await findArtifacts()).commands();
   return await import(pathToFileURL(join(folder, "node.mjs")).href);
 }

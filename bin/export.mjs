@@ -11,7 +11,7 @@ import { findArtifacts } from "./artifacts.mjs";
  */
 export async function runExport(args, host) {
   const artifacts = await findArtifacts();
-  const assets = await artifacts.exporter();
+  const assets = await artifacts.commands();
   /** @type {typeof import("../app/cli/export/command.ts")} */
   const { exportCommand } = await import(pathToFileURL(join(assets, "export.mjs")).href);
   /** @type {ReturnType<typeof artifacts.site> | undefined} An image needs no site. */
@@ -21,5 +21,5 @@ export async function runExport(args, host) {
     if (file === undefined) throw new Error(`This copy of Lockstep has no dist/${path}. Install it again.`);
     return file;
   };
-  return await exportCommand(args, { ...host, assets, readSite, runtime: artifacts.checker });
+  return await exportCommand(args, { ...host, assets, readSite });
 }

@@ -8,12 +8,13 @@ import type { Page } from "@playwright/test";
 import spawn from "cross-spawn";
 import { TestGrpcClient } from "../engine/harness/gateway/client.ts";
 import { launch, WITH_PAGE } from "../engine/harness/gateway/launch.ts";
-import { ROOT } from "../scripts/lib/files.mjs";
+import { listFiles, ROOT } from "../scripts/lib/files.mjs";
 import { leader } from "./cluster.ts";
 import { expect, install, type Installed, npm, packageIn, scratchFolder, test } from "./installed.ts";
 import { HAS_V7, linkNamed } from "./links/corpus.ts";
 import { printedAddress } from "./program.ts";
 
+const PACKAGE_BYTES_MAX = 65_000_000;
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as { version: string };
 
 function lockstep(...args: string[]) {
@@ -30,11 +31,33 @@ test("installed from a git URL, it has no dependencies and serves the page", { t
   test.setTimeout(600_000);
   const folder = scratchFolder();
   install(folder, `git+${pathToFileURL(ROOT).href}`);
-  await expectWorkingPackage(page, packageIn(folder));
+  const installed = packageIn(folder);
+  await expectWorkingPackage(page, installed);
+  await cp(join(ROOT, "engine/harness/own-locks/programs/redlock.ts.txt"), join(installed.folder, "lock.ts"));
+  // Other files test these commands from the tarball.
+  const example = join(installed.root, "examples/javascript/guest-list/test.mjs");
+  for (const [args, status, output] of [
+    [["export", "figure-8", "a.png"], 0, /a\.png/],
+    [["export", "lose-a-write", "kit/"], 0, /challenge="lose-a-write"/],
+    [["check", "lock.ts", "--out", "run.json"], 1, /Violated/],
+    [["etcd", "--", process.execPath, "-p", "6 * 7"], 0, /42/],
+    [["explore", "--", process.execPath, example, "buggy"], 1, /FAILED in run/],
+  ] as const) {
+    const ended = installed.lockstep(...args);
+    expect([ended.status, ended.stdout + ended.stderr]).toEqual([status, expect.stringMatching(output)]);
+  }
+  const opened = spawn(process.execPath, [installed.program, "open", "run.json", "--no-open", "--port", "0"], { cwd: installed.folder });
+  try {
+    await page.goto(await printedAddress(opened));
+    await expect(page.getByRole("button", { name: /^n1\b/ }).first()).toBeVisible();
+  } finally {
+    opened.kill();
+  }
 });
 
 async function expectWorkingPackage(page: Page, { project, root, program }: Installed): Promise<void> {
   expect(readdirSync(join(root, "..")).filter((entry) => !entry.startsWith("."))).toStrictEqual(["lockstep"]);
+  expect(listFiles(root).reduce((bytes, name) => bytes + statSync(join(root, name)).size, 0)).toBeLessThan(PACKAGE_BYTES_MAX);
   expect(readdirSync(root)).not.toContain("node_modules");
   expect(npm(project, "exec", "--offline", "--", "lockstep", "--version")).toBe(version);
   await putThroughGateway(page, program);
@@ -42,13 +65,10 @@ async function expectWorkingPackage(page: Page, { project, root, program }: Inst
   execFileSync(process.execPath, ["-e", script], { cwd: project });
   await visit(page, program);
   expect(readdirSync(root)).toEqual(expect.arrayContaining(["LICENSE", "NOTICE"]));
-  expect(readFileSync(join(root, "dist-gateway/LICENSES.txt"), "utf8")).toMatch(/^hpack\.js \d[^]*^ws \d/m);
-  expect(readFileSync(join(root, "dist-export/LICENSES.txt"), "utf8")).toMatch(
-    /^@resvg\/resvg-wasm \d[^]*^dejavu-fonts-ttf \d[^]*Bitstream Vera/m,
-  );
-  expect(readFileSync(join(root, "dist-check/LICENSES.txt"), "utf8")).toMatch(
-    /quickjs-wasmfile[^]*^etcd3 \d[^]*^redlock v\d/m,
-  );
+  const notices = readFileSync(join(root, "dist-gateway/LICENSES.txt"), "utf8");
+  expect(notices).toMatch(/^hpack\.js \d[^]*^ws \d/m);
+  expect(notices).toMatch(/^@resvg\/resvg-wasm \d[^]*^dejavu-fonts-ttf \d[^]*Bitstream Vera/m);
+  expect(notices).toMatch(/quickjs-wasmfile[^]*^etcd3 \d[^]*^redlock v\d/m);
   await expectRemedyWithoutBuild(root);
 }
 

@@ -23,6 +23,12 @@ export function measureBudgets(site) {
   ];
 }
 
+/** @param {string} folder */
+export function commandsBudget(folder) {
+  const bundles = listFiles(folder).filter((name) => name.endsWith(".mjs"));
+  return budget("Node bundles", bundles.map((name) => statSync(join(folder, name)).size), 6_000_000);
+}
+
 /**
  * @param {string} name
  * @param {readonly number[]} sizes

@@ -6,6 +6,8 @@ import { publish } from "./cache.mjs";
 import { writeNotices } from "./notices.mjs";
 
 export const DIST = join(ROOT, "dist");
+/** It holds every command. The name is public, because the package exports its files. */
+export const COMMANDS = join(ROOT, "dist-gateway");
 
 /**
  * @param {import("./builder.mjs").Builder} builder
@@ -22,12 +24,8 @@ export async function writeSite(builder, { folder = DIST, targets = builder.site
  * @param {import("./builder.mjs").Builder} builder
  */
 export async function writeCommands(builder) {
-  const exporter = await builder.files("exporter");
-  await replace(join(ROOT, "dist-export"), (staging) => copy(exporter, staging));
-  const checker = await builder.files("checker");
-  await replace(join(ROOT, "dist-check"), (staging) => copy(checker, staging));
-  const [host, page] = await Promise.all([builder.build("gateway-host"), builder.build("gateway-page")]);
-  await replace(join(ROOT, "dist-gateway"), (staging) => {
+  const [host, page] = await Promise.all([builder.build("commands"), builder.build("gateway-page")]);
+  await replace(COMMANDS, (staging) => {
     copy(join(host, "files"), staging);
     copy(join(page, "files"), join(staging, "page"));
     writeNotices(staging, [host, page]);

@@ -12,9 +12,8 @@ export function onDemand() {
   return {
     site: async () => lazySite(await siteBuilder()),
     gatewayPage: async () => (await siteBuilder()).files("gateway-page"),
-    gatewayHost: () => new Builder().files("gateway-host"),
-    exporter: () => new Builder({}, () => undefined).files("exporter"),
-    checker: () => new Builder({}, () => undefined).files("checker"),
+    // A message about the build would mix with the command's own output.
+    commands: () => new Builder({}, () => undefined).files("commands"),
     async buildRest() {
       const builder = await siteBuilder();
       builder.lowPriority = true;

@@ -121,20 +121,10 @@ export function targetsFor({ releases = [], url, devIndex, stories }) {
       serves: /^\/LICENSES\.txt$/,
       build: async ({ files, folderOf }) => (await import("./notices.mjs")).writeNotices(files, BUNDLES.map(folderOf)),
     },
-    "gateway-host": {
-      title: "the gateway",
-      sources: ENGINE,
-      build: async (job) => (await import("./gateway-host.mjs")).buildGatewayHost(job),
-    },
-    exporter: {
-      title: "the export command",
+    commands: {
+      title: "the commands",
       sources: APP,
-      build: async (job) => (await import("./exporter.mjs")).buildExporter(job),
-    },
-    checker: {
-      title: "the check command",
-      sources: APP,
-      build: async (job) => (await import("./checker.mjs")).buildChecker(job),
+      build: async (job) => (await import("./commands.mjs")).buildCommands(job),
     },
     "gateway-page": {
       title: "the gateway's page",

@@ -1,8 +1,8 @@
 /** The stages that need a built site. */
 import { join } from "node:path";
-import { measureBudgets } from "../build/budgets.mjs";
+import { commandsBudget, measureBudgets } from "../build/budgets.mjs";
 import { Builder } from "../build/builder.mjs";
-import { DIST, writeCommands, writeSite } from "../build/dist.mjs";
+import { COMMANDS, DIST, writeCommands, writeSite } from "../build/dist.mjs";
 import { availableReleases } from "../build/released-engines.mjs";
 import { optionalProgram } from "../lib/apt.mjs";
 import { ensureTestChromium } from "../lib/browsers.mjs";
@@ -31,7 +31,7 @@ const QUICK_TARGETS = ["app", "replays", "catalogue", "sdk", "player"];
 /** The quick tier builds only what its journeys open, so its site stays out of `dist/`. */
 const buildQuickSite = () =>
   (quick ??= quietBuilder({ stories: QUICK_STORIES }).then((builder) =>
-    Promise.all([writeSite(builder, { folder: QUICK_SITE, targets: QUICK_TARGETS }), builder.build("gateway-host")]),
+    Promise.all([writeSite(builder, { folder: QUICK_SITE, targets: QUICK_TARGETS }), builder.build("commands")]),
   ));
 
 /** @type {Runner} */
@@ -63,7 +63,7 @@ export const endToEnd = (tier) => async (context) => {
 /** @type {Runner} */
 export const sizeBudgets = async () => {
   await buildEverything();
-  const budgets = measureBudgets(DIST);
+  const budgets = [...measureBudgets(DIST), commandsBudget(COMMANDS)];
   const failed = budgets.filter(({ exceeded }) => exceeded).length;
   return { ...result({ passed: budgets.length - failed, failed }), output: budgets.map(({ line }) => line).join("\n") };
 };

@@ -1,4 +1,4 @@
-/** Bundles one entry point into one file. */
+/** Bundles entry points that are not pages. */
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -10,11 +10,13 @@ import { remove, ROOT, write } from "../lib/files.mjs";
 export const BROWSERS = ["chrome111", "edge111", "firefox121", "safari16.4", "ios16.4"];
 
 /**
- * @param {string} entry relative to the repository
+ * Several entries share their common code as chunks. Code for Node is not minified, so stack traces keep their names.
+ *
+ * @param {Readonly<Record<string, string>>} entries paths relative to the repository, by the names of their files
  * @param {"browser" | "node"} platform a classic script, or a module for Node
  * @param {{ shipped?: boolean }} [use] whether its packages need notices
  */
-export async function bundle(entry, platform, { shipped = true } = {}) {
+export async function bundleChunks(entries, platform, { shipped = true } = {}) {
   const built = await build({
     configFile: false,
     root: ROOT,
@@ -30,17 +32,20 @@ export async function bundle(entry, platform, { shipped = true } = {}) {
       modulePreload: false,
       reportCompressedSize: false,
       rolldownOptions: {
-        input: join(ROOT, entry),
+        input: Object.fromEntries(Object.entries(entries).map(([name, path]) => [name, join(ROOT, path)])),
         // QuickJS's loader names its file by `import.meta`, but is given the bytes.
         checks: { pluginTimings: false, emptyImportMeta: false },
         treeshake: { moduleSideEffects: false },
-        output: { format: platform === "node" ? "es" : "iife", codeSplitting: false },
+        output: { format: platform === "node" ? "es" : "iife", codeSplitting: Object.keys(entries).length > 1, entryFileNames: "[name].mjs", chunkFileNames: "chunks/[name].mjs", comments: { jsdoc: false } },
       },
     },
   });
-  if (!("output" in built)) throw new Error(`${entry} produced no output.`);
-  return built.output[0];
+  if (!("output" in built)) throw new Error(`${Object.values(entries).join(", ")} produced no output.`);
+  return built.output;
 }
+
+/** @type {(entry: string, platform: "browser" | "node", use?: { shipped?: boolean }) => Promise<import("vite").Rolldown.OutputChunk>} */
+export const bundle = async (entry, platform, use) => (await bundleChunks({ entry }, platform, use))[0];
 
 /** @param {string} entry */
 export async function bundleScript(entry) {

@@ -12,11 +12,9 @@ import { bundleOf, readSource } from "./source.ts";
 export interface ExportHost {
   /** The command as the user types it. Default: this installation's `lockstep export` */
   readonly command?: string;
-  /** The folder with the rasterizer and its fonts. */
+  /** The folder with the rasterizer, its fonts and the runtime for users' programs. */
   readonly assets: string;
   readonly readSite: ReadSite;
-  /** Returns the folder of the runtime for users' programs. */
-  readonly runtime: () => Promise<string>;
   /** Only a clone can encode WebM, which needs a browser. */
   readonly encodeVideo?: VideoEncoder | undefined;
 }
@@ -37,10 +35,10 @@ export async function exportCommand(args: string[], host: ExportHost): Promise<n
 }
 
 /** Loads the runtime only for a source that turns out to need it. */
-function withRuntime(task: () => Promise<string>, { runtime }: ExportHost): Promise<string> {
+function withRuntime(task: () => Promise<string>, { assets }: ExportHost): Promise<string> {
   return task().catch(async (error: unknown) => {
     if (missingLibrariesIn(error) === null) throw error;
-    await installRuntime(await runtime());
+    await installRuntime(assets);
     return await task();
   });
 }

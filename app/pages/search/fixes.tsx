@@ -16,7 +16,8 @@ import { secondsText } from "../../views/report/describe.ts";
 import { FAIR_LOCK, type Fix, fixesFor, type Outlook, outlookOf, withOther } from "./fix-model.ts";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
-import { type LabSpec, type Pass, specFor, useSearch } from "./search.ts";
+import type { Pass } from "../../views/report/pass.ts";
+import { type LabSpec, specFor, useSearch } from "./search.ts";
 
 /** Further fixes are offered only while none of those before has helped. */
 const OFFERED = 2;

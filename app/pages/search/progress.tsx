@@ -2,7 +2,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
-import type { Pass } from "./search.ts";
+import type { Pass } from "../../views/report/pass.ts";
 import { NoWorker } from "./worker.ts";
 
 interface Props {

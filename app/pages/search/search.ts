@@ -15,6 +15,7 @@ import {
   type SearchResults,
   withLab,
 } from "../../../engine/lab-stories.ts";
+import type { Pass } from "../../views/report/pass.ts";
 import { searchInPool } from "./worker.ts";
 
 export type LabSpec = RunSpec & { readonly config: { readonly lab: LabConfig } };
@@ -22,15 +23,6 @@ export type LabSpec = RunSpec & { readonly config: { readonly lab: LabConfig } }
 /** The search of another lab with the same seed. */
 export const specFor = ({ seed }: Pick<RunSpec, "seed">, lab: LabConfig): LabSpec =>
   withLab({ seed, config: labRunConfig(lab) }, searchedLab(lab));
-
-/** One pass over the jobs, with single faults or with pairs. */
-export interface Pass {
-  /** `empty`: no client runs a program that could get a fault. */
-  readonly status: "running" | "done" | "cancelled" | "failed" | "empty";
-  readonly error?: unknown;
-  readonly plan: LabPlan | null;
-  readonly jobs: SearchResults["jobs"];
-}
 
 /** `pairs` exists once the user has widened the search. */
 export interface Findings {

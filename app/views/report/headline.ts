@@ -17,7 +17,7 @@ import { aftermathOf, faultsBefore, labOf, neighbourIn, overrunOf } from "./caus
 import { poolOf, signalOf, systemOf } from "./describe.ts";
 import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";
 import { SEARCH_MESSAGES, type SearchMessages } from "./messages.ts";
-import type { Pass } from "../../pages/search/search.ts";
+import type { Pass } from "./pass.ts";
 
 function causeOf(run: LabTrialRun, failure: Pick<LabFailure, "at">): keyof SearchMessages["causes"] {
   const [first, second] = faultsBefore(run, failure);

@@ -22,7 +22,7 @@ interface Times {
 }
 
 async function timesOf(program: string | LabConfig): Promise<Times> {
-  const assets = await (await findArtifacts()).checker();
+  const assets = await (await findArtifacts()).commands();
   const elapsed = stopwatch();
   let counterexample: number | undefined;
   let mistake: number | undefined;

@@ -3,7 +3,8 @@ import { type FixChallenge, type Judgement, judgeRepair, type Repair } from "../
 import type { Untested } from "../../../../engine/lab-stories.ts";
 import { labOfRepair } from "../../../shared/challenge/fix-file.ts";
 import { type Prepared, prepareProgram } from "../../search/program.ts";
-import { type Pass, refusalIn, specFor } from "../../search/search.ts";
+import type { Pass } from "../../../views/report/pass.ts";
+import { refusalIn, specFor } from "../../search/search.ts";
 import { refuseDriver } from "./refuse-driver.ts";
 
 export async function prepareRepair({ subject }: FixChallenge, repair: Repair): Promise<Prepared> {

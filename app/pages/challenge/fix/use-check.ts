@@ -5,7 +5,8 @@ import { createStore } from "zustand/vanilla";
 import { faultsToSearch, type FixChallenge, type Judgement, type Repair } from "../../../../engine/challenge.ts";
 import type { Untested } from "../../../../engine/lab-stories.ts";
 import { useAsync } from "../../../shared/ui/use-async.ts";
-import { type Findings, type LabSpec, type Pass, Search, STARTING } from "../../search/search.ts";
+import type { Pass } from "../../../views/report/pass.ts";
+import { type Findings, type LabSpec, Search, STARTING } from "../../search/search.ts";
 import { judgePass, prepareRepair, problemIn } from "./check.ts";
 
 export interface Check {
