@@ -29,40 +29,79 @@ export type Fix = readonly [kind: keyof SearchMessages["fixes"], lab: LabConfig]
 export const withOther = (lab: LabConfig, program: string): LabConfig =>
   withProgram({ ...lab, clients: [] }, present(declarationOf(program), program));
 
-/** The smallest change comes first. */
+interface Situation {
+  readonly lab: LabConfig;
+  readonly run: LabTrialRun;
+  readonly failure: NonNullable<ReturnType<typeof failureIn>>;
+  readonly property: FailureKind;
+  readonly hasTokens: boolean;
+}
+
+/** Each rule offers its change only where that change could help. The smallest change comes first. */
+const RULES = [fitWorkIntoTtl, fenceTheResource, waitForReplica, commitSynchronously, stopAtOwnDeadline, improveProgram, switchToFairLock];
+
 export function fixesFor(lab: LabConfig, run: LabTrialRun, property: FailureKind, hasTokens: boolean): Fix[] {
   const failure = failureIn(run, property);
-  const [fields, improved] = [fieldsOf(lab), declarationOf(`${lab.system}-${lab.variant}`)?.improvedBy];
-  if (failure === undefined)
-    return property === "no-progress" && hasThrown(run) && improved ? [["mended", withOther(lab, improved)]] : [];
-  const [{ kind, target } = { kind: null, target: null }] = run.trial.faults;
-  const isOwnFlaw = target !== "leader" && !(property === "overlap" && EXPIRIES.includes(failure.cause));
-  const needsFencing = property === "stale-write" || failure.isUnavoidable === true;
+  if (failure !== undefined) return RULES.flatMap((rule) => rule({ lab, run, failure, property, hasTokens }));
+  const improved = improvedProgram(lab);
+  return property === "no-progress" && hasThrown(run) && improved ? [["mended", withOther(lab, improved)]] : [];
+}
+
+const improvedProgram = (lab: LabConfig): string | undefined => declarationOf(`${lab.system}-${lab.variant}`)?.improvedBy;
+
+function causeOf({ run, failure, property }: Situation): "server" | "expiry" | "program" {
+  if (run.trial.faults[0]?.target === "leader") return "server";
+  return property === "overlap" && EXPIRIES.includes(failure.cause) ? "expiry" : "program";
+}
+
+/** The work outlasted a lock that is not renewed, so either the work must shrink or the TTL must grow. */
+function fitWorkIntoTtl({ lab, run, failure }: Situation): Fix[] {
   const { work = 0, ttl = 0, renews = true } = overrunOf(run, failure) ?? {};
+  if (renews) return [];
+  const shorter: Fix = ["shorter", withParams(lab, { work: Math.floor(ttl / 2) })];
+  const canGrow = fieldsOf(lab).includes("ttl") && 2 * work <= TTL_MAX;
+  return canGrow ? [shorter, ["longer", withParams(lab, { ttl: 2 * work })]] : [shorter];
+}
+
+/** No lock can stop a holder that does not know of its loss. Only the resource can refuse it. */
+function fenceTheResource({ lab, failure, property, hasTokens }: Situation): Fix[] {
+  const needsFencing = property === "stale-write" || failure.isUnavoidable === true;
+  return needsFencing && hasTokens && fencingOf(lab) !== "reads" ? [["fence", withFencing(lab, "reads")]] : [];
+}
+
+/** A failover loses a key that no replica has received. */
+function waitForReplica({ lab, run }: Situation): Fix[] {
+  const canWait = fieldsOf(lab).includes("replicas") && lab.params.replicas === 0;
+  if (!canWait || run.trial.faults[0]?.kind !== "leader-crash") return [];
+  return [["wait", withParams(withServers(lab, 3), { replicas: 1 })]];
+}
+
+function commitSynchronously({ lab, run }: Situation): Fix[] {
   const isLagging = run.trial.setup === "lagging-replica" || run.trial.setup === "absent-replica";
-  const synchronous = { ...lab, setup: { ...lab.setup, options: { ...lab.setup?.options, synchronous: true } } };
-  const fixes: (Fix | false)[] = [
-    !renews && ["shorter", withParams(lab, { work: Math.floor(ttl / 2) })],
-    !renews && fields.includes("ttl") && 2 * work <= TTL_MAX && ["longer", withParams(lab, { ttl: 2 * work })],
-    needsFencing && hasTokens && fencingOf(lab) !== "reads" && ["fence", withFencing(lab, "reads")],
-    kind === "leader-crash" &&
-      fields.includes("replicas") &&
-      lab.params.replicas === 0 && ["wait", withParams(withServers(lab, 3), { replicas: 1 })],
-    isLagging &&
-      "synchronous" in serverOptionsOf(lab) &&
-      lab.setup?.options?.["synchronous"] !== true && ["synchronous", synchronous],
-    !isOwnFlaw &&
-      !failure.isUnavoidable &&
-      target !== "leader" &&
-      fields.includes("ownDeadline") &&
-      !lab.params.ownDeadline && ["deadline", withParams(lab, { ownDeadline: true })],
-    improved !== undefined &&
-      (isOwnFlaw || !hasTokens) && [hasTokens || !isLock(lab) ? "mended" : "tokens", withOther(lab, improved)],
-    !failure.isUnavoidable &&
-      isLock(lab) &&
-      lab.system !== declarationOf(FAIR_LOCK)?.lock.id && ["other", withOther(lab, FAIR_LOCK)],
-  ];
-  return fixes.filter((fix) => fix !== false);
+  const options = lab.setup?.options;
+  if (!isLagging || !("synchronous" in serverOptionsOf(lab)) || options?.["synchronous"] === true) return [];
+  return [["synchronous", { ...lab, setup: { ...lab.setup, options: { ...options, synchronous: true } } }]];
+}
+
+/** A holder that is cut off hears nothing of the expiry, but its own clock can tell it. */
+function stopAtOwnDeadline(situation: Situation): Fix[] {
+  const { lab, failure } = situation;
+  const canStop = fieldsOf(lab).includes("ownDeadline") && !lab.params.ownDeadline;
+  if (!canStop || failure.isUnavoidable || causeOf(situation) !== "expiry") return [];
+  return [["deadline", withParams(lab, { ownDeadline: true })]];
+}
+
+/** The improved program helps if this one is at fault, or if this one has no fencing tokens. */
+function improveProgram(situation: Situation): Fix[] {
+  const { lab, hasTokens } = situation;
+  const improved = improvedProgram(lab);
+  if (improved === undefined || (hasTokens && causeOf(situation) !== "program")) return [];
+  return [[hasTokens || !isLock(lab) ? "mended" : "tokens", withOther(lab, improved)]];
+}
+
+function switchToFairLock({ lab, failure }: Situation): Fix[] {
+  const isOtherLock = isLock(lab) && lab.system !== declarationOf(FAIR_LOCK)?.lock.id;
+  return isOtherLock && !failure.isUnavoidable ? [["other", withOther(lab, FAIR_LOCK)]] : [];
 }
 
 export interface Outlook {

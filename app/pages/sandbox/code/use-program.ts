@@ -45,17 +45,25 @@ function resume(source: string): Shown {
   return shownAs(shown !== undefined && [shown.ran, shown.text].includes(source) ? shown : recognize(source));
 }
 
+/**
+ * The run that the editor last knew of. While it is `starting`, the sandbox may still show earlier runs. Once it is
+ * `shown`, a run with another source must have come from outside the editor, such as from a link.
+ */
+interface KnownRun {
+  readonly is: "starting" | "shown";
+  readonly source: string;
+}
+
 /** @param source that of the run on screen */
 export function useProgram(source: string): Program {
   const player = usePlayer();
   const [{ text, draft }, setShown] = useState(() => resume(source));
   const [outcome, setOutcome] = useState<Outcome>();
-  /** The source of the run that is on screen or on its way, and how many runs are on their way. */
-  const run = useRef({ source, starting: 0 });
+  const run = useRef<KnownRun>({ is: "shown", source });
 
   useEffect(() => {
-    if (run.current.starting > 0 || source === run.current.source) return;
-    run.current.source = source;
+    if (run.current.is === "starting" || source === run.current.source) return;
+    run.current = { is: "shown", source };
     setShown(shownAs(recognize(source)));
   }, [source]);
 
@@ -86,9 +94,11 @@ export function useProgram(source: string): Program {
       if (!isCurrent) return;
       if (prepared.text !== text) return adopt(text, prepared.text);
       if ("spec" in prepared && text !== run.current.source) {
-        run.current.source = text;
-        run.current.starting += 1;
-        await play(player, prepared.spec).finally(() => (run.current.starting -= 1));
+        const starting: KnownRun = { is: "starting", source: text };
+        run.current = starting;
+        await play(player, prepared.spec).finally(() => {
+          if (run.current === starting) run.current = { is: "shown", source: text };
+        });
       }
       // The search would compete with the run's start for the cores.
       if (isCurrent) setOutcome(prepared);
