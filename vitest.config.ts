@@ -29,7 +29,7 @@ const SLOW = [
   "engine/labs/{limit,reasons,stories,locks/redisson/programs}.test.ts",
   "engine/node/{client-faults,command,explore/plan,limits,lineages,ports,process-tree}.test.ts",
   "engine/raft/simulator.test.ts",
-  "engine/scenario/{client-stepping,cluster,labs,rerun,run,stories}.test.ts",
+  "engine/scenario/{client-stepping,cluster,labs,rerun,rule-cases,run}.test.ts",
   "engine/story/{long-runs,outcome/outcome,own-replay,resume,scripts/locks/locks}.test.ts",
   "engine/systems/etcd/{cluster,emergencies,fold/members}.test.ts",
   "engine/systems/postgres/{core/like,system}.test.ts",

@@ -46,7 +46,9 @@ test("installed from a git URL, it has no dependencies and serves the page", { t
     const ended = installed.lockstep(...args);
     expect([ended.status, ended.stdout + ended.stderr]).toEqual([status, expect.stringMatching(output)]);
   }
-  const opened = spawn(process.execPath, [installed.program, "open", "run.json", "--no-open", "--port", "0"], { cwd: installed.folder });
+  const opened = spawn(process.execPath, [installed.program, "open", "run.json", "--no-open", "--port", "0"], {
+    cwd: installed.folder,
+  });
   try {
     await page.goto(await printedAddress(opened));
     await expect(page.getByRole("button", { name: /^n1\b/ }).first()).toBeVisible();
@@ -57,7 +59,9 @@ test("installed from a git URL, it has no dependencies and serves the page", { t
 
 async function expectWorkingPackage(page: Page, { project, root, program }: Installed): Promise<void> {
   expect(readdirSync(join(root, "..")).filter((entry) => !entry.startsWith("."))).toStrictEqual(["lockstep"]);
-  expect(listFiles(root).reduce((bytes, name) => bytes + statSync(join(root, name)).size, 0)).toBeLessThan(PACKAGE_BYTES_MAX);
+  expect(listFiles(root).reduce((bytes, name) => bytes + statSync(join(root, name)).size, 0)).toBeLessThan(
+    PACKAGE_BYTES_MAX,
+  );
   expect(readdirSync(root)).not.toContain("node_modules");
   expect(npm(project, "exec", "--offline", "--", "lockstep", "--version")).toBe(version);
   await putThroughGateway(page, program);

@@ -1,7 +1,7 @@
 /** Plays runs in which a view could easily say something false, and reads what the views say. */
 import { describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, MS, present, type RunSpec, SECOND } from "../../engine/index.ts";
-import { LAB_STORIES, labRunConfig } from "../../engine/lab-stories.ts";
+import { LAB_CASES, labRunConfig } from "../../engine/lock-labs.ts";
 import { Run } from "../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { ALL_STORIES } from "../../engine/story/catalog.ts";
@@ -129,7 +129,7 @@ it("the etcd sandbox's event line reports keys and leases, not commits", async (
 describe("in the Locks sandbox", () => {
   const labOf = (id: string) =>
     present(
-      LAB_STORIES.find((story) => story.id === id),
+      LAB_CASES.find((story) => story.id === id),
       id,
     ).lab;
   const titleOf = (view: Mirror) =>
@@ -160,7 +160,7 @@ describe("in the Locks sandbox", () => {
   });
 
   it("the fix for a lock is a case of the same lock, and Redlock has none", () => {
-    const withFixes = LAB_STORIES.flatMap(({ lab }) => (fixFor(lab) === undefined ? [] : [lab]));
+    const withFixes = LAB_CASES.flatMap(({ lab }) => (fixFor(lab) === undefined ? [] : [lab]));
     expect(withFixes.filter((lab) => labOf(fixFor(lab) ?? "").system !== lab.system)).toEqual([]);
     expect(withFixes.map(({ system }) => system)).toContain("etcd-fair");
     expect(withFixes.map(({ system }) => system)).not.toContain("redlock");

@@ -2,15 +2,17 @@
  * Every deprecated name type-checks at its documented path, and means the same as its standard name.
  * scripts/check/tutorials.test.mjs checks that the registries apply the aliases.
  */
-import { expect, it } from "vitest";
-import { LAB_STORY_ALIASES, LOCK_ALIASES, standardize, STORY_ALIASES } from "../../engine/base/aliases.ts";
-import { LAB_STORIES } from "../../engine/labs/all-stories.ts";
+import { expect, expectTypeOf, it } from "vitest";
+import { LAB_CASE_ALIASES, LOCK_ALIASES, standardize, STORY_ALIASES } from "../../engine/base/aliases.ts";
+import { LAB_CASES } from "../../engine/labs/all-cases.ts";
 import type { Lock, LockDefinition } from "../../engine/labs/lock.ts";
 import { oracle } from "../../engine/labs/locks/redis-token/oracle.ts";
 import { truth } from "../../engine/labs/locks/redis-token/truth.ts";
 import { anyProgram, type CommonLocals, NEW_LOCALS, type Program } from "../../engine/labs/program.ts";
 import { A, at, B, doing, fairLab, who } from "../../engine/labs/stories/parts.ts";
-import type { LabStory, StoryStep } from "../../engine/labs/story.ts";
+import type * as StandardLab from "../../engine/labs/story-data.ts";
+import type { RuleCase, RuleStory } from "../../engine/scenario/stories/story.ts";
+import type { LabCase, LabStory, StoryStep } from "../../engine/labs/story.ts";
 import { variantOf } from "../../engine/labs/variant.ts";
 import { rerunCommands } from "../../engine/scenario/rerun.ts";
 import { retell } from "../../engine/scenario/retell.ts";
@@ -50,7 +52,7 @@ it("standardizes a lock story's steps and expectations", () => {
       { says: "writes-taken", client: A, count: 1 },
     ],
   };
-  expect(standardize(old, LAB_STORY_ALIASES)).toStrictEqual({
+  expect(standardize(old, LAB_CASE_ALIASES)).toStrictEqual({
     ...base,
     steps: STEPS,
     expect: [
@@ -69,7 +71,7 @@ it("standardizes a lock story's steps and expectations", () => {
 });
 
 it("leaves standard names unchanged", () => {
-  expect(standardize(LAB_STORIES, LAB_STORY_ALIASES)).toStrictEqual(LAB_STORIES);
+  expect(standardize(LAB_CASES, LAB_CASE_ALIASES)).toStrictEqual(LAB_CASES);
 });
 
 it("standardizes a scripted story, but not the names of its branches", () => {
@@ -161,7 +163,8 @@ it("lets a program's variant override its variables under either name", () => {
   }
 });
 
-it("re-exports functions at their deprecated paths", () => {
+it("exports functions and types under their deprecated names", () => {
+  expectTypeOf<[LabStory, StandardLab.LabStory, RuleStory]>().toEqualTypeOf<[LabCase, StandardLab.LabCase, RuleCase]>();
   expect(truth).toBe(oracle);
   expect(retell).toBe(rerunCommands);
 });

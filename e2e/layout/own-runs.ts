@@ -5,7 +5,7 @@ import { present } from "../../engine/base/assert.ts";
 import { inMicros, SECOND } from "../../engine/base/units.ts";
 import type { RunSpec } from "../../engine/scenario/config.ts";
 import {
-  at,
+  atMs,
   C1,
   C2,
   cluster,
@@ -50,7 +50,7 @@ export function lockRun(name: string, clients: number, highlights: readonly stri
   const old = present(config.lab, "a lock");
   const all = range(clients).map((i) => present(old.clients[i % old.clients.length], "a client"));
   const lab = { ...old, clients: all, servers: servers ?? old.servers };
-  const pause = at(1_500, { type: "pause", process: C1 });
+  const pause = atMs(1_500, { type: "pause", process: C1 });
   return run(
     { seed, config: { ...config, members: servers ?? config.members, lab } },
     [pause],
@@ -74,7 +74,7 @@ export function busyRun(count: number, seconds: number) {
 
 /** The etcd sandbox's console is its last client. */
 const typed = (ms: number, text: string): StoryCommand =>
-  at(ms, { type: "console", client: C2, input: { do: "line", text } });
+  atMs(ms, { type: "console", client: C2, input: { do: "line", text } });
 
 const LEASE_PREFIX = "349800010000000";
 const HOSTILE = `'</text><script>alert(1)</script>${"/very-long".repeat(12)}'`;
@@ -86,7 +86,7 @@ export const OWN_RUNS = {
       cluster(3, { members: 9 }),
       [
         write(600, "order-17", null),
-        at(900, { type: "pause", process: n(9) }),
+        atMs(900, { type: "pause", process: n(9) }),
         partition(1_000, [n(1), n(4)], [n(2), n(3), n(5), n(6), n(8)], [n(7), n(9)]),
         write(1_800, "<b>&amp;</b>", n(2)),
         heal(2_500),
@@ -99,15 +99,20 @@ export const OWN_RUNS = {
       cluster(2, { snapshotEntries: 4 }),
       [
         ...range(9).map((i) => write(600 + 60 * i, `v${i}`, null)),
-        at(1_500, {
+        atMs(1_500, {
           type: "membership",
           member: n(1),
           transition: "auto",
           steps: [{ operation: "add-voter", id: n(4) }],
         }),
-        at(1_600, { type: "spawn", process: n(4) }),
-        at(2_500, { type: "membership", member: n(1), transition: "auto", steps: [{ operation: "remove", id: n(2) }] }),
-        at(3_200, { type: "retire", process: n(2) }),
+        atMs(1_600, { type: "spawn", process: n(4) }),
+        atMs(2_500, {
+          type: "membership",
+          member: n(1),
+          transition: "auto",
+          steps: [{ operation: "remove", id: n(2) }],
+        }),
+        atMs(3_200, { type: "retire", process: n(2) }),
       ],
       4,
       pointingAt(["n1", "n4", "logs"], 1.4, 1.1),
@@ -136,8 +141,8 @@ export const OWN_RUNS = {
     run(
       releasedRun("e8-lock-etcd-mutex").spec,
       [
-        at(0, { type: "hold-back", client: C1, on: true }),
-        ...range(3).map((i) => at(500 + 500 * i, { type: "step-client", client: C1 })),
+        atMs(0, { type: "hold-back", client: C1, on: true }),
+        ...range(3).map((i) => atMs(500 + 500 * i, { type: "step-client", client: C1 })),
       ],
       4,
       pointingAt(["A", "B"], 0.4, 2),

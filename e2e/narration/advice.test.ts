@@ -5,12 +5,12 @@ import { SECOND } from "../../engine/base/units.ts";
 import type { LabConfig } from "../../engine/labs/config.ts";
 import { redissonLab } from "../../engine/labs/locks/redisson/labs.ts";
 import { A, at, N1, N2, N3, seconds, who } from "../../engine/labs/stories/parts.ts";
-import { crash, psql, sqlLab } from "../../engine/labs/stories/postgres.ts";
+import { crashAt, psql, sqlLab } from "../../engine/labs/stories/postgres.ts";
 import type { StoryStep } from "../../engine/labs/story-data.ts";
 import type { TraceEvent } from "../../engine/sim/events.ts";
 import { caseNamed } from "../../engine/story/cases.ts";
 import { plotOf } from "../../engine/story/story-data.ts";
-import { scenarioOf } from "../../engine/verify/lab-story.ts";
+import { scenarioOf } from "../../engine/verify/lab-case.ts";
 import { run } from "../../engine/verify/run.ts";
 import { replayOf } from "../../scripts/test/replays.ts";
 
@@ -33,7 +33,7 @@ describe("Redisson", () => {
       simulate(holder(2), steps, 18)
         .eventsFrom(12)
         .flatMap((event) => (event.type === "redis-command" ? (event.args[0] ?? []) : []));
-    const afterOutage = lateCommands(crash(0, N2), at(2, { type: "restart", process: N2 }));
+    const afterOutage = lateCommands(crashAt(0, N2), at(2, { type: "restart", process: N2 }));
     expect(lateCommands()).toContain("WAIT");
     expect(afterOutage).toContainEqual(expect.stringMatching(/^EVAL/));
     expect(afterOutage).not.toContain("WAIT");
@@ -86,7 +86,7 @@ describe("synchronous replication", () => {
 
   it("reports success for a commit whose wait is cancelled, although no replica has it", () => {
     const answers = (...others: LabConfig["clients"]) => {
-      const { view } = simulate(lab(WRITER, ...others), [crash(0, N2), crash(0, N3)], 10);
+      const { view } = simulate(lab(WRITER, ...others), [crashAt(0, N2), crashAt(0, N3)], 10);
       return view?.clients[0]?.variables.map(({ value }) => value);
     };
     expect([answers(), answers(CANCELLER)]).toEqual([[], ["CREATE TABLE"]]);
@@ -95,7 +95,7 @@ describe("synchronous replication", () => {
   it("keeps a commit that the promoted replica confirmed, but not one whose wait was cancelled", () => {
     const readAfterFailover = (...lagging: (typeof N2)[]) => {
       const clients = [WRITER, psql([12, "SELECT count(*) FROM t"]), CANCELLER];
-      const steps = [at(0.5, { type: "partition", groups: [[N1], lagging] }), crash(4, N1)];
+      const steps = [at(0.5, { type: "partition", groups: [[N1], lagging] }), crashAt(4, N1)];
       return simulate(lab(...clients), steps, 16)
         .view?.clients.slice(0, 2)
         .map(({ variables }) => variables[0]?.value);

@@ -38,7 +38,7 @@ export const ACTION_ALIASES: Aliases = {
 
 export const STEP_ALIASES: Aliases = { fields: { deed: "action" }, nested: { action: ACTION_ALIASES } };
 
-export const LAB_STORY_ALIASES: Aliases = {
+export const LAB_CASE_ALIASES: Aliases = {
   nested: { steps: STEP_ALIASES, expect: { fields: { says: "type" }, values: { type: EXPECTATION_TYPES } } },
 };
 

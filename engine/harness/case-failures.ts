@@ -1,13 +1,13 @@
 /** Runs a story or case to find out how its program fails, and under which row of the report card that belongs. */
 import { goalOf, isLock } from "../labs/catalog.ts";
 import { chosenRelease } from "../labs/config.ts";
-import type { LabStory, StoryAction } from "../labs/story-data.ts";
+import type { LabCase, StoryAction } from "../labs/story-data.ts";
 import type { CaseOutcome, StoryEnding } from "../story/outcome/outcome.ts";
 import { outcomeOf } from "../story/outcome/run.ts";
 import type { ReplaySource } from "../story/solved.ts";
 import type { Story } from "../story/story-data.ts";
 import type { LabClientView } from "../trace/lab-view.ts";
-import { scenarioOf } from "../verify/lab-story.ts";
+import { scenarioOf } from "../verify/lab-case.ts";
 import { run } from "../verify/run.ts";
 import type { FailingCase } from "../verify/search/failing-cases.ts";
 import { contendersOf, isRenewing } from "../verify/search/lab-setups.ts";
@@ -33,13 +33,13 @@ function rowOf(action: StoryAction): Row[] {
 }
 
 /** Several faults count as the first, except that a partition before a server's crash only makes a server lag. */
-function rowOfCase({ steps }: LabStory): Row {
+function rowOfCase({ steps }: LabCase): Row {
   const rows = steps.flatMap(({ action }) => rowOf(action));
   return rows[0] === "partition" && rows.includes("leader-crash") ? "leader-crash" : (rows[0] ?? "none");
 }
 
 /** Runs for long enough to tell whether a client waits for ever, also behind a fault that never ends. */
-function failuresIn(story: LabStory): Failure[] {
+function failuresIn(story: LabCase): Failure[] {
   const { lab, steps } = story;
   const [scenario, contenders] = [scenarioOf(story), contendersOf(lab)];
   const within = timingOf(lab).turnBound * lab.clients.length;
@@ -72,7 +72,7 @@ function failuresIn(story: LabStory): Failure[] {
   return [...new Set<Failure>([...violated, ...(isStuck ? (["no-progress"] as const) : [])])];
 }
 
-function endsWithoutServers({ lab, steps }: LabStory): boolean {
+function endsWithoutServers({ lab, steps }: LabCase): boolean {
   const count = (type: string): number =>
     steps
       .flatMap(({ action }) => (action.do === "command" ? action.command : []))

@@ -1,19 +1,19 @@
 /** Tests the validation of lab configurations. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { LAB_STORIES } from "./all-stories.ts";
+import { LAB_CASES } from "./all-cases.ts";
 import { declarationOf, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import { checkLab, type LabConfig, paramsOf } from "./config.ts";
 import { PROGRAMS } from "./systems.ts";
 
-const LAB = (LAB_STORIES[0] as { readonly lab: LabConfig }).lab;
+const LAB = (LAB_CASES[0] as { readonly lab: LabConfig }).lab;
 
 describe("a lab's config", () => {
   it("lists exactly the ids of all programs", () => {
     const builtIn = [...SYSTEM_BY_PROGRAM.keys()].filter((id) => !declarationOf(id)?.lock.takesSource);
     expect(builtIn.toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
   });
-  it.each(LAB_STORIES.map(({ id, lab }) => [id, lab] as const))("from story %s is accepted", (_id, lab) => {
+  it.each(LAB_CASES.map(({ id, lab }) => [id, lab] as const))("from story %s is accepted", (_id, lab) => {
     expect(checkLab(lab)).toBeNull();
   });
   it("is rejected with the name of an unknown program", () => {

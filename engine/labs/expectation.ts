@@ -1,4 +1,4 @@
-/** The expected outcomes of a lock story. `engine/verify/lab-story.ts` parses these into properties. */
+/** The expected outcomes of a lock story. `engine/verify/lab-case.ts` parses these into properties. */
 import type { ProcessId } from "../sim/command.ts";
 
 export type Expectation =

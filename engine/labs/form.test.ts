@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
-import { runLabStory } from "../verify/lab-story.ts";
-import { LAB_STORIES } from "./all-stories.ts";
+import { runLabCase } from "../verify/lab-case.ts";
+import { LAB_CASES } from "./all-cases.ts";
 import { declarationOf, DECLARED, isLock } from "./catalog.ts";
 import { checkLab, type LabConfig, paramsOf, programOf, serversLabel } from "./config.ts";
 import { fieldsOf, overridesOf, without, withParams, withProgram, withServers } from "./form.ts";
@@ -28,7 +28,7 @@ describe("choosing a program", () => {
     "$id holds for the 2 s of work that are set",
     ({ id }) => {
       const lab = withParams(chosen(id), { work: 2 * SECOND });
-      const { believed } = runLabStory({ id, lab, seed: 1, steps: [], endsAt: 6, expect: [] }).view;
+      const { believed } = runLabCase({ id, lab, seed: 1, steps: [], endsAt: 6, expect: [] }).view;
       expect(believed).not.toEqual([]);
       for (const { from, to } of believed) expect(((to ?? 0) - from) / SECOND).toBeCloseTo(2, 1);
     },
@@ -66,7 +66,7 @@ describe("the lab of a story", () => {
     expect(paramsOf(withParams(BEFORE, { work: 2 * SECOND }), 0).work).toBe(2 * SECOND);
   });
   it("has identical clients once its overrides are removed", () => {
-    for (const story of LAB_STORIES) {
+    for (const story of LAB_CASES) {
       let { lab } = story;
       for (let [one] = overridesOf(lab); one !== undefined; [one] = overridesOf(lab)) lab = without(lab, one);
       const shown = [story.id, `${lab.system}-${lab.variant}`, paramsOf({ ...lab, clients: [] }, 0)];

@@ -1,7 +1,7 @@
 /** Tests nested locking: a client that holds a lock acquires it again through a second mutex. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { runLabStory } from "../verify/lab-story.ts";
+import { runLabCase } from "../verify/lab-case.ts";
 import type { LabSystem } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
 import { A, at, B, labOf, who } from "./stories/parts.ts";
@@ -10,7 +10,7 @@ import type { StoryStep } from "./story-data.ts";
 function runVariant(system: LabSystem, variant: string, own: Partial<LockParams>, steps: readonly StoryStep[] = []) {
   const params = { ttl: 20 * SECOND, work: 2 * SECOND, beatFirst: SECOND, beatEvery: SECOND };
   const lab = labOf(system, variant, [who(0, { twice: true, ...own }), who(1)], params);
-  return runLabStory({ id: "twice", lab, seed: 1, steps, endsAt: 12, expect: [] }).view;
+  return runLabCase({ id: "twice", lab, seed: 1, steps, endsAt: 12, expect: [] }).view;
 }
 
 describe("a second mutex of the same name", () => {

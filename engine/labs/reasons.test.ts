@@ -5,8 +5,8 @@ import { describe, expect, it } from "vitest";
 import type { TraceEvent } from "../sim/events.ts";
 import type { MvccChange } from "../systems/etcd/core/mvcc/history.ts";
 import type { LabView, Overlap } from "../trace/lab-view.ts";
-import { runLabStory } from "../verify/lab-story.ts";
-import { LAB_STORIES } from "./all-stories.ts";
+import { runLabCase } from "../verify/lab-case.ts";
+import { LAB_CASES } from "./all-cases.ts";
 import { backingSystemOf } from "./catalog.ts";
 
 type Traced = TraceEvent<TracedEvent>;
@@ -107,10 +107,10 @@ const IN_SQL: typeof HOLDS = {
 describe("the cause of an overlap", () => {
   it("matches what happened, in every story", () => {
     const seen = new Set<string>();
-    for (const story of LAB_STORIES) {
+    for (const story of LAB_CASES) {
       if (!story.expect.some(({ type }) => type === "overlap")) continue;
       const trace: Traced[] = [];
-      const { view } = runLabStory(story, (event) => trace.push({ ...event } as Traced));
+      const { view } = runLabCase(story, (event) => trace.push({ ...event } as Traced));
       const holds = backingSystemOf(story.lab.system) === "postgres" ? IN_SQL : HOLDS;
       for (const overlap of view.overlaps) {
         seen.add(overlap.why);

@@ -3,20 +3,20 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import { runLabStory } from "../verify/lab-story.ts";
-import { LAB_STORIES } from "./all-stories.ts";
+import { runLabCase } from "../verify/lab-case.ts";
+import { LAB_CASES } from "./all-cases.ts";
 import { DECLARED } from "./catalog.ts";
 import { longLease } from "./locks/etcd-fair/stories/leaders.ts";
 import { cancelled } from "./locks/etcd-service/stories/cancelled.ts";
 import { inLockstep } from "./locks/optimistic/stories/basics.ts";
-import type { LabStory } from "./story-data.ts";
+import type { LabCase } from "./story-data.ts";
 
-const storyOf = (id: string): LabStory => LAB_STORIES.find((story) => story.id === id) as LabStory;
+const storyOf = (id: string): LabCase => LAB_CASES.find((story) => story.id === id) as LabCase;
 const variableOf = (view: LabView, id: string, name: string): string | undefined =>
   view.clients.find((one) => one.id === id)?.variables.find((fact) => fact.name === name)?.value;
 
 /** The story with a different number of clients than its fifty. */
-function crowdOf(id: string, count: number): LabStory {
+function crowdOf(id: string, count: number): LabCase {
   const story = storyOf(id);
   const known = new Set(Array.from({ length: count }, (_, i) => `c${i + 1}`));
   const steps = story.steps.filter(
@@ -29,13 +29,13 @@ describe("lock stories", () => {
   it("that are named in savedBy belong to that lock, and lose no update", () => {
     for (const { id, fixedBy = {} } of new Set(DECLARED.map(({ lock }) => lock)))
       for (const story of Object.values(fixedBy))
-        expect(runLabStory(storyOf(story)).view).toMatchObject({ lab: id, resource: { lostUpdates: 0 } });
+        expect(runLabCase(storyOf(story)).view).toMatchObject({ lab: id, resource: { lostUpdates: 0 } });
   });
   it("have unique ids", () => {
-    expect(LAB_STORIES.filter((story) => storyOf(story.id) !== story).map(({ id }) => id)).toEqual([]);
+    expect(LAB_CASES.filter((story) => storyOf(story.id) !== story).map(({ id }) => id)).toEqual([]);
   });
-  it.each(LAB_STORIES.map((story) => [story.id, story] as const))("%s", (_id, story) => {
-    expect(runLabStory(story).problems).toEqual([]);
+  it.each(LAB_CASES.map((story) => [story.id, story] as const))("%s", (_id, story) => {
+    expect(runLabCase(story).problems).toEqual([]);
   });
 });
 
@@ -45,10 +45,10 @@ describe("an invalid story", () => {
     ({ when: { at }, action: { do: "command", command: { type: "pause", process: "c1" as ProcessId } } }) as const;
   it("reports which lab parameter is out of range", () => {
     const lab = { ...story.lab, clients: Array.from({ length: 51 }, () => ({ startAt: 0 })) };
-    expect(() => runLabStory({ ...story, lab })).toThrow("clients is 51, and may be from 1 to 50");
+    expect(() => runLabCase({ ...story, lab })).toThrow("clients is 51, and may be from 1 to 50");
   });
   it("reports a step that is out of order", () => {
-    expect(() => runLabStory({ ...story, steps: [pause(9), pause(3)] })).toThrow("3 s comes after a later step");
+    expect(() => runLabCase({ ...story, steps: [pause(9), pause(3)] })).toThrow("3 s comes after a later step");
   });
 });
 
@@ -58,7 +58,7 @@ describe("the queue", () => {
     (n) => {
       const ids = Array.from({ length: n }, (_, i) => `c${i + 1}` as ProcessId);
       const counts = ["fifty-mended", "fifty-herd-at-once", "fifty-herd"].map((id) => {
-        const { view } = runLabStory(crowdOf(id, n));
+        const { view } = runLabCase(crowdOf(id, n));
         expect(view.overlaps).toEqual([]);
         const holders = view.held.map(({ client }) => client);
         // Clients that arrive one by one are served in order. Simultaneous clients are numbered in any order.
@@ -72,14 +72,14 @@ describe("the queue", () => {
   );
   it("at ZooKeeper wakes no waiter while others arrive, if each watches its predecessor", () => {
     const story = storyOf("fifty-mended");
-    const storyResult = runLabStory({
+    const storyResult = runLabCase({
       ...story,
       expect: [{ type: "watch-events", what: "NodeDeleted", count: 0, until: 9.9 }],
     });
     expect(storyResult.problems).toEqual([]);
   });
   it("of the Lock service has keys that are named by the lock and the lease in hex", () => {
-    const { view } = runLabStory({ ...storyOf("service-queue"), endsAt: 7 });
+    const { view } = runLabCase({ ...storyOf("service-queue"), endsAt: 7 });
     // The fifth request has no response yet.
     for (const { id } of view.clients.slice(0, 4)) {
       const lease = variableOf(view, id, "lease");
@@ -96,7 +96,7 @@ describe("a new leader extends each lease to its TTL plus one second", () => {
     const believed = [false, true].map((checkpoints) => {
       const lab = { ...story.lab, setup: { checkpoints } };
       const leads: number[] = [];
-      const { view } = runLabStory({ ...story, lab, seed, expect: [] }, ({ at, event }) => {
+      const { view } = runLabCase({ ...story, lab, seed, expect: [] }, ({ at, event }) => {
         if ("role" in event && event.role === "leader") leads.push(at);
       });
       return ((view.believed.at(-1)?.from ?? 0) - (leads.at(-1) ?? 0)) / SECOND;
@@ -111,7 +111,7 @@ describe("a new leader extends each lease to its TTL plus one second", () => {
 
 describe("writers in lockstep, without a lock", () => {
   it.each([2, 5, 20])("%i of them need n(n + 1)/2 attempts, and lose no update", (n) => {
-    expect(runLabStory(inLockstep(n)).problems).toEqual([]);
+    expect(runLabCase(inLockstep(n)).problems).toEqual([]);
   });
 });
 
@@ -120,7 +120,7 @@ describe("a TTL that is not a whole number of seconds", () => {
     const story = storyOf("holder-ends-fair");
     const lab = { ...story.lab, params: { ...story.lab.params, ttl: 1.5 * SECOND, beatFirst: 0.5 * SECOND } };
     expect(
-      runLabStory({ ...story, lab: { ...lab, params: { ...lab.params, beatEvery: SECOND / 2 } } }).problems,
+      runLabCase({ ...story, lab: { ...lab, params: { ...lab.params, beatEvery: SECOND / 2 } } }).problems,
     ).toEqual([]);
   });
 });
@@ -128,7 +128,7 @@ describe("a TTL that is not a whole number of seconds", () => {
 describe("a Lock call that is cancelled just as it is granted", () => {
   const limits = Array.from({ length: 25 }, (_, i) => 1.9 * SECOND + i * 10_000);
   it.each(limits)("after %i µs leaves the lock with the caller or the next waiter, and no orphaned key", (limit) => {
-    const { view, problems } = runLabStory(cancelled(limit));
+    const { view, problems } = runLabCase(cancelled(limit));
     expect(problems).toEqual([]);
     const [b] = view.believed.filter(({ client }) => client === "c2");
     const [c] = view.believed.filter(({ client }) => client === "c3");
@@ -146,7 +146,7 @@ describe("a long lease whose leader changes", () => {
         { type: "never-believes", client: "c2" as ProcessId },
         { type: "final-holder", client: "c1" as ProcessId },
       ]);
-      expect(runLabStory({ ...story, endsAt: 1_000 }).problems).toEqual([]);
+      expect(runLabCase({ ...story, endsAt: 1_000 }).problems).toEqual([]);
     }
   });
 });

@@ -6,7 +6,7 @@ import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { clientIds, formatValue, type LabConfig, programOf, RESOURCE } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
-import type { LabStory, StoryStep, When } from "./story-data.ts";
+import type { LabCase, StoryStep, When } from "./story-data.ts";
 import { programNamed } from "./systems.ts";
 import { serverSpecs } from "./processes.ts";
 
@@ -21,7 +21,7 @@ interface Mistakes {
   readonly never?: string | undefined;
 }
 
-export function checkStory({ lab, steps, endsAt, expect }: LabStory): Mistakes {
+export function checkStory({ lab, steps, endsAt, expect }: LabCase): Mistakes {
   if (!(endsAt > 0 && endsAt <= STORY_SECONDS_MAX))
     return { wrong: [], never: `endsAt is ${endsAt} s, and may be up to ${STORY_SECONDS_MAX} s` };
   const known = new Set<ProcessId>([...clientIds(lab), ...serverSpecs(lab).map(({ id }) => id), RESOURCE]);

@@ -37,7 +37,7 @@ export interface StoryStep {
   readonly action: StoryAction;
 }
 
-export interface LabStory {
+export interface LabCase {
   readonly id: string;
   readonly lab: LabConfig;
   readonly seed: number;
@@ -45,3 +45,6 @@ export interface LabStory {
   readonly endsAt: number;
   readonly expect: readonly Expectation[];
 }
+
+/** @deprecated Use `LabCase`. */
+export type LabStory = LabCase;

@@ -1,10 +1,10 @@
 /**
- * The documented import path for the types of a lock story. They accept the format of `story-data.ts` and its
- * deprecated aliases (`engine/base/aliases.ts`). `engine/verify/lab-story.ts` runs a story.
+ * The documented import path for the types of a lock case. They accept the format of `story-data.ts` and its
+ * deprecated aliases (`engine/base/aliases.ts`). `engine/verify/lab-case.ts` runs a case.
  */
 import type { EXPECTATION_TYPES } from "../base/aliases.ts";
 import type { Expectation } from "./expectation.ts";
-import type { LabStory, MessageMatch, StoryAction, When } from "./story-data.ts";
+import type { LabCase, MessageMatch, StoryAction, When } from "./story-data.ts";
 
 interface DeprecatedMessageMatch extends Omit<MessageMatch, "request"> {
   /** @deprecated Use `request`. */
@@ -38,11 +38,13 @@ type DeprecatedExpectation<Standard = Expectation> = Standard extends { readonly
     }
   : never;
 
-interface LabStoryInput extends Omit<LabStory, "steps" | "expect"> {
+interface LabCaseInput extends Omit<LabCase, "steps" | "expect"> {
   readonly steps: readonly StoryStepInput[];
   readonly expect: readonly (Expectation | DeprecatedExpectation)[];
 }
 
-export type { LabStoryInput as LabStory, StoryActionInput as StoryAction, StoryStepInput as StoryStep, When };
+export type { LabCaseInput as LabCase, StoryActionInput as StoryAction, StoryStepInput as StoryStep, When };
 /** @deprecated Use `StoryAction`. */
 export type Deed = StoryActionInput;
+/** @deprecated Use `LabCase`. */
+export type LabStory = LabCaseInput;

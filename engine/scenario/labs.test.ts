@@ -1,9 +1,9 @@
 /** A lock lab can be viewed, rewound and resumed from a checkpoint like any other run. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { LAB_STORIES } from "../labs/all-stories.ts";
+import { LAB_CASES } from "../labs/all-cases.ts";
 import { WRITES_SHOWN } from "../trace/lab-view.ts";
-import { runLabStory } from "../verify/lab-story.ts";
+import { runLabCase } from "../verify/lab-case.ts";
 import { labRunConfig } from "./labs.ts";
 import { Run } from "./run.ts";
 import { ALL_SYSTEMS } from "./systems.ts";
@@ -24,14 +24,14 @@ const chosen = [
 ];
 
 /** The first of each program: all programs keep locals, and all client libraries calls and watches. */
-const ofEachProgram = new Map(LAB_STORIES.toReversed().map(({ id, lab }) => [`${lab.system} ${lab.variant}`, id]));
+const ofEachProgram = new Map(LAB_CASES.toReversed().map(({ id, lab }) => [`${lab.system} ${lab.variant}`, id]));
 const stories = new Set([...chosen, ...ofEachProgram.values()]);
 
 describe("a lab in a run", () => {
-  it.each(LAB_STORIES.filter(({ id }) => stories.has(id)).map((story) => [story.id, story] as const))(
+  it.each(LAB_CASES.filter(({ id }) => stories.has(id)).map((story) => [story.id, story] as const))(
     "%s replays from its commands to the same view and hash, and so does going on from a checkpoint",
     async (_id, story) => {
-      const storyResult = runLabStory(story);
+      const storyResult = runLabCase(story);
       const spec = { seed: story.seed, config: labRunConfig(story.lab) };
       const run = new Run(spec, storyResult.commands, 500, ALL_SYSTEMS);
       const end = story.lab.warmUp + story.endsAt * SECOND;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
-import { LAB_STORIES } from "../labs/all-stories.ts";
+import { LAB_CASES } from "../labs/all-cases.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { recordOf } from "../story/record.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "./config.ts";
@@ -49,7 +49,7 @@ describe("commands rerun by time", () => {
   });
 
   it("give the same record for lock stories that drop and hold TCP segments", () => {
-    const stories = LAB_STORIES.filter(({ steps }) => steps.some(({ action }) => "message" in action));
+    const stories = LAB_CASES.filter(({ steps }) => steps.some(({ action }) => "message" in action));
     expect(stories.length).toBeGreaterThan(3);
     for (const { id } of stories) {
       const { spec, commands } = recordOf(id);

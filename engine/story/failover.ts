@@ -6,7 +6,7 @@ import { MS, SECOND } from "../base/units.ts";
 import { at as step } from "../labs/stories/parts.ts";
 import type { TimerRule } from "../raft/timer-rule.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import { at, C1, cluster, N1, N3, N4, N5, type StoryCommand } from "../scenario/stories/story.ts";
+import { atMs, C1, cluster, N1, N3, N4, N5, type StoryCommand } from "../scenario/stories/story.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
 import { Simulation } from "../verify/simulation.ts";
@@ -32,21 +32,21 @@ const toFollower = (to: ProcessId) => [{ from: N1, to }];
 
 /** The follower misses the next writes. Its replies stay blocked, so that the leader cannot repair its log. */
 const fallsBehind = (ms: number, id: ProcessId): StoryCommand =>
-  at(ms, { type: "cut", links: [...toFollower(id), { from: id, to: N1 }] });
+  atMs(ms, { type: "cut", links: [...toFollower(id), { from: id, to: N1 }] });
 
 const writeAt = (ms: number, value: string): StoryCommand =>
-  at(ms, { type: "write", client: C1, member: N1, value, concurrent: true });
+  atMs(ms, { type: "write", client: C1, member: N1, value, concurrent: true });
 
 /** Between n1's last two heartbeats, its four followers get logs of four different lengths. */
 const SETUP: readonly StoryCommand[] = [
-  at(1, { type: "time-out", process: N1 }),
+  atMs(1, { type: "time-out", process: N1 }),
   fallsBehind(184, N5),
   writeAt(185, "a"),
   fallsBehind(204, N4),
   writeAt(205, "b"),
   fallsBehind(224, N3),
   writeAt(225, "c"),
-  at(248, { type: "mend", links: [N3, N4, N5].flatMap(toFollower) }),
+  atMs(248, { type: "mend", links: [N3, N4, N5].flatMap(toFollower) }),
 ];
 
 /** @param timeoutMaxMs the upper end of the range of election timeouts */

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { inMicros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import { at, cluster, crash, N1, N2, N3, N4, type StoryCommand, write } from "../scenario/stories/story.ts";
+import { atMs, cluster, crash, N1, N2, N3, N4, type StoryCommand, write } from "../scenario/stories/story.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { recordedPlot } from "./annotation.ts";
 import { stepsOf } from "./cases.ts";
@@ -35,9 +35,9 @@ it("shows a server only while it exists, and counts only voters towards the quor
     steps: [{ operation: "add-voter", id: N4 }],
   } as const;
   const commands = [
-    at(1_000, { type: "spawn", process: N4 }),
-    at(2_000, add),
-    at(3_000, { type: "retire", process: N3 }),
+    atMs(1_000, { type: "spawn", process: N4 }),
+    atMs(2_000, add),
+    atMs(3_000, { type: "retire", process: N3 }),
   ];
   const replay = ownReplay(cluster(1), commands, 4);
   const seen = [0.5, 1.5, 2.5, 3.5].map(inMicros).map((time) => [

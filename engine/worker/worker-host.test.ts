@@ -1,13 +1,13 @@
 /** Runs every system through `WorkerHost` and fake workers that exchange only copies. */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { LAB_STORIES } from "../labs/all-stories.ts";
+import { LAB_CASES } from "../labs/all-cases.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId, Recorded } from "../sim/command.ts";
-import { runLabStory } from "../verify/lab-story.ts";
+import { runLabCase } from "../verify/lab-case.ts";
 import { runProcessThread, type ThreadScope } from "./process-thread.ts";
 import { WorkerHost } from "./worker-host.ts";
 
@@ -53,10 +53,10 @@ interface Recording {
 }
 
 function ofStory(id: string): Recording {
-  const story = LAB_STORIES.find((one) => one.id === id);
+  const story = LAB_CASES.find((one) => one.id === id);
   if (story === undefined) throw new Error(`no story ${id}`);
   const spec = { seed: story.seed, config: labRunConfig(story.lab) };
-  return { spec, commands: runLabStory(story).commands, end: story.lab.warmUp + story.endsAt * SECOND };
+  return { spec, commands: runLabCase(story).commands, end: story.lab.warmUp + story.endsAt * SECOND };
 }
 
 /** A member that crashes and comes back while clients ask for this and that. */

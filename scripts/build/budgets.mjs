@@ -26,7 +26,11 @@ export function measureBudgets(site) {
 /** @param {string} folder */
 export function commandsBudget(folder) {
   const bundles = listFiles(folder).filter((name) => name.endsWith(".mjs"));
-  return budget("Node bundles", bundles.map((name) => statSync(join(folder, name)).size), 6_000_000);
+  return budget(
+    "Node bundles",
+    bundles.map((name) => statSync(join(folder, name)).size),
+    6_000_000,
+  );
 }
 
 /**

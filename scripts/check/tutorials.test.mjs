@@ -10,10 +10,10 @@ import { runPackage, runSource, TOOLS } from "../lib/process.mjs";
 
 /** From the README of the first release, word for word. People have copied it: it must not be adapted. */
 const RELEASED = `// engine/labs/stories/mine.ts
-import type { LabStory } from "../story.ts";
+import type { LabCase } from "../story.ts";
 import { A, at, B, fairLab, who } from "./parts.ts";
 
-export const MY_STORIES: readonly LabStory[] = [
+export const MY_STORIES: readonly LabCase[] = [
   {
     id: "my-pause",
     lab: fairLab("published", [who(0), who(1)]), // two clients; the second asks a second later
@@ -32,10 +32,10 @@ const RELEASED_LOCK = readFileSync(join(ROOT, "scripts/check/released-lock.txt")
 
 /** A story with deprecated names and two mistakes. */
 const MISTAKEN = `// engine/labs/locks/etcd-fair/stories/mistaken.ts
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 import { A, fairLab, who } from "../../../stories/parts.ts";
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     id: "my-mistake",
     lab: fairLab("published", [who(0)]),
@@ -98,11 +98,11 @@ const INLINE_COMMAND = {
 const RUN_STORIES_SCRIPT = `
 import { en } from "./app/i18n/en.ts";
 import { zh } from "./app/i18n/zh.ts";
-import { COMPARISONS, LAB_STORIES } from "./engine/lab-stories.ts";
-import { runLabStory } from "./engine/verify/lab-story.ts";
+import { COMPARISONS, LAB_CASES } from "./engine/lock-labs.ts";
+import { runLabCase } from "./engine/verify/lab-case.ts";
 
-const told = LAB_STORIES.filter(({ id }) => process.argv.includes(id)).map((story) => [story.id, {
-  broken: runLabStory(story).problems,
+const told = LAB_CASES.filter(({ id }) => process.argv.includes(id)).map((story) => [story.id, {
+  broken: runLabCase(story).problems,
   isWorded: [en, zh].every((words) => Object.hasOwn(words, "labstory." + story.id)),
   compared: COMPARISONS.filter(({ stories }) => stories.includes(story.id)).map(({ id }) => id),
 }]);

@@ -36,7 +36,13 @@ export async function bundleChunks(entries, platform, { shipped = true } = {}) {
         // QuickJS's loader names its file by `import.meta`, but is given the bytes.
         checks: { pluginTimings: false, emptyImportMeta: false },
         treeshake: { moduleSideEffects: false },
-        output: { format: platform === "node" ? "es" : "iife", codeSplitting: Object.keys(entries).length > 1, entryFileNames: "[name].mjs", chunkFileNames: "chunks/[name].mjs", comments: { jsdoc: false } },
+        output: {
+          format: platform === "node" ? "es" : "iife",
+          codeSplitting: Object.keys(entries).length > 1,
+          entryFileNames: "[name].mjs",
+          chunkFileNames: "chunks/[name].mjs",
+          comments: { jsdoc: false },
+        },
       },
     },
   });

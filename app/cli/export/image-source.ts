@@ -5,7 +5,14 @@ import type { Lang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { isAsWritten, storyNamed } from "../../playback/live/stories.ts";
 import type { SharedRun } from "../../shared/link/link.ts";
-import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../../engine/index.ts";
+import {
+  FILE_LIMITS,
+  type Micros,
+  present,
+  type RecordedStory,
+  replaysExactly,
+  SECOND,
+} from "../../../engine/index.ts";
 import { chapterOf, type ScriptedStory, type Story, type TimeSpan } from "../../../engine/replay.ts";
 import { rerunCommands } from "../../../engine/scenario/rerun.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";

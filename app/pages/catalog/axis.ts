@@ -23,6 +23,6 @@ export function percent(part: number): string {
 }
 
 /** Rounds to one decimal below 10 s, and to whole seconds from there on. */
-export function seconds(span: Micros): number {
+export function roundedSeconds(span: Micros): number {
   return Number((span / SECOND).toFixed(span < 10 * SECOND ? 1 : 0));
 }

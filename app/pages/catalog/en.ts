@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { StoryEnding } from "../../../engine/outcomes.ts";
-import { seconds } from "./axis.ts";
+import { roundedSeconds } from "./axis.ts";
 import { COMPARE_EN } from "./compare/en.ts";
 
 /** For each kind of ending, the verdict and any further detail. */
@@ -26,22 +26,25 @@ const ENDINGS: EndingStrings = {
   "nobody-holds": () => ["nobody takes the lock"],
   overlap: ({ count, from, times }) => [
     `${["two", "three"][count - 2] ?? count} at once`,
-    `from ${seconds(from)} s`,
+    `from ${roundedSeconds(from)} s`,
     times > 1 && `${times} times`,
   ],
-  "own-lock": ({ who, span }) => [`${who} waits for its own lock`, `for ${seconds(span)} s`],
+  "own-lock": ({ who, span }) => [`${who} waits for its own lock`, `for ${roundedSeconds(span)} s`],
   "no-successor": () => ["nobody takes over"],
   "manual-lock-expired": () => ["the lock expires unnoticed"],
   fenced: ({ who }) => ["saved by fencing", `${who}’s write is refused`],
   "holder-refused": ({ who }) => ["the holder is refused", `${who} has the lock, and cannot write`],
   fails: ({ who }) => [`${who}’s program fails`],
   stuck: ({ who }) => [`${who} is left waiting`],
-  "without-lock": ({ who, from }) => [`${who} works without the lock`, `from ${seconds(from)} s; never two at once`],
+  "without-lock": ({ who, from }) => [
+    `${who} works without the lock`,
+    `from ${roundedSeconds(from)} s; never two at once`,
+  ],
   "in-turn": ({ unused, gaveUp, herd }) => [
     "one at a time",
     herd !== null && `but ${herd.toLocaleString("en")} wake-ups`,
     gaveUp.length > 0 && (gaveUp.length > 1 ? `${gaveUp.length} give up` : `${gaveUp.join()} gives up`),
-    seconds(unused) >= 1 && `${seconds(unused)} s with no live holder`,
+    roundedSeconds(unused) >= 1 && `${roundedSeconds(unused)} s with no live holder`,
   ],
   "not-found": ({ who }) => [`${who} runs, and is not listed`],
   "all-found": () => ["watchers are up to date"],

@@ -1,5 +1,5 @@
 /** The static pages at `story/ID/`: a case, a story's text for readers without JavaScript, and the 404 page. */
-import { COMPARISONS } from "../../../engine/lab-stories.ts";
+import { COMPARISONS } from "../../../engine/lock-labs.ts";
 import type { CaseOutcome, RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { scenesOf, termOf, textOf, titleOf } from "./entry.ts";
 import { groupOf } from "./cases-page.tsx";

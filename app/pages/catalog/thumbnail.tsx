@@ -13,7 +13,7 @@ import {
 import type { Lang } from "../../i18n/lang.ts";
 import { lanesOf } from "../../views/stage/timeline/lanes.ts";
 import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
-import { percent, seconds, ticksOf } from "./axis.ts";
+import { percent, roundedSeconds, ticksOf } from "./axis.ts";
 import { Bilingual, type CatalogStrings, ENGLISH } from "./messages.tsx";
 
 type Kind = keyof CatalogStrings["legend"];
@@ -49,7 +49,7 @@ export function RunThumbnail({ outcome, axis }: { readonly outcome: RunOutcome; 
       lanes={lanesIn(outcome)}
       axis={linearAxis({ from: 0, to: endsAt }, 0, 1)}
       width={endsAt / axis}
-      end={seconds(endsAt)}
+      end={roundedSeconds(endsAt)}
     />
   );
 }

@@ -1,4 +1,4 @@
-import { seconds } from "./axis.ts";
+import { roundedSeconds } from "./axis.ts";
 import { COMPARE_ZH } from "./compare/zh.ts";
 import type { EN } from "./en.ts";
 
@@ -102,22 +102,25 @@ export const ZH: typeof EN = {
     "nobody-holds": () => ["没有客户端拿到锁"],
     overlap: ({ count, from, times }) => [
       `${count} 个客户端都认为持锁`,
-      `从第 ${seconds(from)} 秒起`,
+      `从第 ${roundedSeconds(from)} 秒起`,
       times > 1 && `共 ${times} 次`,
     ],
-    "own-lock": ({ who, span }) => [`${who} 在等自己名下的锁`, `白等 ${seconds(span)} 秒`],
+    "own-lock": ({ who, span }) => [`${who} 在等自己名下的锁`, `白等 ${roundedSeconds(span)} 秒`],
     "no-successor": () => ["没有客户端接手"],
     "manual-lock-expired": () => ["锁悄悄过期了"],
     fenced: ({ who }) => ["被 fencing token 挡住", `${who} 的写入被拒绝`],
     "holder-refused": ({ who }) => ["持锁者反被拒绝", `${who} 持有锁，却写不进去`],
     fails: ({ who }) => [`${who} 的程序异常退出`],
     stuck: ({ who }) => [`${who} 到最后还在等`],
-    "without-lock": ({ who, from }) => [`${who} 没有锁却还在工作`, `从第 ${seconds(from)} 秒起；没有两个同时工作`],
+    "without-lock": ({ who, from }) => [
+      `${who} 没有锁却还在工作`,
+      `从第 ${roundedSeconds(from)} 秒起；没有两个同时工作`,
+    ],
     "in-turn": ({ unused, gaveUp, herd }) => [
       "始终互斥",
       herd !== null && `但唤醒了 ${herd.toLocaleString("en")} 次`,
       gaveUp.length > 0 && (gaveUp.length > 1 ? `${gaveUp.length} 个客户端放弃` : `${gaveUp.join()} 放弃`),
-      seconds(unused) >= 1 && `${seconds(unused)} 秒没有存活的持锁者`,
+      roundedSeconds(unused) >= 1 && `${roundedSeconds(unused)} 秒没有存活的持锁者`,
     ],
     "not-found": ({ who }) => [`${who} 还在运行，却不在列表里`],
     "all-found": () => ["监听者都拿到最新状态"],

@@ -32,7 +32,7 @@ export function claimSlot(): void {
 
 export async function takeSlot(): Promise<void> {
   claimSlot();
-  await sleep(RELEASE_MS);
+  await sleepMs(RELEASE_MS);
   if (hasSlot()) return;
   await waitForQuiet();
   await takeSlot();
@@ -40,7 +40,7 @@ export async function takeSlot(): Promise<void> {
 
 export async function waitForQuiet(): Promise<void> {
   const since = performance.now() - QUIET_MS;
-  await sleep(RELEASE_MS * Math.max(0, framesOfPage().indexOf(window)) + (lastClaimAt > since ? QUIET_MS : 0));
+  await sleepMs(RELEASE_MS * Math.max(0, framesOfPage().indexOf(window)) + (lastClaimAt > since ? QUIET_MS : 0));
   if (lastClaimAt > performance.now() - QUIET_MS) await waitForQuiet();
 }
 
@@ -52,4 +52,4 @@ function framesOfPage(): Window[] {
   return found.slice(1);
 }
 
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const sleepMs = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,21 +1,23 @@
 /** The changes that may remove a failure, and what the card of each says about it. */
 import { type Micros, present, SECOND } from "../../../engine/index.ts";
 import {
-  declarationOf,
   type FailureKind,
   failureIn,
-  fencingOf,
-  fieldsOf,
   hasThrown,
-  type LabConfig,
   type LabTrialRun,
   type PlacedCell,
+} from "../../../engine/fault-search.ts";
+import {
+  declarationOf,
+  fencingOf,
+  fieldsOf,
+  type LabConfig,
   serverOptionsOf,
   withFencing,
   withParams,
   withProgram,
   withServers,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/lock-labs.ts";
 import { overrunOf } from "../../views/report/causes.ts";
 import { isLock } from "../../views/report/lab-terms.ts";
 import type { SearchMessages } from "../../views/report/messages.ts";
@@ -38,7 +40,15 @@ interface Situation {
 }
 
 /** Each rule offers its change only where that change could help. The smallest change comes first. */
-const RULES = [fitWorkIntoTtl, fenceTheResource, waitForReplica, commitSynchronously, stopAtOwnDeadline, improveProgram, switchToFairLock];
+const RULES = [
+  fitWorkIntoTtl,
+  fenceTheResource,
+  waitForReplica,
+  commitSynchronously,
+  stopAtOwnDeadline,
+  improveProgram,
+  switchToFairLock,
+];
 
 export function fixesFor(lab: LabConfig, run: LabTrialRun, property: FailureKind, hasTokens: boolean): Fix[] {
   const failure = failureIn(run, property);
@@ -47,7 +57,8 @@ export function fixesFor(lab: LabConfig, run: LabTrialRun, property: FailureKind
   return property === "no-progress" && hasThrown(run) && improved ? [["mended", withOther(lab, improved)]] : [];
 }
 
-const improvedProgram = (lab: LabConfig): string | undefined => declarationOf(`${lab.system}-${lab.variant}`)?.improvedBy;
+const improvedProgram = (lab: LabConfig): string | undefined =>
+  declarationOf(`${lab.system}-${lab.variant}`)?.improvedBy;
 
 function causeOf({ run, failure, property }: Situation): "server" | "expiry" | "program" {
   if (run.trial.faults[0]?.target === "leader") return "server";

@@ -1,13 +1,7 @@
 /** Offers changes that search again. Each is first tried on the selected failure's row, and says what it found there. */
 import { useMemo } from "react";
-import {
-  declarationOf,
-  type FailureKind,
-  type LabConfig,
-  type LabTrialRun,
-  type PlacedCell,
-  reportCardOf,
-} from "../../../engine/lab-stories.ts";
+import { type FailureKind, type LabTrialRun, type PlacedCell, reportCardOf } from "../../../engine/fault-search.ts";
+import { declarationOf, type LabConfig } from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { programName } from "../../views/panels/lab/names.ts";

@@ -1,12 +1,7 @@
 /** The table of results: a row for each line of pseudo-code, and a column for each kind of fault. */
 import { useMemo, useState } from "react";
-import {
-  declarationOf,
-  driverOffset,
-  type LabConfig,
-  placeOf,
-  type SearchResults,
-} from "../../../engine/lab-stories.ts";
+import type { SearchResults } from "../../../engine/fault-search.ts";
+import { declarationOf, driverOffset, type LabConfig, placeOf } from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { Code } from "../../views/panels/code/code-pane.tsx";

@@ -1,16 +1,15 @@
 /** "Find a failure": chooses the lab to search, and keeps it in the URL. The sandbox's run waits, paused, behind it. */
 import { useCallback, useEffect, useState } from "react";
+import { searchedLab, withLab } from "../../../engine/fault-search.ts";
 import {
   type LabConfig,
   labRunConfig,
   FENCINGS,
   fencingOf,
-  searchedLab,
   withFencing,
-  withLab,
   withProgram,
   declarationOf,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/lock-labs.ts";
 import { present } from "../../../engine/index.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";

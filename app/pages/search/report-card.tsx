@@ -4,14 +4,13 @@ import { clientName } from "../../../engine/index.ts";
 import {
   type FailureKind,
   type FoundMistake,
-  fencingOf,
-  type LabConfig,
   type LabTrialResult,
   type PlacedCell,
   PROPERTIES,
   type SearchResults,
   type Verdict,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/fault-search.ts";
+import { fencingOf, type LabConfig } from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { runUrl } from "../../shared/url/location.ts";
 import { faultTitle, serverRoleOf, verdictWord } from "../../views/report/lab-terms.ts";

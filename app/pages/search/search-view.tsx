@@ -4,18 +4,14 @@ import {
   diagnosisOf,
   failureIn,
   type FailureKind,
-  type Fencing,
-  fencingOf,
   type FoundLimit,
   type FoundMistake,
   headlineCell,
-  type LabConfig,
   type LabTrialResult,
   type LabTrialRun,
   reportCardOf,
-  splitSource,
-  withFencing,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/fault-search.ts";
+import { type Fencing, fencingOf, type LabConfig, splitSource, withFencing } from "../../../engine/lock-labs.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { Select } from "../../shared/ui/select.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";

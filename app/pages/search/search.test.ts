@@ -4,16 +4,18 @@ import {
   type CardRow,
   type FailureKind,
   failureIn,
-  fencingOf,
-  type LabConfig,
   type LabFault,
-  labRunConfig,
   reportCardOf,
   searchedLab,
+} from "../../../engine/fault-search.ts";
+import {
+  fencingOf,
+  type LabConfig,
+  labRunConfig,
   withClients,
   withFencing,
   withParams,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/lock-labs.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { ALL_STORIES } from "../../../engine/story/catalog.ts";
 import { shrink } from "../../../engine/verify/search/lab-counterexamples.ts";

@@ -5,16 +5,14 @@ import { createStore } from "zustand/vanilla";
 import type { RunSpec } from "../../../engine/index.ts";
 import {
   type ClientTrouble,
-  type LabConfig,
-  type LabPlan,
-  labRunConfig,
   type LabSearchRequest,
   type LabTrialResult,
   refusalOf,
   searchedLab,
   type SearchResults,
   withLab,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/fault-search.ts";
+import { type LabConfig, labRunConfig } from "../../../engine/lock-labs.ts";
 import type { Pass } from "../../views/report/pass.ts";
 import { searchInPool } from "./worker.ts";
 

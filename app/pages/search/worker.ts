@@ -1,5 +1,5 @@
 /** The workers of the search. They run the same bundle as the sandbox's engine, so nothing more is downloaded. */
-import { jobsToRepeat } from "../../../engine/lab-stories.ts";
+import { jobsToRepeat } from "../../../engine/fault-search.ts";
 import type {
   LabFailure,
   LabPlan,
@@ -7,7 +7,7 @@ import type {
   LabTrial,
   LabTrialResult,
   LabTrialRun,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/fault-search.ts";
 import type { Searching } from "../../../engine/worker/searching.ts";
 import { connectSystems } from "../../playback/engine/connect-systems.ts";
 import type { Engine } from "../../playback/engine/engine.ts";

@@ -1,7 +1,7 @@
 /** The player with the real engine, and frames that come when the test says so. */
 import { assert, describe, expect, it } from "vitest";
 import { type Account, BELIEFS, type Command, type ProcessId, SECOND, isFault } from "../../../engine/index.ts";
-import { COMPARISONS, LAB_STORIES, labRunConfig } from "../../../engine/lab-stories.ts";
+import { COMPARISONS, LAB_CASES, labRunConfig } from "../../../engine/lock-labs.ts";
 import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
@@ -200,7 +200,7 @@ describe("the whole run", () => {
   });
 
   // A program that takes no lock has no hold.
-  const takesLock = (id: string): boolean => LAB_STORIES.some((story) => story.id === id && isLock(story.lab.system));
+  const takesLock = (id: string): boolean => LAB_CASES.some((story) => story.id === id && isLock(story.lab.system));
   it.each(COMPARISONS.find(({ id }) => id === "pause")?.stories.filter(takesLock) ?? [""])(
     "%s: A's hold drains and expires, and its belief is false from then on",
     async (id) => {

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { DECLARED, declarationOf, labWith } from "../../../engine/challenge.ts";
 import { present } from "../../../engine/index.ts";
-import type { LabConfig } from "../../../engine/lab-stories.ts";
+import type { LabConfig } from "../../../engine/lock-labs.ts";
 import { CARDS_MAX, type Localized } from "../../../engine/replay.ts";
 import { LabSchema } from "../link/schema.ts";
 import type { LinkProblem } from "../problem.ts";

@@ -2,7 +2,8 @@
 import * as v from "valibot";
 import { type FixChallenge, labOfChoices, type Repair, withChanges } from "../../../engine/challenge.ts";
 import { integer, SOURCE_MAX } from "../../../engine/index.ts";
-import type { CardRow, FailureKind, LabConfig } from "../../../engine/lab-stories.ts";
+import type { CardRow, FailureKind } from "../../../engine/fault-search.ts";
+import type { LabConfig } from "../../../engine/lock-labs.ts";
 import { Changes, invalid, listOf, read, readLab, readLock, text, TEXTS } from "./fields.ts";
 
 const FAULTS = [

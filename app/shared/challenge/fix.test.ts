@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { faultsToSearch, type FixChallenge, judgeRepair, type Repair } from "../../../engine/challenge.ts";
 import { labOfText } from "../../../engine/guest/testing.ts";
-import type { LabTrialResult } from "../../../engine/lab-stories.ts";
+import type { LabTrialResult } from "../../../engine/fault-search.ts";
 import { searchOf } from "../../../engine/verify/search/testing.ts";
 import { labOfRepair } from "./fix-file.ts";
 import { challengesOf } from "./testing.ts";

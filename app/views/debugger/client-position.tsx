@@ -1,5 +1,5 @@
 import type { ProcessId } from "../../../engine/index.ts";
-import { placeOf } from "../../../engine/lab-stories.ts";
+import { placeOf } from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { DEBUGGER_MESSAGES } from "./messages.ts";
 import { usePositionOf, useSourceText } from "./use-clients.ts";

@@ -1,6 +1,6 @@
 /** Works out the listing line that a client runs next, and what stepping it would do. */
 import { type BreakpointHit, isDown, type LabClientView, type ProcessId } from "../../../engine/index.ts";
-import { isBlocked, linesOfMove, type ListingLanguage, mainThreadOf } from "../../../engine/lab-stories.ts";
+import { isBlocked, linesOfMove, type ListingLanguage, mainThreadOf } from "../../../engine/lock-labs.ts";
 import { languagesFor, listingOf, listingId } from "../panels/code/listings.ts";
 
 /** One move of a client can pass several lines. `index` counts those that the user has stepped over. */

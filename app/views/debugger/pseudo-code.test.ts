@@ -1,26 +1,26 @@
 /** Runs every lock program, and checks its pseudo-code against the moves that it really makes. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../engine/base/units.ts";
-import { LAB_STORIES, linesOfMove, type Move, moveKey, verdictOf } from "../../../engine/lab-stories.ts";
+import { LAB_CASES, linesOfMove, type Move, moveKey, verdictOf } from "../../../engine/lock-labs.ts";
 import { programOf } from "../../../engine/labs/config.ts";
 import { LAST_REVISION } from "../../../engine/labs/locks/by-hand/programs.ts";
 import { A, at, B, before, labOf, N1, who } from "../../../engine/labs/stories/parts.ts";
 import { call, etcdctlClient } from "../../../engine/labs/stories/terminal.ts";
-import type { LabStory } from "../../../engine/labs/story-data.ts";
+import type { LabCase } from "../../../engine/labs/story-data.ts";
 import { DECLARED } from "../../../engine/labs/catalog.ts";
 import { PROGRAMS, programNamed } from "../../../engine/labs/systems.ts";
-import { runLabStory } from "../../../engine/verify/lab-story.ts";
+import { runLabCase } from "../../../engine/verify/lab-case.ts";
 import { listingOf } from "../panels/code/listings.ts";
 import { LINE_MESSAGES } from "./line-messages.ts";
 
-const programsIn = ({ lab }: LabStory) => lab.clients.map((_, i) => programOf(lab, i));
+const programsIn = ({ lab }: LabCase) => lab.clients.map((_, i) => programOf(lab, i));
 
 /** The moves of the main threads that run `program` in a story. */
-function movesIn(story: LabStory, program: string): readonly Move[] {
+function movesIn(story: LabCase, program: string): readonly Move[] {
   const programs = programsIn(story);
   const steps = new Map<string, string | null>();
   const moves = new Map<string, Move>();
-  runLabStory({ ...story, expect: [] }, ({ process, event }) => {
+  runLabCase({ ...story, expect: [] }, ({ process, event }) => {
     if (process === null || programs[Number(process.slice(1)) - 1] !== program) return;
     if (event.type === "booted") steps.delete(process);
     if (event.type !== "program-step" || event.thread !== "main") return;
@@ -31,7 +31,7 @@ function movesIn(story: LabStory, program: string): readonly Move[] {
   return [...moves.values()];
 }
 
-function rare(lab: LabStory["lab"], ...steps: LabStory["steps"]): readonly LabStory[] {
+function rare(lab: LabCase["lab"], ...steps: LabCase["steps"]): readonly LabCase[] {
   return [{ id: "rare", lab, seed: 5, steps, endsAt: 60, expect: [] }];
 }
 const SERVER_RESTARTS = [at(0.5, { type: "crash", process: N1 }), at(3, { type: "restart", process: N1 })];
@@ -41,7 +41,7 @@ const COMPACTS = etcdctlClient([
 ]);
 
 /** Runs that reach the lines which neither the common faults nor a story reaches. */
-const RARE: Readonly<Record<string, readonly LabStory[]>> = {
+const RARE: Readonly<Record<string, readonly LabCase[]>> = {
   "pg-advisory-xact": rare(labOf("pg-advisory", "xact", [who(1)]), ...SERVER_RESTARTS),
   "pg-row-autocommit": rare(labOf("pg-row", "autocommit", [who(1)]), ...SERVER_RESTARTS),
   "redis-timestamp-if-live": rare(
@@ -70,8 +70,8 @@ const RARE: Readonly<Record<string, readonly LabStory[]>> = {
 };
 
 /** Contention, then a holder and a waiter that outlast their leases, then the program's own stories. */
-function storiesOf(program: string): readonly LabStory[] {
-  const own = LAB_STORIES.filter((story) => programsIn(story).includes(program));
+function storiesOf(program: string): readonly LabCase[] {
+  const own = LAB_CASES.filter((story) => programsIn(story).includes(program));
   const declared = DECLARED.find(({ lock, variant }) => `${lock.id}-${variant}` === program);
   if (declared === undefined) return [...own, ...(RARE[program] ?? [])];
   const lab = labOf(declared.lock.id, declared.variant, [who(0), who(0.5), who(1)], { work: 3 * SECOND });

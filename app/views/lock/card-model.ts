@@ -1,6 +1,6 @@
 /** A client's card in the sandbox, which adds tokens, rivals and the debugger's questions to a story's card. */
 import { type Account, clientName, isDown, type LabClientView, type LabView } from "../../../engine/index.ts";
-import { DECLARED, sampleOf } from "../../../engine/lab-stories.ts";
+import { DECLARED, sampleOf } from "../../../engine/lock-labs.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type LockRow, rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
 import type { Question } from "../debugger/position.ts";

@@ -1,7 +1,7 @@
 /** Runs every lock's program, and checks the cards' text against the servers' holder. */
 import { expect, it } from "vitest";
 import { present, SECOND } from "../../../engine/index.ts";
-import { DECLARED, LAB_STORIES, labRunConfig, withProgram } from "../../../engine/lab-stories.ts";
+import { DECLARED, LAB_CASES, labRunConfig, withProgram } from "../../../engine/lock-labs.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
@@ -14,7 +14,7 @@ import { liveLanes } from "../timeline/live-lanes.ts";
 await loadLang("en");
 const EN = languageOf("en");
 const { lab: THREE } = present(
-  LAB_STORIES.find(({ id }) => id === "three-clients-mended"),
+  LAB_CASES.find(({ id }) => id === "three-clients-mended"),
   "the first story",
 );
 

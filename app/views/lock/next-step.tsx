@@ -1,7 +1,7 @@
 /** The stage's last row: the next thing worth trying, and the state of the invariant. Its height never changes. */
 import { type ReactNode, use } from "react";
 import { clientName, type LabView, lockNamed, type ProcessId, type ResourceView } from "../../../engine/index.ts";
-import { LAB_STORIES, type LabConfig } from "../../../engine/lab-stories.ts";
+import { LAB_CASES, type LabConfig } from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
@@ -139,10 +139,10 @@ function closingOffer(lab: LabView, config: LabConfig, { text }: Language, playe
 /** A case of the same lock in which the file is protected. Undefined if the lock has none. */
 export function fixFor({ system }: LabConfig, cause = ""): string | undefined {
   // A fenced file is not enough, because some locks have no token to give it.
-  const isSaved = ({ lab, expect }: (typeof LAB_STORIES)[number]): boolean =>
+  const isSaved = ({ lab, expect }: (typeof LAB_CASES)[number]): boolean =>
     lab.system === system &&
     lab.fenced &&
     expect.some(({ type }) => type === "overlap") &&
     expect.some((one) => one.type === "lost-updates" && one.count === 0);
-  return lockNamed(system).fixedBy?.[cause] ?? LAB_STORIES.find(isSaved)?.id;
+  return lockNamed(system).fixedBy?.[cause] ?? LAB_CASES.find(isSaved)?.id;
 }

@@ -8,7 +8,7 @@ import {
   withProgram,
   type DeclaredProgram,
   usualProgramOf,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";

@@ -1,6 +1,6 @@
 /** The file or counter that the lock protects, and its fencing. */
 import { checksTokens, type ResourceView } from "../../../engine/index.ts";
-import { FENCINGS, fencingOf } from "../../../engine/lab-stories.ts";
+import { FENCINGS, fencingOf } from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";

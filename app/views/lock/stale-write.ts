@@ -11,7 +11,7 @@ import {
   type ResourceWrite,
   type ResourceView,
 } from "../../../engine/index.ts";
-import { type Fencing, fencingOf, sampleOf } from "../../../engine/lab-stories.ts";
+import { type Fencing, fencingOf, sampleOf } from "../../../engine/lock-labs.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 

@@ -1,7 +1,7 @@
 /** Explains each of Raft's rules with a small run, which can be played with or without the rule. */
 import { useEffect, useRef } from "react";
-import type { RuleStory, StoryId, StoryVariant } from "../../../engine/index.ts";
-import { STORIES } from "../../../engine/stories.ts";
+import type { RuleCase, RuleCaseId, RuleVariant } from "../../../engine/index.ts";
+import { RULE_CASES } from "../../../engine/rule-cases.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -12,14 +12,14 @@ export default function RuleCases() {
   return (
     <section className={css["rules"]} aria-label={text("stories.heading")}>
       <p className={css["quiet"]}>{text("stories.what")}</p>
-      {STORIES.map((story) => (
+      {RULE_CASES.map((story) => (
         <StoryRow key={story.id} story={story} />
       ))}
     </section>
   );
 }
 
-function StoryRow({ story }: { readonly story: RuleStory & { readonly id: StoryId } }) {
+function StoryRow({ story }: { readonly story: RuleCase & { readonly id: RuleCaseId } }) {
   const { text } = useLanguage();
   const player = usePlayer();
   const title = text(`story.${story.id}`);
@@ -28,7 +28,7 @@ function StoryRow({ story }: { readonly story: RuleStory & { readonly id: StoryI
   useEffect(() => {
     if (isCurrent) shown.current?.scrollIntoView({ block: "nearest" });
   }, [isCurrent]);
-  const variantButton = (variant: StoryVariant) => {
+  const variantButton = (variant: RuleVariant) => {
     const how = text(story.rule === null ? `stories.${variant}.settings` : `stories.${variant}`);
     return (
       <Button

@@ -12,14 +12,13 @@ import {
   spansAt,
 } from "../../../engine/index.ts";
 import {
-  backingSystemOf,
   contendersOf,
   type InjectedLabFault,
   type LabFailure,
   type LabFault,
   type LabTrialRun,
-  placeOf,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/fault-search.ts";
+import { backingSystemOf, placeOf } from "../../../engine/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";

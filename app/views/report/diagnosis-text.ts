@@ -1,12 +1,7 @@
 /** Words a diagnosis, in the same way for the editor, the card and `lockstep check`. */
 import { clientName } from "../../../engine/index.ts";
-import {
-  clientIds,
-  type Diagnosis,
-  type FoundLimit,
-  type FoundMistake,
-  paramsOf,
-} from "../../../engine/lab-stories.ts";
+import type { Diagnosis, FoundLimit, FoundMistake } from "../../../engine/fault-search.ts";
+import { clientIds, paramsOf } from "../../../engine/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { labOf } from "./causes.ts";

@@ -1,16 +1,15 @@
 /** Names the failure that a run shows: its cause, and its effect. */
 import { lockNamed } from "../../../engine/index.ts";
 import {
-  declarationOf,
   failureIn,
   hasThrown,
   headlineCell,
   type FailureKind,
-  type LabConfig,
   type LabFailure,
   type LabTrialRun,
   type PlacedCell,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/fault-search.ts";
+import { declarationOf, type LabConfig } from "../../../engine/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { aftermathOf, faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";

@@ -1,19 +1,21 @@
 /** Arranges a search's results for one property by line of pseudo-code and kind of fault. */
 import {
-  declarationOf,
-  lineOfStep,
   type CardCell,
   cellOf,
   type FailureKind,
-  hasResource,
-  type LabConfig,
   type LabFault,
   type LabFaultKind,
+  type SearchResults,
+} from "../../../engine/fault-search.ts";
+import {
+  declarationOf,
+  lineOfStep,
+  hasResource,
+  type LabConfig,
   paramsOf,
   programOf,
-  type SearchResults,
   switchedOffIn,
-} from "../../../engine/lab-stories.ts";
+} from "../../../engine/lock-labs.ts";
 import { listingId, listingOf } from "../panels/code/listings.ts";
 
 export interface Row {

@@ -1,4 +1,4 @@
-import type { LabPlan, SearchResults } from "../../../engine/lab-stories.ts";
+import type { LabPlan, SearchResults } from "../../../engine/fault-search.ts";
 
 /** One pass over the jobs, with single faults or with pairs. */
 export interface Pass {
@@ -8,4 +8,3 @@ export interface Pass {
   readonly plan: LabPlan | null;
   readonly jobs: SearchResults["jobs"];
 }
-

@@ -7,7 +7,7 @@
 import type { Measurement } from "./benchmark.ts";
 import { measureCore } from "./core.ts";
 import { measureEtcdPuts, measurePutCost, measurePutMemory, measurePuts } from "./puts.ts";
-import { measureLabStories } from "./lab-stories.ts";
+import { measureLabCases } from "./lab-stories.ts";
 import { makeRecording } from "./recordings.ts";
 import { measureRedis } from "./redis.ts";
 import { measureSeek } from "./seek.ts";
@@ -53,9 +53,9 @@ const BENCHMARKS: Readonly<Record<string, () => Measurement | Promise<Measuremen
   "proposal-coding": measureProposalCoding,
   redis: measureRedis,
   seek: measureSeek,
-  "lab-stories": () => measureLabStories("median"),
-  "lab-stories-worst": () => measureLabStories("worst"),
-  "lab-stories-first": () => measureLabStories("first"),
+  "lab-stories": () => measureLabCases("median"),
+  "lab-stories-worst": () => measureLabCases("worst"),
+  "lab-stories-first": () => measureLabCases("first"),
 };
 
 async function main([name, argument]: readonly string[]): Promise<unknown> {

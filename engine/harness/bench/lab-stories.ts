@@ -4,9 +4,9 @@
  * For the cold measurement, each story runs once, in catalogue order, in a fresh process, as it would for a user. The
  * warm measurement follows two more rounds, after which V8 has finished optimising.
  */
-import { LAB_STORIES } from "../../labs/all-stories.ts";
-import type { LabStory } from "../../labs/story-data.ts";
-import { runLabStory } from "../../verify/lab-story.ts";
+import { LAB_CASES } from "../../labs/all-cases.ts";
+import type { LabCase } from "../../labs/story-data.ts";
+import { runLabCase } from "../../verify/lab-case.ts";
 import { type Measurement, median, stopwatch } from "./benchmark.ts";
 
 const WARMING_ROUNDS = 2;
@@ -19,13 +19,13 @@ interface StoryTiming {
   readonly warm: number;
 }
 
-export function measureLabStories(what: "median" | "worst" | "first"): Measurement {
-  const first = new Map(LAB_STORIES.map((story) => [story.id, timeOf(story)]));
+export function measureLabCases(what: "median" | "worst" | "first"): Measurement {
+  const first = new Map(LAB_CASES.map((story) => [story.id, timeOf(story)]));
   const rounds = Array.from(
     { length: what === "first" ? 0 : WARMING_ROUNDS + WARM_ROUNDS },
-    () => new Map(LAB_STORIES.map((story) => [story.id, timeOf(story)])),
+    () => new Map(LAB_CASES.map((story) => [story.id, timeOf(story)])),
   ).slice(WARMING_ROUNDS);
-  const timed = LAB_STORIES.map(({ id }): StoryTiming => {
+  const timed = LAB_CASES.map(({ id }): StoryTiming => {
     const times = rounds.map((round) => round.get(id) ?? 0);
     return { id, first: first.get(id) ?? 0, warm: times.length === 0 ? 0 : median(times) };
   });
@@ -38,8 +38,8 @@ export function measureLabStories(what: "median" | "worst" | "first"): Measureme
 }
 
 /** Milliseconds per simulated minute, or for the whole story if it is shorter than a minute. */
-function timeOf(story: LabStory): number {
+function timeOf(story: LabCase): number {
   const spent = stopwatch();
-  runLabStory(story);
+  runLabCase(story);
   return spent() / Math.max(1, story.endsAt / 60);
 }

@@ -5,7 +5,7 @@ import { HeadlessRun } from "../../gateway/headless-run.ts";
 import type { GatewayOutput } from "../../gateway/protocol.ts";
 import { GatewaySession } from "../../gateway/session.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
-import { LAB_STORIES } from "../../labs/all-stories.ts";
+import { LAB_CASES } from "../../labs/all-cases.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import { Run } from "../../scenario/run.ts";
@@ -80,7 +80,7 @@ async function writes(events: number): Promise<Work> {
 /** All clients contend for etcd's fair lock in the sandbox, until each has held it. */
 async function lockClients(count: number): Promise<Work> {
   const { lab, seed } = present(
-    LAB_STORIES.find(({ id }) => id === "fifty-fair"),
+    LAB_CASES.find(({ id }) => id === "fifty-fair"),
     "the story of fifty clients",
   );
   const client = { startAt: 0, params: { work: 10 * MS } };

@@ -1,11 +1,11 @@
 /** Generates the golden runs, a dozen or more per kind. Golden files that already exist do not depend on this code. */
 import { SECOND } from "../../base/units.ts";
-import { LAB_STORIES } from "../../labs/all-stories.ts";
+import { LAB_CASES } from "../../labs/all-cases.ts";
 import { backingSystemOf, type LabConfig } from "../../labs/config.ts";
 import { programNamed } from "../../labs/systems.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
-import { STORIES } from "../../scenario/stories.ts";
+import { RULE_CASES } from "../../scenario/rule-cases.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { recordOf } from "../../story/record.ts";
@@ -28,7 +28,7 @@ const TYPED = {
 
 export const KINDS: Readonly<Record<string, () => (NamedRun | Promise<NamedRun>)[]>> = {
   "raft-faults": () => DOZEN.map((seed) => runOfScenario(fuzzCluster(seed, { length: 3 * SECOND }))),
-  "raft-stories": () => STORIES.map((story) => ({ name: story.id, endsAt: story.endsAt, ...recordOf(story.id) })),
+  "raft-stories": () => RULE_CASES.map((story) => ({ name: story.id, endsAt: story.endsAt, ...recordOf(story.id) })),
   "etcd-faults": () => DOZEN.map((seed) => runOfScenario(fuzzCluster(seed, { system: "etcd", length: 3 * SECOND }))),
   "etcd-console": () =>
     RELEASES.flatMap((release) =>
@@ -36,7 +36,7 @@ export const KINDS: Readonly<Record<string, () => (NamedRun | Promise<NamedRun>)
     ),
   gateway: gatewayRuns,
   ...Object.fromEntries(
-    LAB_STORIES.map(({ lab }) => libraryOf(lab)).map((system) => [`locks-${system}`, () => lockStories(system)]),
+    LAB_CASES.map(({ lab }) => libraryOf(lab)).map((system) => [`locks-${system}`, () => lockStories(system)]),
   ),
 };
 
@@ -66,7 +66,7 @@ function libraryOf({ system, variant }: LabConfig): string {
 
 /** For each lock program, the story with the most steps, plus further stories up to a dozen. */
 function lockStories(system: string): NamedRun[] {
-  const stories = LAB_STORIES.filter(({ lab }) => libraryOf(lab) === system && lab.clients.length <= 10).toSorted(
+  const stories = LAB_CASES.filter(({ lab }) => libraryOf(lab) === system && lab.clients.length <= 10).toSorted(
     (a, b) => b.steps.length - a.steps.length,
   );
   const chosen = new Set(

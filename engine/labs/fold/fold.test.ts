@@ -6,14 +6,14 @@ import { caseNamed } from "../../story/cases.ts";
 import type { CaseOutcome } from "../../story/outcome/outcome.ts";
 import { outcomeOf } from "../../story/outcome/run.ts";
 import { applyPart } from "../../trace/part.ts";
-import { runLabStory } from "../../verify/lab-story.ts";
-import { LAB_STORIES } from "../all-stories.ts";
-import type { LabStory } from "../story-data.ts";
+import { runLabCase } from "../../verify/lab-case.ts";
+import { LAB_CASES } from "../all-cases.ts";
+import type { LabCase } from "../story-data.ts";
 import { LabFold } from "./fold.ts";
 
-function storyOf(id: string): LabStory {
+function storyOf(id: string): LabCase {
   return present(
-    LAB_STORIES.find((each) => each.id === id),
+    LAB_CASES.find((each) => each.id === id),
     id,
   );
 }
@@ -35,7 +35,7 @@ describe("primary spans", () => {
   });
   it("are absent for standalone servers, although each of them accepts writes", () => {
     expect(primariesIn("redlock-at-once")).toEqual([]);
-    expect(runLabStory(storyOf("redlock-at-once")).view.primaries).toEqual(["n1", "n2", "n3", "n4", "n5"]);
+    expect(runLabCase(storyOf("redlock-at-once")).view.primaries).toEqual(["n1", "n2", "n3", "n4", "n5"]);
   });
   it("are absent where members elect a leader", () => {
     expect(primariesIn("holder-dies-fair")).toEqual([]);
@@ -51,7 +51,7 @@ describe("view deltas", () => {
       let view = fold.keyframe().fields;
       let clientRowsSent = 0;
       let deltaCount = 0;
-      runLabStory(story, (event) => {
+      runLabCase(story, (event) => {
         fold.add(event);
         const delta = fold.delta();
         if (delta === null) return;

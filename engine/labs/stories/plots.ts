@@ -3,7 +3,7 @@ import { MS, SECOND } from "../../base/units.ts";
 import { NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
 import type { LockParams } from "../program.ts";
-import type { LabStory, StoryStep } from "../story.ts";
+import type { LabCase, StoryStep } from "../story.ts";
 import { A, A_WITH_N1_ALONE, at, B, before, C, doing, labOf, LEADER_IS_N1, LONG, SERVERS, who } from "./parts.ts";
 import { call, etcdctlClient } from "./terminal.ts";
 
@@ -27,7 +27,7 @@ export function presetOf(
 }
 
 /** The fault has no visible effect: B gets the lock when A is done. */
-const NO_EFFECT: LabStory["expect"] = [
+const NO_EFFECT: LabCase["expect"] = [
   { type: "stops", client: A, within: [40, 40.3] },
   { type: "believes", client: B, within: [40, 41.4] },
   { type: "holders", clients: [A, B] },
@@ -39,12 +39,12 @@ function noEffectCase(
   what: string,
   steps: readonly StoryStep[],
   expect = NO_EFFECT,
-): LabStory {
+): LabCase {
   return { id: `${what}-${name}`, lab: lab([who(0, LONG), who(1)]), seed: 2, steps, endsAt: 48, expect };
 }
 
 /** A checks its deadline, then is paused just before its write until 20 s. */
-export function holderPauses({ name, lab }: ProgramPreset, taken: readonly [number, number]): LabStory {
+export function holderPauses({ name, lab }: ProgramPreset, taken: readonly [number, number]): LabCase {
   const clients = [who(0, { ...LONG, writes: [1_900 * MS], ownDeadline: true }), who(1, LONG)];
   return {
     id: `pause-${name}`,
@@ -67,7 +67,7 @@ export function holderCutOff(
   { name, lab }: ProgramPreset,
   stops: readonly [number, number],
   taken: readonly [number, number],
-): LabStory {
+): LabCase {
   const clients = [who(0, { ...LONG, ownDeadline: true }, { server: 0 }), who(1, LONG, { server: 1 })];
   return {
     id: `cut-off-${name}`,
@@ -83,7 +83,7 @@ export function holderCutOff(
   };
 }
 
-export const leaderDies = (one: ProgramPreset): LabStory =>
+export const leaderDies = (one: ProgramPreset): LabCase =>
   noEffectCase(
     one,
     "leader-dies",
@@ -91,10 +91,10 @@ export const leaderDies = (one: ProgramPreset): LabStory =>
     [{ type: "new-leader", within: [10, 13] }, ...NO_EFFECT],
   );
 
-export const renewalLost = (one: ProgramPreset): LabStory =>
+export const renewalLost = (one: ProgramPreset): LabCase =>
   noEffectCase(one, "lost-heartbeat", [doing(8, { do: "drop", message: { from: A, request: one.renewal } })]);
 
-export const clockJumps = (one: ProgramPreset): LabStory =>
+export const clockJumps = (one: ProgramPreset): LabCase =>
   noEffectCase(one, "clock-jumps", [doing(2, { do: "leader-clock", driftPpm: 0, jumpUs: 3_600 * SECOND })]);
 
 interface HolderEndsOptions {
@@ -108,7 +108,7 @@ interface HolderEndsOptions {
 }
 
 /** A clean release frees the lock at once. */
-export function holderEnds({ name, system, variant, servers, params, poll }: HolderEndsOptions): LabStory {
+export function holderEnds({ name, system, variant, servers, params, poll }: HolderEndsOptions): LabCase {
   return {
     id: `holder-ends-${name}`,
     lab: labOf(system, variant, [who(0, { work: 2_900 * MS }), who(1)], params, { servers }),
@@ -134,7 +134,7 @@ export function powerCut({ servers }: LabConfig): readonly StoryStep[] {
 }
 
 /** The lock survives the outage. Clients notice only a slow call. */
-export function outlivesPowerCut(id: string, lab: LabConfig): LabStory {
+export function outlivesPowerCut(id: string, lab: LabConfig): LabCase {
   return {
     id,
     lab,
@@ -151,7 +151,7 @@ export function outlivesPowerCut(id: string, lab: LabConfig): LabStory {
   };
 }
 
-export function foreignKey(id: string, lab: LabConfig): LabStory {
+export function foreignKey(id: string, lab: LabConfig): LabCase {
   const put = call(0, "KV/Put", { key: `${lab.lock}/foreign`, value: "by hand", lease: NO_LEASE });
   return {
     id,

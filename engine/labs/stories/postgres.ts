@@ -1,12 +1,12 @@
 /** Building blocks for the cases of the PostgreSQL locks. */
-import { LAB_STORY_ALIASES, standardize } from "../../base/aliases.ts";
+import { LAB_CASE_ALIASES, standardize } from "../../base/aliases.ts";
 import { present } from "../../base/assert.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { PostgresOptions } from "../../systems/postgres/about.ts";
 import { declarationOf } from "../catalog.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
-import type { LabStory, StoryStep } from "../story-data.ts";
-import type { LabStory as LabStoryInput } from "../story.ts";
+import type { LabCase, StoryStep } from "../story-data.ts";
+import type { LabCase as LabCaseInput } from "../story.ts";
 import { A, at, B, before, labOf, LONG, N1, seconds, who } from "./parts.ts";
 
 type SqlLabOptions = PostgresOptions & { readonly servers?: number; readonly fenced?: boolean };
@@ -24,11 +24,11 @@ export function sqlLab(
 export function sqlCase(
   id: string,
   lab: LabConfig,
-  steps: LabStoryInput["steps"],
+  steps: LabCaseInput["steps"],
   endsAt: number,
-  expect: LabStoryInput["expect"],
-): LabStory {
-  return standardize({ id, lab, seed: 1, steps, endsAt, expect }, LAB_STORY_ALIASES);
+  expect: LabCaseInput["expect"],
+): LabCase {
+  return standardize({ id, lab, seed: 1, steps, endsAt, expect }, LAB_CASE_ALIASES);
 }
 
 /** A psql client that types each statement at the given second. */
@@ -39,7 +39,7 @@ export function psql(...typed: readonly (readonly [at: number, sql: string])[]):
 
 export const cutOff = (when: number, process: ProcessId): StoryStep =>
   at(when, { type: "partition", groups: [[process], [N1]] });
-export const crash = (when: number, process: ProcessId): StoryStep => at(when, { type: "crash", process });
+export const crashAt = (when: number, process: ProcessId): StoryStep => at(when, { type: "crash", process });
 
 export const A_HOLDS_B_WAITS = [who(0, LONG), who(1, LONG)];
 /** For `A_PAUSES`. */
@@ -47,7 +47,7 @@ export const A_WRITES_LATE = [who(0, { ...LONG, writes: [seconds(1.9)] }), who(1
 export const A_PAUSES = [before("write", A, 1.5, "pause"), at(20, { type: "resume", process: A })];
 
 /** The paused-holder case, without and with fencing. */
-export function pauseCases(lock: string, why: string): LabStory[] {
+export function pauseCases(lock: string, why: string): LabCase[] {
   return [false, true].map((fenced) =>
     sqlCase(
       `${lock}-pause${fenced ? "-fenced" : ""}`,
@@ -64,17 +64,17 @@ export function pauseCases(lock: string, why: string): LabStory[] {
 }
 
 /** The cases for any session-held lock: the client crashes, the primary fails over, and the server restarts. */
-export function sessionCases(lock: string): LabStory[] {
+export function sessionCases(lock: string): LabCase[] {
   const lab = (servers: number) => sqlLab(`${lock}-published`, A_HOLDS_B_WAITS, { servers, synchronous: servers > 1 });
   return [
-    sqlCase(`${lock}-holder-dies`, lab(1), [crash(3, A)], 8, [
+    sqlCase(`${lock}-holder-dies`, lab(1), [crashAt(3, A)], 8, [
       { type: "believes", client: B, within: [3, 3.1] },
       { type: "no-overlap" },
     ]),
-    sqlCase(`${lock}-failover`, lab(3), [crash(9, N1)], 20, [
+    sqlCase(`${lock}-failover`, lab(3), [crashAt(9, N1)], 20, [
       { type: "overlap", clients: [A, B], from: [11, 13], why: "forgotten" },
     ]),
-    sqlCase(`${lock}-power-cut`, lab(1), [crash(9, N1), at(10, { type: "restart", process: N1 })], 20, [
+    sqlCase(`${lock}-power-cut`, lab(1), [crashAt(9, N1), at(10, { type: "restart", process: N1 })], 20, [
       { type: "overlap", clients: [A, B], from: [10, 10.6], why: "forgotten" },
     ]),
   ];

@@ -1,6 +1,6 @@
 /** What a search exercised, and what it could not. A search that finds nothing is worth only this much. */
 import { count } from "../log.ts";
-import { type Case, type CleanRun, contendedTakes } from "./cases.ts";
+import { type PlannedRun, type CleanRun, contendedTakes } from "./planned-runs.ts";
 import type { Kind } from "./priority.ts";
 import type { Findings } from "./results.ts";
 
@@ -29,7 +29,7 @@ export interface Coverage {
   readonly notTested: readonly string[];
 }
 
-const nameOf = ({ kind, afterMs }: Case): keyof typeof NAMES =>
+const nameOf = ({ kind, afterMs }: PlannedRun): keyof typeof NAMES =>
   kind === "pause" && afterMs !== undefined ? "pause-between-calls" : kind;
 
 export function coverageOf({ clean, results, hasCompeted }: Findings): Coverage | null {

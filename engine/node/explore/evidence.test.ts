@@ -12,7 +12,7 @@ import { type AnyMethod, isStream } from "../../systems/etcd/core/api/methods.ts
 import { create } from "../../systems/etcd/core/api/proto.ts";
 import { evidenceOf, hasCompetition } from "./evidence/reader.ts";
 import type { WorkerKinds } from "./evidence/workers.ts";
-import { type Case, casesOf } from "./cases.ts";
+import { type PlannedRun, plannedRunsOf } from "./planned-runs.ts";
 import { narrativeOf } from "./narrative.ts";
 import { DEFAULT_KINDS } from "./priority.ts";
 import { lineOf } from "./testing.ts";
@@ -71,11 +71,11 @@ async function start(layout: Layout, fault = "") {
     unlock: (n: number, key = "/lock") =>
       txn(n, { key, target: "VALUE", value: `w${n}` }, { requestDeleteRange: create(m.DeleteRangeRequest, { key }) }),
     watch: (n: number, key: string) => ask(n, "Watch/Watch", { createRequest: create(m.WatchCreateRequest, { key }) }),
-    tell(planned: Partial<Case>, exitCode: number | null = 1, usualHold = 0) {
+    tell(planned: Partial<PlannedRun>, exitCode: number | null = 1, usualHold = 0) {
       const kinds: WorkerKinds = new Map(layout === "processes" ? [] : [["A", layout]]);
       const trial = { faulted, report: { events }, exitCode, limit: 9 };
       const { moments, ending } = narrativeOf(
-        { seconds: 3, ...planned } as Case,
+        { seconds: 3, ...planned } as PlannedRun,
         trial as never,
         evidenceOf(run.record, kinds),
         usualHold,
@@ -101,7 +101,7 @@ async function cleanRun(layout: Layout) {
 
 describe("the plan", () => {
   it("starts with a pause inside the holder's work, which lasts until the rival has finished", async () => {
-    const lines = casesOf(await cleanRun("processes"), DEFAULT_KINDS).map(lineOf);
+    const lines = plannedRunsOf(await cleanRun("processes"), DEFAULT_KINDS).map(lineOf);
     const between = lines.filter((line) => /^\d+ms after a client calls Txn/.test(line));
     expect(lines[0]).toMatch(
       /^1[67]\dms after a client calls Txn on \/lock, pause the caller for 12s or until another client releases the lock$/,
@@ -117,7 +117,7 @@ describe("the plan", () => {
     ["leases", "lease"],
   ] as const)("tells workers apart by their %s, and singles one out", async (layout, what) => {
     const clean = await cleanRun(layout);
-    const lines = casesOf(clean, DEFAULT_KINDS).map(lineOf);
+    const lines = plannedRunsOf(clean, DEFAULT_KINDS).map(lineOf);
     expect([[...clean.workers], clean.hasCompeted]).toEqual([[["A", layout]], true]);
     expect(clean.takes.map(({ worker }) => worker)).toEqual(["A (worker 1)", "A (worker 2)"]);
     expect(callTable(clean.calls.sites).find((row) => row.includes("Watch"))).not.toContain("holding");

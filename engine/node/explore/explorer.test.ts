@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { casesOf } from "./cases.ts";
+import { plannedRunsOf } from "./planned-runs.ts";
 import { CACHED, Explorer } from "./explorer.ts";
 import { DEFAULT_KINDS } from "./priority.ts";
 import { twoWorkers } from "./testing.ts";
@@ -55,7 +55,7 @@ async function search(
       seen.results.push(reason === null ? status : `${status}: ${reason}`);
       seen.tally ||= repeated ? `${repeated.failed} of ${repeated.of}` : "";
     },
-  }).search(casesOf(clean, DEFAULT_KINDS).slice(0, 2));
+  }).search(plannedRunsOf(clean, DEFAULT_KINDS).slice(0, 2));
   return seen;
 }
 

@@ -1,7 +1,7 @@
 /** Runs the cases of a plan, and decides whether a failure was caused by its fault. */
 import { type RunOutcome, runSearch } from "../../verify/search/search.ts";
 import { selectorOf, VaryingNames } from "./evidence/calls.ts";
-import { type Case, type CleanRun, faultLine } from "./cases.ts";
+import { type PlannedRun, type CleanRun, faultLine } from "./planned-runs.ts";
 import { Gate } from "./gate.ts";
 import { endingOf } from "./narrative.ts";
 import type { Output } from "./output.ts";
@@ -48,10 +48,10 @@ export class Explorer {
   /** A rerun has the machine and the test's files to itself, so that other jobs cannot be the cause of a failure. */
   readonly #gate = new Gate();
   /** Why each unconfirmed failure is unconfirmed. */
-  readonly #doubts = new Map<Case, string>();
+  readonly #doubts = new Map<PlannedRun, string>();
   /** The failures in which a holder lost its lock. */
-  readonly #suspects = new Set<Case>();
-  readonly #tallies = new Map<Case, Result["repeated"]>();
+  readonly #suspects = new Set<PlannedRun>();
+  readonly #tallies = new Map<PlannedRun, Result["repeated"]>();
   #hasConfirmed = false;
 
   constructor(options: ExplorerOptions) {
@@ -59,9 +59,9 @@ export class Explorer {
     this.#names = new VaryingNames(options.clean.calls);
   }
 
-  async search(cases: readonly Case[]): Promise<void> {
+  async search(cases: readonly PlannedRun[]): Promise<void> {
     const { jobs, stopsAtFailure, isStopped, onResult } = this.#options;
-    await runSearch<Case, Outcome>(cases, {
+    await runSearch<PlannedRun, Outcome>(cases, {
       run: (planned, isRerun) => (isRerun ? this.#gate.alone(() => this.#confirm(planned)) : this.#try(planned)),
       onResult: ({ planned, status, outcome: { trial, ...outcome } }) => {
         const doubt = this.#doubts.get(planned) ?? "the search ended before a rerun could confirm it";
@@ -78,7 +78,7 @@ export class Explorer {
     });
   }
 
-  faultOf(planned: Case): NonNullable<TrialRequest["fault"]> {
+  faultOf(planned: PlannedRun): NonNullable<TrialRequest["fault"]> {
     const selector = selectorOf(planned.site, this.#names.of(planned.site));
     return { line: faultLine(planned, selector), selector };
   }
@@ -87,7 +87,7 @@ export class Explorer {
     return this.#options.jobs > 1 ? " (with --jobs, runs must not share files or ports)" : "";
   }
 
-  async #try(planned: Case): Promise<Outcome | null> {
+  async #try(planned: PlannedRun): Promise<Outcome | null> {
     const outcome = await this.#gate.together(() => this.#run(planned));
     if (outcome?.status === "failed" && hasLostLock(outcome.trial)) this.#suspects.add(planned);
     if (outcome?.status !== "not-tested" || outcome.trial.hasPausedDied) return outcome;
@@ -101,7 +101,7 @@ export class Explorer {
   }
 
   /** A failure is confirmed if it repeats, and if the command still passes without the fault afterwards. */
-  async #confirm(planned: Case): Promise<Outcome | null> {
+  async #confirm(planned: PlannedRun): Promise<Outcome | null> {
     const { confirmations } = this.#options;
     const reruns: Outcome[] = [];
     const failures = (): Outcome[] => reruns.filter(({ status }) => status === "failed");
@@ -126,7 +126,7 @@ export class Explorer {
     return outcome;
   }
 
-  async #rerun(planned: Case): Promise<Outcome | null> {
+  async #rerun(planned: PlannedRun): Promise<Outcome | null> {
     let rerun = await this.#run(planned, "confirming: ");
     for (let attempt = 1; attempt < RERUN_ATTEMPTS && rerun?.status === "not-tested"; attempt += 1)
       rerun = await this.#run(planned, "confirming: ");
@@ -146,7 +146,7 @@ export class Explorer {
     return false;
   }
 
-  async #run(planned: Case, purpose = ""): Promise<Outcome | null> {
+  async #run(planned: PlannedRun, purpose = ""): Promise<Outcome | null> {
     const [fault, run] = [this.faultOf(planned), this.#options.runs() + 1];
     const trial = await this.#start(purpose + fault.line, fault, planned.seconds);
     if (trial === null) return null;

@@ -2,7 +2,7 @@
 import type { Call, RunEvent } from "../../../bin/etcd.mjs";
 import { certainLock, type TracedCall } from "./evidence/calls.ts";
 import type { Evidence } from "./evidence/types.ts";
-import type { Case } from "./cases.ts";
+import type { PlannedRun } from "./planned-runs.ts";
 import { endSentences } from "./end-sentences.ts";
 import { factMoments, type Moment } from "./fact-sentences.ts";
 import type { TestResult } from "./test-process.ts";
@@ -25,7 +25,7 @@ interface Observed extends Pick<TestResult, "exitCode" | "limit"> {
 type Caller = Pick<Call, "client" | "method" | "key" | "lock" | "time"> & Partial<TracedCall>;
 
 /** @param usualHold the longest hold of the clean run, in seconds */
-export function narrativeOf(planned: Case, trial: Observed, evidence: Evidence, usualHold = 0): Narrative {
+export function narrativeOf(planned: PlannedRun, trial: Observed, evidence: Evidence, usualHold = 0): Narrative {
   const { faulted = planned.site.first, report } = trial;
   const call: Caller =
     evidence.log.find(
@@ -62,7 +62,7 @@ export function callText({ method, key }: Pick<Call, "method" | "key">): string 
 }
 
 /** @param lasted null if the fault had not ended when the command did */
-function faultSentence({ kind, afterMs }: Case, call: Caller, targets: string, lasted: number | null): string {
+function faultSentence({ kind, afterMs }: PlannedRun, call: Caller, targets: string, lasted: number | null): string {
   const { client, worker = client, workers } = call;
   const lock = certainLock(call);
   const state = lock === null ? "" : LOCK_STATES[lock];
@@ -95,7 +95,7 @@ function faultSentence({ kind, afterMs }: Case, call: Caller, targets: string, l
 }
 
 /** A client cannot see the effect of a call whose reply is missing, and the reader must. */
-function effectSentence({ kind, afterMs }: Case, { effect }: Caller): string {
+function effectSentence({ kind, afterMs }: PlannedRun, { effect }: Caller): string {
   const lacksReply =
     ["lost-reply", "delayed-reply", "isolated-connection", "isolated-lease"].includes(kind) && afterMs === undefined;
   if (!lacksReply || effect === undefined) return "";
@@ -115,8 +115,12 @@ function retryOf(call: Caller, { log }: Evidence): Moment[] {
   return [{ time: retry.time, sentence: `${retry.worker} called ${callText(retry)} again${result}.` }];
 }
 
-function recoverySentence({ kind }: Case, { client, worker = client, method }: Caller, targets: string): string | null {
-  const sentences: Partial<Record<Case["kind"], string>> = {
+function recoverySentence(
+  { kind }: PlannedRun,
+  { client, worker = client, method }: Caller,
+  targets: string,
+): string | null {
+  const sentences: Partial<Record<PlannedRun["kind"], string>> = {
     pause: `${client} resumed.`,
     "delayed-request": `The delayed ${method} of ${worker} reached etcd.`,
     "delayed-reply": `The delayed reply reached ${worker}.`,

@@ -3,7 +3,7 @@ import { callTrigger } from "../../gateway/faults/call-trigger.ts";
 import { readFaults } from "../../gateway/faults/file.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { type CallList, selectorOf, VaryingNames } from "./evidence/calls.ts";
-import { type Case, casesOf, defaultTimeout, isInShard } from "./cases.ts";
+import { type PlannedRun, plannedRunsOf, defaultTimeout, isInShard } from "./planned-runs.ts";
 import { clientPattern, keyPattern } from "./evidence/patterns.ts";
 import { DEFAULT_KINDS } from "./priority.ts";
 import { whySlow } from "./text.ts";
@@ -85,10 +85,10 @@ describe("distinct calls", () => {
 
 describe("the plan", () => {
   const clean = twoWorkers();
-  const lines = casesOf(clean, DEFAULT_KINDS).map(lineOf);
+  const lines = plannedRunsOf(clean, DEFAULT_KINDS).map(lineOf);
 
   it("has each fault at each call once, as a valid fault line", () => {
-    const all = casesOf(clean, [...DEFAULT_KINDS, "crash", "lease-expiry"]).map(lineOf);
+    const all = plannedRunsOf(clean, [...DEFAULT_KINDS, "crash", "lease-expiry"]).map(lineOf);
     const [shortDelays, grants] = [3, 2];
     expect(new Set(lines).size).toBe(4 * clean.calls.sites.length + shortDelays);
     expect(all.length - lines.length).toBe(2 * clean.calls.sites.length - grants);
@@ -109,7 +109,7 @@ describe("the plan", () => {
 
   it("delays a watch past the release that it waits for", () => {
     const slow = { ...clean, takes: [take("alice", 0, 19.5)] };
-    expect(casesOf(slow, DEFAULT_KINDS).map(lineOf)).toContain(
+    expect(plannedRunsOf(slow, DEFAULT_KINDS).map(lineOf)).toContain(
       "when a client calls Watch on /lock, delay the request by 21s",
     );
   });
@@ -121,7 +121,7 @@ describe("the plan", () => {
     [3_600, 3],
   ])("with a TTL of %s pauses for %d s", (ttl, seconds) => {
     const calls = listOf([call("etcdctl", "LeaseGrant", null, { ttl }), call("app", "Put", "/key")]);
-    expect(casesOf({ ...clean, calls, takes: [] }, ["pause"]).map((planned) => planned.seconds)).toEqual([
+    expect(plannedRunsOf({ ...clean, calls, takes: [] }, ["pause"]).map((planned) => planned.seconds)).toEqual([
       seconds,
       seconds,
     ]);
@@ -130,12 +130,14 @@ describe("the plan", () => {
   it("pauses for the TTL of the contended lock, and not for that of another lease", () => {
     const takes = [take("alice", 0, 9, 30, "/members/alice"), ...twoWorkers("alice", "bob", 2).takes];
     const { calls } = twoWorkers("alice", "bob", 30);
-    expect(new Set(casesOf({ ...clean, calls, takes }, ["pause"]).map(({ seconds }) => seconds))).toEqual(new Set([3]));
+    expect(new Set(plannedRunsOf({ ...clean, calls, takes }, ["pause"]).map(({ seconds }) => seconds))).toEqual(
+      new Set([3]),
+    );
   });
 
   it("with a long TTL, tries every quick fault before any that waits it out, and says why it takes long", () => {
     const slow = twoWorkers("alice", "bob", 60);
-    const cases = casesOf(slow, DEFAULT_KINDS);
+    const cases = plannedRunsOf(slow, DEFAULT_KINDS);
     const firstSlow = cases.findIndex(({ expected }) => expected > 60);
     expect(cases.slice(0, firstSlow).map(lineOf)).toContain("when a client calls Txn on /lock, drop the reply");
     expect(cases.slice(0, firstSlow).length).toBeGreaterThan(
@@ -150,10 +152,10 @@ describe("the plan", () => {
   });
 
   it.each([1, 2, 3, 7])("is split into %d shards that agree although another worker won the lock", (count) => {
-    const shardsOf = (planned: Case): number[] =>
+    const shardsOf = (planned: PlannedRun): number[] =>
       Array.from({ length: count }, (_, i) => i + 1).filter((index) => isInShard(planned, { index, count }));
     const [here, there] = [clean, twoWorkers("bob", "alice", 7)].map((run) =>
-      casesOf(run, DEFAULT_KINDS).map(shardsOf),
+      plannedRunsOf(run, DEFAULT_KINDS).map(shardsOf),
     );
     expect(here?.filter((shards) => shards.length !== 1)).toEqual([]);
     expect(new Set(here?.flat()).size).toBe(count);

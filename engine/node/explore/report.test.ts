@@ -5,7 +5,7 @@ import { HeadlessRun } from "../../gateway/headless-run.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { runFilePieces } from "../report.ts";
-import { type Case, casesOf } from "./cases.ts";
+import { type PlannedRun, plannedRunsOf } from "./planned-runs.ts";
 import { jsonReport } from "./json.ts";
 import { junitReport } from "./junit.ts";
 import type { Narrative } from "./narrative.ts";
@@ -16,7 +16,7 @@ import { storyOf } from "./story.ts";
 import { twoWorkers } from "./testing.ts";
 import { summaryLines } from "./text.ts";
 
-const [pause] = casesOf(twoWorkers(), ["pause"]) as [Case];
+const [pause] = plannedRunsOf(twoWorkers(), ["pause"]) as [PlannedRun];
 const faultEvent = (time: number, type: "injected" | "ended") =>
   ({ time, seconds: time + 1, type, fault: "when alice calls Put, drop the reply", targets: ["alice"] }) as const;
 const sentencesOf = ({ moments, ending }: Narrative): string[] => [...moments.map((one) => one.sentence), ...ending];

@@ -1,8 +1,8 @@
 /** What a search found. The text, JSON and JUnit reports are views of this. */
 import type { Saved } from "../save.ts";
 import type { ShellLine } from "../shell.ts";
-import type { CaseResult } from "../../verify/search/search.ts";
-import type { Case, CleanRun } from "./cases.ts";
+import type { PlannedResult } from "../../verify/search/search.ts";
+import type { PlannedRun, CleanRun } from "./planned-runs.ts";
 import type { Narrative } from "./narrative.ts";
 
 export const EXIT = { nothingFound: 0, failure: 1, couldNotRun: 2 } as const;
@@ -20,10 +20,10 @@ export interface Failure extends Saved {
 }
 
 export interface Result {
-  readonly planned: Case;
+  readonly planned: PlannedRun;
   /** The fault line. */
   readonly fault: string;
-  readonly status: CaseResult<Case, unknown>["status"];
+  readonly status: PlannedResult<PlannedRun, unknown>["status"];
   /** Why the case is unconfirmed or was not tested. */
   readonly reason: string | null;
   /** The number of the case's first run. The clean run is number 1. */

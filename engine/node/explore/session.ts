@@ -7,9 +7,9 @@ import { saveOutput, saveRun } from "../save.ts";
 import { shellLine } from "../shell.ts";
 import { evidenceOf, hasCompetition } from "./evidence/reader.ts";
 import {
-  type Case,
-  CASES_MAX,
-  casesOf,
+  type PlannedRun,
+  PLANNED_RUNS_MAX,
+  plannedRunsOf,
   type CleanRun,
   contendedTakes,
   defaultTimeout,
@@ -17,7 +17,7 @@ import {
   isInShard,
   shortHoldWarning,
   TTL_MAX,
-} from "./cases.ts";
+} from "./planned-runs.ts";
 import { CACHED, Explorer } from "./explorer.ts";
 import { endingOf, narrativeOf } from "./narrative.ts";
 import type { Output } from "./output.ts";
@@ -25,7 +25,15 @@ import type { Progress } from "./progress.ts";
 import { type Failure, Findings, type Result } from "./results.ts";
 import type { Settings } from "./settings.ts";
 import { OUTPUT_LINES, storyOf } from "./story.ts";
-import { callTable, durationText, estimatedSeconds, failureText, progressLine, whySlow, workerLines } from "./text.ts";
+import {
+  callTable,
+  describeSeconds,
+  estimatedSeconds,
+  failureText,
+  progressLine,
+  whySlow,
+  workerLines,
+} from "./text.ts";
 import { runTrial, type Trial, type TrialRequest } from "./trial.ts";
 
 /** In seconds. It leaves time to download and compile dependencies. */
@@ -99,7 +107,7 @@ export class SearchSession {
     return problem === null ? { ...evidenceOf(trial.observed), seconds: trial.seconds } : null;
   }
 
-  #plan(clean: CleanRun): Case[] {
+  #plan(clean: CleanRun): PlannedRun[] {
     const { kinds, shard } = this.#settings;
     const { findings } = this;
     const [{ sites, total }, { log, print }] = [clean.calls, this.#printer];
@@ -113,29 +121,30 @@ export class SearchSession {
 
     const { pause: obstacle } = stopObstacles(true);
     if (obstacle !== undefined) this.#warn(`no client is paused: ${obstacle}`);
-    const all = casesOf(clean, obstacle === undefined ? kinds : kinds.filter((kind) => kind !== "pause"));
+    const all = plannedRunsOf(clean, obstacle === undefined ? kinds : kinds.filter((kind) => kind !== "pause"));
     const own = shard === null ? all : all.filter((planned) => isInShard(planned, shard));
-    if (own.length > CASES_MAX) this.#warn(`the ${own.length - CASES_MAX} least promising faults are left out`);
+    if (own.length > PLANNED_RUNS_MAX)
+      this.#warn(`the ${own.length - PLANNED_RUNS_MAX} least promising faults are left out`);
     if (contendedTakes(clean).some(({ ttl }) => ttl > TTL_MAX))
       this.#warn(
         `no fault outlasts a TTL above ${TTL_MAX} s; add --expire-leases, or use a shorter TTL, which can hide other bugs`,
       );
     const shortHold = shortHoldWarning(clean);
     if (shortHold !== null && all.some(({ kind }) => kind === "pause")) this.#warn(shortHold);
-    findings.planned = Math.min(own.length, CASES_MAX);
+    findings.planned = Math.min(own.length, PLANNED_RUNS_MAX);
     findings.isEmptyShard = own.length === 0 && all.length > 0;
     if (shard !== null) log(`shard ${shard.index}/${shard.count} has ${own.length} of the ${all.length} faults`);
-    return own.slice(0, CASES_MAX);
+    return own.slice(0, PLANNED_RUNS_MAX);
   }
 
-  async #search(clean: CleanRun, cases: readonly Case[]): Promise<void> {
+  async #search(clean: CleanRun, cases: readonly PlannedRun[]): Promise<void> {
     const { jobs, maxRuns, confirmations, flags } = this.#settings;
     const { findings } = this;
     const chosen = cases.slice(0, maxRuns);
     const remaining = new Set(chosen);
     // The clean run may have included compiling, so a faster run improves the estimate.
     let runSeconds = clean.seconds;
-    const estimate = (): string => durationText(estimatedSeconds([...remaining], runSeconds, jobs));
+    const estimate = (): string => describeSeconds(estimatedSeconds([...remaining], runSeconds, jobs));
     const until = flags.all ? "" : "; the search stops at the first confirmed failure";
     if (chosen.length > 0)
       this.#printer.log(`${count(chosen.length, "fault", "faults")} to try, in about ${estimate()}${until}`);

@@ -4,7 +4,7 @@ import { checkWritable, FLAGS as ETCD_FLAGS, optionsOf, readCommandLine, timeout
 import { lockstepLine } from "../launcher.ts";
 import { checkOptions, numberIn } from "../options.ts";
 import { UsageError } from "../usage.ts";
-import type { Shard } from "./cases.ts";
+import type { Shard } from "./planned-runs.ts";
 import { DEFAULT_KINDS, type Kind } from "./priority.ts";
 
 const example = (): string => lockstepLine("explore", "--", "go", "test", "-count=1", "./...");

@@ -1,7 +1,7 @@
 /** Builds calls and plans for tests. */
 import type { Call } from "../../../bin/etcd.mjs";
 import { CallList, selectorOf, type TracedCall } from "./evidence/calls.ts";
-import { type Case, type CleanRun, faultLine } from "./cases.ts";
+import { type PlannedRun, type CleanRun, faultLine } from "./planned-runs.ts";
 
 const WRITES = ["Txn", "Put", "DeleteRange", "LeaseGrant", "LeaseRevoke"];
 
@@ -61,6 +61,6 @@ export function twoWorkers(first = "alice", second = "bob", ttl = 5): CleanRun {
   };
 }
 
-export function lineOf(planned: Case): string {
+export function lineOf(planned: PlannedRun): string {
   return faultLine(planned, selectorOf(planned.site, { client: false, key: false }));
 }

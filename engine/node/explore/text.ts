@@ -3,7 +3,7 @@ import { lockstepLines } from "../launcher.ts";
 import { count } from "../log.ts";
 import { labelled } from "../shell.ts";
 import { certainLock, type Site } from "./evidence/calls.ts";
-import { type Case, type CleanRun, lockTtl } from "./cases.ts";
+import { type PlannedRun, type CleanRun, lockTtl } from "./planned-runs.ts";
 import { coverageLines, coverageOf } from "./coverage.ts";
 import { callText } from "./narrative.ts";
 import { CHEAP_SECONDS } from "./priority.ts";
@@ -38,7 +38,7 @@ export function callTable(sites: readonly Site[]): string[] {
 }
 
 /** Assumes that each fault adds its whole duration to the clean run's time. */
-export function estimatedSeconds(cases: readonly Case[], cleanSeconds: number, jobs: number): number {
+export function estimatedSeconds(cases: readonly PlannedRun[], cleanSeconds: number, jobs: number): number {
   return (
     cases.reduce((sum, { expected }) => sum + cleanSeconds + expected, 0) / Math.max(1, Math.min(jobs, cases.length))
   );
@@ -49,7 +49,7 @@ export function progressLine({ clients, calls, lastLine }: TrialProgress, second
     clients.length === 0
       ? "no client has connected yet"
       : `${count(clients.length, "client", "clients")} made ${count(calls, "call", "calls")}`;
-  return `lockstep: still running after ${durationText(Math.floor(seconds))}; ${state}${lastLine === undefined ? "" : `; last output: ${lastLine}`}`;
+  return `lockstep: still running after ${describeSeconds(Math.floor(seconds))}; ${state}${lastLine === undefined ? "" : `; last output: ${lastLine}`}`;
 }
 
 export function workerLines({ workers }: CleanRun): string[] {
@@ -61,12 +61,12 @@ export function workerLines({ workers }: CleanRun): string[] {
 }
 
 /** Says why the estimate is long, if it is. */
-export function whySlow(cases: readonly Case[], clean: CleanRun, jobs: number): string[] {
+export function whySlow(cases: readonly PlannedRun[], clean: CleanRun, jobs: number): string[] {
   const slow = cases.filter(({ expected }) => expected > CHEAP_SECONDS).length;
   if (estimatedSeconds(cases, clean.seconds, jobs) < LONG_SEARCH) return [];
   const parallel = jobs === 1 ? ["if your runs share no files or ports, --jobs 4 tries four at once"] : [];
   if (slow === 0)
-    return [`each fault takes a whole run of the command, which took ${durationText(clean.seconds)}`, ...parallel];
+    return [`each fault takes a whole run of the command, which took ${describeSeconds(clean.seconds)}`, ...parallel];
   return [
     `${slow} of them wait out the lock's TTL of ${lockTtl(clean)} s in real time, so the quick ones go first`,
     "a shorter TTL is faster, but hides the bugs that need a client to time out while another's key still lives",
@@ -74,7 +74,7 @@ export function whySlow(cases: readonly Case[], clean: CleanRun, jobs: number): 
   ];
 }
 
-export function durationText(seconds: number): string {
+export function describeSeconds(seconds: number): string {
   if (seconds < 90) return `${Math.ceil(seconds)} s`;
   return seconds < 5_400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3_600).toFixed(1)} h`;
 }
@@ -131,7 +131,7 @@ export function summaryLines(findings: Findings, seconds: number): string[] {
     ...(coverage !== null && failed === 0 ? coverageLines(coverage) : []),
     ...(coverage?.notTested ?? []).map((what) => `not tested: ${what}`),
     ...untested.slice(0, LISTED_UNTESTED_MAX).map(({ fault, reason }) => `not tested: ${fault} (${reason})`),
-    `${tried} in ${count(runs, "run", "runs")} and ${durationText(seconds)}: ${counts.join(", ")}`,
+    `${tried} in ${count(runs, "run", "runs")} and ${describeSeconds(seconds)}: ${counts.join(", ")}`,
     ...(isClean
       ? ["nothing was found, which is not a proof: each run had one fault, and only the test judged it"]
       : []),

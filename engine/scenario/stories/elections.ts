@@ -2,7 +2,7 @@
 import { MS } from "../../base/units.ts";
 import { DEFAULT_CONFIG } from "../config.ts";
 import {
-  at,
+  atMs,
   breakRule,
   cluster,
   configure,
@@ -14,7 +14,7 @@ import {
   partition,
   read,
   restart,
-  type RuleStory,
+  type RuleCase,
   write,
 } from "./story.ts";
 
@@ -24,7 +24,7 @@ const EVEN = {
   disk: { ...DEFAULT_CONFIG.disk, fsyncMin: 2 * MS, fsyncMax: 2 * MS },
 };
 
-export const ELECTION_STORIES = [
+export const ELECTION_CASES = [
   {
     id: "second-vote",
     rule: "forget-vote",
@@ -69,7 +69,7 @@ export const ELECTION_STORIES = [
       breakRule(0, "ignore-higher-term", { readOnly: "lease-based" }),
       write(300, "old", N1),
       // With no fault, n1 transfers leadership to n2, which accepts a write in term 2.
-      at(400, { type: "transfer", to: N2 }),
+      atMs(400, { type: "transfer", to: N2 }),
       write(500, "new", N2),
       // n1 serves a stale read if it has ignored the new term.
       read(600, N1),
@@ -106,4 +106,4 @@ export const ELECTION_STORIES = [
     endsAt: 2_500 * MS,
     expect: { leaders: [N1, N3], violation: null, harm: { type: "leader-deposed" } },
   },
-] as const satisfies readonly RuleStory[];
+] as const satisfies readonly RuleCase[];

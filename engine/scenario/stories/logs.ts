@@ -1,12 +1,25 @@
 /** Stories about the log rules: when an entry is committed, and which entries a follower may accept. */
 import { MS } from "../../base/units.ts";
 import { DEFAULT_CONFIG } from "../config.ts";
-import { at, breakRule, cluster, crash, heal, N1, N2, N3, partition, restart, type RuleStory, write } from "./story.ts";
+import {
+  atMs,
+  breakRule,
+  cluster,
+  crash,
+  heal,
+  N1,
+  N2,
+  N3,
+  partition,
+  restart,
+  type RuleCase,
+  write,
+} from "./story.ts";
 
 /** An fsync slow enough for a crash to interrupt it. */
 const SLOW_DISK = { fsyncMin: 300 * MS, fsyncMax: 300 * MS, tornWrites: false };
 
-export const LOG_STORIES = [
+export const LOG_CASES = [
   {
     id: "promise-in-memory",
     rule: "answer-before-fsync",
@@ -14,14 +27,14 @@ export const LOG_STORIES = [
     commands: [
       breakRule(300, "answer-before-fsync"),
       // The only available majority is the leader n1 and n2, whose disk is slow.
-      at(310, { type: "disk", process: N2, quality: SLOW_DISK }),
+      atMs(310, { type: "disk", process: N2, quality: SLOW_DISK }),
       partition(310, [N1, N2], [N3]),
       write(320, "x", N1),
       // Both crash, before x is on the disk of n2.
       crash(400, N1),
       crash(400, N2),
       // n2 restarts with a normal disk and forms a majority with n3.
-      at(420, { type: "disk", process: N2, quality: DEFAULT_CONFIG.disk }),
+      atMs(420, { type: "disk", process: N2, quality: DEFAULT_CONFIG.disk }),
       restart(420, N2),
       heal(420),
     ],
@@ -57,7 +70,7 @@ export const LOG_STORIES = [
       write(260, "x", N1),
       crash(330, N1),
       // (b) n3 votes for n2 in term 2, then the link from n2 to n3 is cut. Only n2 appends y.
-      at(420, { type: "cut", links: [{ from: N2, to: N3 }] }),
+      atMs(420, { type: "cut", links: [{ from: N2, to: N3 }] }),
       write(440, "y", N2),
       // (c) n2 crashes and n1 restarts. n1 wins with the vote of n3 and replicates x to it, so a majority has x.
       crash(500, N2),
@@ -104,4 +117,4 @@ export const LOG_STORIES = [
     endsAt: 900 * MS,
     expect: { leaders: [N1, N2], violation: "state-machine-safety", harm: { type: "machines-differ" } },
   },
-] as const satisfies readonly RuleStory[];
+] as const satisfies readonly RuleCase[];

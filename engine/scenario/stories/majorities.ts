@@ -1,7 +1,7 @@
 /** Stories about quorums: membership changes, learners, and confirming leadership for reads. */
 import { MS } from "../../base/units.ts";
 import {
-  at,
+  atMs,
   breakRule,
   cluster,
   configure,
@@ -14,12 +14,12 @@ import {
   N5,
   partition,
   read,
-  type RuleStory,
+  type RuleCase,
   STEADY,
   write,
 } from "./story.ts";
 
-export const MAJORITY_STORIES = [
+export const MAJORITY_CASES = [
   {
     id: "two-majorities",
     rule: "change-majority-at-once",
@@ -27,9 +27,9 @@ export const MAJORITY_STORIES = [
     commands: [
       breakRule(0, "change-majority-at-once"),
       // Two machines are to join the three members, both in one change.
-      at(250, { type: "spawn", process: N4 }),
-      at(250, { type: "spawn", process: N5 }),
-      at(300, {
+      atMs(250, { type: "spawn", process: N4 }),
+      atMs(250, { type: "spawn", process: N5 }),
+      atMs(300, {
         type: "membership",
         member: N1,
         transition: "auto",
@@ -55,8 +55,8 @@ export const MAJORITY_STORIES = [
     commands: [
       breakRule(0, "count-learners"),
       // A fourth machine joins as a learner.
-      at(250, { type: "spawn", process: N4 }),
-      at(300, { type: "membership", member: N1, transition: "auto", steps: [{ operation: "add-learner", id: N4 }] }),
+      atMs(250, { type: "spawn", process: N4 }),
+      atMs(300, { type: "membership", member: N1, transition: "auto", steps: [{ operation: "add-learner", id: N4 }] }),
       // The leader is left with the learner alone.
       partition(500, [N1, N4], [N2, N3]),
       write(510, "x", N1),
@@ -111,7 +111,7 @@ export const MAJORITY_STORIES = [
       breakRule(250, "skip-no-op"),
       write(260, "x", N1),
       // n1 commits x and answers, but is cut off before the followers hear of the commit.
-      at(305, { type: "cut", links: [N2, N3].map((to) => ({ from: N1, to })) }),
+      atMs(305, { type: "cut", links: [N2, N3].map((to) => ({ from: N1, to })) }),
       crash(330, N1),
       heal(331),
       read(650, N2),
@@ -128,16 +128,16 @@ export const MAJORITY_STORIES = [
       configure(0, { readOnly: "lease-based" }),
       write(300, "old", N1),
       // The leader is paused, as in a long GC, and partitioned. Its ticks stop while its lease runs out.
-      at(400, { type: "pause", process: N1 }),
+      atMs(400, { type: "pause", process: N1 }),
       partition(400, [N1], [N2, N3]),
       // The others elect n2, which takes a write.
       write(900, "new", N2),
       // A read reaches n1 during the pause. After it resumes, n1 still considers its lease valid.
       read(1_000, N1),
-      at(1_050, { type: "resume", process: N1 }),
+      atMs(1_050, { type: "resume", process: N1 }),
     ],
     kept: { readOnly: "safe" },
     endsAt: 1_200 * MS,
     expect: { leaders: [N1, N2], violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
   },
-] as const satisfies readonly RuleStory[];
+] as const satisfies readonly RuleCase[];

@@ -1,5 +1,5 @@
 /**
- * Types and builders for stories that show why a Raft rule exists. A story is a few commands for a small cluster; its
+ * Types and builders for cases that show why a Raft rule exists. A case is a few commands for a small cluster; its
  * text is in the app's dictionaries under `story.<id>` and `story.<id>.about`.
  *
  * Each has two variants. In "broken", the first command disables a rule or picks an unsafe setting, and an anomaly
@@ -27,7 +27,7 @@ export type Anomaly =
   /** A client read this value after a newer write was acknowledged. */
   | { readonly type: "stale-read"; readonly value: string };
 
-/** A story as a command log, which a run can replay from the start. */
+/** A case as a command log, which a run can replay from the start. */
 export interface RecordedStory {
   readonly spec: RunSpec;
   readonly commands: readonly Recorded[];
@@ -38,9 +38,9 @@ export interface StoryCommand {
   readonly command: Command;
 }
 
-export interface RuleStory {
+export interface RuleCase {
   readonly id: string;
-  /** The rule that the story disables; null if it compares two supported settings. */
+  /** The rule that the case disables; null if it compares two supported settings. */
   readonly rule: BrokenRule | null;
   readonly spec: RunSpec;
   /** In order of time. The first is a `settings`. */
@@ -49,7 +49,7 @@ export interface RuleStory {
   readonly kept: Partial<RaftSettings>;
   readonly endsAt: Micros;
   readonly expect: {
-    /** The sequence of leaders that the story's text describes. */
+    /** The sequence of leaders that the case's text describes. */
     readonly leaders?: readonly ProcessId[];
     /** The first invariant violated; null if the anomaly violates none. */
     readonly violation: InvariantName | null;
@@ -57,10 +57,13 @@ export interface RuleStory {
   };
 }
 
-export type StoryVariant = "broken" | "kept";
+/** @deprecated Use `RuleCase`. */
+export type RuleStory = RuleCase;
+
+export type RuleVariant = "broken" | "kept";
 
 /** The commands of one variant. */
-export function commandsOf({ commands, kept }: RuleStory, variant: StoryVariant): readonly StoryCommand[] {
+export function commandsOf({ commands, kept }: RuleCase, variant: RuleVariant): readonly StoryCommand[] {
   const [first, ...rest] = commands;
   assert(first?.command.type === "settings", "a story must begin with a settings command");
   if (variant === "broken") return commands;
@@ -80,7 +83,7 @@ export const C1 = "c1" as ProcessId;
 export const C2 = "c2" as ProcessId;
 export const C3 = "c3" as ProcessId;
 
-/** Every message takes 10 ms and every fsync 2 ms, so that a story can place a command between two of them. */
+/** Every message takes 10 ms and every fsync 2 ms, so that a case can place a command between two of them. */
 export const STEADY: Pick<RunConfig, "network" | "disk"> = {
   network: { ...DEFAULT_CONFIG.network, latencyMin: 10 * MS, latencyMax: 10 * MS },
   disk: { ...DEFAULT_CONFIG.disk, fsyncMin: 2 * MS, fsyncMax: 2 * MS },
@@ -92,15 +95,15 @@ export function cluster(seed: number, config: Partial<RunConfig> = {}): RunSpec 
 }
 
 /** Schedules a command at `ms` milliseconds of virtual time. */
-export function at(ms: number, command: Command): StoryCommand {
+export function atMs(ms: number, command: Command): StoryCommand {
   return { at: ms * MS, command };
 }
 
 const DEFAULT_SETTINGS: RaftSettings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
 
-/** A story's first command: applies the default settings with these overrides at `ms`. */
+/** A case's first command: applies the default settings with these overrides at `ms`. */
 export function configure(ms: number, settings: Partial<RaftSettings>): StoryCommand {
-  return at(ms, { type: "settings", settings: { ...DEFAULT_SETTINGS, ...settings } });
+  return atMs(ms, { type: "settings", settings: { ...DEFAULT_SETTINGS, ...settings } });
 }
 
 export function breakRule(ms: number, rule: BrokenRule, settings: Partial<RaftSettings> = {}): StoryCommand {
@@ -108,29 +111,29 @@ export function breakRule(ms: number, rule: BrokenRule, settings: Partial<RaftSe
 }
 
 export function write(ms: number, value: string, member: ProcessId | null, client = C1): StoryCommand {
-  return at(ms, { type: "write", client, member, value });
+  return atMs(ms, { type: "write", client, member, value });
 }
 
 export function read(ms: number, member: ProcessId, client = C1): StoryCommand {
-  return at(ms, { type: "read", client, member, serializable: false });
+  return atMs(ms, { type: "read", client, member, serializable: false });
 }
 
 export function partition(ms: number, ...groups: (readonly ProcessId[])[]): StoryCommand {
-  return at(ms, { type: "partition", groups });
+  return atMs(ms, { type: "partition", groups });
 }
 
 export function timeOut(ms: number, process: ProcessId): StoryCommand {
-  return at(ms, { type: "time-out", process });
+  return atMs(ms, { type: "time-out", process });
 }
 
 export function heal(ms: number): StoryCommand {
-  return at(ms, { type: "heal" });
+  return atMs(ms, { type: "heal" });
 }
 
 export function crash(ms: number, process: ProcessId): StoryCommand {
-  return at(ms, { type: "crash", process });
+  return atMs(ms, { type: "crash", process });
 }
 
 export function restart(ms: number, process: ProcessId): StoryCommand {
-  return at(ms, { type: "restart", process });
+  return atMs(ms, { type: "restart", process });
 }

@@ -38,7 +38,7 @@ function subject({ who, name, event, account }: Narrated): Localized {
 
 const onOrOff = (setting: unknown): Localized => (setting === "true" ? ["on", "已开启"] : ["off", "已关闭"]);
 
-const seconds = (time: Micros): number => Math.round(Math.abs(time) / MS) / 1_000;
+const absoluteSeconds = (time: Micros): number => Math.round(Math.abs(time) / MS) / 1_000;
 const rounded = (value: number): number => (value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
 
 export const FAULTS = {
@@ -125,7 +125,7 @@ export const FAULTS = {
     const { name, account } = event;
     const span = account.spans.find(({ kind, began }) => kind === "delayed" && began === event.event);
     // A live run knows the length only once the delay has ended.
-    const length = span?.to == null ? null : rounded(seconds(span.to - span.from));
+    const length = span?.to == null ? null : rounded(absoluteSeconds(span.to - span.from));
     return fault(event, {
       titles: [
         [`You delayed ${name}’s request.`, `你延迟了 ${name} 的请求。`],
@@ -157,8 +157,8 @@ export const FAULTS = {
     if (jump === 0) return { title: [`The clock of ${name} was changed.`, `${name} 的时钟已改变。`] };
     return {
       title: [
-        `${name}’s clock jumps ${jump > 0 ? "forward" : "back"} by ${seconds(jump)} s.`,
-        `${name} 的时钟${jump > 0 ? "向前" : "向后"}跳变 ${seconds(jump)} 秒。`,
+        `${name}’s clock jumps ${jump > 0 ? "forward" : "back"} by ${absoluteSeconds(jump)} s.`,
+        `${name} 的时钟${jump > 0 ? "向前" : "向后"}跳变 ${absoluteSeconds(jump)} 秒。`,
       ],
       text: ["Only its wall clock jumps, not its monotonic clock.", "跳变的只是墙上时钟，单调时钟不受影响。"],
       rank: "fault",

@@ -6,11 +6,11 @@ import { COMPARISONS } from "../../labs/compare.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import { accountIn } from "../../systems/all/account.ts";
 import { Fold } from "../../scenario/fold/fold.ts";
-import { STORIES } from "../../scenario/stories.ts";
+import { RULE_CASES } from "../../scenario/rule-cases.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { SYSTEM_INFO } from "../../systems/all/about.ts";
 import { onClock } from "../../trace/account.ts";
-import { ruleScenario } from "../../verify/rule-story.ts";
+import { ruleScenario } from "../../verify/rule-case.ts";
 import { run } from "../../verify/run.ts";
 import { Simulation } from "../../verify/simulation.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
@@ -31,7 +31,7 @@ export function outcomeOf(story: Story, replayOf: ReplaySource): RunOutcome {
     endsAt: inMicros(story.endsAt),
   } as const;
   if (script === undefined)
-    return { ...about, ...(lab === undefined ? runRuleStory(story, replayOf) : runLab(story, lab)) };
+    return { ...about, ...(lab === undefined ? runRuleCase(story, replayOf) : runLab(story, lab)) };
   const solvedChapters = script.scenes.flatMap(({ chapter }, i) =>
     i === 0 || chapter !== undefined ? solveChapter(replayOf, { ...story, script }, i) : [],
   );
@@ -74,9 +74,9 @@ function runLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
   };
 }
 
-function runRuleStory(story: Story, replayOf: ReplaySource): RunResult {
+function runRuleCase(story: Story, replayOf: ReplaySource): RunResult {
   const rule = present(
-    STORIES.find(({ id }) => id === story.id),
+    RULE_CASES.find(({ id }) => id === story.id),
     `the rule of ${story.id}`,
   );
   const scenario = { ...ruleScenario(rule, "broken"), spec: story.spec, faults: faultsOf(story.steps) };

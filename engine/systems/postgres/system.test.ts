@@ -2,20 +2,20 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
 import { A, at, B, C, N1, N2, N3, who } from "../../labs/stories/parts.ts";
-import { A_HOLDS_B_WAITS, crash, cutOff, psql, sqlCase, sqlLab } from "../../labs/stories/postgres.ts";
-import { runLabStory } from "../../verify/lab-story.ts";
+import { A_HOLDS_B_WAITS, crashAt, cutOff, psql, sqlCase, sqlLab } from "../../labs/stories/postgres.ts";
+import { runLabCase } from "../../verify/lab-case.ts";
 import { lockScenario } from "../../verify/fuzz/locks.ts";
 import { run } from "../../verify/run.ts";
 import type { ProcessId } from "../../sim/command.ts";
 
 const ADVISORY = "pg-advisory-published";
 type Case = Parameters<typeof sqlCase> extends [string, ...infer Rest] ? Rest : never;
-const brokenIn = (...rest: Case) => runLabStory(sqlCase("test", ...rest)).problems;
+const brokenIn = (...rest: Case) => runLabCase(sqlCase("test", ...rest)).problems;
 
 describe("a client that is cut off", () => {
   it("keeps its lock for 7200 + 9 × 75 s", () => {
     const steps = [at(2, { type: "partition", groups: [[A], [N1]] })];
-    const [hold] = runLabStory(sqlCase("cut", sqlLab(ADVISORY, A_HOLDS_B_WAITS), steps, 8_000, [])).view.held;
+    const [hold] = runLabCase(sqlCase("cut", sqlLab(ADVISORY, A_HOLDS_B_WAITS), steps, 8_000, [])).view.held;
     expect((Number(hold?.to) - Number(hold?.from)) / SECOND).toBe(7_875);
   });
   it("while waiting is granted the lock, and keeps it until TCP stops retransmitting the response", () => {
@@ -56,11 +56,11 @@ it("an old primary is rewound, and its lost commit does not reappear when it is 
   ];
   const steps = [
     at(0.5, { type: "partition", groups: [[N1], [N2, N3]] }),
-    crash(2, N1),
+    crashAt(2, N1),
     at(9, { type: "heal" }),
     at(9, { type: "restart", process: N1 }),
-    crash(12, N2),
-    crash(12, N3),
+    crashAt(12, N2),
+    crashAt(12, N3),
   ];
   expect(
     brokenIn(sqlLab(ADVISORY, clients, { servers: 3 }), steps, 22, [
@@ -77,7 +77,7 @@ describe("psql", () => {
     const steps = lines.map((text, i) =>
       at(i + 1, { type: "console", client: T1, input: text === "^C" ? { do: "interrupt" } : { do: "line", text } }),
     );
-    const terminal = runLabStory(sqlCase("psql", lab, steps, 10, [])).view.terminals?.[T1];
+    const terminal = runLabCase(sqlCase("psql", lab, steps, 10, [])).view.terminals?.[T1];
     return `${terminal?.lines.at(-1)?.text}\n${terminal?.prompt}`;
   }
   it("lays out rows as the real one does", () => {

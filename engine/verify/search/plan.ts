@@ -26,7 +26,7 @@ export interface PlannedCase<Site, Kind extends FaultKind = FaultKind> {
  *
  * @param priority higher runs earlier; null if the fault does not apply at the site
  */
-export function planCases<Site, Kind extends FaultKind = FaultKind>(
+export function planRuns<Site, Kind extends FaultKind = FaultKind>(
   sites: readonly Site[],
   kinds: readonly Kind[],
   priority: (site: Site, kind: Kind) => number | null,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { planCases } from "./plan.ts";
+import { planRuns } from "./plan.ts";
 import { type RunOutcome, runSearch } from "./search.ts";
 
 /** Each case is the list of its runs' statuses. */
@@ -17,7 +17,7 @@ async function statusesOf(cases: (string | null)[][], options = {}) {
 describe("a search", () => {
   it("plans by priority, keeps the order of ties, and leaves out faults that do not apply", () => {
     const ranks: Record<string, number | null> = { "a pause": 1, "a crash": null, "b pause": 1, "b crash": 2 };
-    const planned = planCases(["a", "b"], ["pause", "crash"], (site, kind) => ranks[`${site} ${kind}`] ?? null);
+    const planned = planRuns(["a", "b"], ["pause", "crash"], (site, kind) => ranks[`${site} ${kind}`] ?? null);
     expect(planned.map(({ site, kind }) => `${site} ${kind}`)).toEqual(["b crash", "a pause", "b pause"]);
   });
 

@@ -5,18 +5,18 @@ export interface RunOutcome {
   readonly status: "passed" | "failed" | "not-tested";
 }
 
-export interface CaseResult<Case, Outcome> {
-  readonly planned: Case;
+export interface PlannedResult<PlannedRun, Outcome> {
+  readonly planned: PlannedRun;
   /** `unconfirmed`: the run failed, and its rerun did not or was cancelled. */
   readonly status: RunOutcome["status"] | "unconfirmed";
   /** The case's first run. */
   readonly outcome: Outcome;
 }
 
-export interface SearchOptions<Case, Outcome> {
+export interface SearchOptions<PlannedRun, Outcome> {
   /** Returns null if the run was cancelled, which leaves the case untried. */
-  readonly run: (planned: Case, isRerun: boolean) => Outcome | null | Promise<Outcome | null>;
-  readonly onResult: (result: CaseResult<Case, Outcome>) => void;
+  readonly run: (planned: PlannedRun, isRerun: boolean) => Outcome | null | Promise<Outcome | null>;
+  readonly onResult: (result: PlannedResult<PlannedRun, Outcome>) => void;
   /** Whether a failure counts only if a rerun fails too. A simulated run is deterministic and needs none. */
   readonly confirms?: boolean;
   /** Default: all cases run. */
@@ -26,14 +26,21 @@ export interface SearchOptions<Case, Outcome> {
   readonly isCancelled?: () => boolean;
 }
 
-export async function runSearch<Case, Outcome extends RunOutcome>(
-  cases: Iterable<Case>,
-  { run, onResult, confirms = false, stopsAtFailure = false, jobs = 1, isCancelled }: SearchOptions<Case, Outcome>,
+export async function runSearch<PlannedRun, Outcome extends RunOutcome>(
+  cases: Iterable<PlannedRun>,
+  {
+    run,
+    onResult,
+    confirms = false,
+    stopsAtFailure = false,
+    jobs = 1,
+    isCancelled,
+  }: SearchOptions<PlannedRun, Outcome>,
 ): Promise<void> {
   const queue = cases[Symbol.iterator]();
   let hasFailed = false;
 
-  async function runCase(planned: Case): Promise<void> {
+  async function runCase(planned: PlannedRun): Promise<void> {
     const outcome = await run(planned, false);
     if (outcome === null) return;
     const isUnconfirmed = confirms && outcome.status === "failed" && (await run(planned, true))?.status !== "failed";

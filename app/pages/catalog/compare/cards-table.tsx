@@ -1,14 +1,7 @@
 /** The report cards of all locks in one table. Each row links to the search that made it. */
 import { present } from "../../../../engine/index.ts";
-import {
-  type CardRow,
-  declarationOf,
-  type DeclaredProgram,
-  LAB_SYSTEMS,
-  PROPERTIES,
-  usualProgramOf,
-  type Verdict,
-} from "../../../../engine/lab-stories.ts";
+import { type CardRow, PROPERTIES, type Verdict } from "../../../../engine/fault-search.ts";
+import { declarationOf, type DeclaredProgram, LAB_SYSTEMS, usualProgramOf } from "../../../../engine/lock-labs.ts";
 import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/outcomes.ts";
 import { variantName } from "../../../views/panels/lab/names.ts";
 import { capitalized } from "../../../views/report/lab-terms.ts";

@@ -2,12 +2,12 @@
 import type { TimeSpan } from "../../../../engine/replay.ts";
 import { fileBands } from "../../../views/stage/timeline/bands.ts";
 import { LANE_MESSAGES } from "../../../views/stage/timeline/messages.ts";
-import { seconds } from "../axis.ts";
+import { roundedSeconds } from "../axis.ts";
 import { termOf, textOf, titleOf } from "../entry.ts";
 import { Bilingual, type CatalogStrings, ENGLISH } from "../messages.tsx";
 import { Verdict } from "../rows.tsx";
 import { Axis, lanesIn, Legend } from "../thumbnail.tsx";
-import { type ComparisonResult, type ComparisonRow, type LabCase, losesUpdate, outagesOf } from "./compared.ts";
+import { type ComparisonResult, type ComparisonRow, type ComparedCase, losesUpdate, outagesOf } from "./compared.ts";
 import { Lanes } from "./lanes.tsx";
 import { describeDurability, describeExpiry } from "./settings.ts";
 
@@ -17,7 +17,7 @@ export interface ChartProps {
   readonly root: string;
 }
 
-export const casePage = (root: string, { id }: LabCase): string => `${root}story/${encodeURIComponent(id)}/`;
+export const casePage = (root: string, { id }: ComparedCase): string => `${root}story/${encodeURIComponent(id)}/`;
 export const lockName = ({ sandbox }: CatalogStrings, lock = ""): string => sandbox.find(`lab.system.${lock}`) ?? lock;
 
 export function Chart({ compared, root }: ChartProps) {
@@ -121,7 +121,7 @@ function Table({ compared, root }: ChartProps) {
                   <Bilingual render={(strings) => describeLanes(run, strings)} />
                 </td>
                 <td>
-                  {seconds(run.summary.unused)} <span lang="en">s</span>
+                  {roundedSeconds(run.summary.unused)} <span lang="en">s</span>
                   <span lang="zh-CN">秒</span>
                 </td>
                 <td>{run.summary.messages}</td>
@@ -136,9 +136,9 @@ function Table({ compared, root }: ChartProps) {
 }
 
 /** A text alternative to the chart, with one line per lane. */
-function describeLanes(run: LabCase, { legend, view: { lang }, compare }: CatalogStrings): string {
+function describeLanes(run: ComparedCase, { legend, view: { lang }, compare }: CatalogStrings): string {
   const [{ account, endsAt: end }, messages] = [run, LANE_MESSAGES[lang]];
-  const during = ({ from, to }: TimeSpan) => `${seconds(from)}–${seconds(to)}`;
+  const during = ({ from, to }: TimeSpan) => `${roundedSeconds(from)}–${roundedSeconds(to)}`;
   const lanes: (readonly [string, string[]])[] = [
     ...lanesIn(run).map(({ name, bands }): [string, string[]] => [
       name,
@@ -146,7 +146,7 @@ function describeLanes(run: LabCase, { legend, view: { lang }, compare }: Catalo
         .toSorted((a, b) => a.from - b.from)
         .map((band) => `${legend[band.kind as keyof typeof legend]} ${during(band)}`),
     ]),
-    [messages.file, fileBands({ account, end, messages }).map(({ label, from }) => `${label} ${seconds(from)}`)],
+    [messages.file, fileBands({ account, end, messages }).map(({ label, from }) => `${label} ${roundedSeconds(from)}`)],
     [compare.servers, outagesOf(run).map((band) => `${band.label} ${legend.down} ${during(band)}`)],
   ];
   return lanes.flatMap(([name, parts]) => (parts.length === 0 ? [] : `${name}: ${parts.join(", ")}`)).join("\n");

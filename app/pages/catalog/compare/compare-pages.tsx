@@ -1,7 +1,7 @@
 /** The overview at `compare/`, which helps to choose a lock, and one page per comparison at `compare/ID/`. */
 import type { ReactNode } from "react";
 import { present } from "../../../../engine/index.ts";
-import { COMPARISONS, LAB_SYSTEMS } from "../../../../engine/lab-stories.ts";
+import { COMPARISONS, LAB_SYSTEMS } from "../../../../engine/lock-labs.ts";
 import type { RunOutcome } from "../../../../engine/outcomes.ts";
 import { describeEnding } from "../entry.ts";
 import { Bilingual, type CatalogStrings, CHINESE, ENGLISH, type Translate } from "../messages.tsx";

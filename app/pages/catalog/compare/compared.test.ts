@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { present, SECOND } from "../../../../engine/index.ts";
-import { ALL_STORIES, COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
+import { ALL_STORIES, COMPARISONS, LAB_CASES } from "../../../../engine/lock-labs.ts";
 import { outcomeOf } from "../../../../engine/story/outcome/run.ts";
 import { replayOf } from "../../../../scripts/test/replays.ts";
 import { comparisonResultOf, hasBadEnding, summaryOf } from "./compared.ts";
@@ -14,7 +14,7 @@ function summarize(...rows: ([string] | [string, string])[]) {
 }
 
 it.each(COMPARISONS)("$id compares at least two cases, all of which exist", ({ stories }) => {
-  expect(stories.filter((id) => LAB_STORIES.every((story) => story.id !== id))).toEqual([]);
+  expect(stories.filter((id) => LAB_CASES.every((story) => story.id !== id))).toEqual([]);
   expect(stories.length).toBeGreaterThanOrEqual(2);
 });
 

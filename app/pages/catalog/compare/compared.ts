@@ -1,16 +1,16 @@
 /** Joins a comparison with the outcomes of its runs, and summarises them. */
 import { type Micros, present, SECOND } from "../../../../engine/index.ts";
-import type { Comparison } from "../../../../engine/lab-stories.ts";
+import type { Comparison } from "../../../../engine/lock-labs.ts";
 import type { CaseOutcome, LabSummary, RunOutcome } from "../../../../engine/outcomes.ts";
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
 import { isCase, toneOf } from "../entry.ts";
 
-export type LabCase = CaseOutcome & { readonly summary: LabSummary };
+export type ComparedCase = CaseOutcome & { readonly summary: LabSummary };
 
 export interface ComparisonRow {
-  readonly run: LabCase;
+  readonly run: ComparedCase;
   /** The same run with a resource that checks fencing tokens. */
-  readonly fenced: LabCase | null;
+  readonly fenced: ComparedCase | null;
 }
 
 export interface ComparisonResult {
@@ -28,7 +28,7 @@ export type ComparisonSummary =
 const IDLE_MIN: Micros = 2 * SECOND;
 
 export function comparisonResultOf({ id, rows }: Comparison, outcomes: readonly RunOutcome[]): ComparisonResult {
-  const caseOf = (story: string): LabCase => {
+  const caseOf = (story: string): ComparedCase => {
     const found = outcomes.find((outcome) => outcome.id === story);
     const run = present(found === undefined || isCase(found) ? found : found.asCase, `case ${story} of ${id}`);
     return { ...run, summary: present(run.summary, `a lab in ${story}`) };
@@ -40,14 +40,14 @@ export function comparisonResultOf({ id, rows }: Comparison, outcomes: readonly 
 }
 
 /** The times in which a server was down, labelled with its id. */
-export function outagesOf({ account: { spans, servers }, endsAt }: LabCase): LaneBand[] {
+export function outagesOf({ account: { spans, servers }, endsAt }: ComparedCase): LaneBand[] {
   return spans
     .filter(({ kind, process }) => kind === "down" && servers.includes(process))
     .map(({ kind, process, from, to }) => ({ kind, from, to: to ?? endsAt, label: process }));
 }
 
 /** A write that fencing refused is not a lost update. */
-export const losesUpdate = ({ ending }: LabCase): boolean => ending.is === "lost-update";
+export const losesUpdate = ({ ending }: ComparedCase): boolean => ending.is === "lost-update";
 export const hasBadEnding = ({ run }: ComparisonRow): boolean => toneOf(run.ending) === "wrong";
 export const systemsOf = (rows: readonly ComparisonRow[]): string[] => [
   ...new Set(rows.map(({ run }) => run.summary.system)),

@@ -1,4 +1,4 @@
-import { seconds } from "../axis.ts";
+import { roundedSeconds } from "../axis.ts";
 
 const all = (of: number): string => (of === 2 ? "Both" : `All ${of}`);
 
@@ -13,11 +13,11 @@ export const COMPARE_EN = {
   wrong: (count: number, of: number, where: string, how: string) =>
     `${count === of ? all(of) : `${count} of ${of}`} ${count === 1 ? "goes" : "go"} wrong${where && `, on ${where}`}${how && `: ${how}`}.`,
   idle: (least: number, most: number) =>
-    `All are safe, but the lock is unused for ${seconds(least)} to ${seconds(most)} seconds.`,
+    `All are safe, but the lock is unused for ${roundedSeconds(least)} to ${roundedSeconds(most)} seconds.`,
   wakeUps: (least: number, most: number) => `All are safe, and need ${least} to ${most.toLocaleString("en")} wake-ups.`,
   safe: (of: number) => `${all(of)} stay safe.`,
-  expires: (span: number) => `expires after ${seconds(span)} s`,
-  idleTimeout: (span: number) => `idle timeout set to ${seconds(span)} s`,
+  expires: (span: number) => `expires after ${roundedSeconds(span)} s`,
+  idleTimeout: (span: number) => `idle timeout set to ${roundedSeconds(span)} s`,
   noExpiry: "no expiry",
   synchronous: "synchronous replication",
   asynchronous: "asynchronous replication",

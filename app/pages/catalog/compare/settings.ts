@@ -1,9 +1,9 @@
 /** The settings that a verdict depends on. Another story of the same lock may use others, and end differently. */
 import { lockNamed } from "../../../../engine/index.ts";
 import type { COMPARE_EN } from "./en.ts";
-import { type LabCase, outagesOf } from "./compared.ts";
+import { type ComparedCase, outagesOf } from "./compared.ts";
 
-export function describeExpiry({ account, program }: LabCase, strings: typeof COMPARE_EN): string | null {
+export function describeExpiry({ account, program }: ComparedCase, strings: typeof COMPARE_EN): string | null {
   const span = account.holds.flatMap(({ leases = [] }) => leases).find((lease) => lease.span !== null)?.span ?? null;
   if (program && lockNamed(program.lock).lastsForSession === true)
     return span === null ? strings.noExpiry : strings.idleTimeout(span);
@@ -11,7 +11,7 @@ export function describeExpiry({ account, program }: LabCase, strings: typeof CO
 }
 
 /** Describes write durability, if a server fails in this run and the system offers a choice. */
-export function describeDurability(run: LabCase, strings: typeof COMPARE_EN): string | null {
+export function describeDurability(run: ComparedCase, strings: typeof COMPARE_EN): string | null {
   const [{ program }, { setup, servers }] = [run, run.summary];
   if (outagesOf(run).length === 0) return null;
   if (program?.system === "postgres" && servers > 1)

@@ -1,4 +1,4 @@
-import { seconds } from "../axis.ts";
+import { roundedSeconds } from "../axis.ts";
 import type { COMPARE_EN } from "./en.ts";
 
 export const COMPARE_ZH: typeof COMPARE_EN = {
@@ -11,11 +11,11 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
       : `${of} 种里有 ${lost} 种丢了更新，加上 fencing token 后${saved < lost ? `有 ${saved} 种` : "就"}不丢了。`,
   wrong: (count, of, where, how) =>
     `${of} 种${count === of ? "全部" : `里有 ${count} 种`}出错${where && `（${where}）`}${how && `：${how}`}。`,
-  idle: (least, most) => `都安全，但锁会闲置 ${seconds(least)} 到 ${seconds(most)} 秒。`,
+  idle: (least, most) => `都安全，但锁会闲置 ${roundedSeconds(least)} 到 ${roundedSeconds(most)} 秒。`,
   wakeUps: (least, most) => `都安全，但唤醒次数从 ${least} 到 ${most.toLocaleString("en")} 不等。`,
   safe: (of) => `${of} 种都安全。`,
-  expires: (span) => `${seconds(span)} 秒过期`,
-  idleTimeout: (span) => `空闲超时设为 ${seconds(span)} 秒`,
+  expires: (span) => `${roundedSeconds(span)} 秒过期`,
+  idleTimeout: (span) => `空闲超时设为 ${roundedSeconds(span)} 秒`,
   noExpiry: "不会过期",
   synchronous: "同步复制",
   asynchronous: "异步复制",

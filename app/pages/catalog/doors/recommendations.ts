@@ -1,7 +1,7 @@
 /** What the chooser recommends for each set of answers. A test requires a reason for every row of its card that fails. */
 import { present } from "../../../../engine/index.ts";
 import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/outcomes.ts";
-import type { CardRow } from "../../../../engine/lab-stories.ts";
+import type { CardRow } from "../../../../engine/fault-search.ts";
 import type { Localized } from "../../../../engine/replay.ts";
 
 export const ANSWERS = {

@@ -59,42 +59,48 @@ export function Faults() {
   );
 }
 
-/** An action with several targets first asks for one. The question covers the buttons, so nothing moves. */
+/** An action with several targets first asks for one. `replay` is the run in which it asked. */
+type Step =
+  | { readonly is: "choosing-action" }
+  | { readonly is: "choosing-target"; readonly action: Action; readonly opener: HTMLElement; readonly replay: Replay };
+
+const CHOOSING_ACTION: Step = { is: "choosing-action" };
+
+const offersOf = (action: Action): Offer[] => action.choices.map((choice) => ({ action, ...choice }));
+
+/** The question of a target covers the actions' buttons, so nothing moves. */
 export function Actions() {
-  const [messages, lang, player] = [useMessages(CHALLENGE_MESSAGES), useLang(), useChallenge()];
-  const frame = useReplayFrame();
-  const [opened, setAsked] = useState<{
-    readonly action: Action;
-    readonly opener: HTMLElement;
-    readonly replay: Replay;
-  } | null>(null);
-  // Undo and Start again withdraw the question.
-  const asked = opened?.replay === frame.replay ? opened : null;
+  const messages = useMessages(CHALLENGE_MESSAGES);
+  const lang = useLang();
+  const player = useChallenge();
+  const { replay, pending } = useReplayFrame();
+  const [chosen, setStep] = useState<Step>(CHOOSING_ACTION);
+  // Undo and Start again replace the run, which withdraws the question.
+  const step: Step = chosen.is === "choosing-target" && chosen.replay !== replay ? CHOOSING_ACTION : chosen;
   const question = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
+    if (step.is !== "choosing-target") return;
     question.current?.querySelector<HTMLElement>("button:not([aria-disabled=true])")?.focus();
-    return () => asked?.opener.focus();
-  }, [asked]);
-  const offersOf = (action: Action): Offer[] => action.choices.map((choice) => ({ action, ...choice }));
+    return () => step.opener.focus();
+  }, [step]);
+  const closeQuestion = (): void => setStep(CHOOSING_ACTION);
   const take = ({ command }: Offer): void => {
-    setAsked(null);
+    closeQuestion();
     void player.dispatch(command);
   };
   return (
-    <section className={css["actions"]} aria-label={messages.actions} aria-busy={frame.pending !== null}>
+    <section className={css["actions"]} aria-label={messages.actions} aria-busy={pending !== null}>
       <h2>{messages.actions}</h2>
-      <div inert={asked !== null}>
+      <div inert={step.is === "choosing-target"}>
         {player.challenge.actions.map((action) => {
           const offers = offersOf(action);
           const obstacles = offers.map((offer) => player.obstacleTo(offer));
-          const [only, obstacle] = [
-            offers.length === 1 ? offers[0] : undefined,
-            obstacles.every(Boolean) && obstacles[0],
-          ];
+          const only = offers.length === 1 ? offers[0] : undefined;
+          const obstacle = obstacles.every(Boolean) && obstacles[0];
           const choose = (opener: HTMLElement): void => {
             player.pause();
             if (only) take(only);
-            else setAsked({ action, opener, replay: frame.replay });
+            else setStep({ is: "choosing-target", action, opener, replay });
           };
           return (
             <button
@@ -109,15 +115,15 @@ export function Actions() {
           );
         })}
       </div>
-      {asked && (
+      {step.is === "choosing-target" && (
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
         <fieldset
           ref={question}
-          aria-label={verbOf(asked.action, lang)}
-          onKeyDown={({ key }) => key === "Escape" && setAsked(null)}
+          aria-label={verbOf(step.action, lang)}
+          onKeyDown={({ key }) => key === "Escape" && closeQuestion()}
         >
-          <b aria-hidden>{verbOf(asked.action, lang)}…</b>
-          {offersOf(asked.action).map((offer) => {
+          <b aria-hidden>{verbOf(step.action, lang)}…</b>
+          {offersOf(step.action).map((offer) => {
             const obstacle = player.obstacleTo(offer);
             return (
               <button
@@ -131,7 +137,7 @@ export function Actions() {
               </button>
             );
           })}
-          <button type="button" onClick={() => setAsked(null)}>
+          <button type="button" onClick={closeQuestion}>
             {messages.cancel}
           </button>
         </fieldset>

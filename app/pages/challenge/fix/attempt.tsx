@@ -2,7 +2,7 @@
 import { type ComponentType, lazy, Suspense, useEffect, useState } from "react";
 import type { FixChallenge, Repair, Setting } from "../../../../engine/challenge.ts";
 import { clientName, isEqual } from "../../../../engine/index.ts";
-import { type LabConfig, lineOfStep, paramsOf, programOf, switchedOffIn } from "../../../../engine/lab-stories.ts";
+import { type LabConfig, lineOfStep, paramsOf, programOf, switchedOffIn } from "../../../../engine/lock-labs.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";

@@ -1,6 +1,6 @@
 /** Words the editor's marks: where the clients are, what ended one, and what the search found. */
 import { clientName, type LabClientView } from "../../../../engine/index.ts";
-import { type ClientTrouble, type FoundMistake } from "../../../../engine/lab-stories.ts";
+import type { ClientTrouble, FoundMistake } from "../../../../engine/fault-search.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Position } from "../../../views/debugger/position.ts";
 import { DIAGNOSIS_MESSAGES } from "../../../views/report/diagnosis-messages.ts";

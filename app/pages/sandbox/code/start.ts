@@ -1,6 +1,6 @@
 /** Starts runs of a user's program in the sandbox. */
 import { present, type RunSpec } from "../../../../engine/index.ts";
-import { backingSystemOf, type LabConfig } from "../../../../engine/lab-stories.ts";
+import { backingSystemOf, type LabConfig } from "../../../../engine/lock-labs.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { prepareProgram } from "../../search/program.ts";
 import { drafts } from "./drafts.ts";

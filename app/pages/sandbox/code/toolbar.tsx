@@ -10,7 +10,7 @@ import {
   splitSource,
   versionsIn,
   withRedlock,
-} from "../../../../engine/lab-stories.ts";
+} from "../../../../engine/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { FileButton } from "../../../shared/ui/file-button.tsx";
 import { Button } from "../../../shared/ui/button.tsx";

@@ -1,5 +1,5 @@
 /** Links to the comparisons of the current case, or else of its lock. They open in a new tab, to keep the run. */
-import { COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
+import { COMPARISONS, LAB_CASES } from "../../../../engine/lock-labs.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView, useRunState } from "../../../playback/live/use.ts";
 import { currentTheme } from "../../../shared/ui/theme.ts";
@@ -11,7 +11,7 @@ export default function ComparePanel() {
   const lock = useView(({ lab }) => lab?.lab);
   const forCase = COMPARISONS.filter(({ stories }) => stories.includes(currentStory));
   const forLock = COMPARISONS.filter(({ stories }) =>
-    LAB_STORIES.some(({ id, lab }) => lab.system === lock && stories.includes(id)),
+    LAB_CASES.some(({ id, lab }) => lab.system === lock && stories.includes(id)),
   );
   const links = [
     ["", text("lab.compare.all")],

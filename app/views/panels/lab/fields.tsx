@@ -8,7 +8,7 @@ import {
   type OptionSpecs,
   type OptionValue,
   type OptionValues,
-} from "../../../../engine/lab-stories.ts";
+} from "../../../../engine/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { Check, NumberField, Range } from "../../../shared/ui/field.tsx";

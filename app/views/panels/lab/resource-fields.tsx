@@ -8,7 +8,7 @@ import {
   programOf,
   withFencing,
   withResource,
-} from "../../../../engine/lab-stories.ts";
+} from "../../../../engine/lock-labs.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { Select } from "../../../shared/ui/select.tsx";
 import css from "./lab.module.css";

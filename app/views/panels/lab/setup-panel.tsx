@@ -26,7 +26,7 @@ import {
   without,
   withParams,
   withServers,
-} from "../../../../engine/lab-stories.ts";
+} from "../../../../engine/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";

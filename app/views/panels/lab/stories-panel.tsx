@@ -1,6 +1,6 @@
 /** Lists the lock stories: a few recommended ones, and then all of them by system. */
 import type { MouseEvent } from "react";
-import { LAB_STORIES } from "../../../../engine/lab-stories.ts";
+import { LAB_CASES } from "../../../../engine/lock-labs.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { replaceUrl, runUrl } from "../../../shared/url/location.ts";
@@ -18,9 +18,9 @@ const RECOMMENDED = [
 ];
 
 /** The stories, grouped by system. */
-const GROUPS = [...new Set(LAB_STORIES.map(({ lab }) => lab.system))].map((system) => ({
+const GROUPS = [...new Set(LAB_CASES.map(({ lab }) => lab.system))].map((system) => ({
   system,
-  ids: LAB_STORIES.filter(({ lab }) => lab.system === system).map(({ id }) => id),
+  ids: LAB_CASES.filter(({ lab }) => lab.system === system).map(({ id }) => id),
 }));
 
 export default function StoriesPanel() {

@@ -1,7 +1,7 @@
 /** Every story and comparison has strings in both languages, and every story can be stored in a link. */
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
-import { COMPARISONS, LAB_STORIES, labRunConfig } from "../../../../engine/lab-stories.ts";
+import { COMPARISONS, LAB_CASES, labRunConfig } from "../../../../engine/lock-labs.ts";
 import { DECLARED, isLock, LAB_SYSTEMS } from "../../../../engine/labs/catalog.ts";
 import { FOUND as EN } from "../../../../engine/labs/generated/en.ts";
 import { FOUND as ZH } from "../../../../engine/labs/generated/zh.ts";
@@ -10,7 +10,7 @@ import { zh } from "../../../i18n/zh.ts";
 import { CommandSchema } from "../../../../engine/index.ts";
 import { ConfigSchema } from "../../../shared/link/schema.ts";
 
-const storyKeys = LAB_STORIES.flatMap(({ id }) => [`labstory.${id}`, `labstory.${id}.about`]);
+const storyKeys = LAB_CASES.flatMap(({ id }) => [`labstory.${id}`, `labstory.${id}.about`]);
 
 describe.each([
   ["English", en, EN],
@@ -46,7 +46,7 @@ describe.each([
 
 describe("a story's contents", () => {
   it("every lab and command can be stored in a link", () => {
-    for (const { id, lab, steps } of LAB_STORIES) {
+    for (const { id, lab, steps } of LAB_CASES) {
       expect([id, v.safeParse(ConfigSchema, labRunConfig(lab)).issues]).toEqual([id, undefined]);
       const refused = steps.filter(
         ({ action }) => action.do === "command" && !v.safeParse(CommandSchema, action.command).success,

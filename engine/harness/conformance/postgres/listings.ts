@@ -13,7 +13,7 @@ import { who } from "../../../labs/stories/parts.ts";
 import { sqlCase, sqlLab } from "../../../labs/stories/postgres.ts";
 import { PROGRAMS } from "../../../labs/systems.ts";
 import { expandInitStatements } from "../../../systems/postgres/system.ts";
-import { runLabStory } from "../../../verify/lab-story.ts";
+import { runLabCase } from "../../../verify/lab-case.ts";
 import { listingSource } from "../../listing-files.ts";
 import { until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
@@ -64,7 +64,7 @@ export async function runListings(cluster: RealPostgresCluster, server: Installe
 
 function inLab({ id }: DeclaredProgram, hasPool: boolean): Ending {
   const lab = sqlLab(id, [who(0), who(0.5)], { pool: hasPool ? "transaction" : "none" });
-  const { row, overlaps, believed } = runLabStory(sqlCase(id, lab, [], 20, [])).view;
+  const { row, overlaps, believed } = runLabCase(sqlCase(id, lab, [], 20, [])).view;
   return row
     ? { counter: row.value }
     : { overlap: overlaps.length > 0, tokens: believed.map(({ token }) => token ?? "") };

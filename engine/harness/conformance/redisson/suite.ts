@@ -7,7 +7,7 @@ import type { LabConfig } from "../../../labs/config.ts";
 import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
 import { SENTINEL } from "../../../labs/locks/redisson/library/driver.ts";
 import { at as doneAt } from "../../../labs/stories/parts.ts";
-import { runLabStory } from "../../../verify/lab-story.ts";
+import { runLabCase } from "../../../verify/lab-case.ts";
 import type { AnyEvent } from "../../../sim/events.ts";
 import { clientOf } from "../../../systems/contract/oracle.ts";
 import type { Suite } from "../suite.ts";
@@ -70,7 +70,7 @@ export function simulate(recording: RedissonRecording): readonly RedissonObserva
   if (lab.servers > 1) steps.unshift(doneAt(0, { type: "pause", process: SENTINEL }));
   const seen: RedissonObservation[] = [];
   const thrown = new Map<string, string>();
-  runLabStory(
+  runLabCase(
     { id: "recorded", lab, seed: 1, steps, endsAt: recording[0].endsAt / 1_000, expect: [] },
     ({ at, process, event }) => {
       const by = event.type === "redis-command" ? clientOf(event.connection) : (process ?? "");

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../sim/command.ts";
 import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";
-import { runLabStory } from "../../../verify/lab-story.ts";
+import { runLabCase } from "../../../verify/lab-case.ts";
 import { fairLab, who } from "../../stories/parts.ts";
 import { call, etcdctlClient } from "../../stories/terminal.ts";
 
@@ -37,7 +37,7 @@ describe("a terminal request", () => {
   });
   it("that is invalid fails only its own client", () => {
     const lab = fairLab("mended", [etcdctlClient([call(0, "KV/Put", { key: 5 })]), who(0)]);
-    const { view } = runLabStory({ id: "order", lab, seed: 1, steps: [], endsAt: 8, expect: [] });
+    const { view } = runLabCase({ id: "order", lab, seed: 1, steps: [], endsAt: 8, expect: [] });
     const [one, other] = view.clients;
     expect(one).toMatchObject({
       id: "c1" as ProcessId,

@@ -3,14 +3,14 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import type { LabSystem } from "../../config.ts";
 import { A, labOf, who } from "../../stories/parts.ts";
-import { runLabStory } from "../../../verify/lab-story.ts";
+import { runLabCase } from "../../../verify/lab-case.ts";
 
 /** Sends the requests 0.1 s apart, and returns their results. */
 function typed(system: LabSystem, requests: readonly object[]): readonly string[] {
   const [variant, program] = system === "zookeeper" ? ["mended", "zookeeper-by-hand"] : ["published", "redis-by-hand"];
   const orders = requests.map((request, i) => ({ at: (i * SECOND) / 10, request }));
   const lab = labOf(system, variant, [who(0, { orders }, { program })]);
-  const { view } = runLabStory({ id: "typed", lab, seed: 5, steps: [], endsAt: 5, expect: [] });
+  const { view } = runLabCase({ id: "typed", lab, seed: 5, steps: [], endsAt: 5, expect: [] });
   const known = view.clients.find(({ id }) => id === A)?.variables ?? [];
   return known.map(({ value }) => value);
 }

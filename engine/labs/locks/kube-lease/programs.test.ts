@@ -3,12 +3,12 @@ import { lockScenario } from "../../../verify/fuzz/locks.ts";
 import { run } from "../../../verify/run.ts";
 import type { LabConfig } from "../../config.ts";
 import { A, at, B, LEADER_IS_N1, N2, seconds, who } from "../../stories/parts.ts";
-import type { LabStory, StoryStep } from "../../story-data.ts";
-import { runLabStory } from "../../../verify/lab-story.ts";
+import type { LabCase, StoryStep } from "../../story-data.ts";
+import { runLabCase } from "../../../verify/lab-case.ts";
 import { leaseLab } from "./labs.ts";
 
-function runSteps(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
-  return runLabStory({ id: "lease", lab, seed: LEADER_IS_N1, steps, endsAt, expect: expected });
+function runSteps(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabCase["expect"]) {
+  return runLabCase({ id: "lease", lab, seed: LEADER_IS_N1, steps, endsAt, expect: expected });
 }
 
 describe("a candidate", () => {

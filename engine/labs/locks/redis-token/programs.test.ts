@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { A, at, labOf, N1, seconds, who } from "../../stories/parts.ts";
-import { runLabStory } from "../../../verify/lab-story.ts";
+import { runLabCase } from "../../../verify/lab-case.ts";
 
 describe.each([
   ["8.8.0", ["SET", "SET", "DELEX"]],
@@ -13,7 +13,7 @@ describe.each([
   const story = { id: "release", lab, seed: 1, steps: [], endsAt: 5 };
   it(`is acquired, renewed and released by ${commands.join(", ")}`, () => {
     const sent: (string | undefined)[] = [];
-    const { problems } = runLabStory(
+    const { problems } = runLabCase(
       { ...story, expect: [{ type: "loses", client: A, within: [3.5, 3.6] }] },
       (traced) => {
         const { event } = traced;
@@ -24,13 +24,13 @@ describe.each([
   });
   it("ends at its expiry, also when the server is paused and cannot delete the key", () => {
     const steps = [at(1, { type: "pause", process: N1 })];
-    expect(runLabStory({ ...story, steps, expect: [{ type: "loses", client: A, within: [3, 3.1] }] }).problems).toEqual(
+    expect(runLabCase({ ...story, steps, expect: [{ type: "loses", client: A, within: [3, 3.1] }] }).problems).toEqual(
       [],
     );
   });
   it("is detected as lost at the next renewal", () => {
     const steps = [at(1, { type: "clock", process: N1, driftPpm: 0, jumpUs: 60 * SECOND })];
-    expect(runLabStory({ ...story, steps, expect: [{ type: "stops", client: A, within: [2, 2.1] }] }).problems).toEqual(
+    expect(runLabCase({ ...story, steps, expect: [{ type: "stops", client: A, within: [2, 2.1] }] }).problems).toEqual(
       [],
     );
   });

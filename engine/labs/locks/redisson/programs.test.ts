@@ -3,13 +3,13 @@ import { lockScenario } from "../../../verify/fuzz/locks.ts";
 import { run } from "../../../verify/run.ts";
 import type { LabConfig } from "../../config.ts";
 import { A, at, B, C, N1, seconds, who } from "../../stories/parts.ts";
-import type { LabStory, StoryStep } from "../../story-data.ts";
-import { runLabStory } from "../../../verify/lab-story.ts";
+import type { LabCase, StoryStep } from "../../story-data.ts";
+import { runLabCase } from "../../../verify/lab-case.ts";
 import { redissonLab } from "./labs.ts";
 import { NOT_WRITTEN } from "./library/settings.ts";
 
-function runSteps(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
-  return runLabStory({ id: "redisson", lab, seed: 1, steps, endsAt, expect: expected });
+function runSteps(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabCase["expect"]) {
+  return runLabCase({ id: "redisson", lab, seed: 1, steps, endsAt, expect: expected });
 }
 
 describe("Redisson", () => {

@@ -2,13 +2,13 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, at, labOf, N1, N2, who } from "../../stories/parts.ts";
-import type { LabStory } from "../../story-data.ts";
-import { runLabStory } from "../../../verify/lab-story.ts";
+import type { LabCase } from "../../story-data.ts";
+import { runLabCase } from "../../../verify/lab-case.ts";
 
-function broken(ttl: number, expected: LabStory["expect"]): readonly string[] {
+function broken(ttl: number, expected: LabCase["expect"]): readonly string[] {
   const lab = labOf("redlock", "published", [who(1)], { ttl }, { servers: 5 });
   const steps = [N1, N2].map((process) => at(0, { type: "pause", process }));
-  return runLabStory({ id: "silent", lab, seed: 1, steps, endsAt: 3, expect: expected }).problems;
+  return runLabCase({ id: "silent", lab, seed: 1, steps, endsAt: 3, expect: expected }).problems;
 }
 
 describe("Redlock with two of five servers silent", () => {

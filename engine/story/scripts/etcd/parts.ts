@@ -1,5 +1,5 @@
 import { SECOND } from "../../../base/units.ts";
-import { at, C1, cluster, type StoryCommand } from "../../../scenario/stories/story.ts";
+import { atMs, C1, cluster, type StoryCommand } from "../../../scenario/stories/story.ts";
 
 /** Three members with etcd's defaults, and a console. n1 leads when the story begins. */
 export const ETCD = {
@@ -9,5 +9,5 @@ export const ETCD = {
 };
 
 export function etcdctl(ms: number, args: string): StoryCommand {
-  return at(ms, { type: "console", client: C1, input: { do: "line", text: `etcdctl ${args}` } });
+  return atMs(ms, { type: "console", client: C1, input: { do: "line", text: `etcdctl ${args}` } });
 }

@@ -1,5 +1,5 @@
 /** Membership change: a new server joins as a learner, so that it cannot cost the cluster its quorum (thesis §4.2.1). */
-import { at, cluster, crash, heal, N1, N2, N3, N4, partition, write } from "../../../scenario/stories/story.ts";
+import { atMs, cluster, crash, heal, N1, N2, N3, N4, partition, write } from "../../../scenario/stories/story.ts";
 import type { MembershipStep } from "../../../sim/command.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
@@ -8,12 +8,12 @@ import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, copies, down, HAS_LEADER, LEADERLESS, leads, QUORUM } from "../facts.ts";
 
 const change = (ms: number, operation: MembershipStep["operation"]) =>
-  at(ms, { type: "membership", member: N1, transition: "auto", steps: [{ operation, id: N4 }] });
+  atMs(ms, { type: "membership", member: N1, transition: "auto", steps: [{ operation, id: N4 }] });
 
 const BEFORE = [
   write(300, "a", N1),
   crash(400, N3),
-  at(450, { type: "spawn", process: N4 }),
+  atMs(450, { type: "spawn", process: N4 }),
   partition(450, [N1, N2, N3], [N4]),
 ];
 const AS_LEARNER: Fact = { is: "committed", who: N1, entry: "add learner n4" };

@@ -1,7 +1,7 @@
 /** Figure 7 of the Raft paper: who can be elected with these seven logs, and how the leader repairs each follower. */
 import { MS } from "../../../base/units.ts";
 import {
-  at,
+  atMs,
   cluster,
   N1,
   N2,
@@ -40,8 +40,8 @@ const repaired = (who: ProcessId): Fact => all(hasLog(who, [...LEADER, 8]), matc
 function slowReply(from: ProcessId, ms: number): StoryCommand[] {
   const link = { from, to: N1 };
   return [
-    at(50, { type: "link", link, quality: { ...STEADY.network, latencyMin: ms * MS, latencyMax: ms * MS } }),
-    at(58, { type: "link", link, quality: STEADY.network }),
+    atMs(50, { type: "link", link, quality: { ...STEADY.network, latencyMin: ms * MS, latencyMax: ms * MS } }),
+    atMs(58, { type: "link", link, quality: STEADY.network }),
   ];
 }
 

@@ -1,6 +1,6 @@
 /** Log repair: how a leader corrects a follower's log (§5.3), and when it sends a snapshot instead (§7). */
 import {
-  at,
+  atMs,
   C2,
   cluster,
   crash,
@@ -29,7 +29,7 @@ export const LOG_REPAIR: ScriptedStory = {
     crash(420, N1),
     heal(421),
     write(700, "c", null, C2),
-    at(820, { type: "transfer", to: N3 }),
+    atMs(820, { type: "transfer", to: N3 }),
     restart(1_000, N1),
   ]),
   endsAt: 1.2,

@@ -1,6 +1,6 @@
 /** A PostgreSQL lock table: the lock survives a failover only if the commit of its row does. */
 import { A, at, B, LONG, N1, N2, N3, seconds, who } from "../../../labs/stories/parts.ts";
-import { crash, sqlLab } from "../../../labs/stories/postgres.ts";
+import { crashAt, sqlLab } from "../../../labs/stories/postgres.ts";
 import { always, never } from "../../claims.ts";
 import { all, any, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
@@ -18,7 +18,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
   id: "postgres-lock-table",
   ...labPlot(lab(false), 10, [LAGGING]),
   branches: {},
-  reruns: { synchronous: labPlot(lab(true), 15, [LAGGING, at(3, { type: "heal" }), crash(6, N1)]) },
+  reruns: { synchronous: labPlot(lab(true), 15, [LAGGING, at(3, { type: "heal" }), crashAt(6, N1)]) },
   script: {
     category: "today",
     title: ["Committed,\nand gone.", "提交了，\n却没了"],

@@ -1,6 +1,6 @@
 /** Advisory locks behind a pool: the lock belongs to a session, which the pool lends to the next client. */
 import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
-import { crash, sqlLab } from "../../../labs/stories/postgres.ts";
+import { crashAt, sqlLab } from "../../../labs/stories/postgres.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
@@ -16,7 +16,7 @@ export const POSTGRES_POOL: ScriptedStory = {
   branches: {},
   reruns: {
     xact: labPlot(sqlLab("pg-advisory-xact", CLIENTS, { pool: "transaction" }), 10),
-    "no-reset": labPlot(sqlLab("pg-advisory-published", [who(0.3), who(1)], { pool: "no-reset" }), 15, [crash(3, A)]),
+    "no-reset": labPlot(sqlLab("pg-advisory-published", [who(0.3), who(1)], { pool: "no-reset" }), 15, [crashAt(3, A)]),
   },
   script: {
     category: "today",

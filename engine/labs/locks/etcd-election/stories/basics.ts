@@ -3,7 +3,7 @@ import { SECOND } from "../../../../base/units.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import type { LockParams } from "../../../program.ts";
 import { A, at, B, C, D, labOf, LONG, SERVERS, who } from "../../../stories/parts.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const ELECTION = { ttl: 10 * SECOND, beatFirst: 0, beatEvery: 3_333_333, work: 40 * SECOND };
 
@@ -11,7 +11,7 @@ function lab(variant: string, lock: string, clients: readonly LabClientSpec[], p
   return labOf("etcd-election", variant, clients, params, { lock });
 }
 
-function expired(variant: "published" | "mended"): LabStory {
+function expired(variant: "published" | "mended"): LabCase {
   const clients = [
     who(0, { work: 20 * SECOND }),
     who(0.1, { ttl: 5 * SECOND, beatFirst: null, writes: [500_000], work: 2 * SECOND }),
@@ -43,7 +43,7 @@ const LINK = { lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 }
 const LATE = { ttl: 10 * SECOND, beatFirst: 0, beatEvery: 3_333_333, ...LONG };
 
 /** From 3 s on, A's messages take eight seconds, so each renewal arrives after the lease has expired. */
-function lateRenewal(ownDeadline: boolean): LabStory {
+function lateRenewal(ownDeadline: boolean): LabCase {
   const clients = [who(0, { ownDeadline }), who(0.1)];
   const slow = { ...LINK, latencyMin: 8 * SECOND, latencyMax: 8 * SECOND };
   return {
@@ -61,7 +61,7 @@ function lateRenewal(ownDeadline: boolean): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     id: "election-leader-dies",
     lab: lab("published", "leader", [who(0), who(0.1), who(0.2), { ...who(0.5), variant: "observer" }], ELECTION),

@@ -3,11 +3,11 @@ import { MS, SECOND } from "../../../../base/units.ts";
 import { DEFAULT_PARAMS, type LabConfig } from "../../../config.ts";
 import type { LockParams } from "../../../program.ts";
 import { A, at, B, before, C, doing, fairLab, LONG, who } from "../../../stories/parts.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const THREE = [who(0), who(0.1), who(0.2)];
 
-function threeClients(variant: "published" | "mended"): LabStory {
+function threeClients(variant: "published" | "mended"): LabCase {
   return {
     id: `three-clients-${variant}`,
     lab: fairLab(variant, THREE),
@@ -45,7 +45,7 @@ function threeClients(variant: "published" | "mended"): LabStory {
 
 const THIRD = { beatFirst: 5 * SECOND, beatEvery: 5 * SECOND };
 
-function lostBeat(id: string, lab: LabConfig, when: number, expect: LabStory["expect"]): LabStory {
+function lostBeat(id: string, lab: LabConfig, when: number, expect: LabCase["expect"]): LabCase {
   const lose = doing(when, { do: "drop", message: { from: A, request: "keep-alive" } });
   return { id, lab, seed: 1, steps: [lose], endsAt: 48, expect };
 }
@@ -53,7 +53,7 @@ function lostBeat(id: string, lab: LabConfig, when: number, expect: LabStory["ex
 const holder = (variant: "published" | "mended", more: Partial<LockParams> = {}) =>
   fairLab(variant, [who(0, { ...LONG, ...more }), who(1, LONG)]);
 
-function pause(fenced: boolean, ownDeadline: boolean, pausedAt: "write" | "check"): LabStory {
+function pause(fenced: boolean, ownDeadline: boolean, pausedAt: "write" | "check"): LabCase {
   const writes = { work: 40 * SECOND, writes: [1_900 * MS] };
   return {
     id: `pause-${fenced ? "fenced" : "open"}-${pausedAt}`,
@@ -96,7 +96,7 @@ function pause(fenced: boolean, ownDeadline: boolean, pausedAt: "write" | "check
 
 const MIDDLE = [who(0, { work: 20 * SECOND, writes: [0, 18 * SECOND] }), who(0.1), who(0.2, { work: 10 * SECOND })];
 
-function waiterDies(variant: "published" | "mended", fenced: boolean): LabStory {
+function waiterDies(variant: "published" | "mended", fenced: boolean): LabCase {
   return {
     id: `waiter-dies-${variant}${fenced ? "-fenced" : ""}`,
     lab: fairLab(variant, MIDDLE, { fenced }),
@@ -125,7 +125,7 @@ function waiterDies(variant: "published" | "mended", fenced: boolean): LabStory 
 
 const MISSED = [who(0), who(5), who(5.5)];
 
-function missedDelete(variant: "published" | "mended"): LabStory {
+function missedDelete(variant: "published" | "mended"): LabCase {
   return {
     id: `missed-delete-${variant}`,
     lab: fairLab(variant, MISSED),
@@ -155,7 +155,7 @@ function missedDelete(variant: "published" | "mended"): LabStory {
 }
 
 /** c1 takes another lock whose name has this lock's name as a prefix. c2 takes this lock. */
-function neighbour(variant: "published" | "mended"): LabStory {
+function neighbour(variant: "published" | "mended"): LabCase {
   return {
     id: `neighbour-${variant}`,
     lab: fairLab(variant, [who(0, { lock: "/lock/mylock2", work: 10 * SECOND }), who(1)]),
@@ -171,7 +171,7 @@ function neighbour(variant: "published" | "mended"): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   threeClients("published"),
   threeClients("mended"),
   { ...threeClients("mended"), id: "three-clients-counter", lab: { ...fairLab("mended", THREE), resource: "counter" } },

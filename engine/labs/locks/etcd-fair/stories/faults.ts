@@ -2,11 +2,11 @@
 import { SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import { A, A_WITH_N1_ALONE, at, B, doing, fairLab, LEADER_IS_N1, LONG, who } from "../../../stories/parts.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const R1 = "r1" as ProcessId;
 
-function cutOff(variant: "published" | "mended"): LabStory {
+function cutOff(variant: "published" | "mended"): LabCase {
   return {
     id: `cut-off-${variant}`,
     lab: fairLab(variant, [who(0, LONG, { server: 0 }), who(1, LONG, { server: 1 })]),
@@ -28,7 +28,7 @@ function cutOff(variant: "published" | "mended"): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     id: "leader-dies",
     lab: fairLab("mended", [who(0, LONG), who(1)]),

@@ -20,7 +20,7 @@ import {
 } from "../../../stories/parts.ts";
 import { foreignKey } from "../../../stories/plots.ts";
 import { call, etcdctlClient } from "../../../stories/terminal.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 import { LAST_REVISION } from "../../by-hand/programs.ts";
 
 const PREFIX = "/lock/mylock/";
@@ -31,7 +31,7 @@ function fifty(): readonly LabClientSpec[] {
   return Array.from({ length: 50 }, (_, i) => who(0.1 * i, { work: i === 0 ? 10 * SECOND : SECOND / 10 }));
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   foreignKey("foreign-key-published", fairLab("published", [who(1), who(1.1)])),
   foreignKey("foreign-key-mended", fairLab("mended", [who(1), who(1.1)])),
   {

@@ -4,10 +4,10 @@ import { NEWEST } from "../../../../systems/etcd/core/releases.ts";
 import { DEFAULT_PARAMS } from "../../../config.ts";
 import { A, at, B, C, fairLab, LONG, N1, who } from "../../../stories/parts.ts";
 import { holderEnds, lostAnswer } from "../../../stories/plots.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 /** A's put succeeds, but the response is lost. */
-function lostPut(variant: "published" | "mended"): LabStory {
+function lostPut(variant: "published" | "mended"): LabCase {
   return {
     id: `lost-reply-fair-${variant}`,
     lab: fairLab(variant, [who(0), who(1)]),
@@ -31,7 +31,7 @@ function lostPut(variant: "published" | "mended"): LabStory {
   };
 }
 
-function abandoned(variant: "published" | "mended"): LabStory {
+function abandoned(variant: "published" | "mended"): LabCase {
   return {
     id: `abandoned-${variant}`,
     lab: fairLab(variant, [who(0), who(1, { limit: 3 * SECOND }), who(2)]),
@@ -59,7 +59,7 @@ function abandoned(variant: "published" | "mended"): LabStory {
 }
 
 /** A rewrites its own key at 3 s. C arrives at 4 s. */
-function progressInKey(variant: "published" | "mended"): LabStory {
+function progressInKey(variant: "published" | "mended"): LabCase {
   return {
     id: `noted-in-key-${variant}`,
     lab: fairLab(
@@ -93,7 +93,7 @@ function progressInKey(variant: "published" | "mended"): LabStory {
 }
 
 /** The leader n1 is paused for longer than the lease TTL and then resumes. C arrives after that. */
-function oldLeader(compat: "3.4" | "3.5"): LabStory {
+function oldLeader(compat: "3.4" | "3.5"): LabCase {
   const clients = [
     who(0, { work: 60 * SECOND }, { server: 1 }),
     who(1, LONG, { server: 2 }),
@@ -127,7 +127,7 @@ function oldLeader(compat: "3.4" | "3.5"): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   holderEnds({
     name: "fair",
     system: "etcd-fair",

@@ -5,7 +5,7 @@ import { memberOf } from "../../../../systems/etcd/core/member/config.ts";
 import { DEFAULT_PARAMS } from "../../../config.ts";
 import { A, at, B, fairLab, LEADER_IS_N1, LONG, N2, N3, who } from "../../../stories/parts.ts";
 import { call, etcdctlClient } from "../../../stories/terminal.ts";
-import type { LabStory } from "../../../story-data.ts";
+import type { LabCase } from "../../../story-data.ts";
 
 /** A seed with which n2, the member that serves B's watch, is elected. */
 const LEADER_IS_N2 = 7;
@@ -14,7 +14,7 @@ const LEADER_IS_N2 = 7;
  * A takes a ten-minute lease, never renews it, and crashes. Leadership is transferred every `every` seconds. Each new
  * leader resets the lease to the TTL remaining at the last checkpoint, or to the full TTL if there is no checkpoint.
  */
-export function longLease(id: string, checkpoints: boolean, every: number, expect: LabStory["expect"]): LabStory {
+export function longLease(id: string, checkpoints: boolean, every: number, expect: LabCase["expect"]): LabCase {
   const params = { ...DEFAULT_PARAMS, ttl: 600 * SECOND, beatFirst: null, ownDeadline: true };
   return {
     id,
@@ -38,7 +38,7 @@ export function longLease(id: string, checkpoints: boolean, every: number, expec
 const ENDS_AT = 1_250;
 
 /** A's heartbeat hangs after the first renewal. */
-function stuckTimer(variant: "published" | "mended"): LabStory {
+function stuckTimer(variant: "published" | "mended"): LabCase {
   const clients = [who(0, { ...LONG, beatEvery: 3_600 * SECOND }), who(1, LONG)];
   return {
     id: `timer-stuck-${variant}`,
@@ -57,7 +57,7 @@ function stuckTimer(variant: "published" | "mended"): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     // The crashed leader served B's watch. The watch resumes on another member and misses nothing.
     id: "leader-dies-watched",

@@ -2,13 +2,13 @@
 import { SECOND } from "../../../../base/units.ts";
 import { A, at, B, C, fairLab, LONG, SERVERS, who } from "../../../stories/parts.ts";
 import { outlivesPowerCut } from "../../../stories/plots.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 /**
  * B is partitioned for longer than its lease while it waits, so its key expires and C moves ahead. After the partition
  * heals, the fixed program queues again. The published one treats the next event as acquiring the lock.
  */
-function lostPlace(variant: "published" | "mended"): LabStory {
+function lostPlace(variant: "published" | "mended"): LabCase {
   return {
     id: `lost-place-${variant}`,
     lab: fairLab(variant, [who(0, { work: 25 * SECOND }), who(0.1), who(0.2)]),
@@ -34,7 +34,7 @@ function lostPlace(variant: "published" | "mended"): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   outlivesPowerCut("power-cut-fair", fairLab("mended", [who(0, LONG), who(1)])),
   lostPlace("published"),
   lostPlace("mended"),

@@ -11,19 +11,19 @@ import {
   lostAnswer,
   renewalLost,
 } from "../../../stories/plots.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const MUTEX = { ttl: 10 * SECOND, beatFirst: 0, beatEvery: 3_333_333 };
 const QUEUE = { ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND, work: 2 * SECOND };
 
 /** B's key expires at 5.1 s, and B is not notified. */
-const GONE: LabStory["expect"] = [
+const GONE: LabCase["expect"] = [
   { type: "leases", at: 5, count: 3 },
   { type: "leases", at: 5.9, count: 2 },
   { type: "woken", client: B, within: [20, 20.3] },
 ];
 
-function expired(compat: "3.4" | "3.5"): LabStory {
+function expired(compat: "3.4" | "3.5"): LabCase {
   const clients = [
     who(0, { work: 20 * SECOND }),
     who(0.1, { ttl: 5 * SECOND, beatFirst: null, writes: [500_000] }),
@@ -70,7 +70,7 @@ const FUZZED = labOf(
   { fenced: true },
 );
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     id: "holder-dies-mutex",
     lab: labOf("etcd-mutex", "3.5", [who(0, LONG), who(1)], MUTEX),

@@ -4,12 +4,12 @@ import { NO_LEASE } from "../../../../systems/etcd/core/api/ids.ts";
 import { A, B, C, D, E, who } from "../../../stories/parts.ts";
 import { foreignKey } from "../../../stories/plots.ts";
 import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/terminal.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 import { serviceLab } from "../labs.ts";
 
 const SERVICE = { program: "etcd-mutex-service" };
 
-function expiredInService(compat: "3.4" | "3.5"): LabStory {
+function expiredInService(compat: "3.4" | "3.5"): LabCase {
   const clients = [
     who(0, { work: 20 * SECOND }, SERVICE),
     who(0.1, { ttl: 5 * SECOND, beatFirst: null }, SERVICE),
@@ -42,7 +42,7 @@ function expiredInService(compat: "3.4" | "3.5"): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     // A Lock call without a lease. The server grants one itself, and nobody renews it.
     id: "service-no-lease",

@@ -4,7 +4,7 @@ import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import { A, at, B, C, doing, SERVERS, who } from "../../../stories/parts.ts";
 import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/terminal.ts";
-import type { LabStory } from "../../../story-data.ts";
+import type { LabCase } from "../../../story-data.ts";
 import { serviceLab } from "../labs.ts";
 
 const LAST = "c50" as ProcessId;
@@ -13,7 +13,7 @@ const caller = (startAt: number, params: Partial<LabConfig["params"]> = {}): Lab
   who(startAt, params, { program: "etcd-mutex-service" });
 
 /** B's wait limit expires at about the time it gets the lock. C must get the lock promptly either way. */
-export function cancelled(limit: number): LabStory {
+export function cancelled(limit: number): LabCase {
   return {
     id: "cancelled-at-its-turn",
     lab: serviceLab([caller(0), caller(0.1, { limit, work: 1 * SECOND }), caller(0.2)]),
@@ -24,7 +24,7 @@ export function cancelled(limit: number): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     // B cancels just after the lock was granted, with the response in flight. Its key is removed.
     ...cancelled(1_965 * MS),

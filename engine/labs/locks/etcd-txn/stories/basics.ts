@@ -10,12 +10,12 @@ import {
   leaderDies,
   renewalLost,
 } from "../../../stories/plots.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const TXN = { ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1 * SECOND, retry: 1 * SECOND };
 
 /** A is partitioned from all servers from 2.5 s to 20 s. */
-function closedChannel(id: string, variant: string, ownDeadline: boolean, expect: LabStory["expect"]): LabStory {
+function closedChannel(id: string, variant: string, ownDeadline: boolean, expect: LabCase["expect"]): LabCase {
   const clients = [who(0, { ...LONG, ownDeadline }, { variant }), who(1, LONG, { variant: "retry" })];
   return {
     id,
@@ -29,7 +29,7 @@ function closedChannel(id: string, variant: string, ownDeadline: boolean, expect
 
 const TXN_PRESET = presetOf("txn", "keep-alive", ["etcd-txn", "retry"], TXN);
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     id: "holder-dies-txn",
     lab: labOf("etcd-txn", "retry", [who(0, LONG), who(1)], TXN),

@@ -3,7 +3,7 @@ import { SECOND } from "../../../../base/units.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import type { LockParams } from "../../../program.ts";
 import { A, at, B, C, doing, labOf, SERVERS, who } from "../../../stories/parts.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const SERVICE = { ttl: 30 * SECOND, beatFirst: 10 * SECOND, beatEvery: 10 * SECOND, work: 300 * SECOND };
 
@@ -13,7 +13,7 @@ function lab(variant: string, lock: string, clients: readonly LabClientSpec[], p
 
 const follower = (start: number): LabClientSpec => ({ ...who(start), variant: "follower" });
 
-function discovery(variant: "published" | "mended"): LabStory {
+function discovery(variant: "published" | "mended"): LabCase {
   const others = [...SERVERS, B, C];
   return {
     id: `discovery-${variant}`,
@@ -42,7 +42,7 @@ function discovery(variant: "published" | "mended"): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   discovery("published"),
   discovery("mended"),
   {

@@ -3,7 +3,7 @@ import { HOUR } from "../../../../base/units.ts";
 import type { LabConfig } from "../../../config.ts";
 import { A, at, B, before, doing, seconds, SERVERS, who } from "../../../stories/parts.ts";
 import { powerCut } from "../../../stories/plots.ts";
-import type { LabStory, StoryStep } from "../../../story.ts";
+import type { LabCase, StoryStep } from "../../../story.ts";
 import { leaseLab } from "../labs.ts";
 
 /** With this seed, B's jitter makes it poll soon after it considers the Lease expired. */
@@ -26,11 +26,11 @@ const DELETES = who(
 const CONFLICT =
   'Operation cannot be fulfilled on leases.coordination.k8s.io "leader": the object has been modified; please apply your changes to the latest version and try again';
 
-function leaseCase(id: string, lab: LabConfig, steps: readonly StoryStep[], ...expect: LabStory["expect"]): LabStory {
+function leaseCase(id: string, lab: LabConfig, steps: readonly StoryStep[], ...expect: LabCase["expect"]): LabCase {
   return { id, lab, seed: SEED, steps, endsAt: 28, expect };
 }
 
-function paused(id: string, variant: "published" | "fenced"): LabStory {
+function paused(id: string, variant: "published" | "fenced"): LabCase {
   return {
     ...leaseCase(
       id,
@@ -43,7 +43,7 @@ function paused(id: string, variant: "published" | "fenced"): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   leaseCase(
     "holder-dies-kube",
     PAIR,

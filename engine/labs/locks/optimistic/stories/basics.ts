@@ -3,14 +3,14 @@ import { MS, SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import { A, at, B, before, doing, labOf, who } from "../../../stories/parts.ts";
-import type { LabStory } from "../../../story-data.ts";
+import type { LabCase } from "../../../story-data.ts";
 
 function counter(clients: readonly LabClientSpec[], work: number): LabConfig {
   return labOf("optimistic", "published", clients, { lock: "counter", work }, { lock: "counter" });
 }
 
 /** All clients read and write at the same time, so exactly one succeeds in each round. */
-export function inLockstep(count: number): LabStory {
+export function inLockstep(count: number): LabCase {
   const clients = Array.from({ length: count }, () => who(0));
   const sum = (count * (count + 1)) / 2;
   return {
@@ -28,7 +28,7 @@ export function inLockstep(count: number): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   inLockstep(10),
   {
     id: "optimistic-pause",

@@ -2,7 +2,7 @@
 import { A, at, B, C, LONG, N1, seconds, who } from "../../../stories/parts.ts";
 import {
   A_HOLDS_B_WAITS,
-  crash,
+  crashAt,
   cutOff,
   pauseCases,
   psql,
@@ -10,21 +10,21 @@ import {
   sqlCase,
   sqlLab,
 } from "../../../stories/postgres.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const [PUBLISHED, XACT, FIXED] = ["pg-advisory-published", "pg-advisory-xact", "pg-advisory-mended"] as const;
 const TWO = [who(0), who(2)];
-const IN_TURN: LabStory["expect"] = [
+const IN_TURN: LabCase["expect"] = [
   { type: "believes", client: B, within: [6, 6.2] },
   { type: "no-overlap" },
   { type: "final-holder", client: null },
 ];
-const STUCK: LabStory["expect"] = [
+const STUCK: LabCase["expect"] = [
   { type: "never-believes", client: B },
   { type: "final-holder", client: A },
 ];
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   sqlCase("pg-advisory-queue", sqlLab(PUBLISHED, [...TWO, who(3)]), [], 20, [
     ...IN_TURN,
     { type: "holders", clients: [A, B, C] },
@@ -45,15 +45,15 @@ export const STORIES: readonly LabStory[] = [
     ],
   ),
   sqlCase("pg-pool-xact", sqlLab(XACT, TWO, { pool: "transaction" }), [], 14, IN_TURN),
-  sqlCase("pg-pool-session", sqlLab(PUBLISHED, TWO, { pool: "session" }), [crash(3, A)], 10, [
+  sqlCase("pg-pool-session", sqlLab(PUBLISHED, TWO, { pool: "session" }), [crashAt(3, A)], 10, [
     { type: "believes", client: B, within: [3, 3.1] },
     { type: "no-overlap" },
   ]),
-  sqlCase("pg-pool-no-reset", sqlLab(PUBLISHED, [...TWO, who(5)], { pool: "no-reset" }), [crash(3, A)], 20, [
+  sqlCase("pg-pool-no-reset", sqlLab(PUBLISHED, [...TWO, who(5)], { pool: "no-reset" }), [crashAt(3, A)], 20, [
     { type: "believes", client: C, within: [5, 5.1] },
     ...STUCK,
   ]),
-  sqlCase("pg-advisory-cut-off", sqlLab(PUBLISHED, A_HOLDS_B_WAITS), [cutOff(2, A), crash(3, A)], 60, STUCK),
+  sqlCase("pg-advisory-cut-off", sqlLab(PUBLISHED, A_HOLDS_B_WAITS), [cutOff(2, A), crashAt(3, A)], 60, STUCK),
   sqlCase("pg-advisory-keepalives", sqlLab(PUBLISHED, A_HOLDS_B_WAITS, { keepalives: true }), [cutOff(2, A)], 15, [
     { type: "overlap", clients: [A, B], from: [8, 8.1], why: "session-ended" },
   ]),
@@ -74,7 +74,7 @@ export const STORIES: readonly LabStory[] = [
   sqlCase(
     "pg-advisory-restart-mended",
     sqlLab(FIXED, [who(0, { ...LONG, writes: [seconds(5.5)] }), who(1, LONG)], { fenced: true }),
-    [crash(3.5, N1), at(4, { type: "restart", process: N1 })],
+    [crashAt(3.5, N1), at(4, { type: "restart", process: N1 })],
     10,
     [
       { type: "overlap", clients: [A, B], from: [4, 4.7], to: [6, 6.2], why: "forgotten" },

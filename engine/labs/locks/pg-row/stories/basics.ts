@@ -10,12 +10,12 @@ import {
   sqlCase,
   sqlLab,
 } from "../../../stories/postgres.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const PUBLISHED = "pg-row-published";
 const lockOf = (name: string): string => `SELECT name FROM jobs WHERE name = '${name}' FOR UPDATE`;
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   sqlCase("pg-row-queue", sqlLab(PUBLISHED, [who(0), who(1), who(2)]), [], 20, [
     { type: "holders", clients: [A, B, C] },
     { type: "no-overlap" },

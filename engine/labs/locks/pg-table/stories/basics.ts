@@ -1,21 +1,21 @@
 /** Cases for the PostgreSQL lock table: late releases, clock skew, lost commits, pauses and server failures. */
 import { A, at, B, C, LONG, N1, N2, N3, seconds, who } from "../../../stories/parts.ts";
-import { A_HOLDS_B_WAITS, crash, pauseCases, sqlCase, sqlLab } from "../../../stories/postgres.ts";
-import type { LabStory } from "../../../story.ts";
+import { A_HOLDS_B_WAITS, crashAt, pauseCases, sqlCase, sqlLab } from "../../../stories/postgres.ts";
+import type { LabCase } from "../../../story.ts";
 
 const [PUBLISHED, FIXED] = ["pg-table-published", "pg-table-mended"] as const;
 const SLOW_A = [who(0, { work: seconds(12) }), who(1), who(11)];
 const B_IS_AHEAD = [at(2, { type: "clock", process: B, driftPpm: 0, jumpUs: seconds(60) })];
-const A_KEEPS_IT: LabStory["expect"] = [
+const A_KEEPS_IT: LabCase["expect"] = [
   { type: "never-believes", client: B },
   { type: "holders", clients: [A] },
   { type: "final-holder", client: A },
 ];
-const LAST_COMMIT_LOST = [at(0.5, { type: "partition", groups: [[N1], [N2, N3]] }), crash(2.5, N1)];
+const LAST_COMMIT_LOST = [at(0.5, { type: "partition", groups: [[N1], [N2, N3]] }), crashAt(2.5, N1)];
 const lagging = (synchronous: boolean) =>
   sqlLab(FIXED, [who(1, LONG), who(3, LONG)], { servers: 3, synchronous, fenced: true });
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   sqlCase("pg-table-late", sqlLab(PUBLISHED, SLOW_A), [], 20, [
     { type: "overlap", clients: [A, B], from: [10, 10.6], why: "expired" },
     { type: "overlap", clients: [B, C], from: [12, 12.7], why: "deleted" },
@@ -38,21 +38,21 @@ export const STORIES: readonly LabStory[] = [
     { type: "without-holder", within: [3.5, 5] },
   ]),
   ...pauseCases("pg-table", "expired"),
-  sqlCase("pg-table-holder-dies", sqlLab(FIXED, A_HOLDS_B_WAITS), [crash(3, A)], 15, [
+  sqlCase("pg-table-holder-dies", sqlLab(FIXED, A_HOLDS_B_WAITS), [crashAt(3, A)], 15, [
     { type: "believes", client: B, within: [10, 10.6] },
     { type: "no-overlap" },
   ]),
   sqlCase(
     "pg-table-failover",
     sqlLab(FIXED, A_HOLDS_B_WAITS, { servers: 3, synchronous: true }),
-    [crash(9, N1)],
+    [crashAt(9, N1)],
     25,
     A_KEEPS_IT,
   ),
   sqlCase(
     "pg-table-power-cut",
     sqlLab(FIXED, A_HOLDS_B_WAITS),
-    [crash(9, N1), at(10, { type: "restart", process: N1 })],
+    [crashAt(9, N1), at(10, { type: "restart", process: N1 })],
     25,
     A_KEEPS_IT,
   ),

@@ -1,18 +1,18 @@
 /** Cases for PostgreSQL's version column: conflicts, lost responses, pauses and server failures. */
 import { A, at, B, N1, seconds, who } from "../../../stories/parts.ts";
 import { lostAnswer } from "../../../stories/plots.ts";
-import { crash, sqlCase, sqlLab } from "../../../stories/postgres.ts";
-import type { LabStory } from "../../../story.ts";
+import { crashAt, sqlCase, sqlLab } from "../../../stories/postgres.ts";
+import type { LabCase } from "../../../story.ts";
 
 const PUBLISHED = "pg-version-published";
 const working = (span: number) => [who(0, { work: seconds(span) }), who(1, { work: seconds(span) })];
-const endsWith = (client: typeof A, value: number): LabStory["expect"] => [
+const endsWith = (client: typeof A, value: number): LabCase["expect"] => [
   { type: "state", client, state: "done" },
   { type: "variable", client, name: "value", value: String(value) },
 ];
 const BOTH_COUNT = [...endsWith(A, 1), ...endsWith(B, 2)];
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   sqlCase("pg-version-none", sqlLab("pg-version-unchecked", working(3)), [], 6, [...endsWith(A, 1), ...endsWith(B, 1)]),
   sqlCase("pg-version-conflict", sqlLab(PUBLISHED, working(3)), [], 9, [
     ...BOTH_COUNT,
@@ -33,18 +33,18 @@ export const STORIES: readonly LabStory[] = [
     25,
     [...endsWith(B, 1), ...endsWith(A, 2)],
   ),
-  sqlCase("pg-version-holder-dies", sqlLab(PUBLISHED, working(4)), [crash(3, A)], 8, endsWith(B, 1)),
+  sqlCase("pg-version-holder-dies", sqlLab(PUBLISHED, working(4)), [crashAt(3, A)], 8, endsWith(B, 1)),
   sqlCase(
     "pg-version-failover",
     sqlLab(PUBLISHED, working(6), { servers: 3, synchronous: true }),
-    [crash(9, N1)],
+    [crashAt(9, N1)],
     20,
     BOTH_COUNT,
   ),
   sqlCase(
     "pg-version-power-cut",
     sqlLab(PUBLISHED, working(6)),
-    [crash(9, N1), at(10, { type: "restart", process: N1 })],
+    [crashAt(9, N1), at(10, { type: "restart", process: N1 })],
     20,
     BOTH_COUNT,
   ),

@@ -5,7 +5,7 @@ import type { ProcessId } from "../../../../sim/command.ts";
 import { A, at, B, before, C, doing, LONG, N1, redisLab, WARM_UP, who } from "../../../stories/parts.ts";
 import { holderEnds } from "../../../stories/plots.ts";
 import { redisCli } from "../../../stories/terminal.ts";
-import type { LabStory, StoryStep } from "../../../story.ts";
+import type { LabCase, StoryStep } from "../../../story.ts";
 
 /** The wall clock at the start of a story, in milliseconds. */
 const WALL_MS = (WALL_AT_START + WARM_UP) / MS;
@@ -25,7 +25,7 @@ function quickLinks(clients: readonly ProcessId[]): readonly StoryStep[] {
  * A locks from 1 s until 2 s and crashes. B and C both read the expired value, and B's GETSET runs first. C loses, but
  * its GETSET still overwrites B's value. C polls again at 2.15, 2.35, … 3.15, 3.35.
  */
-function loserOverwrites(variant: "published" | "mended"): LabStory {
+function loserOverwrites(variant: "published" | "mended"): LabCase {
   const clients = [who(0.9999, LONG), who(2.0992, { work: 450_000 }), who(2.1492, { retry: 199_300, work: 900 * MS })];
   return {
     id: `loser-overwrites-${variant}`,
@@ -59,7 +59,7 @@ function loserOverwrites(variant: "published" | "mended"): LabStory {
 }
 
 /** B takes over from A and crashes before its EXPIRE. GETSET has removed the TTL that A set. */
-const NO_EXPIRY: LabStory = {
+const NO_EXPIRY: LabCase = {
   id: "getset-drops-ttl",
   lab: redisLab(
     "redis-timestamp",
@@ -80,7 +80,7 @@ const NO_EXPIRY: LabStory = {
   expect: [{ type: "variable", client: C, name: "2", value: "-1" }],
 };
 
-function clockBehind(): LabStory {
+function clockBehind(): LabCase {
   return {
     id: "slow-client-clock",
     lab: redisLab("redis-timestamp", "mended", [who(1, LONG), who(1.1, LONG)], { ttl: 1 * SECOND }),
@@ -95,7 +95,7 @@ function clockBehind(): LabStory {
 }
 
 /** A locks for one second and works longer. B takes over, and then A releases the lock late. */
-function lateRelease(variant: "published" | "mended" | "if-live"): LabStory {
+function lateRelease(variant: "published" | "mended" | "if-live"): LabCase {
   const clients = [
     who(0, { work: 1_200 * MS }),
     who(1.05, { work: 3 * SECOND }),
@@ -124,7 +124,7 @@ function lateRelease(variant: "published" | "mended" | "if-live"): LabStory {
 }
 
 /** A takes the lock and crashes. B arrives after it has expired. C is an observer. */
-const LISTENERS: LabStory = {
+const LISTENERS: LabCase = {
   id: "listeners-told",
   lab: redisLab(
     "redis-timestamp",
@@ -149,7 +149,7 @@ const LISTENERS: LabStory = {
 
 const REDIS = { ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS };
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   LISTENERS,
   {
     id: "holder-dies-redis-timestamp",

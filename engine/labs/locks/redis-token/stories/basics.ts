@@ -2,12 +2,12 @@
 import { MS, SECOND } from "../../../../base/units.ts";
 import { A, at, B, before, C, LONG, N1, N2, redisLab, who } from "../../../stories/parts.ts";
 import { redisCli } from "../../../stories/terminal.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const TEN = { ttl: 10 * SECOND };
 
 /** A is paused before it checks its deadline, so it does not write. */
-const PAUSE_CHECK: LabStory = {
+const PAUSE_CHECK: LabCase = {
   id: "pause-redis-token-check",
   lab: redisLab(
     "redis-token",
@@ -26,7 +26,7 @@ const PAUSE_CHECK: LabStory = {
   ],
 };
 
-function failover(waits: boolean): LabStory {
+function failover(waits: boolean): LabCase {
   const clients = [
     // A's one-second WAIT ends before the primary crashes.
     who(waits ? 0.2 : 1, { work: 10 * SECOND, replicas: waits ? 1 : 0 }),
@@ -69,7 +69,7 @@ function failover(waits: boolean): LabStory {
 }
 
 /** A's main thread hangs while its watchdog keeps renewing. */
-const WATCHDOG_OF_THE_DEAD: LabStory = {
+const WATCHDOG_OF_THE_DEAD: LabCase = {
   id: "watchdog-outlives",
   lab: redisLab("redis-token", "published", [who(0), who(1)], { ...TEN, beatFirst: 3 * SECOND, beatEvery: 3 * SECOND }),
   seed: 1,
@@ -83,7 +83,7 @@ const WATCHDOG_OF_THE_DEAD: LabStory = {
 };
 
 /** A keeps working without renewals, as if its watchdog thread had died. */
-function watchdogStops(heeded: boolean): LabStory {
+function watchdogStops(heeded: boolean): LabCase {
   const clients = [who(0, { ...LONG, ownDeadline: heeded, beatFirst: null }), who(1, heeded ? {} : LONG)];
   return {
     id: heeded ? "watchdog-stops-mended" : "watchdog-stops",
@@ -105,7 +105,7 @@ function watchdogStops(heeded: boolean): LabStory {
 }
 
 /** Like `pause-redis-token`, with a fencing token and a resource that checks it. */
-const PAUSE_COUNTED: LabStory = {
+const PAUSE_COUNTED: LabCase = {
   id: "pause-redis-counted",
   lab: redisLab("redis-token", "counted", [who(0, { ...LONG, writes: [1_900 * MS] }), who(1, LONG)], TEN),
   seed: 1,
@@ -120,7 +120,7 @@ const PAUSE_COUNTED: LabStory = {
   ],
 };
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   PAUSE_COUNTED,
   WATCHDOG_OF_THE_DEAD,
   watchdogStops(false),

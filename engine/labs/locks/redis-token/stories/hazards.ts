@@ -2,12 +2,12 @@
 import { MS, SECOND } from "../../../../base/units.ts";
 import { A, B, labOf, who } from "../../../stories/parts.ts";
 import { holderEnds, lostAnswer, powerCut } from "../../../stories/plots.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const REDIS = { ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS };
 const LASTING = { ttl: 30 * SECOND, beatFirst: null, retry: SECOND / 5, work: 20 * SECOND };
 
-function redisPowerCut(durable: boolean): LabStory {
+function redisPowerCut(durable: boolean): LabCase {
   const lab = labOf("redis-token", "published", [who(0), who(1)], LASTING, { servers: 1, setup: { durable } });
   return {
     id: durable ? "power-cut-redis-durable" : "power-cut-redis",
@@ -30,7 +30,7 @@ function redisPowerCut(durable: boolean): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   holderEnds({
     name: "redis-token",
     system: "redis-token",

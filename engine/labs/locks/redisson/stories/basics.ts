@@ -1,6 +1,6 @@
 /** Cases for Redisson's locks with healthy servers: renewal, lease time, reentry, fairness and client crashes. */
 import { A, at, B, C, D, redisLab, seconds, who } from "../../../stories/parts.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 import { redissonLab } from "../labs.ts";
 import { NOT_OWNER } from "../library/settings.ts";
 
@@ -8,12 +8,12 @@ const FOUR = [who(0, { work: seconds(5) }), who(1), who(2), who(3)];
 const OVERRUNS = [who(0, { work: seconds(14) }), who(1, { work: seconds(8) })];
 const TEN = { ttl: seconds(10) };
 /** A's late unlock leaves B's lock alone. */
-const OVERRUN: LabStory["expect"] = [
+const OVERRUN: LabCase["expect"] = [
   { type: "overlap", clients: [A, B], from: [10, 10.3], to: [14, 14.1], why: "expired" },
   { type: "loses", client: B, within: [18, 18.4] },
 ];
 
-function withoutRedisson(id: string, release: string): LabStory {
+function withoutRedisson(id: string, release: string): LabCase {
   return {
     id,
     lab: { ...redisLab("redis-token", "published", OVERRUNS, TEN), fenced: false, setup: { release } },
@@ -24,7 +24,7 @@ function withoutRedisson(id: string, release: string): LabStory {
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     id: "redisson-renews",
     lab: redissonLab("watchdog", [who(0), who(1)]),

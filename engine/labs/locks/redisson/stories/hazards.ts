@@ -2,7 +2,7 @@
 import type { OptionValues } from "../../../../systems/contract/options.ts";
 import { A, at, B, before, N1, N2, seconds, who } from "../../../stories/parts.ts";
 import { powerCut } from "../../../stories/plots.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 import { redissonLab } from "../labs.ts";
 import { NOT_OWNER } from "../library/settings.ts";
 
@@ -10,7 +10,7 @@ const PAIR = redissonLab("watchdog", [who(0), who(1)]);
 const REPLICA_LAGS = at(0, { type: "partition", groups: [[N1], [N2]] });
 const FAILOVER = [REPLICA_LAGS, at(2, { type: "crash", process: N1 })];
 
-function paused(id: string, fenced: boolean): LabStory {
+function paused(id: string, fenced: boolean): LabCase {
   return {
     id,
     lab: redissonLab(fenced ? "fenced" : "watchdog", [who(0, { writes: [seconds(1.9)] }), who(1)], {}, { fenced }),
@@ -36,7 +36,7 @@ function replicated(variant: "watchdog" | "fenced", options: OptionValues = {}) 
 
 const FORGOTTEN = { type: "overlap", clients: [A, B], from: [7, 7.1], why: "forgotten" } as const;
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   paused("pause-redisson", false),
   paused("pause-redisson-fenced", true),
   {

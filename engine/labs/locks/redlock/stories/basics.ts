@@ -2,7 +2,7 @@
 import { SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import { A, at, B, LONG, N1, N2, N3, redisLab, who } from "../../../stories/parts.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const N4 = "n4" as ProcessId;
 const N5 = "n5" as ProcessId;
@@ -13,7 +13,7 @@ const TEN = { ttl: 10 * SECOND };
  * the lock (`published`), keeps it because every write is fsynced (`durable`), or stays down until the lock has expired
  * (`late`).
  */
-function majorityForgets(how: "published" | "durable" | "late"): LabStory {
+function majorityForgets(how: "published" | "durable" | "late"): LabCase {
   const isPublished = how === "published";
   const lab = redisLab("redlock", "published", [who(0, { ...LONG, ownDeadline: !isPublished }), who(2, LONG)], TEN, 5);
   return {
@@ -44,7 +44,7 @@ function majorityForgets(how: "published" | "durable" | "late"): LabStory {
 }
 
 /** Each client reaches two of five servers and the fifth is isolated. Both release what they got and retry later. */
-const SPLIT: LabStory = {
+const SPLIT: LabCase = {
   id: "redlock-split",
   lab: redisLab("redlock", "published", [who(0, { work: 1 * SECOND }), who(0, { work: 1 * SECOND })], TEN, 5),
   seed: 1,
@@ -60,7 +60,7 @@ const SPLIT: LabStory = {
   ],
 };
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   majorityForgets("published"),
   majorityForgets("durable"),
   majorityForgets("late"),

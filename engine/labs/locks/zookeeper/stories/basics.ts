@@ -4,7 +4,7 @@ import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import type { LockParams } from "../../../program.ts";
 import { A, at, B, before, C, labOf, SERVERS, who } from "../../../stories/parts.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 function zk(
   variant: string,
@@ -28,7 +28,7 @@ const SIXTY = { work: 60 * SECOND };
 const TIMED_OUT = [who(0, SIXTY), who(1), who(2)];
 
 /** A tracks its session's expiry itself, from the send time of the last request that was answered. */
-function pauseZk(id: string, fenced: boolean, pausedAt: "write" | "check"): LabStory {
+function pauseZk(id: string, fenced: boolean, pausedAt: "write" | "check"): LabCase {
   const clients = [who(0, { work: 80 * SECOND, writes: [1_900_000], ownDeadline: true }), who(1, SIXTY)];
   return {
     id,
@@ -66,7 +66,7 @@ function pauseZk(id: string, fenced: boolean, pausedAt: "write" | "check"): LabS
 }
 
 /** A is paused from 2 s to 60 s. The published program ignores the expiry of its session. */
-function sessionLost(variant: "published" | "mended"): LabStory {
+function sessionLost(variant: "published" | "mended"): LabCase {
   return {
     id: `session-lost-${variant}`,
     lab: zk(
@@ -86,7 +86,7 @@ function sessionLost(variant: "published" | "mended"): LabStory {
 }
 
 /** A is partitioned from 2 s to 60 s and keeps running. */
-function cutOffZk(id: string, variant: "published" | "expired-only" | "mended"): LabStory {
+function cutOffZk(id: string, variant: "published" | "expired-only" | "mended"): LabCase {
   const clients = [who(0, { work: 50 * SECOND }), who(1, SIXTY)];
   return {
     id,
@@ -111,7 +111,7 @@ function cutOffZk(id: string, variant: "published" | "expired-only" | "mended"):
 }
 
 /** B's watch is on n2, which crashes at 3 s. */
-function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"): LabStory {
+function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"): LabCase {
   const clients = [who(0, { work: 10 * SECOND }, { server: 0 }), who(1), who(2, {}, { server: 0 })];
   const limit = variant === "published" ? 100 * SECOND : null;
   return {
@@ -145,7 +145,7 @@ function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"
 }
 
 /** A releases the lock after B sets its watch and before B creates its latch. */
-function beforeLatch(variant: "published" | "mended"): LabStory {
+function beforeLatch(variant: "published" | "mended"): LabCase {
   const step = variant === "published" ? "listen" : "await";
   return {
     id: `event-before-latch-${variant}`,
@@ -176,7 +176,7 @@ function beforeLatch(variant: "published" | "mended"): LabStory {
 }
 
 /** The root's sequence counter is at 2147483646. After two more nodes it overflows to negative numbers. */
-function overflow(id: string, variant: "mended" | "by-text"): LabStory {
+function overflow(id: string, variant: "mended" | "by-text"): LabCase {
   return {
     id,
     lab: { ...zk(variant, [who(0, { work: 10 * SECOND }), who(1), who(2)]), setup: { sequenceFrom: 2_147_483_646 } },
@@ -203,7 +203,7 @@ function overflow(id: string, variant: "mended" | "by-text"): LabStory {
  * A's only server crashes after creating A's node but before responding, and restarts at 31 s. At 30.2 s A's library
  * abandons the session, by its own clock. A new leader, from 12 s on, has given that session a full timeout again.
  */
-function oldSession(id: string, variant: "takes-found" | "asks-owner"): LabStory {
+function oldSession(id: string, variant: "takes-found" | "asks-owner"): LabCase {
   const [n1, n2] = SERVERS as readonly [ProcessId, ProcessId];
   return {
     id,
@@ -239,7 +239,7 @@ function oldSession(id: string, variant: "takes-found" | "asks-owner"): LabStory
 }
 
 /** All servers are down from 0.5 s on. B starts later, with a wait limit of two seconds. */
-function serversAway(variant: "published" | "mended"): LabStory {
+function serversAway(variant: "published" | "mended"): LabCase {
   return {
     id: `servers-away-${variant}`,
     lab: zk(variant, [who(0), who(1)], { limit: 2 * SECOND }),
@@ -256,7 +256,7 @@ function serversAway(variant: "published" | "mended"): LabStory {
 }
 
 /** All fifty nodes exist before any client reads the queue, so arrivals wake nobody. */
-function fiftyAtOnce(): LabStory {
+function fiftyAtOnce(): LabCase {
   const clients = Array.from({ length: 50 }, (_, i) => who(0, i === 0 ? { work: 10 * SECOND } : { work: SECOND / 10 }));
   const ids = clients.map((_, i) => `c${i + 1}` as ProcessId);
   return {
@@ -273,7 +273,7 @@ function fiftyAtOnce(): LabStory {
 }
 
 /** A and B hold the lock in turn. The leader removes empty containers once a minute, and C arrives after that. */
-function idleRoot(id: string, variant: string, expect: LabStory["expect"]): LabStory {
+function idleRoot(id: string, variant: string, expect: LabCase["expect"]): LabCase {
   const lab = zk(variant, [who(0), who(1), who(62)], {}, true);
   return {
     id,
@@ -285,7 +285,7 @@ function idleRoot(id: string, variant: string, expect: LabStory["expect"]): LabS
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   {
     id: "three-clients-zookeeper",
     lab: zk("mended", [who(0), who(0.1), who(0.2)]),
@@ -391,7 +391,7 @@ export const STORIES: readonly LabStory[] = [
     ],
   },
   ...(["mended", "herd"] as const).map(
-    (variant): LabStory => ({
+    (variant): LabCase => ({
       id: `fifty-${variant}`,
       // The first client holds the lock until all others have joined and read the queue.
       lab: zk(

@@ -2,12 +2,12 @@
 import { SECOND } from "../../../../base/units.ts";
 import { A, at, B, doing, labOf, LONG, N2, who } from "../../../stories/parts.ts";
 import { presetOf, clockJumps, holderEnds, leaderDies, outlivesPowerCut, renewalLost } from "../../../stories/plots.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabCase } from "../../../story.ts";
 
 const ZOOKEEPER = { ttl: 30 * SECOND, beatFirst: null };
 
 /** A's server crashes after creating A's node but before responding. */
-function lostCreate(variant: "published" | "mended"): LabStory {
+function lostCreate(variant: "published" | "mended"): LabCase {
   return {
     id: `lost-reply-zookeeper-${variant}`,
     lab: labOf("zookeeper", variant, [who(0, {}, { server: 1 }), who(1, {}, { server: 2 })], ZOOKEEPER),
@@ -42,7 +42,7 @@ function lostCreate(variant: "published" | "mended"): LabStory {
 const ZOOKEEPER_PRESET = presetOf("zookeeper", "ping", ["zookeeper", "mended"], ZOOKEEPER);
 
 /** With other systems A keeps its lock through these faults. Here it is disconnected, and gives the lock up. */
-function stopsOnDisconnect(story: LabStory, stopsAt: number, within: readonly [number, number]): LabStory {
+function stopsOnDisconnect(story: LabCase, stopsAt: number, within: readonly [number, number]): LabCase {
   return {
     ...story,
     expect: [
@@ -55,7 +55,7 @@ function stopsOnDisconnect(story: LabStory, stopsAt: number, within: readonly [n
   };
 }
 
-export const STORIES: readonly LabStory[] = [
+export const STORIES: readonly LabCase[] = [
   holderEnds({
     name: "zookeeper",
     system: "zookeeper",

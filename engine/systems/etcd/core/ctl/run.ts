@@ -127,10 +127,18 @@ export class CtlInvocation {
     const preset: Readonly<Record<string, string>> =
       host.endpoints === null ? {} : { ETCDCTL_ENDPOINTS: host.endpoints };
     const flags = tool === "etcdctl" ? withEnvironment(path, found.flags, { ...preset, ...host.env }) : found.flags;
-    const sleep = (span: Micros): void => {
+    const sleepMicros = (span: Micros): void => {
       this.#sleepsUntil = this.#now + span;
     };
-    this.#ctl = new Ctl({ ...host, tool, raw: args, flags, stdin, sleep, isAsleep: () => this.#sleepsUntil !== null });
+    this.#ctl = new Ctl({
+      ...host,
+      tool,
+      raw: args,
+      flags,
+      stdin,
+      sleep: sleepMicros,
+      isAsleep: () => this.#sleepsUntil !== null,
+    });
   }
 
   /** The exit code; null while running. */

@@ -77,7 +77,7 @@ function time(show: (at: number, now: number) => number) {
   };
 }
 
-const seconds = (ms: number): number => Math.floor((ms + 500) / 1_000);
+const msToSeconds = (ms: number): number => Math.floor((ms + 500) / 1_000);
 const remainingMs = (at: number, now: number): number => Math.max(0, at - now);
 
 function persist(call: RedisCall): RedisReply {
@@ -324,10 +324,10 @@ export const keyCommands: readonly RedisCommandSpec[] = [
     "ttl",
     2,
     "",
-    time((at, now) => seconds(remainingMs(at, now))),
+    time((at, now) => msToSeconds(remainingMs(at, now))),
   ),
   command("pttl", 2, "", time(remainingMs)),
-  command("expiretime", 2, "", time(seconds)),
+  command("expiretime", 2, "", time(msToSeconds)),
   command(
     "pexpiretime",
     2,

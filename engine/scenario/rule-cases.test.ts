@@ -4,20 +4,20 @@ import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
 import { RAFT_RULES } from "../raft/broken.ts";
 import { BROKEN_RULES, type BrokenRule, type ProcessId } from "../sim/command.ts";
-import { fromRuleStory } from "../story/cases.ts";
+import { fromRuleCase } from "../story/cases.ts";
 import { runPlot } from "../story/run-plot.ts";
 import { recordOf } from "../story/record.ts";
 import { plotOf } from "../story/story-data.ts";
 import { joined, LEADERSHIPS } from "../trace/spans.ts";
-import { ruleScenario } from "../verify/rule-story.ts";
+import { ruleScenario } from "../verify/rule-case.ts";
 import { run as runScenario } from "../verify/run.ts";
 import { DEFAULT_CONFIG } from "./config.ts";
 import { REGISTER_ONLY } from "./registry.ts";
 import { Run } from "./run.ts";
-import { type RuleStory, STORIES, type StoryVariant } from "./stories.ts";
+import { type RuleCase, RULE_CASES, type RuleVariant } from "./rule-cases.ts";
 import { commandsOf } from "./stories/story.ts";
 
-describe.each(STORIES)("$id", (story) => {
+describe.each(RULE_CASES)("$id", (story) => {
   it("without the rule: the expected invariant is violated and the anomaly occurs", async () => {
     const run = await runStory(story, "broken");
     expect(run.keyframe().violation?.rule ?? null).toBe(story.expect.violation);
@@ -62,14 +62,14 @@ describe.each(STORIES)("$id", (story) => {
 });
 
 it("figure-8: x is on a majority, and y is applied in its place", async () => {
-  const story = STORIES.find(({ id }) => id === "figure-8");
+  const story = RULE_CASES.find(({ id }) => id === "figure-8");
   const { members = [], logs = {} } = (await runStory(present(story, "it"), "broken")).keyframe();
   expect(members.map(({ id }) => logs[id]?.cells[1]?.label)).toEqual(["x", "y", "x"]);
   expect(members.map(({ value }) => value)).toEqual([null, "y", "x"]);
 });
 
 it("every rule that can be disabled has a story, and belongs to Raft or the replica", () => {
-  const actual = STORIES.flatMap(({ rule }) => (rule === null ? [] : [rule]));
+  const actual = RULE_CASES.flatMap(({ rule }) => (rule === null ? [] : [rule]));
   expect([...actual].sort()).toEqual([...BROKEN_RULES].sort());
   expect([...Object.keys(RAFT_RULES), "answer-before-fsync"].sort()).toEqual([...BROKEN_RULES].sort());
 });
@@ -125,8 +125,8 @@ describe("disabling a rule", () => {
   });
 });
 
-async function runStory(story: RuleStory, variant: StoryVariant): Promise<Run> {
-  const run = new Run(story.spec, runPlot(REGISTER_ONLY, plotOf(fromRuleStory(story), variant), []).commands);
+async function runStory(story: RuleCase, variant: RuleVariant): Promise<Run> {
+  const run = new Run(story.spec, runPlot(REGISTER_ONLY, plotOf(fromRuleCase(story), variant), []).commands);
   // A violation of a rule that is kept stops a run once on the way.
   for (let i = 0; i < 2; i += 1) await run.advance(story.endsAt);
   return run;

@@ -1,9 +1,9 @@
-/** Converts a story about a Raft safety rule into a scenario, with the rule either disabled or enforced. */
-import { commandsOf, type RuleStory, type StoryVariant } from "../scenario/stories/story.ts";
+/** Converts a case about a Raft safety rule into a scenario, with the rule either disabled or enforced. */
+import { commandsOf, type RuleCase, type RuleVariant } from "../scenario/stories/story.ts";
 import { commandsAt } from "./fault.ts";
 import type { Scenario } from "./scenario.ts";
 
-export function ruleScenario(story: RuleStory, variant: StoryVariant): Scenario {
+export function ruleScenario(story: RuleCase, variant: RuleVariant): Scenario {
   const { spec, endsAt, expect } = story;
   const violated = variant === "broken" && ({ expect: "violated" } as const);
   return {

@@ -1,14 +1,14 @@
 /** Plans the runs of `lockstep explore` from its clean run: which fault, at which call, and for how long. */
 import { createHash } from "node:crypto";
 import { type CallSelector, callTrigger } from "../../gateway/faults/call-trigger.ts";
-import { planCases } from "../../verify/search/plan.ts";
+import { planRuns } from "../../verify/search/plan.ts";
 import type { Site } from "./evidence/calls.ts";
 import { keyPattern } from "./evidence/patterns.ts";
 import type { Evidence } from "./evidence/types.ts";
 import { type Kind, priorityOf, type RankedSite, rankSites } from "./priority.ts";
 
 /** The less promising cases beyond this number are left out. */
-export const CASES_MAX = 1_000;
+export const PLANNED_RUNS_MAX = 1_000;
 /** A lease with a longer TTL is not waited out. All times in this file are in seconds. */
 export const TTL_MAX = 120;
 /** etcd raises a shorter TTL to this. It is also assumed for a command without leases. */
@@ -40,7 +40,7 @@ export interface CleanRun extends Pick<Evidence, "calls" | "takes" | "locks" | "
   readonly seconds: number;
 }
 
-export interface Case {
+export interface PlannedRun {
   readonly site: Site;
   readonly kind: Kind;
   /** How long the fault lasts, or with `until` at most. 0 if it is instant. */
@@ -53,7 +53,7 @@ export interface Case {
   readonly until?: "released" | number;
 }
 
-type Variant = RankedSite & Pick<Case, "afterMs" | "until"> & { readonly isShort?: true };
+type Variant = RankedSite & Pick<PlannedRun, "afterMs" | "until"> & { readonly isShort?: true };
 
 export interface Shard {
   /** From 1. */
@@ -62,19 +62,19 @@ export interface Shard {
 }
 
 /** @param kinds if they lack a pause, the faults on one worker's connection stand in for it everywhere */
-export function casesOf(clean: CleanRun, kinds: readonly Kind[]): Case[] {
+export function plannedRunsOf(clean: CleanRun, kinds: readonly Kind[]): PlannedRun[] {
   const usable = kinds.filter((kind) => kind !== "lease-expiry" || clean.calls.ttls().length > 0);
   const locks = clean.locks.length === 0 ? [] : [...new Set(contendedTakes(clean).map(({ lock }) => keyPattern(lock)))];
   const variants = rankSites(clean.calls.sites, locks).flatMap((ranked) => variantsOf(ranked, clean));
   const priority = (variant: Variant, kind: Kind): number | null => {
-    const planned = caseOf(variant, kind, clean, kinds.includes("pause"));
+    const planned = plannedRunOf(variant, kind, clean, kinds.includes("pause"));
     const usual = planned && priorityOf(variant, kind, planned.expected);
     // A worker that gets its grant late does the most harm while the rival still works.
     const isLateGrant = variant.role === "acquire" && isOnWorker(kind) && typeof variant.until === "number";
     return usual !== null && isLateGrant ? usual + 1.5 * VARIANT_PENALTY : usual;
   };
-  return planCases(variants, usable, priority).flatMap(
-    ({ site, kind }) => caseOf(site, kind, clean, kinds.includes("pause")) ?? [],
+  return planRuns(variants, usable, priority).flatMap(
+    ({ site, kind }) => plannedRunOf(site, kind, clean, kinds.includes("pause")) ?? [],
   );
 }
 
@@ -114,7 +114,7 @@ const isOnWorker = (kind: Kind): boolean =>
   kind === "delayed-reply" || kind === "isolated-connection" || kind === "isolated-lease";
 
 /** Null if the fault does not apply to this variant. */
-function caseOf(variant: Variant, kind: Kind, clean: CleanRun, canPause: boolean): Case | null {
+function plannedRunOf(variant: Variant, kind: Kind, clean: CleanRun, canPause: boolean): PlannedRun | null {
   const { site, role, afterMs, until, isShort } = variant;
   const { workers, keepsKey, worker, client } = site.first;
   if (isOnWorker(kind) && canPause && workers === undefined) return null;
@@ -161,13 +161,13 @@ function holdOf(clean: CleanRun): number {
  * The hash leaves out the client and the key. They can differ between machines, for example in which worker wins the
  * lock, and a case would then belong to a different shard on each.
  */
-export function isInShard({ site, kind }: Case, { index, count }: Shard): boolean {
+export function isInShard({ site, kind }: PlannedRun, { index, count }: Shard): boolean {
   return (
     createHash("sha256").update(`${site.method} ${site.lock} ${kind}`).digest().readUInt32BE() % count === index - 1
   );
 }
 
-export function faultLine({ kind, seconds, afterMs, until }: Case, selector: CallSelector): string {
+export function faultLine({ kind, seconds, afterMs, until }: PlannedRun, selector: CallSelector): string {
   const effects: Record<Kind, string> = {
     pause: `pause the caller for ${seconds}s`,
     "delayed-request": `delay the request by ${seconds}s`,

@@ -1,8 +1,8 @@
-/** Runs a lock story as a scenario, and lists what contradicts it. */
+/** Runs a lock case as a scenario, and lists what contradicts it. */
 import { assert, present } from "../base/assert.ts";
 import { inMicros, SECOND } from "../base/units.ts";
 import { checkStory } from "../labs/story-check.ts";
-import type { LabStory } from "../labs/story-data.ts";
+import type { LabCase } from "../labs/story-data.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import type { TraceListener } from "../sim/simulator.ts";
 import type { LabView } from "../trace/lab-view.ts";
@@ -12,13 +12,13 @@ import { run, type ScenarioResult } from "./run.ts";
 import { isUnexpected, type Property, type PropertyVerdict, type Scenario } from "./scenario.ts";
 import { faultsOf } from "./story-steps.ts";
 
-export interface LabStoryResult extends ScenarioResult {
+export interface LabCaseResult extends ScenarioResult {
   readonly view: LabView;
-  /** One line for each mistake in the story, skipped step and unmet expectation. */
+  /** One line for each mistake in the case, skipped step and unmet expectation. */
   readonly problems: readonly string[];
 }
 
-export function scenarioOf({ lab, seed, steps, endsAt, expect }: LabStory): Scenario {
+export function scenarioOf({ lab, seed, steps, endsAt, expect }: LabCase): Scenario {
   const properties = expect.map(
     (expectation): Property =>
       "seconds" in expectation
@@ -39,7 +39,7 @@ export function scenarioOf({ lab, seed, steps, endsAt, expect }: LabStory): Scen
   };
 }
 
-export function runLabStory(story: LabStory, listener?: TraceListener): LabStoryResult {
+export function runLabCase(story: LabCase, listener?: TraceListener): LabCaseResult {
   const { wrong, never } = checkStory(story);
   assert(never === undefined, `story ${story.id}: ${never}`);
   const instants = story.steps.flatMap(({ when }) => ("at" in when ? [when.at] : []));

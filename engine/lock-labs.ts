@@ -30,7 +30,7 @@ export {
 export type { LabField } from "./labs/lock.ts";
 export type { Option, OptionSpecs, OptionValue, OptionValues } from "./systems/contract/options.ts";
 export { SYSTEM_INFO } from "./systems/all/about.ts";
-export { LAB_STORIES } from "./labs/all-stories.ts";
+export { LAB_CASES } from "./labs/all-cases.ts";
 export { labRunConfig } from "./scenario/labs.ts";
 export {
   languagesOf,
@@ -46,11 +46,6 @@ export { ALL_STORIES } from "./story/catalog.ts";
 export { declarationOf, type DeclaredProgram, hasResource, usualProgramOf } from "./labs/catalog.ts";
 export { sampleOf } from "./story/recorders/program-sample.ts";
 export { STEP_SPAN } from "./scenario/debug-request.ts";
-export type * from "./verify/search/lab-types.ts";
-export * from "./verify/search/diagnosis.ts";
-export { jobsToRepeat } from "./verify/search/lab-stalls.ts";
-export * from "./verify/search/report-card.ts";
-export { contendersOf, hasPrimary, isRenewing, searchedLab, withLab } from "./verify/search/lab-setups.ts";
 export {
   type Fencing,
   FENCINGS,
@@ -84,4 +79,3 @@ export {
   withRedlock,
 } from "./systems/all/libraries.ts";
 export { lineKey } from "./labs/threads.ts";
-export { refusalOf } from "./verify/search/report-card.ts";
