@@ -12,9 +12,9 @@ export function checkExpectation(
   warmUp: Micros,
   facts: StoryFacts,
 ): string | null {
-  const secondsSinceWarmUp = (at: Micros | null): number | null => (at === null ? null : (at - warmUp) / SECOND);
+  const labTime = (at: Micros | null): number | null => (at === null ? null : (at - warmUp) / SECOND);
   const isIn = (at: Micros | null, [from, to]: readonly [number, number]): boolean => {
-    const s = secondsSinceWarmUp(at);
+    const s = labTime(at);
     return s !== null && s >= from - 1e-9 && s <= to + 1e-9;
   };
   const holdsOf = (client: ProcessId): readonly Hold[] => view.believed.filter((hold) => hold.client === client);
@@ -28,16 +28,16 @@ export function checkExpectation(
       const at = expectation.type === "believes" ? hold?.from : hold?.to;
       return isIn(at ?? null, expectation.within)
         ? null
-        : mismatch(holds.map(({ from, to }) => [secondsSinceWarmUp(from), secondsSinceWarmUp(to)]));
+        : mismatch(holds.map(({ from, to }) => [labTime(from), labTime(to)]));
     }
     case "never-believes": {
       const holds = holdsOf(expectation.client);
-      return holds.length === 0 ? null : mismatch(holds.map(({ from }) => secondsSinceWarmUp(from)));
+      return holds.length === 0 ? null : mismatch(holds.map(({ from }) => labTime(from)));
     }
     case "no-overlap":
       return view.overlaps.length === 0
         ? null
-        : mismatch(view.overlaps.map((one) => [one.first, one.second, secondsSinceWarmUp(one.from)]));
+        : mismatch(view.overlaps.map((one) => [one.first, one.second, labTime(one.from)]));
     case "overlap": {
       const [a, b] = expectation.clients;
       const found = view.overlaps.some(
@@ -49,27 +49,19 @@ export function checkExpectation(
       );
       return found
         ? null
-        : mismatch(
-            view.overlaps.map((one) => [
-              one.first,
-              one.second,
-              secondsSinceWarmUp(one.from),
-              secondsSinceWarmUp(one.to),
-              one.why,
-            ]),
-          );
+        : mismatch(view.overlaps.map((one) => [one.first, one.second, labTime(one.from), labTime(one.to), one.why]));
     }
     case "no-overlap-between": {
       const found = view.overlaps.filter(
         ({ first, second }) => expectation.clients.includes(first) && expectation.clients.includes(second),
       );
-      return found.length === 0 ? null : mismatch(found.map(({ from }) => secondsSinceWarmUp(from)));
+      return found.length === 0 ? null : mismatch(found.map(({ from }) => labTime(from)));
     }
     case "loses": {
       const holds = view.held.filter((hold) => hold.client === expectation.client);
       return holds.some(({ to }) => isIn(to, expectation.within))
         ? null
-        : mismatch(holds.map(({ from, to }) => [secondsSinceWarmUp(from), secondsSinceWarmUp(to)]));
+        : mismatch(holds.map(({ from, to }) => [labTime(from), labTime(to)]));
     }
     case "notifications": {
       const count = expectation.client === undefined ? view.notifications : client(expectation.client)?.notifications;
@@ -91,27 +83,25 @@ export function checkExpectation(
     }
     case "woken": {
       const times = facts.notifications.filter((one) => one.client === expectation.client).map(({ at }) => at);
-      return isIn(times[expectation.nth ?? 0] ?? null, expectation.within)
-        ? null
-        : mismatch(times.map(secondsSinceWarmUp));
+      return isIn(times[expectation.nth ?? 0] ?? null, expectation.within) ? null : mismatch(times.map(labTime));
     }
     case "state": {
       const { client: id, state, within } = expectation;
       if (client(id)?.state !== state) return mismatch(client(id)?.state);
       const since = facts.learnedAt(id, STATE, state);
-      return within === undefined || isIn(since, within) ? null : mismatch(secondsSinceWarmUp(since));
+      return within === undefined || isIn(since, within) ? null : mismatch(labTime(since));
     }
     case "variable": {
       const { client: id, name, within } = expectation;
       const value = client(id)?.variables.find((one) => one.name === name)?.value ?? null;
       if (value !== expectation.value) return mismatch(value);
       const since = facts.learnedAt(id, name, value);
-      return within === undefined || isIn(since, within) ? null : mismatch(secondsSinceWarmUp(since));
+      return within === undefined || isIn(since, within) ? null : mismatch(labTime(since));
     }
     case "variable-set": {
       const { client: id, name, value, within } = expectation;
       const at = facts.learnedAt(id, name, value);
-      return isIn(at, within) ? null : mismatch(secondsSinceWarmUp(at));
+      return isIn(at, within) ? null : mismatch(labTime(at));
     }
     case "variable-sum": {
       const known = view.clients.map(
@@ -148,13 +138,11 @@ export function checkExpectation(
       const leaders = facts.roles.filter(({ process, leads }) => leads && process !== expectation.not);
       return leaders.some(({ at }) => isIn(at, expectation.within))
         ? null
-        : mismatch(leaders.map(({ at }) => secondsSinceWarmUp(at)));
+        : mismatch(leaders.map(({ at }) => labTime(at)));
     }
     case "steps-down": {
       const ends = facts.roles.filter(({ process, leads }) => !leads && process === expectation.process);
-      return ends.some(({ at }) => isIn(at, expectation.within))
-        ? null
-        : mismatch(ends.map(({ at }) => secondsSinceWarmUp(at)));
+      return ends.some(({ at }) => isIn(at, expectation.within)) ? null : mismatch(ends.map(({ at }) => labTime(at)));
     }
     case "holders": {
       const holders = view.held.map((hold) => hold.client);
@@ -178,9 +166,7 @@ export function checkExpectation(
     case "writes": {
       const writes = view.resource?.writes.filter((write) => write.client === expectation.client) ?? [];
       const write = writes[expectation.nth ?? 0];
-      return isIn(write?.at ?? null, expectation.within)
-        ? null
-        : mismatch(writes.map(({ at }) => secondsSinceWarmUp(at)));
+      return isIn(write?.at ?? null, expectation.within) ? null : mismatch(writes.map(({ at }) => labTime(at)));
     }
   }
 }
