@@ -3,6 +3,9 @@ name: Long tests
 on:
   schedule:
     - cron: "17 2 * * *"
+  # GitHub disables schedules in forks and after 60 idle days, so a release runs these tests too.
+  push:
+    tags: ["**"]
   workflow_dispatch:
 
 permissions:
@@ -30,6 +33,13 @@ jobs:
         uses: browser-actions/setup-firefox@v1
         with:
           firefox-version: latest-esr
+      - uses: ./.github/actions/raft-transcripts
       - run: npm run test:long
         env:
           FIREFOX_PATH: ${{ steps.firefox.outputs.firefox-path }}
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: screenshots-long
+          path: .tmp/e2e/**/*.png
+          include-hidden-files: true

@@ -2,6 +2,7 @@ name: Test
 
 on:
   push:
+    branches: [main] # other branches are tested once, by their pull request
   pull_request:
 
 permissions:
@@ -30,7 +31,14 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - uses: ./.github/actions/raft-transcripts
       - run: npm test
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: screenshots-${{ matrix.os }}-${{ matrix.node }}
+          path: .tmp/e2e/**/*.png
+          include-hidden-files: true
 
   full:
     runs-on: ubuntu-latest
@@ -51,9 +59,16 @@ jobs:
         uses: browser-actions/setup-firefox@v1
         with:
           firefox-version: latest-esr
+      - uses: ./.github/actions/raft-transcripts
       - run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
       - run: npm run check -- --no-tests
       - run: npm run build -- --releases
       - run: npm run test:full
         env:
           FIREFOX_PATH: ${{ steps.firefox.outputs.firefox-path }}
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: screenshots-full
+          path: .tmp/e2e/**/*.png
+          include-hidden-files: true
