@@ -40,12 +40,14 @@ export async function readRunFile(path) {
     throw new UserError(
       `${path} is not a Lockstep run file. lockstep explore and lockstep etcd print the path of theirs.`,
     );
-  const error = (await loadEngine()).jsonErrorIn(text);
+  const { JSON_MISTAKES, jsonErrorIn } = await loadEngine();
+  const error = jsonErrorIn(text);
   if (error === null) return text;
+  const remedy = error.mistake === undefined ? "" : ` ${JSON_MISTAKES[error.mistake][0]}`;
   throw new UserError(
     error.isCut
       ? `${path} is truncated: it ends in line ${error.line}. Copy or save it again.`
-      : `${path} is not valid JSON: see line ${error.line}, column ${error.column}.`,
+      : `${path} is not valid JSON: see line ${error.line}, column ${error.column}.${remedy}`,
   );
 }
 

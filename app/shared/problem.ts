@@ -2,7 +2,7 @@
  * Errors and warnings from outside the simulation, such as an engine failure or an invalid URL. The dictionaries have a
  * message for each `kind` and each `link.why`.
  */
-import type { Micros, SkippedCommand, SkippedFault, StepKind } from "../../engine/index.ts";
+import type { JsonError, Micros, SkippedCommand, SkippedFault, StepKind } from "../../engine/index.ts";
 
 export type LinkProblem =
   | { readonly why: "not-a-link" }
@@ -10,9 +10,15 @@ export type LinkProblem =
   | { readonly why: "too-large"; readonly of: "bytes" | "commands" | "events" | "seconds"; readonly limit: number }
   | { readonly why: "cut" }
   /** It cannot be decompressed, or is not JSON. */
-  | { readonly why: "damaged"; readonly detail?: string }
+  | { readonly why: "damaged"; readonly detail?: string; readonly mistake?: JsonError["mistake"] }
   /** The value at `path`, such as `config.members`, is out of range. */
-  | { readonly why: "not-valid"; readonly path: string; readonly limit?: number; readonly expected?: string }
+  | {
+      readonly why: "not-valid";
+      readonly path: string;
+      readonly limit?: number;
+      readonly expected?: string;
+      readonly isEmpty?: true;
+    }
   /** It is from a later release. With `path`, a name there is unknown, which may also be a typing mistake. */
   | { readonly why: "newer"; readonly path?: string }
   /** It is valid, but the engine could not replay it. */

@@ -1,5 +1,6 @@
+import { JSON_MISTAKES } from "../../engine/index.ts";
 import type { Lang } from "../i18n/lang.ts";
-import { defineMessages } from "../i18n/messages.ts";
+import { defineMessages, localize } from "../i18n/messages.ts";
 import type { LinkProblem } from "../shared/problem.ts";
 
 const EN = {
@@ -14,6 +15,7 @@ const EN = {
   "not-replayable": "The {source} could not be replayed: {}.",
   unknown: "The {source} has an unknown field or value at {}. Check its spelling, or use a newer release of Lockstep.",
   expected: "Expected: {}.",
+  empty: "It must not be empty.",
   limit: "The limit is {}.",
   syntax: "The {source} is not valid JSON: {}",
   bytes: "{} bytes",
@@ -34,6 +36,7 @@ const ZH: typeof EN = {
   "not-replayable": "{source}无法重放：{}。",
   unknown: "{source}在 {} 处有未知的字段或取值。请检查拼写，或使用更新版本的 Lockstep。",
   expected: "应为：{}。",
+  empty: "它不能为空。",
   limit: "上限是 {}。",
   syntax: "{source}不是有效的 JSON：{}",
   bytes: "{} 字节",
@@ -52,14 +55,17 @@ export function describeFileProblem(lang: Lang, problem: LinkProblem, source: "f
     case "too-large":
       return say("too-large", say(problem.of, problem.limit));
     case "not-valid": {
-      const { path, limit, expected } = problem;
+      const { path, limit, expected, isEmpty } = problem;
       const more = limit !== undefined ? say("limit", limit) : expected && say("expected", expected);
-      return [say("not-valid", path), more].filter(Boolean).join(" ");
+      return [say("not-valid", path), isEmpty ? say("empty") : more].filter(Boolean).join(" ");
     }
     case "newer":
       return problem.path === undefined ? say("newer") : say("unknown", problem.path);
-    case "damaged":
-      return problem.detail === undefined ? say("damaged") : say("syntax", problem.detail);
+    case "damaged": {
+      const { detail, mistake } = problem;
+      if (detail === undefined) return say("damaged");
+      return say("syntax", mistake === undefined ? detail : `${detail}. ${localize(JSON_MISTAKES[mistake], lang)}`);
+    }
     default:
       return say(problem.why, "detail" in problem ? problem.detail : "");
   }

@@ -22,8 +22,21 @@ it.each([
   ['{"a": 1}}', 1, 9],
   ['{"a": "\\x"}', 1, 8],
 ])("%j is wrong at line %i, column %i", (text, line, column) => {
-  expect(jsonErrorIn(text)).toEqual({ line, column, isCut: false });
+  expect(jsonErrorIn(text)).toMatchObject({ line, column, isCut: false });
 });
+
+it.each([
+  ['{"a": 1,\r\n}', "trailing-comma"],
+  ['{"a": [1, ]}', "trailing-comma"],
+  ['{"a": 1, // one\n}', "comment"],
+  ["/* ours */ {}", "comment"],
+  ["{}\n# end", "comment"],
+  ["Here it is:\n```json\n{}\n```", "fence"],
+  ["{}\n```", "fence"],
+  ['{"a": “b”}', "quotes"],
+  ['{"a": "// ``` ,"]', undefined],
+  ['{"a": }', undefined],
+])("the mistake in %j is: %s", (text, mistake) => expect(jsonErrorIn(text)).toHaveProperty("mistake", mistake));
 
 it("every beginning of a document is cut, and not wrong", () => {
   for (let length = 0; length < VALID.length; length += 1)

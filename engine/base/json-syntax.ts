@@ -1,11 +1,20 @@
 /** Finds where a text stops being JSON. The runtimes' own messages differ, and some name no position. */
 
+/** What people often leave in a file that they edit by hand or copy from a chat, in English and Chinese. */
+export const JSON_MISTAKES = {
+  "trailing-comma": ["Remove the comma before the closing bracket.", "请删除右括号前的逗号。"],
+  comment: ["Remove the comment: JSON has none.", "请删除注释：JSON 不支持注释。"],
+  fence: ["Remove the lines of the Markdown fence (```).", "请删除 Markdown 代码块的标记行（```）。"],
+  quotes: ['Use straight double quotes (").', '请使用半角双引号（"）。'],
+} as const;
+
 export interface JsonError {
   /** From 1. */
   readonly line: number;
   readonly column: number;
   /** Whether the text is correct as far as it goes. */
   readonly isCut: boolean;
+  readonly mistake: keyof typeof JSON_MISTAKES | undefined;
 }
 
 const SPACE = /[ \t\r\n]*/y;
@@ -53,5 +62,19 @@ export function jsonErrorIn(text: string): JsonError | null {
   }
   let line = 1;
   for (let i = text.indexOf("\n"); i >= 0 && i < at; i = text.indexOf("\n", i + 1)) line += 1;
-  return { line, column: at - (at === 0 ? -1 : text.lastIndexOf("\n", at - 1)), isCut: at >= text.length };
+  return {
+    line,
+    column: at - (at === 0 ? -1 : text.lastIndexOf("\n", at - 1)),
+    isCut: at >= text.length,
+    mistake: mistakeAt(text, at),
+  };
+}
+
+function mistakeAt(text: string, at: number): JsonError["mistake"] {
+  const next = text.slice(at, at + 3);
+  if (/^[\]}]/.test(next) && text.slice(0, at).trimEnd().endsWith(",")) return "trailing-comma";
+  if (/^(?:\/[/*]|#)/.test(next)) return "comment";
+  if (/^['‘’“”]/.test(next)) return "quotes";
+  // A chat's answer may begin with a sentence, so the fence need not be where the JSON stops.
+  return /^(?:```|~~~)/m.test(text) ? "fence" : undefined;
 }

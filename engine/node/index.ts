@@ -3,4 +3,4 @@ export { Bridge } from "./bridge.ts";
 export { startEtcd } from "./cluster.ts";
 export { etcdCommand } from "./command.ts";
 export { exploreCommand } from "./explore/command.ts";
-export { jsonErrorIn } from "../base/json-syntax.ts";
+export { JSON_MISTAKES, jsonErrorIn } from "../base/json-syntax.ts";

@@ -30,6 +30,8 @@ export function read<Value>(schema: v.GenericSchema<unknown, Value>, given: unkn
   // Truncated, because the keys are untrusted input.
   const path = [parent, v.getDotPath(issue)].filter(Boolean).join(".").slice(0, 80) || "/";
   if (issue.expected === "never") throw new FieldError({ why: "newer", path });
+  if (issue.type === "non_empty" || (issue.type === "min_length" && issue.requirement === 1))
+    throw new FieldError({ why: "not-valid", path, isEmpty: true });
   const expected =
     issue.type === "raw_check"
       ? issue.message

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { describeFileProblem } from "../../views/file-problem.ts";
 import { actionsOf, CHALLENGE_FILES } from "../../../engine/challenge.ts";
 import { courseOf } from "../../../engine/outcomes.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
@@ -121,4 +122,16 @@ it("the course has every challenge once, in both languages, and each chapter end
   ])
     for (const [, chinese] of [title, task, lesson, ...hints.slice(0, 2), ...goals.map(({ text }) => text)])
       expect(chinese).toMatch(/\p{Script=Han}/u);
+});
+
+it.each([
+  [JSON.stringify(fileWith("leaderless", "title", "")), /at title\. It must not be empty\.$/],
+  [JSON.stringify(fileWith("leaderless", "title", ["A", ""])), /at title\.1\. It must not be empty\.$/],
+  [JSON.stringify(fileWith("leaderless", "goals", [])), /at goals\. It must not be empty\.$/],
+  ['{"challenge": 1,}', /column 17\. Remove the comma/],
+  ['// Ours\n{"challenge": 1}', /column 1\. Remove the comment/],
+  ['```json\n{"challenge": 1}\n```', /Markdown fence/],
+])("a file's mistake is named in words (%#)", async (text, message) => {
+  const result = await readChallengeFile(new Blob([text]));
+  expect(result.ok ? "opened" : describeFileProblem("en", result.problem)).toMatch(message);
 });

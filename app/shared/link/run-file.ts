@@ -43,10 +43,12 @@ export function parseObject(text: string): LinkResult<Readonly<Record<string, un
   try {
     return { ok: true, value: JSON.parse(text) as Record<string, unknown> };
   } catch {
-    const { line, column, isCut } = jsonErrorIn(text) ?? {};
+    const { line, column, isCut, mistake } = jsonErrorIn(text) ?? {};
     // A file that still has its last line was edited, not truncated.
     return refuse(
-      isCut && !/\n}\s*$/.test(text) ? { why: "cut" } : { why: "damaged", detail: `line ${line}, column ${column}` },
+      isCut && !/\n}\s*$/.test(text)
+        ? { why: "cut" }
+        : { why: "damaged", detail: `line ${line}, column ${column}`, mistake },
     );
   }
 }
