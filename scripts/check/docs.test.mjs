@@ -80,6 +80,11 @@ it("a guide has at most 1,200 words, and all of them 14,000", () => {
   expect(lengths.reduce((sum, { words }) => sum + words, 0)).toBeLessThanOrEqual(14_000);
 });
 
+it("all pages together have fewer than 60,000 words, including table markup", () => {
+  const words = PAGES.flatMap((page) => all(read(page), /(\S+)/g));
+  expect(words.length).toBeLessThan(60_000);
+});
+
 const RELEASED_PAGES = [
   ..."adding-a-lock extending faults links stories".split(" "),
   ...`adding-a-lock annotating debugging-a-lock disaster-recovery embedding etcd-sandbox explaining-a-run exporting
