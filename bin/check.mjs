@@ -2,15 +2,13 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { findArtifacts } from "./artifacts.mjs";
 
-/**
- * Runs the bundled check command.
- *
- * @param {string[]} args
- * @returns {Promise<number>} the exit code
- */
-export async function runCheck(args) {
-  const folder = await (await findArtifacts()).commands();
+/** Loads the bundled check command. `assets` is the folder of its worker and runtime. */
+export async function loadChecker() {
+  const assets = await (await findArtifacts()).commands();
   /** @type {typeof import("../app/cli/check/command.ts")} */
-  const { checkCommand } = await import(pathToFileURL(join(folder, "check.mjs")).href);
-  return await checkCommand(args, folder);
+  const bundled = await import(pathToFileURL(join(assets, "check.mjs")).href);
+  return { ...bundled, assets };
 }
+
+/** @type {(args: string[]) => Promise<number>} Returns the exit code. */
+export const runCheck = (args) => loadChecker().then(({ checkCommand, assets }) => checkCommand(args, assets));

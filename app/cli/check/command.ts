@@ -16,6 +16,9 @@ import { check, type Checked, draft } from "./search.ts";
 import { locate, type Paths, readSource } from "./source.ts";
 import { atLine, printable, problemText, reportText } from "./text.ts";
 
+/** The benchmarks time the search without the report. */
+export { check };
+
 const HELP = `Usage: lockstep check FILE [flags]
 
 Runs your lock as competing clients of a simulated Redis, etcd or PostgreSQL, tries faults at each

@@ -7,7 +7,7 @@ import { clientName, type LabClientView } from "../../../engine/index.ts";
 import { linesOfMove, type ListingLanguage, movesOf, paramsOf, switchedOffIn } from "../../../engine/lock-labs.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
-import { type CodeLine, CodePane, type Marker } from "../panels/code/code-pane.tsx";
+import { type CodeLine, CodePane, type Marker } from "../code/code-pane.tsx";
 import { breakpointKey, linesOf } from "./position.ts";
 import { toggleBreakpoint, useSession } from "./session.ts";
 import { usePositionOf } from "./use-clients.ts";

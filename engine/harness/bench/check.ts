@@ -1,6 +1,5 @@
 /** Benchmarks users' programs: `lockstep check`, with new threads for each search, and a run that is debugged. */
-import { findArtifacts } from "../../../bin/artifacts.mjs";
-import { check } from "../../../app/cli/check/search.ts";
+import { loadChecker } from "../../../bin/check.mjs";
 import { HOUR, SECOND } from "../../base/units.ts";
 import { type LabConfig, WARM_UP } from "../../labs/config.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
@@ -22,7 +21,7 @@ interface Times {
 }
 
 async function timesOf(program: string | LabConfig): Promise<Times> {
-  const assets = await (await findArtifacts()).commands();
+  const { check, assets } = await loadChecker();
   const elapsed = stopwatch();
   let counterexample: number | undefined;
   let mistake: number | undefined;

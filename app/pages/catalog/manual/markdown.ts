@@ -1,7 +1,7 @@
 /** Renders one Markdown file of the repository as a page of the site. */
 import { Marked, type RendererObject, type Token, type Tokens } from "marked";
 import { escapeXml } from "../../../shared/draw/svg.ts";
-import { highlightLines } from "../../../views/panels/code/highlight.ts";
+import { highlightLines } from "../../../views/code/highlight.ts";
 import { anchorOf, LOCAL_SITE, rootFrom, sitePathOf, targetOf } from "./paths.ts";
 
 const GRAMMARS: Readonly<Record<string, string>> = { ts: "typescript", tsx: "typescript", js: "typescript", go: "go" };

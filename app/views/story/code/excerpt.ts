@@ -1,6 +1,6 @@
 /** Cuts a few highlighted lines out of a user's program. */
 import { type Place, placeOf, splitSource } from "../../../../engine/lock-labs.ts";
-import { type CodeToken, highlightLines } from "../../panels/code/highlight.ts";
+import { type CodeToken, highlightLines } from "../../code/highlight.ts";
 
 interface SourceLine {
   /** Counted from 1 in the line's own file. */

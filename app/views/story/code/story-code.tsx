@@ -6,7 +6,7 @@ import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import "../../../shared/ui/css.ts";
-import { Code } from "../../panels/code/code-pane.tsx";
+import { Code } from "../../code/code-pane.tsx";
 import { highlightAt } from "../stage/highlight.ts";
 import { excerptsOf } from "./excerpt.ts";
 import css from "./story-code.module.css";

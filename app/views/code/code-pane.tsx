@@ -1,7 +1,7 @@
 /** A code listing like a multi-threaded debugger's. Each line's margin shows the clients that run that line next. */
 import { Fragment, memo, useEffect, useMemo, useRef } from "react";
-import { defineMessages } from "../../../i18n/messages.ts";
-import { useMessages } from "../../../i18n/store.ts";
+import { defineMessages } from "../../i18n/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
 import css from "./code.module.css";
 import { highlightLines, type CodeToken } from "./highlight.ts";
 
