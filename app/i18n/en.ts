@@ -1,5 +1,5 @@
 /**
- * The complete English dictionary, which defines the keys. A key that another language lacks fails the build. `{name}`
+ * English for the engine's codes, which defines the keys. A key that another language lacks fails the build. `{name}`
  * is a typed parameter. A value may be an object of plural forms, selected by the parameter `count`.
  * A new note, rule or refusal needs only its key: `note.<what>`, `rule.<rule>` or `refusal.<rule>`. A rule may add a
  * `.plain` key, which is used when its parameters are unknown.

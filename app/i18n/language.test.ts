@@ -22,14 +22,11 @@ describe("the dictionaries", () => {
     }
   });
   it("leave nothing untranslated", () => {
-    // Names that both languages share.
-    const shared =
-      /^(?:app\.(?:name|subject\.(?:raft|etcd))|member\.fsync|requests\.revision|cluster\.timing\.etcd|key\.(?:shift|alt|enter|tab))$/u;
     // Numbers and the names of server settings need no translation.
     const wordless = (entry: DictionaryEntry): boolean =>
       !/[a-z]/iu.test((forms(entry)[0] ?? "").replaceAll(/\{\w+\}|\w+_\w+/gu, ""));
     for (const key of Object.keys(en) as TextKey[]) {
-      if (shared.test(key) || wordless(en[key])) continue;
+      if (key === "cluster.timing.etcd" || wordless(en[key])) continue;
       expect.soft([key, forms(zh[key])[0]]).not.toEqual([key, forms(en[key])[0]]);
     }
   });
@@ -65,12 +62,14 @@ describe("a message", () => {
   });
 
   it("has its placeholders filled in", () => {
-    expect(english.text("head.leads", { leader: "n3", term: 4 })).toBe("n3 leads term 4");
-    expect(languageOf("zh-CN").text("head.leads", { leader: "n3", term: 4 })).toBe("n3 是任期 4 的领导者");
+    const params = { process: "n1", leader: "n3", term: 4 };
+    expect(english.text("note.leader-known", params)).toBe("n1 now follows n3 in term 4.");
+    expect(languageOf("zh-CN").text("note.leader-known", params)).toBe("n1 在任期 4 跟随 n3。");
   });
   it("uses the plural form that matches the count", () => {
-    expect(english.text("stage.cuts", { count: 1 })).toBe("Cuts 1 link");
-    expect(english.text("stage.cuts", { count: 3 })).toBe("Cuts 3 links");
+    const appended = (count: number): string => english.text("note.appended", { process: "n1", index: 5, count });
+    expect(appended(1)).toBe("n1 appends 1 entry at index 5.");
+    expect(appended(3)).toBe("n1 appends 3 entries, up to index 5.");
   });
   it("for a note includes the reason, with each entry's term and index spelled out", () => {
     const params = { process: "n3", for: "n2", term: 4, rule: "log-up-to-date", theirs: "2/9", ours: "3/7" };

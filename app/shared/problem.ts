@@ -1,6 +1,6 @@
 /**
- * Errors and warnings from outside the simulation, such as an engine failure or an invalid URL. The dictionaries have a
- * message for each `kind` and each `link.why`.
+ * Errors and warnings from outside the simulation, such as an engine failure or an invalid URL. `NOTICE_MESSAGES` has
+ * a message for each `kind` and each `link.why`.
  */
 import type { JsonError, Micros, SkippedCommand, SkippedFault, StepKind } from "../../engine/index.ts";
 

@@ -12,6 +12,7 @@ import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";
 import { isLocal, siteUrl, storyPath } from "../../shared/url/site.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
+import { NOTICE_MESSAGES } from "../../views/panels/notice-messages.ts";
 import { CopyField } from "./copy-field.tsx";
 import { EmbedDialog } from "./embed/dialog.tsx";
 import { EMBED_MESSAGES } from "./embed/messages.ts";
@@ -146,10 +147,10 @@ function TalkLinks({ story }: { readonly story: string }) {
   );
 }
 
-function describeProblem({ lang, text, number }: Language, problem: LinkProblem): string {
+function describeProblem({ lang, number }: Language, problem: LinkProblem): string {
   const messages = MESSAGES[lang];
   if (problem.why === "too-large")
-    return messages.tooLarge(text(`link.limit.${problem.of}`, { limit: number(problem.limit) }));
+    return messages.tooLarge(NOTICE_MESSAGES[lang].limit[problem.of](number(problem.limit)));
   return problem.why === "not-valid" ? messages.notValid(problem.path) : messages.noRun;
 }
 

@@ -1,5 +1,6 @@
 /** The table of cases, at `cases/`, and the links to it on Learn. */
 import type { CaseOutcome, RunOutcome } from "../../../engine/outcomes.ts";
+import { LAB_MESSAGES } from "../../views/panels/lab/messages.ts";
 import { axisFor } from "./axis.ts";
 import type { Page } from "./compare/compare-pages.tsx";
 import { toneOf } from "./entry.ts";
@@ -44,7 +45,7 @@ export function CaseLinks({ cases }: { readonly cases: readonly CaseOutcome[] })
         </a>
       ))}
       <a href="../compare/">
-        <Bilingual render={({ sandbox }) => sandbox.text("lab.compare.all")} />
+        <Bilingual render={({ sandbox }) => LAB_MESSAGES[sandbox.lang].compareAll} />
       </a>
     </p>
   );

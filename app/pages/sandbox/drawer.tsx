@@ -1,7 +1,6 @@
 /** The Details and Settings drawers. Only expanded panels are rendered, and each loads when it is first opened. */
 import { type RefObject, useEffect, useRef } from "react";
 import { useMessages } from "../../i18n/store.ts";
-import { useText } from "../../i18n/use-text.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
@@ -39,7 +38,7 @@ export function Drawer({ panels }: { readonly panels: readonly Panel[] }) {
 }
 
 function PanelSection({ panel }: { readonly panel: Panel }) {
-  const text = useText();
+  const messages = useMessages(FRAME_MESSAGES);
   const section = useRef<HTMLDivElement>(null);
   const isOpen = usePanelState(({ open }) => open[panel.id]) ?? panel.open === true;
   useScrollIntoView(
@@ -58,7 +57,7 @@ function PanelSection({ panel }: { readonly panel: Panel }) {
           {panel.title}
         </button>
       </h2>
-      <WhileLoading value={<p className={css["coming"]}>{text("tab.coming")}</p>}>
+      <WhileLoading value={<p className={css["coming"]}>{messages.tabLoading}</p>}>
         {isOpen ? panel.content : null}
       </WhileLoading>
     </div>

@@ -1,6 +1,5 @@
 /** The etcd sandbox: the console beside the store. The gateway's page is the same, with external clients. */
 import { useMessages } from "../../i18n/store.ts";
-import { useText } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { ExternalClientList } from "../../views/external/client-list.tsx";
@@ -22,16 +21,15 @@ const StoragePanel = lazyPanel(() => import("../../views/panels/etcd/storage-pan
 const RequestsPanel = lazyPanel(() => import("../../views/panels/etcd/requests-panel.tsx"));
 
 export default function EtcdPage() {
-  const text = useText();
   const messages = useMessages(STORE_MESSAGES);
   const external = useExternalStrings();
   const hasExternalClients = useRunState(({ spec }) => spec.config.etcd?.outside !== undefined);
   const panels: Panel[] = [
     { id: "history", drawer: "details", title: messages.history, content: <HistoryPanel /> },
-    { id: "leases", drawer: "details", title: text("tab.leases"), content: <LeasesPanel /> },
-    { id: "watches", drawer: "details", title: text("tab.watches"), content: <WatchesPanel /> },
-    { id: "requests", drawer: "details", title: text("tab.requests"), content: <RequestsPanel /> },
-    { id: "storage", drawer: "details", title: text("tab.storage"), content: <StoragePanel /> },
+    { id: "leases", drawer: "details", title: messages.tabLeases, content: <LeasesPanel /> },
+    { id: "watches", drawer: "details", title: messages.tabWatches, content: <WatchesPanel /> },
+    { id: "requests", drawer: "details", title: messages.tabRequests, content: <RequestsPanel /> },
+    { id: "storage", drawer: "details", title: messages.tabStorage, content: <StoragePanel /> },
   ];
   if (hasExternalClients)
     panels.unshift({

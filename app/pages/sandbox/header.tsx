@@ -4,12 +4,13 @@ import { create } from "zustand";
 import { loadLang } from "../../i18n/language.ts";
 import { localize } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { useLanguage, useText } from "../../i18n/use-text.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
 import { crashLeader } from "../../playback/playback.ts";
 import { leaderKind, leaderOrPrimary, subjectOf, writtenStory } from "../../playback/store/selectors.ts";
 import { usePlaybackValue } from "../../playback/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { CLUSTER_MESSAGES } from "../../views/cluster/messages.ts";
 import { Header } from "../../views/header/header.tsx";
 import { HEADER_MESSAGES } from "../../views/header/messages.ts";
 import type { Section } from "../../views/header/site-header.tsx";
@@ -36,7 +37,8 @@ type Props =
   | { readonly onHelp?: undefined; readonly onReturn: () => void };
 
 export function SandboxHeader({ onHelp, onReturn, viewSwitch }: Props & { readonly viewSwitch?: ReactNode }) {
-  const { text, find, lang } = useLanguage();
+  const { find, lang } = useLanguage();
+  const messages = useMessages(FRAME_MESSAGES);
   const story = useRunState(writtenStory);
   const title = useRunState(({ loadedStory }) => loadedStory?.title && localize(loadedStory.title, lang));
   const subject = useRunState((state) => (state.status === "opening" ? undefined : subjectOf(state)));
@@ -44,7 +46,7 @@ export function SandboxHeader({ onHelp, onReturn, viewSwitch }: Props & { readon
   const [player, session] = [usePlayer(), useSession()];
   const { dialog } = useOpen();
   const runName =
-    story === undefined ? text("app.run") : (find(`labstory.${story}`) ?? find(`story.${story}`) ?? title);
+    story === undefined ? messages.defaultRun : (find(`labstory.${story}`) ?? find(`story.${story}`) ?? title);
   const openFile = (file: File): void => {
     setDialog(null);
     void openInSandbox(player, file);
@@ -71,14 +73,14 @@ export function SandboxHeader({ onHelp, onReturn, viewSwitch }: Props & { readon
   return (
     <>
       {onHelp && (
-        <nav aria-label={text("app.skip")} className={css["skip"]}>
+        <nav aria-label={messages.skip} className={css["skip"]}>
           <button type="button" onClick={() => document.querySelector<SVGElement>("[data-member]")?.focus()}>
-            {text("app.skip")}
+            {messages.skip}
           </button>
         </nav>
       )}
       <Header {...{ menu, onSection, loadLang }} current={subject} onShare={onHelp && (() => setDialog("share"))}>
-        <h1 className="sr-only">{text("app.name")}</h1>
+        <h1 className="sr-only">{messages.name}</h1>
         <p className={css["runName"]} title={onHelp && runName}>
           <span className={story === undefined ? css["tagline"] : undefined}>{onHelp && runName}</span>
         </p>
@@ -104,7 +106,9 @@ function RunItems({
   readonly onHelp: () => void;
   readonly onAnnotate: (() => void) | undefined;
 }) {
-  const [text, messages, header] = [useText(), useMessages(FRAME_MESSAGES), useMessages(HEADER_MESSAGES)];
+  const messages = useMessages(FRAME_MESSAGES);
+  const header = useMessages(HEADER_MESSAGES);
+  const clusterMessages = useMessages(CLUSTER_MESSAGES);
   const { diagram } = useMessages(WHY_MESSAGES);
   const [player, session, askWhy] = [usePlayer(), useSession(), useAskWhy()];
   const drawer = usePanelState((state) => state.drawer);
@@ -130,7 +134,7 @@ function RunItems({
       </button>
       {kind === "none" ? null : (
         <button type="button" disabled={!hasLeader} aria-keyshortcuts="L" onClick={() => crashLeader(player)}>
-          {text(`stage.crash-${kind}`)}
+          {clusterMessages.crash[kind]}
         </button>
       )}
       <button type="button" onClick={() => void player.seek(player.position().origin).then(() => player.play())}>
@@ -151,7 +155,7 @@ function RunItems({
       </button>
       <hr />
       <button type="button" aria-keyshortcuts="?" onClick={onHelp}>
-        {text("app.keys.label")}
+        {messages.help}
       </button>
     </>
   );
@@ -162,7 +166,7 @@ function LargeTypeButton() {
   const toggle = (): void => setOn(document.documentElement.toggleAttribute("data-present"));
   return (
     <button type="button" aria-pressed={isOn} onClick={toggle}>
-      {useText()("app.present")}
+      {useMessages(FRAME_MESSAGES).largeType}
     </button>
   );
 }

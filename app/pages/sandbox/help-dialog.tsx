@@ -1,10 +1,13 @@
 import type { ReactNode } from "react";
 import type { FlightKind } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { GlyphIcon } from "../../views/cluster/glyph-icon.tsx";
 import { MarkIcon } from "../../views/cluster/mark-icon.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";
+import { CLUSTER_MESSAGES } from "../../views/cluster/messages.ts";
+import { HELP_MESSAGES } from "./help-messages.ts";
 import css from "./help.module.css";
 
 const KINDS: readonly FlightKind[] = [
@@ -33,34 +36,35 @@ interface Props {
 /** Explains the gestures, keyboard shortcuts and symbols. */
 export default function HelpDialog({ keys, onKeys, onClose }: Props) {
   const text = useText();
-  const shift = text("key.shift");
-  const alt = text("key.alt");
+  const messages = useMessages(HELP_MESSAGES);
+  const clusterMessages = useMessages(CLUSTER_MESSAGES);
+  const { shift, alt } = messages;
   const list: readonly (readonly [readonly string[], string])[] = [
-    [[text("key.space")], text("help.key.space")],
-    [["←", "→"], text("help.key.step")],
-    [[`${shift} ←`, `${shift} →`], text("help.key.message")],
-    [[`${alt} ←`, `${alt} →`], text("help.key.role")],
-    [["L"], text("help.key.leader")],
-    [["H"], text("help.key.heal")],
-    [["1", "2"], text("help.key.tabs")],
-    [["?"], text("help.key.help")],
-    [[text("key.enter")], text("help.key.member")],
-    [["M"], text("help.key.menu")],
-    [[text("key.tab")], text("help.key.focus")],
+    [[messages.spaceBar], messages.keySpace],
+    [["←", "→"], messages.keyStep],
+    [[`${shift} ←`, `${shift} →`], messages.keyMessage],
+    [[`${alt} ←`, `${alt} →`], messages.keyRole],
+    [["L"], messages.keyLeader],
+    [["H"], messages.keyHeal],
+    [["1", "2"], messages.keyTabs],
+    [["?"], messages.keyHelp],
+    [[messages.enter], messages.keyMember],
+    [["M"], messages.keyMenu],
+    [[messages.tab], messages.keyFocus],
   ];
   return (
-    <Dialog title={text("help.heading")} close={text("app.close")} wide onClose={onClose}>
+    <Dialog title={messages.heading} close={clusterMessages.close} wide onClose={onClose}>
       <div className={css["help"]}>
-        <Part title={text("help.pointer")}>
+        <Part title={messages.pointer}>
           <ul>
-            <li>{text("help.pointer.click")}</li>
-            <li>{text("help.pointer.menu")}</li>
-            <li>{text("help.pointer.message")}</li>
-            <li>{text("help.pointer.cut")}</li>
-            <li>{text("help.pointer.lasso")}</li>
+            <li>{messages.pointerClick}</li>
+            <li>{messages.pointerMenu}</li>
+            <li>{messages.pointerMessage}</li>
+            <li>{messages.pointerCut}</li>
+            <li>{messages.pointerLasso}</li>
           </ul>
         </Part>
-        <Part title={text("help.keys")}>
+        <Part title={messages.keys}>
           <dl className={css["keys"]}>
             {list.map(([names, what]) => (
               <div key={what}>
@@ -73,9 +77,9 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
               </div>
             ))}
           </dl>
-          <Check label={text("help.keys.on")} checked={keys} onChange={onKeys} />
+          <Check label={messages.keysOn} checked={keys} onChange={onKeys} />
         </Part>
-        <Part title={text("help.marks")}>
+        <Part title={messages.marks}>
           <ul className={css["marks"]}>
             {KINDS.map((kind) => (
               <li key={kind}>
@@ -83,11 +87,11 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
               </li>
             ))}
             <li>
-              <GlyphIcon kind="lost" /> {text("help.mark.lost")}
+              <GlyphIcon kind="lost" /> {messages.mark.lost}
             </li>
             {MARKS.map((mark) => (
               <li key={mark}>
-                <MarkIcon mark={mark} /> {text(`help.mark.${mark}`)}
+                <MarkIcon mark={mark} /> {messages.mark[mark]}
               </li>
             ))}
           </ul>
@@ -95,7 +99,7 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
       </div>
       <p>
         <a href="LICENSES.txt" target="_blank">
-          {text("help.licences")}
+          {messages.licences}
         </a>
       </p>
     </Dialog>

@@ -1,18 +1,19 @@
 /** The Raft sandbox, whose state machine is a single register. */
 import { useMemo } from "react";
-import { useText } from "../../i18n/use-text.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { RaftControls, RaftSubject } from "../../views/raft/raft-view.tsx";
+import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel-state.ts";
 
 const WritePanel = lazyPanel(() => import("../../views/panels/write-panel.tsx"));
 
 export function RaftPage() {
-  const text = useText();
+  const messages = useMessages(FRAME_MESSAGES);
   const panels = useMemo(
-    (): readonly Panel[] => [{ id: "write", drawer: "details", title: text("write.heading"), content: <WritePanel /> }],
-    [text],
+    (): readonly Panel[] => [{ id: "write", drawer: "details", title: messages.tabWrite, content: <WritePanel /> }],
+    [messages],
   );
   return <Frame controls={<RaftControls />} subject={<RaftSubject />} panels={panels} />;
 }

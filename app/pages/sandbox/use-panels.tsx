@@ -1,12 +1,13 @@
 /** Adds the panels that all sandbox pages share. In each drawer they follow the page's own panels. */
 import { useEffect, useRef } from "react";
-import { useText } from "../../i18n/use-text.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { runsRaft, subjectOf } from "../../playback/store/selectors.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { InvariantStatus } from "../../views/panels/invariant-status.tsx";
 import { READABLE_MS, throttle } from "../../shared/ui/throttle.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
+import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
 import type { Panel } from "./panel-state.ts";
 import css from "./drawer.module.css";
 
@@ -23,28 +24,28 @@ const ScenesPanel = lazyPanel(() => import("../../views/panels/scenes/scenes-pan
 const OF_RAFT = new Set(["rules", "raft"]);
 
 export function usePanels(own: readonly Panel[]): readonly Panel[] {
-  const text = useText();
+  const frame = useMessages(FRAME_MESSAGES);
   const subject = useRunState(subjectOf);
   const raft = useView(runsRaft);
   const broken = useView(({ violation }) => violation !== null);
   const messages = (
     <>
-      {text("tab.messages")} <FlightCount />
+      {frame.tabMessages} <FlightCount />
     </>
   );
   const panels: readonly Panel[] = [
-    { id: "scenes", drawer: "details", title: text("tab.scenes"), open: true, content: <ScenesPanel /> },
+    { id: "scenes", drawer: "details", title: frame.tabScenes, open: true, content: <ScenesPanel /> },
     ...own,
-    { id: "cases", drawer: "details", title: text("tab.cases"), content: <RuleCases /> },
-    { id: "events", drawer: "details", title: text("tab.events"), content: <EventsPanel /> },
+    { id: "cases", drawer: "details", title: frame.tabCases, content: <RuleCases /> },
+    { id: "events", drawer: "details", title: frame.tabEvents, content: <EventsPanel /> },
     { id: "rules", drawer: "details", title: <InvariantStatus />, open: broken, content: <InvariantsPanel /> },
     { id: "messages", drawer: "details", title: messages, content: <MessageList /> },
-    { id: "raft", drawer: "details", title: text("tab.raft"), content: <RaftCode /> },
-    { id: "network", drawer: "settings", title: text("tab.network"), content: <NetworkPanel /> },
+    { id: "raft", drawer: "details", title: frame.tabRaft, content: <RaftCode /> },
+    { id: "network", drawer: "settings", title: frame.tabNetwork, content: <NetworkPanel /> },
     {
       id: "cluster",
       drawer: "settings",
-      title: text("tab.cluster"),
+      title: frame.tabCluster,
       open: subject !== "labs",
       content: <ClusterPanel />,
     },

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef } from "react";
 import type { Flight } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunId } from "../../playback/live/use.ts";
 import { memberIds } from "../../playback/store/selectors.ts";
@@ -9,6 +10,7 @@ import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import type { StageLayout } from "./geometry.ts";
 import { interactionOf, useInteraction } from "./interaction.ts";
 import { carriedLabel, flightLabel } from "./labels.ts";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 import { clientFlights, drawClientMotion, drawMotion, type Drawn, looksTheSame, ringBox } from "./motion.ts";
 import css from "./stage.module.css";
 
@@ -20,6 +22,7 @@ const LINGER_MS = 500;
 /** The stage's canvas layers, and the tooltip of the hovered message. */
 export function Canvases({ layout }: { readonly layout: StageLayout }) {
   const language = useLanguage();
+  const messages = useMessages(CLUSTER_MESSAGES);
   const runId = useRunId();
   const player = usePlayer();
   const palette = usePalette();
@@ -75,13 +78,7 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
   return (
     <>
       <canvas ref={traffic} className={css["layer"]} style={whole} hidden aria-hidden />
-      <canvas
-        ref={motion}
-        className={css["layer"]}
-        style={part}
-        role="img"
-        aria-label={language.text("stage.canvas")}
-      />
+      <canvas ref={motion} className={css["layer"]} style={part} role="img" aria-label={messages.stageCanvas} />
       {pointedAt === null ? null : <FlightTip id={pointedAt} layout={layout} />}
     </>
   );

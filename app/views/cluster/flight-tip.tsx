@@ -1,14 +1,17 @@
 import { useEffect, useRef } from "react";
 import type { Flight, MessageId } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { flightPoint } from "./flight-point.ts";
 import type { StageLayout } from "./geometry.ts";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";
 import { flightTitle } from "./flight-labels.ts";
 
 export default function FlightTip({ id, layout }: { readonly id: MessageId; readonly layout: StageLayout }) {
   const language = useLanguage();
+  const messages = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
   const tip = useRef<HTMLParagraphElement>(null);
   const flight = useView((view) => view.flights.get(id) ?? null);
@@ -23,10 +26,7 @@ export default function FlightTip({ id, layout }: { readonly id: MessageId; read
   return flight === null ? null : (
     <p ref={tip} className={css["tip"]} aria-hidden>
       {flightTitle(language, flight)}
-      <span className={css["quiet"]}>
-        {" "}
-        {flight.term > 0 ? language.text("member.term", { term: flight.term }) : null}
-      </span>
+      <span className={css["quiet"]}> {flight.term > 0 ? messages.term(flight.term) : null}</span>
     </p>
   );
 }

@@ -21,7 +21,7 @@ export function flightLabel(language: Language, flight: Flight, broken: boolean)
     case "forward":
       return text(`flight.${flight.kind}`);
     case "snapshot":
-      return text("flight.snapshot.up-to", { index: Number(flight.figures["lastIndex"] ?? 0) });
+      return CLUSTER_MESSAGES[language.lang].flightSnapshotUpTo(Number(flight.figures["lastIndex"] ?? 0));
     case "request":
     case "response": {
       const { rule, value } = flight.figures;
@@ -40,8 +40,8 @@ export function plainLabel({ lang }: Language, value: string): string {
 }
 
 /** Labels an entry, or the snapshot that has replaced it if `cell` is undefined. */
-export function cellLabel({ text }: Language, cell: LogCell | undefined): string {
-  return cell === undefined ? text("flight.snapshot") : entryLabel(cell, text("entry.leads"));
+export function cellLabel({ lang, text }: Language, cell: LogCell | undefined): string {
+  return cell === undefined ? text("flight.snapshot") : entryLabel(cell, CLUSTER_MESSAGES[lang].noOp);
 }
 
 /** The first entry of an append, and how many follow. */
@@ -54,53 +54,54 @@ export function carriedLabel(
   if (cell === undefined || cell.term !== entryTerms[0]) return null;
   const name = cellLabel(language, cell);
   const label =
-    cell.kind === "no-op" && entryCount === 1 ? `${name}, ${language.text("member.term", { term: cell.term })}` : name;
+    cell.kind === "no-op" && entryCount === 1 ? `${name}, ${CLUSTER_MESSAGES[language.lang].term(cell.term)}` : name;
   return entryCount > 1 ? `${shorten(label, 10)} +${entryCount - 1}` : label;
 }
 
 /** Null unless a leader is active and the cluster is partitioned into two sides. */
-export function partitionText({ text }: Language, { status, groups, rival }: Headline): string | null {
+export function partitionText({ lang }: Language, { status, groups, rival }: Headline): string | null {
+  const messages = CLUSTER_MESSAGES[lang];
   if (status.is !== "leads" || groups.length !== 2) return null;
   const { leader } = status;
-  return rival === null ? text("head.sides", { leader }) : text("head.rivals", { leader, rival });
+  return rival === null ? messages.partitioned(leader) : messages.rivals(leader, rival);
 }
 
-export function describeStatus({ text }: Language, status: ClusterStatus): string {
+export function describeStatus({ lang }: Language, status: ClusterStatus): string {
+  const messages = CLUSTER_MESSAGES[lang];
   switch (status.is) {
     case "leads":
     case "alone":
-      return text(`head.${status.is}`, { leader: status.leader, term: status.term });
+      return messages[status.is](status.leader, status.term);
     case "campaign":
+      return messages.campaign(status.candidate);
     case "pre-campaign":
-      return text(`head.${status.is}`, status);
+      return messages.preCampaign(status.candidate, status.term);
     case "campaigns":
-      return text("head.campaigns", { count: status.count });
+      return messages.campaigns(status.count);
     case "majority-down":
-      return text("head.majority-down", { up: status.up, members: status.members, needed: status.needed });
+      return messages.majorityDown(status.up, status.members, status.needed);
     case "majority-apart":
-      return text("head.majority-apart", { members: status.members, needed: status.needed });
+      return messages.majorityApart(status.needed, status.members);
     case "majority-joint":
-      return text("head.majority-joint", { voters: status.voters, outgoing: status.outgoing });
+      return messages.majorityJoint(status.outgoing, status.voters);
     case "primaries": {
       const [first, second] = status.primaries;
-      if (first === undefined) return text("head.no-primary");
-      return second === undefined
-        ? text("head.primary", { primary: first })
-        : text("head.primaries", { count: status.primaries.length });
+      if (first === undefined) return messages.noPrimary;
+      return second === undefined ? messages.primary(first) : messages.primaries(status.primaries.length);
     }
     default:
-      return text(`head.${status.is}`);
+      return messages[status.is];
   }
 }
 
-export function headlineDetails({ text }: Language, head: Headline): string {
-  const parts = [text("head.up", { up: head.up, members: head.members })];
+export function headlineDetails({ lang }: Language, head: Headline): string {
+  const messages = CLUSTER_MESSAGES[lang];
+  const parts = [messages.up(head.up, head.members)];
   if (head.status.is !== "primaries")
-    parts.push(head.commit > 0 ? text("head.committed", { index: head.commit }) : text("head.nothing-committed"));
-  else if (head.status.replicas > 0) parts.push(text("head.replicas", { count: head.status.replicas }));
-  if (head.joint !== null) parts.unshift(text("head.joint", head.joint));
-  if (head.learners > 0) parts.push(text("head.learners", { count: head.learners }));
-  if (head.groups.length > 0)
-    parts.push(text("head.split", { groups: head.groups.map((group) => group.length).join(" | ") }));
+    parts.push(head.commit > 0 ? messages.committed(head.commit) : messages.nothingCommitted);
+  else if (head.status.replicas > 0) parts.push(messages.replicas(head.status.replicas));
+  if (head.joint !== null) parts.unshift(messages.joint(head.joint.outgoing, head.joint.voters));
+  if (head.learners > 0) parts.push(messages.learners(head.learners));
+  if (head.groups.length > 0) parts.push(messages.split(head.groups.map((group) => group.length).join(" | ")));
   return parts.join(" · ");
 }

@@ -1,4 +1,5 @@
 import { type Command, isDown, linkKey, type MembershipStep, type ProcessId } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import {
@@ -13,9 +14,8 @@ import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../playback/store/slowing.ts";
 import { useWhyEntry } from "../why-button/why-button.tsx";
 import { linksOf } from "./gesture.ts";
-
-type LeaderActionKey = "command.transfer" | "member.menu.promote" | "member.menu.remove";
-type Why = "member.menu.why.leads" | "member.menu.why.down" | "member.menu.why.no-voter" | "membership.no-leader";
+import { CLUSTER_MESSAGES } from "./messages.ts";
+import { TOOL_MESSAGES } from "./tool-messages.ts";
 
 interface Props {
   readonly id: ProcessId;
@@ -28,6 +28,8 @@ interface Props {
 
 export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   const text = useText();
+  const messages = useMessages(TOOL_MESSAGES);
+  const clusterMessages = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
   const whyEntry = useWhyEntry(id);
   const liveness = useView(livenessOf(id));
@@ -61,15 +63,15 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   /** Builds an entry for an action that needs a leader. A disabled entry gives the reason. */
   const leaderEntry = (
     name: string,
-    title: LeaderActionKey,
+    title: string,
     command: Command,
     more: Partial<MenuEntry> = {},
-    whys: readonly (Why | null)[] = [],
+    whys: readonly (string | null)[] = [],
   ): MenuEntry => {
-    const why = whys.find((reason) => reason !== null) ?? (leader === null ? "membership.no-leader" : null);
-    return entry(name, text(title), command, {
+    const why = whys.find((reason) => reason !== null) ?? (leader === null ? messages.noLeader : null);
+    return entry(name, title, command, {
       ...more,
-      ...(why !== null && { disabled: true, why: text(why) }),
+      ...(why !== null && { disabled: true, why }),
     });
   };
 
@@ -89,8 +91,8 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   }
   if (place !== "outside") {
     const votes = place === "voter" || place === "new";
-    const role = leads ? "member.menu.why.leads" : votes ? null : "member.menu.why.no-voter";
-    const noTimer = down ? "member.menu.why.down" : role;
+    const role = leads ? messages.whyLeads : votes ? null : messages.whyNoVoter;
+    const noTimer = down ? messages.whyDown : role;
     entries.push(
       entry(
         "time-out",
@@ -98,16 +100,16 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
         { type: "time-out", process: id },
         {
           separated: true,
-          ...(noTimer !== null && { disabled: true, why: text(noTimer) }),
+          ...(noTimer !== null && { disabled: true, why: noTimer }),
         },
       ),
-      leaderEntry("transfer", "command.transfer", { type: "transfer", to: id, from: leader ?? id }, {}, [
-        leader === id ? "member.menu.why.leads" : null,
-        down ? "member.menu.why.down" : null,
-        votes ? null : "member.menu.why.no-voter",
+      leaderEntry("transfer", text("command.transfer"), { type: "transfer", to: id, from: leader ?? id }, {}, [
+        leader === id ? messages.whyLeads : null,
+        down ? messages.whyDown : null,
+        votes ? null : messages.whyNoVoter,
       ]),
-      ...(place === "learner" ? [leaderEntry("promote", "member.menu.promote", changeOf("add-voter"))] : []),
-      leaderEntry("remove", "member.menu.remove", changeOf("remove"), { danger: true }),
+      ...(place === "learner" ? [leaderEntry("promote", messages.promote, changeOf("add-voter"))] : []),
+      leaderEntry("remove", messages.remove, changeOf("remove"), { danger: true }),
     );
   }
   entries.push(
@@ -118,23 +120,20 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
       {
         separated: true,
         disabled: down || compacted,
-        ...(compacted && !down && { why: text("member.menu.why.compacted") }),
+        ...(compacted && !down && { why: messages.whyCompacted }),
       },
     ),
   );
   if (place === "outside" || down)
     entries.push(entry("retire", text("command.retire"), { type: "retire", process: id }, { danger: true }));
-  if (open.length > 0)
-    entries.push(entry("cut", text("member.menu.cut-off"), { type: "cut", links: open }, { separated: true }));
+  if (open.length > 0) entries.push(entry("cut", messages.isolate, { type: "cut", links: open }, { separated: true }));
   if (cut.length > 0)
-    entries.push(
-      entry("mend", text("member.menu.reconnect"), { type: "mend", links: cut }, { separated: open.length === 0 }),
-    );
+    entries.push(entry("mend", messages.reconnect, { type: "mend", links: cut }, { separated: open.length === 0 }));
   entries.push(...slowEntries);
   if (onWrite !== null)
     entries.push({
       id: "write",
-      title: text("member.menu.write"),
+      title: messages.write,
       separated: true,
       disabled: down,
       onSelect: () => onWrite(id),
@@ -142,7 +141,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
 
   return (
     <MenuAt
-      label={text("member.menu.label", { id })}
+      label={clusterMessages.menuLabel(id)}
       title={id}
       entries={[...entries, whyEntry]}
       x={x}
@@ -156,7 +155,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
 
 /** The menu entries that slow or restore a member's disk and one link: the slow one, or else that to the leader. */
 function useSlowEntries(id: ProcessId): MenuEntry[] {
-  const text = useText();
+  const messages = useMessages(TOOL_MESSAGES);
   const player = usePlayer();
   const disk = useRunState(({ spec }) => spec.config.disk);
   const network = useView((view) => view.network);
@@ -173,14 +172,14 @@ function useSlowEntries(id: ProcessId): MenuEntry[] {
     },
   });
   const ofDisk = disks.some((slow) => slow.id === id)
-    ? entry("disk", text("member.menu.disk-usual"), slowDiskCommand(null, id, disk))
-    : entry("disk", text("member.menu.disk-slow"), slowDiskCommand(SLOW_FSYNC, id, disk));
+    ? entry("disk", messages.diskUsual, slowDiskCommand(null, id, disk))
+    : entry("disk", messages.diskSlow, slowDiskCommand(SLOW_FSYNC, id, disk));
   if (other === undefined) return [ofDisk];
   const link = { from: id, to: other };
   return [
     ofDisk,
     slowTo === undefined
-      ? entry("link", text("member.menu.link-slow", { other }), ...slowLinkCommands(SLOW_LATENCY, link, network))
-      : entry("link", text("member.menu.link-usual", { other }), ...slowLinkCommands(null, link, network)),
+      ? entry("link", messages.linkSlow(other), ...slowLinkCommands(SLOW_LATENCY, link, network))
+      : entry("link", messages.linkUsual(other), ...slowLinkCommands(null, link, network)),
   ];
 }

@@ -2,7 +2,7 @@
 import { type KeyboardEvent, memo, type MouseEvent, useEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { newMember, type ProcessId } from "../../../engine/index.ts";
-import { useLanguage } from "../../i18n/use-text.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { onSlowFrame } from "../../playback/live/slow-frames.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { clusterOf } from "../../playback/store/selectors.ts";
@@ -10,6 +10,7 @@ import { MemberButton } from "../stage/cluster/member.tsx";
 import { memberModel, type MemberModel } from "../stage/cluster/model.ts";
 import { useStoryStrings } from "../story/messages.ts";
 import { interactionOf } from "./interaction.ts";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 import { loadMenu } from "./open-menu.tsx";
 
 interface Props {
@@ -25,7 +26,7 @@ interface Props {
 }
 
 export const Member = memo(function Member({ id, caught = false, swallowsClick, ...place }: Props) {
-  const { text } = useLanguage();
+  const messages = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
   const member = useMemberModel(id);
   const panic = useView((view) => view.members.get(id)?.panic?.message);
@@ -49,7 +50,7 @@ export const Member = memo(function Member({ id, caught = false, swallowsClick, 
       style={place}
       title={panic ?? (place.width === undefined ? member.label : undefined)}
       data-caught={caught ? "" : undefined}
-      aria-description={text(`member.hint.${action}`)}
+      aria-description={messages.memberHint[action]}
       aria-haspopup="menu"
       onClick={() => swallowsClick?.() === true || void player.dispatch({ type: action, process: id })}
       onFocus={() => void loadMenu()}

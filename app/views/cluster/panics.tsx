@@ -1,9 +1,10 @@
 import type { MemberView } from "../../../engine/index.ts";
-import { useText } from "../../i18n/use-text.ts";
+import { useMessages } from "../../i18n/store.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { useView } from "../../playback/live/use.ts";
 import css from "./stage.module.css";
 import { RecoveryActions } from "./recovery/recovery-actions.tsx";
+import { TOOL_MESSAGES } from "./tool-messages.ts";
 
 const panickedIds = (view: Mirror): string =>
   view.memberIds.filter((id) => view.members.get(id)?.liveness === "panicked").join(" ");
@@ -32,15 +33,15 @@ function Panics() {
 }
 
 function Panic({ id }: { readonly id: MemberView["id"] }) {
-  const text = useText();
+  const messages = useMessages(TOOL_MESSAGES);
   const panic = useView((view) => view.members.get(id)?.panic ?? null);
   if (panic === null) return null;
   return (
     <details>
       <summary>
-        <b>{text("member.panic", { id })}</b> {panic.message}
+        <b>{messages.panic(id)}</b> {panic.message}
       </summary>
-      <pre aria-label={text("member.panic.stack")}>{panic.stack}</pre>
+      <pre aria-label={messages.panicStack}>{panic.stack}</pre>
     </details>
   );
 }

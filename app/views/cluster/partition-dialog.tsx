@@ -33,7 +33,7 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
       ),
     );
   return (
-    <Dialog title={text("partition.heading")} close={text("app.close")} onClose={onClose}>
+    <Dialog title={messages.partitionHeading} close={messages.close} onClose={onClose}>
       <p>{messages.partitionHelp}</p>
       <form
         className={css["sides"]}
@@ -58,7 +58,7 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
         </ul>
         <p role="status">{isValid ? messages.sides(groups.map((side) => side.join(" "))) : messages.oneSide}</p>
         <Button type="submit" look="solid" disabled={!isValid}>
-          {text("partition.apply")}
+          {messages.partitionApply}
         </Button>
       </form>
     </Dialog>

@@ -1,5 +1,6 @@
 import type { ComponentProps } from "react";
 import { clientName, type Command, isDown, linkKey } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { memberIds } from "../../playback/store/selectors.ts";
@@ -7,6 +8,8 @@ import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { useWhyEntry } from "../why-button/why-button.tsx";
 import { MemberMenu } from "./member-menu.tsx";
 import { linksOf } from "./gesture.ts";
+import { CLUSTER_MESSAGES } from "./messages.ts";
+import { TOOL_MESSAGES } from "./tool-messages.ts";
 
 export default function ProcessMenu(props: ComponentProps<typeof MemberMenu>) {
   const isClient = useView(({ clientIds }) => clientIds.includes(props.id));
@@ -18,6 +21,8 @@ type Props = Omit<ComponentProps<typeof MemberMenu>, "onWrite">;
 /** The context menu of a lock client, with the most instructive faults first. */
 function ClientMenu({ id, ...at }: Props) {
   const text = useText();
+  const messages = useMessages(TOOL_MESSAGES);
+  const clusterMessages = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
   const whyEntry = useWhyEntry(id);
   const client = useView(({ lab }) => lab?.clients.find((one) => one.id === id) ?? null);
@@ -42,14 +47,14 @@ function ClientMenu({ id, ...at }: Props) {
           : entry(text("command.pause"), { type: "pause", process: id }),
         entry(text("command.crash"), { type: "crash", process: id }, { danger: true }),
         cut.length > 0
-          ? entry(text("member.menu.reconnect"), { type: "mend", links: cut }, { separated: true })
-          : entry(text("member.menu.cut-off"), { type: "cut", links }, { separated: true }),
-        entry(text(held ? "lab.let-go" : "lab.hold"), { type: "hold-back", client: id, on: !held }),
+          ? entry(messages.reconnect, { type: "mend", links: cut }, { separated: true })
+          : entry(messages.isolate, { type: "cut", links }, { separated: true }),
+        entry(held ? messages.letGo : messages.holdBack, { type: "hold-back", client: id, on: !held }),
       ];
   return (
     <MenuAt
       {...at}
-      label={text("member.menu.label", { id: clientName(id) })}
+      label={clusterMessages.menuLabel(clientName(id))}
       title={clientName(id)}
       entries={[...entries, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-client="${id}"]`)}

@@ -4,6 +4,7 @@
  */
 import { type PointerEvent, useCallback, useMemo, useRef, useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunId, useRunState, useView } from "../../playback/live/use.ts";
 import { hasStarted, memberIds, subjectOf } from "../../playback/store/selectors.ts";
@@ -16,6 +17,7 @@ import { diameterOf, layoutRing, type StageLayout } from "./geometry.ts";
 import { interactionOf, useInteraction } from "./interaction.ts";
 import { Links } from "./links.tsx";
 import { Member } from "./member.tsx";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 import { loadMenu } from "./open-menu.tsx";
 import { layoutSplit } from "./split-layout.ts";
 import type { DrawnPath, default as StagePointer } from "./stage-pointer.ts";
@@ -36,7 +38,8 @@ function fetchMenus(): void {
 }
 
 export function Ring() {
-  const { text, list } = useLanguage();
+  const { list } = useLanguage();
+  const messages = useMessages(CLUSTER_MESSAGES);
   const interaction = interactionOf(useRunId());
   const members = useView(memberIds);
   const others = useView(({ clients }) => [...clients.keys()].join(" "));
@@ -65,7 +68,7 @@ export function Ring() {
     <section
       ref={field}
       className={css["stage"]}
-      aria-label={text("stage.label")}
+      aria-label={messages.stageLabel}
       aria-busy={layout?.moving}
       data-drawing={stroke === null ? undefined : ""}
       onPointerEnter={fetchMenus}
@@ -111,8 +114,8 @@ export function Ring() {
       {gesture === undefined || gesture.is === "nothing" ? null : (
         <p className={css["meaning"]}>
           {gesture.is === "split"
-            ? text("stage.lasso", { inside: list(gesture.inside), outside: list(gesture.outside) })
-            : text(gesture.is === "cut" ? "stage.cuts" : "stage.mends", { count: gesture.pairs.length })}
+            ? messages.stageLasso(list(gesture.inside), list(gesture.outside))
+            : (gesture.is === "cut" ? messages.stageCuts : messages.stageMends)(gesture.pairs.length)}
         </p>
       )}
       {started ? <StageSummary /> : null}

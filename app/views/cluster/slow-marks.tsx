@@ -1,14 +1,17 @@
 import { linkKey } from "../../../engine/index.ts";
 import { formatSpan } from "../../i18n/span.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { joins } from "../../playback/store/slowing.ts";
 import { useView } from "../../playback/live/use.ts";
 import { lane, type StageLayout } from "./geometry.ts";
 import css from "./slow-marks.module.css";
+import { TOOL_MESSAGES } from "./tool-messages.ts";
 
 /** Labels each slow link with its latency, and each slow disk with its fsync time. */
 export default function SlowMarks({ layout }: { readonly layout: StageLayout }) {
   const language = useLanguage();
+  const messages = useMessages(TOOL_MESSAGES);
   const { disks, links } = useView(({ slow }) => slow);
   const cuts = useView((view) => view.cuts);
   const { places, disc, scale } = layout;
@@ -24,7 +27,7 @@ export default function SlowMarks({ layout }: { readonly layout: StageLayout }) 
           <g key={linkKey(link)}>
             <line x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
             <text x={(a.x + b.x) / 2} y={(a.y + b.y) / 2}>
-              {language.text("slow.link.mark", { takes: formatSpan(language, link.takes) })}
+              {messages.slowLinkMark(formatSpan(language, link.takes))}
             </text>
           </g>
         );
@@ -33,7 +36,7 @@ export default function SlowMarks({ layout }: { readonly layout: StageLayout }) 
         const place = places.get(id);
         return place === undefined ? null : (
           <text key={id} x={place.x} y={Math.max(8 * scale, place.y - disc - 18 * scale)}>
-            {language.text("slow.disk.mark", { takes: formatSpan(language, takes) })}
+            {messages.slowDiskMark(formatSpan(language, takes))}
           </text>
         );
       })}

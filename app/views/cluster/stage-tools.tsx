@@ -1,15 +1,18 @@
 import { useState } from "react";
-import { useText } from "../../i18n/use-text.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { leaderKind, leaderOrPrimary, suggestsCrash } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";
+import { TOOL_MESSAGES } from "./tool-messages.ts";
 
 const PartitionDialog = lazyPanel(() => import("./partition-dialog.tsx"));
 
 export default function StageTools() {
-  const text = useText();
+  const messages = useMessages(TOOL_MESSAGES);
+  const clusterMessages = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
   const kind = useView(leaderKind);
   const primaryId = useView(leaderOrPrimary);
@@ -17,7 +20,7 @@ export default function StageTools() {
   const whole = useView((view) => view.cuts.size === 0);
   const [splitting, setSplitting] = useState(false);
   return (
-    <div className={css["tools"]} role="group" aria-label={text("stage.tools")}>
+    <div className={css["tools"]} role="group" aria-label={messages.tools}>
       {kind === "none" ? null : (
         <Button
           {...(isSuggested && { look: "solid" })}
@@ -25,13 +28,13 @@ export default function StageTools() {
           aria-keyshortcuts="L"
           onClick={() => (primaryId === null ? undefined : void player.dispatch({ type: "crash", process: primaryId }))}
         >
-          {text(`stage.crash-${kind}`)}
+          {clusterMessages.crash[kind]}
         </Button>
       )}
-      <Button onClick={() => setSplitting(true)}>{text("stage.partition")}</Button>
+      <Button onClick={() => setSplitting(true)}>{messages.partition}</Button>
       {whole ? null : (
         <Button aria-keyshortcuts="H" onClick={() => void player.dispatch({ type: "heal" })}>
-          {text("stage.heal")}
+          {messages.heal}
         </Button>
       )}
       {splitting ? <PartitionDialog onClose={() => setSplitting(false)} /> : null}

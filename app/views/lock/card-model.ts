@@ -80,16 +80,15 @@ function rivalsText(own: LockMessages, lab: LabView, place: number | null, { id,
 }
 
 /** A few words on a row's part in the lock, for its accessible name. */
-export function statusText({ text }: Language, { client, place, holds, watches }: LockRow): string {
+export function statusText({ lang, text }: Language, { client, place, holds, watches }: LockRow): string {
+  const messages = LOCK_MESSAGES[lang];
   if (place?.remark !== undefined) return text(`lock.remark.${place.remark}`);
   if (client === null) return text(holds ? "lock.standing.holder" : "lock.state.waiting");
   const { liveness, standing, state } = client;
-  if (isDown(liveness)) return text("liveness.crashed");
+  if (isDown(liveness)) return messages.crashed;
   if (standing === "holder" || standing === "stale-holder" || standing === "other-lock" || standing === "unaware")
     return text(`lock.standing.${standing}`);
-  return state === "waiting" && watches
-    ? text("lock.waits-for", { id: clientName(watches) })
-    : text(`lock.state.${state}`);
+  return state === "waiting" && watches ? messages.cardWaitsFor(clientName(watches)) : text(`lock.state.${state}`);
 }
 
 const isObserver = (program: string): boolean =>

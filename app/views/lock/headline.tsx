@@ -10,6 +10,7 @@ import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { Headline } from "../sandbox/parts.tsx";
 import { NAMED_MAX } from "./card-model.ts";
 import css from "./headline.module.css";
+import { LAB_MESSAGES } from "../panels/lab/messages.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
 import { serverNews } from "./server-news.ts";
 import { type LockSummary, lockSummarySelector } from "./summary.ts";
@@ -54,6 +55,7 @@ export function LockHeadline() {
 
 /** A violation stays in the headline for the rest of the run, with its cause or the lock's state below it. */
 export function lockHeadline(language: Language, summary: LockSummary): readonly [title: string, detail: string] {
+  const messages = LOCK_MESSAGES[language.lang];
   const { verdict, staleWriter, overwritten, lost } = summary;
   if (staleWriter !== null && overwritten !== null) {
     const { counter } = LOCK_MESSAGES[language.lang];
@@ -62,54 +64,45 @@ export function lockHeadline(language: Language, summary: LockSummary): readonly
   }
   const [state, detail] = [verdictText(language, summary), detailText(language, summary)];
   if (!wentWrong(summary) || (verdict.is === "overlap" && lost === 0)) return [state, detail];
-  const title =
-    staleWriter === null
-      ? language.text("lock.verdict.went-wrong")
-      : language.text("lock.verdict.stale-write", { id: clientName(staleWriter) });
-  return [
-    title,
-    verdict.is === "over" && summary.overlap !== null ? detail : state + LOCK_MESSAGES[language.lang].stop,
-  ];
+  const title = staleWriter === null ? messages.verdictWentWrong : messages.verdictStaleWrite(clientName(staleWriter));
+  return [title, verdict.is === "over" && summary.overlap !== null ? detail : state + messages.stop];
 }
 
 const wentWrong = ({ overlap, staleWriter }: LockSummary): boolean => overlap !== null || staleWriter !== null;
 
-function verdictText({ text, find }: Language, { verdict, lab }: LockSummary): string {
+function verdictText({ lang, find }: Language, { verdict, lab }: LockSummary): string {
+  const messages = LOCK_MESSAGES[lang];
   switch (verdict.is) {
     case "overlap":
-      return text("lock.verdict.overlap", { first: clientName(verdict.first), second: clientName(verdict.second) });
+      return messages.verdict.overlap(clientName(verdict.first), clientName(verdict.second));
     case "free":
-      return find(`lock.none.${lab}`) ?? text("lock.verdict.free");
+      return find(`lock.none.${lab}`) ?? messages.verdict.free;
     case "over":
     case "foreign":
-      return text(`lock.verdict.${verdict.is}`);
+      return messages.verdict[verdict.is];
     default:
-      return text(`lock.verdict.${verdict.is}`, { id: clientName(verdict.id) });
+      return messages.verdict[verdict.is](clientName(verdict.id));
   }
 }
 
-function detailText({ text, find, seconds, lang }: Language, summary: LockSummary): string {
+function detailText({ find, seconds, lang }: Language, summary: LockSummary): string {
+  const messages = LOCK_MESSAGES[lang];
   const { verdict, waiters, areQueued, overlap, lab, lost, refused } = summary;
   if (verdict.is === "overlap") return find(`lock.why.${verdict.why}`) ?? "";
-  if (verdict.is === "stale-holder") return text(`lock.verdict.stale-holder.${verdict.isGranted ? "taken" : "more"}`);
+  if (verdict.is === "stale-holder") return verdict.isGranted ? messages.grantedToOther : messages.revokedByServers;
   // A program that uses no lock has no waiters.
   if (verdict.is === "free" && find(`lock.none.${lab}`) !== null) return "";
   if (verdict.is !== "over") {
-    const { contenders, manyContenders } = LOCK_MESSAGES[lang];
-    if (waiters.length === 0) return text("lock.verdict.unwanted");
+    if (waiters.length === 0) return messages.verdictUnwanted;
     return waiters.length > NAMED_MAX
-      ? manyContenders(waiters.length, areQueued)
-      : contenders(waiters.map(clientName), areQueued);
+      ? messages.manyContenders(waiters.length, areQueued)
+      : messages.contenders(waiters.map(clientName), areQueued);
   }
-  if (overlap === null) return find(`lock.none.${lab}`) === null ? text("lock.overlap.none") : "";
+  if (overlap === null) return find(`lock.none.${lab}`) === null ? messages.overlapNone : "";
   const [first, second] = [clientName(overlap.first), clientName(overlap.second)];
   const length = (overlap.to ?? overlap.from) - overlap.from;
   const span = seconds(length, length < SECOND / 10 ? 3 : 1);
-  const damage =
-    lost > 0
-      ? text("lock.lost-updates", { count: lost })
-      : refused > 0
-        ? text("lock.refused-writes", { count: refused })
-        : text("lock.no-damage");
-  return text("lock.went-wrong.more", { first, second, span, damage });
+  const { lostUpdates } = LAB_MESSAGES[lang];
+  const damage = lost > 0 ? lostUpdates(lost) : refused > 0 ? messages.refusedWrites(refused) : messages.noDamage;
+  return messages.wentWrongDetail(first, second, span, damage);
 }

@@ -125,15 +125,16 @@ function guidedOffer(
 }
 
 /** At the end of a run, the case that follows from it: the failure that it lacked, or the fix for the one that it had. */
-function closingOffer(lab: LabView, config: LabConfig, { text }: Language, player: LivePlayback): Offer {
+function closingOffer(lab: LabView, config: LabConfig, { lang }: Language, player: LivePlayback): Offer {
+  const messages = LOCK_MESSAGES[lang];
   const overlap = lab.overlaps.at(-1);
   const open = (story: string) => () => player.openStory(story);
-  if (overlap === undefined) return { label: text("lock.next.failure"), act: open(LOST_UPDATE_STORY) };
+  if (overlap === undefined) return { label: messages.nextFailure, act: open(LOST_UPDATE_STORY) };
   if (lab.resource?.fenced === true) return {};
   const fix = fixFor(config, overlap.why);
   return fix === undefined
-    ? { label: text("lock.next.other"), act: open(FENCE_STORY), why: text("lock.next.no-token") }
-    : { label: text("lock.next.fence"), act: open(fix) };
+    ? { label: messages.nextOther, act: open(FENCE_STORY), why: messages.nextNoToken }
+    : { label: messages.nextFence, act: open(fix) };
 }
 
 /** A case of the same lock in which the file is protected. Undefined if the lock has none. */

@@ -8,6 +8,7 @@ import { Select } from "../../shared/ui/select.tsx";
 import toggle from "../sandbox/toggle.module.css";
 import { fileAfter } from "../stage/lock/model.ts";
 import { SharedFile } from "../stage/lock/shared-file.tsx";
+import { LAB_MESSAGES } from "../panels/lab/messages.ts";
 import { STORY_MESSAGES } from "../story/messages.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";
@@ -15,6 +16,7 @@ import css from "./stage.module.css";
 /** @param isOwn the clients run a user's program, which decides what is fenced */
 export function Resource({ resource, isOwn }: { readonly resource: ResourceView; readonly isOwn: boolean }) {
   const [messages, story, text] = [useMessages(LOCK_MESSAGES), useMessages(STORY_MESSAGES), useText()];
+  const { fenceWhat } = useMessages(LAB_MESSAGES);
   const player = usePlayer();
   const { id, fenced, greatest, writes, counter } = resource;
   const fence = (fencing: string) =>
@@ -49,7 +51,7 @@ export function Resource({ resource, isOwn }: { readonly resource: ResourceView;
           className={toggle["toggle"]}
           aria-checked={fenced}
           aria-label={messages.fencing}
-          title={text("lab.fence.what")}
+          title={fenceWhat}
           onClick={() => void player.dispatch({ type: "fence", process: id, on: !fenced })}
         >
           <span data-long>{messages.fencing}</span>

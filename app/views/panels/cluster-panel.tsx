@@ -12,6 +12,7 @@ import {
   timingOf,
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -19,6 +20,7 @@ import { Check, Range, TextField } from "../../shared/ui/field.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { QUOTA_KB, quotaOf, quotaText } from "./etcd/quota.ts";
 import { MembersSection } from "./members-section.tsx";
+import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./panels.module.css";
 import { TimerRuleField } from "./timer-rule-field.tsx";
 
@@ -26,14 +28,14 @@ const PROFILES: readonly TimingProfile[] = ["paper", "wide", "etcd"];
 const CLIENTS_MAX = 3;
 
 function describeTiming(
-  { text, millis }: Language,
+  { lang, millis }: Language,
   { tick, electionTicks, electionSpreadTicks, heartbeatTicks }: Timing,
 ): string {
-  return text("cluster.timing.summary", {
-    from: millis(tick * electionTicks),
-    to: millis(tick * (electionTicks + electionSpreadTicks)),
-    heartbeat: millis(tick * heartbeatTicks),
-  });
+  return PANEL_MESSAGES[lang].clusterTimingSummary(
+    millis(tick * electionTicks),
+    millis(tick * (electionTicks + electionSpreadTicks)),
+    millis(tick * heartbeatTicks),
+  );
 }
 
 /** The Cluster panel: the current members and settings, and the form that starts a new run. */
@@ -52,32 +54,30 @@ export default function ClusterPanel() {
 /** These settings apply to all members at once, so that their effect can be compared within one run. */
 function LiveSettings() {
   const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const player = usePlayer();
   const settings = useView((view) => view.settings);
   const set = (part: Partial<RaftSettings>): void =>
     void player.dispatch({ type: "settings", settings: { ...settings, ...part } });
   return (
-    <section className={css["section"]} aria-label={text("settings.heading")}>
-      <h3>{text("settings.heading")}</h3>
+    <section className={css["section"]} aria-label={messages.settingsHeading}>
+      <h3>{messages.settingsHeading}</h3>
       <Check
-        label={text("cluster.pre-vote")}
+        label={messages.clusterPreVote}
         checked={settings.preVote}
-        what={text("cluster.pre-vote.what")}
+        what={messages.clusterPreVoteWhat}
         onChange={(preVote) => set({ preVote })}
       />
       <Check
-        label={text("cluster.check-quorum")}
+        label={messages.clusterCheckQuorum}
         checked={settings.checkQuorum}
-        what={text("cluster.check-quorum.what")}
+        what={messages.clusterCheckQuorumWhat}
         onChange={(checkQuorum) => set({ checkQuorum, ...(!checkQuorum && { readOnly: "safe" }) })}
       />
       <Select
-        label={text("settings.reads")}
+        label={messages.settingsReads}
         value={settings.readOnly}
-        options={[
-          { value: "safe", text: text("settings.reads.safe") },
-          { value: "lease-based", text: text("settings.reads.lease-based") },
-        ]}
+        options={(["safe", "lease-based"] as const).map((value) => ({ value, text: text(`settings.reads.${value}`) }))}
         what={text(`settings.reads.${settings.readOnly}.what`)}
         onChange={(value) =>
           set(value === "lease-based" ? { readOnly: "lease-based", checkQuorum: true } : { readOnly: "safe" })
@@ -99,6 +99,7 @@ function withQuota(config: RunConfig, typed: string): RunConfig {
 
 function RunForm({ spec }: { readonly spec: RunSpec }) {
   const language = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const { text } = language;
   const player = usePlayer();
   const placement = useRunState((state) => state.placement);
@@ -125,10 +126,10 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
 
   return (
     <form className={css["section"]} onSubmit={start}>
-      <h3>{text("cluster.heading")}</h3>
+      <h3>{messages.clusterHeading}</h3>
       <div className={css["sliders"]}>
         <Range
-          label={text("cluster.members")}
+          label={messages.clusterMembers}
           value={config.members}
           min={1}
           max={MEMBERS_MAX}
@@ -138,7 +139,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           onChange={(members) => setConfig((before) => ({ ...without(before, "initialLogs"), members }))}
         />
         <Range
-          label={text("cluster.clients")}
+          label={messages.clusterClients}
           value={config.clients}
           min={0}
           max={CLIENTS_MAX}
@@ -148,7 +149,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         />
       </div>
       <Select
-        label={text("cluster.timing")}
+        label={messages.clusterTiming}
         value={config.timing}
         options={PROFILES.map((profile) => ({ value: profile, text: text(`cluster.timing.${profile}`) }))}
         what={describeTiming(language, timingOf(config))}
@@ -172,31 +173,31 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
       ) : null}
       {isEtcd && config.etcd?.outside === undefined ? (
         <Check
-          label={text("cluster.services")}
+          label={messages.clusterServices}
           checked={config.etcd?.services === true}
-          what={text("cluster.services.what")}
+          what={messages.clusterServicesWhat}
           onChange={(services) => set({ etcd: { ...chosen.etcd, services } })}
         />
       ) : null}
       <TextField
-        label={text("cluster.seed")}
+        label={messages.clusterSeed}
         inputMode="numeric"
         value={seed}
-        problem={valid ? null : text("cluster.seed.invalid", { max: Number.MAX_SAFE_INTEGER })}
-        what={text("cluster.seed.what")}
+        problem={valid ? null : messages.clusterSeedInvalid(Number.MAX_SAFE_INTEGER)}
+        what={messages.clusterSeedWhat}
         onChange={setSeed}
       />
       <div className={css["buttons"]}>
         <Button type="submit" look="solid" disabled={!ready}>
-          {text(changed ? "cluster.start" : "cluster.restart")}
+          {changed ? messages.clusterStart : messages.clusterRestart}
         </Button>
         <Button onClick={() => setSeed(String(crypto.getRandomValues(new Uint32Array(1))[0] ?? 0))}>
-          {text("cluster.seed.random")}
+          {messages.clusterSeedRandom}
         </Button>
       </div>
       <p className={css["quiet"]}>
-        {text("cluster.new-run")} {text("cluster.new-run.settings")}{" "}
-        {text(`cluster.placement.${placement === "workers" ? "workers" : "inline"}`)}
+        {messages.clusterNewRun} {messages.clusterNewRunSettings}{" "}
+        {placement === "workers" ? messages.clusterPlacementWorkers : messages.clusterPlacementInline}
       </p>
     </form>
   );
@@ -212,22 +213,23 @@ interface EtcdRunFieldsProps {
 
 /** The etcd-only fields of the new-run form: release and quota. */
 function EtcdRunFields({ release = NEWEST, quota, onRelease, onQuota }: EtcdRunFieldsProps) {
-  const { text, number } = useLanguage();
+  const { number } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const range = { min: number(QUOTA_KB.min), max: number(QUOTA_KB.max) };
   return (
     <>
       <Select
-        label={text("cluster.release")}
+        label={messages.clusterRelease}
         value={release}
         options={RELEASES.map((value) => ({ value, text: `etcd ${value}` }))}
-        what={text("cluster.release.what")}
+        what={messages.clusterReleaseWhat}
         onChange={(value) => onRelease(RELEASES.find((known) => known === value) ?? release)}
       />
       <TextField
-        label={text("cluster.quota")}
+        label={messages.clusterQuota}
         value={quota}
-        problem={quotaOf(quota) === null ? text("cluster.quota.invalid", range) : null}
-        what={text("cluster.quota.what")}
+        problem={quotaOf(quota) === null ? messages.clusterQuotaInvalid(range.min, range.max) : null}
+        what={messages.clusterQuotaWhat}
         onChange={onQuota}
       />
     </>

@@ -1,10 +1,12 @@
 import { useEffect, useRef } from "react";
 import { type InvariantName, invariantsOf, RULES, type ViolationView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePauseAt, useView, useRunState } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./rules.module.css";
 import { describeViolation } from "./violation.ts";
 
@@ -13,12 +15,13 @@ const NAMES = Object.keys(RULES) as readonly InvariantName[];
 /** Lists the invariants, and whether each holds. */
 export default function InvariantsPanel() {
   const language = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const { text } = language;
   const violation = useView((view) => view.violation);
   const config = useRunState(({ spec }) => spec.config);
   const holding = invariantsOf(config).filter((name) => name !== violation?.rule);
   return (
-    <section className={css["rules"]} aria-label={text("invariants.heading")}>
+    <section className={css["rules"]} aria-label={messages.invariantsHeading}>
       {violation === null ? null : <Violation key={violation.event} violation={violation} />}
       <ul className={css["invariants"]}>
         {holding.map((name) => (
@@ -27,7 +30,7 @@ export default function InvariantsPanel() {
             <span>
               {text(`check.${name}`)} <small>{sectionLabel(language, RULES[name])}</small>
             </span>
-            <small>{text("invariants.holds")}</small>
+            <small>{messages.invariantsHolds}</small>
           </li>
         ))}
       </ul>
@@ -36,15 +39,17 @@ export default function InvariantsPanel() {
 }
 
 /** Translates a reference to the Raft paper or thesis. */
-function sectionLabel({ text }: Language, section: string): string {
+function sectionLabel({ lang }: Language, section: string): string {
+  const messages = PANEL_MESSAGES[lang];
   return section
-    .replace("thesis", text("invariants.thesis"))
-    .replace("persistent state", text("invariants.persistent"))
-    .replace(/Figure (\d+)/u, (_, figure: string) => text("invariants.figure", { figure }));
+    .replace("thesis", messages.invariantsThesis)
+    .replace("persistent state", messages.invariantsPersistent)
+    .replace(/Figure (\d+)/u, (_, figure: string) => messages.invariantsFigure(figure));
 }
 
 function Violation({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const { text } = language;
   const shown = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -57,7 +62,7 @@ function Violation({ violation }: { readonly violation: ViolationView }) {
         <i className={css["dot"]} data-broken="" aria-hidden />
         <b>{section === undefined ? violation.rule : text(`check.${section}`)}</b>{" "}
         <small>{section === undefined ? null : sectionLabel(language, RULES[section])}</small>
-        <span className={css["state"]}>{text("invariants.violated")}</span>
+        <span className={css["state"]}>{messages.invariantsViolated}</span>
       </p>
       <p>{describeViolation(language, violation)}</p>
       <ViolationJump violation={violation} />
@@ -66,12 +71,13 @@ function Violation({ violation }: { readonly violation: ViolationView }) {
 }
 
 function ViolationJump({ violation }: { readonly violation: ViolationView }) {
-  const { text, seconds } = useLanguage();
+  const { seconds } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const origin = useRunState(originOf);
   const pauseAt = usePauseAt();
   return (
     <Button onClick={() => pauseAt(violation.at)}>
-      {text("invariants.jump", { event: violation.event, time: seconds(violation.at - origin) })}
+      {messages.invariantsJump(violation.event, seconds(violation.at - origin))}
     </Button>
   );
 }

@@ -1,4 +1,5 @@
 import { SECOND } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { accountFor, everLed, originOf, subjectOf } from "../../playback/store/selectors.ts";
 import { useView, useRunState } from "../../playback/live/use.ts";
@@ -8,6 +9,7 @@ import { WhyButton } from "../why-button/why-button.tsx";
 import { latestNote, NoteLine } from "./note-line.tsx";
 import { noteLine } from "./note-text.ts";
 import css from "./panels.module.css";
+import { STATUS_MESSAGES } from "./status-messages.ts";
 
 /** Loaded on demand, because violations are rare. */
 const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
@@ -15,7 +17,8 @@ const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
 /** The line under the stage that shows the latest event and its reason. */
 export default function LatestEvents({ showsRaft }: { readonly showsRaft: boolean }) {
   const language = useLanguage();
-  const { text, number } = language;
+  const messages = useMessages(STATUS_MESSAGES);
+  const { number } = language;
   const account = accountFor(useThrottledView());
   const origin = useRunState(originOf);
   const notes = useThrottledPart((view) => view.notes);
@@ -28,11 +31,11 @@ export default function LatestEvents({ showsRaft }: { readonly showsRaft: boolea
   const highlight = useRunState((state) => state.highlight);
   // The event that Auto speed slowed down for stays until the next one.
   const note = highlight ?? latestNote(notes, isRegister || showsRaft);
-  const idle = text(isRaftStarting ? "latest.raft-start" : "latest.none");
+  const idle = isRaftStarting ? messages.latestRaftStart : messages.latestNone;
   return (
     <section
       className={css["latest"]}
-      aria-label={text("latest.label")}
+      aria-label={messages.latestLabel}
       aria-live={playing ? "off" : "polite"}
       data-broken={shown === null ? undefined : ""}
     >

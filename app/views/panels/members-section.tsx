@@ -1,18 +1,22 @@
 import { useState } from "react";
 import { type ConfView, type ProcessId, placeIn } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { confOf, confPlaceOf, leaderId, memberIds } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
+import { TOOL_MESSAGES } from "../cluster/tool-messages.ts";
 import { membershipCommand, nextMemberId, stepsTo, type TargetRole, TARGET_ROLES, targetRoleOf } from "./membership.ts";
+import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./panels.module.css";
 
 /** The cluster's membership and the controls that change it. Every change goes through the leader. */
 export function MembersSection() {
   const language = useLanguage();
-  const { text } = language;
+  const messages = useMessages(PANEL_MESSAGES);
+  const toolMessages = useMessages(TOOL_MESSAGES);
   const player = usePlayer();
   const conf = useView(confOf);
   const leader = useView(leaderId);
@@ -25,18 +29,17 @@ export function MembersSection() {
     const refused = await player.dispatch({ type: "spawn", process: next });
     if (refused === null) await player.dispatch(membershipCommand(leader, [{ operation, id: next }]));
   };
-  const disabledReason =
-    leader === null ? text("membership.no-leader") : next === null ? text("membership.full") : null;
+  const disabledReason = leader === null ? toolMessages.noLeader : next === null ? messages.membershipFull : null;
   return (
-    <section className={css["section"]} aria-label={text("membership.heading")}>
-      <h3>{text("membership.heading")}</h3>
+    <section className={css["section"]} aria-label={messages.membershipHeading}>
+      <h3>{messages.membershipHeading}</h3>
       <p>{describeConf(language, conf)}</p>
       <div className={css["buttons"]}>
         <Button disabled={disabledReason !== null} onClick={() => void add("add-learner")}>
-          {text("membership.add-learner", { id: next ?? "" })}
+          {messages.membershipAddLearner(next ?? "")}
         </Button>
         <Button disabled={disabledReason !== null} onClick={() => void add("add-voter")}>
-          {text("membership.add-voter", { id: next ?? "" })}
+          {messages.membershipAddVoter(next ?? "")}
         </Button>
         {joint ? (
           <Button
@@ -46,7 +49,7 @@ export function MembersSection() {
               leader === null ? undefined : void player.dispatch(membershipCommand(leader, [], "explicit"))
             }
           >
-            {text("membership.leave-joint")}
+            {messages.membershipLeaveJoint}
           </Button>
         ) : null}
       </div>
@@ -56,20 +59,20 @@ export function MembersSection() {
         </p>
       )}
       <details className={css["more"]}>
-        <summary>{text("membership.several")}</summary>
+        <summary>{messages.membershipSeveral}</summary>
         <JointChangeForm conf={conf} leader={leader} members={members} />
       </details>
     </section>
   );
 }
 
-function describeConf({ text }: Language, conf: ConfView): string {
+function describeConf({ lang }: Language, conf: ConfView): string {
+  const messages = PANEL_MESSAGES[lang];
   const voters = conf.voters.join(" ");
   const learners = [...new Set([...conf.learners, ...conf.learnersNext])].join(" ");
   const outgoing = conf.votersOutgoing.join(" ");
-  const first =
-    outgoing === "" ? text("membership.voters", { voters }) : text("membership.joint", { outgoing, voters });
-  return learners === "" ? first : `${first} ${text("membership.learners", { learners })}`;
+  const first = outgoing === "" ? messages.membershipVoters(voters) : messages.membershipJoint(outgoing, voters);
+  return learners === "" ? first : `${first} ${messages.membershipLearners(learners)}`;
 }
 
 interface JointChangeProps {
@@ -80,7 +83,8 @@ interface JointChangeProps {
 
 /** A form that sets each server's role, and submits them as one membership change. */
 function JointChangeForm({ conf, leader, members }: JointChangeProps) {
-  const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
+  const toolMessages = useMessages(TOOL_MESSAGES);
   const player = usePlayer();
   const [roles, setRoles] = useState<ReadonlyMap<ProcessId, TargetRole>>(new Map());
   const [isExplicit, setExplicit] = useState(false);
@@ -92,14 +96,14 @@ function JointChangeForm({ conf, leader, members }: JointChangeProps) {
   };
   return (
     <div className={css["section"]}>
-      <p className={css["quiet"]}>{text("membership.several.what")}</p>
+      <p className={css["quiet"]}>{messages.membershipSeveralWhat}</p>
       <div className={css["sliders"]}>
         {members.map((id) => (
           <Select
             key={id}
             label={id}
             value={roles.get(id) ?? targetRoleOf(placeIn(conf, id))}
-            options={TARGET_ROLES.map((role) => ({ value: role, text: text(`membership.role.${role}`) }))}
+            options={TARGET_ROLES.map((role) => ({ value: role, text: messages.membershipRole[role] }))}
             onChange={(value) => {
               const role = TARGET_ROLES.find((known) => known === value);
               if (role !== undefined) setRoles(new Map([...roles, [id, role]]));
@@ -108,11 +112,11 @@ function JointChangeForm({ conf, leader, members }: JointChangeProps) {
         ))}
       </div>
       <Select
-        label={text("membership.transition")}
+        label={messages.membershipTransition}
         value={isExplicit ? "explicit" : "auto"}
         options={[
-          { value: "auto", text: text("membership.transition.auto") },
-          { value: "explicit", text: text("membership.transition.explicit") },
+          { value: "auto", text: messages.membershipTransitionAuto },
+          { value: "explicit", text: messages.membershipTransitionExplicit },
         ]}
         onChange={(value) => setExplicit(value === "explicit")}
       />
@@ -122,13 +126,13 @@ function JointChangeForm({ conf, leader, members }: JointChangeProps) {
           disabled={leader === null || steps.length === 0}
           onClick={() => (leader === null ? undefined : void propose(leader))}
         >
-          {text("membership.propose", { count: steps.length })}
+          {messages.membershipPropose(steps.length)}
         </Button>
         <Button
           disabled={next === null}
           onClick={() => (next === null ? undefined : void player.dispatch({ type: "spawn", process: next }))}
         >
-          {text("membership.spawn", { id: next ?? "" })}
+          {toolMessages.spawn(next ?? "")}
         </Button>
       </div>
       <ul className={css["roles"]}>
@@ -141,11 +145,11 @@ function JointChangeForm({ conf, leader, members }: JointChangeProps) {
 }
 
 function CurrentRole({ id }: { readonly id: ProcessId }) {
-  const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const place = useView(confPlaceOf(id));
   return (
     <li>
-      <b>{id}</b> {text(`membership.place.${place}`)}
+      <b>{id}</b> {messages.membershipPlace[place]}
     </li>
   );
 }

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { type LinkQuality, type Micros, MS, type ProcessId } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { memberIds } from "../../playback/store/selectors.ts";
@@ -8,6 +9,7 @@ import { Range } from "../../shared/ui/field.tsx";
 import { formatSpan } from "../../i18n/span.ts";
 import { joins, slowDiskCommand, slowLinkCommands } from "../../playback/store/slowing.ts";
 import { Select } from "../../shared/ui/select.tsx";
+import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./panels.module.css";
 
 /** Debounces the sliders, so that one drag is one command. */
@@ -16,16 +18,12 @@ const DEBOUNCE_MS = 180;
 const LATENCY = { min: 1, max: 300, step: 1 };
 /** In millionths. */
 const PROBABILITY = { min: 0, max: 500_000, step: 5_000 };
-const PROBABILITIES = [
-  ["lossPerMillion", "network.loss"],
-  ["duplicatePerMillion", "network.duplicate"],
-  ["reorderPerMillion", "network.reorder"],
-] as const;
+const PROBABILITIES = ["lossPerMillion", "duplicatePerMillion", "reorderPerMillion"] as const;
 
 /** The Network panel: latency, loss, duplication and reordering between members, and the cut links. */
 export default function NetworkPanel() {
   const language = useLanguage();
-  const { text } = language;
+  const messages = useMessages(PANEL_MESSAGES);
   const player = usePlayer();
   const shown = useView((view) => view.network);
   const cuts = useView((view) => view.cuts);
@@ -46,23 +44,23 @@ export default function NetworkPanel() {
     <div className={css["panel"]}>
       <div className={css["sliders"]}>
         <Range
-          label={text("network.latency-min")}
+          label={messages.networkLatencyMin}
           {...LATENCY}
           value={quality.latencyMin / MS}
           valueText={language.millis(quality.latencyMin)}
           onChange={(ms) => change({ latencyMin: ms * MS, latencyMax: Math.max(ms * MS, quality.latencyMax) })}
         />
         <Range
-          label={text("network.latency-max")}
+          label={messages.networkLatencyMax}
           {...LATENCY}
           value={quality.latencyMax / MS}
           valueText={language.millis(quality.latencyMax)}
           onChange={(ms) => change({ latencyMax: ms * MS, latencyMin: Math.min(ms * MS, quality.latencyMin) })}
         />
-        {PROBABILITIES.map(([name, label]) => (
+        {PROBABILITIES.map((name) => (
           <Range
             key={name}
-            label={text(label)}
+            label={messages[name]}
             {...PROBABILITY}
             value={quality[name]}
             valueText={language.percent(quality[name])}
@@ -70,10 +68,10 @@ export default function NetworkPanel() {
           />
         ))}
       </div>
-      <p className={css["quiet"]}>{text("network.live")}</p>
+      <p className={css["quiet"]}>{messages.networkLive}</p>
       <SlowSection />
-      <h3>{text("network.links")}</h3>
-      {cuts.size === 0 ? <p className={css["quiet"]}>{text("network.no-cuts")}</p> : null}
+      <h3>{messages.networkLinks}</h3>
+      {cuts.size === 0 ? <p className={css["quiet"]}>{messages.networkNoCuts}</p> : null}
       <ul className={css["cuts"]}>
         {[...cuts].map((key) => {
           const [from = "", to = ""] = key.split(">");
@@ -84,12 +82,12 @@ export default function NetworkPanel() {
               </span>
               <Button
                 look="quiet"
-                aria-label={text("network.reconnect.label", { from, to })}
+                aria-label={messages.networkReconnectLabel(from, to)}
                 onClick={() =>
                   void player.dispatch({ type: "mend", links: [{ from: from as ProcessId, to: to as ProcessId }] })
                 }
               >
-                {text("network.reconnect")}
+                {messages.networkReconnect}
               </Button>
             </li>
           );
@@ -103,11 +101,11 @@ const FSYNCS_MS = [20, 100, 500, 1_000, 4_000, 15_000, 60_000, 3_600_000];
 const LATENCIES_MS = [50, 100, 200, 500, 1_000, 3_000, 10_000];
 
 function SlowSection() {
-  const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const members = useView(memberIds);
   return (
     <>
-      <h3>{text("slow.heading")}</h3>
+      <h3>{messages.slowHeading}</h3>
       <SlowDisk members={members} />
       <SlowLink members={members} />
     </>
@@ -115,7 +113,7 @@ function SlowSection() {
 }
 
 function SlowDisk({ members }: { readonly members: readonly ProcessId[] }) {
-  const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const player = usePlayer();
   const defaults = useRunState(({ spec }) => spec.config.disk);
   const disks = useView(({ slow }) => slow.disks);
@@ -124,9 +122,9 @@ function SlowDisk({ members }: { readonly members: readonly ProcessId[] }) {
   if (id === undefined) return null;
   return (
     <div className={css["sliders"]}>
-      <Select label={text("slow.disk")} value={id} options={members.map(option)} onChange={setChosen} />
+      <Select label={messages.slowDisk} value={id} options={members.map(option)} onChange={setChosen} />
       <LatencySelect
-        label={text("slow.disk.latency")}
+        label={messages.slowDiskLatency}
         choicesMs={FSYNCS_MS.filter((ms) => ms * MS > defaults.fsyncMax)}
         latency={disks.find((disk) => disk.id === id)?.takes ?? null}
         onChange={(latency) => {
@@ -139,7 +137,7 @@ function SlowDisk({ members }: { readonly members: readonly ProcessId[] }) {
 }
 
 function SlowLink({ members }: { readonly members: readonly ProcessId[] }) {
-  const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const player = usePlayer();
   const defaults = useView((view) => view.network);
   const links = useView(({ slow }) => slow.links);
@@ -150,13 +148,13 @@ function SlowLink({ members }: { readonly members: readonly ProcessId[] }) {
   return (
     <div className={css["sliders"]}>
       <Select
-        label={text("slow.link")}
+        label={messages.slowLink}
         value={pair.name}
         options={pairs.map(({ name }) => option(name))}
         onChange={setChosen}
       />
       <LatencySelect
-        label={text("slow.link.latency")}
+        label={messages.slowLinkLatency}
         choicesMs={LATENCIES_MS.filter((ms) => ms * MS > defaults.latencyMax)}
         latency={links.find((link) => joins(link, pair.from, pair.to))?.takes ?? null}
         onChange={(latency) => {
@@ -177,10 +175,11 @@ interface LatencySelectProps {
 
 function LatencySelect({ label, choicesMs, latency, onChange }: LatencySelectProps) {
   const language = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const spans = new Set([0, latency ?? 0, ...choicesMs.map((ms) => ms * MS)].toSorted((a, b) => a - b));
   const options = Array.from(spans, (span) => ({
     value: String(span),
-    text: span === 0 ? language.text("slow.default") : formatSpan(language, span),
+    text: span === 0 ? messages.slowDefault : formatSpan(language, span),
   }));
   return (
     <Select {...{ label, options }} value={String(latency ?? 0)} onChange={(span) => onChange(Number(span) || null)} />

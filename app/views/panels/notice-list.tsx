@@ -9,6 +9,7 @@ import {
   type SkippedFault,
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { originOf, stepKey } from "../../playback/store/selectors.ts";
@@ -17,16 +18,12 @@ import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { describeFileProblem } from "../file-problem.ts";
+import { NOTICE_MESSAGES } from "./notice-messages.ts";
 import css from "./panels.module.css";
 import skippedCss from "./skipped-commands.module.css";
 import { SiteLink } from "./site-link.tsx";
 
 const SHOWN_MS = 8_000;
-/** The messages for parameters that name an unknown story or language. */
-const MISSING: Readonly<Record<string, "problem.no-story" | "problem.no-language">> = {
-  story: "problem.no-story",
-  lang: "problem.no-language",
-};
 /** The site's other pages cannot be linked from a local file or a frame. */
 const HAS_SITE = location.protocol.startsWith("http") && window.top === window;
 
@@ -38,22 +35,24 @@ export default function NoticeList({ shown }: { readonly shown: RefusedCommand |
 
 /** Progress is measured in events, because they determine how long the replay takes. */
 function ReplayNotice({ goal }: { readonly goal: Goal }) {
-  const { text, seconds } = useLanguage();
+  const { seconds } = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
   const origin = useRunState(originOf);
   const player = usePlayer();
   const n = useRunState((state) => state.headN);
-  const message = text("replay.to", { time: seconds(goal.at - origin, 0) });
+  const message = messages.replayTo(seconds(goal.at - origin, 0));
   return (
     <p className={css["notice"]} data-late="">
       <span>{message}</span>
       <progress aria-label={message} max={goal.n} value={n} />
-      <Button onClick={() => void player.stopLoading()}>{text("replay.cancel")}</Button>
+      <Button onClick={() => void player.stopLoading()}>{messages.replayCancel}</Button>
     </p>
   );
 }
 
 function RefusalNotice({ refused }: { readonly refused: RefusedCommand }) {
   const language = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
   const player = usePlayer();
   const { why } = refused;
   useEffect(() => {
@@ -62,13 +61,14 @@ function RefusalNotice({ refused }: { readonly refused: RefusedCommand }) {
   }, [player]);
   return (
     <Notice onClose={() => player.dismissRefusal()}>
-      {language.translateText("refusal", why.rule, { ...why })} {language.text("refusal.unchanged")}
+      {language.translateText("refusal", why.rule, { ...why })} {messages.refusalUnchanged}
     </Notice>
   );
 }
 
 function ProblemNotices({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
   const player = usePlayer();
   return problems.map((problem) => {
     if (problem.kind === "retold" || problem.kind === "left-out")
@@ -87,13 +87,11 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
         {message}{" "}
         {HAS_SITE && problem.kind === "parameter" && problem.nearest !== undefined ? (
           <>
-            <SiteLink to={`?story=${problem.nearest}`}>
-              {language.text("problem.nearest", { id: problem.nearest })}
-            </SiteLink>{" "}
+            <SiteLink to={`?story=${problem.nearest}`}>{messages.nearest(problem.nearest)}</SiteLink>{" "}
           </>
         ) : null}
-        {HAS_SITE && problem.kind === "parameter" && problem.name in MISSING ? (
-          <SiteLink to="stories/">{language.text("app.stories")}</SiteLink>
+        {HAS_SITE && problem.kind === "parameter" && ["story", "lang"].includes(problem.name) ? (
+          <SiteLink to="stories/">{messages.allStories}</SiteLink>
         ) : null}
       </Notice>
     );
@@ -107,11 +105,11 @@ interface NoticeProps {
 }
 
 function Notice({ danger = false, onClose, children }: NoticeProps) {
-  const { text } = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
   return (
     <div className={css["notice"]} data-danger={danger ? "" : undefined}>
       <div>{children}</div>
-      <Button look="quiet" square aria-label={text("app.dismiss")} onClick={onClose}>
+      <Button look="quiet" square aria-label={messages.dismiss} onClick={onClose}>
         <Icon name="close" size={12} />
       </Button>
     </div>
@@ -122,51 +120,54 @@ function describeProblem(
   { lang, text, number, seconds }: Language,
   problem: Exclude<Problem, { kind: "retold" | "left-out" }>,
 ): string {
+  const messages = NOTICE_MESSAGES[lang];
   switch (problem.kind) {
     case "engine-start":
     case "engine-failed":
-      return text(`problem.${problem.kind}`, { detail: problem.detail });
+      return messages[problem.kind](problem.detail);
     case "saved-run":
-      return text(`problem.saved-run.${problem.why}`);
+      return messages.savedRun[problem.why];
     case "no-workers":
-      return text("problem.no-workers");
+      return messages.noWorkers;
     case "nothing-to-step-to":
-      return text("problem.nothing-to-step-to", { step: text(`transport.step.${stepKey(problem.step)}`) });
+      return messages.nothingToStepTo(text(`transport.step.${stepKey(problem.step)}`));
     case "diverged":
-      return text("problem.diverged", { expected: problem.expected, actual: problem.actual, n: problem.n });
+      return messages.diverged(problem.expected, problem.actual, problem.n);
     case "partly-loaded":
-      return text("problem.partly-loaded", { loaded: seconds(problem.loaded, 1), of: seconds(problem.of, 1) });
+      return messages.partlyLoaded(seconds(problem.loaded, 1), seconds(problem.of, 1));
     case "parameter":
-      return text(MISSING[problem.name] ?? "problem.parameter", { name: problem.name, value: problem.value });
+      if (problem.name === "story") return messages.noStory(problem.value);
+      if (problem.name === "lang") return messages.noLanguage(problem.value);
+      return messages.parameter(problem.name, problem.value);
     case "link":
-      return text(problem.kept ? "problem.link.kept" : "problem.link.new-run", {
-        why: problem.file
-          ? describeFileProblem(lang, problem.link)
-          : describeLinkProblem({ text, number }, problem.link),
-      });
+      return (problem.kept ? messages.linkKept : messages.linkNewRun)(
+        problem.file ? describeFileProblem(lang, problem.link) : describeLinkProblem({ lang, number }, problem.link),
+      );
     default:
-      return text("problem.unknown", { detail: JSON.stringify(problem) });
+      return messages.unknown(JSON.stringify(problem));
   }
 }
 
-function describeLinkProblem({ text, number }: Pick<Language, "text" | "number">, link: LinkProblem): string {
+function describeLinkProblem({ lang, number }: Pick<Language, "lang" | "number">, link: LinkProblem): string {
+  const messages = NOTICE_MESSAGES[lang];
   switch (link.why) {
     case "too-large":
-      return text("problem.link.too-large", { limit: text(`link.limit.${link.of}`, { limit: number(link.limit) }) });
+      return messages.linkTooLarge(messages.limit[link.of](number(link.limit)));
     case "not-valid":
       return link.limit === undefined
-        ? text("problem.link.not-valid", { path: link.path })
-        : text("problem.link.past-limit", { path: link.path, limit: number(link.limit) });
+        ? messages.linkNotValid(link.path)
+        : messages.linkPastLimit(link.path, number(link.limit));
     case "not-replayable":
-      return text("problem.link.not-replayable", { detail: link.detail });
+      return messages.linkNotReplayable(link.detail);
     default:
-      return text(`problem.link.${link.why}`);
+      return messages.link[link.why];
   }
 }
 
 /** Says which faults of the story will not be injected, and why. */
 function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFault[] }) {
   const language = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
   const origin = useRunState(originOf);
   const inLab = useView(({ lab }) => lab !== null);
   const lines = new Set(
@@ -174,7 +175,7 @@ function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFaul
   );
   return (
     <>
-      {language.text("problem.skipped")}
+      {messages.skipped}
       <ul>
         {Array.from(lines, (line) => (
           <li key={line}>{line}</li>
@@ -185,22 +186,23 @@ function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFaul
 }
 
 function skippedFaultLine(
-  { text, translateText, seconds }: Language,
+  { lang, text, translateText, seconds }: Language,
   { at, fault, why }: SkippedFault,
   inLab: boolean,
 ): string {
+  const messages = NOTICE_MESSAGES[lang];
   const { type, process: id = null } = mainCommand(fault.action);
   const process = id !== null && inLab ? processName(id) : id;
   const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
-  if (why.rule === "no-trigger" || why.rule === "no-message") return text("problem.skipped.no-trigger", { command });
-  return text("problem.rerun.line", {
-    time: seconds(at, at % SECOND === 0 ? 0 : 3),
+  if (why.rule === "no-trigger" || why.rule === "no-message") return messages.skippedNoTrigger(command);
+  return messages.rerunLine(
+    seconds(at, at % SECOND === 0 ? 0 : 3),
     command,
-    why: translateText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
+    translateText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
       ...why,
       ...(process !== null && { process }),
     }),
-  });
+  );
 }
 
 interface ReinterpretedProps {
@@ -211,13 +213,14 @@ interface ReinterpretedProps {
 /** Warns that a link from another engine version may end differently, and lists the commands that were skipped. */
 function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
   const language = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
   const origin = useRunState(originOf);
   return (
     <>
-      {language.text(`problem.rerun.${by}`)}
+      {messages.rerun[by]}
       {leftOut.length === 0 ? null : (
         <details className={skippedCss["skipped"]}>
-          <summary>{language.text("problem.rerun.skipped", { count: leftOut.length })}</summary>
+          <summary>{messages.rerunSkipped(leftOut.length)}</summary>
           {leftOut.map((skipped) => skippedCommandLine(language, { ...skipped, at: skipped.at - origin })).join("\n")}
         </details>
       )}
@@ -226,13 +229,14 @@ function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
 }
 
 function skippedCommandLine(
-  { text, translateText, seconds }: Language,
+  { lang, text, translateText, seconds }: Language,
   { at, command, mark, why }: SkippedCommand,
 ): string {
+  const messages = NOTICE_MESSAGES[lang];
   const title = text(`command.${command.type}`);
-  return text("problem.rerun.line", {
-    time: seconds(at),
-    command: mark === undefined ? title : `${title} (${mark.kind}, ${mark.from} → ${mark.to})`,
-    why: why === null ? text("problem.rerun.not-found") : translateText("refusal", why.rule, { ...why }),
-  });
+  return messages.rerunLine(
+    seconds(at),
+    mark === undefined ? title : `${title} (${mark.kind}, ${mark.from} → ${mark.to})`,
+    why === null ? messages.rerunNotFound : translateText("refusal", why.rule, { ...why }),
+  );
 }

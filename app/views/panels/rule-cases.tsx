@@ -2,16 +2,18 @@
 import { useEffect, useRef } from "react";
 import type { RuleCase, RuleCaseId, RuleVariant } from "../../../engine/index.ts";
 import { RULE_CASES } from "../../../engine/rule-cases.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./rules.module.css";
 
 export default function RuleCases() {
-  const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   return (
-    <section className={css["rules"]} aria-label={text("stories.heading")}>
-      <p className={css["quiet"]}>{text("stories.what")}</p>
+    <section className={css["rules"]} aria-label={messages.storiesHeading}>
+      <p className={css["quiet"]}>{messages.storiesWhat}</p>
       {RULE_CASES.map((story) => (
         <StoryRow key={story.id} story={story} />
       ))}
@@ -21,6 +23,7 @@ export default function RuleCases() {
 
 function StoryRow({ story }: { readonly story: RuleCase & { readonly id: RuleCaseId } }) {
   const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const player = usePlayer();
   const title = text(`story.${story.id}`);
   const isCurrent = useRunState((state) => state.story === story.id);
@@ -32,7 +35,7 @@ function StoryRow({ story }: { readonly story: RuleCase & { readonly id: RuleCas
     const how = text(story.rule === null ? `stories.${variant}.settings` : `stories.${variant}`);
     return (
       <Button
-        aria-label={text("stories.open-variant", { title, how })}
+        aria-label={messages.storiesOpenVariant(title, how)}
         onClick={() => void player.openStory(story.id, variant)}
       >
         {how}
@@ -42,7 +45,7 @@ function StoryRow({ story }: { readonly story: RuleCase & { readonly id: RuleCas
   return (
     <details ref={shown} className={css["story"]} open={isCurrent}>
       <summary>{title}</summary>
-      {story.rule === null ? null : <p>{text("stories.bug", { bug: text(`broken.${story.rule}`) })}</p>}
+      {story.rule === null ? null : <p>{messages.storiesBug(text(`broken.${story.rule}`))}</p>}
       <p>{text(`story.${story.id}.about`)}</p>
       <div className={css["variants"]}>
         {variantButton("broken")}

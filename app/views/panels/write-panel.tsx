@@ -1,6 +1,6 @@
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { clientName, type ProcessId } from "../../../engine/index.ts";
-import { useText } from "../../i18n/use-text.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useView, useRunId } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { clientIds, leaderId, memberIds } from "../../playback/store/selectors.ts";
@@ -9,6 +9,7 @@ import { TextField } from "../../shared/ui/field.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { interactionOf, useInteraction } from "../cluster/interaction.ts";
+import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./panels.module.css";
 
 const WriteResults = lazyPanel(() => import("./write-results.tsx"));
@@ -26,7 +27,7 @@ const hasSeveralLeaders = ({ members }: Mirror): boolean =>
 
 /** The form that writes or reads the register through a client, with each request's progress below. */
 export default function WritePanel() {
-  const text = useText();
+  const messages = useMessages(PANEL_MESSAGES);
   const runId = useRunId();
   const player = usePlayer();
   const members = useView(memberIds);
@@ -59,20 +60,20 @@ export default function WritePanel() {
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const typed = value.trim();
-    if (typed === "") setProblem(text("write.empty"));
-    else if (typed.length > VALUE_MAX) setProblem(text("write.too-long", { max: VALUE_MAX }));
+    if (typed === "") setProblem(messages.writeEmpty);
+    else if (typed.length > VALUE_MAX) setProblem(messages.writeTooLong(VALUE_MAX));
     else if (client !== null) {
       void write(client, typed);
     }
   };
 
   return (
-    <section className={css["panel"]} aria-label={text("write.heading")}>
+    <section className={css["panel"]} aria-label={messages.writeHeading}>
       <form className={css["write"]} onSubmit={submit}>
         <TextField
           ref={field}
-          label={text("write.value")}
-          placeholder={text("write.value.hint")}
+          label={messages.writeValue}
+          placeholder={messages.writeValueHint}
           value={value}
           problem={problem}
           onChange={(typed) => {
@@ -81,12 +82,12 @@ export default function WritePanel() {
           }}
         />
         <Select
-          label={text("write.through")}
+          label={messages.writeThrough}
           value={through ?? ANY}
           options={[
             {
               value: ANY,
-              text: leadersConflict && leader !== null ? text("write.newest", { leader }) : text("write.any"),
+              text: leadersConflict && leader !== null ? messages.writeNewest(leader) : messages.writeAny,
             },
             ...members.map((id) => ({ value: id, text: id })),
           ]}
@@ -94,19 +95,19 @@ export default function WritePanel() {
         />
         {clients.length > 1 ? (
           <Select
-            label={text("write.client")}
+            label={messages.writeClient}
             value={client ?? ""}
             options={clients.map((id) => ({ value: id, text: clientName(id) }))}
             onChange={(id) => setChosen(clients.find((known) => known === id) ?? null)}
           />
         ) : null}
         <Button type="submit" look="solid" disabled={client === null}>
-          {text("write.send")}
+          {messages.writeSend}
         </Button>
       </form>
       <form
         className={css["read"]}
-        aria-label={text("read.heading")}
+        aria-label={messages.readHeading}
         onSubmit={(event) => {
           event.preventDefault();
           if (client !== null) void player.dispatch({ type: "read", client, member, serializable, immediate: true });
@@ -114,16 +115,16 @@ export default function WritePanel() {
       >
         <Select
           bare
-          label={text("read.mode")}
+          label={messages.readMode}
           value={serializable ? "serializable" : "linearizable"}
           options={[
-            { value: "linearizable", text: text("read.linearizable") },
-            { value: "serializable", text: text("read.serializable") },
+            { value: "linearizable", text: messages.readLinearizable },
+            { value: "serializable", text: messages.readSerializable },
           ]}
           onChange={(mode) => setSerializable(mode === "serializable")}
         />
         <Button type="submit" disabled={client === null}>
-          {text("read.send")}
+          {messages.readSend}
         </Button>
       </form>
       {isEmpty ? null : <WriteResults clients={clients} members={members} />}

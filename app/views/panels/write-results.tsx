@@ -7,10 +7,12 @@ import {
   type RegisterCall,
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useView } from "../../playback/live/use.ts";
 import { termHue } from "../../shared/draw/term-hue.ts";
 import "../../shared/ui/css.ts";
+import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./panels.module.css";
 
 const LISTED = 6;
@@ -37,9 +39,9 @@ export default function WriteResults({ clients, members }: WritesProps) {
 }
 
 function Reads({ clients }: Pick<WritesProps, "clients">) {
-  const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   return (
-    <ul className={css["reads"]} aria-label={text("read.list")}>
+    <ul className={css["reads"]} aria-label={messages.readList}>
       {clients.map((id) => (
         <ClientReads key={id} id={id} showsClient={clients.length > 1} />
       ))}
@@ -49,6 +51,7 @@ function Reads({ clients }: Pick<WritesProps, "clients">) {
 
 function ClientReads({ id, showsClient }: { readonly id: ProcessId; readonly showsClient: boolean }) {
   const language = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const { text } = language;
   const client = useView((view) => view.clients.get(id));
   return callsOf(client, "read")
@@ -59,27 +62,29 @@ function ClientReads({ id, showsClient }: { readonly id: ProcessId; readonly sho
         <b>{describeRead(language, read)}</b>
         <small data-outcome={read.outcome}>
           {showsClient ? `${clientName(id)}, ` : null}
-          {read.member === null ? null : `${text("client.at", { member: read.member })}, `}
-          {text(read.serializable ? "read.serializable" : "read.linearizable")}, {text(`write.outcome.${read.outcome}`)}
+          {read.member === null ? null : `${messages.clientAt(read.member)}, `}
+          {read.serializable ? messages.readSerializable : messages.readLinearizable},{" "}
+          {text(`write.outcome.${read.outcome}`)}
           {read.why === null || read.outcome === "done" ? null : `: ${language.translateText("rule", read.why, {})}`}
         </small>
       </li>
     ));
 }
 
-function describeRead({ text }: Language, { outcome, value }: RegisterCall): string {
-  if (outcome !== "done") return text("read.unanswered");
-  return value === null ? text("read.empty") : text("read.value", { value });
+function describeRead({ lang }: Language, { outcome, value }: RegisterCall): string {
+  const messages = PANEL_MESSAGES[lang];
+  if (outcome !== "done") return messages.readUnanswered;
+  return value === null ? messages.readEmpty : messages.readValue(value);
 }
 
 function Writes({ clients, members }: WritesProps) {
-  const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   return (
     <table className={css["writes"]}>
-      <caption className="sr-only">{text("write.list")}</caption>
+      <caption className="sr-only">{messages.writeList}</caption>
       <thead>
         <tr>
-          <th scope="col">{text("write.value")}</th>
+          <th scope="col">{messages.writeValue}</th>
           {members.map((id) => (
             <th key={id} scope="col">
               {id}
@@ -132,12 +137,12 @@ function ClientWrites({
 }
 
 function ProgressMark({ member, write }: { readonly member: ProcessId; readonly write: RegisterCall }) {
-  const { text } = useLanguage();
+  const messages = useMessages(PANEL_MESSAGES);
   const stage = useView((view) => {
     const state = view.members.get(member) ?? null;
     return state === null ? "none" : writeStage(write, state, view.logs.get(member) ?? null);
   });
-  const label = text("write.at", { member, stage: text(`write.stage.${stage}`) });
+  const label = messages.writeAt(member, messages.writeStage[stage]);
   return (
     <span
       className={css["mark"]}

@@ -35,7 +35,6 @@ function columnsFor(width: number): number {
 
 export function LiveLog() {
   const language = useLanguage();
-  const { text } = language;
   const messages = useMessages(RAFT_MESSAGES);
   const showPanel = use(ShowPanel);
   const hasDrawers = use(HasDrawers);
@@ -71,7 +70,7 @@ export function LiveLog() {
           {cursor !== null
             ? describeEntry(language, view, cursor.id, cursor.index)
             : last === 0
-              ? text("log.empty")
+              ? messages.logEmpty
               : describeUncommitted(language, view, indexes)}{" "}
           {question === null ? null : <WhyButton question={question} />}
         </p>

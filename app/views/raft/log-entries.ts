@@ -10,6 +10,8 @@ import {
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { cellAt, counts, entryLabel } from "../../playback/store/entries.ts";
+import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import { RAFT_MESSAGES } from "./messages.ts";
 
 type Logs = Pick<SimulationView, "members" | "logs">;
 
@@ -25,24 +27,20 @@ export function isCutShort({ firstIndex, cells }: LogView): boolean {
 }
 
 /** Describes one member's entry in full. */
-export function describeEntry({ text }: Language, view: Logs, id: ProcessId, index: number): string {
+export function describeEntry({ lang, text }: Language, view: Logs, id: ProcessId, index: number): string {
+  const messages = RAFT_MESSAGES[lang];
   const [member, log] = [view.members.get(id), view.logs.get(id)];
   const cell = cellAt(log, index);
   if (log !== undefined && index < log.firstIndex)
-    return text(isCutShort(log) ? "log.older" : "log.compacted", { member: id, index: log.firstIndex - 1 });
-  if (member === undefined || cell === undefined) return text("log.none", { member: id, index });
-  const what = cell.kind === "no-op" ? text("log.kind.no-op") : text(`log.kind.${cell.kind}`, { label: cell.label });
-  return text("log.entry", {
-    member: id,
-    index,
-    what,
-    term: cell.term,
-    state: text(`log.state.${cellState(member, index)}`),
-  });
+    return (isCutShort(log) ? messages.logOlder : messages.logCompacted)(id, log.firstIndex - 1);
+  if (member === undefined || cell === undefined) return messages.logNone(id, index);
+  const what = text(`log.kind.${cell.kind}`, { label: cell.label });
+  return messages.logEntry(id, index, what, cell.term, messages.logState[cellState(member, index)]);
 }
 
 /** Describes the first entry at these indexes that no member knows to be committed. Null if there is none. */
-export function describeUncommitted({ text }: Language, view: Logs, indexes: readonly number[]): string | null {
+export function describeUncommitted({ lang }: Language, view: Logs, indexes: readonly number[]): string | null {
+  const messages = RAFT_MESSAGES[lang];
   const ids = [...view.members.keys()];
   // Only voters count towards a commit.
   const voters = new Set(halvesOf(newestConf(view.members.values())).flat());
@@ -55,11 +53,11 @@ export function describeUncommitted({ text }: Language, view: Logs, indexes: rea
     });
     const open = copies.find(({ isCommitted }) => !isCommitted)?.cell;
     if (open === undefined) continue;
-    return text(copies.some(({ isCommitted }) => isCommitted) ? "log.lost" : "log.open", {
-      words: entryLabel(open, text("entry.leads")),
-      count: copies.filter(({ id, cell }) => cell.term === open.term && voters.has(id)).length,
-      all: voters.size,
-    });
+    return (copies.some(({ isCommitted }) => isCommitted) ? messages.logLost : messages.logOpen)(
+      entryLabel(open, CLUSTER_MESSAGES[lang].noOp),
+      copies.filter(({ id, cell }) => cell.term === open.term && voters.has(id)).length,
+      voters.size,
+    );
   }
   return null;
 }

@@ -1,39 +1,41 @@
 import { useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
-import { useLanguage } from "../../i18n/use-text.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useView } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { memberIds } from "../../playback/store/selectors.ts";
+import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import css from "../panels/panels.module.css";
+import { RAFT_MESSAGES } from "./messages.ts";
 
 /** Each member's log indexes, as an accessible table. It is rendered only while it is expanded. */
 export function LogTable() {
-  const { text } = useLanguage();
+  const messages = useMessages(RAFT_MESSAGES);
   const [isOpen, setOpen] = useState(false);
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{text("log.table")}</summary>
+      <summary>{messages.logTable}</summary>
       {isOpen ? <Indexes /> : null}
     </details>
   );
 }
 
 function Indexes() {
-  const { text } = useLanguage();
+  const messages = useMessages(RAFT_MESSAGES);
   const members = useView(memberIds);
   const compacted = useView(anyCompacted);
   return (
     <table className={css["table"]}>
-      <caption className="sr-only">{text("log.table")}</caption>
+      <caption className="sr-only">{messages.logTable}</caption>
       <thead>
         <tr>
-          <th scope="col">{text("log.column.member")}</th>
-          {compacted ? <th scope="col">{text("log.column.snapshot")}</th> : null}
-          <th scope="col">{text("log.column.last")}</th>
-          <th scope="col">{text("log.column.durable")}</th>
-          <th scope="col">{text("log.column.commit")}</th>
-          <th scope="col">{text("log.column.applied")}</th>
-          <th scope="col">{text("log.column.value")}</th>
+          <th scope="col">{messages.logColumnMember}</th>
+          {compacted ? <th scope="col">{messages.logColumnSnapshot}</th> : null}
+          <th scope="col">{messages.logColumnLast}</th>
+          <th scope="col">{messages.logColumnDurable}</th>
+          <th scope="col">{messages.logColumnCommit}</th>
+          <th scope="col">{messages.logColumnApplied}</th>
+          <th scope="col">{messages.logColumnValue}</th>
         </tr>
       </thead>
       <tbody>
@@ -51,7 +53,8 @@ const anyCompacted = (view: Mirror): boolean => {
 };
 
 function LogRow({ id, compacted }: { readonly id: ProcessId; readonly compacted: boolean }) {
-  const { text } = useLanguage();
+  const messages = useMessages(RAFT_MESSAGES);
+  const clusterMessages = useMessages(CLUSTER_MESSAGES);
   const member = useView((view) => view.members.get(id) ?? null);
   const lastTerm = useView((view) => view.logs.get(id)?.cells.at(-1)?.term ?? 0);
   const before = useView((view) => (view.logs.get(id)?.firstIndex ?? 1) - 1);
@@ -59,10 +62,10 @@ function LogRow({ id, compacted }: { readonly id: ProcessId; readonly compacted:
   return (
     <tr>
       <th scope="row">{id}</th>
-      {compacted ? <td>{before === 0 ? "–" : text("log.up-to", { index: before })}</td> : null}
+      {compacted ? <td>{before === 0 ? "–" : messages.logUpTo(before)}</td> : null}
       <td>
         {member.lastIndex}
-        {lastTerm > 0 ? <small> {text("member.term", { term: lastTerm })}</small> : null}
+        {lastTerm > 0 ? <small> {clusterMessages.term(lastTerm)}</small> : null}
       </td>
       <td>{member.durable}</td>
       <td>{member.commit}</td>

@@ -44,15 +44,16 @@ export function RaftControls() {
 
 export function RaftHeadline() {
   const language = useLanguage();
+  const messages = useMessages(RAFT_MESSAGES);
   const head = useView(useMemo(() => headlineSelector(), []));
   const isPast = useRunState(inPast);
   const title = useRunState((state) => raftTitle(language, state.view, head, requestProgress(language, state)));
-  const details = head.status.is === "starting" ? language.text("app.opening") : headlineDetails(language, head);
+  const details = head.status.is === "starting" ? messages.opening : headlineDetails(language, head);
   return (
     <div className={css["headline"]}>
       <Headline title={useThrottled(title)}>
         {useThrottled(details)}
-        {isPast ? ` · ${language.text("head.past")}` : null}
+        {isPast ? ` · ${messages.rewound}` : null}
       </Headline>
       {head.absent ? <Unstarted /> : null}
     </div>

@@ -4,6 +4,7 @@ import { cellAt } from "../../playback/store/entries.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import type { Headline } from "../cluster/headline.ts";
 import { describeStatus, partitionText } from "../cluster/labels.ts";
+import { STATUS_MESSAGES } from "../panels/status-messages.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 import { votesMissing } from "./tally.ts";
 
@@ -15,7 +16,7 @@ import { votesMissing } from "./tally.ts";
 export function raftTitle(language: Language, view: Mirror, head: Headline, request: string | null): string {
   const { status } = head;
   const messages = RAFT_MESSAGES[language.lang];
-  if (view.violation !== null) return language.text("invariants.one-violated") + messages.stop;
+  if (view.violation !== null) return STATUS_MESSAGES[language.lang].violated + messages.stop;
   const open = view.candidacies.findLast(({ outcome }) => outcome === "open");
   const isElecting = status.is === "campaign" || status.is === "pre-campaign" || status.is === "alone";
   if (isElecting && open !== undefined && open.term >= status.term) {

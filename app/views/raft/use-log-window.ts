@@ -1,11 +1,13 @@
 /** The indexes that a live log shows, and the cursor that the pointer and the arrow keys move through it. */
 import { type ComponentProps, type KeyboardEvent, useState } from "react";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import type { Range } from "../../shared/ui/field.tsx";
 import type { LogCursor, LogRow } from "../stage/log/model.ts";
 import { logRows } from "./log-model.ts";
+import { RAFT_MESSAGES } from "./messages.ts";
 
 const FAR = Number.POSITIVE_INFINITY;
 const MOVES: Readonly<Record<string, readonly [rows: number, indexes: number]>> = {
@@ -46,6 +48,7 @@ export function useLogWindow(
   wanted = FAR,
 ): LogWindow {
   const language = useLanguage();
+  const messages = useMessages(RAFT_MESSAGES);
   const player = usePlayer();
   const [cursor, setCursor] = useState<LogCursor | null>(null);
   const [upTo, setUpTo] = useState(FAR);
@@ -84,11 +87,11 @@ export function useLogWindow(
   const gridProps: LogWindow["gridProps"] = {
     role: "application",
     tabIndex: 0,
-    "aria-label": language.text("log.canvas"),
+    "aria-label": messages.logCanvas,
     onKeyDown,
     onPointerUp: ({ pointerType, button }) => button === 0 && entry && onChoose(entry, pointerType !== "mouse"),
   };
-  const label = language.text("log.window");
+  const label = messages.logWindow;
   const range = { label, min: shown, max: last, step: 1, value: end, valueText: `${first}–${end}`, onChange: show };
   return { first, last, rows, cursor, entry, setCursor, gridProps, range: last > shown ? range : null };
 }

@@ -8,6 +8,7 @@ import type { Mirror } from "../../playback/store/mirror.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
 import { linksOf } from "../cluster/gesture.ts";
+import { TOOL_MESSAGES } from "../cluster/tool-messages.ts";
 import { useConsole } from "../panels/etcd/use-console.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import type { CardModel } from "../stage/store/model.ts";
@@ -28,6 +29,7 @@ interface Props {
 export default function ClientMenu({ target: { client, lease, name, element, byKey }, onClose }: Props) {
   const { menu } = useMessages(STORE_MESSAGES);
   const text = useText();
+  const messages = useMessages(TOOL_MESSAGES);
   const player = usePlayer();
   const console = useConsole();
   const show = use(ShowPanel);
@@ -35,9 +37,10 @@ export default function ClientMenu({ target: { client, lease, name, element, byK
   const view = useThrottledView();
   const { etcd } = view;
   const faults = etcd !== null && client !== null && isSimulatedClient(etcd, client) ? faultsFor(view, client) : [];
-  const entries: MenuEntry[] = faults.map(([key, command]) => ({
+  const linkTitles: Record<string, string> = { cut: messages.isolate, mend: messages.reconnect };
+  const entries: MenuEntry[] = faults.map((command) => ({
     id: command.type,
-    title: text(key),
+    title: linkTitles[command.type] ?? text(`command.${command.type}`),
     danger: command.type === "crash",
     onSelect: () => void player.dispatch(command),
   }));
@@ -54,19 +57,13 @@ export default function ClientMenu({ target: { client, lease, name, element, byK
   );
 }
 
-type FaultLabel = `command.${"crash" | "restart" | "pause" | "resume"}` | `member.menu.${"cut-off" | "reconnect"}`;
-
-function faultsFor(view: Mirror, process: ProcessId): (readonly [FaultLabel, Command])[] {
+function faultsFor(view: Mirror, process: ProcessId): Command[] {
   const liveness = view.clients.get(process)?.liveness;
-  if (isDown(liveness)) return [["command.restart", { type: "restart", process }]];
+  if (isDown(liveness)) return [{ type: "restart", process }];
   const links = linksOf(process, view.memberIds);
   return [
-    ["command.crash", { type: "crash", process }],
-    liveness === "paused"
-      ? ["command.resume", { type: "resume", process }]
-      : ["command.pause", { type: "pause", process }],
-    isIsolated(process, view.memberIds, view.cuts)
-      ? ["member.menu.reconnect", { type: "mend", links }]
-      : ["member.menu.cut-off", { type: "cut", links }],
+    { type: "crash", process },
+    liveness === "paused" ? { type: "resume", process } : { type: "pause", process },
+    isIsolated(process, view.memberIds, view.cuts) ? { type: "mend", links } : { type: "cut", links },
   ];
 }

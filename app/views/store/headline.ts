@@ -7,6 +7,7 @@ import { accountFor, everLed } from "../../playback/store/selectors.ts";
 import { shorten } from "../../shared/shorten.ts";
 import { electionNews, RESULT_SHOWN } from "../cluster/election-news.ts";
 import { noteText } from "../panels/note-text.ts";
+import { STATUS_MESSAGES } from "../panels/status-messages.ts";
 import { faultOf } from "./clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "./leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
@@ -29,7 +30,7 @@ interface News extends HeadlineText {
 /** A violated invariant stays in the headline for the rest of the run, and the store's news moves below it. */
 export function storeHeadline(view: Mirror, language: Language): HeadlineText {
   const news = storeNews(view, language);
-  return view.violation === null ? news : { title: language.text("invariants.one-violated"), detail: news.title };
+  return view.violation === null ? news : { title: STATUS_MESSAGES[language.lang].violated, detail: news.title };
 }
 
 function storeNews(view: Mirror, language: Language): HeadlineText {

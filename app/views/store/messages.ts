@@ -62,6 +62,10 @@ const EN = {
     idle: (revision: number) => `The store is at revision ${revision}.`,
     idleDetail: "Every change to the keys creates a new revision.",
   },
+  tabLeases: "Leases",
+  tabWatches: "Watches",
+  tabRequests: "Requests",
+  tabStorage: "Storage",
 };
 
 export type StoreStrings = typeof EN;
@@ -122,6 +126,10 @@ const ZH: StoreStrings = {
     idle: (revision) => `存储当前的 revision 是 ${revision}。`,
     idleDetail: "每次修改键都会产生一个新的 revision。",
   },
+  tabLeases: "租约",
+  tabWatches: "监听",
+  tabRequests: "请求",
+  tabStorage: "存储",
 };
 
 export const STORE_MESSAGES = defineMessages({ en: EN, zh: ZH });

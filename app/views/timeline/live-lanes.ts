@@ -7,6 +7,7 @@ import type { LaneBand } from "../../shared/draw/lanes.ts";
 import { markAt } from "../stage/timeline/bands.ts";
 import { lanesOf, type TimelineLane, withMarks } from "../stage/timeline/lanes.ts";
 import { LANE_MESSAGES } from "../stage/timeline/messages.ts";
+import { TIMELINE_MESSAGES } from "./messages.ts";
 
 /** With more clients than this, they share one lane for holders and one for stale holders. */
 const CLIENT_LANES_MAX = 5;
@@ -30,7 +31,8 @@ export function liveLanes(run: Mirror, end: Micros, language: Language, showsSer
   return [...(isCrowd ? merged(lanes, language) : withVotes), ...networkLanes(run, end, language)];
 }
 
-function merged(lanes: readonly TimelineLane[], { text }: Language): TimelineLane[] {
+function merged(lanes: readonly TimelineLane[], { lang }: Language): TimelineLane[] {
+  const messages = TIMELINE_MESSAGES[lang];
   const all = lanes.flatMap(({ main, name, bands }) => (main ? bands.map((band) => ({ ...band, label: name })) : []));
   const lane = (name: string, kinds: readonly LaneBand["kind"][]): TimelineLane => ({
     of: "key",
@@ -38,7 +40,7 @@ function merged(lanes: readonly TimelineLane[], { text }: Language): TimelineLan
     bands: all.filter(({ kind }) => kinds.includes(kind)),
     main: true,
   });
-  const shared = [lane(text("timeline.holders"), ["holder", "listed"]), lane(text("timeline.stale"), ["stale-holder"])];
+  const shared = [lane(messages.timelineHolders, ["holder", "listed"]), lane(messages.timelineStale, ["stale-holder"])];
   return [...shared, ...lanes.filter(({ main }) => !main)];
 }
 

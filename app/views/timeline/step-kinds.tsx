@@ -1,10 +1,12 @@
 /** What the two step buttons step by. */
 import { create } from "zustand";
 import type { StepKind } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { useView } from "../../playback/live/use.ts";
 import { stepKey } from "../../playback/store/selectors.ts";
 import { Select } from "../../shared/ui/select.tsx";
+import { TIMELINE_MESSAGES } from "./messages.ts";
 import css from "./transport.module.css";
 
 const STEPS: readonly StepKind[] = ["event", "message", "role"];
@@ -21,10 +23,11 @@ export function useStepKind(): StepKind {
 
 export function StepKinds() {
   const text = useText();
+  const messages = useMessages(TIMELINE_MESSAGES);
   return (
     <div className={css["step"]}>
       <Select
-        label={text("transport.step")}
+        label={messages.step}
         value={useStepKind()}
         options={useSteps().map((value) => ({ value, text: text(`transport.step.${stepKey(value)}`) }))}
         onChange={(value) => useChoice.setState(value as StepKind, true)}

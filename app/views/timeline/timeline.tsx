@@ -2,6 +2,7 @@
 import { scaleLinear } from "d3-scale";
 import { type KeyboardEvent, memo, type PointerEvent, useEffect, useMemo, useRef } from "react";
 import { type Micros, MS, type RunScene, SECOND } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunId, useRunState } from "../../playback/live/use.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
@@ -14,6 +15,7 @@ import { useSize } from "../../shared/ui/use-size.ts";
 import { useScenes, useSceneText } from "../panels/scenes/use-scenes.ts";
 import { LaneRows } from "../stage/timeline/lane-rows.tsx";
 import { liveLanes } from "./live-lanes.ts";
+import { TIMELINE_MESSAGES } from "./messages.ts";
 import css from "./timeline.module.css";
 import { onePerPixel, spanFor, ticksFor } from "./scale.ts";
 import { SceneNumber } from "../stage/timeline/scene-number.tsx";
@@ -33,7 +35,8 @@ interface Props {
 }
 
 export default function Timeline({ showsServers }: Props) {
-  const { text, seconds } = useLanguage();
+  const { seconds } = useLanguage();
+  const messages = useMessages(TIMELINE_MESSAGES);
   const runId = useRunId();
   const player = usePlayer();
   const [box, size] = useSize();
@@ -52,7 +55,7 @@ export default function Timeline({ showsServers }: Props) {
       const { headAt } = readRunState(runId);
       if (slider.current === null) return;
       const [position, positionMax] = [Math.round((now - from) / MS), Math.round((Math.max(now, headAt) - from) / MS)];
-      const value = text("timeline.value", { at: seconds(now - origin), head: seconds(headAt - origin) });
+      const value = messages.timelineValue(seconds(now - origin), seconds(headAt - origin));
       // The end can change while the position does not, after switching to another branch.
       if (slider.current.getAttribute("aria-valuetext") === value) return;
       slider.current.setAttribute("aria-valuenow", String(position));
@@ -72,7 +75,7 @@ export default function Timeline({ showsServers }: Props) {
       off();
       announce.cancel();
     };
-  }, [player, runId, x, width, text, seconds, origin, from]);
+  }, [player, runId, x, width, messages, seconds, origin, from]);
 
   const seek = (at: number): void => {
     player.pause();
@@ -110,14 +113,14 @@ export default function Timeline({ showsServers }: Props) {
   };
 
   return (
-    <section className={css["timeline"]} aria-label={text("timeline.label")}>
+    <section className={css["timeline"]} aria-label={messages.timelineLabel}>
       <div ref={box} className={css["plot"]}>
         <div
           ref={slider}
           className={css["slider"]}
           role="slider"
           tabIndex={0}
-          aria-label={text("timeline.slider")}
+          aria-label={messages.timelineSlider}
           aria-valuemin={0}
           aria-valuemax={0}
           aria-valuenow={0}

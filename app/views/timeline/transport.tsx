@@ -1,5 +1,6 @@
 import { useEffect, useRef } from "react";
 import { SECOND, type StepKind } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { stepBy } from "../../playback/live/line-steps.ts";
 import { onSlowFrame } from "../../playback/live/slow-frames.ts";
@@ -10,6 +11,7 @@ import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { writeText } from "../../shared/ui/write-text.ts";
+import { TIMELINE_MESSAGES } from "./messages.ts";
 import { useStepKind } from "./step-kinds.tsx";
 import css from "./transport.module.css";
 
@@ -18,6 +20,7 @@ const FRACTIONS: Readonly<Record<string, string>> = { 0.001: "1/1000", 0.01: "1/
 /** The playback controls: play, pause, step and speed, with the current time. */
 export function Transport() {
   const { text } = useLanguage();
+  const messages = useMessages(TIMELINE_MESSAGES);
   const player = usePlayer();
   const playing = useRunState((state) => state.playing);
   const speed = useRunState((state) => state.speed);
@@ -27,11 +30,11 @@ export function Transport() {
   const kind = useStepKind();
   const stepName = (step: StepKind): string => text(`transport.step.${stepKey(step)}`);
   return (
-    <section className={css["transport"]} aria-label={text("transport.label")}>
+    <section className={css["transport"]} aria-label={messages.label}>
       <Button
         square
         disabled={!open}
-        aria-label={text(playing ? "transport.pause" : "transport.play")}
+        aria-label={playing ? messages.pause : messages.play}
         onClick={() => player.toggle()}
       >
         <Icon name={playing ? "pause" : "play"} />
@@ -39,7 +42,7 @@ export function Transport() {
       <Button
         square
         disabled={!open}
-        aria-label={text("transport.back", { kind: stepName(kind) })}
+        aria-label={messages.back(stepName(kind))}
         onClick={() => void stepBy(player, kind, "back")}
       >
         <Icon name="back" />
@@ -47,7 +50,7 @@ export function Transport() {
       <Button
         square
         disabled={!open}
-        aria-label={text("transport.forward", { kind: stepName(kind) })}
+        aria-label={messages.forward(stepName(kind))}
         onClick={() => void stepBy(player, kind, "forward")}
       >
         <Icon name="forward" />
@@ -55,21 +58,16 @@ export function Transport() {
       <Clock />
       <Select
         bare
-        label={text("transport.speed")}
+        label={messages.speed}
         value={String(speed)}
         options={SPEEDS.map((value) => ({
           value: String(value),
-          text:
-            typeof value === "string"
-              ? text(`transport.speed.${value}`)
-              : text("transport.speed.times", { speed: FRACTIONS[value] ?? value }),
+          text: typeof value === "string" ? messages.speedName[value] : messages.speedTimes(FRACTIONS[value] ?? value),
         }))}
         onChange={(value) => player.setSpeed(speedNamed(value))}
       />
       {past ? <PresentButton /> : null}
-      {speedChange === null || past ? null : (
-        <span className={css["pace"]}>{text(`transport.speed-change.${speedChange}`)}</span>
-      )}
+      {speedChange === null || past ? null : <span className={css["pace"]}>{messages.speedChange[speedChange]}</span>}
     </section>
   );
 }
@@ -79,18 +77,19 @@ function speedNamed(value: string): Speed {
 }
 
 function PresentButton() {
-  const { text } = useLanguage();
+  const messages = useMessages(TIMELINE_MESSAGES);
   const player = usePlayer();
   const head = useRunState((state) => state.headAt);
   return (
     <button type="button" className={css["present"]} onClick={() => void player.seek(head)}>
-      {text("transport.present")}
+      {messages.present}
     </button>
   );
 }
 
 function Clock() {
   const language = useLanguage();
+  const messages = useMessages(TIMELINE_MESSAGES);
   const origin = useRunState(originOf);
   const player = usePlayer();
   const shown = useRef<HTMLOutputElement>(null);
@@ -101,7 +100,7 @@ function Clock() {
   }, [player, language, origin]);
   return (
     <span className={css["clock"]}>
-      <output ref={shown} aria-label={language.text("transport.time")} aria-live="off">
+      <output ref={shown} aria-label={messages.time} aria-live="off">
         {language.number(0, 3)}
       </output>{" "}
       {language.lang === "en" ? "s" : "秒"}

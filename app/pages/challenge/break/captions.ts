@@ -3,6 +3,7 @@ import { type Micros, nameIn, type Note } from "../../../../engine/index.ts";
 import type { RecordedFlight, Replay } from "../../../../engine/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { flightName } from "../../../views/cluster/flight-labels.ts";
+import { CLUSTER_MESSAGES } from "../../../views/cluster/messages.ts";
 import { noteText } from "../../../views/panels/note-text.ts";
 import { BOARD_MESSAGES } from "./messages.ts";
 
@@ -20,11 +21,11 @@ export function captionAt({ protocol, account }: Replay, at: Micros, language: L
     const kind = flightName(language, flight);
     const alike = among.filter((one) => one.from === flight.from && flightName(language, one) === kind);
     const receivers = new Set(alike.map(({ to }) => nameIn(account, to)));
-    return language.text("flight.title", {
+    return CLUSTER_MESSAGES[language.lang].flightTitle(
       kind,
-      from: nameIn(account, flight.from),
-      to: language.list([...receivers]),
-    });
+      nameIn(account, flight.from),
+      language.list([...receivers]),
+    );
   };
   const describeLoss = (flight: RecordedFlight): string[] => {
     if (flight.lost === null) return [];

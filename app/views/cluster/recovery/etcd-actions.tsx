@@ -2,12 +2,14 @@
 import { type ReactNode, useState } from "react";
 import { joinLine, restoreLine, restoresWithBump, saveLine } from "../../../../engine/console.ts";
 import { NEWEST, type ProcessId } from "../../../../engine/index.ts";
-import { useLanguage, useText } from "../../../i18n/use-text.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
 import { leaderId } from "../../../playback/store/selectors.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Check } from "../../../shared/ui/field.tsx";
+import { RECOVERY_MESSAGES } from "./messages.ts";
 import css from "./ways-out.module.css";
 
 interface Typing {
@@ -22,26 +24,24 @@ export function Recover({
   forGood,
   type,
 }: Typing & { readonly survivor: ProcessId | null; readonly forGood: boolean }) {
-  const text = useText();
+  const messages = useMessages(RECOVERY_MESSAGES);
   const [bump, setBump] = useState(false);
   const release = useRunState(({ spec }) => spec.config.etcd?.release ?? NEWEST);
   const backups = useView(({ etcd }) => etcd?.console?.backups ?? NONE);
   const folder = useView(({ recovery }) => `restored-${recovery.restoreCount + 1}.etcd`);
   if (useView(foldersOf).includes(folder)) return null;
-  if (survivor === null && backups.length === 0) return <RecoveryRow label={text("way.majority.nothing")} />;
+  if (survivor === null && backups.length === 0) return <RecoveryRow label={messages.majorityNothing} />;
   const machine = survivor ?? "n1";
   return (
-    <RecoveryRow label={text(forGood ? "way.majority.lost" : "way.majority.down")}>
-      {survivor === null ? null : (
-        <Button onClick={() => type(saveLine(survivor))}>{text("way.save", { id: survivor })}</Button>
-      )}
+    <RecoveryRow label={forGood ? messages.majorityLost : messages.majorityDown}>
+      {survivor === null ? null : <Button onClick={() => type(saveLine(survivor))}>{messages.save(survivor)}</Button>}
       {backups.map((file) => (
         <Button key={file} look="solid" onClick={() => type(restoreLine(release, { file, folder, machine, bump }))}>
-          {text("way.restore", { file })}
+          {messages.restore(file)}
         </Button>
       ))}
       {backups.length > 0 && restoresWithBump(release) ? (
-        <Check label={text("way.bump")} checked={bump} onChange={setBump} />
+        <Check label={messages.bump} checked={bump} onChange={setBump} />
       ) : null}
     </RecoveryRow>
   );
@@ -49,7 +49,7 @@ export function Recover({
 
 /** Starts restored members without interrupting the console's running command, so a watch stays open. */
 export function StartRestored() {
-  const text = useText();
+  const messages = useMessages(RECOVERY_MESSAGES);
   const player = usePlayer();
   const client = useView(({ etcd }) => etcd?.console?.id ?? null);
   const folders = useView(foldersOf);
@@ -61,10 +61,10 @@ export function StartRestored() {
       input: { do: "run", args: ["etcd", `--data-dir=${folder}`], stdin: "" },
     });
   return (
-    <RecoveryRow label={text("way.restored")}>
+    <RecoveryRow label={messages.restored}>
       {folders.map((folder) => (
         <Button key={folder} look="solid" onClick={() => start(folder)}>
-          {text("way.start", { folder })}
+          {messages.start(folder)}
         </Button>
       ))}
     </RecoveryRow>
@@ -72,12 +72,12 @@ export function StartRestored() {
 }
 
 export function Grow({ id, type }: Typing & { readonly id: ProcessId }) {
-  const text = useText();
+  const messages = useMessages(RECOVERY_MESSAGES);
   const leader = useView(leaderId);
   return (
-    <RecoveryRow label={text("way.small")}>
+    <RecoveryRow label={messages.small}>
       <Button look="solid" disabled={leader === null} onClick={() => type(joinLine(id))}>
-        {text("way.small.do", { id })}
+        {messages.addAndStart(id)}
       </Button>
     </RecoveryRow>
   );
@@ -89,15 +89,16 @@ const largest =
     Math.max(0, ...Array.from(etcd?.members.values() ?? [], (member) => member[size]));
 
 export function Full({ type }: Typing) {
-  const { text, number } = useLanguage();
+  const { number } = useLanguage();
+  const messages = useMessages(RECOVERY_MESSAGES);
   const revision = useView(({ etcd }) => etcd?.revision ?? 1);
   const size = number(useView(largest("dbSize")) / 1_000);
   const used = number(useView(largest("dbSizeInUse")) / 1_000);
   return (
-    <RecoveryRow label={text("way.full", { size, used })}>
-      <Button onClick={() => type(`compaction ${revision}`)}>{text("way.compact")}</Button>
-      <Button onClick={() => type("defrag --cluster")}>{text("way.defragment")}</Button>
-      <Button onClick={() => type("alarm disarm")}>{text("way.disarm")}</Button>
+    <RecoveryRow label={messages.full(size, used)}>
+      <Button onClick={() => type(`compaction ${revision}`)}>{messages.compact}</Button>
+      <Button onClick={() => type("defrag --cluster")}>{messages.defragment}</Button>
+      <Button onClick={() => type("alarm disarm")}>{messages.disarm}</Button>
     </RecoveryRow>
   );
 }

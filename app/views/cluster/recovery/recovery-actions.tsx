@@ -1,17 +1,19 @@
 /** Lists the problems that need an operator under the stage, each with its next step. */
 import { useMemo } from "react";
 import { type Command, type MembershipStep, type ProcessId, share } from "../../../../engine/index.ts";
-import { useText } from "../../../i18n/use-text.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
 import { leaderId } from "../../../playback/store/selectors.ts";
 import { Button } from "../../../shared/ui/button.tsx";
+import { TOOL_MESSAGES } from "../tool-messages.ts";
+import { RECOVERY_MESSAGES } from "./messages.ts";
 import { problemsOf, type RecoveryProblem } from "./problems.ts";
 import { Full, Grow, Recover, RecoveryRow, StartRestored } from "./etcd-actions.tsx";
 import css from "./ways-out.module.css";
 
 export function RecoveryActions({ onTab }: { readonly onTab: (tab: string) => void }) {
-  const text = useText();
+  const messages = useMessages(RECOVERY_MESSAGES);
   const player = usePlayer();
   const size = useRunState(({ spec }) => spec.config.members);
   const problems = useView(useMemo(() => problemsSelector(size), [size]));
@@ -33,7 +35,7 @@ export function RecoveryActions({ onTab }: { readonly onTab: (tab: string) => vo
       case "majority-lost":
         if (client !== null) return <Recover key={trouble.is} {...trouble} type={type} />;
         return (
-          <RecoveryRow key={trouble.is} label={text(trouble.forGood ? "way.majority.gone" : "way.majority.restart")} />
+          <RecoveryRow key={trouble.is} label={trouble.forGood ? messages.majorityGone : messages.majorityRestart} />
         );
       case "small":
         return <Grow key={trouble.is} id={trouble.id} type={type} />;
@@ -42,7 +44,7 @@ export function RecoveryActions({ onTab }: { readonly onTab: (tab: string) => vo
     }
   };
   return problems.length === 0 && !restored ? null : (
-    <div className={css["ways"]} role="group" aria-label={text("way.heading")}>
+    <div className={css["ways"]} role="group" aria-label={messages.heading}>
       {restored ? <StartRestored /> : null}
       {problems.map(recoveryFor)}
     </div>
@@ -56,7 +58,8 @@ function problemsSelector(size: number): (view: Mirror) => readonly RecoveryProb
 
 /** Replaces a member that has lost its disk: it is removed, and its machine joins as a new member. */
 function Replace({ id, isRemoved }: { readonly id: ProcessId; readonly isRemoved: boolean }) {
-  const text = useText();
+  const messages = useMessages(RECOVERY_MESSAGES);
+  const toolMessages = useMessages(TOOL_MESSAGES);
   const player = usePlayer();
   const leader = useView(leaderId);
   const change = (operation: MembershipStep["operation"]): Command => ({
@@ -68,15 +71,15 @@ function Replace({ id, isRemoved }: { readonly id: ProcessId; readonly isRemoved
   const commands: readonly Command[] = isRemoved
     ? [{ type: "retire", process: id }, { type: "spawn", process: id }, change("add-voter")]
     : [change("remove")];
-  const step = isRemoved ? "way.removed" : "way.disk-lost";
+  const step = (isRemoved ? messages.removed : messages.diskLost)(id);
   return (
-    <RecoveryRow label={`${text(step, { id })} ${leader === null ? text("membership.no-leader") : ""}`}>
+    <RecoveryRow label={`${step} ${leader === null ? toolMessages.noLeader : ""}`}>
       <Button
         look="solid"
         disabled={leader === null}
         onClick={() => void Promise.all(commands.map((command) => player.dispatch(command)))}
       >
-        {text(`${step}.do`, { id })}
+        {(isRemoved ? messages.addAgain : messages.remove)(id)}
       </Button>
     </RecoveryRow>
   );

@@ -12,7 +12,8 @@ import {
   walked,
 } from "../../../../engine/console.ts";
 import { CONSOLE_TEXT_MAX } from "../../../../engine/index.ts";
-import { useLanguage, useText } from "../../../i18n/use-text.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { memberIds } from "../../../playback/store/selectors.ts";
 import { isFastSpeed, type Speed } from "../../../shared/speed.ts";
@@ -22,6 +23,7 @@ import { Transcript } from "../../stage/console/transcript.tsx";
 import { RequestScenes } from "../scenes/request-scenes.tsx";
 import css from "./console.module.css";
 import { EXAMPLE_COMMANDS } from "./example-commands.ts";
+import { ETCD_MESSAGES } from "./messages.ts";
 import { lineText } from "./shell-messages.ts";
 import { type ConsoleControls, useConsole } from "./use-console.ts";
 
@@ -37,7 +39,8 @@ export default function ConsolePanel() {
 }
 
 function Terminal({ console }: { readonly console: ConsoleControls }) {
-  const { text, lang } = useLanguage();
+  const { lang } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   const { view } = console;
   const lines = useMemo(() => view.lines.map((line) => ({ ...line, text: lineText(line, lang) })), [view.lines, lang]);
   return (
@@ -48,15 +51,15 @@ function Terminal({ console }: { readonly console: ConsoleControls }) {
       </header>
       {view.lines.length === 0 ? (
         <div className={css["hint"]}>
-          <p>{text("console.hint")}</p>
+          <p>{messages.consoleHint}</p>
           {EXAMPLE_COMMANDS.map((command) => (
             <code key={command}>{command}</code>
           ))}
         </div>
       ) : null}
-      <Transcript model={{ lines, isBusy: view.busy }} label={text("console.output")} isInteractive />
+      <Transcript model={{ lines, isBusy: view.busy }} label={messages.consoleOutput} isInteractive />
       <details className={css["request"]}>
-        <summary>{text("console.request")}</summary>
+        <summary>{messages.consoleRequest}</summary>
         <RequestScenes />
       </details>
       <PausedNotice />
@@ -66,7 +69,7 @@ function Terminal({ console }: { readonly console: ConsoleControls }) {
 }
 
 function Prompt({ console }: { readonly console: ConsoleControls }) {
-  const text = useText();
+  const messages = useMessages(ETCD_MESSAGES);
   const { busy, waiting, isOpen } = console.view;
   const release = useRunState(({ spec }) => spec.config.etcd?.release);
   useFullSpeed(waiting);
@@ -80,7 +83,7 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
     setHints([]);
   };
   const enter = (line: string): void => {
-    if (line.length > CONSOLE_TEXT_MAX) return setHints([text("console.too-long", { max: CONSOLE_TEXT_MAX })]);
+    if (line.length > CONSOLE_TEXT_MAX) return setHints([messages.consoleTooLong(CONSOLE_TEXT_MAX)]);
     console.line(line);
     setHistory((before) => line.split("\n").slice(-PASTED_KEPT).reduce(entered, before));
     change("");
@@ -132,14 +135,14 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
     <>
       <form className={css["prompt"]} onSubmit={onSubmit}>
         <label htmlFor="console-line" className="sr-only">
-          {text(busy ? "console.input" : "console.line")}
+          {busy ? messages.consoleInput : messages.consoleLine}
         </label>
         <span aria-hidden="true">{busy ? "›" : isOpen ? ">" : "$"}</span>
         <input
           type="text"
           id="console-line"
           value={typed}
-          placeholder={text(busy ? "console.busy" : "console.placeholder")}
+          placeholder={busy ? messages.consoleBusy : messages.consolePlaceholder}
           autoComplete="off"
           autoCapitalize="off"
           autoCorrect="off"
@@ -151,17 +154,17 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
         />
         {busy || isOpen ? (
           <Button onClick={console.interrupt} aria-keyshortcuts="Control+C">
-            {text("console.interrupt")}
+            {messages.consoleInterrupt}
           </Button>
         ) : typed === "" ? null : (
           <Button type="submit" look="quiet">
-            {text("console.enter")}
+            {messages.consoleEnter}
           </Button>
         )}
       </form>
       {waiting === 0 ? null : (
         <p className={css["hints"]} role="status">
-          {text("console.waiting", { count: waiting })}
+          {messages.consoleWaiting(waiting)}
         </p>
       )}
       {hints.length === 0 ? null : (
@@ -192,11 +195,11 @@ function useFullSpeed(waiting: number): void {
 
 /** Selects the member to talk to, by setting the console's variable for etcdctl's endpoints. */
 function Endpoint({ console }: { readonly console: ConsoleControls }) {
-  const text = useText();
+  const messages = useMessages(ETCD_MESSAGES);
   const members = useView(memberIds);
   const [chosen, setChosen] = useState(ALL_ENDPOINTS);
   const options = [
-    { value: ALL_ENDPOINTS, text: text("console.endpoint.all") },
+    { value: ALL_ENDPOINTS, text: messages.consoleEndpointAll },
     ...members.map((id) => ({ value: String(id), text: `${id}:2379` })),
   ];
   const choose = (to: string): void => {
@@ -204,12 +207,12 @@ function Endpoint({ console }: { readonly console: ConsoleControls }) {
     const ids = to === ALL_ENDPOINTS ? members : [to];
     console.run(`ETCDCTL_ENDPOINTS=${ids.map((id) => `${id}:2379`).join(",")}`);
   };
-  return <Select bare label={text("console.endpoint")} value={chosen} options={options} onChange={choose} />;
+  return <Select bare label={messages.consoleEndpoint} value={chosen} options={options} onChange={choose} />;
 }
 
 function PausedNotice() {
-  const text = useText();
-  return useRunState((state) => state.playing) ? null : <p className={css["still"]}>{text("console.still")}</p>;
+  const messages = useMessages(ETCD_MESSAGES);
+  return useRunState((state) => state.playing) ? null : <p className={css["still"]}>{messages.consoleStill}</p>;
 }
 
 function commonPrefix(words: readonly string[]): string {

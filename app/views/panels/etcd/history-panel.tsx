@@ -1,9 +1,10 @@
 /** The Key history panel: every change of one key, and the result of a read at any revision that is not compacted. */
 import { type ReactNode, useState } from "react";
 import type { EtcdView, KeyChange } from "../../../../engine/index.ts";
-import { useText } from "../../../i18n/use-text.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Range } from "../../../shared/ui/field.tsx";
+import { ETCD_MESSAGES } from "./messages.ts";
 import { useSelectedKey } from "./selected-key.ts";
 import { useThrottledView } from "../../../playback/live/use-throttled.ts";
 import css from "./etcd.module.css";
@@ -22,26 +23,26 @@ export default function HistoryPanel() {
 }
 
 function KeyHistory({ etcd }: { readonly etcd: EtcdView }) {
-  const text = useText();
+  const messages = useMessages(ETCD_MESSAGES);
   const selected = useSelectedKey(({ key }) => key) ?? "";
   const key = useKeySearch(etcd, selected).get(selected);
-  if (key === undefined) return <Note>{text("keys.hint")}</Note>;
+  if (key === undefined) return <Note>{messages.keysHint}</Note>;
   const { id, changes, cut } = key;
   return (
     <>
       <code className={css["key"]}>{id}</code>
       <ChangeTable
-        label={text("keys.history", { key: id })}
-        heading={text("keys.change")}
+        label={messages.keysHistory(id)}
+        heading={messages.keysChange}
         rows={changes.toReversed().map((change) => [change.type.toUpperCase(), change])}
       />
-      {cut ? <p className={css["quiet"]}>{text("keys.cut", { count: changes.length })}</p> : null}
+      {cut ? <p className={css["quiet"]}>{messages.keysCut(changes.length)}</p> : null}
     </>
   );
 }
 
 function KeysAtRevision({ etcd }: { readonly etcd: EtcdView }) {
-  const text = useText();
+  const messages = useMessages(ETCD_MESSAGES);
   const [chosen, setChosen] = useState<number | null>(null);
   const oldest = Math.max(1, etcd.compactRevision);
   // The selected revision may have been compacted.
@@ -55,24 +56,24 @@ function KeysAtRevision({ etcd }: { readonly etcd: EtcdView }) {
     <>
       <div className={css["slider"]}>
         <Range
-          label={text("keys.revision")}
+          label={messages.keysRevision}
           value={revision}
           min={oldest}
           max={Math.max(oldest + 1, etcd.revision)}
           step={1}
-          valueText={isCurrent ? text("keys.now", { revision }) : text("keys.of", { revision, now: etcd.revision })}
+          valueText={isCurrent ? messages.keysNow(revision) : messages.keysOf(revision, etcd.revision)}
           onChange={(to) => setChosen(to >= etcd.revision ? null : to)}
         />
         <Button disabled={isCurrent} onClick={() => setChosen(null)}>
-          {text("keys.to-now")}
+          {messages.keysToNow}
         </Button>
       </div>
-      {etcd.compactRevision > 0 ? <Note>{text("keys.compacted", { revision: etcd.compactRevision })}</Note> : null}
-      {keyCount(etcd) > etcd.keys.size ? <Note>{text("keys.some", { count: etcd.keys.size })}</Note> : null}
+      {etcd.compactRevision > 0 ? <Note>{messages.keysCompacted(etcd.compactRevision)}</Note> : null}
+      {keyCount(etcd) > etcd.keys.size ? <Note>{messages.keysSome(etcd.keys.size)}</Note> : null}
       {rows.length === 0 ? (
-        <Note>{text("keys.none")}</Note>
+        <Note>{messages.keysNone}</Note>
       ) : (
-        <ChangeTable label={text("keys.table", { revision })} heading={text("keys.key")} rows={rows} />
+        <ChangeTable label={messages.keysTable(revision)} heading={messages.keysKey} rows={rows} />
       )}
     </>
   );
@@ -91,8 +92,8 @@ interface TableProps {
 }
 
 function ChangeTable({ label, heading, rows }: TableProps) {
-  const text = useText();
-  const columns = (["value", "create", "mod", "version", "lease"] as const).map((name) => text(`keys.${name}`));
+  const messages = useMessages(ETCD_MESSAGES);
+  const columns = (["value", "create", "mod", "version", "lease"] as const).map((name) => messages.keysColumn[name]);
   return (
     // A scrollable region must be focusable for keyboard scrolling.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex

@@ -1,13 +1,16 @@
 /** The Requests panel. It times one request through the API, the log, the disks and the other members. */
 import { memo, useState } from "react";
 import { type RequestStep, type RequestView, SECOND } from "../../../../engine/index.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePauseAt, useView } from "../../../playback/live/use.ts";
+import { STATUS_MESSAGES } from "../status-messages.ts";
+import { ETCD_MESSAGES } from "./messages.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 
 export default function RequestsPanel() {
-  const { text } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   const requests = useView((view) => view.etcd?.requests ?? null);
   const [chosen, setChosen] = useState<string | null>(null);
   if (requests === null) return null;
@@ -20,7 +23,7 @@ export default function RequestsPanel() {
   return (
     <div className={css["pad"]}>
       {shown === undefined ? <EmptyState /> : <RequestPath request={shown} />}
-      <ol className={css["requests"]} aria-label={text("requests.list")}>
+      <ol className={css["requests"]} aria-label={messages.requestsList}>
         {listed.map((request) => (
           <RequestRow key={request.id} request={request} shown={request === shown} onChoose={setChosen} />
         ))}
@@ -30,10 +33,10 @@ export default function RequestsPanel() {
 }
 
 function EmptyState() {
-  const { text } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   return (
     <>
-      <p className={css["quiet"]}>{text("requests.none")}</p>
+      <p className={css["quiet"]}>{messages.requestsNone}</p>
       <TryCommands commands={["put greeting hello", "get greeting"]} />
     </>
   );
@@ -42,23 +45,24 @@ function EmptyState() {
 /** Lists a request's steps, spaced roughly in proportion to their times. */
 function RequestPath({ request }: { readonly request: RequestView }) {
   const { text, millis } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   const { steps, sentAt, client, member, label, method, entry, outcome, error, revision } = request;
   // Members may still be applying a request long after its response.
   const response = steps.find(({ stage }) => stage === "answered" || stage === "refused");
   return (
-    <section aria-label={text("requests.journey")}>
+    <section aria-label={messages.requestsJourney}>
       <p className={css["headline"]}>
         <b>
           <code>{label}</code>
         </b>
         <span data-outcome={outcome}>
-          {text(request.otherwise ? "write.outcome.else" : `requests.outcome.${outcome}`)}
+          {request.otherwise ? messages.elseBranch : text(`requests.outcome.${outcome}`)}
         </span>
       </p>
       <p className={css["line"]}>
         {method} · {client} → {member}
-        {entry === null ? null : ` · ${text("requests.entry", { term: entry.term, index: entry.index })}`}
-        {revision === null ? null : ` · ${text("requests.revision", { revision })}`}
+        {entry === null ? null : ` · ${messages.requestsEntry(entry.term, entry.index)}`}
+        {revision === null ? null : ` · ${messages.requestsRevision(revision)}`}
         {response === undefined ? null : ` · ${millis(response.at - sentAt)}`}
       </p>
       {error === null ? null : <p className={css["danger"]}>{error}</p>}
@@ -78,12 +82,13 @@ function RequestPath({ request }: { readonly request: RequestView }) {
 
 function Step({ step, since, start }: { readonly step: RequestStep; readonly since: number; readonly start: number }) {
   const { text, millis, seconds } = useLanguage();
+  const messages = useMessages(STATUS_MESSAGES);
   const pauseAt = usePauseAt();
   const { stage, at, process } = step;
   const gap = Math.min(4, Math.max(1, Math.log2(1 + (at - since) / 1_000)));
   return (
     <li data-stage={stage} style={{ "--gap": gap }}>
-      <button type="button" aria-label={text("events.go", { time: seconds(at) })} onClick={() => pauseAt(at)}>
+      <button type="button" aria-label={messages.goTo(seconds(at))} onClick={() => pauseAt(at)}>
         +{millis(at - start)}
       </button>
       <span>
@@ -101,6 +106,7 @@ interface RequestRowProps {
 
 const RequestRow = memo(function RequestRow({ request, shown, onChoose }: RequestRowProps) {
   const { text, number } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   const { id, client, label, outcome, sentAt } = request;
   return (
     <li>
@@ -109,7 +115,7 @@ const RequestRow = memo(function RequestRow({ request, shown, onChoose }: Reques
         <b>{client}</b>
         <code title={label}>{label}</code>
         <small data-outcome={outcome}>
-          {text(request.otherwise ? "write.outcome.else" : `requests.outcome.${outcome}`)}
+          {request.otherwise ? messages.elseBranch : text(`requests.outcome.${outcome}`)}
         </small>
       </button>
     </li>

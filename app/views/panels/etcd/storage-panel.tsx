@@ -2,6 +2,7 @@
 import { memo, useEffect, useState } from "react";
 import { type DiskFileView, type DiskView, isDown, NEWEST, type ProcessId, share } from "../../../../engine/index.ts";
 import { FILLED_BYTES_MAX, fillLine } from "../../../../engine/console.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { memberIds } from "../../../playback/store/selectors.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
@@ -10,18 +11,19 @@ import { throttle } from "../../../shared/ui/throttle.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { LOG_FIGURES, type MemberFigure, STORE_FIGURES } from "./member-figures.ts";
 import css from "./etcd.module.css";
+import { ETCD_MESSAGES } from "./messages.ts";
 import { useConsole } from "./use-console.ts";
 
 const NO_FILES: readonly DiskFileView[] = [];
 
 export default function StoragePanel() {
-  const { text } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   const ids = useView(memberIds);
   const disks = useDisks();
   const bytesMax = Math.max(1, ...(disks ?? []).flatMap(({ files }) => files.map(({ bytes }) => bytes)));
   return (
     <div className={css["pad"]}>
-      <p className={css["quiet"]}>{text("storage.about")}</p>
+      <p className={css["quiet"]}>{messages.storageAbout}</p>
       <QuotaLine />
       <ol className={css["cards"]}>
         {ids.map((id) => (
@@ -44,7 +46,8 @@ interface DiskProps {
 }
 
 const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) {
-  const { lang, text, number } = useLanguage();
+  const { lang, number } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   const member = useView((view) => view.members.get(id) ?? null);
   const log = useView((view) => view.logs.get(id) ?? null);
   const store = useView(({ etcd }) => etcd?.members.get(id));
@@ -59,17 +62,17 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
     <li className={css["card"]} data-state={liveness}>
       <p className={css["headline"]}>
         <b>{id}</b>
-        <span>{text("storage.bytes", { kilobytes: number(diskBytes / 1_000, 1) })}</span>
+        <span>{messages.storageBytes(number(diskBytes / 1_000, 1))}</span>
       </p>
       {metricsLine(LOG_FIGURES)}
       <p className={css["line"]}>
         {isDown(liveness)
-          ? text("storage.down")
+          ? messages.storageDown
           : fsyncs > 0
-            ? text("storage.fsync")
+            ? messages.storageFsync
             : unsynced > 0
-              ? text("storage.unsynced", { count: unsynced })
-              : text("storage.synced")}
+              ? messages.storageUnsynced(unsynced)
+              : messages.storageSynced}
       </p>
       {metricsLine(STORE_FIGURES)}
       {files.length === 0 ? null : <DiskFiles files={files} bytesMax={bytesMax} />}
@@ -79,15 +82,16 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
 
 /** Shows the etcd release and its storage quota, with a button that fills a small quota. */
 function QuotaLine() {
-  const { text, number } = useLanguage();
+  const { number } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   const { release = NEWEST, quotaBytes } = useRunState(({ spec }) => spec.config.etcd) ?? {};
   const console = useConsole();
-  if (quotaBytes === undefined) return <p className={css["quiet"]}>{text("storage.quota.default", { release })}</p>;
+  if (quotaBytes === undefined) return <p className={css["quiet"]}>{messages.storageQuotaDefault(release)}</p>;
   return (
     <p className={css["quiet"]}>
-      {text("storage.quota", { release, kilobytes: number(quotaBytes / 1_000) })}{" "}
+      {messages.storageQuota(release, number(quotaBytes / 1_000))}{" "}
       {console === null || quotaBytes > FILLED_BYTES_MAX ? null : (
-        <Button onClick={() => console.run(fillLine(quotaBytes))}>{text("storage.fill")}</Button>
+        <Button onClick={() => console.run(fillLine(quotaBytes))}>{messages.storageFill}</Button>
       )}
     </p>
   );
@@ -133,9 +137,9 @@ interface DiskFilesProps {
 
 /** The files on one disk, with their contents and how much of each an fsync has made durable. */
 const DiskFiles = memo(function DiskFiles({ files, bytesMax }: DiskFilesProps) {
-  const { text } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   return (
-    <ol className={css["files"]} aria-label={text("storage.files")}>
+    <ol className={css["files"]} aria-label={messages.storageFiles}>
       {files.map((file) => (
         <File key={file.name} file={file} bytesMax={bytesMax} />
       ))}
@@ -145,7 +149,8 @@ const DiskFiles = memo(function DiskFiles({ files, bytesMax }: DiskFilesProps) {
 
 const File = memo(function File({ file, bytesMax }: { readonly file: DiskFileView; readonly bytesMax: number }) {
   const language = useLanguage();
-  const { text, number } = language;
+  const messages = useMessages(ETCD_MESSAGES);
+  const { number } = language;
   const { name, bytes, durableBytes, badBytes } = file;
   const [first = "", last = ""] = name.split("-");
   const percent = (count: number): string => `${(count / Math.max(1, bytes)) * 100}%`;
@@ -156,7 +161,7 @@ const File = memo(function File({ file, bytesMax }: { readonly file: DiskFileVie
           {first}-<wbr />
           {last}
         </code>
-        <span>{text("storage.file.bytes", { bytes: number(bytes) })}</span>
+        <span>{messages.storageFileBytes(number(bytes))}</span>
       </p>
       <div className={css["extent"]} style={{ width: `max(0.75rem, ${(bytes / bytesMax) * 100}%)` }} aria-hidden>
         <span className={css["durable"]} style={{ width: percent(durableBytes) }} />
@@ -165,26 +170,26 @@ const File = memo(function File({ file, bytesMax }: { readonly file: DiskFileVie
       <p className={css["line"]}>
         {contents(language, file)} ·{" "}
         <b data-synced={durableBytes >= bytes ? "" : undefined}>{durability(language, file)}</b>
-        {badBytes === 0 ? null : (
-          <b className={css["danger"]}> {text("storage.file.bad", { bytes: number(badBytes) })}</b>
-        )}
+        {badBytes === 0 ? null : <b className={css["danger"]}> {messages.storageFileBad(number(badBytes))}</b>}
       </p>
-      {file.kind === "wal" ? <p className={css["line"]}>{text("storage.file.records", { ...file.records })}</p> : null}
+      {file.kind === "wal" ? <p className={css["line"]}>{messages.storageFileRecords(file.records)}</p> : null}
     </li>
   );
 });
 
-function contents({ text }: Language, file: DiskFileView): string {
-  if (file.kind === "snapshot") return text("storage.file.snapshot", { index: file.index, term: file.term });
-  if (file.firstIndex === 0) return text("storage.file.empty");
-  return text("storage.file.wal", { first: file.firstIndex, last: file.lastIndex });
+function contents({ lang }: Language, file: DiskFileView): string {
+  const messages = ETCD_MESSAGES[lang];
+  if (file.kind === "snapshot") return messages.storageFileSnapshot(file.index, file.term);
+  if (file.firstIndex === 0) return messages.storageFileEmpty;
+  return messages.storageFileWal(file.firstIndex, file.lastIndex);
 }
 
-function durability({ text, number }: Language, file: DiskFileView): string {
+function durability({ lang, number }: Language, file: DiskFileView): string {
+  const messages = ETCD_MESSAGES[lang];
   const { bytes, durableBytes } = file;
-  if (durableBytes >= bytes) return text("storage.file.synced");
-  if (durableBytes === 0) return text("storage.file.unsynced");
+  if (durableBytes >= bytes) return messages.storageFileSynced;
+  if (durableBytes === 0) return messages.storageFileUnsynced;
   return file.kind === "snapshot" || file.durableIndex === 0
-    ? text("storage.file.partly", { bytes: number(durableBytes) })
-    : text("storage.file.partly.index", { bytes: number(durableBytes), index: file.durableIndex });
+    ? messages.storageFilePartly(number(durableBytes))
+    : messages.storageFilePartlyIndex(number(durableBytes), file.durableIndex);
 }

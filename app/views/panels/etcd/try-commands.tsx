@@ -1,6 +1,7 @@
 /** Buttons that run suggested commands in the console. */
-import { useText } from "../../../i18n/use-text.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import css from "./console.module.css";
+import { ETCD_MESSAGES } from "./messages.ts";
 import { useConsole } from "./use-console.ts";
 
 interface Props {
@@ -8,11 +9,11 @@ interface Props {
 }
 
 export function TryCommands({ commands }: Props) {
-  const text = useText();
+  const messages = useMessages(ETCD_MESSAGES);
   const console = useConsole();
   if (console === null) return null;
   return (
-    <ul className={css["try"]} aria-label={text("console.try")}>
+    <ul className={css["try"]} aria-label={messages.consoleTry}>
       {commands.map((command) => (
         <li key={command}>
           <button type="button" onClick={() => console.run(command)}>

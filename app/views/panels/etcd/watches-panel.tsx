@@ -1,12 +1,14 @@
 /** The Watches panel: each watch's client, range and start revision, and the events delivered to it. */
 import { memo } from "react";
 import { etcdClientName, type WatchView } from "../../../../engine/index.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView } from "../../../playback/live/use.ts";
 import css from "./etcd.module.css";
+import { ETCD_MESSAGES } from "./messages.ts";
 
 export default function WatchesPanel() {
-  const { text } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   const watches = useView((view) => view.etcd?.watches ?? null);
   if (watches === null) return null;
   const listed = [...watches.values()].toSorted(
@@ -14,7 +16,7 @@ export default function WatchesPanel() {
   );
   return (
     <div className={css["pad"]}>
-      {listed.length === 0 ? <p className={css["quiet"]}>{text("watches.none")}</p> : null}
+      {listed.length === 0 ? <p className={css["quiet"]}>{messages.watchesNone}</p> : null}
       <ol className={css["cards"]}>
         {listed.map((watch) => (
           <Watch key={watch.id} watch={watch} />
@@ -26,6 +28,7 @@ export default function WatchesPanel() {
 
 const Watch = memo(function Watch({ watch }: { readonly watch: WatchView }) {
   const { text } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
   const client = useView(({ etcd }) => (etcd === null ? watch.client : etcdClientName(etcd, watch.client)));
   const { member, target, startRevision, state, why, delivered, deliveredCount } = watch;
   const isAhead = useView(({ etcd }) => state === "synced" && startRevision > (etcd?.revision ?? 0) + 1);
@@ -35,16 +38,16 @@ const Watch = memo(function Watch({ watch }: { readonly watch: WatchView }) {
         <b>
           <code>{target}</code>
         </b>
-        <span>{isAhead ? text("watches.ahead", { revision: startRevision }) : text(`watches.state.${state}`)}</span>
+        <span>{isAhead ? messages.watchesAhead(startRevision) : text(`watches.state.${state}`)}</span>
       </p>
       <p className={css["line"]}>
-        {text("watches.by", { client, member })} ·{" "}
-        {startRevision === 0 ? text("watches.from.now") : text("watches.from", { revision: startRevision })} ·{" "}
-        {text("watches.delivered", { count: deliveredCount })}
+        {messages.watchesBy(client, member)} ·{" "}
+        {startRevision === 0 ? messages.watchesFromNow : messages.watchesFrom(startRevision)} ·{" "}
+        {messages.watchesDelivered(deliveredCount)}
       </p>
       {why === null ? null : <p className={css["line"]}>{why}</p>}
       {delivered.length === 0 ? null : (
-        <ol className={css["events"]} aria-label={text("watches.events")}>
+        <ol className={css["events"]} aria-label={messages.watchesEvents}>
           {delivered.toReversed().map(({ type, key, revision }, i) => (
             <li key={`${revision}/${key}/${delivered.length - i}`} data-type={type}>
               <span>{revision}</span>

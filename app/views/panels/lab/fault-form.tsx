@@ -1,12 +1,14 @@
 /** A form that injects a fault into one process: isolating it, or skewing its clock. */
 import { type FormEvent, useState } from "react";
 import { clientName, type Command, type LabConfig, type ProcessId, SECOND } from "../../../../engine/index.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import css from "./lab.module.css";
+import { LAB_MESSAGES } from "./messages.ts";
 
 const FAULT_KINDS = ["cut-off", "reconnect", "clock-ahead", "clock-back", "clock-rate"] as const;
 type FaultKind = (typeof FAULT_KINDS)[number];
@@ -17,7 +19,8 @@ interface LinkEnds {
 }
 
 export function FaultForm({ lab }: { readonly lab: LabConfig }) {
-  const { text, number } = useLanguage();
+  const { number } = useLanguage();
+  const messages = useMessages(LAB_MESSAGES);
   const player = usePlayer();
   const cuts = useView((view) => view.cuts);
   const servers = Array.from({ length: lab.servers }, (_, i) => `n${i + 1}` as ProcessId);
@@ -55,39 +58,37 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
     if (isPossible) void player.dispatch(command());
   };
   return (
-    <form className={css["setup"]} aria-label={text("lab.fault")} onSubmit={inject}>
-      <h3>{text("lab.fault")}</h3>
+    <form className={css["setup"]} aria-label={messages.fault} onSubmit={inject}>
+      <h3>{messages.fault}</h3>
       <Select
-        label={text("lab.fault.process")}
+        label={messages.faultProcess}
         value={process}
         options={all.map((id) => ({
           value: id,
-          text: clients.includes(id)
-            ? text("lab.fault.client", { id: clientName(id) })
-            : text("lab.fault.server", { id }),
+          text: clients.includes(id) ? messages.faultClient(clientName(id)) : messages.faultServer(id),
         }))}
         onChange={(id) => setChosen(id as ProcessId)}
       />
       <Select
-        label={text("lab.fault.kind")}
+        label={messages.faultKind}
         value={kind}
-        options={FAULT_KINDS.map((id) => ({ value: id, text: text(`lab.fault.${id}`) }))}
+        options={FAULT_KINDS.map((id) => ({ value: id, text: messages.faultName[id] }))}
         onChange={(id) => setKind(FAULT_KINDS.find((known) => known === id) ?? "cut-off")}
       />
       {kind === "clock-ahead" || kind === "clock-back" ? (
         <Range
-          label={text("lab.fault.by")}
+          label={messages.faultBy}
           value={seconds}
           min={0.5}
           max={120}
           step={0.5}
-          valueText={text("lab.seconds", { seconds: number(seconds, 1) })}
+          valueText={messages.seconds(number(seconds, 1))}
           onChange={setSeconds}
         />
       ) : null}
       {kind === "clock-rate" ? (
         <Range
-          label={text("lab.fault.rate")}
+          label={messages.faultRate}
           value={percent}
           min={50}
           max={200}
@@ -98,7 +99,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
       ) : null}
       <div>
         <Button type="submit" disabled={!isPossible}>
-          {text("lab.fault.inject")}
+          {messages.faultInject}
         </Button>
       </div>
     </form>

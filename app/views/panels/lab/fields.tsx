@@ -10,10 +10,12 @@ import {
   type OptionValues,
 } from "../../../../engine/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { Check, NumberField, Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import css from "./lab.module.css";
+import { LAB_MESSAGES } from "./messages.ts";
 
 type Params = LabConfig["params"];
 
@@ -29,6 +31,7 @@ interface Props {
 
 export function Field({ field, label: customLabel, params, onChange }: Props) {
   const language = useLanguage();
+  const messages = useMessages(LAB_MESSAGES);
   const label = customLabel ?? language.text(`lab.field.${field}`);
   if (field === "renews") {
     const renew = (on: boolean): void => onChange({ beatFirst: on ? Math.min(SECOND, params.beatEvery) : null });
@@ -46,7 +49,7 @@ export function Field({ field, label: customLabel, params, onChange }: Props) {
     return (
       <Range label={label} {...SLIDERS[field]} step={1} value={value ?? 0} valueText={String(value)} onChange={set} />
     );
-  const placeholder = field === "limit" ? language.text("lab.limit.none") : undefined;
+  const placeholder = field === "limit" ? messages.limitNone : undefined;
   return <DurationField {...{ label, value, placeholder }} onChange={set} />;
 }
 
@@ -72,14 +75,15 @@ export function DurationField({ value, onChange, ...rest }: DurationProps) {
 const COUNTS: ReadonlySet<string> = new Set(["replicas", "rounds", "sequenceFrom"]);
 
 export function formatField(language: Language, name: string, value: number | null): string {
-  if (value === null) return language.text(name === "limit" ? "lab.limit.none" : "lab.never");
+  const messages = LAB_MESSAGES[language.lang];
+  if (value === null) return name === "limit" ? messages.limitNone : messages.never;
   return COUNTS.has(name) ? String(value) : inSeconds(language, value);
 }
 
 /** Keeps all significant digits, so that 20 ms is not shown as "0.0 s". */
-export function inSeconds({ text, number }: Language, micros: number): string {
+export function inSeconds({ lang, number }: Language, micros: number): string {
   const digits = String(micros / SECOND).split(".")[1]?.length ?? 0;
-  return text("lab.seconds", { seconds: number(micros / SECOND, digits) });
+  return LAB_MESSAGES[lang].seconds(number(micros / SECOND, digits));
 }
 
 interface OptionFieldsProps {
@@ -133,7 +137,8 @@ export function optionName({ find }: Language, name: string): string {
 
 /** A value may have its own label, such as `lab.option.<name>.0` for "off". */
 export function optionValue(language: Language, name: string, option: Option | undefined, value: OptionValue): string {
-  if (typeof value === "boolean") return language.text(value ? "lab.yes" : "lab.no");
+  const messages = LAB_MESSAGES[language.lang];
+  if (typeof value === "boolean") return value ? messages.yes : messages.no;
   const plain = option?.kind === "time" ? inSeconds(language, Number(value)) : String(value);
   return language.find(`lab.option.${name}.${value}`) ?? plain;
 }

@@ -9,9 +9,11 @@ import {
   withFencing,
   withResource,
 } from "../../../../engine/lock-labs.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { Select } from "../../../shared/ui/select.tsx";
 import css from "./lab.module.css";
+import { LAB_MESSAGES } from "./messages.ts";
 
 const RESOURCES = ["counter", "file"] as const;
 
@@ -22,18 +24,19 @@ interface Props {
 
 export function ResourceFields({ lab, onChange }: Props) {
   const text = useText();
+  const messages = useMessages(LAB_MESSAGES);
   const resource = lab.resource ?? "file";
   if (!lab.clients.some((_, i) => hasResource(programOf(lab, i)))) return null;
   return (
     <>
       <Select
-        label={text("lab.resource")}
+        label={messages.resource}
         value={resource}
         options={RESOURCES.map((value) => ({ value, text: text(`lab.resource.${value}`) }))}
         onChange={(value) => onChange(withResource(lab, value as typeof resource))}
       />
       <Select
-        label={text("lab.fence")}
+        label={messages.fence}
         value={fencingOf(lab)}
         options={FENCINGS.filter((value) => value !== "reads" || resource === "counter").map((value) => ({
           value,
@@ -41,7 +44,7 @@ export function ResourceFields({ lab, onChange }: Props) {
         }))}
         onChange={(value) => onChange(withFencing(lab, value as Fencing))}
       />
-      <p className={css["quiet"]}>{text("lab.fence.what")}</p>
+      <p className={css["quiet"]}>{messages.fenceWhat}</p>
     </>
   );
 }

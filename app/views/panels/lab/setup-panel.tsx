@@ -28,6 +28,7 @@ import {
   withServers,
 } from "../../../../engine/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
@@ -35,6 +36,7 @@ import { Check, Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import { FaultForm } from "./fault-form.tsx";
 import { DurationField, Field, formatField, inSeconds, OptionFields, optionName, optionValue } from "./fields.tsx";
+import { LAB_MESSAGES } from "./messages.ts";
 import { ResourceFields } from "./resource-fields.tsx";
 import css from "./lab.module.css";
 import { variantName } from "./names.ts";
@@ -52,7 +54,7 @@ export default function SetupPanel() {
 
 function Form({ lab: initial, seed }: { readonly lab: LabConfig; readonly seed: number }) {
   const language = useLanguage();
-  const { text } = language;
+  const messages = useMessages(LAB_MESSAGES);
   const player = usePlayer();
   const [lab, setLab] = useState(initial);
   const problem = useMemo(() => checkLab(lab), [lab]);
@@ -82,7 +84,7 @@ function Form({ lab: initial, seed }: { readonly lab: LabConfig; readonly seed: 
       )}
       <div>
         <Button type="submit" look="solid" disabled={problem !== null}>
-          {text("lab.start")}
+          {messages.start}
         </Button>
       </div>
     </form>
@@ -95,11 +97,11 @@ interface Props {
 }
 
 function ClientCount({ lab, onChange }: Props) {
-  const language = useLanguage();
+  const messages = useMessages(LAB_MESSAGES);
   const count = lab.clients.length;
   return (
     <Range
-      label={language.text("lab.clients")}
+      label={messages.clients}
       value={count}
       min={1}
       max={LAB_CLIENTS_MAX}
@@ -112,12 +114,13 @@ function ClientCount({ lab, onChange }: Props) {
 
 function Servers({ lab, onChange }: Props) {
   const { text } = useLanguage();
+  const messages = useMessages(LAB_MESSAGES);
   const { name, releases, switches } = SYSTEM_INFO[backingSystemOf(lab.system)];
   const setUp = (part: LabConfig["setup"]): void => onChange({ ...lab, setup: { ...lab.setup, ...part } });
   return (
     <>
       <Range
-        label={text("lab.servers")}
+        label={messages.servers}
         value={lab.servers}
         min={1}
         max={LAB_SERVERS_MAX}
@@ -126,7 +129,7 @@ function Servers({ lab, onChange }: Props) {
         onChange={(servers) => onChange(withServers(lab, servers))}
       />
       <Select
-        label={text("lab.release")}
+        label={messages.release}
         value={releaseOf(lab)}
         options={releases.map((value) => ({ value, text: `${name} ${value}` }))}
         onChange={(release) => setUp({ release })}
@@ -163,18 +166,14 @@ function ParamFields({ lab, onChange }: Props) {
   });
 }
 
-function describeProblem({ text }: Language, problem: LabProblem): string {
+function describeProblem({ lang }: Language, problem: LabProblem): string {
+  const messages = LAB_MESSAGES[lang];
   // These need no translation, because neither the form nor a valid link can cause them.
   if ("option" in problem || "path" in problem) return labProblem(problem);
-  if ("program" in problem) return text("lab.no-program", { program: problem.program });
-  if ("release" in problem) return text("lab.no-release", { release: problem.release });
+  if ("program" in problem) return messages.noProgram(problem.program);
+  if ("release" in problem) return messages.noRelease(problem.release);
   const { field, given, min, max, unit } = problem;
-  return text("lab.out-of-range", {
-    field,
-    given: formatValue(given, unit),
-    min: formatValue(min, unit),
-    max: formatValue(max, unit),
-  });
+  return messages.outOfRange(field, formatValue(given, unit), formatValue(min, unit), formatValue(max, unit));
 }
 
 const CLIENT_FIELDS = ["work", "limit", "twice"] as const;
@@ -182,6 +181,7 @@ const CLIENT_FIELDS = ["work", "limit", "twice"] as const;
 /** One lock client's overrides: its start time, work time, wait limit and whether it locks twice. */
 function ClientForm({ lab, onChange }: Props) {
   const language = useLanguage();
+  const messages = useMessages(LAB_MESSAGES);
   const { text } = language;
   const [chosen, setChosen] = useState(0);
   const at = Math.min(chosen, lab.clients.length - 1);
@@ -192,15 +192,15 @@ function ClientForm({ lab, onChange }: Props) {
   const usedFields = fieldsOf({ ...lab, clients: [client] });
   return (
     <fieldset className={css["group"]}>
-      <legend>{text("lab.client")}</legend>
+      <legend>{messages.client}</legend>
       <Select
-        label={text("lab.client.which")}
+        label={messages.clientWhich}
         value={String(at)}
         options={lab.clients.map((_, i) => ({ value: String(i), text: clientName(`c${i + 1}`) }))}
         onChange={(value) => setChosen(Number(value))}
       />
       <DurationField
-        label={text("lab.client.starts", { id: name })}
+        label={messages.clientStarts(name)}
         value={client.startAt}
         onChange={(startAt) => change({ startAt: startAt ?? 0 })}
       />
@@ -220,22 +220,19 @@ function ClientForm({ lab, onChange }: Props) {
 /** Lists the lock run's overrides that the main form does not show, each with a button to remove it. */
 function Overrides({ lab, onChange }: Props) {
   const language = useLanguage();
-  const { text } = language;
+  const messages = useMessages(LAB_MESSAGES);
   const overrides = overridesOf(lab);
   if (overrides.length === 0) return null;
   return (
     <fieldset className={css["group"]}>
-      <legend>{text("lab.overrides")}</legend>
+      <legend>{messages.overrides}</legend>
       {overrides.map((override) => {
         const what = describeOverride(language, lab, override);
         return (
           <p key={what} className={css["override"]}>
             {what}
-            <Button
-              aria-label={text("lab.override.remove.label", { what })}
-              onClick={() => onChange(without(lab, override))}
-            >
-              {text("lab.override.remove")}
+            <Button aria-label={messages.overrideRemoveLabel(what)} onClick={() => onChange(without(lab, override))}>
+              {messages.overrideRemove}
             </Button>
           </p>
         );
@@ -245,37 +242,29 @@ function Overrides({ lab, onChange }: Props) {
 }
 
 function describeOverride(language: Language, lab: LabConfig, override: LabOverride): string {
+  const messages = LAB_MESSAGES[language.lang];
   const { text, list } = language;
   const who =
-    override.clients.length === 0
-      ? text("lab.override.all")
-      : list(override.clients.map((i) => clientName(`c${i + 1}`)));
+    override.clients.length === 0 ? messages.overrideAll : list(override.clients.map((i) => clientName(`c${i + 1}`)));
   if (override.name === "options") {
     const options = Object.entries(override.value as OptionValues);
     const values = options.map(([name, value]) => optionValue(language, name, optionsOf(lab)[name], value));
-    return text("lab.override", {
-      who,
-      name: list(options.map(([name]) => optionName(language, name))),
-      value: list(values),
-    });
+    return messages.override(who, list(options.map(([name]) => optionName(language, name))), list(values));
   }
-  return text("lab.override", {
-    who,
-    name: text(`lab.field.${override.name}`),
-    value: formatOverride(language, override),
-  });
+  return messages.override(who, text(`lab.field.${override.name}`), formatOverride(language, override));
 }
 
 function formatOverride(language: Language, { name, value }: LabOverride): string {
-  const { text, list } = language;
+  const messages = LAB_MESSAGES[language.lang];
+  const { list } = language;
   if (name === "server") return `n${Number(value) + 1}`;
   if (name === "program") {
     const program = DECLARED.find(({ id }) => id === value);
-    return program === undefined ? text("lab.by-hand") : variantName(language, program.lock.id, program.variant);
+    return program === undefined ? messages.byHand : variantName(language, program.lock.id, program.variant);
   }
   if (typeof value === "string") return value;
-  if (typeof value === "boolean") return text(value ? "lab.yes" : "lab.no");
+  if (typeof value === "boolean") return value ? messages.yes : messages.no;
   if (typeof value === "number" || value === null) return formatField(language, name, value);
   const writes = value as readonly number[];
-  return writes.length === 0 ? text("lab.never") : list(writes.map((at) => inSeconds(language, at)));
+  return writes.length === 0 ? messages.never : list(writes.map((at) => inSeconds(language, at)));
 }

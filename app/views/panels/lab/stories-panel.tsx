@@ -1,10 +1,12 @@
 /** Lists the lock stories: a few recommended ones, and then all of them by system. */
 import type { MouseEvent } from "react";
 import { LAB_CASES } from "../../../../engine/lock-labs.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { replaceUrl, runUrl } from "../../../shared/url/location.ts";
 import css from "./lab.module.css";
+import { LAB_MESSAGES } from "./messages.ts";
 
 /** The normal case, then failures and their fixes. */
 const RECOMMENDED = [
@@ -24,13 +26,14 @@ const GROUPS = [...new Set(LAB_CASES.map(({ lab }) => lab.system))].map((system)
 }));
 
 export default function StoriesPanel() {
-  const { text, find } = useLanguage();
+  const { find } = useLanguage();
+  const messages = useMessages(LAB_MESSAGES);
   return (
     <div className={css["stories"]}>
-      <p className={css["quiet"]}>{text("lab.stories.about")}</p>
+      <p className={css["quiet"]}>{messages.storiesAbout}</p>
       <Stories ids={RECOMMENDED} />
-      <section aria-label={text("lab.stories.all")}>
-        <h3>{text("lab.stories.all")}</h3>
+      <section aria-label={messages.storiesAll}>
+        <h3>{messages.storiesAll}</h3>
         {GROUPS.map(({ system, ids }) => (
           <details key={system}>
             <summary>

@@ -1,10 +1,12 @@
 /** The history of a lock run: its story, past overlaps, the latest writes, and totals. */
 import { memo } from "react";
 import { clientName, type LabView } from "../../../../engine/index.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useRunState } from "../../../playback/live/use.ts";
 import { writtenStory } from "../../../playback/store/selectors.ts";
 import { useThrottledPart } from "../../../playback/live/use-throttled.ts";
+import { LAB_MESSAGES } from "../lab/messages.ts";
 import css from "./lock.module.css";
 import { Writes } from "./writes.tsx";
 
@@ -36,16 +38,13 @@ function StoryDescription() {
 
 /** The last finished overlap for each cause, because a story is often viewed from its end. */
 const PastOverlaps = memo(function PastOverlaps({ overlaps }: Pick<LabView, "overlaps">) {
-  const { text, seconds, find } = useLanguage();
+  const { seconds, find } = useLanguage();
+  const messages = useMessages(LAB_MESSAGES);
   const byReason = new Map(overlaps.map((overlap) => [overlap.why, overlap]));
   return [...byReason.values()].map((last) =>
     last.to === null ? null : (
       <p key={last.why} className={css["past"]}>
-        {text("lock.past", {
-          first: clientName(last.first),
-          second: clientName(last.second),
-          span: seconds(last.to - last.from, 1),
-        })}{" "}
+        {messages.pastOverlap(clientName(last.first), clientName(last.second), seconds(last.to - last.from, 1))}{" "}
         <small>{find(`lock.why.${last.why}`) ?? ""}</small>
       </p>
     ),
@@ -53,13 +52,14 @@ const PastOverlaps = memo(function PastOverlaps({ overlaps }: Pick<LabView, "ove
 });
 
 const Totals = memo(function Totals({ lab }: { readonly lab: LabView }) {
-  const { text, seconds, number } = useLanguage();
+  const { seconds, number } = useLanguage();
+  const messages = useMessages(LAB_MESSAGES);
   const totals: readonly (readonly [string, string])[] = [
-    [text("lock.total.notifications"), number(lab.notifications)],
-    [text("lock.total.without-holder"), seconds(lab.withoutHolder, 1)],
-    [text("lock.total.overlaps"), number(lab.overlaps.length)],
-    [text("lock.total.out-of-turn"), number(lab.outOfTurn)],
-    [text("lock.total.messages"), number(lab.messages)],
+    [messages.totalNotifications, number(lab.notifications)],
+    [messages.totalWithoutHolder, seconds(lab.withoutHolder, 1)],
+    [messages.totalOverlaps, number(lab.overlaps.length)],
+    [messages.totalOutOfTurn, number(lab.outOfTurn)],
+    [messages.totalMessages, number(lab.messages)],
   ];
   return (
     <dl className={css["totals"]}>

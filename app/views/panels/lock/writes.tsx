@@ -1,8 +1,11 @@
 import { memo } from "react";
 import { type ResourceView, type ResourceWrite, SECOND } from "../../../../engine/index.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePauseAt, useRunState } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
+import { LAB_MESSAGES } from "../lab/messages.ts";
+import { STATUS_MESSAGES } from "../status-messages.ts";
 import { Badge } from "./badge.tsx";
 import css from "./lock.module.css";
 
@@ -10,11 +13,11 @@ const SHOWN = 20;
 
 /** The latest writes to the resource. Each one's time seeks to it. */
 export const Writes = memo(function Writes({ resource }: { readonly resource: ResourceView }) {
-  const { text } = useLanguage();
+  const messages = useMessages(LAB_MESSAGES);
   return (
-    <section role="group" aria-label={text("lock.resource")}>
+    <section role="group" aria-label={messages.resourceHeading}>
       {resource.lostUpdates === 0 ? null : (
-        <p className={css["danger"]}>{text("lock.lost-updates", { count: resource.lostUpdates })}</p>
+        <p className={css["danger"]}>{messages.lostUpdates(resource.lostUpdates)}</p>
       )}
       <ol className={css["writes"]}>
         {resource.writes
@@ -30,18 +33,19 @@ export const Writes = memo(function Writes({ resource }: { readonly resource: Re
 
 const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) {
   const { text, number, seconds } = useLanguage();
+  const messages = useMessages(STATUS_MESSAGES);
+  const labMessages = useMessages(LAB_MESSAGES);
   const origin = useRunState(originOf);
   const pauseAt = usePauseAt();
   const { client, token, at, fate, greatest } = write;
-  const outcome =
-    fate === "refused" ? text("lock.write.refused", { greatest: greatest ?? "?" }) : text(`lock.write.${fate}`);
+  const outcome = text(`lock.write.${fate}`, { greatest: greatest ?? "?" });
   return (
     <li data-outcome={fate}>
-      <button type="button" aria-label={text("events.go", { time: seconds(at - origin) })} onClick={() => pauseAt(at)}>
+      <button type="button" aria-label={messages.goTo(seconds(at - origin))} onClick={() => pauseAt(at)}>
         {number((at - origin) / SECOND, 2)}
       </button>
       <Badge id={client} small />
-      <span>{token === null ? "" : text("lock.token", { token })}</span>
+      <span>{token === null ? "" : labMessages.token(token)}</span>
       <small>{outcome}</small>
     </li>
   );

@@ -1,21 +1,22 @@
 /** Raft's pseudo-code with each member's position, and switches that disable its safety rules. */
 import { BROKEN_RULES, type BrokenRule } from "../../../../engine/index.ts";
 import { localize } from "../../../i18n/messages.ts";
-import { useLang } from "../../../i18n/store.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { useThrottledView } from "../../../playback/live/use-throttled.ts";
+import { PANEL_MESSAGES } from "../messages.ts";
 import { lastLines, LISTING } from "./listing.ts";
 import css from "./raft-code.module.css";
 
 export default function RaftCode() {
-  const text = useText();
+  const messages = useMessages(PANEL_MESSAGES);
   const lang = useLang();
   const view = useThrottledView();
   const last = lastLines(view);
   return (
-    <section className={css["listing"]} aria-label={text("rules.switches")}>
-      <p>{text("rules.switches.what")}</p>
+    <section className={css["listing"]} aria-label={messages.rulesSwitches}>
+      <p>{messages.rulesSwitchesWhat}</p>
       {LISTING.map(({ when, lines }) => (
         <div key={when[0]}>
           <h3>{localize(when, lang)}</h3>
