@@ -47,13 +47,17 @@ const ZH: typeof EN = {
 
 const MESSAGES = defineMessages({ en: EN, zh: ZH });
 
+export function describeLimit(lang: Lang, { of, limit }: Extract<LinkProblem, { why: "too-large" }>): string {
+  return MESSAGES[lang][of].replace("{}", limit.toLocaleString(lang));
+}
+
 /** Why a run file or a story's link was not opened. It needs no dictionary, so that embeds can use it. */
 export function describeFileProblem(lang: Lang, problem: LinkProblem, source: "file" | "link" = "file"): string {
   const say = (key: keyof typeof EN, value: string | number | undefined = ""): string =>
     MESSAGES[lang][key].replace("{source}", MESSAGES[lang][source]).replace("{}", () => value.toLocaleString(lang));
   switch (problem.why) {
     case "too-large":
-      return say("too-large", say(problem.of, problem.limit));
+      return say("too-large", describeLimit(lang, problem));
     case "not-valid": {
       const { path, limit, expected, isEmpty } = problem;
       const more = limit !== undefined ? say("limit", limit) : expected && say("expected", expected);

@@ -8,6 +8,7 @@
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Recorded } from "../sim/command.ts";
+import type { TimeSpan } from "../story/track.ts";
 import type { Account } from "../trace/account.ts";
 import type { Hold } from "../trace/lab-view.ts";
 import type { Span } from "../trace/spans.ts";
@@ -19,10 +20,7 @@ export const OPEN = Number.POSITIVE_INFINITY;
 /** The lane of events that belong to no single process. */
 export const NO_LANE = -1;
 
-export interface ChartInterval {
-  readonly from: Micros;
-  readonly to: Micros;
-}
+export type ChartInterval = TimeSpan;
 
 export interface ChartRequest {
   readonly spec: RunSpec;

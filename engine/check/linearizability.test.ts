@@ -15,7 +15,7 @@ import { type LeaseId, NO_LEASE } from "../systems/etcd/core/api/ids.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { create } from "../systems/etcd/core/api/proto.ts";
 import { REGISTER_MODEL, type RegisterInput, type RegisterOutput } from "../systems/register/check/model.ts";
-import { checkByPart, checkLinearizable, type HistoryOperation } from "./linearizability.ts";
+import { checkLinearizable, type HistoryOperation } from "./linearizability.ts";
 
 type StoreOp = HistoryOperation<StoreInput, StoreOutput>;
 type RegisterOp = HistoryOperation<RegisterInput, RegisterOutput>;
@@ -248,7 +248,7 @@ describe("generated histories", () => {
   });
 });
 
-describe("key by key", () => {
+describe("a single key", () => {
   const op = (input: RegisterInput, output: RegisterOutput | null, call: number, end = call + 1): RegisterOp => ({
     client: "a",
     input,
@@ -258,25 +258,22 @@ describe("key by key", () => {
   });
   const nx = (key: string, value: string, done: boolean, call: number) =>
     op({ type: "set-nx", key, value }, { type: "done", done }, call);
-  const results = (operations: readonly RegisterOp[]) =>
-    [...checkByPart(REGISTER_MODEL, operations, ({ key }) => key)].map(([key, { result }]) => [key, result]);
+  const resultOf = (operations: readonly RegisterOp[]) => checkLinearizable(REGISTER_MODEL, operations).result;
 
-  it("a lock granted twice fails its own key and no other", () => {
-    expect(results([nx("k", "1", true, 0), nx("l", "1", true, 0), nx("k", "2", true, 5)])).toEqual([
-      ["k", "not-linearizable"],
-      ["l", "linearizable"],
-    ]);
+  it("a lock granted twice is found", () => {
+    expect(resultOf([nx("k", "1", true, 0)])).toBe("linearizable");
+    expect(resultOf([nx("k", "1", true, 0), nx("k", "2", true, 5)])).toBe("not-linearizable");
   });
 
   it("a delete of unknown outcome explains it", () => {
     const release = op({ type: "delete-if", key: "k", value: "1" }, null, 3);
-    expect(results([nx("k", "1", true, 0), release, nx("k", "2", true, 5)])).toEqual([["k", "linearizable"]]);
+    expect(resultOf([nx("k", "1", true, 0), release, nx("k", "2", true, 5)])).toBe("linearizable");
   });
 
   it("an acknowledged write that a failover forgot is found", () => {
     const set = op({ type: "set", key: "k", value: "1" }, { type: "done", done: true }, 0);
     const read = op({ type: "get", key: "k" }, { type: "value", value: null }, 5);
-    expect(results([set, read])).toEqual([["k", "not-linearizable"]]);
+    expect(resultOf([set, read])).toBe("not-linearizable");
   });
 });
 

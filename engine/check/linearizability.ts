@@ -122,23 +122,6 @@ export function checkLinearizable<State, Input, Output>(
   return { result: "linearizable", order: chosen.map((choice) => choice.node.operation), state };
 }
 
-/** Splits the history into independent parts, such as keys, and checks each. */
-export function checkByPart<State, Input, Output>(
-  model: SequentialModel<State, Input, Output>,
-  history: readonly HistoryOperation<Input, Output>[],
-  partOf: (input: Input) => string,
-  statesMax: number = STATES_MAX,
-): ReadonlyMap<string, LinearizabilityResult<State, Input, Output>> {
-  const parts = new Map<string, HistoryOperation<Input, Output>[]>();
-  for (const operation of history) {
-    const part = partOf(operation.input);
-    const operations = parts.get(part);
-    if (operations === undefined) parts.set(part, [operation]);
-    else operations.push(operation);
-  }
-  return new Map([...parts].map(([part, operations]) => [part, checkLinearizable(model, operations, statesMax)]));
-}
-
 /** The state after the operation. Null if it does not fit here, or if it has no known outcome and no effect. */
 function tryOperation<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,

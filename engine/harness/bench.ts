@@ -4,6 +4,7 @@
  * A missed budget is reported in the table and is not a failure. The exit code is 1 only if a measurement failed.
  * Progress goes to stderr.
  */
+import { log } from "../../scripts/lib/log.mjs";
 import { rounded } from "./bench/benchmark.ts";
 import { Build, WORKING_TREE } from "./bench/build.ts";
 import { checkBenchmarks } from "./bench/check.ts";
@@ -126,8 +127,4 @@ function describeMethod(withPeers: readonly Benchmark[], earlier: Build | null):
       "A ratio is Lockstep's value divided by the other side's in the same round: the median, and the range.",
     ]);
   return paragraphs.map((lines) => `\n${lines.join("\n  ")}\n`).join("");
-}
-
-function log(line: string): void {
-  process.stderr.write(`${line}\n`);
 }

@@ -1,26 +1,24 @@
 /** Helpers for suites that run real servers on this machine: free ports, sleeping and polling. */
-import { createServer } from "node:net";
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Server } from "node:net";
 
 const RECENT_PORTS_MAX = 2_000;
 const recentPorts: number[] = [];
 
 /** A port that was free a moment ago. Recent ports are not reused, because their servers may only be restarting. */
 export async function freePort(): Promise<number> {
-  const port = await unboundPort();
+  const server = createServer();
+  const port = await listen(server);
+  await once(server.close(), "close");
   if (recentPorts.includes(port)) return await freePort();
   if (recentPorts.push(port) > RECENT_PORTS_MAX) recentPorts.shift();
   return port;
 }
 
-function unboundPort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once("error", reject);
-    server.listen(0, "127.0.0.1", () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === "object" && address !== null ? address.port : 0));
-    });
-  });
+/** Listens on a port that the operating system chooses, and returns that port. */
+export async function listen(server: Server): Promise<number> {
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return (server.address() as AddressInfo).port;
 }
 
 export function pause(ms: number): Promise<void> {

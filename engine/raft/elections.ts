@@ -5,10 +5,8 @@ import { compareEntryId } from "./log.ts";
 import { jointVoteResult } from "./quorum.ts";
 import { appendOwn, broadcastAppend } from "./replication.ts";
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate, drawElectionTimeout } from "./roles.ts";
-import type { PeerState } from "./state.ts";
-import { emit, isPromotable, resetElectionTimer, send, sendAfterPersist } from "./state.ts";
-import type { RequestVote, RequestVoteReply, Term } from "./types.ts";
-import { NO_DATA } from "./types.ts";
+import { emit, isPromotable, type PeerState, resetElectionTimer, send, sendAfterPersist } from "./state.ts";
+import { NO_DATA, type RequestVote, type RequestVoteReply, type Term } from "./types.ts";
 
 const EMPTY_ENTRY = [{ type: "normal", data: NO_DATA }] as const;
 

@@ -156,13 +156,10 @@ export type Completion =
   /** Entries of a Ready's `apply` are applied: `{ type: "applied", entries: ready.apply }`. */
   | { readonly type: "applied"; readonly entries: readonly LogEntry[] };
 
-export interface PeerStatus {
+export interface PeerStatus extends HardState {
   readonly id: NodeId;
   readonly role: RaftRole;
-  readonly term: Term;
-  readonly vote: NodeId | null;
   readonly leader: NodeId | null;
-  readonly commit: LogIndex;
   readonly applied: LogIndex;
   readonly firstIndex: LogIndex;
   readonly last: EntryId;

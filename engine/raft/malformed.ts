@@ -4,8 +4,7 @@
  */
 import { ConfChangeMalformed, decodeConfChange } from "./conf-change.ts";
 import { isCoherent } from "./configuration.ts";
-import type { AppendEntries, Message, NodeId, Proposal } from "./types.ts";
-import { isFromLeader } from "./types.ts";
+import { type AppendEntries, isFromLeader, type Message, type NodeId, type Proposal } from "./types.ts";
 
 function isCounter(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;

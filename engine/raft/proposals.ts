@@ -1,14 +1,11 @@
 /** The leader's handling of proposals (§8), including validation of membership changes (thesis §4.1). */
 import { assert } from "../base/assert.ts";
-import type { ConfChange } from "./conf-change.ts";
-import { decodeConfChange } from "./conf-change.ts";
+import { type ConfChange, decodeConfChange } from "./conf-change.ts";
 import { isJoint } from "./configuration.ts";
 import type { Reason } from "./events.ts";
 import { appendOwn, broadcastAppend } from "./replication.ts";
-import type { PeerState } from "./state.ts";
-import { emit } from "./state.ts";
-import type { Proposal } from "./types.ts";
-import { NO_DATA } from "./types.ts";
+import { emit, type PeerState } from "./state.ts";
+import { NO_DATA, type Proposal } from "./types.ts";
 
 const REFUSED: Proposal = { type: "normal", data: NO_DATA, refused: true };
 

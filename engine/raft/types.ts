@@ -171,8 +171,4 @@ export function isFromLeader(message: Message): message is LeaderMessage {
 }
 
 /** An entry that has no term and index yet. */
-export interface Proposal {
-  readonly type: EntryType;
-  readonly data: Uint8Array;
-  readonly refused?: true;
-}
+export type Proposal = Omit<LogEntry, keyof EntryId>;

@@ -2,11 +2,10 @@
  * The registry of all systems. Used by Node, by tests, and by the larger worker bundle that the page loads when a run
  * needs more than the register.
  */
-import { clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
+import { assertLab, clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
 import { callIn, describeLab } from "../labs/describe.ts";
 import { LabFold } from "../labs/fold/fold.ts";
 import { systemOf } from "../labs/systems.ts";
-import { assertLab } from "../labs/config.ts";
 import { LAB_REGISTRY, LAB_PROGRAMS } from "../labs/processes.ts";
 import { buildFrom } from "../sim/program.ts";
 import type { SimulatorConfig } from "../sim/simulator.ts";

@@ -113,19 +113,13 @@ export function byTimeThenSeq(a: Pending, b: Pending): number {
   return a.at - b.at || a.seq - b.seq;
 }
 
-export interface SavedProcess {
-  readonly id: ProcessId;
-  readonly state: LifecycleState;
-  readonly incarnation: number;
-  readonly flags?: LaunchFlags | undefined;
+/** The fields that a checkpoint omits, or stores in another form. */
+type LiveField = "spec" | "out" | "routes" | "batch" | "clock" | "disk" | "diskRng" | "timers" | "waiting";
+
+export interface SavedProcess extends Readonly<Omit<SimProcess, LiveField>> {
   readonly clock: ClockState;
   readonly disk: DiskState;
-  readonly diskQuality: DiskQuality;
   readonly diskRng: RngState;
-  readonly syncEndsAt: Micros;
-  readonly wakeAwake: Micros | null;
-  readonly wakeAt: Micros;
-  readonly wakeQueuedAt: Micros;
   readonly timers: TimerCausesState;
   readonly waiting: readonly PendingState[];
 }

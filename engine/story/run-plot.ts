@@ -11,19 +11,14 @@ import type { SkippedFault } from "../verify/injector.ts";
 import type { Observers, Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
 import { RecordedSimulation } from "./recorded-simulation.ts";
+import type { RecordedAction } from "./replay.ts";
 import type { Plot } from "./story-data.ts";
 import { targetOf } from "./turn.ts";
-
-/** A user's command, given after all events of that instant. */
-export interface UserAction {
-  readonly at: Micros;
-  readonly command: Command;
-}
 
 /** Times are in simulation time, not relative to the story's start. */
 export interface PlotResult {
   readonly commands: readonly Recorded[];
-  readonly own: readonly UserAction[];
+  readonly own: readonly RecordedAction[];
   readonly refused: CommandRefusal | null;
   readonly leftOut: readonly SkippedFault[];
   readonly endsAt: Micros;
@@ -47,7 +42,7 @@ const LEASE_WAIT_MAX: Micros = 60 * SECOND;
 export function runPlot(
   registry: SystemRegistry,
   plot: Plot,
-  own: readonly UserAction[],
+  own: readonly RecordedAction[],
   recorder?: RunObserver,
 ): PlotResult {
   const { spec, startsAt, steps, endsAt, recorded: { commands = [], from = 0 } = {} } = plot;

@@ -62,7 +62,7 @@ export interface RunUpdate {
   readonly headAt: Micros;
   /** The number of events processed up to the head. */
   readonly headN: number;
-  /** Set while the run continues beyond the end of a full record. */
+  /** Set while the run continues beyond the end of a full record. Nothing after it can be replayed. */
   readonly recordEndsAt?: Micros | undefined;
   /** The view at the head, if the page cannot have seen it, as after switching branches. */
   readonly furthest?: Delta;

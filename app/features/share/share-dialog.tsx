@@ -1,6 +1,6 @@
 /** The Share dialog and the Embed dialog, for any playback. */
 import { useCallback, useState } from "react";
-import type { Language } from "../../i18n/language.ts";
+import type { Lang } from "../../i18n/lang.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { linkFragment, type SharedLink, sharedRecording } from "../../playback/link.ts";
@@ -12,7 +12,7 @@ import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";
 import { isLocal, siteUrl, storyPath } from "../../shared/url/site.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
-import { NOTICE_MESSAGES } from "../../views/panels/notice-messages.ts";
+import { describeLimit } from "../../views/file-problem.ts";
 import { CopyField } from "./copy-field.tsx";
 import { EmbedDialog } from "./embed/dialog.tsx";
 import { EMBED_MESSAGES } from "./embed/messages.ts";
@@ -82,7 +82,7 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
         </>
       )}
       {outcome === undefined ? <p role="status">{messages.preparing}</p> : null}
-      {outcome?.ok === false ? <p role="alert">{describeProblem(language, outcome.problem)}</p> : null}
+      {outcome?.ok === false ? <p role="alert">{describeProblem(language.lang, outcome.problem)}</p> : null}
       {outcome?.ok === true && outcome.isTrimmed ? <p role="alert">{messages.trimmed}</p> : null}
       {isOwn && outcome?.ok === true && asStory?.ok === false ? <p role="alert">{messages.storyTooLarge}</p> : null}
     </>
@@ -147,10 +147,9 @@ function TalkLinks({ story }: { readonly story: string }) {
   );
 }
 
-function describeProblem({ lang, number }: Language, problem: LinkProblem): string {
+function describeProblem(lang: Lang, problem: LinkProblem): string {
   const messages = MESSAGES[lang];
-  if (problem.why === "too-large")
-    return messages.tooLarge(NOTICE_MESSAGES[lang].limit[problem.of](number(problem.limit)));
+  if (problem.why === "too-large") return messages.tooLarge(describeLimit(lang, problem));
   return problem.why === "not-valid" ? messages.notValid(problem.path) : messages.noRun;
 }
 

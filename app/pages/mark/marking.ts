@@ -1,6 +1,7 @@
 /** Marks the rows of a list, one after another. */
 import { createStore } from "zustand/vanilla";
 import type { Move, Repair } from "../../../engine/challenge.ts";
+import { yieldToEventLoop } from "../../../engine/worker/time-slices.ts";
 import { messageOf } from "../../playback/engine/engine.ts";
 import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
 import { describeFileProblem } from "../../views/file-problem.ts";
@@ -69,7 +70,8 @@ export class Marking {
   }
 
   async #mark(entry: Entry, signal: AbortSignal): Promise<Row> {
-    await nextTask();
+    // The page can paint and take a click between rows.
+    await yieldToEventLoop();
     signal.throwIfAborted();
     const handIn = readHandIn(entry.link, this.named);
     if (typeof handIn === "function") return { ...entry, verdict: { outcome: "unjudged", reason: handIn } };
@@ -78,16 +80,6 @@ export class Marking {
     if (!signal.aborted && verdict.outcome !== "unjudged") this.#verdicts.set(key, verdict);
     return { ...entry, handIn, verdict, answerKey: keyOf(handIn.answer), watch: await watchPath(handIn) };
   }
-}
-
-/** Lets the page paint and take a click between rows. Unlike a timer, a message is not slowed in a background tab. */
-function nextTask(): Promise<void> {
-  const { port1, port2 } = new MessageChannel();
-  return new Promise((resolve) => {
-    port1.addEventListener("message", () => resolve(port1.close()));
-    port1.start();
-    port2.postMessage(null);
-  });
 }
 
 async function verdictOn({ judge: { challenge }, answer }: HandIn, signal: AbortSignal): Promise<Verdict> {

@@ -1,12 +1,12 @@
 /** The workers of the search. They run the same bundle as the sandbox's engine, so nothing more is downloaded. */
-import { jobsToRepeat } from "../../../engine/fault-search.ts";
-import type {
-  LabFailure,
-  LabPlan,
-  LabSearchRequest,
-  LabTrial,
-  LabTrialResult,
-  LabTrialRun,
+import {
+  jobsToRepeat,
+  type LabFailure,
+  type LabPlan,
+  type LabSearchRequest,
+  type LabTrial,
+  type LabTrialResult,
+  type LabTrialRun,
 } from "../../../engine/fault-search.ts";
 import type { Searching } from "../../../engine/worker/searching.ts";
 import { connectSystems } from "../../playback/engine/connect-systems.ts";

@@ -3,17 +3,13 @@ import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { MessageId, ProcessId, RunId } from "../../../engine/index.ts";
 import { useRunId } from "../../playback/live/use.ts";
+import type { Point } from "../stage/cluster/ring.ts";
 
-/** A position in the window, in CSS pixels. */
-interface At {
-  readonly x: number;
-  readonly y: number;
-}
-
+/** Positions are relative to the window, in CSS pixels. */
 export interface StageInteraction {
   readonly pointedAt: MessageId | null;
-  readonly opened: (At & { readonly message: MessageId }) | null;
-  readonly menu: (At & { readonly member: ProcessId; readonly byKey: boolean }) | null;
+  readonly opened: (Point & { readonly message: MessageId }) | null;
+  readonly menu: (Point & { readonly member: ProcessId; readonly byKey: boolean }) | null;
   /** The member that the write field sends to. Null means the leader. */
   readonly writeThrough: ProcessId | null;
   /** Incremented to make the write field take the focus. */

@@ -14,7 +14,6 @@ const LISTED = 6;
 export default function StageSummary() {
   const language = useLanguage();
   const messages = useMessages(TOOL_MESSAGES);
-  const { list } = language;
   const runId = useRunId();
   const ids = useView(memberIds);
   const [summary, setSummary] = useState("");
@@ -27,7 +26,7 @@ export default function StageSummary() {
       const items = flights
         .slice(0, LISTED)
         .map((flight) => messages.summaryItem(flightName(language, flight), flight.from, flight.to));
-      const listed = list(items);
+      const listed = language.list(items);
       const more = flights.length - items.length;
       const label =
         flights.length === 0
@@ -48,7 +47,7 @@ export default function StageSummary() {
     announce();
     const timer = window.setInterval(announce, EVERY_MS);
     return () => window.clearInterval(timer);
-  }, [runId, language, messages, list, ids]);
+  }, [runId, language, messages, ids]);
 
   return (
     <div className="sr-only">

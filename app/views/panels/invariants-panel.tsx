@@ -16,7 +16,6 @@ const NAMES = Object.keys(RULES) as readonly InvariantName[];
 export default function InvariantsPanel() {
   const language = useLanguage();
   const messages = useMessages(PANEL_MESSAGES);
-  const { text } = language;
   const violation = useView((view) => view.violation);
   const config = useRunState(({ spec }) => spec.config);
   const holding = invariantsOf(config).filter((name) => name !== violation?.rule);
@@ -28,7 +27,7 @@ export default function InvariantsPanel() {
           <li key={name}>
             <i className={css["dot"]} aria-hidden />
             <span>
-              {text(`check.${name}`)} <small>{sectionLabel(language, RULES[name])}</small>
+              {language.text(`check.${name}`)} <small>{sectionLabel(language, RULES[name])}</small>
             </span>
             <small>{messages.invariantsHolds}</small>
           </li>
@@ -50,7 +49,6 @@ function sectionLabel({ lang }: Language, section: string): string {
 function Violation({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();
   const messages = useMessages(PANEL_MESSAGES);
-  const { text } = language;
   const shown = useRef<HTMLDivElement>(null);
   useEffect(() => {
     shown.current?.scrollIntoView({ block: "nearest" });
@@ -60,7 +58,7 @@ function Violation({ violation }: { readonly violation: ViolationView }) {
     <div ref={shown} className={css["violation"]} role="status">
       <p>
         <i className={css["dot"]} data-broken="" aria-hidden />
-        <b>{section === undefined ? violation.rule : text(`check.${section}`)}</b>{" "}
+        <b>{section === undefined ? violation.rule : language.text(`check.${section}`)}</b>{" "}
         <small>{section === undefined ? null : sectionLabel(language, RULES[section])}</small>
         <span className={css["state"]}>{messages.invariantsViolated}</span>
       </p>

@@ -17,7 +17,7 @@ import type { RefusedCommand } from "../../playback/store/run-state.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { describeFileProblem } from "../file-problem.ts";
+import { describeFileProblem, describeLimit } from "../file-problem.ts";
 import { NOTICE_MESSAGES } from "./notice-messages.ts";
 import css from "./panels.module.css";
 import skippedCss from "./skipped-commands.module.css";
@@ -152,7 +152,7 @@ function describeLinkProblem({ lang, number }: Pick<Language, "lang" | "number">
   const messages = NOTICE_MESSAGES[lang];
   switch (link.why) {
     case "too-large":
-      return messages.linkTooLarge(messages.limit[link.of](number(link.limit)));
+      return messages.linkTooLarge(describeLimit(lang, link));
     case "not-valid":
       return link.limit === undefined
         ? messages.linkNotValid(link.path)

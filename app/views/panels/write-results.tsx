@@ -52,7 +52,6 @@ function Reads({ clients }: Pick<WritesProps, "clients">) {
 function ClientReads({ id, showsClient }: { readonly id: ProcessId; readonly showsClient: boolean }) {
   const language = useLanguage();
   const messages = useMessages(PANEL_MESSAGES);
-  const { text } = language;
   const client = useView((view) => view.clients.get(id));
   return callsOf(client, "read")
     .slice(-READS_LISTED)
@@ -64,7 +63,7 @@ function ClientReads({ id, showsClient }: { readonly id: ProcessId; readonly sho
           {showsClient ? `${clientName(id)}, ` : null}
           {read.member === null ? null : `${messages.clientAt(read.member)}, `}
           {read.serializable ? messages.readSerializable : messages.readLinearizable},{" "}
-          {text(`write.outcome.${read.outcome}`)}
+          {language.text(`write.outcome.${read.outcome}`)}
           {read.why === null || read.outcome === "done" ? null : `: ${language.translateText("rule", read.why, {})}`}
         </small>
       </li>
@@ -109,7 +108,6 @@ function ClientWrites({
   readonly showsClient: boolean;
 }) {
   const language = useLanguage();
-  const { text } = language;
   const client = useView((view) => view.clients.get(id));
   const writes = callsOf(client, "write").slice(-LISTED).reverse();
   return (
@@ -119,7 +117,7 @@ function ClientWrites({
           <th scope="row">
             <span className={css["written"]}>{showsClient ? `${clientName(id)} ${write.value}` : write.value}</span>
             <small data-outcome={write.outcome}>
-              {text(`write.outcome.${write.outcome}`)}
+              {language.text(`write.outcome.${write.outcome}`)}
               {write.why === null || write.outcome === "done"
                 ? null
                 : `: ${language.translateText("rule", write.why, {})}`}

@@ -1,5 +1,6 @@
 /** Finds what belongs to the followed client, key, lease or entry in each layer. */
 import { type EntryView, type EtcdView, ownerOfKey } from "../../../engine/index.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
 
 export interface Followed {
   readonly kind: "client" | "key" | "lease" | "entry";
@@ -43,4 +44,11 @@ export function marksOf({ entries, keys, leases }: EtcdView, followed: Followed 
     lease,
     entry: setOf(kind === "entry" ? [id] : [...entries.values()].filter(isMarked).map((one) => one.id)),
   };
+}
+
+/** The props of the layers that show etcd. */
+export interface LayerProps {
+  readonly view: Mirror;
+  readonly etcd: EtcdView;
+  readonly following: Following;
 }

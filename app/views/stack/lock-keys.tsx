@@ -1,24 +1,20 @@
 /** A lock's queue as one member stores it. Each key names its lease, and the entry that created it. */
 import { type EtcdView, type KeyChange, type LabView, ownerOfKey, SECOND } from "../../../engine/index.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
 import { leaderId } from "../../playback/store/selectors.ts";
 import { hasLock } from "../lock/card-model.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
 import queueCss from "../lock/queue.module.css";
 import { Lease } from "../lock/queue.tsx";
 import { keyName } from "./entry-text.ts";
-import type { Following } from "./following.ts";
+import type { LayerProps } from "./following.ts";
 import { STACK_MESSAGES } from "./messages.ts";
 import css from "./stack.module.css";
 
 const KEYS_MAX = 3;
 
-interface Props {
-  readonly view: Mirror;
+interface Props extends LayerProps {
   readonly lab: LabView;
-  readonly etcd: EtcdView;
-  readonly following: Following;
 }
 
 type LockKey = KeyChange & { readonly id: string };

@@ -1,8 +1,7 @@
 /** The members' logs in plain words, with the revision that each entry made. */
-import { entryId, type EtcdView } from "../../../engine/index.ts";
+import { entryId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { cellAt } from "../../playback/store/entries.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
 import { Range } from "../../shared/ui/field.tsx";
 import { describeEntry } from "../raft/log-entries.ts";
 import { useLogWindow } from "../raft/use-log-window.ts";
@@ -11,17 +10,14 @@ import { LogGrid } from "../stage/log/log-grid.tsx";
 import type { LogCursor, LogRow } from "../stage/log/model.ts";
 import { EntryStages } from "./entry-stages.tsx";
 import { entryText, isApplied } from "./entry-text.ts";
-import type { Following } from "./following.ts";
+import type { LayerProps } from "./following.ts";
 import { STACK_MESSAGES } from "./messages.ts";
 import css from "./stack.module.css";
 
 /** In pixels at a 16 px root font. A service's name is longer than a lock client's letter. */
 const WIDTHS = { fixed: 175, lock: 88, service: 104 };
 
-interface Props {
-  readonly view: Mirror;
-  readonly etcd: EtcdView;
-  readonly following: Following;
+interface Props extends LayerProps {
   readonly width: number;
 }
 

@@ -1,26 +1,19 @@
 import { useState } from "react";
-import { type EtcdView, isDown } from "../../../engine/index.ts";
+import { isDown } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
 import { leaderId, livenessOf } from "../../playback/store/selectors.ts";
 import { Select } from "../../shared/ui/select.tsx";
 import Unstarted from "../cluster/recovery/unstarted.tsx";
 import { Card } from "../sandbox/parts.tsx";
 import { Store } from "../store/store-card.tsx";
-import type { Following } from "./following.ts";
+import type { LayerProps } from "./following.ts";
 import { LockKeys } from "./lock-keys.tsx";
 import { defaultMember, storeOn } from "./member-store.ts";
 import { STACK_MESSAGES } from "./messages.ts";
 import css from "./stack.module.css";
 
-interface Props {
-  readonly view: Mirror;
-  readonly etcd: EtcdView;
-  readonly following: Following;
-}
-
 /** The store of one member: by default the leader's, whichever member that is. */
-export function StoreLayer({ view, etcd: newest, following }: Props) {
+export function StoreLayer({ view, etcd: newest, following }: LayerProps) {
   const messages = useMessages(STACK_MESSAGES);
   const [choice, setChoice] = useState("");
   const { lab, memberIds } = view;

@@ -1,9 +1,9 @@
 /** Serves the built site compressed from memory, like a static host. */
-import { readdirSync, readFileSync, statSync } from "node:fs";
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
-import { extname, join } from "node:path";
+import { createServer } from "node:http";
+import { extname } from "node:path";
 import { gzipSync } from "node:zlib";
+import { filesIn } from "../../../bin/server.mjs";
+import { listen } from "../loopback.ts";
 
 const TYPES: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
@@ -29,11 +29,9 @@ const sites = new Map<string, ReadonlyMap<string, File>>();
 
 function compress(folder: string): ReadonlyMap<string, File> {
   const files = new Map<string, File>();
-  for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
-    const path = join(folder, name);
-    const type = TYPES[extname(name)];
-    if (type === undefined || !statSync(path).isFile()) continue;
-    files.set(`/${name.replaceAll("\\", "/")}`, { type, packed: gzipSync(readFileSync(path), { level: 9 }) });
+  for (const [path, content] of filesIn(folder)) {
+    const type = TYPES[extname(path)];
+    if (type !== undefined) files.set(path, { type, packed: gzipSync(content, { level: 9 }) });
   }
   return files;
 }
@@ -59,11 +57,4 @@ export async function openSite(folder: string): Promise<BenchmarkSite> {
     bytesOf: (path) => files.get(path)?.packed.length ?? 0,
     close: () => server.close(),
   };
-}
-
-function listen(server: Server): Promise<number> {
-  return new Promise((resolve, reject) => {
-    server.once("error", reject);
-    server.listen(0, "127.0.0.1", () => resolve((server.address() as AddressInfo).port));
-  });
 }

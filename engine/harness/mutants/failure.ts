@@ -11,3 +11,15 @@ export function firstMismatch(
   }
   return null;
 }
+
+/** Runs the cases and returns those that fail. An exception, such as a failed assertion or a panic, is a failure too. */
+export function failedCases(cases: Readonly<Record<string, () => CaseFailure>>): { name: string; failure: string }[] {
+  return Object.entries(cases).flatMap(([name, run]) => {
+    try {
+      const failure = run();
+      return failure === null ? [] : [{ name, failure }];
+    } catch (error) {
+      return [{ name, failure: `${name} ended: ${error instanceof Error ? error.message : String(error)}` }];
+    }
+  });
+}

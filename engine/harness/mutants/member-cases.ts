@@ -29,7 +29,7 @@ function eventsNamed(cluster: ProbedCluster, type: string): readonly object[] {
   return cluster.events.filter(({ event }) => event.type === type);
 }
 
-const CASES = {
+export const MEMBER_CASES = {
   /** A write is answered once this member has applied it, and never before a quorum has it. */
   replies(): CaseFailure {
     const cluster = new ProbedCluster(3);
@@ -492,17 +492,7 @@ interface RequestedLeases {
   readonly leases: readonly { readonly id: string }[];
 }
 
-export type MemberCase = keyof typeof CASES;
-export const MEMBER_CASES = Object.keys(CASES) as readonly MemberCase[];
-
-/** @returns the failure, or null. A case also fails if it cannot continue or if a process panics. */
-export function runMemberCase(name: MemberCase): CaseFailure {
-  try {
-    return CASES[name]();
-  } catch (error) {
-    return `${name} ended: ${error instanceof Error ? error.message : String(error)}`;
-  }
-}
+export type MemberCase = keyof typeof MEMBER_CASES;
 
 /** The leader's response to a write that it accepted just before it lost its quorum. */
 function uncommitted(): string | null {

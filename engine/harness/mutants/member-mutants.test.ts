@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { MEMBER_CASES, runMemberCase } from "./member-cases.ts";
+import { MEMBER_CASES } from "./member-cases.ts";
 import { MEMBER_MUTANTS } from "./member-catalogue.ts";
 import { matches } from "./runner.ts";
 
@@ -15,13 +15,13 @@ describe("the member mutant catalogue", () => {
     });
 
   it("every case catches at least one mutant", () => {
-    expect(MEMBER_CASES.filter((name) => MEMBER_MUTANTS.every(({ meant }) => meant !== name))).toEqual([]);
+    expect(Object.keys(MEMBER_CASES).filter((name) => MEMBER_MUTANTS.every(({ meant }) => meant !== name))).toEqual([]);
   });
 });
 
 describe("a member test case", () => {
-  for (const name of MEMBER_CASES)
+  for (const [name, run] of Object.entries(MEMBER_CASES))
     it(`${name}: finds nothing wrong without a mutant`, () => {
-      expect(runMemberCase(name)).toBeNull();
+      expect(run()).toBeNull();
     });
 });

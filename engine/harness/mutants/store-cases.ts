@@ -117,7 +117,7 @@ function lessorWith(count: number, ttl: number): Lessor {
 
 const RETRY = 7 * SECOND;
 
-const CASES = {
+export const STORE_CASES = {
   revisions: () => {
     const fixture = new EtcdStateFixture();
     fixture.put("a");
@@ -601,14 +601,4 @@ const CASES = {
   },
 } as const satisfies Readonly<Record<string, () => CaseFailure>>;
 
-export type StoreCase = keyof typeof CASES;
-export const STORE_CASES = Object.keys(CASES) as readonly StoreCase[];
-
-/** @returns the failure, or null. A failed assertion in the store counts too. */
-export function runStoreCase(name: StoreCase): CaseFailure {
-  try {
-    return CASES[name]();
-  } catch (error) {
-    return `${name} ended: ${error instanceof Error ? error.message : String(error)}`;
-  }
-}
+export type StoreCase = keyof typeof STORE_CASES;

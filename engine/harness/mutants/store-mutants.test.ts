@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { matches } from "./runner.ts";
-import { runStoreCase, STORE_CASES } from "./store-cases.ts";
+import { STORE_CASES } from "./store-cases.ts";
 import { STORE_MUTANTS } from "./store-catalogue.ts";
 
 describe("the store mutant catalogue", () => {
@@ -15,13 +15,13 @@ describe("the store mutant catalogue", () => {
     });
 
   it("every case catches at least one mutant", () => {
-    expect(STORE_CASES.filter((name) => STORE_MUTANTS.every(({ meant }) => meant !== name))).toEqual([]);
+    expect(Object.keys(STORE_CASES).filter((name) => STORE_MUTANTS.every(({ meant }) => meant !== name))).toEqual([]);
   });
 });
 
 describe("a store test case", () => {
-  for (const name of STORE_CASES)
+  for (const [name, run] of Object.entries(STORE_CASES))
     it(`${name}: finds nothing wrong without a mutant`, () => {
-      expect(runStoreCase(name)).toBeNull();
+      expect(run()).toBeNull();
     });
 });

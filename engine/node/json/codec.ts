@@ -22,6 +22,11 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 
 // ── reading ──
 
+const JSONPB = { bytesOf, integerOf, enumOf, messageOf };
+
+/** The decoders in which the releases differ. `enumOf` returns undefined for a value that is ignored. */
+export type Dialect = typeof JSONPB;
+
 /** Empty text is an empty message. Anything after the first value is ignored. */
 export function readMessage<T>(of: Descriptor<T>, text: string): T {
   return messageOf(of, firstValue(text)) as T;
@@ -41,7 +46,7 @@ function messageOf(of: Descriptor, given: JsonValue): object {
     // If both names are present, the camelCase one wins.
     const item = (given.get(toCamelCase(proto)) ?? given.get(proto)) as JsonValue | undefined;
     if (item === undefined || item === null) continue;
-    value[key] = field.repeated ? listOf(field, item) : valueOf(field, item);
+    value[key] = readField(JSONPB, field, item);
   }
   return value;
 }
@@ -50,15 +55,16 @@ export function toCamelCase(name: string): string {
   return name.replace(/_(\w)/gu, (_match, letter: string) => letter.toUpperCase());
 }
 
-function listOf(field: ProtoField, given: JsonValue): readonly unknown[] {
+export function readField(dialect: Dialect, field: ProtoField, given: JsonValue): unknown {
+  if (!field.repeated) return valueOf(dialect, field, given);
   if (!Array.isArray(given)) throw new JsonProblem("a list is needed");
-  return (given as readonly JsonValue[]).map((item) => valueOf(field, item));
+  return given.map((item: JsonValue) => valueOf(dialect, field, item)).filter((item) => item !== undefined);
 }
 
-function valueOf(field: ProtoField, given: JsonValue): unknown {
+function valueOf(dialect: Dialect, field: ProtoField, given: JsonValue): unknown {
   switch (field.kind) {
     case "bytes":
-      return bytesOf(given);
+      return dialect.bytesOf(given);
     case "string":
       if (typeof given !== "string") throw new JsonProblem("a string is needed");
       return given;
@@ -67,15 +73,15 @@ function valueOf(field: ProtoField, given: JsonValue): unknown {
       return given;
     case "int":
     case "uint32":
-      return clampToSafeInteger(integerOf(given, field.kind === "int"));
+      return clampToSafeInteger(dialect.integerOf(given, field.kind === "int"));
     case "int64":
-      return integerOf(given, true).toString();
+      return dialect.integerOf(given, true).toString();
     case "uint64":
-      return integerOf(given, false).toString();
+      return dialect.integerOf(given, false).toString();
     case "enum":
-      return enumOf(field, given);
+      return dialect.enumOf(field, given);
     case "message":
-      return messageOf((field.message as () => Descriptor)(), given);
+      return dialect.messageOf((field.message as () => Descriptor)(), given);
   }
 }
 
@@ -118,7 +124,7 @@ export function literalOf(given: JsonValue): NumberLiteral | null {
 }
 
 /** Accepts an enum value's name or number. */
-function enumOf(field: ProtoField, given: JsonValue): string {
+function enumOf(field: ProtoField, given: JsonValue): string | undefined {
   const written = literalOf(given);
   if (written !== null) return enumName(field, Number(integerOf(written, true)));
   const known = field.names?.find((name) => name === given && name !== UNRECOGNIZED);

@@ -12,11 +12,12 @@ import {
   enumName,
   type ProtoField,
   protoName,
-  clampToSafeInteger,
   UNRECOGNIZED,
 } from "../../systems/etcd/core/api/proto.ts";
-import { toCamelCase, literalOf } from "./codec.ts";
+import { type Dialect, literalOf, readField, toCamelCase } from "./codec.ts";
 import { allValues, Fields, firstValue, JsonProblem, type JsonValue } from "./text.ts";
+
+const PROTOJSON: Dialect = { bytesOf, integerOf, enumOf, messageOf };
 
 /** The oneof fields of each message type. */
 const ONE_OFS: Readonly<Record<string, readonly string[]>> = {
@@ -47,7 +48,7 @@ function messageOf(of: Descriptor, fields: JsonValue): object {
     if (item === null) continue;
     set.add(key);
     try {
-      value[key] = field.repeated ? listOf(field, item) : (valueOf(field, item) ?? value[key]);
+      value[key] = readField(PROTOJSON, field, item) ?? value[key];
     } catch (error) {
       if (!(error instanceof JsonProblem) || field.kind === "message" || typeof item !== "string") throw error;
       const type = field.kind === "int" ? "int64" : field.kind;
@@ -59,35 +60,9 @@ function messageOf(of: Descriptor, fields: JsonValue): object {
   return value;
 }
 
-function listOf(field: ProtoField, given: JsonValue): readonly unknown[] {
-  if (!Array.isArray(given)) throw new JsonProblem("a list is needed");
-  return (given as readonly JsonValue[]).map((item) => valueOf(field, item)).filter((item) => item !== undefined);
-}
-
-/** Returns undefined for a value that is ignored. */
-function valueOf(field: ProtoField, given: JsonValue): unknown {
-  switch (field.kind) {
-    case "bytes":
-      return bytesOf(given);
-    case "string":
-      if (typeof given !== "string") throw new JsonProblem("a string is needed");
-      return given;
-    case "bool":
-      if (typeof given !== "boolean") throw new JsonProblem("true or false is needed");
-      return given;
-    case "int":
-    case "uint32":
-      return clampToSafeInteger(integerOf(given, field.kind === "int"));
-    case "int64":
-      return integerOf(given, true).toString();
-    case "uint64":
-      return integerOf(given, false).toString();
-    case "enum":
-      if (typeof given !== "string") return enumName(field, Number(integerOf(given, true)));
-      return field.names?.find((name) => name === given && name !== UNRECOGNIZED);
-    case "message":
-      return messageOf((field.message as () => Descriptor)(), given);
-  }
+function enumOf(field: ProtoField, given: JsonValue): string | undefined {
+  if (typeof given !== "string") return enumName(field, Number(integerOf(given, true)));
+  return field.names?.find((name) => name === given && name !== UNRECOGNIZED);
 }
 
 function bytesOf(given: JsonValue): Bytes {

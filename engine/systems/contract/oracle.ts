@@ -5,17 +5,12 @@
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { SessionView, VersionedRow } from "../../trace/lab-view.ts";
+import type { QueuePlace, SessionView, VersionedRow } from "../../trace/lab-view.ts";
 
 /** One entry in a lock's queue, according to the servers. */
-export interface QueueEntry {
-  readonly identity: string;
+export interface QueueEntry extends Omit<QueuePlace, "client" | "watches" | "remark"> {
   /** The client whose session or request created the entry, even if that client is unaware of it. Null if unknown. */
   readonly owner: ProcessId | null;
-  readonly order: number | null;
-  readonly expiresAt: Micros | null;
-  readonly renewedAt: Micros | null;
-  readonly span: Micros | null;
 }
 
 /** Why an identity is no longer in the queue. */

@@ -1,8 +1,7 @@
 /** Finds the run that an embed's options name, and its title, without starting an engine. */
-import { nearestId } from "../../../../engine/index.ts";
+import { nearestId, type RunSpec } from "../../../../engine/index.ts";
 import { CASES } from "virtual:cases";
 import { NARRATED_STORIES } from "virtual:stories";
-import type { RunSpec } from "../../../../engine/index.ts";
 import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { languageOf } from "../../../i18n/language.ts";
 import { defineMessages, oneLine } from "../../../i18n/messages.ts";

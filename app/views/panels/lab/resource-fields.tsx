@@ -17,12 +17,12 @@ import { LAB_MESSAGES } from "./messages.ts";
 
 const RESOURCES = ["counter", "file"] as const;
 
-interface Props {
+export interface LabFieldsProps {
   readonly lab: LabConfig;
   readonly onChange: (lab: LabConfig) => void;
 }
 
-export function ResourceFields({ lab, onChange }: Props) {
+export function ResourceFields({ lab, onChange }: LabFieldsProps) {
   const text = useText();
   const messages = useMessages(LAB_MESSAGES);
   const resource = lab.resource ?? "file";

@@ -29,7 +29,7 @@ import {
 } from "../../../../engine/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { useMessages } from "../../../i18n/store.ts";
-import { useLanguage } from "../../../i18n/use-text.ts";
+import { useLanguage, useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Check, Range } from "../../../shared/ui/field.tsx";
@@ -37,7 +37,7 @@ import { Select } from "../../../shared/ui/select.tsx";
 import { FaultForm } from "./fault-form.tsx";
 import { DurationField, Field, formatField, inSeconds, OptionFields, optionName, optionValue } from "./fields.tsx";
 import { LAB_MESSAGES } from "./messages.ts";
-import { ResourceFields } from "./resource-fields.tsx";
+import { type LabFieldsProps, ResourceFields } from "./resource-fields.tsx";
 import css from "./lab.module.css";
 import { variantName } from "./names.ts";
 
@@ -91,12 +91,7 @@ function Form({ lab: initial, seed }: { readonly lab: LabConfig; readonly seed: 
   );
 }
 
-interface Props {
-  readonly lab: LabConfig;
-  readonly onChange: (lab: LabConfig) => void;
-}
-
-function ClientCount({ lab, onChange }: Props) {
+function ClientCount({ lab, onChange }: LabFieldsProps) {
   const messages = useMessages(LAB_MESSAGES);
   const count = lab.clients.length;
   return (
@@ -112,7 +107,7 @@ function ClientCount({ lab, onChange }: Props) {
   );
 }
 
-function Servers({ lab, onChange }: Props) {
+function Servers({ lab, onChange }: LabFieldsProps) {
   const { text } = useLanguage();
   const messages = useMessages(LAB_MESSAGES);
   const { name, releases, switches } = SYSTEM_INFO[backingSystemOf(lab.system)];
@@ -153,7 +148,7 @@ function Servers({ lab, onChange }: Props) {
 }
 
 /** The parameters that the chosen programs use, each with its system's note. */
-function ParamFields({ lab, onChange }: Props) {
+function ParamFields({ lab, onChange }: LabFieldsProps) {
   const { find } = useLanguage();
   return fieldsOf(lab).map((field) => {
     const note = find(`lab.field.${field}.${backingSystemOf(lab.system)}`);
@@ -179,10 +174,9 @@ function describeProblem({ lang }: Language, problem: LabProblem): string {
 const CLIENT_FIELDS = ["work", "limit", "twice"] as const;
 
 /** One lock client's overrides: its start time, work time, wait limit and whether it locks twice. */
-function ClientForm({ lab, onChange }: Props) {
-  const language = useLanguage();
+function ClientForm({ lab, onChange }: LabFieldsProps) {
+  const text = useText();
   const messages = useMessages(LAB_MESSAGES);
-  const { text } = language;
   const [chosen, setChosen] = useState(0);
   const at = Math.min(chosen, lab.clients.length - 1);
   const client = lab.clients[at] as LabClientSpec;
@@ -218,7 +212,7 @@ function ClientForm({ lab, onChange }: Props) {
 }
 
 /** Lists the lock run's overrides that the main form does not show, each with a button to remove it. */
-function Overrides({ lab, onChange }: Props) {
+function Overrides({ lab, onChange }: LabFieldsProps) {
   const language = useLanguage();
   const messages = useMessages(LAB_MESSAGES);
   const overrides = overridesOf(lab);
@@ -256,7 +250,6 @@ function describeOverride(language: Language, lab: LabConfig, override: LabOverr
 
 function formatOverride(language: Language, { name, value }: LabOverride): string {
   const messages = LAB_MESSAGES[language.lang];
-  const { list } = language;
   if (name === "server") return `n${Number(value) + 1}`;
   if (name === "program") {
     const program = DECLARED.find(({ id }) => id === value);
@@ -266,5 +259,5 @@ function formatOverride(language: Language, { name, value }: LabOverride): strin
   if (typeof value === "boolean") return value ? messages.yes : messages.no;
   if (typeof value === "number" || value === null) return formatField(language, name, value);
   const writes = value as readonly number[];
-  return writes.length === 0 ? messages.never : list(writes.map((at) => inSeconds(language, at)));
+  return writes.length === 0 ? messages.never : language.list(writes.map((at) => inSeconds(language, at)));
 }

@@ -20,7 +20,7 @@ import {
 import { type StreamMethod, STREAMS, UNARY, type UnaryMethod } from "../../../systems/etcd/core/api/methods.ts";
 import { create, type Descriptor } from "../../../systems/etcd/core/api/proto.ts";
 import { type EtcdRules, rulesOf } from "../../../systems/etcd/core/releases.ts";
-import type { Suite } from "../suite.ts";
+import { canonicalJson, type Suite } from "../suite.ts";
 import { type ProbeResult, EtcdCluster, type OpenStream } from "./cluster.ts";
 import { CompactionTracker } from "./compacting.ts";
 import { EtcdNormaliser } from "./normalise.ts";
@@ -366,12 +366,4 @@ function describeMismatch(expected: unknown, actual: unknown): string | null {
  */
 function maskRandomText(text: string): string {
   return text.replace(/"token":"[A-Za-z]{16}\.\d+"/u, '"token":"(drawn)"').replaceAll("  alarm:", " alarm:");
-}
-
-function canonicalJson(json: unknown): string | undefined {
-  return JSON.stringify(json, (_key, value: unknown) =>
-    value !== null && typeof value === "object" && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-      : value,
-  );
 }

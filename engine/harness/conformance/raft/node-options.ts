@@ -3,8 +3,7 @@ import { NO_CONF } from "../../../raft/configuration.ts";
 import type { Limits, PeerConfig } from "../../../raft/peer.ts";
 import type { ConfState, NodeId } from "../../../raft/types.ts";
 import { CommandError } from "./storage.ts";
-import type { Argument } from "./transcript.ts";
-import { boolean, integer, memberId, single, TranscriptError } from "./transcript.ts";
+import { type Argument, boolean, integer, memberId, single, TranscriptError } from "./transcript.ts";
 
 export interface NodeOptions {
   conf: ConfState;

@@ -5,8 +5,7 @@ import type { Suite } from "../suite.ts";
 import { ConfChanger } from "./conf-changer.ts";
 import { Interaction } from "./interaction.ts";
 import { QuorumTables } from "./quorum-tables.ts";
-import type { TranscriptCommand } from "./transcript.ts";
-import { parseTranscript, TranscriptError } from "./transcript.ts";
+import { parseTranscript, type TranscriptCommand, TranscriptError } from "./transcript.ts";
 
 export const raftSuite: Suite = {
   isCase: (path) => path.endsWith(".txt"),

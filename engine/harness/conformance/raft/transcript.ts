@@ -2,8 +2,7 @@
  * Parses go.etcd.io/raft's test transcripts. A transcript lists commands, each with its input and expected output, in
  * the cockroachdb/datadriven format that `rafttest` uses.
  */
-import type { NodeId } from "../../../raft/types.ts";
-import { nodeId } from "../../../raft/types.ts";
+import { type NodeId, nodeId } from "../../../raft/types.ts";
 
 export interface Argument {
   readonly key: string;

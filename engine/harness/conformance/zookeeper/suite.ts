@@ -5,7 +5,7 @@
 import { MS } from "../../../base/units.ts";
 import type { Stat, WatchEvent, ZkCredentials, ZkResult } from "../../../systems/zookeeper/core/api.ts";
 import { NEWEST } from "../../../systems/zookeeper/core/releases.ts";
-import type { Suite } from "../suite.ts";
+import { canonicalJson, type Suite } from "../suite.ts";
 import { releasesIn } from "../trace-lines.ts";
 import { Ensemble, type Packet } from "./ensemble.ts";
 import { callOf, parseTrace, TraceError, type ZkTraceLine } from "./trace.ts";
@@ -250,13 +250,4 @@ class ConformanceRunner {
     const { i, ...rest } = line;
     this.differences.push(`line ${i}: ${JSON.stringify(rest)}\n  want ${wanted}\n  got  ${found}`);
   }
-}
-
-/** JSON with sorted keys and without undefined values. */
-function canonicalJson(value: unknown): string {
-  return JSON.stringify(value, (_key, inner: unknown) =>
-    inner !== null && typeof inner === "object" && !Array.isArray(inner)
-      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : inner,
-  );
 }

@@ -1,7 +1,7 @@
 /** ZooKeeper's wire format (jute), for the calls that traces use: big-endian numbers and length-prefixed strings. */
 import { Buffer } from "node:buffer";
-import { type Acl, type Id, OPEN_ACL } from "../../../systems/zookeeper/core/acl.ts";
-import type { MultiOp, ZkCall } from "../../../systems/zookeeper/core/api.ts";
+import { type Acl, OPEN_ACL } from "../../../systems/zookeeper/core/acl.ts";
+import type { MultiOp, ZkCall, ZkResult } from "../../../systems/zookeeper/core/api.ts";
 
 export class JuteWriter {
   readonly #parts: Buffer[] = [];
@@ -199,13 +199,7 @@ export interface WireStat {
 }
 
 /** A response's fields, named as in traces. */
-export interface WireResult {
-  readonly path?: string;
-  readonly data?: string;
-  readonly children?: readonly string[];
-  readonly acl?: readonly Acl[];
-  readonly ids?: readonly Id[];
-  readonly count?: number;
+export interface WireResult extends Omit<ZkResult, "stat" | "results"> {
   readonly stat?: WireStat;
   readonly results?: readonly ({ readonly err: string } | (WireResult & { readonly op: string }))[];
 }

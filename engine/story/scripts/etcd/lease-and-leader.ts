@@ -1,11 +1,10 @@
 /** etcd leases: granting, renewal, the TTL reset after a leader change, and expiry. */
 import { stepsOf } from "../../cases.ts";
 import { always } from "../../claims.ts";
-import type { Fact } from "../../facts.ts";
+import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { LEADER_STOPPED, LEADERLESS, HAS_LEADER, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
-import { all } from "../../facts.ts";
 
 /** The id that the lease gets in this run. */
 const LEASE = "3498000100000001";

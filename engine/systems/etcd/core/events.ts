@@ -44,7 +44,7 @@ export type EtcdEvent =
       /** The revision that the entry compacted to, if any. */
       readonly compacted: number | null;
     }
-  /** The store's metrics, emitted when they change. */
+  /** The store's metrics, emitted when they change. Sizes are in bytes. */
   | {
       readonly type: "etcd-figures";
       readonly revision: number;
@@ -55,7 +55,7 @@ export type EtcdEvent =
       readonly alarms: readonly string[];
       readonly watchers: number;
       readonly isLearner: boolean;
-      /** The member is not serving clients yet. */
+      /** Set while the member serves no clients because it has not yet reached a quorum. */
       readonly isStarting?: true;
     }
   /** The leader set a lease's expiry to `expiresIn` from now, on its own clock. */

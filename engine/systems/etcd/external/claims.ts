@@ -22,36 +22,19 @@ import { byCreation, type OwnedKey, type OwnershipChange } from "../ownership.ts
 import { type ClientId, setBounded } from "./calls.ts";
 import type { Creations } from "./creations.ts";
 import type { Intent } from "./intent.ts";
+import type { ClaimView } from "./view.ts";
 
-export interface ExternalClaim {
-  readonly id: string;
+export interface ExternalClaim extends Omit<ClaimView, "client" | "lease" | "wroteAt"> {
   readonly client: ClientId;
-  readonly name: string;
-  readonly lock: string;
   readonly key: Bytes;
   readonly lease: LeaseId;
   /** The key's create revision, which orders the queue. */
   readonly created: number;
   /**
-   * - `waits`: another claim is ahead in the queue, or the client has not yet learned that its claim is first.
-   * - `holds`: the claim is first in the queue, and its client has received a response since it became first.
-   * - `lost`: the key expired, or was deleted or taken over, without the client releasing it.
-   * - `finished`: the client released the lock, or gave up a lost claim.
-   */
-  readonly state: "waits" | "holds" | "lost" | "finished";
-  /**
    * The revision at which the claim joined the queue or moved to its front. A response at an older revision cannot tell
    * the client that it holds the lock.
    */
   readonly positionRevision: number;
-  /** Whether a put removed the key's lease, so that the key never expires. */
-  readonly isStuck: boolean;
-  readonly ending: HoldEnding | null;
-  /** When the claim was made, began to hold the lock, lost or released its key, and finished. Null until then. */
-  readonly askedAt: Micros;
-  readonly heldAt: Micros | null;
-  readonly goneAt: Micros | null;
-  readonly finishedAt: Micros | null;
 }
 
 export interface LockEvent {

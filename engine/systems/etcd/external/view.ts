@@ -43,13 +43,16 @@ export interface ClaimView {
   /** Hexadecimal. */
   readonly lease: string;
   /**
-   * `holds`: the claim is first in the queue, and the client has had a response since. `lost`: its key is gone,
-   * whether it held or waited, and the client has neither released it nor disconnected.
+   * - `waits`: another claim is ahead in the queue, or the client has not yet learned that its claim is first.
+   * - `holds`: the claim is first in the queue, and its client has received a response since it became first.
+   * - `lost`: the key expired, or was deleted or taken over, without the client releasing it.
+   * - `finished`: the client released the lock, or gave up a lost claim.
    */
   readonly state: "waits" | "holds" | "lost" | "finished";
   /** A put removed its lease, so it never expires. */
   readonly isStuck: boolean;
   readonly ending: HoldEnding | null;
+  /** When the claim was made, began to hold the lock, lost or released its key, and finished. Null until then. */
   readonly askedAt: Micros;
   readonly heldAt: Micros | null;
   readonly goneAt: Micros | null;

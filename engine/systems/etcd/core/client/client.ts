@@ -105,11 +105,6 @@ export class EtcdClient {
     this.#keeper.release(lease);
   }
 
-  /** The time, on this client's clock, at which it will consider the lease expired. */
-  leaseDeadline(lease: LeaseId): Micros | null {
-    return this.#keeper.deadline(lease);
-  }
-
   /** Processes any input of the owning process and returns the resulting outcomes. */
   on(input: ProcessInput, stamp: Stamp): readonly ClientOutcome[] {
     this.#paused = stamp.awake - stamp.mono;

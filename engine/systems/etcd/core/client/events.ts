@@ -108,7 +108,7 @@ export type ConcurrencyEvent =
     }
   | { readonly type: "task-failed"; readonly task: number; readonly kind: string; readonly error: EtcdError };
 
-export type SessionEnd = "closed" | "orphaned" | KeepAliveLoss;
+export type SessionEnd = "closed" | KeepAliveLoss;
 
 export type EtcdClientEvent = ChannelEvent | WatcherEvent | KeeperEvent | ConcurrencyEvent;
 

@@ -75,11 +75,6 @@ export class LeaseKeeper {
     this.#closeStreamIfIdle();
   }
 
-  /** When the lease expires by the client's clock; null if it is not being kept alive. */
-  deadline(lease: LeaseId): Micros | null {
-    return this.#state.leases.get(lease)?.deadline ?? null;
-  }
-
   take(outcome: ChannelOutcome): boolean {
     const { stream } = this.#state;
     if (stream === null || outcome.type === "connection" || outcome.ticket !== stream) return false;

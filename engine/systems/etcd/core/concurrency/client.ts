@@ -152,13 +152,7 @@ export class Concurrency {
     return this.#state.sessions.get(session)?.lease ?? null;
   }
 
-  /** Stops the keep-alives without revoking the lease. */
-  orphan(session: number): void {
-    const known = this.#state.sessions.get(session);
-    if (known?.state === "alive") this.#endSession(known, "orphaned");
-  }
-
-  /** Orphans the session, and revokes its lease. */
+  /** Stops the session's keep-alives, and revokes its lease. */
   close(session: number): void {
     const known = this.#state.sessions.get(session);
     if (known?.lease === null || known?.state !== "alive") return;
@@ -354,7 +348,7 @@ export class Concurrency {
         let mine = false;
         for (const session of this.#state.sessions.values()) {
           if (session.lease !== outcome.lease || session.state !== "alive") continue;
-          this.#endSession(session, outcome.why);
+          this.#markSessionEnded(session, outcome.why);
           mine = true;
         }
         return mine;
@@ -506,11 +500,6 @@ export class Concurrency {
     this.#client.keepAlive(lease);
     this.#emit?.({ type: "session-begun", session, lease, ttl });
     this.#outcomes.push({ type: "session", session, lease });
-  }
-
-  #endSession(session: SessionState, why: SessionEnd): void {
-    if (why === "orphaned" && session.lease !== null) this.#client.releaseLease(session.lease);
-    this.#markSessionEnded(session, why);
   }
 
   #markSessionEnded(session: SessionState, why: SessionEnd): void {

@@ -13,15 +13,13 @@ import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { Env, Out, ProcessInput, Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
-import { type Bytes, fromText, toText } from "../api/bytes.ts";
+import { fromText, toText } from "../api/bytes.ts";
 import { errorName } from "../api/errors.ts";
 import type { EtcdTicket } from "../client/channel.ts";
 import { type ClientOutcome, EtcdClient } from "../client/client.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
 import { tokenCall } from "../client/policy.ts";
 import { Concurrency } from "../concurrency/client.ts";
-import type { EtcdRelease } from "../releases.ts";
-import type { Files } from "../shell/files.ts";
 import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
 import { nameOf, type Path, pathText, resolve } from "./cobra/command.ts";
 import { COMMANDS } from "./commands/index.ts";
@@ -42,18 +40,14 @@ import { toolRulesOf } from "./rules.ts";
 import { type Tool, treeOf } from "./tree/index.ts";
 
 /** The services that an invocation needs from its process. */
-export interface CtlHost extends Pick<Env, "engine"> {
+export interface CtlHost
+  extends Pick<Env, "engine">,
+    Pick<CtlEnvironment, "files" | "env" | "release" | "resolve" | "write" | "say"> {
   readonly id: ProcessId;
   readonly rng: Rng;
   readonly out: Out;
-  readonly files: Files;
-  readonly env: Readonly<Record<string, string>>;
   /** The default for `--endpoints`; null keeps the tool's own default. */
   readonly endpoints: string | null;
-  readonly release: EtcdRelease;
-  readonly resolve: (endpoint: string) => ProcessId;
-  readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
-  readonly say: CtlEnvironment["say"];
   /** Returns a unique number for each client in this process, to keep connection names distinct. */
   readonly number: () => number;
 }

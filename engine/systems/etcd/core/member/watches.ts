@@ -127,10 +127,6 @@ export class WatchService {
     this.#armProgress(stamp);
   }
 
-  ownerOf(id: StreamId): StreamOwner | null {
-    return this.#streams.get(id) ?? null;
-  }
-
   /** The watch streams that belong to clients, with their owners. */
   *clients(): Iterable<readonly [StreamId, StreamOwner & { readonly type: "client" }]> {
     for (const [id, owner] of this.#streams) if (owner.type === "client") yield [id, owner];

@@ -2,19 +2,16 @@
  * `etcdctl txn`: reads the compares, the success requests and the failure requests. An empty line ends each section.
  */
 import type { Bytes } from "../../api/bytes.ts";
-import type { Compare, RequestOp, TxnResponse } from "../../api/messages.ts";
+import type { TxnRequest, TxnResponse } from "../../api/messages.ts";
 import { type EtcdTicket } from "../../client/channel.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
 import { parseCompare, parseRequest } from "./txn-input.ts";
 
 const PROMPTS = ["compares:", "success requests (get, put, del):", "failure requests (get, put, del):"] as const;
 
-interface State {
+interface State extends TxnRequest {
   /** The index of the section being read; 3 once the transaction has been sent. */
   readonly part: number;
-  readonly compare: readonly Compare[];
-  readonly success: readonly RequestOp[];
-  readonly failure: readonly RequestOp[];
   readonly ticket: EtcdTicket | null;
   /** A line produced no request, and the real tool then blocks forever. */
   readonly stuck: boolean;

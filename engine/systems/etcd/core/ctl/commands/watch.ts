@@ -4,8 +4,7 @@
  */
 import { type Bytes, FROM_KEY, fromText, prefixEnd, toText } from "../../api/bytes.ts";
 import type { EtcdError } from "../../api/errors.ts";
-import type { Event, ResponseHeader } from "../../api/messages.ts";
-import { WatchResponse } from "../../api/messages.ts";
+import { type Event, type ResponseHeader, WatchResponse } from "../../api/messages.ts";
 import { create } from "../../api/proto.ts";
 import { localFlags } from "../cobra/command.ts";
 import { parseFlags } from "../cobra/flags.ts";
