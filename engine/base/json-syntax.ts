@@ -20,7 +20,7 @@ export interface JsonError {
 const SPACE = /[ \t\r\n]*/y;
 const SCALAR = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y;
 /** The start of a scalar, at the end of the text. */
-const PARTIAL = /(?:-?\d*\.?\d*[eE]?[+-]?|t(?:ru?)?|f(?:a(?:ls?)?)?|n(?:ul?)?)$/y;
+const PARTIAL = /(?:-?\d*(?:\.\d*)?[eE]?[+-]?|t(?:ru?)?|f(?:a(?:ls?)?)?|n(?:ul?)?)$/y;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4}|(?:u[\da-fA-F]{0,3})?$)/y;
 const CLOSERS: Readonly<Record<string, string>> = { "{": "}", "[": "]" };
 

@@ -4,6 +4,7 @@ import type { Recipe } from "./inputs.ts";
 export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
   "console lines": [
     ["", "§% ", "complete"],
+    ["", "$", ""],
     ["watch -i\n", "\na", ""],
     ["lease revoke ", "--prefix ", ""],
     ["txn\na", " ", "b\n\n\n"],
@@ -14,6 +15,7 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
   "pasted transcripts": [
     ["", "§% ", "\nput a b"],
     ["", "$", " ", " ", "x"],
+    ["", "\\\n$", ""],
     ["", "PS a ", ""],
     ["a", "\n", "b"],
     ["", "true;", ""],
@@ -26,6 +28,7 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["", "at 1s, resume client c§\n", "", "at 1s, crash client c§\n", ""],
     ["when a calls Txn, heal\n", "1s later, pause the caller\n", ""],
   ],
+  "story files": [['{"lockstep":1,"commands":[', "1", "{}]}"]],
   SQL: [["select ", "+", "1"]],
   Lua: [["return ", "0", "x"]],
 };

@@ -43,7 +43,8 @@ const firstWord = (text: string): string => /^[^\s;|&<>]*/.exec(text)?.[0] ?? ""
 /** Whether a line starts with a command that can run here, after any variable assignments and `sudo`. */
 function isCommand(text: string, reader: CommandRecognizer): boolean {
   const bare = text.replace(/^(?:(?:sudo|env|export|set)\s+(?:-\w+\s+)*)?(?:[A-Za-z_]\w*=\S*\s*)*/, "");
-  return bare === "" ? text !== "" : reader.knows(firstWord(bare)) || reader.knows(firstWord(text));
+  if (bare === "") return text !== "";
+  return reader.knows(firstWord(bare)) || (bare !== text && reader.knows(firstWord(text)));
 }
 
 interface LinePrefix {
