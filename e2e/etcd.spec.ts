@@ -33,8 +33,10 @@ test("a lease expires without a click, and the watcher receives the deletion", {
 
 test("a user makes a key vanish by letting its lease expire", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox=etcd");
-  await page.getByRole("button", { name: "Crash api-2" }).click();
   const row = keyRow(page, "/services/api-2");
+  // The client can be crashed before it has registered, and would then have no key to lose.
+  await expect(row).toBeVisible();
+  await page.getByRole("button", { name: "Crash api-2" }).click();
   await expect(row).toContainText(/crashed.*s left/);
   await page.getByRole("combobox", { name: "Speed" }).selectOption("10");
   await expect(row).toContainText(/deleted at revision \d/);

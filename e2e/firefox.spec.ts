@@ -57,6 +57,7 @@ const RELOAD_KEEPS_THE_RUN: readonly Step[] = [
 
 const LEASE_EXPIRES: readonly Step[] = [
   { open: "/?sandbox=etcd" },
+  { see: "/services/api-2" },
   { click: "Crash api-2" },
   { select: "Speed", value: "10" },
   { see: "/services/api-2[^/]*deleted at revision \\d" },

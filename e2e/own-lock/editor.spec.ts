@@ -147,7 +147,7 @@ test("a counterexample is explained, annotated and played offline", LONG, async 
   expect(readFileSync(file).length).toBeLessThanOrEqual(2_000_000);
   await context.setOffline(true);
   await page.goto(pathToFileURL(file).href);
-  await expect(page.getByText("The clients run the author’s own code.")).toBeVisible();
+  await expect(page.getByText("Made with Lockstep")).toBeVisible();
   await expect(page.getByText("A takes it.").first()).toBeVisible();
   await page.getByRole("button", { name: /^Play/ }).first().click();
   // An action reruns the program, so it needs the runtime.

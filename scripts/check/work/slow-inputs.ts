@@ -5,6 +5,7 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
   "console lines": [
     ["", "§% ", "complete"],
     ["", "$", ""],
+    ["a=x\n", "[ ", "\u001b]", "$", ""],
     ["watch -i\n", "\na", ""],
     ["lease revoke ", "--prefix ", ""],
     ["txn\na", " ", "b\n\n\n"],
@@ -16,6 +17,7 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["", "§% ", "\nput a b"],
     ["", "$", " ", " ", "x"],
     ["", "\\\n$", ""],
+    ["", "E\n", ""],
     ["", "PS a ", ""],
     ["a", "\n", "b"],
     ["", "true;", ""],

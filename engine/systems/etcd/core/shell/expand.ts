@@ -55,7 +55,11 @@ export const WRAPPERS: ReadonlySet<string> = new Set(
   ),
 );
 
-const lastName = (path: string) => path.replace(/^.*[\\/]/, "").replace(/\.exe$/, "");
+/** Most words have no folder, and the expression would read each of them forwards and back to find that out. */
+function lastName(path: string): string {
+  const name = path.includes("/") || path.includes("\\") ? path.replace(/^.*[\\/]/, "") : path;
+  return name.endsWith(".exe") ? name.slice(0, -".exe".length) : name;
+}
 
 /** Strips wrappers. Returns the wrapped program, its arguments, and the variables that the wrappers set. */
 export function stripWrappers(words: readonly string[], isTool: (name: string) => boolean) {

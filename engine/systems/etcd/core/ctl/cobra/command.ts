@@ -61,7 +61,10 @@ export const family = (
   more: Partial<CobraCommand> = {},
 ) => command(use, short, [], { commands, runnable: false, ...more });
 
-export const nameOf = (of: CobraCommand): string => of.use.split(" ")[0] as string;
+export function nameOf({ use }: CobraCommand): string {
+  const end = use.indexOf(" ");
+  return end < 0 ? use : use.slice(0, end);
+}
 
 /** The full command name, such as "etcdctl member add". */
 export const pathText = (path: Path): string => path.map(nameOf).join(" ");
