@@ -133,7 +133,10 @@ export function recipesOf(syntax: Syntax): fc.Arbitrary<Recipe> {
 }
 
 export function textOf(recipe: Recipe, size: number): string {
-  const times = Math.ceil(size / recipe.reduce((sum, part, i) => sum + (i % 2) * part.length, 0));
+  const unit = recipe.reduce((sum, part, i) => sum + (i % 2) * part.length, 0);
+  const enough = Math.ceil(size / unit);
+  // An odd number of quotes ends the parsing early, so all sizes of one recipe need the same parity to be comparable.
+  const times = enough + ((enough + unit) % 2);
   const repeated = (part: string): string =>
     Array.from({ length: times }, (_, i) => part.replaceAll("§", String(i + 1))).join("");
   return recipe.map((part, i) => (i % 2 === 0 ? part.replaceAll("§", "1") : repeated(part))).join("");
