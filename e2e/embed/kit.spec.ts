@@ -42,7 +42,7 @@ const SUBJECTS = {
     isVariant: true,
   },
   "your own story": { url: ownStory(OUTAGE), sees: /Made with Lockstep/ },
-  "your own program": { url: PROGRAM, sees: /counter/i },
+  "your own program": { url: PROGRAM, sees: /counter/i, isVariant: true },
   "a slider": {
     url: "?control=pause",
     sees: /pause/,
@@ -52,10 +52,10 @@ const SUBJECTS = {
       await expect(frame.locator("body")).not.toHaveText(before, { useInnerText: true });
     },
   },
-  "a challenge": { url: "?challenge=leaderless", sees: /Start again/ },
+  "a challenge": { url: "?challenge=leaderless", sees: /Start again/, isVariant: true },
   "a sandbox's link": { url: `#s=${releasedLink("e8-raft-own")}`, show: "this moment", sees: /n5/ },
-  "a sandbox's parameters": { url: "?sandbox=raft&members=7&seed=3", show: "a new sandbox", sees: /n7/ },
-  "the whole stack": { url: "?sandbox=locks&stack", sees: /Raft/ },
+  "a sandbox's parameters": { url: "?sandbox=raft&members=7&seed=3", show: "a new sandbox", sees: /n7/, isVariant: true },
+  "the whole stack": { url: "?sandbox=locks&stack", sees: /Raft/, isVariant: true },
 } satisfies Record<string, Subject>;
 
 /** Downloads the subject's kit, and unzips it in `blog`. */
@@ -116,7 +116,10 @@ for (const format of ["HTML", "reveal.js", "iframe"])
         const frame = page.frameLocator("iframe");
         await expect(frame.locator("#root")).toContainText(subject.sees);
         const poster = frame.getByRole("button", { name: /^Play: / });
-        if (!hasImage && (await poster.isVisible())) await poster.click();
+        // Only a story waits on its poster, and not on a slide. Anything else shows that button just while it loads.
+        const isStory = /\bstory=|\.lockstep\.json/.test(code);
+        if (isStory && !hasImage && format !== "reveal.js") await poster.click();
+        await expect(poster).toHaveCount(0);
         await (subject.use ?? crashServer)(frame);
       },
     );

@@ -72,7 +72,7 @@ for (const [sandbox, steps] of Object.entries(EXERCISES))
     [360, 650],
   ] as const)
     test(`${sandbox}: nothing moves or is clipped along the exercise, at ${width}x${height}`, {
-      tag: sandbox === "locks" && width !== 1024 ? [] : ["@long"],
+      tag: sandbox === "locks" && width === 360 ? [] : ["@long"],
     }, async ({ page }) => {
       test.slow();
       await page.setViewportSize({ width, height });

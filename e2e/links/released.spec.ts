@@ -3,6 +3,9 @@ import { expect, test } from "../harness.ts";
 import { CORPUS, HAS_V7, NO_V7 } from "./corpus.ts";
 import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.mjs";
 
+/** Every link opens in CI. One for each sandbox is also rerun there, and the others in the long tier. */
+const RERUN_IN_CI = new Set(["raft-crashes", "etcd-console", "lock-etcd-pause"]);
+
 for (const { name, address, locale, shown } of CORPUS)
   test.describe(name, () => {
     test.use({ locale, viewport: { width: 1_360, height: 900 } });
@@ -31,7 +34,8 @@ for (const { name, address, locale, shown } of CORPUS)
 
     if (replaysExactly(body.v)) return;
 
-    test("can be rerun with the current engine, with a notice", async ({ page }) => {
+    const tag = RERUN_IN_CI.has(name) ? [] : "@long";
+    test("can be rerun with the current engine, with a notice", { tag }, async ({ page }) => {
       await page.goto(`/${address.replace("#", "#anew&")}`);
       await arrive(page, body.at);
       await expect(page.getByRole("alert").filter({ hasText: /may end differently|结局可能不同/ })).toBeVisible();
