@@ -54,7 +54,12 @@ const SUBJECTS = {
   },
   "a challenge": { url: "?challenge=leaderless", sees: /Start again/, isVariant: true },
   "a sandbox's link": { url: `#s=${releasedLink("e8-raft-own")}`, show: "this moment", sees: /n5/ },
-  "a sandbox's parameters": { url: "?sandbox=raft&members=7&seed=3", show: "a new sandbox", sees: /n7/, isVariant: true },
+  "a sandbox's parameters": {
+    url: "?sandbox=raft&members=7&seed=3",
+    show: "a new sandbox",
+    sees: /n7/,
+    isVariant: true,
+  },
   "the whole stack": { url: "?sandbox=locks&stack", sees: /Raft/, isVariant: true },
 } satisfies Record<string, Subject>;
 

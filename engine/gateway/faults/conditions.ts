@@ -43,11 +43,6 @@ export const CONDITION_FORMS: Forms<Predicate> = {
   "ID is down | ID is/has crashed": hasStatus("down"),
 };
 
-export const CONJUNCTION_FORMS: Forms<Predicate> = {
-  ATOM: (predicate: Predicate) => predicate,
-  "ATOM and CONDITION": (first: Predicate, rest: Predicate) => ({ is: "all", predicates: [first, ...atomsOf(rest)] }),
-};
-
 export function atomsOf(predicate: Predicate): readonly Predicate[] {
   return predicate.is === "all" ? predicate.predicates : [predicate];
 }

@@ -5,12 +5,13 @@ import { type Action, clientStopOf, type Fault, mainCommand, type Takeover, type
 import type { CallPattern } from "../../verify/client-call.ts";
 import { isLasting } from "../../verify/layers.ts";
 import type { Predicate } from "../../verify/predicate.ts";
+import type { FaultTarget } from "../../verify/target.ts";
 import { actionForms } from "./actions.ts";
 import { CALL_FORMS, CALLER_FORMS, parseCallerName, parseMethod, parseOrdinal } from "./calls.ts";
-import { CONDITION_FORMS, CONJUNCTION_FORMS } from "./conditions.ts";
-import { type Forms, FREE_TEXT, oneOf, type GrammarRule } from "./parser.ts";
+import { CONDITION_FORMS } from "./conditions.ts";
+import { type Forms, FREE_TEXT, listOf, oneOf, type GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
-import { CLIENT_FORMS, listForms, MEMBER_FORMS, POSSESSIVE_FORMS } from "./targets.ts";
+import { CLIENT_FORMS, MEMBER_FORMS, POSSESSIVE_FORMS } from "./targets.ts";
 import { memberId, parseName, parsePercent, parseTime, requireDurationInRange, TIME_MAX } from "./values.ts";
 
 export type FaultEffect = Pick<Fault, "action" | "duration" | "until">;
@@ -111,25 +112,28 @@ export function grammarOf(config: RunConfig): Grammar {
       forms,
       (ruleName) => (rules as Readonly<Record<string, GrammarRule<unknown>>>)[ruleName] as GrammarRule<unknown>,
     );
-  const grammar: Grammar = { LINE: rule(LINE_FORMS), EFFECT: rule(EFFECT_FORMS), CONDITION: rule(CONJUNCTION_FORMS) };
+  /** "n1 and n2", or "n1, n2 and n3". */
+  const targets = (name: string, forms: Forms<FaultTarget>): GrammarRule<FaultTarget> =>
+    listOf(rule(forms), `[,] and ${name} | , ${name}`, (union) => ({ union }));
+  const grammar: Grammar = {
+    LINE: rule(LINE_FORMS),
+    EFFECT: rule(EFFECT_FORMS),
+    CONDITION: listOf(rule(CONDITION_FORMS), "and CONDITION", (predicates) => ({ is: "all", predicates })),
+  };
   const rules: object = {
     ...grammar,
     TRIGGER: rule(TRIGGER_FORMS),
     FAULT: rule(actionForms(config)),
     TAKEOVER: rule(TAKEOVER_FORMS),
-    ATOM: rule(CONDITION_FORMS),
-    MEMBER: rule(listForms("ONEMEMBER", "MEMBER")),
-    TARGET: rule(listForms("ONETARGET", "TARGET")),
-    CLIENT: rule(listForms("ONECLIENT", "CLIENT")),
-    ONECLIENT: rule(CLIENT_FORMS),
+    MEMBER: targets("MEMBER", MEMBER_FORMS),
+    TARGET: targets("TARGET", { ...MEMBER_FORMS, ...CLIENT_FORMS }),
+    CLIENT: targets("CLIENT", CLIENT_FORMS),
     OWNER: rule(POSSESSIVE_FORMS),
     CALL: rule(CALL_FORMS),
     CALLER: rule(CALLER_FORMS),
     CALLERNAME: parseCallerName,
     METHOD: parseMethod,
     NTH: parseOrdinal,
-    ONEMEMBER: rule(MEMBER_FORMS),
-    ONETARGET: rule({ ...MEMBER_FORMS, ...CLIENT_FORMS }),
     ID: memberId(config.members),
     TIME: parseTime,
     PERCENT: parsePercent,

@@ -95,16 +95,46 @@ export function oneOf<Value>(
     }
     if (isOptional) sequence(input, parts, [index + 1, at, values], found);
   };
-  // Memoizing one parse per end position prevents exponential time on long lists.
-  const memos = new WeakMap<ParserInput, Map<number, ParseMatch<Value>[]>>();
-  const matchAll = (input: ParserInput, at: number): ParseMatch<Value>[] => {
+  return memoized((input, at) => {
     const byEnd = new Map<number, ParseMatch<Value>>();
     for (const { parts, build } of all)
       sequence(input, parts, [0, at, []], (values, end) => {
         if (!byEnd.has(end)) byEnd.set(end, [build(...(values as never[])), end]);
       });
     return [...byEnd.values()];
-  };
+  });
+}
+
+/**
+ * One or more items. A form that named its own rule would parse a list again from each of its items, so this loops.
+ *
+ * @param more the form of each further item, such as "and MEMBER", in which the rule stands for one item
+ * @param join builds the value of two or more items
+ */
+export function listOf<Value>(
+  item: GrammarRule<Value>,
+  more: string,
+  join: (items: readonly Value[]) => Value,
+): GrammarRule<Value> {
+  const next = oneOf({ [more]: (value: Value) => value }, () => item);
+  return memoized((input, at) => {
+    const matches = [...item(input, at)];
+    const byEnd = new Map(matches.map(([value, end]) => [end, [value]]));
+    // The loop also visits the entries that it adds.
+    for (const [from, before] of byEnd)
+      for (const [value, end] of next(input, from)) {
+        if (byEnd.has(end)) continue;
+        const items = [...before, value];
+        byEnd.set(end, items);
+        matches.push([join(items), end]);
+      }
+    return matches;
+  });
+}
+
+/** Many forms try the same rule at the same token, so its matches there are kept. */
+function memoized<Value>(matchAll: (input: ParserInput, at: number) => ParseMatch<Value>[]): GrammarRule<Value> {
+  const memos = new WeakMap<ParserInput, Map<number, ParseMatch<Value>[]>>();
   return (input, at) => {
     const memo = memos.get(input) ?? new Map<number, ParseMatch<Value>[]>();
     const matches = memo.get(at) ?? matchAll(input, at);

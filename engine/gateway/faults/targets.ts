@@ -1,6 +1,6 @@
 /** Grammar rules for the target in a fault line: members and clients. */
 import type { ProcessId } from "../../sim/command.ts";
-import { type FaultTarget, partsOf } from "../../verify/target.ts";
+import type { FaultTarget } from "../../verify/target.ts";
 import type { Forms } from "./parser.ts";
 
 export const MEMBER_FORMS: Forms<FaultTarget> = {
@@ -26,13 +26,3 @@ export const POSSESSIVE_FORMS: Forms<FaultTarget> = {
   "waiter's": () => "waiter",
   "caller's": () => "caller",
 };
-
-/** "n1 and n2", or "n1, n2 and n3". */
-export function listForms(item: string, list: string): Forms<FaultTarget> {
-  return {
-    [item]: (target: FaultTarget) => target,
-    [`${item} [,] and ${list} | ${item} , ${list}`]: (first: FaultTarget, rest: FaultTarget) => ({
-      union: [first, ...partsOf(rest)],
-    }),
-  };
-}

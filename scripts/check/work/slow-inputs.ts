@@ -5,6 +5,7 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
   "console lines": [
     ["", "§% ", "complete"],
     ["", "$", ""],
+    ["", "failure requests:\n", "", "!", ""],
     ["a=x\n", "[ ", "\u001b]", "$", ""],
     ["watch -i\n", "\na", ""],
     ["lease revoke ", "--prefix ", ""],
@@ -18,6 +19,7 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["", "$", " ", " ", "x"],
     ["", "\\\n$", ""],
     ["", "E\n", ""],
+    ["", "put a b\nfailure requests:\n", "", "!", ""],
     ["", "PS a ", ""],
     ["a", "\n", "b"],
     ["", "true;", ""],
@@ -26,6 +28,9 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["sleep ", "1", "x"],
   ],
   "fault files": [
+    ["cut ", "n1 and the ", "“", "", "“n1 from n2"],
+    ["cut ", "n1,", "n1 frm n2"],
+    ["when ", "n1 is down and the ", "x, heal"],
     ["", "at §ms, crash n1\n", ""],
     ["", "at 1s, resume client c§\n", "", "at 1s, crash client c§\n", ""],
     ["when a calls Txn, heal\n", "1s later, pause the caller\n", ""],

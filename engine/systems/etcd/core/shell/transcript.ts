@@ -28,7 +28,7 @@ const PROMPTS = [
 ];
 /** Ambiguous prefixes, which count only if a command follows. The boolean marks those that are prompts. */
 const AMBIGUOUS_PREFIXES: readonly (readonly [RegExp, boolean])[] = [
-  [/^[>$!]\s*/, true],
+  [/^(?:>|[$!]+)\s*/, true],
   [/^[\w.-]+[$#%>]\s+/, true],
   [/^(?:\(?\d{1,4}[.):、．]?|[①-⑳]|[-*•·▸])\s+/, false],
   [/^(?:step|第|步骤)\s*[\d一二三四五六七八九十]+\s*步?\s*[.:：、)]?\s*/i, false],
