@@ -1,16 +1,16 @@
 /** Benchmarks users' programs: `lockstep check`, with new threads for each search, and a run that is debugged. */
+import { join } from "node:path";
 import { loadChecker } from "../../../bin/check.mjs";
-import { HOUR, SECOND } from "../../base/units.ts";
+import { SECOND } from "../../base/units.ts";
 import { type LabConfig, WARM_UP } from "../../labs/config.ts";
-import { labRunConfig } from "../../scenario/labs.ts";
-import { Run } from "../../scenario/run.ts";
-import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { diagnosisOf } from "../../verify/search/diagnosis.ts";
 import { reportCardOf } from "../../verify/search/report-card.ts";
 import { defaultLab } from "../../verify/search/testing.ts";
 import { sample } from "../own-locks/samples.ts";
 import { type Measurement, quantile, spread, stopwatch } from "./benchmark.ts";
 import { type Benchmark, shared } from "./definition.ts";
+import { runInNode } from "./engine.ts";
+import { ownRun } from "./own-run.ts";
 
 const SAMPLES = ["etcd-fenced.ts", "etcd-writes-fenced.ts", "redlock.ts"];
 
@@ -54,17 +54,9 @@ async function againstBuiltIn(): Promise<Measurement> {
   return { value: own.card / builtIn.card, note: `${Math.round(own.card)} ms against ${Math.round(builtIn.card)} ms` };
 }
 
-/** The three clients go on renewing a lease each, so their memories never stop changing. */
-const RENEWING = sample("etcd-queue.ts").replace("const etcd = new Etcd3();", "$& await etcd.lease(5).grant();");
-
-async function runOf(text: string): Promise<Run> {
-  const { labOfText } = await import("../../guest/testing.ts");
-  return new Run({ seed: 1, config: labRunConfig(labOfText(text)) }, [], undefined, ALL_SYSTEMS);
-}
-
 async function stepsBack(): Promise<Measurement> {
   const lab = sample("etcd-writes-fenced.ts").replace("await sleep(1000)", "await sleep(2500)");
-  const run = await runOf(lab);
+  const run = await ownRun(lab);
   await run.advance(WARM_UP + 8 * SECOND);
   const times = Array.from({ length: 60 }, () => {
     const elapsed = stopwatch();
@@ -74,12 +66,10 @@ async function stepsBack(): Promise<Measurement> {
   return { value: quantile(times, 0.95), note: spread(times) };
 }
 
+/** This process still holds what earlier benchmarks allocated, so memory is measured in another. */
 async function hourOfRenewals(): Promise<Measurement> {
-  const run = await runOf(RENEWING);
-  await run.advance(HOUR);
-  globalThis.gc?.();
-  const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return { value: (heapUsed + arrayBuffers) / 1e6, note: `the heap and buffers, after ${run.head.n} events` };
+  const program = join(import.meta.dirname, "own-memory-program.ts");
+  return (await runInNode(program, [], ["--import=tsx"])) as Measurement;
 }
 
 export function checkBenchmarks(): readonly Benchmark[] {
