@@ -21,6 +21,7 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["", "E\n", ""],
     ["", "put a b\nfailure requests:\n", "", "!", ""],
     ["", "PS a ", ""],
+    ["", " ", ">&&"],
     ["a", "\n", "b"],
     ["", "true;", ""],
     ["", "a§=b;", ""],

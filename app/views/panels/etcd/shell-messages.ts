@@ -24,7 +24,7 @@ const SHELL_EN: Readonly<Partial<Record<ShellRule, string>>> = {
   substitution: "Command substitution ({sign}) is not supported. Run the inner command and copy its output.",
   parentheses: "{sign} is a special character in a shell. Put the word that contains it in quotes.",
   compound: "{sign}: loops, conditionals and functions are not supported. Paste the individual commands.",
-  sign: "Syntax error near {sign}: a command or an argument is missing.",
+  sign: "Syntax error near {sign}: a command or an argument is missing, or the console does not support this form.",
   unset: "${name} is not set. Set it with {name}=….",
   "not-found":
     "{name}: command not found. Available: etcdctl (the prefix is optional), etcd, echo, printf, cat, mkdir, sleep, env and export.",
@@ -63,7 +63,7 @@ const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   substitution: "{sign} 会把另一条命令的输出放进这一行，控制台做不到。请手动复制。",
   parentheses: "{sign} 在 shell 里有特殊含义：请给含有它的词加上引号。",
   compound: "{sign}：控制台没有循环、条件和函数。请直接粘贴命令本身。",
-  sign: "{sign} 的位置缺少命令或参数。",
+  sign: "{sign} 的位置缺少命令或参数，或者控制台不支持这种写法。",
   unset: "${name} 在这里没有值。可以用 {name}=… 给它赋值。",
   "not-found":
     "找不到 {name}。控制台里有 etcdctl（它的命令可以直接输入），以及 etcd、echo、printf、cat、mkdir、sleep、env 和 export。",

@@ -122,6 +122,8 @@ class Reader {
     }
     if (this.#text[this.at] === "&") throw new Refused("background", "&");
     if (this.#text[this.at] === "\n") this.at += 1;
+    // What is left, such as `<(` or `>&-`, would be read again as the next command, without end.
+    else if (this.at < this.#text.length) throw new Refused("sign", this.#text.slice(this.at, this.at + 2));
     for (const document of this.#pendingHereDocuments) document.found(this.#document(document));
     return steps;
   }
@@ -195,7 +197,7 @@ class Reader {
   }
 
   #redirection(): Redirection | null {
-    const sign = /^(?:<<<|<<-?|<(?![(&])|&>>?|[12]?>>?(?![(&])|2>&1|1?>&2)/.exec(
+    const sign = /^(?:<<<|<<-?|<(?![(&])|&>>?|[12]?>>?(?![(&])|2>&1|1?>&2|>&(?!\s*[\d-]))/.exec(
       this.#text.slice(this.at, this.at + 4),
     )?.[0];
     if (sign === undefined) return null;
@@ -213,7 +215,7 @@ class Reader {
     }
     if (sign === "<") return { to: "stdin", from: "file", name: word };
     if (sign.startsWith("<<")) return this.#queueHereDocument(word, sign === "<<");
-    const to = sign.startsWith("&") ? "both" : sign.startsWith("2") ? "stderr" : "stdout";
+    const to = sign.includes("&") ? "both" : sign.startsWith("2") ? "stderr" : "stdout";
     return { to, name: word, append: sign.endsWith(">>") };
   }
 

@@ -4,6 +4,7 @@ import { toText } from "../api/bytes.ts";
 import { toolFor } from "../ctl/complete.ts";
 import { typedIntoTxn } from "../ctl/transcript.ts";
 import { Files } from "./files.ts";
+import { readCommand } from "./grammar.ts";
 import type { ConsoleMessage } from "./messages.ts";
 import { PASTED_LINES_MAX, Shell } from "./shell.ts";
 import type { Stdin } from "./stdin.ts";
@@ -359,6 +360,32 @@ describe("input that asks for too much work", () => {
     fixture.shell.runQueued();
     return fixture;
   };
+
+  it.each([
+    ["put a <(echo b)", "<("],
+    ["get a >(cat)", ">("],
+    ["get a 2>&-", ">&"],
+    ["get a >&3", ">&"],
+    ["put a <&0", "<&"],
+    [" >&&", ">&"],
+  ])("%s is refused, and nothing of it runs", (line, sign) => {
+    expect(enter(line)).toMatchObject({ ran: [], figures: [{ sign }] });
+  });
+
+  it(">& before a file means the same as &>", () => {
+    expect(readCommand("put a b >& /dev/null\n")).toEqual(readCommand("put a b &> /dev/null\n"));
+  });
+
+  it("no line of four signs is read in part", () => {
+    const signs = "<>&|;()$#\\'-2a ".split("");
+    const pairs = signs.flatMap((first) => signs.map((second) => first + second));
+    const lines = pairs.flatMap((first) => pairs.map((second) => `${first}${second}\n`));
+    const isPartial = (line: string) => {
+      const read = readCommand(line);
+      return read.type === "steps" && read.length < line.length;
+    };
+    expect(lines.filter(isPartial)).toEqual([]);
+  });
 
   it("a line of percentages is not a row of prompts, but a hundred prompts before a command are", () => {
     const percentages = Array.from({ length: 100 }, (_, i) => `${i + 1}%`).join(" ");
