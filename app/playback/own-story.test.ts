@@ -60,6 +60,16 @@ describe("a released link as a story", () => {
 });
 
 describe("an annotated run", () => {
+  // A caption is hidden until its moment, so a poster that is rounded down by a microsecond has none.
+  it.each([0.5, 0.507, 0.563, 0.6, 1.001, 1.003, 1.234, 2.01])(
+    "has its poster exactly at a caption at %f s",
+    async (at) => {
+      const { state } = await presentation({ ...RUN, story: { start: 0.5, captions: [{ at, heading: "Here" }] } });
+      expect(state.at / SECOND).toBe(at);
+      expect(state.posterAge).toBe(at === 0.5 ? null : 0);
+    },
+  );
+
   it("has one stop per caption, at the caption's moment, with the text exactly as typed", async () => {
     const player = await presentation();
     const seen = [];

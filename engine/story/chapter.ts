@@ -2,7 +2,7 @@
  * Lays out a chapter: assigns each scripted scene a time span in a replay. A scene is shown only while its claims hold.
  * Generated scenes (asides) narrate the rest of the run.
  */
-import { type Micros, SECOND } from "../base/units.ts";
+import { inMicros, type Micros, SECOND } from "../base/units.ts";
 import { violatedAt, witnessedAt } from "./claims.ts";
 import { activeLeader, firstAt, holdsAt, isCampaigning, serversAt } from "./facts.ts";
 import { headingsOf } from "./headings.ts";
@@ -42,7 +42,7 @@ export function layOut(script: StoryScript, index: number, replay: Replay): Chap
   const narrated = [...own, ...generated.map((aside) => ({ ...aside, index: null }))].sort((a, b) => a.at - b.at);
   const { until } = script.scenes[sceneIndexes.at(waits ? own.length - 1 : -1) ?? 0] ?? {};
   const isAsking = waits && !isOffScript;
-  const planned = until === undefined ? (isAsking ? replay.endsAt : 0) : until * SECOND;
+  const planned = until === undefined ? (isAsking ? replay.endsAt : 0) : inMicros(until);
   const tail = isAsking ? 1 : tailOf(script);
   const outcomes = own.flatMap((scene) => [scene.trueAt ?? 0, scene.turn?.doneAt ?? 0]);
   const to = Math.round(Math.min(replay.endsAt, Math.max(planned, (narrated.at(-1)?.at ?? 0) + tail, ...outcomes)));
@@ -91,7 +91,7 @@ function placeScenes(script: StoryScript, sceneIndexes: readonly number[], repla
       from: at,
       to: nextAt === null || userActionAt < nextAt ? replay.endsAt : nextAt,
     });
-    const ownEnd = Math.max((until ?? 0) * SECOND, at + (turn === undefined ? tailOf(script) : 0));
+    const ownEnd = Math.max(inMicros(until ?? 0), at + (turn === undefined ? tailOf(script) : 0));
     const endsAt = turn === undefined && next !== undefined ? (nextAt ?? at) : ownEnd;
     if (trueAt === null || violatedAt(claims, replay, { from: at, to: Math.min(endsAt, userActionAt) }) !== null) break;
     if (turn === undefined) {
@@ -219,5 +219,5 @@ function slowMotionSpans({ at, pace = [] }: PlacedScene, replay: Replay): Chapte
 }
 
 function instantOf(moment: SceneTime, replay: Replay, from: Micros): Micros | null {
-  return typeof moment === "number" ? Math.max(from, Math.round(moment * SECOND)) : firstAt(moment, replay, from);
+  return typeof moment === "number" ? Math.max(from, inMicros(moment)) : firstAt(moment, replay, from);
 }

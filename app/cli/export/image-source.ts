@@ -6,6 +6,7 @@ import { loadLang } from "../../i18n/language.ts";
 import { isAsWritten, storyNamed } from "../../playback/live/stories.ts";
 import type { SharedRun } from "../../shared/link/link.ts";
 import {
+  inMicros,
   FILE_LIMITS,
   type Micros,
   present,
@@ -72,7 +73,7 @@ function ofScript(story: ScriptedStory, request: PictureRequest): Found {
     chapterOf(script, named)[0] ?? 0,
   );
   const marks = new Map<string, TimeSpan>();
-  if (chapter.first === 0) marks.set("poster", instant(Math.min(chapter.to, script.poster * SECOND)));
+  if (chapter.first === 0) marks.set("poster", instant(Math.min(chapter.to, inMicros(script.poster))));
   for (const { index, from, to, stillTime, hasStill } of chapter.scenes)
     if (index !== null)
       marks.set(`scene:${index + 1}`, { from, to: request.still && hasStill ? stillTime : Math.max(from, to - 1) });
@@ -109,7 +110,7 @@ function spanOf(
 ): TimeSpan {
   const marks = new Map([["start", instant(whole.from)], ...own, ["verdict", instant(whole.to)]]);
   const momentOf = (option: string, word: string): TimeSpan => {
-    const moment = marks.get(word.replace(/^step:/, "scene:")) ?? instant(Math.round(Number(word || "NaN") * SECOND));
+    const moment = marks.get(word.replace(/^step:/, "scene:")) ?? instant(inMicros(Number(word || "NaN")));
     if (whole.from <= moment.from && moment.to <= whole.to) return moment;
     const names = [...marks.keys()].join(", ");
     throw new Error(

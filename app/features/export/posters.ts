@@ -1,5 +1,5 @@
 /** A built-in story's images. The build draws them for the site, and the page draws them again for a downloaded kit. */
-import { SECOND } from "../../../engine/index.ts";
+import { inMicros } from "../../../engine/index.ts";
 import type { CaseOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import type { Chapter } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
@@ -47,6 +47,6 @@ export function drawMoment(
 ): string {
   if ("text" in subject) return caseImage(subject, subject.text[appearance.lang], appearance, frame);
   const { script, replay, chapter } = subject;
-  const at = moment === "poster" ? Math.min(chapter.to, script.poster * SECOND) : chapter.to;
+  const at = moment === "poster" ? Math.min(chapter.to, inMicros(script.poster)) : chapter.to;
   return imageAt(clipOf(script, replay, chapter), at, appearance, frame);
 }
