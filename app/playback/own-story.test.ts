@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { CORPUS } from "../../e2e/links/corpus.ts";
 import type { Annotation } from "../../engine/annotate.ts";
-import { type ProcessId, replaysExactly, SECOND } from "../../engine/index.ts";
-import { layOut } from "../../engine/replay.ts";
+import { present, type ProcessId, replaysExactly, SECOND } from "../../engine/index.ts";
+import { isCaptionDue, layOut } from "../../engine/replay.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { decodeLink, encodeLink, type LinkResult } from "../shared/link/link.ts";
 import { encodeFile } from "../shared/link/run-file.ts";
@@ -60,15 +60,20 @@ describe("a released link as a story", () => {
 });
 
 describe("an annotated run", () => {
-  // A caption is hidden until its moment, so a poster that is rounded down by a microsecond has none.
-  it.each([0.5, 0.507, 0.563, 0.6, 1.001, 1.003, 1.234, 2.01])(
-    "has its poster exactly at a caption at %f s",
-    async (at) => {
-      const { state } = await presentation({ ...RUN, story: { start: 0.5, captions: [{ at, heading: "Here" }] } });
-      expect(state.at / SECOND).toBe(at);
-      expect(state.posterAge).toBe(at === 0.5 ? null : 0);
-    },
-  );
+  // A caption is hidden until its moment, and some of these times are rounded down on their way to the playhead.
+  describe.each([0.507, 0.563, 0.6, 1.001, 1.003, 1.234, 2.01])("with a highlighted caption at %f s", (at) => {
+    it.each([
+      ["first", []],
+      ["second", [{ at: 0.5, heading: "Before" }]],
+    ])("shows that caption on its poster, as the %s one", async (_, earlier) => {
+      const captions = [...earlier, { at, heading: "Here", highlight: "n5" }];
+      const { state } = await presentation({ ...RUN, story: { start: 0.5, captions } });
+      const scene = present(state.chapter.scenes[state.scene], "the scene");
+      expect(state.scene).toBe(earlier.length);
+      expect(isCaptionDue(scene, state.at)).toBe(true);
+      expect(isCaptionDue(scene, state.at - 2)).toBe(false);
+    });
+  });
 
   it("has one stop per caption, at the caption's moment, with the text exactly as typed", async () => {
     const player = await presentation();
