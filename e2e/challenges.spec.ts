@@ -340,7 +340,9 @@ test("a teacher's file is embedded from a kit", async ({ page, installed }) => {
   await expect(region(frame, "Solved")).toBeVisible();
 });
 
-test("a setting is fixed after its counterexample, and the link is searched again", async ({ page }) => {
+test("a setting is fixed after its counterexample, and the link is searched again", { tag: "@long" }, async ({
+  page,
+}) => {
   test.slow();
   await page.goto("/?challenge=stop-in-time");
   await expect(region(page, "Smallest counterexample")).toContainText("cut off", { timeout: 60_000 });

@@ -112,7 +112,7 @@ for (const [name, exitCode, lostAfterPause, errors] of [
   ["etcd-writes-fenced.ts", 1, true, []],
   ["redlock.ts", 1, true, [{ ending: "never" }, { message: expect.stringContaining("already-expired lock") }]],
 ] as const)
-  test(`${name} gets its verdict`, { tag: exitCode === 0 ? [] : ["@long"] }, ({ installed }) => {
+  test(`${name} gets its verdict`, { tag: "@long" }, ({ installed }) => {
     test.setTimeout(240_000);
     const { status, stdout } = check(installed, sample(name), "--json");
     const report = JSON.parse(stdout) as Report;

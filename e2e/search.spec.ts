@@ -123,7 +123,9 @@ test("Cancel keeps the results so far, and the sandbox's run survives a reload a
   await expect(page.getByRole("heading", { name: "Lock queue" })).toBeVisible();
 });
 
-test("a lock without tokens is offered a program with them, a comparison, and its lines", async ({ page }) => {
+test("a lock without tokens is offered a program with them, a comparison, and its lines", { tag: "@long" }, async ({
+  page,
+}) => {
   test.slow();
   await openSearch(page, "SET NX PX");
   await finished(page);
