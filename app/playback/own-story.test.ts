@@ -12,6 +12,7 @@ import { linkFragment, sharedRecording } from "./link.ts";
 import { bundleOfRun, openOwnStory, wholeRecording } from "./own-story.ts";
 import type { Compute } from "./playback.ts";
 import { Presentation } from "./replay/presentation.ts";
+import { captionTime } from "./replay/state.ts";
 
 const engine = inPageCoordinator();
 const compute: Compute = (task) => task(engine as never);
@@ -70,8 +71,8 @@ describe("an annotated run", () => {
       const { state } = await presentation({ ...RUN, story: { start: 0.5, captions } });
       const scene = present(state.chapter.scenes[state.scene], "the scene");
       expect(state.scene).toBe(earlier.length);
-      expect(isCaptionDue(scene, state.at)).toBe(true);
-      expect(isCaptionDue(scene, state.at - 2)).toBe(false);
+      expect(isCaptionDue(scene, captionTime(state))).toBe(true);
+      expect(isCaptionDue(scene, captionTime({ ...state, at: scene.stillTime - 1, posterAge: null }))).toBe(false);
     });
   });
 

@@ -50,9 +50,5 @@ export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: Ev
   return scenes.find((scene): scene is ShownScene & { turn: EvaluatedTurn } => scene.turn?.doneBy === null);
 }
 
-/** Rounding can place a poster this far before its moment. Released stories report that time to hosts, so it stays. */
-const POSTER_ROUNDING: Micros = 1;
-
 /** A caption about one moment is not shown before that moment, although the first scene begins with the story. */
-export const isCaptionDue = ({ moment, stillTime }: ShownScene, at: Micros): boolean =>
-  !moment || at >= stillTime - POSTER_ROUNDING;
+export const isCaptionDue = ({ moment, stillTime }: ShownScene, at: Micros): boolean => !moment || at >= stillTime;

@@ -1,5 +1,6 @@
 /** The story as readers see it, at the editor's playhead. */
 import { isCaptionDue } from "../../../engine/replay.ts";
+import { captionTime } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import "../../shared/ui/css.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
@@ -18,7 +19,7 @@ export function Preview() {
   const { title, scenes } = useReplayState(({ chapter }) => chapter);
   const index = useReplayState(({ scene }) => scene);
   const scene = scenes[index];
-  const isDue = useReplayState(({ at }) => scene !== undefined && isCaptionDue(scene, at));
+  const isDue = useReplayState((state) => scene !== undefined && isCaptionDue(scene, captionTime(state)));
   const failure = useEditorState((state) => state.failure);
   const code = codeViewsOf(useReplayPlayback().story);
   return (

@@ -63,6 +63,14 @@ export function sceneIndex({ chapter, scene }: ReplayState): number {
   return chapter.scenes.slice(0, scene + 1).findLast(({ index }) => index !== null)?.index ?? chapter.first;
 }
 
+/**
+ * The time that decides whether a caption is due. Rounding can place a poster a microsecond before its caption.
+ * Released stories report that time to their hosts, so the playhead stays there and only the caption looks ahead.
+ */
+export function captionTime({ at, posterAge }: ReplayState): Micros {
+  return posterAge === null ? at : at + 1;
+}
+
 /** The text under a scene's title in embeds and talks: the requested hint, else the caption, else the full text. */
 export function captionOf(state: ReplayState): Localized | undefined {
   const scene = state.chapter.scenes[state.scene];

@@ -1,16 +1,16 @@
 import { useStore } from "zustand";
 import { isCaptionDue } from "../../../../engine/replay.ts";
 import type { PresentationPlayback, StopPosition } from "../../../playback/replay/controls.ts";
-import { captionOf, type ReplayState } from "../../../playback/replay/state.ts";
+import { captionOf, captionTime, type ReplayState } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../../../views/story/messages.ts";
 import css from "../frame.module.css";
 import { useEmbedStrings } from "../messages.ts";
 
 /** A reader who steps to a scene sees its caption at once, while the run plays up to that moment. */
-export function showsCaption({ chapter, scene, at }: ReplayState, { limit }: StopPosition): boolean {
-  const shown = chapter.scenes[scene];
-  return shown !== undefined && (limit !== null || isCaptionDue(shown, at));
+export function showsCaption(state: ReplayState, { limit }: StopPosition): boolean {
+  const shown = state.chapter.scenes[state.scene];
+  return shown !== undefined && (limit !== null || isCaptionDue(shown, captionTime(state)));
 }
 
 interface Props {
