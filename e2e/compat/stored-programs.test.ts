@@ -1,5 +1,5 @@
-/** Stored runs of users' programs keep their outcomes. Their hashes are not pinned, because the runtime may change. */
-import { assert, expect, it } from "vitest";
+/** Stored runs of users' programs keep their outcomes. Those of the current runtime keep their hashes too. */
+import { assert, describe, expect, it } from "vitest";
 import { decodeLink } from "../../app/shared/link/link.ts";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { MS } from "../../engine/base/units.ts";
@@ -9,7 +9,7 @@ import { Run } from "../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { accountIn } from "../../engine/systems/all/account.ts";
 import { clientName } from "../../engine/trace/names.ts";
-import { storedLink, storedText } from "../links/stored.ts";
+import { storedBy, storedLink, storedText } from "../links/stored.ts";
 
 /** The state at the shared moment. Times are in milliseconds from the clients' start. */
 async function factsOf(name: string) {
@@ -82,4 +82,30 @@ const FACTS = {
 
 it.each(Object.entries(FACTS))("%s keeps its outcome", async (name, facts) => {
   expect(await factsOf(name)).toMatchObject(facts);
+});
+
+function replayed(link: string) {
+  const decoded = decodeLink(link);
+  assert(decoded.ok);
+  const { spec, commands, n, at, hash } = decoded.value;
+  const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
+  run.replay(n, at);
+  return { ...accountIn(run.keyframe()), hasSameHash: run.hash === hash };
+}
+
+it.each(["initial-logs", "own-redlock-4", "own-ignored"])("%s of release 17485662 keeps its hash", (name) => {
+  expect(replayed(storedBy("17485662").storedLink(name)).hasSameHash).toBe(true);
+});
+
+describe.each(["17485662"] as const)("the ioredis options of release %s", (release) => {
+  const runs = storedBy(release)
+    .storedLines("ioredis-options.jsonl")
+    .map((line) => JSON.parse(line));
+
+  it.each(runs)("$client keeps its outcome after a $fault", ({ link, states, writes }) => {
+    const { lab, account, hasSameHash } = replayed(link);
+    expect(lab?.clients.map(({ state }) => state)).toEqual(states);
+    expect(account.writes.map(({ client, count, at }) => [client, count?.value, at])).toEqual(writes);
+    expect(hasSameHash).toBe(true);
+  });
 });
