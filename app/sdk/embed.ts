@@ -63,7 +63,7 @@ export type { MountOptions as Placing, StageMethods as Verbs };
 /** The default site: the script tag's URL, or else the page's folder. */
 export const SITE = (globalThis.document?.currentScript as HTMLScriptElement | null)?.src || "";
 const PATIENCE_MS = 10_000;
-const FRAME_NEEDS = "script-src 'self' 'unsafe-inline' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; worker-src blob:";
+const FRAME_NEEDS = "'unsafe-inline' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; worker-src blob:";
 const stages = new WeakMap<HTMLIFrameElement, Promise<Stage>>();
 const files = new WeakMap<HTMLIFrameElement, Promise<FetchedFile>>();
 
@@ -146,8 +146,8 @@ function greet(frame: HTMLIFrameElement): Promise<Stage> {
       reject(
         new Error(
           lookOf(frame).lang !== "en"
-            ? `Lockstep 未能加载。请检查地址，允许 frame-src ${origin} 及 img-src，并去掉该站的 X-Frame-Options。player.html 还需要 ${FRAME_NEEDS}`
-            : `Lockstep did not load. Check its address, allow img-src and frame-src ${origin}, and send no X-Frame-Options there. player.html also needs ${FRAME_NEEDS}`,
+            ? `Lockstep 未能加载。请检查地址，允许 frame-src ${origin} 及 img-src，并去掉该站的 X-Frame-Options。player.html 还需要 script-src ${origin} ${FRAME_NEEDS}`
+            : `Lockstep did not load. Check its address, allow img-src and frame-src ${origin}, and send no X-Frame-Options there. player.html also needs script-src ${origin} ${FRAME_NEEDS}`,
         ),
       );
     const hello = (): void => {

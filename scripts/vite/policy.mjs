@@ -11,21 +11,25 @@ const POLICY_TAG = /<meta http-equiv="Content-Security-Policy"[^>]*>/;
  * @returns {import("vite").Plugin}
  */
 export function sitePolicy() {
+  const policy = policyOf("script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; frame-src 'self'");
   return {
     name: "content-security-policy",
     apply: "build",
-    transformIndexHtml: (html) =>
-      withPolicy(html, "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; frame-src 'self'"),
+    transformIndexHtml: (html) => afterCharset(html, `<meta http-equiv="Content-Security-Policy" content="${policy}">`),
   };
+}
+
+/** @param {string} directives added to those of every page */
+export function policyOf(directives) {
+  return `${BASE}; ${directives}`;
 }
 
 /**
  * @param {string} html
- * @param {string} directives added to those of every page
+ * @param {string} markup
  */
-export function withPolicy(html, directives) {
-  const tag = `<meta http-equiv="Content-Security-Policy" content="${BASE}; ${directives}">`;
-  return insertAfter(html, /<meta charset[^>]*>/, tag);
+export function afterCharset(html, markup) {
+  return insertAfter(html, /<meta charset[^>]*>/, markup);
 }
 
 /**

@@ -34,6 +34,8 @@ export interface Manifest {
   readonly version: string;
   /** HTML with `{{name}}` placeholders. */
   readonly template: string;
+  /** The page's Content-Security-Policy, with placeholders for its script and style sources. */
+  readonly policy: string;
   readonly style: string;
   readonly loader: { readonly code: string; readonly hash: string };
   readonly chunks: Readonly<Record<string, Chunk>>;

@@ -2,6 +2,7 @@
 import { escapeXml } from "../draw/svg.ts";
 import { blockPath } from "./files.ts";
 import { blocksOf, type ChunkTable, isGuest, MAIN, type Manifest, noticesOf, type Packed } from "./manifest.ts";
+import { fixedPolicy, policyWithOrigin } from "./policy.ts";
 
 export interface PageOptions {
   /** The chunks that the page can load. */
@@ -25,15 +26,19 @@ export function playerPage(manifest: Manifest, options: PageOptions): string {
   const { loader, version } = manifest;
   const blocks = blocksOf(manifest, chunks);
   const hashes = [loader.hash, ...blocks.map((name) => manifest.blocks[name]?.hash)];
-  const values: Readonly<Record<string, string>> = {
-    root: `lang="${escapeXml(lang)}"${flag === undefined ? "" : ` data-${flag}`}`,
-    title: escapeXml(title),
+  const loadsScripts = !blocks.every((name) => inline?.has(name));
+  const policy = filledIn(manifest.policy, {
     scriptSources: [
-      ...(blocks.every((name) => inline?.has(name)) ? [] : ["'self'"]),
+      ...(loadsScripts ? ["'self'"] : []),
       ...(chunks.some((name) => isGuest(manifest.chunks[name]?.part)) ? ["'wasm-unsafe-eval'"] : []),
       ...hashes,
     ].join(" "),
     styleSources: noscript.hash,
+  });
+  const page = filledIn(manifest.template, {
+    root: `lang="${escapeXml(lang)}"${flag === undefined ? "" : ` data-${flag}`}`,
+    title: escapeXml(title),
+    policy: loadsScripts ? policyWithOrigin(policy) : fixedPolicy(policy),
     style: manifest.style,
     body: [
       noscript.markup,
@@ -42,10 +47,13 @@ export function playerPage(manifest: Manifest, options: PageOptions): string {
       ...(inline === undefined ? [`<script src="${blockPath(MAIN, version)}"></script>`] : [...inline].map(elementOf)),
       `<script>${loader.code}</script>`,
     ].join("\n"),
-  };
-  const page = manifest.template.replace(/{{(\w+)}}/g, (_, name: string) => values[name] ?? "");
+  });
   const reference = `The licences are in ${flag === "copy" ? KIT_NOTICES : "LICENSES.txt"}.\n`;
   return page + htmlComment(inline === undefined ? reference : noticesOf(manifest, [...inline.keys()]));
+}
+
+function filledIn(template: string, values: Readonly<Record<string, string>>): string {
+  return template.replace(/{{(\w+)}}/g, (_, name: string) => values[name] ?? "");
 }
 
 function htmlComment(text: string): string {
