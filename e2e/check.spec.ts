@@ -74,6 +74,19 @@ test("CI passes a sound lock, fails a mistake at its line, and can allow it", ({
   });
 });
 
+test("the last line names the flag for a mistake, unless violated cells would still fail the check", ({
+  installed,
+}) => {
+  test.slow();
+  const program = readFileSync(join(ROOT, "engine/labs/own/starting-points/redis-buggy.txt"), "utf8");
+  const withSentinels = program.replace("new Redis()", 'new Redis({ sentinels: [{ host: "s" }], name: "main" })');
+  const { status, stdout } = check(installed, withSentinels, "--fail-on", "mistakes");
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/alone causes? exit code 1\. To accept .*--allow deletes-other.*\n$/);
+  expect(stdout).toContain("Discovery through Sentinel is not simulated");
+  expect(check(installed, program).stdout).not.toMatch(/--allow|Sentinel/);
+});
+
 test("a program that cannot be tested gets its line and exit code 2", ({ installed }) => {
   expect(installed.lockstep("check", "none.ts")).toMatchObject({
     status: 2,

@@ -79,3 +79,4 @@ export {
   withRedlock,
 } from "./systems/all/libraries.ts";
 export { lineKey } from "./labs/threads.ts";
+export { usesSentinel } from "./labs/own/sentinel.ts";

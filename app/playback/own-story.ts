@@ -1,16 +1,15 @@
 /** Makes a playable story from a link, a run file or a playback. Loaded on demand. */
 import { highlightsOf, ownStory, recordedPlot, withTimes } from "../../engine/annotate.ts";
-import { FILE_LIMITS, type Micros, replaysExactly, type RunRecording } from "../../engine/index.ts";
+import { FILE_LIMITS, type Micros, type RunRecording } from "../../engine/index.ts";
 import { plotOf } from "../../engine/replay.ts";
 import { decodeLink, type LinkResult, refuse, type SharedRun } from "../shared/link/link.ts";
 import { decodeFile } from "../shared/link/run-file.ts";
+import { needsApproximateReplay } from "./approximate.ts";
 import { messageOf } from "./engine/engine.ts";
 import type { Compute, StoryBundle } from "./playback.ts";
 
-export type StorySource = Pick<SharedRun, "spec" | "commands" | "at" | "story" | "name" | "futures"> & {
-  /** The version of the engine that made the run. Default: this one. */
-  readonly version?: number;
-};
+/** A stored run, or one that this engine has just recorded. */
+export type StorySource = SharedRun | Pick<SharedRun, "spec" | "commands" | "at" | "story" | "name" | "futures">;
 
 /** @param source text that contains a link, or a run file */
 export async function openOwnStory(source: string | Blob, compute: Compute): Promise<LinkResult<StoryBundle>> {
@@ -31,7 +30,8 @@ export async function bundleOfRun(
   const story = withTimes(given);
   if (story.end <= story.start) return refuse({ why: "not-valid", path: "at", expected: "> 0" });
   try {
-    const run = given.version === undefined || replaysExactly(given.version) ? given : await rerun(given, compute);
+    const isApproximate = "version" in given && (await needsApproximateReplay(given, compute));
+    const run = isApproximate ? await rerun(given, compute) : given;
     const plot = recordedPlot(run, story);
     const replay = await compute((engine) => engine.recordReplay(plot, [], onProgress));
     const allowed = highlightsOf(replay);
@@ -39,7 +39,10 @@ export async function bundleOfRun(
     if (wrong !== undefined && wrong >= 0)
       return refuse({ why: "not-valid", path: `story.captions.${wrong}.highlight`, expected: allowed.join(" | ") });
     const own = { story, branches: { name: run.name, futures: run.futures } };
-    return { ok: true, value: { story: ownStory(plot, story, replay), replay, own } };
+    return {
+      ok: true,
+      value: { story: ownStory(plot, story, replay), replay, own, ...(isApproximate && { isApproximate }) },
+    };
   } catch (error) {
     const detail = messageOf(error);
     // A worker passes on only the text of an error.
@@ -53,7 +56,7 @@ export async function wholeRecording({ story, replay, own }: StoryBundle, comput
   return { ...(await compute((engine) => engine.recordingAt(plotOf(story), [], replay.endsAt))), ...own?.branches };
 }
 
-/** Another engine's commands are repeated by their times. Its branches cannot be replayed. */
+/** Another release's commands are repeated by their times. Its branches cannot be replayed. */
 async function rerun({ spec, commands, at }: StorySource, compute: Compute): Promise<StorySource> {
   const result = await compute((engine) => engine.rerunCommands({ spec, commands, at, eventsMax: FILE_LIMITS.events }));
   if (result === null) throw new Error(`The run has more than ${FILE_LIMITS.events} events.`);

@@ -134,6 +134,8 @@ export interface StoryBundle {
    * labels on its title, captions and code. The loader decides this, so no link or run file can claim it.
    */
   readonly isSelfHosted?: boolean;
+  /** Another release recorded the run, and it may end differently here. */
+  readonly isApproximate?: boolean;
 }
 
 export interface Narration {

@@ -1,6 +1,7 @@
 /** Stored runs of users' programs keep their outcomes. Those of the current runtime keep their hashes too. */
 import { assert, describe, expect, it } from "vitest";
-import { decodeLink } from "../../app/shared/link/link.ts";
+import { bundleOfRun } from "../../app/playback/own-story.ts";
+import { decodeLink, type SharedRun } from "../../app/shared/link/link.ts";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { MS } from "../../engine/base/units.ts";
 // oxlint-disable-next-line import/no-unassigned-import -- Importing it installs the runtime of users' programs.
@@ -9,7 +10,8 @@ import { Run } from "../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { accountIn } from "../../engine/systems/all/account.ts";
 import { clientName } from "../../engine/trace/names.ts";
-import { storedBy, storedLink, storedText } from "../links/stored.ts";
+import { createExtendedApi } from "../../engine/worker/extended-api.ts";
+import { DIVERGING_RUNS, RUNTIME_1_RUNS, RUNTIME_2_RUNS, storedBy, storedLink, storedText } from "../links/stored.ts";
 
 /** The state at the shared moment. Times are in milliseconds from the clients' start. */
 async function factsOf(name: string) {
@@ -84,28 +86,65 @@ it.each(Object.entries(FACTS))("%s keeps its outcome", async (name, facts) => {
   expect(await factsOf(name)).toMatchObject(facts);
 });
 
-function replayed(link: string) {
+function runIn(link: string) {
   const decoded = decodeLink(link);
   assert(decoded.ok);
-  const { spec, commands, n, at, hash } = decoded.value;
+  return decoded.value;
+}
+
+function replayed(link: string) {
+  const { spec, commands, n, at, hash } = runIn(link);
   const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
   run.replay(n, at);
-  return { ...accountIn(run.keyframe()), hasSameHash: run.hash === hash };
+  const { lab, account } = accountIn(run.keyframe());
+  return {
+    states: lab?.clients.map(({ state }) => state),
+    writes: account.writes.map((write) => [write.client, write.count?.value, write.at]),
+    hasSameHash: run.hash === hash,
+  };
 }
 
 it.each(["initial-logs", "own-redlock-4", "own-ignored"])("%s of release 17485662 keeps its hash", (name) => {
   expect(replayed(storedBy("17485662").storedLink(name)).hasSameHash).toBe(true);
 });
 
-describe.each(["17485662"] as const)("the ioredis options of release %s", (release) => {
-  const runs = storedBy(release)
-    .storedLines("ioredis-options.jsonl")
-    .map((line) => JSON.parse(line));
+// ioredis logs an unhandled error with its stack, so these hashes cover positions in the bundles of `guest/inside`.
+it.each(RUNTIME_2_RUNS)("runtime 2: $client keeps its hash after a $fault", ({ link, states, writes }) => {
+  expect(replayed(link)).toEqual({ states, writes, hasSameHash: true });
+});
 
-  it.each(runs)("$client keeps its outcome after a $fault", ({ link, states, writes }) => {
-    const { lab, account, hasSameHash } = replayed(link);
-    expect(lab?.clients.map(({ state }) => state)).toEqual(states);
-    expect(account.writes.map(({ client, count, at }) => [client, count?.value, at])).toEqual(writes);
-    expect(hasSameHash).toBe(true);
+it.each(RUNTIME_1_RUNS.filter((run) => !DIVERGING_RUNS.includes(run)))(
+  "runtime 1: $client keeps its outcome after a $fault",
+  ({ link, states, writes }) => {
+    expect(replayed(link)).toMatchObject({ states, writes });
+  },
+);
+
+describe("a run whose commands do not fit", () => {
+  const open = (run: SharedRun) => bundleOfRun(run, (task) => task(createExtendedApi(ALL_SYSTEMS) as never));
+  const shifted = ({ commands }: SharedRun) => commands.map((command) => ({ ...command, n: command.n + 5 }));
+  const APPROXIMATE = { ok: true, value: { isApproximate: true } };
+
+  it.each(DIVERGING_RUNS)("opens approximately if another runtime recorded it: $client, $fault", async (run) => {
+    const writes = run.writes.map(([client, value]) => ({ client, count: { value } }));
+    const opened = await open(runIn(run.link));
+    expect(opened).toMatchObject({ value: { isApproximate: true, replay: { account: { writes } } } });
+  });
+
+  it("is found by its end, by a later command and by another branch", async () => {
+    const run = runIn(RUNTIME_1_RUNS[0]!.link);
+    const { n, at } = run.commands[0]!;
+    for (const sound of [run, { ...run, n, at }]) expect(await open(sound)).not.toMatchObject(APPROXIMATE);
+    for (const change of [
+      { n: run.n + 5 },
+      { n, at, commands: [run.commands[0]!, shifted(run)[1]!] },
+      { futures: [{ n: run.n, at: run.at, commands: shifted(run) }] },
+    ])
+      expect(await open({ ...run, ...change })).toMatchObject(APPROXIMATE);
+  });
+
+  it("is damaged if this runtime recorded it", async () => {
+    const run = runIn(RUNTIME_2_RUNS[0]!.link);
+    expect(await open({ ...run, commands: shifted(run) })).toMatchObject({ problem: { path: "commands.0" } });
   });
 });

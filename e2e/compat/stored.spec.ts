@@ -6,7 +6,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
-import { storedLink, storedPath, storedText } from "../links/stored.ts";
+import { DIVERGING_RUNS, storedLink, storedPath, storedText } from "../links/stored.ts";
 import { editor, SEARCH } from "../own-lock/editor.ts";
 
 for (const [name, source, outcome] of [
@@ -75,4 +75,22 @@ test("runs of a program export as a page and as a kit", async ({ installed: { lo
   const frame = page.frameLocator("lockstep-story iframe");
   await expect(frame.getByRole("heading", { name: "Lost increment" })).toBeVisible();
   await expect(frame.getByText("Both read <b>0</b> & keep it").first()).toBeVisible();
+});
+
+test("a run that diverges opens with a warning: live, as a story, and exported", async ({ installed, page }) => {
+  test.slow();
+  const warning = /may end differently/;
+  const link = `#${DIVERGING_RUNS[0]?.link}`;
+  for (const out of ["a.svg", "a.html"])
+    expect(installed.lockstep("export", link, out)).toMatchObject({
+      status: 0,
+      stderr: expect.stringMatching(warning),
+    });
+  const exported = `${await serveFolder(installed.folder)}a.html`;
+  for (const url of [`/?sandbox=locks${link}`, `/?play${link}`, `/?play&present${link}`, exported]) {
+    await page.goto(url);
+    // The pointer reaches the warning only if nothing covers it.
+    await page.getByText(warning).hover({ timeout: 45_000 });
+    await expect(page.getByRole("button", { name: /^n1\b/ }).first(), url).toBeVisible();
+  }
 });

@@ -15,3 +15,25 @@ export const { storedPath, storedText, storedLink } = storedBy("2c5ae4ac");
 
 /** Each has its file in `challenges/`, and a link to its solution in `solutions/`. */
 export const RELEASED_CHALLENGES = readdirSync(storedPath("solutions")).map((name) => name.replace(".link.txt", ""));
+
+interface OptionRun {
+  /** The code that creates the Redis client. */
+  readonly client: string;
+  readonly fault: string;
+  readonly states: readonly string[];
+  readonly writes: readonly (readonly [client: string, value: number, at: number])[];
+  readonly link: string;
+}
+
+const optionRunsOf = ({ storedLines }: ReturnType<typeof storedBy>): OptionRun[] =>
+  storedLines("ioredis-options.jsonl").map((line) => JSON.parse(line));
+
+export const RUNTIME_1_RUNS = optionRunsOf(storedBy("2c5ae4ac"));
+export const RUNTIME_2_RUNS = optionRunsOf(storedBy("17485662"));
+/**
+ * The stand-in of runtime 1 sent a program's own AUTH and CLIENT SETNAME to the server, and restored a selected database
+ * differently after a reconnection.
+ */
+export const DIVERGING_RUNS = RUNTIME_1_RUNS.filter(
+  ({ client, fault }) => /auth|SETNAME/.test(client) || (client.includes("select") && fault === "crash"),
+);

@@ -72,7 +72,10 @@ it("both clients fit in one program, whose URL is still the complete one", () =>
 
 it.each([
   ["Redis Cluster", withIoredis("new Redis.Cluster([]);")],
-  ["Redis Sentinel", withIoredis('new Redis({ sentinels: [{ host: "s" }], name: "main" });')],
+  [
+    "Finding a replica through Redis Sentinel",
+    withIoredis('new Redis({ sentinels: [{ host: "s" }], name: "main", role: "slave" });'),
+  ],
   ["RESP3", withIoredis("await new Redis().hello(3);")],
   ["A stream", withIoredis("new Redis().scanStream();")],
   ["Redis Cluster", withNodeRedis("try { redis.createCluster({}); } catch {}")],

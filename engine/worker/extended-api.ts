@@ -3,6 +3,7 @@
  */
 import { maskedRun } from "../gateway/masked-run.ts";
 import { markMessages } from "../scenario/marks.ts";
+import { divergesOnThisRuntime } from "../scenario/other-runtime.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { rerunCommands } from "../scenario/rerun.ts";
 import { compareBranches } from "../story/compare-branches.ts";
@@ -15,6 +16,7 @@ export function createExtendedApi(registry: SystemRegistry): ExtendedApi {
   return {
     markMessages: async (spec, commands) => markMessages(registry, spec, commands),
     mask: async (run) => maskedRun(registry, run),
+    divergesOnThisRuntime: async (run) => divergesOnThisRuntime(registry, run),
     rerunCommands: async (request) => rerunCommands(registry, request),
     recordExcerpt: async (run, excerpt) => replayOf(registry, run, excerpt),
     compare: async (runs, origin, until) => compareBranches(registry, runs, origin, until),

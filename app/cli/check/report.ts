@@ -10,6 +10,7 @@ import { SECOND } from "../../../engine/base/units.ts";
 import { lockNamed } from "../../../engine/labs/catalog.ts";
 import { serversLabel } from "../../../engine/labs/config.ts";
 import { guessesIn, isDraft, splitSource } from "../../../engine/labs/own/driver.ts";
+import { usesSentinel } from "../../../engine/labs/own/sentinel.ts";
 import { isHolderShown, type LabSource } from "../../../engine/labs/own/source.ts";
 import { versionsIn } from "../../../engine/systems/all/libraries.ts";
 import { diagnosisOf } from "../../../engine/verify/search/diagnosis.ts";
@@ -96,6 +97,8 @@ export interface Report {
     readonly longestWorkSeconds: number;
     readonly renews: boolean;
     readonly hasFixedWork: boolean;
+    /** The program names sentinels, and was connected to the primary without them. */
+    readonly skipsDiscovery: boolean;
     /** The imported packages, each as `NAME VERSION`. */
     readonly libraries: readonly string[];
     readonly runtime: LabSource["runtime"];
@@ -135,7 +138,7 @@ export function reportOf(
   };
   if (searched === undefined) return { ...blank, verdict: "not-tested" };
   const { lab, results } = searched;
-  const { holder, hasFixedWork, runtime, text } = present(lab.source, "a source");
+  const { holder, hasFixedWork, runtime, text, addresses } = present(lab.source, "a source");
   const runs = [...results.plan.baselines, ...results.jobs.flatMap((some = []) => some)].filter(
     ({ status }) => status !== "not-tested",
   );
@@ -169,6 +172,7 @@ export function reportOf(
       longestWorkSeconds: longestWork / SECOND,
       renews: !isOwnAdvisory(lab) && lab.params.beatFirst !== null,
       hasFixedWork,
+      skipsDiscovery: usesSentinel(addresses),
       libraries: versionsIn(text, runtime),
       runtime,
     },

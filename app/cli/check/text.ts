@@ -108,13 +108,23 @@ function mistakeLines(
 
 const titled = (title: string, lines: readonly string[]): string[] => (lines.length === 0 ? [] : [title, ...lines]);
 
+function howToAllow(mistakes: Report["mistakes"]): string {
+  const flags = [...new Set(mistakes.map(({ kind }) => `--allow ${kind}`))].join(" ");
+  return mistakes.length === 1
+    ? `The mistake alone causes exit code 1. To accept it, add ${flags}.`
+    : `The mistakes alone cause exit code 1. To accept them, add ${flags}.`;
+}
+
 function closingLine({ verdict, card, runs, mistakes, allowed }: Report, failsOnCells: boolean): string {
   if (verdict === "not-tested") return "Not tested.";
   const search = count(runs, "run");
-  const open = mistakes.filter(({ kind }) => !allowed.includes(kind)).length;
+  const open = mistakes.filter(({ kind }) => !allowed.includes(kind));
   const cells = card.filter((cell) => cell.verdict === "violated").length;
-  if (open > 0)
-    return `Failed: ${count(open, "mistake")} and ${count(cells, "violated cell")}, in a search of ${search}.`;
+  if (open.length > 0) {
+    const counts = `${count(open.length, "mistake")} and ${count(cells, "violated cell")}`;
+    const failed = `Failed: ${counts}, in a search of ${search}.`;
+    return failsOnCells && cells > 0 ? failed : `${failed} ${howToAllow(open)}`;
+  }
   if (cells === 0) return `No violation in ${search}.`;
   return failsOnCells
     ? `Violated: ${count(cells, "cell")}, in a search of ${search}. To accept the limits, add --fail-on mistakes.`
@@ -137,6 +147,7 @@ function notesOf({ card, lab, cutRuns }: Report): string[] {
     ...(lab?.hasFixedWork
       ? ["The section has a fixed length. With work() in it, the search also tries long holds."]
       : []),
+    ...(lab?.skipsDiscovery ? [WORDS.noDiscovery] : []),
     ...(lab?.libraries.length ? [`Tested with ${lab.libraries.join(", ")}.`] : []),
     `${WORDS.notProof} ${WORDS.facts.notTried}: ${WORDS.notTriedFact(false).toLowerCase()}.`,
   ];

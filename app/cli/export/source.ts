@@ -3,6 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import type { Lang } from "../../i18n/lang.ts";
 import { bundleOfCase } from "../../views/case-story.ts";
 import { EMBED_MESSAGES } from "../../features/share/embed/messages.ts";
+import { needsApproximateReplay } from "../../playback/approximate.ts";
 import { storyNamed } from "../../playback/live/stories.ts";
 import { bundleOfRun } from "../../playback/own-story.ts";
 import type { Compute, StoryBundle } from "../../playback/playback.ts";
@@ -15,7 +16,7 @@ import { decodeLink, type LinkResult, type SharedRun } from "../../shared/link/l
 import { decodeFile, isChallengeFile } from "../../shared/link/run-file.ts";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import type { BreakChallenge } from "../../../engine/challenge.ts";
-import { type Coordinator, FILE_LIMITS, present, replaysExactly } from "../../../engine/index.ts";
+import { type Coordinator, FILE_LIMITS, present } from "../../../engine/index.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { createExtendedApi } from "../../../engine/worker/extended-api.ts";
@@ -29,6 +30,7 @@ export interface Origin {
 
 export interface RunSource extends Origin {
   readonly run: SharedRun;
+  readonly isApproximate: boolean;
 }
 
 /** A challenge of the course has an id. An author's has a handout, which is its file without the solution. */
@@ -50,7 +52,7 @@ export async function readAnySource(given: string): Promise<AnySource> {
   if (size !== null) return await readFile({ kind: "file", given }, size);
   const origin = { kind: "link", given } as const;
   if (isChallengeLink(given)) return challengeSource(challengeIn(given), origin);
-  if (isLink(given)) return runSource(decodeLink(given), origin);
+  if (isLink(given)) return await runSource(decodeLink(given), origin);
   const page = pageNamed(given);
   const challenge = page.get("challenge");
   const source = challenge === null ? builtInSource(page) : challengeSource(builtIn(challenge), origin);
@@ -70,17 +72,18 @@ async function readFile(origin: Origin, size: number): Promise<AnySource> {
       `${origin.given} is a program, not a run. Open it in the editor, and export its link or run file from Share.`,
     );
   if (size > FILE_LIMITS.bytes)
-    return runSource({ ok: false, problem: { why: "too-large", of: "bytes", limit: FILE_LIMITS.bytes } }, origin);
+    return await runSource({ ok: false, problem: { why: "too-large", of: "bytes", limit: FILE_LIMITS.bytes } }, origin);
   const file = new Blob([readFileSync(origin.given)]);
   if (await isChallengeFile(file)) return challengeSource(await readChallengeFile(file), origin);
-  return runSource(await decodeFile(file), origin);
+  return await runSource(await decodeFile(file), origin);
 }
 
-function runSource(result: LinkResult<SharedRun>, origin: Origin): RunSource {
+async function runSource(result: LinkResult<SharedRun>, origin: Origin): Promise<RunSource> {
   const run = valueOf(result, origin);
-  if (!replaysExactly(run.version))
+  const isApproximate = await needsApproximateReplay(run, compute);
+  if (isApproximate)
     process.stderr.write(`The ${origin.kind} is from another release, so the run may end differently here.\n`);
-  return { ...origin, run };
+  return { ...origin, run, isApproximate };
 }
 
 function challengeSource(result: LinkResult<NamedChallenge>, origin: Origin): ChallengeSource {

@@ -3,6 +3,7 @@ import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
+import { ApproximateNotice } from "../../views/story/approximate-notice.tsx";
 import css from "../../views/story/page.module.css";
 import { goTo } from "../handoff/source.ts";
 
@@ -38,5 +39,10 @@ export function Byline() {
     useMessages(MESSAGES),
     useReplayPlayback().info().bundle?.own?.story,
   ];
-  return title || captions.length > 0 ? <p className={css["further"]}>{authored}</p> : null;
+  return (
+    <>
+      {title || captions.length > 0 ? <p className={css["further"]}>{authored}</p> : null}
+      <ApproximateNotice className={css["further"]} />
+    </>
+  );
 }

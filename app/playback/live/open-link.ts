@@ -3,19 +3,20 @@
  * start meanwhile, and the user can play and seek in the part that is loaded. This module is loaded on first use.
  */
 import {
+  type Coordinator,
   ENGINE_VERSION,
   type Goal,
   HASH_RECIPE,
   LINK_LIMITS,
-  present,
-  replaysExactly,
   type RunId,
   type SkippedCommand,
 } from "../../../engine/index.ts";
 import { decodeLink, type LinkResult, type SharedRun } from "../../shared/link/link.ts";
 import { decodeFile } from "../../shared/link/run-file.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
+import { needsApproximateReplay } from "../approximate.ts";
 import { EngineFailure, messageOf, PROGRESS_INTERVAL_MS, withTimeout } from "../engine/engine.ts";
+import type { Compute } from "../playback.ts";
 import { type LoadedStory, patchRunState, readRunState } from "../store/run-state.ts";
 import type { PlayerInternals } from "./host.ts";
 import { earliestOf } from "./lab-run.ts";
@@ -26,7 +27,7 @@ interface Playable extends SharedRun {
   readonly isEdited?: boolean;
   /** The current version of the run's story. */
   readonly currentPlot?: LoadedStory["plot"];
-  /** The commands that were skipped. Only set for a run from another engine version. */
+  /** The commands that were skipped. Only set for an approximate replay. */
   readonly leftOut?: readonly SkippedCommand[];
 }
 
@@ -46,7 +47,7 @@ export async function openLink(
 ): Promise<LinkProblem | null> {
   const file = typeof source !== "string";
   const decoded = await withStory(file ? await decodeFile(source) : decodeLink(source));
-  const run = decoded.ok && !replaysExactly(decoded.value.version) ? await reinterpret(player, decoded.value) : decoded;
+  const run = decoded.ok ? await playableHere(player, decoded.value) : decoded;
   if (requestId !== player.latestRequest) return null;
   // Clear the errors of earlier links.
   patchRunState(player.runId, { problems: readRunState(player.runId).problems.filter(({ kind }) => kind !== "link") });
@@ -74,16 +75,27 @@ async function withStory(decoded: LinkResult<SharedRun>): Promise<LinkResult<Pla
   };
 }
 
-async function reinterpret(player: PlayerInternals, run: Playable): Promise<LinkResult<Playable>> {
-  const { spec, commands, at, currentPlot } = run;
-  const rerunResult = await player.connection.ask("systems", async ({ coordinator }) => {
-    const story = currentPlot && { spec: currentPlot.spec, commands: await coordinator.commandsOf(currentPlot) };
-    return await present(
-      coordinator.rerunCommands?.({ spec, commands, at, story, eventsMax: LINK_LIMITS.events }),
-      "a program that tells anew",
+async function playableHere(player: PlayerInternals, run: Playable): Promise<LinkResult<Playable>> {
+  const compute: Compute = async (task) => {
+    const result = await player.connection.ask("systems", ({ coordinator }) =>
+      task(coordinator as Required<Coordinator>),
     );
+    if (result instanceof Error) throw result;
+    return result;
+  };
+  try {
+    return (await needsApproximateReplay(run, compute)) ? await reinterpret(run, compute) : { ok: true, value: run };
+  } catch (error) {
+    return { ok: false, problem: notReplayable(player, error as Error) };
+  }
+}
+
+async function reinterpret(run: Playable, compute: Compute): Promise<LinkResult<Playable>> {
+  const { spec, commands, at, currentPlot } = run;
+  const rerunResult = await compute(async (engine) => {
+    const story = currentPlot && { spec: currentPlot.spec, commands: await engine.commandsOf(currentPlot) };
+    return await engine.rerunCommands({ spec, commands, at, story, eventsMax: LINK_LIMITS.events });
   });
-  if (rerunResult instanceof Error) return { ok: false, problem: notReplayable(player, rerunResult) };
   if (rerunResult === null)
     return { ok: false, problem: { why: "too-large", of: "events", limit: LINK_LIMITS.events } };
   return { ok: true, value: { ...run, ...rerunResult } };
@@ -99,13 +111,13 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
     { ...view, loadedStory: run.loadedStory, isEdited: run.isEdited },
   );
   if (opened instanceof Error) return notReplayable(player, opened);
-  // Branches recorded by another engine version cannot be replayed.
+  // An approximate replay has no branches.
   if (leftOut === undefined && (run.futures ?? run.name) !== undefined)
     await player.setBranches({ name: run.name, futures: run.futures });
   // Older links name the log as their panel instead.
   patchRunState(player.runId, { linkTab: { id: view.tab }, isStack: view.stack ?? view.tab === "log" });
   if (leftOut !== undefined)
-    player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });
+    player.report({ kind: "retold", by: version > ENGINE_VERSION ? "newer" : "older", leftOut });
   const there =
     opened.update.goal === null
       ? { hash: opened.update.hash, isShown: true }
@@ -119,7 +131,7 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
   // If the engine failed, both runs are already gone.
   if (connection.key !== null) connection.retire(opened.before);
   if (there === null) return null;
-  const comparable = replaysExactly(version) && recipe === HASH_RECIPE;
+  const comparable = leftOut === undefined && recipe === HASH_RECIPE;
   if (comparable && there.hash !== hash) player.report({ kind: "diverged", n, expected: hash, actual: there.hash });
   if (!there.isShown) return null;
   if (view.compared !== undefined && view.compared < readRunState(player.runId).branches) player.compare(view.compared);

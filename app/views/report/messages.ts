@@ -254,6 +254,7 @@ const EN = {
   faultsFact: "They end as a rival acquires, reads, writes or releases, or never.",
   notTriedFact: (hasPairs: boolean) =>
     `${hasPairs ? "Three or more faults" : "Combined faults"}, other seeds, clock drift, disk loss`,
+  noDiscovery: "Discovery through Sentinel is not simulated: the client connects straight to the primary.",
   notProof: "“Held” means no violation in these runs. It is not a proof.",
   back: "Back to the sandbox",
   widen: "Widen the search",
@@ -469,6 +470,7 @@ const ZH: typeof EN = {
     `${clients} 个客户端，${servers} 台服务器${ttl === null ? "" : `，TTL ${ttl}`}${others.length > 0 ? `；另试了${others.join("、")}` : ""}`,
   faultsFact: "在竞争者拿到锁、读取、写入或释放时结束，或者永不结束。",
   notTriedFact: (hasPairs) => `${hasPairs ? "三个及以上的故障" : "组合故障"}、其他种子、时钟漂移、磁盘丢失`,
+  noDiscovery: "未模拟通过 Sentinel 发现主节点的过程：客户端直接连接主节点。",
   notProof: "“成立”只表示这些运行中没有违反，并不是证明。",
   back: "返回沙盒",
   widen: "扩大搜索",

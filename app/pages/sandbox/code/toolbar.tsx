@@ -8,6 +8,7 @@ import {
   packagesIn,
   REDLOCK_VERSIONS,
   splitSource,
+  usesSentinel,
   versionsIn,
   withRedlock,
 } from "../../../../engine/lock-labs.ts";
@@ -47,6 +48,7 @@ export function Toolbar({ program, source, current, onBack }: Props) {
     const { module, driver } = splitSource(text);
     edit(joinSource({ module: withRedlock(module, version === "4" ? "4" : "5"), driver }), false);
   };
+  const { noDiscovery } = useMessages(SEARCH_MESSAGES);
   const { runtime } = current ?? source;
   const libraries = versionsIn(source.text, runtime);
   const differs = JSON.stringify(runtime) !== JSON.stringify(source.runtime);
@@ -88,6 +90,7 @@ export function Toolbar({ program, source, current, onBack }: Props) {
           {[
             ...(isLinked(program) ? [<b key="author">{messages.authors} </b>] : []),
             ...(differs ? [<b key="runtime">{messages.otherRuntime} </b>] : []),
+            ...(usesSentinel(source.addresses) ? [<b key="sentinel">{noDiscovery} </b>] : []),
             [...libraries, messages.inBrowser].join(" · "),
           ]}
         </p>
