@@ -33,6 +33,7 @@ jobs:
         uses: browser-actions/setup-firefox@v1
         with:
           firefox-version: latest-esr
+      - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
       - uses: ./.github/actions/raft-transcripts
       - run: npm run test:long
         env:

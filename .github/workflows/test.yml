@@ -59,6 +59,7 @@ jobs:
         uses: browser-actions/setup-firefox@v1
         with:
           firefox-version: latest-esr
+      - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
       - uses: ./.github/actions/raft-transcripts
       - run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
       - run: npm run check -- --no-tests

@@ -86,7 +86,7 @@ export const test = base.extend<{ readonly hosts: Hosts }>({
 });
 
 /** The server lives as long as the Playwright worker, so it outlasts every page that may fetch from it. */
-async function listen(listener: RequestListener): Promise<string> {
+export async function listen(listener: RequestListener): Promise<string> {
   const server = createServer(listener).unref();
   await once(server.listen(0, "127.0.0.1"), "listening");
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -98,7 +98,7 @@ export async function serveFolder(folder: string, headers = new Map<string, stri
   return `${await listen(({ url = "/" }, response) => respond((path) => built(path, root), url, response.setHeaders(headers)))}/`;
 }
 
-function built(path: string, root = DIST): Buffer | undefined {
+export function built(path: string, root = DIST): Buffer | undefined {
   const file = fileURLToPath(new URL(`.${path}`, root));
   return existsSync(file) && statSync(file).isFile() ? readFileSync(file) : undefined;
 }

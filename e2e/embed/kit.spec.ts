@@ -1,14 +1,13 @@
 /** "Download kit", used as a writer would: download, unzip next to a page, and paste. */
 import { readFileSync } from "node:fs";
-import { cp } from "node:fs/promises";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import type { FrameLocator, Page } from "@playwright/test";
 import { unzipSync } from "fflate";
 import { listFiles, readText, write } from "../../scripts/lib/files.mjs";
 import { chooseInMenu } from "../header.ts";
 import { SITE } from "../site.ts";
 import { expect, serveFolder, test } from "./host.ts";
+import { writePage } from "./post.ts";
 import { OUTAGE, releasedLink, storyLink } from "./stories.ts";
 
 interface Subject {
@@ -85,16 +84,6 @@ async function takeKit(page: Page, { url, show }: Omit<Subject, "sees">, format:
   await dialog.getByText("What a Content-Security-Policy must allow").click();
   const policy = (await dialog.locator("code").innerText()).replaceAll("\n", " ");
   return { code: await dialog.getByLabel("Code to paste").inputValue(), policy };
-}
-
-async function writePage(blog: string, code: string): Promise<string> {
-  const reveal = `<link rel="stylesheet" href="reveal/reveal.css"><div class="reveal"><div class="slides">${code}</div></div>
-    <script src="reveal/reveal.js"></script><script>Reveal.initialize()</script>`;
-  const isDeck = code.startsWith("<section");
-  if (isDeck) await cp(join(SITE, "examples/deck/reveal"), join(blog, "reveal"), { recursive: true });
-  const head = '<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,">';
-  write(join(blog, "post.html"), head + (isDeck ? reveal : `<main style="width:720px">${code}</main>`));
-  return pathToFileURL(join(blog, "post.html")).href;
 }
 
 for (const format of ["HTML", "reveal.js", "iframe"])

@@ -1,8 +1,10 @@
 /** The recipes of docs/reference/embeds.md: the Embed dialog's command and snippet, in projects of the real tools. */
-import { mkdirSync } from "node:fs";
+import { mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import type { Page } from "@playwright/test";
 import { exportCommand } from "../../app/features/share/embed/hosting.ts";
 import { type SnippetKind, snippetFor } from "../../app/features/share/embed/snippets.ts";
+import { Builder } from "../../scripts/build/builder.mjs";
 import { ROOT, write } from "../../scripts/lib/files.mjs";
 import { installPackages } from "../../scripts/lib/install.mjs";
 import { runPackage, TOOLS } from "../../scripts/lib/process.mjs";
@@ -14,6 +16,9 @@ import { installTool, succeed } from "./tools.ts";
 
 const FILE = "outage.lockstep.json";
 const STORY = "crash-the-leader";
+/** GitHub Pages serves a project's site below such a path. */
+const BASE = "/handbook/";
+const KIT = `${BASE}lockstep/`;
 const PAUSE = { name: "Pause", exact: true };
 
 /** Creates a project with the story file, runs the dialog's command in it, and returns the dialog's snippets. */
@@ -31,14 +36,88 @@ async function project({ program }: Installed, kind: SnippetKind, site: string) 
   };
 }
 
+async function openBuilt(page: Page, folder: string, path = ""): Promise<void> {
+  write(join(folder, "site/favicon.ico"), "");
+  await page.goto(new URL(BASE + path, await serveFolder(join(folder, "site"))).href);
+}
+
+async function expectBothToPlay(page: Page): Promise<void> {
+  const builtIn = page.locator("lockstep-story").first();
+  await expect(builtIn.locator("a > img")).toHaveAttribute("src", `${KIT}story/${STORY}/poster.en.light.svg`);
+  await builtIn.getByRole("button").click();
+  await expect(builtIn.frameLocator("iframe").getByRole("button", PAUSE)).toBeVisible();
+  const own = page.locator("lockstep-story").last();
+  await own.scrollIntoViewIfNeeded();
+  await expect(own.frameLocator("iframe").getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
+}
+
+function linkPackages(tools: string, folder: string): void {
+  symlinkSync(join(tools, "node_modules"), join(folder, "node_modules"), "junction");
+}
+
+test("VitePress builds and plays embeds under a base path", async ({ page, installed }) => {
+  test.slow();
+  const { folder, builtIn, own } = await project(installed, "VitePress", KIT);
+  linkPackages(await new Builder().build("example-tools"), folder);
+  write(join(folder, "ops/outage.md"), `# Outage\n\n${builtIn}\n\n${own}\n`);
+  const flags = ["--base", BASE, "--outDir", `site${BASE}`];
+  await succeed(folder, process.execPath, "node_modules/vitepress/bin/vitepress.js", "build", ...flags);
+  await openBuilt(page, folder, "ops/outage.html");
+  await expectBothToPlay(page);
+});
+
+const MDX_BUILD = `import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { evaluate } from "@mdx-js/mdx";
+import * as runtime from "react/jsx-runtime";
+import { renderToStaticMarkup } from "react-dom/server";
+
+cpSync("lockstep", "site${KIT}", { recursive: true });
+const { default: Page } = await evaluate(readFileSync("page.mdx"), runtime);
+writeFileSync("site${BASE}index.html", renderToStaticMarkup(Page({})));
+`;
+
+test("MDX builds and plays embeds under a base path", { tag: "@long" }, async ({ page, installed }) => {
+  const { folder, builtIn, own } = await project(installed, "Markdown/MDX", KIT);
+  linkPackages(await new Builder().build("example-tools"), folder);
+  write(join(folder, "page.mdx"), `# Outage\n\n${builtIn}\n\n${own}\n`);
+  write(join(folder, "build.mjs"), MDX_BUILD);
+  await succeed(folder, process.execPath, "build.mjs");
+  await openBuilt(page, folder);
+  await expectBothToPlay(page);
+});
+
+test("Docusaurus builds and plays embeds under a base path", { tag: "@long" }, async ({ page, installed }) => {
+  test.slow();
+  const tools = await installTool("Docusaurus", "docusaurus/package-lock.json", (copy) =>
+    installPackages(join(copy, "docusaurus")),
+  );
+  const { folder, builtIn, own } = await project(installed, "Docusaurus", KIT);
+  linkPackages(join(tools, "docusaurus"), folder);
+  const config = {
+    title: "Runbook",
+    url: "https://a.example",
+    baseUrl: BASE,
+    plugins: ["content-pages"],
+    themes: ["classic"],
+  };
+  write(join(folder, "package.json"), "{}");
+  write(join(folder, "docusaurus.config.js"), `export default ${JSON.stringify(config)};`);
+  write(join(folder, "src/pages/index.md"), "# Home\n");
+  write(join(folder, "src/pages/outage.mdx"), `# Outage\n\n${builtIn}\n\n${own}\n`);
+  const program = "node_modules/@docusaurus/core/bin/docusaurus.mjs";
+  await succeed(folder, process.execPath, program, "build", "--out-dir", `site${BASE}`);
+  await openBuilt(page, folder, "outage/");
+  await expectBothToPlay(page);
+});
+
 for (const instant of [false, true])
   test(`MkDocs Material ${instant ? "with" : "without"} instant navigation plays embeds on nested pages, in its palette`, {
     tag: "@long",
   }, async ({ page, installed }) => {
-    const { folder, builtIn, own } = await project(installed, "MkDocs", "/lockstep/");
+    const { folder, builtIn, own } = await project(installed, "MkDocs", instant ? KIT : "/lockstep/");
     write(join(folder, "docs/index.md"), "# Home\n\n[The postmortem](ops/2026/outage.md)\n");
     write(join(folder, "docs/ops/2026/outage.md"), `# Outage\n\n${builtIn}\n\nMy own run:\n\n${own}\n`);
-    const url = await serveMkDocs(folder, { instant });
+    const url = await serveMkDocs(folder, { instant, prefix: instant ? BASE.slice(1) : "" });
     await Promise.all([instant && page.waitForResponse(/sitemap/), page.goto(url)]);
     await page.evaluate(() => (window.name = String(performance.timeOrigin)));
     const [first, second] = [page.locator("lockstep-story").first(), page.locator("lockstep-story").last()];
@@ -72,10 +151,10 @@ test("a Marp slide fits its stage, and a clicker steps through its scenes, also 
   write(join(folder, "deck.md"), `# Before\n\n---\n\n${own}\n\n---\n\n# After\n`);
   const marp = join(tools, "node_modules/@marp-team/marp-cli/marp-cli.js");
   await succeed(folder, process.execPath, marp, "--no-stdin", "--no-config-file", "--html", "deck.md");
-  write(join(folder, "favicon.ico"), "");
+  write(join(folder, "../favicon.ico"), "");
   await page.setViewportSize({ width: 1_280, height: 720 });
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(`${await serveFolder(folder)}deck.html`);
+  await page.goto(`${await serveFolder(join(folder, ".."))}project/deck.html`);
   const slide = page.frameLocator("iframe").locator("main");
   const press = async (key: string, expected: { slide: number; stop: number }): Promise<void> => {
     await page.keyboard.press(key);
@@ -106,7 +185,7 @@ function Controlled() {
     <>
       <button onClick={() => story.current?.seek("scene:2")}>Scene 2</button>
       <output>{scene}</output>
-      <lockstep-story ref={story} site="/lockstep" story="${STORY}" onlockstep-step={({ detail }) => setScene(detail.n)} />
+      <lockstep-story ref={story} site="${BASE}lockstep" story="${STORY}" onlockstep-step={({ detail }) => setScene(detail.n)} />
     </>
   );
 }
@@ -120,7 +199,7 @@ test("a React app with TypeScript type-checks the element, plays it, and receive
   tag: "@long",
 }, async ({ page, installed }) => {
   // The project is inside this package, so it resolves React and `lockstep/embed/react` without an install.
-  const { folder, own } = await project(installed, "React", "/lockstep/");
+  const { folder, own } = await project(installed, "React", KIT);
   write(join(folder, "story.tsx"), own);
   write(join(folder, "main.tsx"), REACT_APP);
   write(
@@ -133,8 +212,17 @@ test("a React app with TypeScript type-checks the element, plays it, and receive
     code: 0,
     output: "",
   });
-  await succeed(folder, process.execPath, join(ROOT, "node_modules/vite/bin/vite.js"), "build");
-  await page.goto(await serveFolder(join(folder, "dist")));
+  await succeed(
+    folder,
+    process.execPath,
+    join(ROOT, "node_modules/vite/bin/vite.js"),
+    "build",
+    "--base",
+    BASE,
+    "--outDir",
+    `site${BASE}`,
+  );
+  await openBuilt(page, folder);
   await page.getByRole("button", { name: "Scene 2" }).click();
   await expect(page.locator("output")).toHaveText("2");
   const frame = page.locator("lockstep-story").last().frameLocator("iframe");

@@ -1,15 +1,12 @@
 /** `player.html`: what it loads, and where it runs. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { env } from "node:process";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
-import { filesIn } from "../../bin/server.mjs";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { member } from "../cluster.ts";
 import { DIST, expect, test } from "../embed/host.ts";
-import { reportFromFirefox } from "../firefox/driver.ts";
-import { scratchFolder, test as withPackage } from "../installed.ts";
+import { scratchFolder } from "../installed.ts";
 import { SITE } from "../site.ts";
 
 const ENGINE = /\/player\/engine-/;
@@ -73,31 +70,3 @@ test("a page on disk mounts it from disk", async ({ page }) => {
   });
   await expect(member(page.frameLocator("iframe"), "n1")).toHaveAccessibleName(/crashed/);
 });
-
-withPackage(
-  "Firefox runs it in a sandboxed frame and from disk, and a standalone file",
-  { tag: "@long" },
-  async ({ installed }) => {
-    withPackage.skip(!env["FIREFOX_PATH"], "FIREFOX_PATH is not set");
-    withPackage.slow();
-    expect(installed.lockstep("export", "lease", "lease.html").status).toBe(0);
-    const report = await reportFromFirefox(env["FIREFOX_PATH"] ?? "", filesIn(SITE), (origin) => {
-      const frames = [
-        ["allow-scripts", `${origin}/player.html#story=lease`],
-        ["allow-scripts allow-same-origin", `${DIST.href}player.html#story=lease`],
-        ["allow-scripts", "lease.html"],
-      ].map(([sandbox, src]) => `<iframe sandbox="${sandbox}" src="${src}" width="700" height="500"></iframe>`);
-      const script = `(async () => {
-      const results = [];
-      for (const frame of document.querySelectorAll("iframe"))
-        results.push(await Lockstep.connect(frame)
-          .then((stage) => stage.do({ type: "crash", process: "n1" })).then(() => "crashed", String));
-      new Image().src = "${origin}/?report=" + encodeURIComponent(JSON.stringify(results));
-    })()`;
-      const host = join(installed.folder, "host.html");
-      writeFileSync(host, `${frames.join("")}<script src="${origin}/lockstep.js"></script><script>${script}</script>`);
-      return pathToFileURL(host).href;
-    });
-    expect(report).toEqual(["crashed", "crashed", "crashed"]);
-  },
-);

@@ -28,6 +28,15 @@ export async function ensureTestChromium() {
   return (await optionalProgram("chromium-headless-shell", "chromium-headless-shell")) ?? chromium;
 }
 
+/** @returns {Promise<NodeJS.ProcessEnv>} the variables by which the tests find Firefox and WebKit, if they are here */
+export async function otherEngines() {
+  // A sandboxed `firefox`, such as the snap, cannot read the test's profile.
+  const firefox = process.env["FIREFOX_PATH"] ?? (await optionalProgram("firefox-esr", "firefox-esr"));
+  const webKit = process.env["WEBKIT_DRIVER_PATH"] ?? (await optionalProgram("WebKitWebDriver", "webkit2gtk-driver"));
+  const hasDisplay = webKit !== null && (await optionalProgram("Xvfb", "xvfb")) !== null;
+  return { FIREFOX_PATH: firefox ?? undefined, WEBKIT_DRIVER_PATH: hasDisplay ? webKit : undefined };
+}
+
 /** @returns {Promise<string | null>} */
 export async function findChromium() {
   const named = process.env["CHROMIUM_PATH"];

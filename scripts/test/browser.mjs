@@ -4,8 +4,7 @@ import { commandsBudget, measureBudgets } from "../build/budgets.mjs";
 import { Builder } from "../build/builder.mjs";
 import { COMMANDS, DIST, writeCommands, writeSite } from "../build/dist.mjs";
 import { availableReleases } from "../build/released-engines.mjs";
-import { optionalProgram } from "../lib/apt.mjs";
-import { ensureTestChromium } from "../lib/browsers.mjs";
+import { ensureTestChromium, otherEngines } from "../lib/browsers.mjs";
 import { listFiles, readText, ROOT } from "../lib/files.mjs";
 import { result } from "./results.mjs";
 import { playwright } from "./runners.mjs";
@@ -53,10 +52,11 @@ export const journeys = async (context) => {
 /** @type {(tier: "full" | "long") => Runner} */
 export const endToEnd = (tier) => async (context) => {
   await buildEverything();
-  // A sandboxed `firefox`, such as the snap, cannot read the test's profile.
-  const FIREFOX_PATH =
-    process.env["FIREFOX_PATH"] ?? (await optionalProgram("firefox-esr", "firefox-esr")) ?? undefined;
-  const env = { CHROMIUM_PATH: await ensureTestChromium(), FIREFOX_PATH, E2E_LONG: tier === "long" ? "1" : undefined };
+  const env = {
+    CHROMIUM_PATH: await ensureTestChromium(),
+    ...(await otherEngines()),
+    E2E_LONG: tier === "long" ? "1" : undefined,
+  };
   return await playwright(["--grep-invert", "@quick"], env)(context);
 };
 

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { listFiles, remove } from "../../../scripts/lib/files.mjs";
 import { tempFolder } from "../../../scripts/test/temp.mjs";
+import { withZipRecord } from "../../shared/player/kit.ts";
 import { parseRequest } from "./arguments.ts";
 import { readRecord, updateFolder } from "./kit-folder.ts";
 import { likelyUrl } from "./kit-url.ts";
@@ -89,6 +90,19 @@ describe("a kit's folder", () => {
     writeFileSync(path, "edited");
     await expect(update({ "new.js": "3", "a.json": "3\n" })).rejects.toThrow(/a\.json/);
     expect(listFiles(folder)).toEqual(["a.json", "player/kit.json"]);
+  });
+
+  it("still knows the files of an export and of two zips that were unzipped over it", async () => {
+    const { folder, update } = emptyKit();
+    await update({ "player.html": "0", "0.json": "old", "player/a.00000000.js": "0" });
+    for (const n of ["1", "2"]) {
+      const names = ["player.html", `${n}.json`, `player/a.0000000${n}.js`];
+      const zip = withZipRecord(new Map(names.map((name) => [name, Buffer.from(n)])));
+      for (const [name, content] of zip) writeFileSync(join(folder, name), content);
+    }
+    await update({ "player.html": "new", "0.json": "new", "1.json": "new", "2.json": "new" });
+    expect(listFiles(folder)).toEqual(["0.json", "1.json", "2.json", "player.html", "player/kit.json"]);
+    expect(readRecord(folder).all).toBe(true);
   });
 
   it("is left alone if a folder is in a file's place", async () => {

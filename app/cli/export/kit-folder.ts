@@ -2,11 +2,11 @@
  * Updates a kit's folder without harming other files. A record in the folder lists the files that earlier exports
  * wrote, with their digests, and the stories and systems that earlier embeds still need.
  */
-import { existsSync, lstatSync, readFileSync, statSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
-import { digestOf, jsonFile, type KitFiles, type KitRecord, RECORD_PATH } from "../../shared/player/kit.ts";
+import { digestOf, jsonFile, type KitFiles, type KitRecord, RECORD_PATH, ZIP_RECORD } from "../../shared/player/kit.ts";
 import { writeOutput } from "./output.ts";
 
 const RecordSchema = v.object({
@@ -14,12 +14,30 @@ const RecordSchema = v.object({
   parts: v.array(v.string()),
   files: v.record(v.string(), v.string()),
 });
-/** The blocks of another release are the only files that an export removes. */
+/** Apart from merged records, an export removes only the blocks of another release. */
 const BLOCK = /^player\/[\w.-]+\.[\da-f]{8}\.js$/;
 
+/** Merges the command's record with those of the zips that were unzipped in the folder since. */
 export function readRecord(folder: string): KitRecord {
-  const path = join(folder, RECORD_PATH);
-  if (!existsSync(path)) return { all: false, parts: [], files: {} };
+  const records = [join(folder, RECORD_PATH), ...zipRecordsIn(folder)].filter(existsSync).map(parseRecord);
+  const digests = new Map<string, string>();
+  // The order of unzipping is unknown, so the file itself decides between two records.
+  for (const [name, digest] of records.flatMap(({ files }) => Object.entries(files)))
+    if (!digests.has(name) || digest === digestAt(join(folder, name))) digests.set(name, digest);
+  return {
+    all: records.some(({ all }) => all),
+    parts: records.flatMap(({ parts }) => parts),
+    files: Object.fromEntries(digests),
+  };
+}
+
+function zipRecordsIn(folder: string): string[] {
+  const player = join(folder, "player");
+  if (!existsSync(player) || !statSync(player).isDirectory()) return [];
+  return readdirSync(player).flatMap((name) => (ZIP_RECORD.test(`player/${name}`) ? join(player, name) : []));
+}
+
+function parseRecord(path: string): KitRecord {
   try {
     return v.parse(RecordSchema, JSON.parse(readFileSync(path, "utf8")));
   } catch (cause) {
@@ -52,6 +70,7 @@ export async function updateFolder(folder: string, files: KitFiles, record: KitR
   // A story file that was already in the folder stays the user's own.
   for (const [name, content] of changed) digests.set(name, digestOf(content));
   writeOutput(join(folder, RECORD_PATH), jsonFile({ ...record, files: Object.fromEntries(digests) }));
+  await Promise.all(zipRecordsIn(folder).map((path) => rm(path)));
 }
 
 function checkPlace(path: string): void {

@@ -3,16 +3,26 @@
  * not. The whole document is copied and then cropped, because an element's appearance depends on its surroundings.
  */
 import { type Rect, escapeXml, tag } from "../../shared/draw/svg.ts";
-import { dataUrlOf } from "./canvas.ts";
+import { dataUrlOf, imageBlob, pngOf, rasterize } from "./canvas.ts";
 
-export function snapshotOf({ x, y, width, height }: Rect, theme: "light" | "dark"): string {
-  const size = { width: Math.ceil(width), height: Math.ceil(height) };
+/** @param area in the window's coordinates */
+export async function snapshotOf(area: Rect, theme: "light" | "dark", as: "svg" | "png"): Promise<Blob> {
+  const size = { width: Math.ceil(area.width), height: Math.ceil(area.height) };
+  const crop = { x: area.x + scrollX, y: area.y + scrollY, ...size };
+  const page = { width: innerWidth, height: Math.max(innerHeight, Math.ceil(crop.y + area.height)) };
+  const whole = pageAsSvg(page, theme);
+  // Firefox draws nothing on a canvas for a nested image of the page, so the canvas does the cropping.
+  if (as === "png") return await pngOf(await rasterize(whole, undefined, crop));
   // The copy is a nested image, so that media queries see the window's width.
-  const page = { width: innerWidth, height: Math.max(innerHeight, Math.ceil(y + scrollY + height)) };
+  const image = tag("image", { x: -crop.x, y: -crop.y, ...page, href: dataUrlOf(whole) });
+  return await imageBlob(tag("svg", { xmlns: SVG, ...size }, image), "svg");
+}
+
+function pageAsSvg(page: Pick<Rect, "width" | "height">, theme: "light" | "dark"): string {
   const rules = readableRules();
   const copy = new XMLSerializer().serializeToString(copyOf(document.body, rules));
   const root = Object.fromEntries([...document.documentElement.attributes].map(({ name, value }) => [name, value]));
-  const whole = tag(
+  return tag(
     "svg",
     {
       ...root,
@@ -27,11 +37,6 @@ export function snapshotOf({ x, y, width, height }: Rect, theme: "light" | "dark
       escapeXml(`${rules.map(({ cssText }) => cssText).join(" ")} *, ::before, ::after { animation: none !important }`),
     ),
     tag("foreignObject", page, copy.replaceAll(/[^\P{Cc}\n\t]|[\p{Cs}\uFFFE\uFFFF]/gu, " ")),
-  );
-  return tag(
-    "svg",
-    { xmlns: SVG, ...size },
-    tag("image", { x: -x - scrollX, y: -y - scrollY, ...page, href: dataUrlOf(whole) }),
   );
 }
 

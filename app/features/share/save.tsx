@@ -9,7 +9,6 @@ import { TextField } from "../../shared/ui/field.tsx";
 import { FileButton } from "../../shared/ui/file-button.tsx";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { animationOf, type AnimationRequest } from "../export/animation.ts";
-import { imageBlob } from "../export/canvas.ts";
 import { captureStill } from "../export/capture.ts";
 import { PLAIN_SECONDS, SECONDS_MAX, secondsOf } from "../export/clip.ts";
 import { snapshotOf } from "../export/snapshot.ts";
@@ -63,7 +62,7 @@ export function Save({ info, masked, onOpenFile }: Props) {
       <Row label={strings.page}>
         {STILLS.map((as) =>
           button(as.toUpperCase(), `-page.${as}`, () =>
-            imageBlob(snapshotOf(document.body.getBoundingClientRect(), appearance.theme), as),
+            snapshotOf(document.body.getBoundingClientRect(), appearance.theme, as),
           ),
         )}
       </Row>

@@ -25,6 +25,14 @@ export interface KitRecord {
 }
 
 export const RECORD_PATH = "player/kit.json";
+export const ZIP_RECORD = /^player\/kit-[\da-f]{16}\.json$/;
+
+/** A zip cannot add to the record of the kit that it is unzipped over, so it brings a record with a name of its own. */
+export function withZipRecord(files: KitFiles): KitFiles {
+  const digests = Object.fromEntries([...files].map(([path, content]) => [path, digestOf(content)]));
+  const record = jsonFile({ all: true, parts: [], files: digests } satisfies KitRecord);
+  return new Map([...files, [`player/kit-${digestOf(record)}.json`, record]]);
+}
 
 export async function assembleKit(
   { includes, posters, ownFiles }: KitContents,

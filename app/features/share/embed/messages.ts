@@ -33,6 +33,8 @@ const EN = {
   root: "Your site’s home page is at",
   line: "Code to paste",
   policy: "What a Content-Security-Policy must allow",
+  nameOrigin: (placeholder: string) =>
+    `Safari ignores 'self' in a sandboxed frame, so replace ${placeholder} with your site’s origin.`,
   playerPolicy:
     "Only player.html needs the inline, WebAssembly and blob: sources. Its own policy limits inline scripts to its hashes.",
   fits: "Height, language and theme adapt automatically. Without JavaScript, readers get a link, plus an image for a story.",
@@ -83,6 +85,7 @@ const ZH: typeof EN = {
   written: "你的页面用的是",
   line: "要粘贴的代码",
   policy: "Content-Security-Policy 需要允许什么",
+  nameOrigin: (placeholder) => `Safari 在沙箱化的 iframe 中会忽略 'self'，请把 ${placeholder} 换成你网站的源。`,
   playerPolicy: "只有 player.html 需要内联、WebAssembly 和 blob: 来源。它自带的策略按哈希限制内联脚本。",
   fits: "高度、语言、深浅色都会自动适应。禁用脚本的读者会看到链接和场景的图片。",
   notes: {

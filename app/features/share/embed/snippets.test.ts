@@ -60,7 +60,7 @@ describe.each(KINDS)("the %s snippet for exported files", (kind) => {
     { src: "/x/a.lockstep.json" },
   ])("names only those files: %o", (named) => {
     const snippet = snippetFor(kind, { ...options, named });
-    const files = [...snippet.matchAll(/(?:src|href)="([^"#]*)/g)].map(([, url]) => url);
+    const files = [...snippet.matchAll(/(?:src|href)="'?([^"'#]*)/g)].map(([, url]) => url);
     expect(files).not.toEqual([]);
     for (const file of files)
       expect(file).toMatch(

@@ -48,23 +48,26 @@ export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string 
   const attributes = attributesText(named);
   const fragment = escaped(parametersOf(named));
   const script = `<script async src="${site}lockstep.js"></script>`;
-  const element = (more = ""): string => `<lockstep-story ${more}${attributes}>${fallback(embedded)}</lockstep-story>`;
+  const element = (more = ""): string =>
+    `<lockstep-story ${more}${attributes}>${fallback(kind, embedded)}</lockstep-story>`;
   switch (kind) {
     // Without the line break, Python-Markdown moves the fallback image out of the element.
     case "HTML":
     case "Markdown/MDX":
     case "MkDocs":
       return `${script}\n${element()}`;
-    // Vue would treat a script tag as the page's own, and an unknown tag as a component.
+    // Vue would treat a script tag as the page's own, and an unknown tag as a component. Hydration would remove
+    // a frame that the element had already added, so the script loads afterwards.
     case "VitePress":
-      return `<component is="script" async src="${site}lockstep.js" /><component is="lockstep-story" ${attributes}>${fallback(embedded)}</component>`;
-    // After client-side navigation, only a script in the head runs.
+      return `<ClientOnly><component is="script" async src="${site}lockstep.js" /></ClientOnly><component is="lockstep-story" ${attributes}>${fallback(kind, embedded)}</component>`;
+    // After client-side navigation, only a script in the head runs. The server leaves it out, so that it runs after
+    // hydration here too.
     case "Docusaurus":
-      return `<head>${script}</head>\n\n${element()}`;
+      return `{globalThis.document && <Head>${script}</Head>}\n\n${element()}`;
     case "React":
       return `import "lockstep/embed/react";\n\nexport const Story = () => (\n  ${element(`site="${site}" `)}\n);`;
     case "reveal.js":
-      return `<section data-lockstep="${named.sandbox === undefined ? (named.story ?? fragment) : fragment}"><script src="${site}lockstep-reveal.js"></script>${fallback(embedded, " data-lockstep-fallback")}</section>`;
+      return `<section data-lockstep="${named.sandbox === undefined ? (named.story ?? fragment) : fragment}"><script src="${site}lockstep-reveal.js"></script>${fallback(kind, embedded)}</section>`;
     case "Marp":
       return `${script}\n${element('size="talk" keys="slide" start="still" ')}`;
     case "iframe":
@@ -81,13 +84,17 @@ export function parametersOf(named: EmbedAttributes): string {
   return String(new URLSearchParams(named)).replaceAll(/%2F|%3A/g, decodeURIComponent);
 }
 
-function fallback(embedded: SnippetOptions, more = ""): string {
+function fallback(kind: SnippetKind, embedded: SnippetOptions): string {
   const { site, title, lang, named } = embedded;
+  const poster = `${escaped(site)}story/${named.story}/poster.${lang}.light.svg`;
+  // Vue imports a static `src` at build time, and cannot resolve one that includes the site's base path.
+  const source = kind === "VitePress" ? `:src="'${poster.replaceAll("'", "%27")}'"` : `src="${poster}"`;
+  const marker = kind === "reveal.js" ? " data-lockstep-fallback" : "";
   const content =
     named.story === undefined
       ? escapedText(title)
-      : `<img src="${escaped(site)}story/${named.story}/poster.${lang}.light.svg" alt="${escaped(title)}" width="100%" loading="lazy" />`;
-  return `<a${more} href="${escaped(fallbackUrl(embedded))}">${content}</a>`;
+      : `<img ${source} alt="${escaped(title)}" width="100%" loading="lazy" />`;
+  return `<a${marker} href="${escaped(fallbackUrl(embedded))}">${content}</a>`;
 }
 
 function fallbackUrl({ site, isExported, named }: SnippetOptions): string {
@@ -105,6 +112,9 @@ const PLAYER_NEEDS: Readonly<Record<string, readonly string[]>> = {
   "worker-src": ["blob:"],
 };
 
+/** In a sandboxed frame, WebKit matches no URL with `'self'`, so a host must name its own origin in place of this one. */
+export const YOUR_SITE = "https://your-site.example";
+
 export function policyFor(
   kind: SnippetKind,
   { site, isExported, named: { src } }: Pick<SnippetOptions, "site" | "isExported" | "named">,
@@ -114,6 +124,7 @@ export function policyFor(
     const source = /^https?:/i.test(url) ? new URL(url).origin : "'self'";
     policy.set(directive, [...new Set([source, ...(policy.get(directive) ?? [])])]);
   };
+  if (isExported === true) allow("script-src", /^https?:/i.test(site) ? site : YOUR_SITE);
   if (kind !== "iframe" && kind !== "React") allow("script-src", site);
   if (kind !== "iframe") allow("img-src", site);
   allow("frame-src", site);

@@ -11,7 +11,7 @@ import css from "./dialog.module.css";
 import { exportCommand, isRelative, projectPath, siteRootsOf, sourceOf, thisSite } from "./hosting.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 import type { Opening, OwnFile } from "./opening.ts";
-import { type EmbedAttributes, policyFor, type SnippetKind, snippetFor } from "./snippets.ts";
+import { type EmbedAttributes, policyFor, type SnippetKind, snippetFor, YOUR_SITE } from "./snippets.ts";
 
 interface Embed {
   readonly kind: SnippetKind;
@@ -30,12 +30,14 @@ export function Steps(props: Omit<Embed, "named"> & Pick<Opening, "named">) {
   const named = file === null ? props.named : { src: (isKit ? folder : "") + encodeURIComponent(file.name) };
   if (named === null) return null;
   if (!isKit && file !== null && kind === "iframe") return <p role="alert">{messages.needsKit}</p>;
+  const policy = policyFor(kind, { site: folder, isExported: isKit, named });
   return (
     <>
       {isKit ? <WithKit {...props} named={named} /> : <FromThisSite {...props} named={named} />}
       <details>
         <summary>{messages.policy}</summary>
-        <code>{policyFor(kind, { site: folder, isExported: isKit, named }).replaceAll("; ", ";\n")}</code>
+        <code>{policy.replaceAll("; ", ";\n")}</code>
+        {policy.includes(YOUR_SITE) && <p>{messages.nameOrigin(YOUR_SITE)}</p>}
         {isKit && <p>{messages.playerPolicy}</p>}
       </details>
     </>

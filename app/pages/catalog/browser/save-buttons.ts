@@ -1,4 +1,3 @@
-import { imageBlob } from "../../../features/export/canvas.ts";
 import { snapshotOf } from "../../../features/export/snapshot.ts";
 import { saveFile } from "../../../shared/ui/save-file.ts";
 import { resolvedTheme } from "../../../shared/ui/theme.ts";
@@ -9,8 +8,7 @@ export function addSaveButtons(chart: HTMLElement): void {
   const buttons = (["svg", "png"] as const).map((as) =>
     Object.assign(document.createElement("button"), {
       textContent: `↓ ${as.toUpperCase()}`,
-      onclick: async () =>
-        saveFile(await imageBlob(snapshotOf(withHeading(chart), resolvedTheme()), as), `comparison.${as}`),
+      onclick: async () => saveFile(await snapshotOf(withHeading(chart), resolvedTheme(), as), `comparison.${as}`),
     }),
   );
   const row = Object.assign(document.createElement("p"), { className: "saves" });

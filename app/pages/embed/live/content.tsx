@@ -68,7 +68,10 @@ class LiveContent implements EmbedContent {
 
   about() {
     const { outcome } = this.#subject;
-    const { title } = describeRun(this.#subject, STORY_MESSAGES[currentLang()], this.playback.info().isEdited);
+    const { isEdited } = this.playback.info();
+    // The options name a story only by its id, so only the running spec describes an edited one.
+    const { spec } = isEdited ? readRunState(this.playback.runId) : this.#subject;
+    const { title } = describeRun({ ...this.#subject, spec }, STORY_MESSAGES[currentLang()], isEdited);
     return { title, steps: [], marks: [...this.#marks.keys()], endsAt: outcome && outcome.endsAt / SECOND };
   }
 
