@@ -3,41 +3,24 @@ import { normalizePath } from "vite";
 import { defineConfig } from "vitest/config";
 import { ROOT } from "./scripts/lib/files.mjs";
 import { indexLocks } from "./scripts/lib/lock-index.mjs";
+import { LOAD_TYPESCRIPT } from "./scripts/lib/process.mjs";
 import { V8_FLAGS } from "./scripts/lib/v8-flags.mjs";
 
 indexLocks();
 
 const ENGINE = normalizePath(join(ROOT, "engine/")).replaceAll(/\W/g, "\\$&");
 const ENGINE_SOURCE = new RegExp(`^${ENGINE}(?!.*\\.test\\.ts$).*\\.ts$`);
-/** Node loads the engine itself: Vitest would transform it in every run, and turn each import into a getter. */
-const NATIVE_ENGINE = { server: { deps: { external: [ENGINE_SOURCE] } }, execArgv: ["--import=tsx"] };
+/**
+ * Vitest would transform the engine in every run, and turn each import into a getter, so in `vitest run` Node loads it.
+ * Watch mode sees only the modules that Vitest has loaded.
+ */
+const NATIVE_ENGINE = process.argv.includes("run")
+  ? { server: { deps: { external: [ENGINE_SOURCE] } }, execArgv: [LOAD_TYPESCRIPT] }
+  : {};
 /** These run compilers, linters and test runners on temporary projects, and belong to the full tier. */
 const TOOLING = ["scripts/check/{tutorials,guards}.test.mjs", "scripts/test/runners.test.mjs"];
 /** These simulate many runs or wait for real processes, and belong to the full tier. `npm test` lists candidates. */
-const SLOW = [
-  "app/features/{branches/branches,export/clip}.test.ts",
-  "app/features/why/{answers,dependencies}.test.ts",
-  "app/pages/{handoff/starting-point,search/search}.test.ts",
-  "app/playback/{own-story,playback,live/sandbox,replay/presentation}.test.ts",
-  "app/shared/challenge/{break,fix}.test.ts",
-  "app/views/{debugger/pseudo-code,panels/scenes/describe,store/store,wording}.test.ts",
-  "e2e/compat/{solutions,stored-programs}.test.ts",
-  "e2e/narration/{contract,control-luck,controls}.test.ts",
-  "engine/gateway/{client-faults,gateway}.test.ts",
-  "engine/guest/{mistakes,modules,turns,ioredis,limits,long-ttl,node,pg,redis-clients,replays}.test.ts",
-  "engine/harness/golden/older-engines.test.ts",
-  "engine/labs/{limit,reasons,stories,locks/redisson/programs}.test.ts",
-  "engine/node/{client-faults,command,explore/plan,limits,lineages,ports,process-tree}.test.ts",
-  "engine/raft/simulator.test.ts",
-  "engine/scenario/{client-stepping,cluster,labs,rerun,rule-cases,run}.test.ts",
-  "engine/story/{long-runs,outcome/outcome,own-replay,resume,scripts/locks/locks}.test.ts",
-  "engine/systems/etcd/{cluster,emergencies,fold/members}.test.ts",
-  "engine/systems/postgres/{core/like,system}.test.ts",
-  "engine/systems/redis/core/commands.test.ts",
-  "engine/verify/{fuzz/cluster,fuzz/etcd,search/lab-search,search/planted-bugs}.test.ts",
-  "engine/worker/worker-host.test.ts",
-  "scripts/{build/releases.test.mjs,check/work/work.test.ts,lib/platform.test.mjs}",
-];
+const SLOW = ["{app,e2e,engine,scripts}/**/*.slow.test.{ts,tsx,mjs}"];
 /** Each of these is a stage of its own. */
 const SWEEPS = [
   "e2e/narration/narration.test.ts",

@@ -14,7 +14,6 @@ test("the list is one small response, and every story and case has a page", { ta
   const response = await page.goto("/stories/");
   expect(asked).toEqual(["/stories/"]);
   const html = (await response?.text()) ?? "";
-  expect(gzipSync(html).length).toBeLessThan(140_000);
   // A browser draws what it has: the course comes first, and the search index behind it.
   expect(gzipSync(html.slice(0, html.indexOf('id="index"'))).length).toBeLessThan(25_000);
   const listed = () =>

@@ -1,7 +1,7 @@
 import { cp, mkdtemp, readdir, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { listFiles, remove, ROOT } from "../scripts/lib/files.mjs";
+import { listFiles, readJson, readText, remove, ROOT } from "../scripts/lib/files.mjs";
 import { run, start } from "../scripts/lib/process.mjs";
 import { leader, member, members, currentLeader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
@@ -10,11 +10,15 @@ import { SITE } from "./site.ts";
 
 test.describe.configure({ timeout: 180_000 });
 
-const START = ["scripts/run.mjs", "start", "--no-open"];
+/** The arguments that an npm script gives to Node. */
+const argumentsOf = (script: string): string[] => [
+  ...readJson(ROOT, "package.json").scripts[script].split(" ").slice(1),
+  "--no-open",
+];
 
 /** @returns the server's output */
-async function withServer(cwd: string, flags: string[], visit: (url: string) => Promise<unknown>): Promise<string> {
-  const { child, exit } = start(process.execPath, [...START, "--port", "0", ...flags], { cwd, output: "keep" });
+async function withServer(cwd: string, script: string, visit: (url: string) => Promise<unknown>): Promise<string> {
+  const { child, exit } = start(process.execPath, [...argumentsOf(script), "--port", "0"], { cwd, output: "keep" });
   await printedAddress(child)
     .then(visit)
     .finally(() => child.kill());
@@ -32,7 +36,7 @@ test("npm start without git history warns, builds only the page, and a click cra
       if (!/^(?:\.|dist|node_modules|recordings)/.test(name))
         await cp(join(ROOT, name), join(copy, name), { recursive: true });
     await symlink(join(ROOT, "node_modules"), join(copy, "node_modules"), "junction");
-    const output = await withServer(copy, [], async (url) => {
+    const output = await withServer(copy, "start", async (url) => {
       await page.goto(url);
       const { id } = await currentLeader(page);
       await member(page, id).click();
@@ -48,28 +52,34 @@ test("npm start without git history warns, builds only the page, and a click cra
 
 test("npm start serves every file of the site, rebuilds nothing the second time, and explains a taken port", async () => {
   const paths = listFiles(SITE).filter((path) => !/^assets\/|\/preview\./.test(path));
-  await withServer(ROOT, [], async (url) => {
+  await withServer(ROOT, "start", async (url) => {
     const dead = [];
     for (const path of [...paths, "stories", "examples/mdx", "nowhere"])
       if (!(await fetch(url + path, { method: "HEAD" })).ok) dead.push(path);
     expect(dead).toEqual(["nowhere"]);
     const { port } = new URL(url);
-    expect(await run(process.execPath, [...START, "--port", port], { output: "keep" })).toEqual({
+    expect(await run(process.execPath, [...argumentsOf("start"), "--port", port], { output: "keep" })).toEqual({
       code: 1,
       output: `Port ${port} is in use. Choose another with --port, or use --port 0 to pick a free one.\n`,
     });
   });
   // The notices depend on every bundle.
-  expect(await withServer(ROOT, [], (url) => fetch(`${url}LICENSES.txt`))).not.toContain("Building");
+  expect(await withServer(ROOT, "start", (url) => fetch(`${url}LICENSES.txt`))).not.toContain("Building");
 });
 
-test("npm start --dev serves the sandbox and the stories from source", { tag: "@long" }, async ({ page }) => {
-  await withServer(ROOT, ["--dev"], async (url) => {
+test("npm run dev serves the sandbox and the stories from source", { tag: "@long" }, async ({ page }) => {
+  await withServer(ROOT, "dev", async (url) => {
     for (const query of ["?sandbox", "?story=crash-the-leader"]) {
       await page.goto(url + query);
       await expect(members(page)).toHaveCount(5, { timeout: 90_000 });
     }
     await page.close();
+  });
+});
+
+test("npm run preview serves the built site", async () => {
+  await withServer(ROOT, "preview", async (url) => {
+    expect(await (await fetch(`${url}stories`)).text()).toBe(readText(SITE, "stories/index.html"));
   });
 });
 

@@ -16,6 +16,5 @@ export async function main() {
   const { writeCommands, writeSite } = await import("./build/dist.mjs");
   const { availableReleases } = await import("./build/released-engines.mjs");
   const builder = new Builder({ releases: await availableReleases() });
-  await writeSite(builder);
-  await writeCommands(builder);
+  await Promise.all([writeSite(builder), writeCommands(builder)]);
 }

@@ -25,7 +25,11 @@ const NAMES = {
 
 /** @param {string[]} args */
 export async function main(args) {
-  const flags = readFlags(restoreFlags(args, NAMES), USAGE, { dev: { type: "boolean" } });
+  // `npm run dev` adds its flag itself, so that flag does not show that npm has passed on the user's.
+  const own = args[0] === "--dev" ? ["--dev"] : [];
+  const flags = readFlags([...own, ...restoreFlags(args.slice(own.length), NAMES)], USAGE, {
+    dev: { type: "boolean" },
+  });
   if (flags.more["dev"] === true) return await serveSources(flags);
   const artifacts = onDemand();
   await serve(artifacts, flags);

@@ -14,15 +14,7 @@ import type {
   RunRecording,
   StepKind,
 } from "../../engine/index.ts";
-import type {
-  Chapter,
-  Localized,
-  Replay,
-  ScriptedStory,
-  ShownScene,
-  TimeScale,
-  TimeSpan,
-} from "../../engine/replay.ts";
+import type { Localized, Replay, ScriptedStory, ShownScene, TimeScale, TimeSpan } from "../../engine/replay.ts";
 import type { SharedView } from "../shared/link/link-body.ts";
 import type { Speed } from "../shared/speed.ts";
 import type { Branching } from "./branching.ts";
@@ -125,8 +117,6 @@ export interface RunInfo {
 export interface StoryBundle {
   readonly story: ScriptedStory;
   readonly replay: Replay;
-  /** For the first page's story: the chapters of `replay`, which the build has laid out. */
-  readonly chapters?: readonly Chapter[];
   /** For a user's own story: what a link to it must carry besides the run. */
   readonly own?: { readonly story: TimedAnnotation; readonly branches: Branches };
   /**

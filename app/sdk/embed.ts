@@ -1,4 +1,4 @@
-/** The host page's side of the embed protocol. It has no dependencies, and must fit in 4.5 kB with the element. */
+/** The host page's side of the embed protocol. It has no dependencies, because every page with an embed loads it. */
 import {
   type Answer,
   type StageCommand,

@@ -1,6 +1,6 @@
 /**
- * The site and the package open what users of release 2c5ae4ac have stored. `stored-programs.test.ts` and
- * `solutions.test.ts` check the outcomes in detail.
+ * The site and the package open what users of release 2c5ae4ac have stored. `stored-programs.slow.test.ts` and
+ * `solutions.slow.test.ts` check the outcomes in detail.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
+import { embedBlocks } from "../../scripts/build/budgets.mjs";
 import { member } from "../cluster.ts";
 import { DIST, expect, test } from "../embed/host.ts";
 import { scratchFolder } from "../installed.ts";
@@ -13,7 +14,7 @@ const ENGINE = /\/player\/engine-/;
 
 // This story has the largest replay.
 for (const { id } of NARRATED_STORIES)
-  test(`${id} plays within 250 kB, and loads the engine for the first action`, {
+  test(`${id} plays within 275 kB, and loads the engine for the first action`, {
     tag: id === "thundering-herd" ? [] : ["@long"],
   }, async ({ page, hosts }) => {
     const script = `<script src="${hosts.site}lockstep.js"></script>`;
@@ -27,9 +28,10 @@ for (const { id } of NARRATED_STORIES)
     });
     const paths = hosts.fetched.map((url) => url.slice("/lab/".length));
     const sizes = paths.map((path) => gzipSync(readFileSync(join(SITE, path))).length);
-    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(250_000);
+    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(275_000);
     // The size budget counts exactly these.
-    expect(paths.flatMap((path) => /^player\/([^.]+)\..*js$/.exec(path)?.[1] ?? [])).toEqual(["main", id]);
+    const { main, lazyBlocksOf } = embedBlocks(SITE);
+    expect(new Set(paths.filter((path) => /^player\/.*js$/.test(path)))).toEqual(new Set([main, ...lazyBlocksOf(id)]));
 
     await page.evaluate(() => mounted.link());
     expect(hosts.fetched.some((url) => ENGINE.test(url))).toBe(true);

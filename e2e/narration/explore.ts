@@ -6,7 +6,7 @@ import { EN } from "../../app/views/story/en.ts";
 import { buttonsAt, showsServers, toggleCommand } from "../../app/views/story/stage/actions.ts";
 import { isEqual } from "../../engine/base/share.ts";
 import type { Command, Coordinator, Micros } from "../../engine/index.ts";
-import { layOut, openTurn, playbackTimeAt, type ScriptedStory, serversAt } from "../../engine/replay.ts";
+import { openTurn, playbackTimeAt, type ScriptedStory, serversAt } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
 import { replayOf } from "../../scripts/test/replays.ts";
@@ -23,7 +23,6 @@ export class Explorer {
       bundle,
       (task) => task({ recordReplay: this.#recordReplay } as Required<Coordinator>),
       { autoplay: false },
-      layOut,
     );
   }
 

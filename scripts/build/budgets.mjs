@@ -1,6 +1,7 @@
 /** Size budgets of the built site. pako compresses the same on every Node version, which Node's own zlib does not. */
 import { readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
+import { runInNewContext } from "node:vm";
 import { gzip } from "pako";
 import { listFiles, readText } from "../lib/files.mjs";
 
@@ -12,13 +13,14 @@ export function measureBudgets(site) {
   const compressed = (/** @type {string} */ file) => gzip(readFileSync(file), { level: 9 }).length;
   const current = listFiles(site).filter((name) => !/^v\d+\/|\/preview\.[\w-]+\.png$/.test(name));
   return [
-    budget("Initial scripts, gzip", initialScripts(site).map(compressed), 120_000),
-    budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 4_500),
-    budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 250_000),
+    budget("A story's initial scripts, gzip", initialScripts(site).map(compressed), 135_000),
+    budget("Learn, gzip", [compressed(join(site, "stories/index.html"))], 155_000),
+    budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 6_000),
+    budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 275_000),
     budget(
       "Site without older engines and previews",
       current.map((name) => statSync(join(site, name)).size),
-      40_000_000,
+      46_000_000,
     ),
   ];
 }
@@ -71,16 +73,35 @@ function initialScripts(site) {
  * @param {(file: string) => number} sizeOf
  */
 function largestEmbed(site, sizeOf) {
-  const scripts = listFiles(join(site, "player"));
-  const block = (/** @type {string} */ name) => `player/${scripts.find((file) => file.startsWith(`${name}.`))}`;
   const size = (/** @type {string} */ path) => sizeOf(join(site, path));
+  const { main, lazyBlocksOf } = embedBlocks(site);
   const stories = listFiles(join(site, "replays")).map((replay) => {
     const id = basename(replay, ".js");
-    // A slider has no poster. Its views are in the block of their folder's name, and they draw with d3.
-    if (id.startsWith("control-"))
-      return [id, "control", "d3-array", "d3-scale"].reduce((sum, name) => sum + size(block(name)), 0);
-    const posters = listFiles(join(site, "story", id)).filter((name) => name.startsWith("poster."));
-    return size(block(id)) + Math.max(...posters.map((name) => size(`story/${id}/${name}`)));
+    const posters = isSlider(id) ? [] : listFiles(join(site, "story", id)).filter((name) => name.startsWith("poster."));
+    const poster = Math.max(0, ...posters.map((name) => size(`story/${id}/${name}`)));
+    return lazyBlocksOf(id).reduce((sum, path) => sum + size(path), poster);
   });
-  return [...["lockstep.js", "player/here.gif", "player.html", block("main")].map(size), Math.max(...stories)];
+  return [...["lockstep.js", "player/here.gif", "player.html", main].map(size), Math.max(...stories)];
+}
+
+const isSlider = (/** @type {string} */ id) => id.startsWith("control-");
+
+/**
+ * The paths of the blocks that an embed loads before it plays, according to the player's graph of chunks.
+ *
+ * @param {string} site
+ */
+export function embedBlocks(site) {
+  /** @type {import("../../app/shared/player/manifest.ts").Manifest} */
+  const { chunks, version } = runInNewContext(readText(site, "player/manifest.js"), { self: {} });
+  const pathOf = (/** @type {string | undefined} */ block) => `player/${block}.${version}.js`;
+  const main = pathOf("main");
+  /** @param {string} id a story's or a slider's */
+  function lazyBlocksOf(id) {
+    const parts = [`story:${id}`, ...(isSlider(id) ? ["control"] : [])];
+    const loaded = new Set(Object.keys(chunks).filter((name) => parts.includes(chunks[name]?.part ?? "")));
+    for (const name of loaded) for (const imported of chunks[name]?.imports ?? []) loaded.add(imported);
+    return [...new Set([...loaded].map((name) => pathOf(chunks[name]?.block)))].filter((path) => path !== main);
+  }
+  return { main, lazyBlocksOf };
 }

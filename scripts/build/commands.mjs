@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT, write } from "../lib/files.mjs";
 import { bundleChunks } from "../vite/bundle.mjs";
-import { guestAssets } from "./guest.mjs";
+import { guestAssets } from "./guest-cache.mjs";
 import { recordPackage } from "./notices.mjs";
 
 const ENTRIES = {

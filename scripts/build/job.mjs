@@ -12,6 +12,8 @@ const { build, needs = [] } = /** @type {import("./targets.mjs").Target} */ (tar
 process.stdin.on("end", () => process.exit(1)).resume();
 if (lowPriority) setPriority(constants.priority.PRIORITY_LOW);
 
-await build({ out, files: join(out, "files"), folderOf: (need) => folders[needs.indexOf(need)] }).catch(exitWith);
+await build({ out, files: join(out, "files"), needs, folderOf: (need) => folders[needs.indexOf(need)] }).catch(
+  exitWith,
+);
 savePackages(out);
 process.exit(0);

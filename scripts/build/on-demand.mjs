@@ -17,6 +17,8 @@ export function onDemand() {
     async buildRest() {
       const builder = await siteBuilder();
       builder.lowPriority = true;
+      // A visitor opens another story sooner than a slider.
+      await builder.build("replays");
       for (const name of builder.siteTargets({ downloads: false })) await builder.build(name);
       log("The catalogue, embeds and examples are ready.");
     },

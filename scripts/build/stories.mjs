@@ -11,9 +11,22 @@ export const loadStories = async () =>
   (await importSource("scripts/build/story-data.ts")).storiesWith(await replayFolder());
 
 /** @param {import("./targets.mjs").Job} job */
-export async function buildReplays({ out, files }) {
-  const { NARRATED_STORIES, controlStories, replayOf } = await loadStories();
-  const replays = [...NARRATED_STORIES, ...controlStories()].map(replayOf);
+export async function buildReplays(job) {
+  const { NARRATED_STORIES, replayOf } = await loadStories();
+  writeReplays(job, NARRATED_STORIES.map(replayOf));
+}
+
+/** @param {import("./targets.mjs").Job} job */
+export async function buildSliders(job) {
+  const { controlStories, replayOf } = await loadStories();
+  writeReplays(job, controlStories().map(replayOf));
+}
+
+/**
+ * @param {import("./targets.mjs").Job} job
+ * @param {readonly import("./story-data.ts").BuiltReplay[]} replays
+ */
+function writeReplays({ out, files }, replays) {
   write(join(out, "replays.json"), JSON.stringify(replays));
   for (const replay of replays)
     write(join(files, `replays/${replay.story.id}.js`), `export default ${literal(replay)};`);
@@ -41,3 +54,10 @@ export const readReplays = (folder) => readJson(folder, "replays.json");
 
 /** @type {(folder: string) => Awaited<ReturnType<StoryData["outcomes"]>>} */
 export const readOutcomes = (folder) => readJson(folder, "outcomes.json");
+
+/**
+ * A site with only some stories has no sliders.
+ *
+ * @param {import("./targets.mjs").Job} job
+ */
+export const readSliders = ({ needs, folderOf }) => (needs.includes("sliders") ? readReplays(folderOf("sliders")) : []);

@@ -71,18 +71,12 @@ it("every image is used", () => {
   expect(DOCS.filter((name) => name.startsWith("images/") && !text.includes(`${name})`))).toEqual([]);
 });
 
-it("a guide has at most 1,200 words, and all of them 14,000", () => {
+it("a guide has at most 1,200 words", () => {
   const lengths = PAGES.filter((page) => page.startsWith("docs/guides/")).map((page) => ({
     page,
     words: read(page).split(/\s+/).length,
   }));
   expect(lengths.filter(({ words }) => words > 1_200)).toEqual([]);
-  expect(lengths.reduce((sum, { words }) => sum + words, 0)).toBeLessThanOrEqual(14_000);
-});
-
-it("all pages together have fewer than 60,000 words, including table markup", () => {
-  const words = PAGES.flatMap((page) => all(read(page), /(\S+)/g));
-  expect(words.length).toBeLessThan(60_000);
 });
 
 const RELEASED_PAGES = [

@@ -148,6 +148,14 @@ describe("imports point one way", () => {
     );
   });
 
+  it("a story that imports a lock's programs: refused", async () => {
+    const tree = treeWith({
+      "engine/labs/locks/a/programs.ts": "export const one = 1;",
+      "engine/labs/locks/b/stories/planted.ts": 'export * from "../../a/programs.ts";',
+    });
+    expect((await checkLayers(tree)).problems.join("\n")).toContain(": a lock's data imports its runtime");
+  });
+
   it("a folder that the table does not name: refused", async () => {
     const { code, problems } = await checkLayers(treeWith({ "engine/paxos/types.ts": "export const one = 1;" }));
     expect(problems).toContain("engine/paxos is not in the table of .dependency-cruiser.mjs");

@@ -27,37 +27,53 @@ const INDEXES = {
  */
 const isDeprecatedOracle = (path) => path.endsWith("/truth.ts");
 
-/** @param {string} root */
-export function indexLocks(root = ROOT) {
-  const generated = join(root, "engine/labs/generated");
+/** @typedef {{ key: string, path: string, name: string }} IndexEntry the export `name` of the file at `path` in `locks/` */
+
+/**
+ * @param {string} root
+ * @returns {Record<string, IndexEntry[]>} the entries of each index
+ */
+export function lockIndexes(root = ROOT) {
   const paths = readdirSync(join(root, "engine/labs/locks"), { recursive: true, encoding: "utf8" })
     .map((path) => path.replaceAll("\\", "/"))
     .filter((path) => !path.endsWith(".test.ts"))
     .filter((path, _, all) => !isDeprecatedOracle(path) || !all.includes(path.replace(/truth\.ts$/, "oracle.ts")))
     .sort();
+  /** @param {{ files: RegExp, name: string }} index */
+  const entriesOf = ({ files, name }) =>
+    paths
+      .filter((path) => files.test(path))
+      .map((path) => ({
+        key: path.replace(files, "$1"),
+        path,
+        name: name === "oracle" && isDeprecatedOracle(path) ? "truth" : name,
+      }));
+  return Object.fromEntries(Object.entries(INDEXES).map(([kind, index]) => [kind, entriesOf(index)]));
+}
+
+/** @param {string} root */
+export function indexLocks(root = ROOT) {
+  const generated = join(root, "engine/labs/generated");
   mkdirSync(generated, { recursive: true });
   // An index left by another version of this script may import missing files, which would fail the type check.
   for (const name of readdirSync(generated))
     if (!Object.hasOwn(INDEXES, name.replace(/\.ts$/, ""))) unlinkSync(join(generated, name));
-  for (const [kind, index] of Object.entries(INDEXES)) {
-    const [file, text] = [join(generated, `${kind}.ts`), textOf(index, paths)];
+  for (const [kind, entries] of Object.entries(lockIndexes(root))) {
+    const [file, text] = [join(generated, `${kind}.ts`), textOf(entries)];
     // Rewriting an unchanged file would trigger file watchers.
     if (!existsSync(file) || readFileSync(file, "utf8") !== text) writeFileSync(file, text);
   }
 }
 
-/**
- * @param {{ files: RegExp, name: string }} index
- * @param {readonly string[]} paths
- */
-function textOf({ files, name }, paths) {
-  const found = paths.filter((path) => files.test(path));
-  const exportOf = (/** @type {string} */ path) => (name === "oracle" && isDeprecatedOracle(path) ? "truth" : name);
+/** @param {readonly IndexEntry[]} entries */
+function textOf(entries) {
   return [
     "// Written by scripts/lib/lock-index.mjs from the folders of ../locks. Do not edit.",
-    ...found.map((path, i) => `import { ${exportOf(path)} as found${i} } from ${JSON.stringify(`../locks/${path}`)};`),
+    ...entries.map(
+      ({ path, name }, i) => `import { ${name} as found${i} } from ${JSON.stringify(`../locks/${path}`)};`,
+    ),
     "export const FOUND = {",
-    ...found.map((path, i) => `  ${JSON.stringify(path.replace(files, "$1"))}: found${i},`),
+    ...entries.map(({ key }, i) => `  ${JSON.stringify(key)}: found${i},`),
     "};\n",
   ].join("\n");
 }

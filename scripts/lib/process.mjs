@@ -56,6 +56,9 @@ export function runPackage(path, args, options) {
   return run(process.execPath, [...V8_FLAGS, join(ROOT, "node_modules", path), ...args], options);
 }
 
+/** The flag with which Node loads our TypeScript. */
+export const LOAD_TYPESCRIPT = `--import=${new URL("typescript/register.mjs", import.meta.url).href}`;
+
 /**
  * Runs a program of ours that imports TypeScript.
  *
@@ -64,7 +67,7 @@ export function runPackage(path, args, options) {
  * @param {Options & { v8Flags?: readonly string[] }} [options]
  */
 export function runSource(file, args, options) {
-  return run(process.execPath, [...(options?.v8Flags ?? V8_FLAGS), "--import=tsx", file, ...args], options);
+  return run(process.execPath, [...(options?.v8Flags ?? V8_FLAGS), LOAD_TYPESCRIPT, file, ...args], options);
 }
 
 export const TOOLS = {

@@ -18,7 +18,7 @@ const quietBuilder = async (options) =>
 /** @type {Promise<unknown> | undefined} */
 let whole;
 const buildEverything = () =>
-  (whole ??= quietBuilder().then((builder) => writeSite(builder).then(() => writeCommands(builder))));
+  (whole ??= quietBuilder().then((builder) => Promise.all([writeSite(builder), writeCommands(builder)])));
 
 const QUICK_SITE = join(ROOT, ".tmp/quick-site");
 

@@ -1,4 +1,4 @@
-import { guestCore, LIBRARIES } from "../build/guest.mjs";
+import { guestBundles } from "../build/guest-cache.mjs";
 import { bundle } from "./bundle.mjs";
 import { virtualModule } from "./virtual-module.mjs";
 
@@ -20,18 +20,18 @@ export const guestPartOf = (id) => (id.startsWith(PREFIX) ? `guest-${id.slice(PR
  * @returns {import("vite").Plugin}
  */
 export function guestRuntime() {
+  /** @type {ReturnType<typeof guestBundles> | undefined} */
+  let loading;
   return virtualModule("guest", async (id) => {
-    const library = await LIBRARIES[id.slice(`${PREFIX}library-`.length)]?.();
+    const bundles = await (loading ??= guestBundles());
+    const library = bundles.libraries[id.slice(`${PREFIX}library-`.length)];
     if (library !== undefined) {
       bundled.set(id, library.moduleIds);
       return `export default ${JSON.stringify(library.text)};`;
     }
-    const [host, { wasm, moduleIds, ...rest }] = await Promise.all([
-      bundle("engine/worker/guest-host.ts", "browser"),
-      guestCore(),
-    ]);
+    const host = await bundle("engine/worker/guest-host.ts", "browser");
+    const { moduleIds, ...core } = bundles.core;
     bundled.set(id, [...host.moduleIds, ...moduleIds]);
-    const core = { ...rest, wasm: wasm.toString("base64") };
     return `export const host = ${JSON.stringify(host.code)}; export const core = ${JSON.stringify(core)};`;
   });
 }

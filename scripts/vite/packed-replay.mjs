@@ -6,9 +6,8 @@ import { literal } from "../build/stories.mjs";
  * their times compress much better than the times.
  *
  * @param {import("../build/story-data.ts").BuiltReplay} built
- * @param {readonly import("../../engine/story/chapter.ts").Chapter[]} chapters placed next to the script, whose text they repeat
  */
-export function packedLiteral({ story, replay }, chapters) {
+export function packedLiteral({ story, replay }) {
   const messages = replay.messages.map((sent, i, all) => ({ ...sent, at: sent.at - (all[i - 1]?.at ?? 0) }));
   const servers = replay.servers.map((server) => ({
     ...server,
@@ -18,5 +17,5 @@ export function packedLiteral({ story, replay }, chapters) {
     built.replay.messages.reduce((at, sent) => (sent.at += at), 0);
     for (const { timer } of built.replay.servers) timer.reduce((at, reset) => (reset[0] += at), 0);
     return built;
-  })(${literal({ story, chapters, replay: { ...replay, messages, servers } })})`;
+  })(${literal({ story, replay: { ...replay, messages, servers } })})`;
 }

@@ -1,19 +1,21 @@
 /**
  * Splits the player's engine by system, so that a copy of the player can omit the systems that it does not use. The
- * engine names its systems in three tables. This plugin moves their imports into one optional chunk per table and
- * system, and drops the entries whose chunk is absent.
+ * engine names its systems in three modules of tables. This plugin generates a virtual module in place of each, whose
+ * entries come from one optional chunk per system.
  */
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { normalizePath } from "vite";
 import { ROOT } from "../lib/files.mjs";
+import { lockIndexes } from "../lib/lock-index.mjs";
 import { importSource } from "./bundle.mjs";
 
-const TABLES = {
-  servers: "engine/systems/all/running.ts",
-  programs: "engine/labs/generated/programs.ts",
-  oracles: "engine/labs/generated/oracle.ts",
-};
-const IMPORT = /^import \{ (\w+)(?: as (\w+))? \} from "(.+)";$/gm;
+/**
+ * @typedef {import("../lib/lock-index.mjs").IndexEntry & { system: string | undefined }} Entry
+ * Its path is relative to the repository. Without a system, it is in every copy of the player.
+ *
+ * @typedef {{ kind: string, file: string, tables: Record<string, Entry[]> }} Registry
+ */
+
 const PREFIX = "\0system-";
 
 const WORKER_CHUNK = "worker";
@@ -31,48 +33,87 @@ export const systemOfModule = (id) => (id.startsWith(PREFIX) ? id.split("-")[1] 
 
 /** @returns {Promise<import("vite").Plugin>} */
 export async function optionalSystems() {
-  /** @type {{ FOUND: Record<string, { system: string }> }} */
-  const { FOUND: locks } = await importSource("engine/labs/generated/lock.ts");
-  const backing = new Set(Object.values(locks).map(({ system }) => system));
-  const systemOf = (/** @type {string} */ path) =>
-    locks[/\/locks\/([^/]+)\//.exec(path)?.[1] ?? ""]?.system ??
-    [...backing].find((system) => path === `../${system}/system.ts`);
-  /** @type {Map<string, string>} */
-  const modules = new Map();
+  const registries = await findRegistries();
+  const chunks = new Map(registries.flatMap(chunksOf));
+  const modules = new Map(chunks);
+  for (const registry of registries) modules.set(sourceId(registry.file), moduleOf(registry));
+  modules.set(
+    sourceId("app/playback/engine/program.ts"),
+    `export const loadProgram = () => lockstepRuntime.workerProgram("./${WORKER_CHUNK}.js");`,
+  );
   return {
     name: "optional-systems",
     enforce: "pre",
     buildStart() {
       this.emitFile({ type: "chunk", id: WORKER_ENTRY, name: WORKER_CHUNK });
+      for (const id of chunks.keys())
+        this.emitFile({ type: "chunk", id, name: id.slice(1), preserveSignature: "strict" });
     },
-    resolveId: { filter: { id: /^.system-/ }, handler: (id) => (modules.has(id) ? id : null) },
-    load: {
-      filter: { id: /^.system-|\/playback\/engine\/program\.ts$/ },
-      handler: (id) =>
-        modules.get(id) ?? `export const loadProgram = () => lockstepRuntime.workerProgram("./${WORKER_CHUNK}.js");`,
-    },
-    transform: {
-      filter: { id: Object.values(TABLES).map((path) => new RegExp(`/${path}$`)) },
-      handler(code, id) {
-        const table = Object.entries(TABLES).find(([, path]) => id.endsWith(path))?.[0];
-        /** @type {Map<string, string>} */
-        const exported = new Map();
-        const rewritten = code.replace(IMPORT, (line, name, local = name, path) => {
-          const system = systemOf(path);
-          if (system === undefined) return line;
-          const from = JSON.stringify(normalizePath(join(dirname(id), path)));
-          const chunk = `${system}-${table}`;
-          exported.set(chunk, `${exported.get(chunk) ?? ""}export { ${name} as ${local} } from ${from};\n`);
-          return `const ${local} = lockstepRuntime.optional("./system-${chunk}.js")?.${local};`;
-        });
-        if (exported.size === 0) throw new Error(`${id} imports no system in the form that the build expects.`);
-        for (const [chunk, source] of exported) {
-          modules.set(PREFIX + chunk, source);
-          this.emitFile({ type: "chunk", id: PREFIX + chunk, name: `system-${chunk}`, preserveSignature: "strict" });
-        }
-        const withoutAbsent = "= Object.fromEntries(Object.entries($1).filter(([, entry]) => entry !== undefined));";
-        return { code: rewritten.replace(/= (\{[^}]*\});/g, withoutAbsent), map: null };
-      },
-    },
+    resolveId: { filter: { id: /^.system-/ }, handler: (id) => (chunks.has(id) ? id : null) },
+    load: (id) => modules.get(id),
   };
+}
+
+/** @returns {Promise<Registry[]>} */
+async function findRegistries() {
+  /** @type {typeof import("../build/system-names.ts")} */
+  const { BACKING_SYSTEMS, LOCKS, SYSTEM_NAMES } = await importSource("scripts/build/system-names.ts");
+  const systemOfLock = new Map(Object.entries(LOCKS).map(([folder, { system }]) => [folder, system]));
+  /** @type {(key: string) => Entry} */
+  const server = (key) => ({
+    key,
+    path: `engine/systems/${key}/system.ts`,
+    name: key.toUpperCase(),
+    system: BACKING_SYSTEMS.find((system) => system === key),
+  });
+  /** @type {(entry: import("../lib/lock-index.mjs").IndexEntry) => Entry} */
+  const ofLock = ({ key, path, name }) => ({
+    key,
+    path: `engine/labs/locks/${path}`,
+    name,
+    system: systemOfLock.get(key),
+  });
+  const { programs = [], oracle = [] } = lockIndexes();
+  const servers = { CLUSTER_SYSTEMS: SYSTEM_NAMES.map(server), LOCK_SYSTEMS: BACKING_SYSTEMS.map(server) };
+  return [
+    { kind: "servers", file: "engine/systems/all/running.ts", tables: servers },
+    { kind: "programs", file: "engine/labs/generated/programs.ts", tables: { FOUND: programs.map(ofLock) } },
+    { kind: "oracles", file: "engine/labs/generated/oracle.ts", tables: { FOUND: oracle.map(ofLock) } },
+  ];
+}
+
+/** @type {(entry: Entry, alias: string) => string} The part of an import or export statement after its keyword. */
+const bindingOf = ({ name, path }, alias) => `{ ${name} as ${alias} } from ${JSON.stringify(sourceId(path))};`;
+
+/**
+ * @param {Registry} registry
+ * @returns {[id: string, code: string][]} for each system, a module that exports its entries
+ */
+function chunksOf({ kind, tables }) {
+  /** @type {Map<string, string>} */
+  const chunks = new Map();
+  for (const [table, entries] of Object.entries(tables))
+    for (const [i, entry] of entries.entries()) {
+      const id = `${PREFIX}${entry.system}-${kind}`;
+      if (entry.system !== undefined) chunks.set(id, `${chunks.get(id) ?? ""}export ${bindingOf(entry, table + i)}`);
+    }
+  return [...chunks];
+}
+
+/**
+ * The tables, without the entries whose chunk is absent.
+ *
+ * @param {Registry} registry
+ */
+function moduleOf({ kind, tables }) {
+  const lines = Object.entries(tables).flatMap(([table, entries]) => {
+    const bindings = entries.map((entry, i) =>
+      entry.system === undefined
+        ? `import ${bindingOf(entry, table + i)}`
+        : `const ${table + i} = lockstepRuntime.optional("./system-${entry.system}-${kind}.js")?.${table + i};`,
+    );
+    const rows = entries.map(({ key }, i) => `[${JSON.stringify(key)}, ${table + i}]`);
+    return [...bindings, `export const ${table} = Object.fromEntries([${rows.join()}].filter(([, entry]) => entry));`];
+  });
+  return lines.join("\n");
 }

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { layOut } from "../../../engine/replay.ts";
 import { ANNOTATION_LIMITS } from "../../../engine/annotate.ts";
 import { DEFAULT_CONFIG, SECOND } from "../../../engine/index.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
@@ -16,7 +15,7 @@ const compute: Compute = (task) => task(engine as never);
 async function open() {
   const bundle = await bundleOfRun({ spec: { seed: 7, config: DEFAULT_CONFIG }, commands: [], at: SECOND }, compute);
   if (!bundle.ok) throw new Error(bundle.problem.why);
-  const createPlayback = (story: typeof bundle.value) => new ReplayPlayer(story, compute, { autoplay: false }, layOut);
+  const createPlayback = (story: typeof bundle.value) => new ReplayPlayer(story, compute, { autoplay: false });
   return new Editor(bundle.value, { compute, createPlayback, save: () => true, latest: 600 });
 }
 

@@ -1,5 +1,4 @@
 /** Starts the editor (`?annotate`), in which a writer adds a title and captions to a run. */
-import { layOut } from "../../../engine/replay.ts";
 import { present, SECOND } from "../../../engine/index.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
@@ -18,7 +17,7 @@ export function startEditor(root: HTMLElement, run: SharedRun, bundle: StoryBund
   const drafts = new SavedDrafts(run);
   const editor = new Editor(bundle, {
     compute: computeOnWorker,
-    createPlayback: (story) => createReplayPlayback(story, computeOnWorker, layOut),
+    createPlayback: (story) => createReplayPlayback(story, computeOnWorker),
     save: (story) => drafts.save(story),
     latest: Math.floor(run.at / SECOND + EXTRA_SECONDS_MAX - present(bundle.own, "a user's own story").story.origin),
   });

@@ -1,9 +1,9 @@
 import type { Compute, StoryBundle } from "../playback.ts";
-import type { LayOut, ReplayOptions, ReplayPlayback } from "./controls.ts";
+import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 
-export function createReplayPlayback(bundle: StoryBundle, compute: Compute, layOut: LayOut): ReplayPlayback {
-  return withClock(new ReplayPlayer(bundle, compute, defaultOptions(), layOut));
+export function createReplayPlayback(bundle: StoryBundle, compute: Compute): ReplayPlayback {
+  return withClock(new ReplayPlayer(bundle, compute, defaultOptions()));
 }
 
 /** Limits the jump after a slow frame or a hidden tab, so that no caption is skipped. */
@@ -15,19 +15,21 @@ export function defaultOptions(): ReplayOptions {
 
 /** Drives a player from animation frames, which are requested only while it plays. */
 export function withClock<Player extends ReplayPlayer>(player: Player): Player {
+  let isRunning = false;
   let last: number | null = null;
   const frame = (now: number): void => {
     try {
       player.pass(Math.min(FRAME_SECONDS_MAX, Math.max(0, now - (last ?? now)) / 1_000));
     } finally {
       // A listener that throws must not stop the clock for good.
-      last = player.state.playing ? now : null;
-      if (last !== null) requestAnimationFrame(frame);
+      isRunning = player.state.playing;
+      last = isRunning ? now : null;
+      if (isRunning) requestAnimationFrame(frame);
     }
   };
   const start = (): void => {
-    if (last !== null || !player.state.playing) return;
-    last = performance.now();
+    if (isRunning || !player.state.playing) return;
+    isRunning = true;
     requestAnimationFrame(frame);
   };
   player.subscribe(start);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type ProcessId, SECOND } from "../../../engine/index.ts";
-import { layOut, programsAt } from "../../../engine/replay.ts";
+import { programsAt } from "../../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { FAILURE_DETECTION } from "../../../engine/story/scripts/locks/failure-detection.ts";
@@ -13,7 +13,7 @@ import { isOver } from "./state.ts";
 
 const replay = recordReplay(ALL_SYSTEMS, TWO_OWNERS);
 const player = (compute = computeInPage, autoplay = true) =>
-  new ReplayPlayer({ story: TWO_OWNERS, replay }, compute, { autoplay }, layOut);
+  new ReplayPlayer({ story: TWO_OWNERS, replay }, compute, { autoplay });
 const title = ({ state }: ReplayPlayer) => state.chapter.scenes[state.scene]?.title[0];
 const crash = (id: string) => ({ type: "crash", process: id as ProcessId }) as const;
 
@@ -91,7 +91,6 @@ it("a card shows the same number of seconds as its scene's text", () => {
     { story: FAILURE_DETECTION, replay: recordReplay(ALL_SYSTEMS, FAILURE_DETECTION) },
     computeInPage,
     { autoplay: false },
-    layOut,
   );
   storyPlayer.enterScene(storyPlayer.state.replay, 3);
   const { replay: shown, at, chapter, scene } = storyPlayer.state;

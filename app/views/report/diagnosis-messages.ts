@@ -1,4 +1,4 @@
-/** The words for each mistake and limit. `engine/guest/mistakes.test.ts` applies each remedy to a sample. */
+/** The words for each mistake and limit. `engine/guest/mistakes.slow.test.ts` applies each remedy to a sample. */
 import type { FailureKind, LimitKind, MistakeKind } from "../../../engine/fault-search.ts";
 import { lineEn, lineZh } from "../../i18n/lines.ts";
 import { defineMessages } from "../../i18n/messages.ts";

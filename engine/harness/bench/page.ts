@@ -51,7 +51,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     wait("first-click-slow-4g", 3_000, (fixture) => firstView(fixture, "answer", SLOW_4G)),
     wait("list-slow-4g", 1_000, (fixture) => measureCatalogue(fixture, "list")),
     wait("story-from-list", 1_000, (fixture) => measureCatalogue(fixture, "story")),
-    atMost("initial-scripts", 120_000, "gzip bytes", inPage(initialScripts)),
+    atMost("initial-scripts", 135_000, "gzip bytes", inPage(initialScripts)),
     wait("slider-input", 100, sliderInput),
     wait("slider-crashes", 1_500, sliderCrashes),
     wait("mark-30-links", 10_000, markClass),

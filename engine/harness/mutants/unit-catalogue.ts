@@ -30,7 +30,7 @@ export const UNIT_MUTANTS: readonly UnitMutant[] = [
     file: "guest/inside/node/resp.ts",
     find: 'nilarray: "*-1"',
     replace: 'nilarray: "*0"',
-    testFile: "engine/guest/ioredis.test.ts",
+    testFile: "engine/guest/ioredis.slow.test.ts",
     meant: "ioredis: pipelines and transactions",
   },
   {
@@ -38,7 +38,7 @@ export const UNIT_MUTANTS: readonly UnitMutant[] = [
     file: "story/controls/leases.ts",
     find: "(to - from) / (100 * MS)",
     replace: "(to - from) / (10 * MS)",
-    testFile: "e2e/narration/controls.test.ts",
+    testFile: "e2e/narration/controls.slow.test.ts",
     meant: "work: each stated gap is the one that the oracle measures",
   },
   {

@@ -26,7 +26,13 @@ function missedIn(lab: LabConfig, row: CardRow, fails: FailingCase["fails"]) {
         ((fails.includes(cell.property) && cell.failures === 0) ||
           (fails.includes("throws") && cell.property === "no-progress" && cell.throws === undefined)),
     );
-  while (jobs.length < search.plan.jobs.length && missed().length > 0) jobs.push(search.run(jobs.length));
+  let isFound = missed().length === 0;
+  while (jobs.length < search.plan.jobs.length && !isFound) {
+    const runs = search.run(jobs.length);
+    jobs.push(runs);
+    // A card reads every run so far, so it is made only after a run that can add a failure.
+    if (runs.some(({ failures, troubles }) => failures.length + troubles.length > 0)) isFound = missed().length === 0;
+  }
   return missed();
 }
 

@@ -1,4 +1,4 @@
-/** Each parser that we wrote, as a function of its text. `work.test.ts` bundles this file and counts its steps. */
+/** Each parser that we wrote, as a function of its text. `work.slow.test.ts` bundles this file and counts its steps. */
 import { readChallengeFile } from "../../../app/shared/challenge/file.ts";
 import { decodeLink } from "../../../app/shared/link/link.ts";
 import { mayHavePasswords } from "../../../app/shared/link/passwords.ts";

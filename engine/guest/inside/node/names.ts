@@ -1,4 +1,4 @@
-/** The public names of Node 20, 22 and 24, by module or object. `node.test.ts` lists any that the running Node adds. */
+/** The public names of Node 20, 22 and 24, by module or object. `node.slow.test.ts` lists any that the running Node adds. */
 export const NODE_NAMES: Readonly<Record<string, string>> = {
   globalThis: `AbortController AbortSignal AggregateError Array ArrayBuffer AsyncDisposableStack Atomics BigInt
     BigInt64Array BigUint64Array Blob Boolean BroadcastChannel Buffer ByteLengthQueuingStrategy CloseEvent

@@ -1,4 +1,4 @@
-/** Faults on real client processes. `engine/gateway/client-faults.test.ts` checks their exact effects on a manual clock. */
+/** Faults on real client processes. `engine/gateway/client-faults.slow.test.ts` checks their exact effects on a manual clock. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it, onTestFinished } from "vitest";

@@ -1,4 +1,4 @@
-/** What is particular to advisory locks. `mistakes.test.ts` has a case for each of their own mistakes. */
+/** What is particular to advisory locks. `mistakes.slow.test.ts` has a case for each of their own mistakes. */
 import { expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { type Edit, edited } from "../harness/own-locks/variants.ts";

@@ -16,7 +16,7 @@ const compute: Compute = (task) => task(engine as never);
 it.each(NARRATED_STORIES.map((story, i) => [story.id, i % 2 === 0 ? "en" : "zh-CN", story] as const))(
   "%s becomes an own story with the same run and captions (%s)",
   async (_, lang, story) => {
-    const player = new ReplayPlayer({ story, replay: replayOf(story) }, compute, { autoplay: false }, layOut);
+    const player = new ReplayPlayer({ story, replay: replayOf(story) }, compute, { autoplay: false });
     const link = await encodeLink(await fromStory(player, lang));
     const own = link.ok ? await openOwnStory(link.value, compute) : link;
     if (!own.ok) throw new Error(JSON.stringify(own.problem));

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../engine/base/units.ts";
 import { LAB_CASES, linesOfMove, type Move, moveKey, verdictOf } from "../../../engine/lock-labs.ts";
 import { programOf } from "../../../engine/labs/config.ts";
-import { LAST_REVISION } from "../../../engine/labs/locks/by-hand/programs.ts";
+import { LAST_REVISION } from "../../../engine/labs/locks/by-hand/terminals.ts";
 import { A, at, B, before, labOf, N1, who } from "../../../engine/labs/stories/parts.ts";
 import { call, etcdctlClient } from "../../../engine/labs/stories/terminal.ts";
 import type { LabCase } from "../../../engine/labs/story-data.ts";

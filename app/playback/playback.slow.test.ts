@@ -1,6 +1,5 @@
 /** The contract of `Playback`. Every test runs on both implementations, for a Raft story and a Redis story. */
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { layOut } from "../../engine/replay.ts";
 import { type Command, present, type ProcessId, SECOND } from "../../engine/index.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
@@ -52,7 +51,7 @@ async function playToEnd(playback: Playback): Promise<void> {
 }
 
 const KINDS: Record<string, (id: string) => Promise<Playback>> = {
-  replay: async (id) => new ReplayPlayer(bundleOf(id), computeInPage, { autoplay: false }, layOut),
+  replay: async (id) => new ReplayPlayer(bundleOf(id), computeInPage, { autoplay: false }),
   presentation: async (id) => new Presentation(bundleOf(id), computeInPage, { autoplay: false }),
   live: openLive,
 };

@@ -47,7 +47,7 @@ it("an older engine's pages get a script that their policy allows, and their not
   const page = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self'">`;
   const built = tempFolder({ "files/index.html": page, "files/embed.html": page, "packages.json": ["old --> 1.0"] });
   const out = tempFolder();
-  await buildReleasePages({ out, files: out, folderOf: () => built }, 7);
+  await buildReleasePages({ out, files: out, needs: [], folderOf: () => built }, 7);
   const read = (/** @type {string} */ name) => readText(join(out, "v7"), name);
   expect(read("index.html")).toContain('<script data-engine="7" src="./release.js"></script>');
   expect(read("embed.html")).toContain(`script-src ${sourceHash(read("release.js"))} 'self'`);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present, type ProcessId } from "../../../engine/index.ts";
-import { activeLeader, layOut, serversAt } from "../../../engine/replay.ts";
+import { activeLeader, serversAt } from "../../../engine/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { computeInPage } from "../testing.ts";
 import { replayOf } from "../../../scripts/test/replays.ts";
@@ -47,14 +47,9 @@ describe("a clicker", () => {
   it.each(STILLS)("stops on the story page's frame in $id, scene index $index", async ({ id, index }) => {
     const presentation = presentationOf(id);
     const place = presentation.stops.findIndex((stop) => stop.index === index);
-    const page = new ReplayPlayer(
-      { story: presentation.story, replay: presentation.state.replay },
-      computeInPage,
-      {
-        autoplay: false,
-      },
-      layOut,
-    );
+    const page = new ReplayPlayer({ story: presentation.story, replay: presentation.state.replay }, computeInPage, {
+      autoplay: false,
+    });
     page.enterScene(await presentation.replayAt(place), index);
     await presentation.go(place, true);
     presentation.pass(1_000);
