@@ -37,6 +37,9 @@ export default defineConfig({
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-sync",
+        // A page lives for seconds, in which V8's top compiler and a graphics process cost more than they save.
+        "--js-flags=--no-turbofan --min-semi-space-size=16",
+        "--in-process-gpu",
       ],
     },
   },

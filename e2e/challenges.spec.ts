@@ -5,6 +5,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { type FrameLocator, mergeTests, type Page } from "@playwright/test";
 import { packLink, unpackLink } from "../app/shared/link/link.ts";
 import { revisionsOf } from "../engine/challenge.ts";
+import { FAST } from "./clock.ts";
 import { eventsOf, expect, serveFolder, test as withHosts } from "./embed/host.ts";
 import { chooseInMenu, openMenu } from "./header.ts";
 import { test as withPackage } from "./installed.ts";
@@ -44,6 +45,8 @@ async function stepUntil(place: Place, text: string | RegExp): Promise<void> {
     });
   }).toPass({ intervals: [0] });
 }
+
+test.use({ frameClock: FAST });
 
 test("a write is lost step by step, a rewind clears the goals, and anyone can verify the link", async ({
   page,

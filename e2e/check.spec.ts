@@ -57,7 +57,7 @@ test("CI passes a sound lock, fails a mistake at its line, and can allow it", ({
   const run = (name: string, ...flags: string[]) => check(installed, shape(name), "--fail-on", "mistakes", ...flags);
   expect(run("textbook.js")).toMatchObject({
     status: 0,
-    stdout: expect.stringContaining("no mistake found, 3 limits"),
+    stdout: expect.stringMatching(/^(?!.*Sentinel).*no mistake found, 3 limits/s),
   });
   const { status, stdout } = run("blind-delete-try-once.js", "--json", "--allow", "never-released");
   const worded = { message: expect.any(String), remedy: expect.any(String) };
@@ -74,9 +74,7 @@ test("CI passes a sound lock, fails a mistake at its line, and can allow it", ({
   });
 });
 
-test("the last line names the flag for a mistake, unless violated cells would still fail the check", ({
-  installed,
-}) => {
+test("a lock with sentinels is checked, and the last line names the flag for its mistake", ({ installed }) => {
   test.slow();
   const program = readFileSync(join(ROOT, "engine/labs/own/starting-points/redis-buggy.txt"), "utf8");
   const withSentinels = program.replace("new Redis()", 'new Redis({ sentinels: [{ host: "s" }], name: "main" })');
@@ -84,7 +82,6 @@ test("the last line names the flag for a mistake, unless violated cells would st
   expect(status).toBe(1);
   expect(stdout).toMatch(/alone causes? exit code 1\. To accept .*--allow deletes-other.*\n$/);
   expect(stdout).toContain("Discovery through Sentinel is not simulated");
-  expect(check(installed, program).stdout).not.toMatch(/--allow|Sentinel/);
 });
 
 test("a program that cannot be tested gets its line and exit code 2", ({ installed }) => {

@@ -1,8 +1,11 @@
 /** Emergencies, played through with what the page offers. */
 import type { Page } from "@playwright/test";
+import { FAST } from "./clock.ts";
 import { hashIn, leader, member, members, openCluster, openPanel, shareLink, currentLeader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { section } from "./header.ts";
+
+test.use({ frameClock: FAST });
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
 const wayOut = (page: Page) => page.getByRole("group", { name: "Recovery" });

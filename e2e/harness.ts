@@ -9,11 +9,20 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, type FrameLocator, type Page, test as base } from "@playwright/test";
 import { filesIn, respond } from "../bin/server.mjs";
+import { FEW_FRAMES, type FrameClock, installClock } from "./clock.ts";
 import { SITE } from "./site.ts";
 
 export { expect };
 
-export const test = base.extend<{ readonly faultless: void }, { readonly prefixed: string }>({
+export const test = base.extend<
+  { readonly faultless: void; readonly frameClock: FrameClock | null },
+  { readonly prefixed: string }
+>({
+  frameClock: [FEW_FRAMES, { option: true }],
+  async context({ context, frameClock }, use) {
+    if (frameClock !== null) await context.addInitScript(installClock, frameClock);
+    await use(context);
+  },
   /** The site's URL on a server that serves it only under `/a/b/`. The server outlasts every page that uses it. */
   prefixed: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads what a fixture needs from this pattern

@@ -1,7 +1,10 @@
 /** The Storage panel of the etcd page: the files on each member's disk. */
+import { FAST } from "./clock.ts";
 import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader, openPanel } from "./cluster.ts";
 import { section } from "./header.ts";
+
+test.use({ frameClock: FAST });
 
 test("each member's WAL segment is listed with its records, and a manual snapshot appears as a file next to it", async ({
   page,

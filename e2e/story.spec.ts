@@ -1,8 +1,11 @@
 /** The first view, and the stories with scenes. With reduced motion nothing moves until it is asked to. */
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
+import { REAL_TIME } from "./clock.ts";
 import { leader, member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+
+test.use({ frameClock: REAL_TIME });
 
 const scene = (page: Page) => page.locator("[aria-current=step]");
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).first();

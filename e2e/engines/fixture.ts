@@ -1,6 +1,7 @@
 /** Runs a test in Chromium, Firefox and WebKit. An engine that is not installed is skipped. */
 import { writeFileSync } from "node:fs";
 import { respond } from "../../bin/server.mjs";
+import { REAL_TIME } from "../clock.ts";
 import { built, listen } from "../embed/host.ts";
 import { expect, test as base } from "../installed.ts";
 import { type Driver, playwrightDriver, WINDOW } from "./driver.ts";
@@ -38,6 +39,7 @@ interface Fixtures {
 export const test = base.extend<Fixtures>({
   engine: ["Chromium", { option: true }],
   viewport: WINDOW,
+  frameClock: REAL_TIME,
   async driver({ engine, context }, use, info) {
     info.slow();
     // Some tests provoke console errors, which the usual page would count as faults.

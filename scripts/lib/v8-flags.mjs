@@ -6,5 +6,10 @@
  */
 const OPTIMISE_LATER = process.versions.v8.startsWith("11.3.") ? ["--interrupt-budget=800000"] : [];
 
-/** Simulations allocate many short-lived objects, hence the large semi-space. */
-export const V8_FLAGS = ["--max-semi-space-size=64", ...OPTIMISE_LATER];
+/** Simulations allocate many short-lived objects, hence the large semi-space. No core is free to help the collector. */
+export const V8_FLAGS = [
+  "--min-semi-space-size=16",
+  "--single-threaded-gc",
+  "--max-semi-space-size=64",
+  ...OPTIMISE_LATER,
+];

@@ -5,7 +5,7 @@
  * Duplicate fields and multiple members of a oneof are errors. Integers may use any numeric notation, but a quoted one
  * may not contain spaces. Base64 may use either alphabet, with or without padding. Unknown enum names are ignored.
  */
-import { type Bytes, fromArray } from "../../systems/etcd/core/api/bytes.ts";
+import type { Bytes } from "../../systems/etcd/core/api/bytes.ts";
 import {
   create,
   type Descriptor,
@@ -70,11 +70,11 @@ function bytesOf(given: JsonValue): Bytes {
   const isUrl = /[-_]/u.test(given);
   const text = given.replaceAll(/[\r\n]/gu, "");
   // The raw length, including line breaks, decides whether padding is expected.
-  const shape = given.length % 4 === 0 ? /^(?:.{4})*(?:..==|...=)?$/u : /^(?:.{4})*(?:..|...)?$/u;
+  const hasValidLength = given.length % 4 === 0 ? text.length % 4 === 0 : text.length % 4 !== 1;
   const alphabet = isUrl ? /^[-A-Za-z0-9_]*={0,2}$/u : /^[A-Za-z0-9+/]*={0,2}$/u;
-  if (!shape.test(text) || !alphabet.test(text) || (given.length % 4 !== 0 && text.includes("=")))
+  if (!hasValidLength || !alphabet.test(text) || (given.length % 4 !== 0 && text.includes("=")))
     throw new JsonProblem("illegal base64 data");
-  return fromArray(Buffer.from(text, isUrl ? "base64url" : "base64"));
+  return Buffer.from(text, isUrl ? "base64url" : "base64").toString("latin1");
 }
 
 /** 10, 10.0 and 1e1 are equivalent. The contents of a quoted value are parsed as JSON again. */
