@@ -73,6 +73,8 @@ const FACTS = {
     endings: ["A expired", "B released"],
     spansOfA: { paused: { from: 30 } },
   },
+  "own-redis-db.lockstep.json": { ...LOST_INCREMENT, writes: ["A=1", "B=1"], errors: [null, null] },
+  "own-redis-sentinels.lockstep.json": { ...LOST_INCREMENT, writes: ["A=1", "B=1"], errors: [null, null] },
   "own-story.lockstep.json": {
     ...LOST_INCREMENT,
     story: {
