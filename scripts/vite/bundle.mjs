@@ -48,6 +48,11 @@ export async function bundleChunks(entries, platform, { shipped = true, plugins 
           entryFileNames: "[name].mjs",
           chunkFileNames: "chunks/[name].mjs",
           comments: { jsdoc: false },
+          // Each worker keeps copies of its source, and a single wide character would double their size.
+          ...(platform === "browser" &&
+            shipped && {
+              minify: { compress: true, mangle: true, codegen: { removeWhitespace: true, asciiOnly: true } },
+            }),
         },
       },
     },

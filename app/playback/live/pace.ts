@@ -11,6 +11,8 @@ const SLOW = 0.1;
 const ROUTINE_REST_MS = 28;
 /** About 12 frames per second, when no message is in flight and only timers move. */
 const STILL_REST_MS = 75;
+/** 10 frames per second, which is how often `onSlowFrame` draws the timers and the clock. */
+const STACK_REST_MS = 92;
 
 const ROUTINE: ReadonlySet<FlightKind> = new Set<FlightKind>(["heartbeat", "heartbeat-ok"]);
 
@@ -34,7 +36,7 @@ export function frameDelay(view: Pick<SimulationView, "flights" | "members" | "a
  * The same for the whole stack at Auto, which may play for hours. At normal speed a message crosses within one frame,
  * so only timers and leases move.
  */
-export const stackFrameDelay = (isSlowed: boolean): number => (isSlowed ? ROUTINE_REST_MS : STILL_REST_MS);
+export const stackFrameDelay = (isSlowed: boolean): number => (isSlowed ? ROUTINE_REST_MS : STACK_REST_MS);
 
 function nextTimer({ members, at }: Pick<SimulationView, "members" | "at">): Micros {
   let next = Number.POSITIVE_INFINITY;

@@ -1,5 +1,5 @@
 /** A live run's lanes: those of its account, with votes, and with the faults that no process's lane shows. */
-import { type Micros, isFault, nameIn } from "../../../engine/index.ts";
+import { type Micros, isEqual, isFault, nameIn } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { accountFor } from "../../playback/store/selectors.ts";
@@ -34,6 +34,15 @@ export function liveLanes(run: Mirror, end: Micros, language: Language, showsSer
     ...networkLanes(run, end, language),
     ...diskLanes(run, end, language),
   ];
+}
+
+/** Whether building the lanes again can be skipped. Most changes of a view, such as heartbeats, are on no lane. */
+export function hasSameLanes(before: Mirror, after: Mirror): boolean {
+  return (
+    before.candidacies === after.candidacies &&
+    before.violation === after.violation &&
+    isEqual(accountFor(before), accountFor(after))
+  );
 }
 
 /** The whole stack has room for few lanes. It has none for the resource, and its clients share theirs if they must. */

@@ -4,8 +4,8 @@ import { Run } from "../../../engine/scenario/run.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
 import { markAt } from "../stage/timeline/bands.ts";
-import { liveLanes } from "./live-lanes.ts";
-import { onePerPixel, spanFor, ticksFor } from "./scale.ts";
+import { hasSameLanes, liveLanes } from "./live-lanes.ts";
+import { spanFor, thinned, ticksFor } from "./scale.ts";
 
 await loadLang("en");
 const EN = languageOf("en");
@@ -20,7 +20,12 @@ describe("the axis", () => {
   });
   it("draws many short bands as a few", () => {
     const many = Array.from({ length: 100 }, (_, i) => markAt("leader", i * 100));
-    expect(onePerPixel(many, (at) => at / 10_000)).toHaveLength(2);
+    expect(thinned(many, (at) => at / 10_000, 2_000)).toEqual({ bands: [many[49], many[99]], stripes: [] });
+  });
+  it("turns the narrow bands of a dense lane into stripes, but keeps its faults and its wide bands", () => {
+    const narrow = Array.from({ length: 100 }, (_, i) => markAt("holder", i * 3));
+    const kept = [markAt("failure", 50), { ...markAt("holder", 300), to: 400 }];
+    expect(thinned([...narrow, ...kept], (at) => at, 800)).toEqual({ bands: kept, stripes: narrow });
   });
 });
 
@@ -42,6 +47,16 @@ describe("the lanes", () => {
     );
   }
 
+  it("are built again after a fault, but not after heartbeats", async () => {
+    const run = new Run({ seed: 7, config: DEFAULT_CONFIG });
+    await run.advance(SECOND);
+    const before = applyDelta(EMPTY_MIRROR, run.keyframe());
+    await run.advance(2 * SECOND);
+    expect(hasSameLanes(before, applyDelta(before, run.keyframe()))).toBe(true);
+    run.command({ type: "pause", process: "n1" } as Command);
+    await run.advance(2 * SECOND);
+    expect(hasSameLanes(before, applyDelta(before, run.keyframe()))).toBe(false);
+  });
   it("show an ongoing leadership up to the current time", async () => {
     expect(await bandsAfter(/leads/)).toEqual(["n5: n5 leads term 1 0-1"]);
   });

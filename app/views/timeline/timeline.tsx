@@ -14,10 +14,10 @@ import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { useScenes, useSceneText } from "../panels/scenes/use-scenes.ts";
 import { LaneRows } from "../stage/timeline/lane-rows.tsx";
-import { liveLanes, stackLanes } from "./live-lanes.ts";
+import { hasSameLanes, liveLanes, stackLanes } from "./live-lanes.ts";
 import { TIMELINE_MESSAGES } from "./messages.ts";
 import css from "./timeline.module.css";
-import { onePerPixel, spanFor, ticksFor } from "./scale.ts";
+import { spanFor, thinned, ticksFor } from "./scale.ts";
 import { SceneNumber } from "../stage/timeline/scene-number.tsx";
 
 /** Open bands are drawn this fraction of the span ahead, so that they need not be redrawn on every frame. */
@@ -153,7 +153,7 @@ const Lanes = memo(function Lanes({ showsServers, width, height, span, from, x }
   const language = useLanguage();
   const { scale } = usePalette();
   const origin = useRunState(originOf);
-  const run = useThrottledView("furthest");
+  const run = useThrottledView("furthest", hasSameLanes);
   const isStack = useRunState(showsLayers);
   const step = span * AHEAD;
   const end = useRunState((state) =>
@@ -166,9 +166,9 @@ const Lanes = memo(function Lanes({ showsServers, width, height, span, from, x }
     return all.map(({ bands, ...lane }) => ({
       ...lane,
       ...(isCrowded && { thin: true }),
-      bands: onePerPixel(bands, x),
+      ...thinned(bands, x, width),
     }));
-  }, [isStack, showsServers, run, end, language, height, scale, x]);
+  }, [isStack, showsServers, run, end, language, width, height, scale, x]);
   const ticks = ticksFor(span, width, 90 * scale);
   return (
     <div aria-hidden>

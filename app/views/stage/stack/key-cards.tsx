@@ -69,7 +69,7 @@ export function LeaseLine({ lease, at, isShort, children }: LeaseProps) {
   return (
     <p className={css["lease"]} data-status={level === null ? (lease?.status ?? "none") : undefined}>
       {children} <b>{text}</b>
-      {level !== null && <i style={{ "--level": level.toFixed(3) }} />}
+      {level !== null && <i style={{ "--level": level.toFixed(2) }} />}
     </p>
   );
 }

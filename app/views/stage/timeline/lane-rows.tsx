@@ -1,5 +1,5 @@
-import { BAND_LOOKS } from "../../../shared/draw/band-kinds.ts";
-import { layoutLane, type PlacedBand, type TimeAxis } from "../../../shared/draw/lanes.ts";
+import { BAND_LOOKS, type BandKind } from "../../../shared/draw/band-kinds.ts";
+import { type LaneBand, layoutLane, type PlacedBand, type TimeAxis } from "../../../shared/draw/lanes.ts";
 import "../../../shared/ui/css.ts";
 import css from "./lanes.module.css";
 import type { TimelineLane } from "./lanes.ts";
@@ -13,7 +13,7 @@ const SIGNS = { dot: "●", ring: "○", cross: "✕", tick: "✓", diamond: "�
 export function LaneRows({ lanes, axis }: { readonly lanes: readonly TimelineLane[]; readonly axis: TimeAxis }) {
   return (
     <div className={css["lanes"]} aria-hidden>
-      {lanes.map(({ name, bands, main, thin = false }, i) => (
+      {lanes.map(({ name, bands, stripes = [], main, thin = false }, i) => (
         <div
           key={i}
           className={css["lane"]}
@@ -21,12 +21,32 @@ export function LaneRows({ lanes, axis }: { readonly lanes: readonly TimelineLan
           data-thin={thin ? "" : undefined}
           data-name={name}
         >
+          {stripes.length > 0 && <Stripes bands={stripes} axis={axis} />}
           {layoutLane(bands, axis).map((placed) => (
             <Band key={`${placed.band.kind} ${placed.band.from} ${placed.band.label}`} {...placed} isLabelled={!thin} />
           ))}
         </div>
       ))}
     </div>
+  );
+}
+
+/** All bands of one kind are one path. */
+function Stripes({ bands, axis }: { readonly bands: readonly LaneBand[]; readonly axis: TimeAxis }) {
+  const paths = new Map<BandKind, string>();
+  for (const { kind, from, to } of bands) {
+    const left = axis.xOf(from).toFixed(2);
+    const right = axis.xOf(to).toFixed(2);
+    const { fill, above } = BAND_LOOKS[kind];
+    const shape = fill === undefined ? `M${left} ${above ? 0 : 0.5}H${right}` : `M${left} 0H${right}V1H${left}Z`;
+    paths.set(kind, (paths.get(kind) ?? "") + shape);
+  }
+  return (
+    <svg viewBox="0 0 100 1" preserveAspectRatio="none">
+      {Array.from(paths, ([kind, path]) => (
+        <path key={kind} d={path} data-kind={kind} style={{ color: `var(--${BAND_LOOKS[kind].edge})` }} />
+      ))}
+    </svg>
   );
 }
 

@@ -10,6 +10,8 @@ export interface TimelineLane {
   readonly of: ProcessId | "file" | "writes" | "cluster" | "network" | "disks" | "key";
   readonly name: string;
   readonly bands: readonly LaneBand[];
+  /** Bands that are too many and too narrow for outlines and labels. */
+  readonly stripes?: readonly LaneBand[];
   /** The lane shows the run's subject, so small images keep it. */
   readonly main: boolean;
   /** The lane is one of many, and has no room for labels. */
