@@ -3,7 +3,6 @@
  * start meanwhile, and the user can play and seek in the part that is loaded. This module is loaded on first use.
  */
 import {
-  type Coordinator,
   ENGINE_VERSION,
   type Goal,
   HASH_RECIPE,
@@ -76,13 +75,7 @@ async function withStory(decoded: LinkResult<SharedRun>): Promise<LinkResult<Pla
 }
 
 async function playableHere(player: PlayerInternals, run: Playable): Promise<LinkResult<Playable>> {
-  const compute: Compute = async (task) => {
-    const result = await player.connection.ask("systems", ({ coordinator }) =>
-      task(coordinator as Required<Coordinator>),
-    );
-    if (result instanceof Error) throw result;
-    return result;
-  };
+  const compute: Compute = (task) => player.compute(task);
   try {
     return (await needsApproximateReplay(run, compute)) ? await reinterpret(run, compute) : { ok: true, value: run };
   } catch (error) {
