@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Flight, MemberView, MessageId, ProcessId } from "../../../engine/index.ts";
 import { EMPTY_MIRROR } from "../store/mirror.ts";
-import { frameDelay, isIdleBetween } from "./pace.ts";
+import { frameDelay, isIdleBetween, stackFrameDelay } from "./pace.ts";
 
 const flight = (id: MessageId, part: Partial<Flight>): Flight =>
   ({ id, kind: "heartbeat", lost: null, arrivesAt: 200, heldAt: null, ...part }) as Flight;
@@ -30,6 +30,17 @@ describe("the delay between two frames", () => {
     const members = new Map([["n1" as ProcessId, { timer } as MemberView]]);
     expect(frameDelay({ ...view(), members }, 0.1)).toBe(10);
   });
+});
+
+it("the whole stack draws most often in slow motion, and least often while heartbeats arrive", () => {
+  const members = new Map([["n1" as ProcessId, { timer: { kind: "election", setAt: 0 } } as MemberView]]);
+  const [slowed, draining, steady] = [
+    stackFrameDelay({ members, at: 90_000 }, true),
+    stackFrameDelay({ members, at: 300_000 }, false),
+    stackFrameDelay({ members, at: 90_000 }, false),
+  ];
+  expect(slowed).toBeLessThan(draining);
+  expect(draining).toBeLessThan(steady);
 });
 
 describe("an idle cluster", () => {

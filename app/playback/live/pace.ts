@@ -12,7 +12,11 @@ const ROUTINE_REST_MS = 28;
 /** About 12 frames per second, when no message is in flight and only timers move. */
 const STILL_REST_MS = 75;
 /** 10 frames per second, which is how often `onSlowFrame` draws the timers and the clock. */
-const STACK_REST_MS = 92;
+const TIMERS_REST_MS = 92;
+/** 5 frames per second, which is how often text changes. */
+const TEXT_REST_MS = 192;
+/** An election timer that has run for this long has missed a heartbeat. */
+const MISSED_HEARTBEAT: Micros = 200 * MS;
 
 const ROUTINE: ReadonlySet<FlightKind> = new Set<FlightKind>(["heartbeat", "heartbeat-ok"]);
 
@@ -34,9 +38,13 @@ export function frameDelay(view: Pick<SimulationView, "flights" | "members" | "a
 
 /**
  * The same for the whole stack at Auto, which may play for hours. At normal speed a message crosses within one frame,
- * so only timers and leases move.
+ * so only timers and leases move. While heartbeats arrive, even the timers stay full.
  */
-export const stackFrameDelay = (isSlowed: boolean): number => (isSlowed ? ROUTINE_REST_MS : STACK_REST_MS);
+export function stackFrameDelay({ members, at }: Pick<SimulationView, "members" | "at">, isSlowed: boolean): number {
+  if (isSlowed) return ROUTINE_REST_MS;
+  const isDraining = [...members.values()].some(({ timer }) => timer !== null && at - timer.setAt > MISSED_HEARTBEAT);
+  return isDraining ? TIMERS_REST_MS : TEXT_REST_MS;
+}
 
 function nextTimer({ members, at }: Pick<SimulationView, "members" | "at">): Micros {
   let next = Number.POSITIVE_INFINITY;

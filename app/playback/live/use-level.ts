@@ -1,9 +1,10 @@
 import { type RefObject, useEffect, useRef } from "react";
 import type { QueuePlace } from "../../../engine/index.ts";
 import { leaseLevel } from "../../shared/draw/lanes.ts";
+import { onSlowFrame } from "./slow-frames.ts";
 import { usePlayer } from "./use.ts";
 
-/** Sets the CSS property `--level` to the remaining fraction of the holder's lease on each frame, outside React. */
+/** Sets the CSS property `--level` to the remaining fraction of the holder's lease, outside React. */
 export function useLevel<ActiveRun extends ElementCSSInlineStyle>(
   place: QueuePlace | null,
 ): RefObject<ActiveRun | null> {
@@ -12,7 +13,7 @@ export function useLevel<ActiveRun extends ElementCSSInlineStyle>(
   useEffect(() => {
     const style = element.current?.style;
     if (place === null) return void style?.removeProperty("--level");
-    return player.onFrame((_view, now) =>
+    return onSlowFrame(player, (_view, now) =>
       style?.setProperty("--level", `${Math.round(100 * leaseLevel(place, now))}%`),
     );
   }, [player, place]);
