@@ -1,15 +1,15 @@
-/** Writes the statements that call the chosen entry, and states which functions they cover. */
+/** Writes the driver's statements that call the chosen entry: the function of a pasted module that takes the lock. */
 import type { Candidate } from "../../labs/own/draft.ts";
 import { allIn, lineOf, type Node, nodeIn, nodesIn } from "../tree.ts";
 import { argumentsOf, sectionsOf } from "./arguments.ts";
-import { contains } from "./call-graph.ts";
 import { isWorkWithCallback, promised } from "./callbacks.ts";
+import { coverageOf, noteUntested } from "./coverage.ts";
 import { entriesOf, type Entry, isIndependent } from "./entries.ts";
-import { namesRelease, namesStart } from "./entry-names.ts";
+import { namesStart } from "./entry-names.ts";
 import { grantTestOf, OBSERVATION } from "./grant.ts";
 import { Paths } from "./paths.ts";
 import { needsTransaction } from "./postgres.ts";
-import { releaseOf, untestedReleasesOf } from "./release.ts";
+import { releaseOf } from "./release.ts";
 import { guess, mentions, type Subject, unknownText } from "./subject.ts";
 import { isFunction, nameOf } from "./uses.ts";
 import { CONNECTION_TEST } from "./values.ts";
@@ -55,7 +55,15 @@ const guarded = (body: readonly string[], release: string): string[] => [
 
 const SECTION = ["await section();"];
 
-/** A demonstration at the end of the file would compete with the driver's own call. */
+/** Top-level statements such as `for (…) {}`, `main()`, `await main()` and `void main()`. */
+function runsOnLoad(statement: Node): boolean {
+  const expression = nodeIn(statement, "expression")?.type ?? "";
+  return (
+    statement.type.startsWith("For") || ["CallExpression", "AwaitExpression", "UnaryExpression"].includes(expression)
+  );
+}
+
+/** A demonstration at the end of the file would compete with the driver's own call, so the draft asks about it. */
 function noteOwnCall({ uses, open }: Subject, entry: Node): void {
   const seen = new Set<Node>();
   const reaches = (node: Node | undefined): boolean => {
@@ -63,8 +71,6 @@ function noteOwnCall({ uses, open }: Subject, entry: Node): void {
     seen.add(node);
     return node === entry || allIn(node).some((one) => reaches(uses.functionNamed(nameOf(nodeIn(one, "callee")))));
   };
-  const runsOnLoad = (one: Node): boolean =>
-    one.type.startsWith("For") || /^(Call|Await|Unary)/.test(nodeIn(one, "expression")?.type ?? "");
   const statement = nodesIn(uses.nodes[0], "body").find((one) => runsOnLoad(one) && reaches(one));
   if (statement)
     open.add(`Line ${lineOf(statement)} may take the lock as the module loads. Should every client run it?`);
@@ -73,6 +79,14 @@ function noteOwnCall({ uses, open }: Subject, entry: Node): void {
 const callOf = (subject: Subject, paths: Paths, f: Node): string =>
   `await ${promised(subject, f, `${paths.to(f)?.()}${argumentsOf(subject, f)}`)};`;
 
+/** The driver's own variables, as in `subject.release(given.name)`. */
+const DRIVER_PREFIX = /\b(subject|given)\./g;
+/** Captures `release(name, done)` in `withCallback((done) => release(name, done))`. */
+const CALLBACK_ADAPTER = /^withCallback\(.*?=> (.*)\)$/;
+
+/** A call of the driver, as the module's author would write it. */
+const displayed = (call: string): string => call.replaceAll(DRIVER_PREFIX, "").replace(CALLBACK_ADAPTER, "$1");
+
 function sequelOf(subject: Subject, entry: Entry, endsWithCommit: boolean): Sequel {
   const { hints, open, guesses } = subject;
   if (entry.isWrapper) return { lines: [] };
@@ -80,13 +94,13 @@ function sequelOf(subject: Subject, entry: Entry, endsWithCommit: boolean): Sequ
   const test = grantTestOf(subject, entry.node);
   const release = releaseOf(subject, entry, !endsWithCommit);
   if (release !== undefined) {
-    const shown = release.call.replaceAll(/\b(subject|given)\./g, "").replace(/^withCallback\(.*?=> (.*)\)$/, "$1");
-    guesses.add(`The caller releases the lock with ${shown} in a finally block.`);
+    guesses.add(`The caller releases the lock with ${displayed(release.call)} in a finally block.`);
     return { lines: [...test, ...guarded(SECTION, release.call)], release: release.node };
   }
   if (endsWithCommit) return { lines: [...test, ...SECTION] };
   open.add(`Which call releases the lock that ${entry.title}() takes?`);
-  // The result that no run has shown may have a method for it, and leaving that out would be blamed on the module.
+  // Until a run has shown the entry's result, that result may have a release method. A driver that never released
+  // would be blamed on the module, so this one calls a placeholder.
   const isUnobserved = hints.free === undefined;
   return { lines: [...test, ...(isUnobserved ? guarded(SECTION, `${unknownText("the release")}(held)`) : SECTION)] };
 }
@@ -96,32 +110,12 @@ function startsOf(subject: Subject, { node, paths }: Entry): string[] {
   // A start function that the module calls itself must not run twice.
   const isCalled = (f: Node): boolean =>
     uses.references(uses.title(f)).some((one) => uses.above(one)?.type === "CallExpression");
+  const isStart = (f: Node): boolean => isFunction(f) && f !== node && namesStart(uses.title(f));
   const starts = uses.nodes
-    .filter((f) => isFunction(f) && f !== node && namesStart(uses.title(f)) && paths.to(f) && !isCalled(f))
+    .filter((f) => isStart(f) && paths.to(f) && !isCalled(f))
     .map((f) => guess(subject, callOf(subject, paths, f), `A process first calls ${uses.title(f)}().`));
   if (!NEEDS_CONNECTION.some((pattern) => pattern.test(source))) return starts;
   return [...starts, guess(subject, "await sleep(200);", "The client has 200 ms to connect before the first call.")];
-}
-
-const labelOf = (title: string): string => (/^(exports)?$/.test(title) ? "the exported function" : `${title}()`);
-
-const listed = (titles: readonly string[], last: "and" | "or"): string =>
-  [...new Set(titles.map(labelOf))].join(", ").replace(/, (?=[^,]*$)/, ` ${last} `);
-
-/** @param called the functions that the driver calls */
-function coverageOf(subject: Subject, entries: readonly Entry[], entry: Entry, called: readonly Node[]): string {
-  const { uses, graph } = subject;
-  const tested = graph.reachedFrom(...called);
-  const isRelease = (f: Node): boolean => isFunction(f) && namesRelease(uses.title(f));
-  const offered = uses.nodes.filter(
-    (f) => (isRelease(f) || entries.some(({ node }) => node === f)) && !called.includes(f) && entry.paths.to(f),
-  );
-  const isTested = (f: Node): boolean => tested.some((one) => contains(one, f));
-  const inner = offered.filter((f) => tested.includes(f)).map(uses.title);
-  const rest = offered.filter((f) => !isTested(f)).map(uses.title);
-  const calls = inner.length > 0 ? `, with the calls of ${listed(inner, "and")}` : "";
-  const others = rest.length > 0 ? ` It does not cover ${listed(rest, "or")}.` : "";
-  return `The verdict covers ${listed(called.map(uses.title), "and")}${calls}.${others}`;
 }
 
 function noteUnclearWork(subject: Subject, entry: Entry): void {
@@ -132,21 +126,6 @@ function noteUnclearWork(subject: Subject, entry: Entry): void {
     subject.open.add(
       `${names[0]} gets an error or a callback, which the driver's section ignores. What does your work do with it?`,
     );
-}
-
-/** @param called the functions that the driver calls */
-function noteUntested(subject: Subject, entries: readonly Entry[], entry: Entry, called: readonly Node[]): void {
-  const { uses, graph, hints, open } = subject;
-  const callees = graph
-    .reachedFrom(...called)
-    .flatMap(allIn)
-    .flatMap((one) => nodesIn(one, "callee"));
-  const placeOf = (f: Node): string => `${labelOf(uses.title(f))} at line ${lineOf(f)}`;
-  const locks = entries.filter((_, index) => hints.untested?.includes(index)).map(({ node }) => placeOf(node));
-  const [release] = untestedReleasesOf(subject, entries, entry, [...called.map(uses.title), ...callees.map(nameOf)]);
-  const tests = `The driver tests only ${placeOf(entry.node)}`;
-  if (locks.length > 0) open.add(`${tests}, but ${locks.join(" and ")} may take a lock too. Which one should it test?`);
-  else if (release) open.add(`${tests}, and never calls ${placeOf(release)}. Does your application call it?`);
 }
 
 function callsThrough(subject: Subject, entries: readonly Entry[], entry: Entry): Omit<Calls, "candidates"> {
@@ -176,8 +155,10 @@ function callsThrough(subject: Subject, entries: readonly Entry[], entry: Entry)
 /** The calls for a module that only configures Redlock. */
 function instanceCallOf(subject: Subject, isRedlock4: boolean): string[] | undefined {
   const paths = new Paths(subject, true);
+  const isNewRedlock = (node: Node): boolean =>
+    node.type === "NewExpression" && nameOf(nodeIn(node, "callee")).toLowerCase() === "redlock";
   const instance = subject.uses.nodes
-    .filter((one) => one.type === "NewExpression" && /^redlock$/i.test(nameOf(nodeIn(one, "callee"))))
+    .filter(isNewRedlock)
     .map((one) => paths.to(one))
     .find(Boolean);
   if (instance === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** Stand-ins for the functions with which a project wraps its Redis client, where the call shows their meaning. */
+/**
+ * A pasted module often reaches Redis through its project's own wrappers, such as `cache.setIfAbsent()`, whose code is
+ * not pasted. Where the name and the calls show what a wrapper does, this file writes the source of a stand-in for it.
+ */
 import { type Node, nodeIn, nodesIn } from "../tree.ts";
 import { type Unit, unitIn } from "./constants.ts";
 import { unitOfTtl } from "./expiry.ts";
@@ -10,6 +13,7 @@ interface Wrapper {
   /** The object that has the method, or "" for a function. */
   readonly owner: string;
   readonly name: string;
+  /** For messages, such as "cache.setIfAbsent()". */
   readonly title: string;
   readonly calls: readonly Node[];
   /** The arguments of the longest call. */
@@ -17,18 +21,38 @@ interface Wrapper {
   readonly result: Use;
 }
 
+// The next four patterns match the result of `commandOf`.
+/** `setNx`, `setIfAbsent`, `setIfNotExistsWithTtl` */
 const SET_IF_ABSENT = /^set(ex|px|with)?(nx|if(not(exists?|present)|absent))(with)?(ex|px|ttl|expir[a-z]+|ms)?$/;
+/** `set`, `setWithTtl`, `setWithExpiry` */
 const SET = /^set(with(ttl|expir[a-z]+))?$/;
+/** `eval`, `runScript`, `executeLua` */
 const EVAL = /^(eval|(eval|run|exec|execute)(lua|script|luascript))$/;
+/** `compareAndDelete`, `delIfEquals`, `deleteIfOwner` */
 const DELETE_IF_EQUAL = /^(compareanddel(ete)?|del(ete)?if(value)?(equals?|match(es)?|value|owner))$/;
-const EXPIRY = { s: "EX", ms: "PX" };
+
+/** `redisService`, `CacheAdapter` */
 const WRAPPER_NAME = /(Service|Provider|Adapter|Repository|Manager|Helper|Utils?|Wrapper|Store|Port)\b/;
+/** The annotation in `redis: RedisService`. */
+const WRAPPER_TYPE = new RegExp(`: \\w*${WRAPPER_NAME.source}`);
+/** `withRedis`, `useClient`, `safeRedisConnection` */
 const LENDER = /^(with|use|safe)(redis(client|connection)?|client)$/i;
+/** `"NX"` for ioredis, and `NX: true` for node-redis. */
+const NX_OPTION = /["']NX["']|\bNX:/i;
+/** `lockTtl`, `seconds`, `expiresIn` */
+const TTL_ARGUMENT = /ttl|seconds|expir/i;
+/** `ttl`, `ttlMs`, `expiresIn` */
+const TTL_OPTION = /^(ttl|expir)\w*$/;
+/** `nx`, `ifNotExists` */
+const EXCLUSIVE_OPTION = /^(nx|ifNotExists)$/i;
+/** The parts of a name that do not identify the command, as in `kvSet`, `redis_set`, `setKeyAsync` and `getValue`. */
+const FILLER = /^kv|redis|cache|_|key|async$|(?<=^[gs]et)value/g;
+
+const EXPIRY = { s: "EX", ms: "PX" };
 const COMPARE_AND_DELETE = `"if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0"`;
 
 /** `redisSetNx`, `set_nx` and `setKeyNX` all become "setnx". */
-const commandOf = (name: string): string =>
-  name.toLowerCase().replaceAll(/^kv|redis|cache|_|key|async$|(?<=^[gs]et)value/g, "");
+const commandOf = (name: string): string => name.toLowerCase().replaceAll(FILLER, "");
 
 export const isWrapperCommand = (name: string): boolean =>
   [SET_IF_ABSENT, SET, EVAL, DELETE_IF_EQUAL].some((pattern) => pattern.test(commandOf(name)));
@@ -57,37 +81,44 @@ function outcomeText(call: string, { comparedWith }: Use): string {
 
 /** Neither the object's name nor its type says that it is a wrapper. */
 const mayBeClient = (subject: Subject, { owner }: Wrapper): boolean =>
-  owner !== "" &&
-  !WRAPPER_NAME.test(owner) &&
-  !isFollowedBy(subject, owner, new RegExp(`: \\w*${WRAPPER_NAME.source}`));
+  owner !== "" && !WRAPPER_NAME.test(owner) && !isFollowedBy(subject, owner, WRAPPER_TYPE);
 
-/** A stand-in must not repair a wrong call of a real client, such as `redis.delete(key)` beside its `SET NX`. */
+/**
+ * `redis.delete(key)` beside a `SET NX` may be a wrong call of a real client. A stand-in would hide that mistake, so
+ * the draft asks.
+ */
 function doubtWrapper(subject: Subject, wrapper: Wrapper): void {
-  if (mayBeClient(subject, wrapper) && /["']NX["']|\bNX:/i.test(subject.source))
+  if (mayBeClient(subject, wrapper) && NX_OPTION.test(subject.source))
     subject.open.add(`Is ${wrapper.title} your own wrapper? The client itself does not accept this call.`);
 }
 
-/** A wrapper serializes an object in a way of its own. */
+/** The calls do not show how a wrapper serializes an object, so a stand-in accepts only scalars. */
 const isScalar = ({ uses }: Subject, argument: Node): boolean =>
   uses.originsOf(argument).every(({ type }) => type !== "ObjectExpression" && type !== "SpreadElement");
 
+/** `setNxPx` takes milliseconds, and `setNxEx` and `setExNx` take seconds. */
+function unitOfSetter(name: string): Unit | undefined {
+  if (/px/i.test(name)) return "ms";
+  return /ex(nx)?$/i.test(name) ? "s" : unitIn(name);
+}
+
+/** A call such as `setNx(key, value)`, `set(key, value, ttl)` or `set(key, ttl, value)`. */
 function setFor(subject: Subject, wrapper: Wrapper, isExclusive: boolean): string | undefined {
   const { open } = subject;
   const { name, title, calls, args } = wrapper;
-  const isTtlSecond = /ttl|seconds|expir/i.test(nameOf(args[1])) && !/ttl|seconds|expir/i.test(nameOf(args[2]));
   if (args[2]?.type === "ObjectExpression") return setWithOptionsFor(subject, wrapper);
-  if (args.length !== 3 && !(isExclusive && args.length === 2 && !isTtlSecond)) return undefined;
-  if (
-    !args.every((one) => isScalar(subject, one)) ||
-    calls.some((one) => nodesIn(one, "arguments").length < args.length)
-  )
-    return undefined;
+  const isTtlSecond = TTL_ARGUMENT.test(nameOf(args[1])) && !TTL_ARGUMENT.test(nameOf(args[2]));
+  const isSetNxWithoutTtl = isExclusive && args.length === 2 && !isTtlSecond;
+  if (args.length !== 3 && !isSetNxWithoutTtl) return undefined;
+  const hasShorterCall = calls.some((one) => nodesIn(one, "arguments").length < args.length);
+  if (hasShorterCall || !args.every((one) => isScalar(subject, one))) return undefined;
   const ttls = calls.flatMap((one) => nodesIn(one, "arguments")[isTtlSecond ? 1 : 2] ?? []);
-  if (ttls.some((one) => /string|boolean/.test(typeof one["value"]))) return undefined;
-  const named = /px/i.test(name) ? "ms" : /ex(nx)?$/i.test(name) ? "s" : unitIn(name);
-  const unit = ttls.length === 0 ? undefined : unitOfTtl(subject, title, ttls, named);
+  const hasFlagForTtl = ttls.some(({ value }) => typeof value === "string" || typeof value === "boolean");
+  if (hasFlagForTtl) return undefined;
+  const unit = ttls.length === 0 ? undefined : unitOfTtl(subject, title, ttls, unitOfSetter(name));
+  const isNodeRedisName = ["set", "setNX", "SETNX"].includes(name);
   if (unit === undefined) open.add(`Does ${title} set no TTL of its own?`);
-  else if (/^(set|setNX|SETNX)$/.test(name) && mayBeClient(subject, wrapper))
+  else if (isNodeRedisName && mayBeClient(subject, wrapper))
     open.add(`Is ${title} your own wrapper? The method of node-redis ignores a TTL in this position.`);
   else if (!isExclusive && wrapper.result.isRead) open.add(`Does ${title} overwrite an existing key?`);
   const flags = `${isExclusive ? " NX" : ""}${unit === undefined ? "" : ` ${EXPIRY[unit]}`}`;
@@ -102,9 +133,9 @@ function setFor(subject: Subject, wrapper: Wrapper, isExclusive: boolean): strin
 function setWithOptionsFor(subject: Subject, wrapper: Wrapper): string | undefined {
   const { title, calls, args, result } = wrapper;
   const options = nodesIn(args[2], "properties");
-  const ttl = options.find((one) => /^(ttl|expir)\w*$/.test(nameOf(one)));
+  const ttl = options.find((one) => TTL_OPTION.test(nameOf(one)));
   const isExclusive = options.some(
-    (one) => /^(nx|ifNotExists)$/i.test(nameOf(one)) && nodeIn(one, "value")?.["value"] === true,
+    (one) => EXCLUSIVE_OPTION.test(nameOf(one)) && nodeIn(one, "value")?.["value"] === true,
   );
   const isClear = calls.length === 1 && options.length === 2 && isExclusive && !mayBeClient(subject, wrapper);
   if (ttl === undefined || !isClear || !args.slice(0, 2).every((one) => isScalar(subject, one))) return undefined;
@@ -124,8 +155,9 @@ function lenderFor(subject: Subject, { title, calls, args }: Wrapper): string | 
   const fallbacks = calls.flatMap((one) => nodesIn(one, "arguments").slice(at + 1));
   if (fallbacks.length === 0)
     return guess(subject, `async (${parameters}) => use(redis)`, `${title} lends the client, and passes errors on.`);
-  // Such a fallback may grant the lock, so it matters when the wrapper uses it.
-  if (fallbacks.some((one) => one["value"] || (one.type !== "Literal" && nameOf(one) !== "undefined")))
+  // A fallback that is not falsy may grant the lock, so the verdict depends on when the wrapper returns it.
+  const isFalsy = (node: Node): boolean => !node["value"] && (node.type === "Literal" || nameOf(node) === "undefined");
+  if (!fallbacks.every(isFalsy))
     subject.open.add(`Does ${title} use its last argument as a fallback after every error?`);
   return guess(
     subject,
@@ -136,12 +168,16 @@ function lenderFor(subject: Subject, { title, calls, args }: Wrapper): string | 
 
 function commandFor(subject: Subject, wrapper: Wrapper): string | undefined {
   const { name, title, calls, args, result } = wrapper;
-  const command = commandOf(name).replace(/^(delete|remove)$/, "del");
-  // A wrapper whose replies have fields parses them in a way of its own.
-  if (command === "get" && [...result.parts.values()].some((one) => one.calls.length === 0)) return undefined;
+  const written = commandOf(name);
+  const command = written === "delete" || written === "remove" ? "del" : written;
+  // If the module reads fields of a reply, the wrapper parses replies in a way that the calls do not show.
+  const hasFields = [...result.parts.values()].some((one) => one.calls.length === 0);
+  if (command === "get" && hasFields) return undefined;
   const method = [name, command].find((one) => calls.every((call) => fitsClient(subject.client, one, call)));
-  if (method !== undefined && (method === name || !SET_IF_ABSENT.test(command))) {
-    if (/^(set|setnx)$/.test(command) && args.length === 2) subject.open.add(`Does ${title} set no TTL of its own?`);
+  const isRenamedSetNx = method !== name && SET_IF_ABSENT.test(command);
+  if (method !== undefined && !isRenamedSetNx) {
+    const isSetWithoutTtl = (command === "set" || command === "setnx") && args.length === 2;
+    if (isSetWithoutTtl) subject.open.add(`Does ${title} set no TTL of its own?`);
     if (method !== name) doubtWrapper(subject, wrapper);
     const isFlag = result.comparedWith.has(true) || result.comparedWith.has(false);
     const text = `(...args) => redis.${method}(...args)${isFlag ? ".then(Boolean)" : ""}`;
@@ -157,7 +193,7 @@ function commandFor(subject: Subject, wrapper: Wrapper): string | undefined {
     );
   }
   if (!DELETE_IF_EQUAL.test(command) || args.length !== 2) return undefined;
-  // The atomicity of the release is among the things that the verdict is about.
+  // The verdict depends on whether the release is atomic, so the draft must ask instead of guessing.
   subject.open.add(`Does ${title} compare and delete in one Lua script?`);
   return `(key, value) => ${outcomeText(evalText(subject, COMPARE_AND_DELETE, "[key]", "[value]"), result)}`;
 }
