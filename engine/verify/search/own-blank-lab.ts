@@ -4,7 +4,7 @@ import { usualProgramOf } from "../../labs/catalog.ts";
 import { DEFAULT_PARAMS, LAB_SERVERS_MAX, type LabConfig, STEP_TIME, WARM_UP } from "../../labs/config.ts";
 import { ADDRESS, guestEngineFor, type LabSource, type OwnServers, type Untested } from "../../labs/own/source.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
-import { type OwnRun, runAlone } from "./own-runs.ts";
+import { runAlone, valuesIn } from "./own-runs.ts";
 
 export const withSource = (lab: LabConfig, changes: Partial<LabSource>): LabConfig => ({
   ...lab,
@@ -15,7 +15,7 @@ export function connectedLab(registry: SystemRegistry, text: string): LabConfig 
   const asked = guestEngineFor(text).read(text);
   if ("untested" in asked) return asked;
   let blank = blankLab(text, asked);
-  const addresses = asked.system === "redis" ? addressesIn(runAlone(registry, blank, 0)) : [];
+  const addresses = asked.system === "redis" ? valuesIn(runAlone(registry, blank, 0).events, ADDRESS) : [];
   if (asked.servers === undefined && addresses.length > 1) {
     if (addresses.length > LAB_SERVERS_MAX)
       return { untested: `The program connects to more than ${LAB_SERVERS_MAX} servers.`, line: 0 };
@@ -51,6 +51,3 @@ function blankLab(text: string, { system, servers, independent }: OwnServers): L
     warmUp: WARM_UP,
   };
 }
-
-const addressesIn = ({ events }: OwnRun): string[] =>
-  events.flatMap(({ event }) => (event.type === "program-knows" && event.name === ADDRESS && event.value) || []);

@@ -4,7 +4,7 @@ import type { LabConfig } from "../../labs/config.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Hold, LabView } from "../../trace/lab-view.ts";
 import type { SessionAction } from "./kinds/session/ledger.ts";
-import type { InjectedLabFault, LabFailure, Mistake, MistakeKind } from "./lab-types.ts";
+import { FINAL_STATES, type InjectedLabFault, type LabFailure, type Mistake, type MistakeKind } from "./lab-types.ts";
 
 export interface Request {
   readonly client: ProcessId;
@@ -57,6 +57,9 @@ export const sectionOf = ({ history }: Run, client: ProcessId | null, at: Micros
 
 export const holdOf = ({ history }: Run, { client, grantedAt }: Hold): Hold | undefined =>
   history.held.findLast((one) => one.client === client && one.from === grantedAt);
+
+export const hasFinished = ({ history }: Run, client: ProcessId | null): boolean =>
+  history.clients.some(({ id, state }) => id === client && FINAL_STATES.has(state));
 
 export const lastRequest = (
   { requests }: Run,

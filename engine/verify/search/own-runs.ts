@@ -79,6 +79,14 @@ export function historyOf(lab: LabConfig, events: readonly TraceEvent[]): LabVie
   return fold.view();
 }
 
+/** The values that the programs have reported under this name, in order. */
+export const valuesIn = (events: readonly TraceEvent[], name: string): string[] =>
+  events.flatMap(({ event }) => (event.type === "program-knows" && event.name === name && event.value) || []);
+
+/** The time from the start of the lab to the first critical section. It is not positive if the run has none. */
+export const timeToEnter = (lab: LabConfig, { history }: OwnRun): Micros =>
+  (history.believed[0]?.from ?? 0) - lab.warmUp;
+
 /** @param client 0 or 1 */
 export function runAlone(registry: SystemRegistry, lab: LabConfig, client: number): OwnRun {
   const probe = new Probe(registry, lab, client === 0 ? [0] : [OWN_TIME_LIMITS.startAt, 0]);

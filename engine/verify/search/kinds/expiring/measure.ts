@@ -6,7 +6,7 @@ import { withParams } from "../../../../labs/form.ts";
 import { isHolderShown, type LabSource } from "../../../../labs/own/source.ts";
 import type { SystemRegistry } from "../../../../scenario/registry.ts";
 import type { TraceEvent } from "../../../../sim/events.ts";
-import { expiriesIn, historyOf, type OwnRun, runBehindHolder } from "../../own-runs.ts";
+import { expiriesIn, historyOf, type OwnRun, runBehindHolder, timeToEnter } from "../../own-runs.ts";
 import type { FoundLock } from "../rules.ts";
 
 /** A rival that needs this much longer than when it is alone has waited. */
@@ -56,7 +56,7 @@ function lifetimeOf(
     expiriesIn(lab, run).flatMap(({ at, ttl }) => (at > (run.history.believed[0]?.to ?? at) ? [] : ttl)),
   );
   const ttl = ttls.length === 0 ? undefined : Math.min(...ttls);
-  const [entry = 0, alone = 0] = runs.map(({ history }) => (history.believed[0]?.from ?? 0) - lab.warmUp);
+  const [entry = 0, alone = 0] = runs.map((run) => timeToEnter(lab, run));
   // A rival that arrives at 0.8 of this limit comes after the longest TTL that can be tested.
   const limit = Math.min(ttl ?? Infinity, 1.26 * OWN_TIME_LIMITS.ttl);
   /** When a rival that arrives this long after the holder's entry gets in, unless the servers have ended the lock. */

@@ -4,11 +4,12 @@ import { clientIds, paramsOf } from "../../../../labs/config.ts";
 import { isHolderShown } from "../../../../labs/own/source.ts";
 import type { Hold } from "../../../../trace/lab-view.ts";
 import { untilOf } from "../../lab-faults.ts";
-import { FINAL_STATES, type Mistake, type MistakeKind } from "../../lab-types.ts";
+import type { Mistake, MistakeKind } from "../../lab-types.ts";
 import {
   blame,
   endOf,
   fallbackBefore,
+  hasFinished,
   holdOf,
   isGrant,
   isToServer,
@@ -60,7 +61,7 @@ function badSections(run: Run): Mistake[] {
     if (endOf(hold) < endOf(section)) return hold.ending === "expired" ? outlasted(run, section, endOf(hold)) : [];
     if (run.injected.length > 0) return [];
     const left = endOf(section);
-    const isDone = run.history.clients.some(({ id, state }) => id === client && FINAL_STATES.has(state));
+    const isDone = hasFinished(run, client);
     // Shortening the expiry is a way to release.
     const isTouched = run.changes.some(({ by }) => by?.client === client && by.at >= left);
     if (!isDone || section.to === null || isTouched || (hold.to !== null && hold.ending !== "expired")) return [];

@@ -2,8 +2,8 @@
 import type { Micros } from "../../../../base/units.ts";
 import { isHolderShown } from "../../../../labs/own/source.ts";
 import type { Hold } from "../../../../trace/lab-view.ts";
-import { FINAL_STATES, type LimitKind, type Mistake, type MistakeKind } from "../../lab-types.ts";
-import { endOf, fallbackBefore, holdOf, type Run, sectionOf } from "../../own-facts.ts";
+import type { LimitKind, Mistake, MistakeKind } from "../../lab-types.ts";
+import { endOf, fallbackBefore, hasFinished, holdOf, type Run, sectionOf } from "../../own-facts.ts";
 import type { SessionAction } from "./ledger.ts";
 
 const saying =
@@ -94,8 +94,7 @@ function unreleased(run: Run, hold: Hold): Mistake[] {
   );
   const stray = releases.find(({ isFutile }) => isFutile);
   if (stray && !releases.some((one) => own.includes(one))) return blame("other-connection", stray.at, stray);
-  const isDone = run.history.clients.some(({ id, state }) => id === client && FINAL_STATES.has(state));
-  if (!isDone || hold.to !== null || own.some(isClose)) return [];
+  if (!hasFinished(run, client) || hold.to !== null || own.some(isClose)) return [];
   return blame("never-released", sectionOf(run, client, run.end)?.to ?? from, stray ?? lock);
 }
 

@@ -5,7 +5,7 @@ import type { Untested } from "../../../../labs/own/source.ts";
 import type { SystemRegistry } from "../../../../scenario/registry.ts";
 import type { LabView } from "../../../../trace/lab-view.ts";
 import { endOf } from "../../own-facts.ts";
-import { historyOf, type OwnRun, runBehindHolder } from "../../own-runs.ts";
+import { historyOf, type OwnRun, runBehindHolder, timeToEnter } from "../../own-runs.ts";
 import type { FoundLock } from "../rules.ts";
 
 /** Faults that outlasted a longer timeout would make every run slow. */
@@ -36,7 +36,7 @@ function advisoryLabAmong(
     candidates.find((lab) => runs.every(({ events }) => fits(historyOf(lab, events))));
   const found = find(isHeldAtEntry);
   if (found !== undefined) return found;
-  const entry = Math.max(...runs.map(({ history }) => (history.believed[0]?.from ?? 0) - blank.warmUp));
+  const entry = Math.max(...runs.map((run) => timeToEnter(blank, run)));
   const { believed } = runBehindHolder(registry, blank, entry, entry + SECOND / 4).history;
   // Following a lock that comes too late, or ends too soon, shows the line at fault.
   if (believed.length > 1) return find(({ held }) => held.length > 0);
