@@ -1,4 +1,4 @@
-/** Why a user's program cannot be judged, as the small runs show it. */
+/** Finds the reason why a user's program cannot be judged, from short runs without faults (see `own-runs.ts`). */
 import { MS, SECOND } from "../../base/units.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import {
@@ -12,17 +12,22 @@ import {
 } from "../../labs/own/source.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { LONE_RUN_MAX, type OwnRun, ROUNDS_MAX, runCrowd } from "./own-runs.ts";
+import { LONE_RUN_MAX, type OwnRun, ROUNDS_MAX, runCrowd, timeToEnter, valuesIn } from "./own-runs.ts";
 
 const LOGS_MAX = 5;
 export const NEVER_ENTERS =
   "The program never calls critical() from lockstep/lab, so nothing shows who holds the lock.";
 
-const valuesIn = (events: readonly TraceEvent[], name: string): string[] =>
-  events.flatMap(({ event }) => (event.type === "program-knows" && event.name === name && event.value) || []);
+/** The steps that access the protected resource, such as "12 read" and "14 write". */
+const RESOURCE_STEP = / (read|write)$/;
 
 const isServerRequest = ({ event }: TraceEvent): boolean =>
-  event.type === "program-step" && event.waits === "answer" && !/ (read|write)$/.test(event.step ?? "");
+  event.type === "program-step" && event.waits === "answer" && !RESOURCE_STEP.test(event.step ?? "");
+
+/** "12 REDIS_URL" becomes "REDIS_URL". */
+const withoutLine = (value: string): string => value.replace(/^\d+ /, "");
+
+const NO_SERVER: Untested = { untested: "The program contacts no server, so there is no lock to test.", line: 0 };
 
 /** @param runs the runs of a client without a rival */
 export function problemIn(registry: SystemRegistry, lab: LabConfig, runs: readonly OwnRun[]): Untested | undefined {
@@ -31,41 +36,41 @@ export function problemIn(registry: SystemRegistry, lab: LabConfig, runs: readon
   if (events.some(isServerRequest)) return problem ?? semaphoreIn(registry, lab, runs);
   if (runs.some(({ failure }) => failure?.isRefusal)) return problem;
   const unset = valuesIn(events, UNSET);
-  const { untested, line } = problem ?? {
-    untested: "The program contacts no server, so there is no lock to test.",
-    line: 0,
-  };
+  if (unset.length > 0) return withUnsetVariables(problem ?? NO_SERVER, unset);
   // A program that connects and then takes no lock is judged, and fails.
-  if (unset[0] === undefined) return valuesIn(events, ADDRESS).length > 0 ? problem : { untested, line };
+  const hasConnected = valuesIn(events, ADDRESS).length > 0;
+  return hasConnected ? problem : (problem ?? NO_SERVER);
+}
+
+/** A program may skip its lock because an environment variable is unset, so the message names those that it read. */
+function withUnsetVariables({ untested, line }: Untested, unset: readonly string[]): Untested {
+  const sentence = untested.endsWith(".") ? untested : `${untested}.`;
   const names = [...new Set(unset.map(withoutLine))];
   return {
-    untested: `${untested.replace(/\.?$/, ".")} It read environment variables that are unset here: ${names.join(", ")}. Set them at the top of the program, as in process.env.${names[0]} = "…";`,
-    line: line || (lineOfStep(unset[0]) ?? 0),
+    untested: `${sentence} It read environment variables that are unset here: ${names.join(", ")}. Set them at the top of the program, as in process.env.${names[0]} = "…";`,
+    line: line || (lineOfStep(unset[0] ?? "") ?? 0),
   };
 }
 
-const withoutLine = (value: string): string => value.replace(/^\d+ /, "");
-
+/** A client without a rival must enter its critical section, and then return. */
 function loneProblemIn({ failure, hasEnded, history: { believed }, events }: OwnRun): Untested | undefined {
-  const rejected = believed.length > 0 || failure?.isRefusal ? undefined : errorReplyIn(events, failure?.error);
-  if (rejected !== undefined) return rejected;
+  const hasEntered = believed.length > 0;
+  const errorReply = hasEntered || failure?.isRefusal ? undefined : errorReplyIn(events, failure?.error);
+  if (errorReply !== undefined) return errorReply;
   if (failure !== undefined) return { untested: failure.error, line: failure.line ?? 0 };
-  const last = events.map(({ event }) => (event.type === "program-step" ? event.step : null)).findLast(Boolean);
-  const line = lineOfStep(last ?? "") ?? 0;
+  if (!hasEntered && hasEnded) return { untested: NEVER_ENTERS, line: 0 };
+  const lastStep = events.map(({ event }) => (event.type === "program-step" ? event.step : null)).findLast(Boolean);
+  const line = lineOfStep(lastStep ?? "") ?? 0;
   const within = `within ${LONE_RUN_MAX / SECOND} s, although it has no rival`;
-  if (believed.length === 0)
-    return hasEnded
-      ? {
-          untested: NEVER_ENTERS,
-          line: 0,
-        }
-      : { untested: `The client does not call critical() ${within}.`, line };
-  const left = believed.at(-1)?.to ?? Infinity;
+  if (!hasEntered) return { untested: `The client does not call critical() ${within}.`, line };
   if (believed.length > ROUNDS_MAX)
     return { untested: `The client must return after at most ${ROUNDS_MAX} critical sections.`, line };
-  return hasEnded || left < LONE_RUN_MAX / 2 ? undefined : { untested: `The client does not return ${within}.`, line };
+  // A client that has finished its sections early and never returns can still be judged.
+  const hasLeftEarly = (believed.at(-1)?.to ?? Infinity) < LONE_RUN_MAX / 2;
+  return hasEnded || hasLeftEarly ? undefined : { untested: `The client does not return ${within}.`, line };
 }
 
+/** Reports the server's first error reply, unless the program's exception already quotes it. */
 function errorReplyIn(events: readonly TraceEvent[], thrown?: string): Untested | undefined {
   const reply = valuesIn(events, ERROR_REPLY)[0];
   if (reply === undefined || thrown?.includes(withoutLine(reply))) return undefined;
@@ -78,7 +83,7 @@ function errorReplyIn(events: readonly TraceEvent[], thrown?: string): Untested 
 
 /** A semaphore admits the first few clients and refuses the rest. A program that admits them all is a broken lock. */
 function semaphoreIn(registry: SystemRegistry, lab: LabConfig, runs: readonly OwnRun[]): Untested | undefined {
-  const entry = Math.max(...runs.map(({ history }) => (history.believed[0]?.from ?? 0) - lab.warmUp));
+  const entry = Math.max(...runs.map((run) => timeToEnter(lab, run)));
   const { admitted, events } = runCrowd(registry, lab, entry + 20 * MS);
   if (admitted < 2) return undefined;
   const entries = events.filter(({ event }) => event.type === "lock-believes" && event.holds);
