@@ -1,4 +1,7 @@
-/** Adds a lock's notable events to the account, each with its cause. `story/narrator` words them. */
+/**
+ * Adds a lock's notable events, each with its cause, to the account: the summary of a run. `story/narrator` turns them
+ * into sentences.
+ */
 import { present } from "../../base/assert.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -21,6 +24,8 @@ export type Survival =
 
 const WRITE_EVENTS = { accepted: "resource-written", stale: "update-lost", refused: "resource-refuses" } as const;
 
+const hasTtl = ({ leases = [] }: Hold): boolean => leases.some(({ span }) => span !== null);
+
 export class LockEvents {
   readonly #account: AccountWriter;
 
@@ -28,22 +33,32 @@ export class LockEvents {
     this.#account = account;
   }
 
-  /** @param held the holds so far, of which the last may be the one that the belief rests on */
+  /**
+   * A client has begun to believe that it holds the lock.
+   *
+   * @param held the holds that the servers have granted so far
+   */
   onBelief({ client, token, from, event, otherLock }: Hold, overlap: Overlap | undefined, held: readonly Hold[]): void {
-    const [before, hold] = [held.at(-2), held.at(-1)];
     const when = { process: client, at: from, event };
     if (overlap !== undefined) return this.#add("lock-overlap", when, { first: overlap.first, why: overlap.why });
     if (otherLock === true) return this.#add("lock-other", when);
-    if (hold?.to !== null || hold.client !== client) return this.#add("lock-believed", when);
-    const expired = before?.ending === "expired" && before.client !== client ? before.client : null;
+    const latest = held.at(-1);
+    const isGranted = latest?.to === null && latest.client === client;
+    if (!isGranted) return this.#add("lock-believed", when);
+    const previous = held.at(-2);
+    const expired = previous?.ending === "expired" && previous.client !== client ? previous.client : null;
     this.#add("lock-taken", when, { token, expired });
   }
 
-  /** @param owner the holder as it was before the end */
+  /**
+   * The servers have ended a hold. That is notable only if the hold expired, or if its owner still relies on it.
+   *
+   * @param owner the holder as it was before the end
+   */
   onEnd({ from, to, ending }: Hold, owner: LabClientView, believed: readonly Hold[], event: number): void {
     const believes = owner.standing === "holder";
     if (ending !== "expired" && !believes) return;
-    // A lock can pass to a waiter that has crashed, and never learns of it.
+    // A lock can pass to a waiter that has crashed. That waiter never learns of the lock, and so never uses it.
     const used = believed.some((belief) => belief.client === owner.id && (belief.to ?? Infinity) > from);
     const fault = this.#account.faultOf(owner.id)?.kind ?? null;
     const figures = { ending: ending ?? null, believes: Number(believes), used: Number(used), fault };
@@ -56,12 +71,14 @@ export class LockEvents {
 
   /** Consecutive writes to the file by one client with the same token and fate are one notable event. */
   onWrite({ writes, counter }: ResourceView): void {
-    const [last, write] = [writes.at(-2), writes.at(-1) as ResourceWrite];
+    const write = writes.at(-1) as ResourceWrite;
+    const previous = writes.at(-2);
     const { client, at, event, fate, token, greatest, count } = write;
-    const isRepeat = counter === undefined && last?.client === client && last.fate === fate && last.token === token;
+    const isFile = counter === undefined;
+    const isRepeat = isFile && previous?.client === client && previous.fate === fate && previous.token === token;
     const victim = writes.findLast((other) => other.fate !== "refused" && other.client !== client)?.client ?? null;
     this.#add(
-      counter === undefined ? WRITE_EVENTS[fate] : `counter-${fate}`,
+      isFile ? WRITE_EVENTS[fate] : `counter-${fate}`,
       { process: client, at, event },
       { token, greatest, victim, ...count },
       isRepeat ? "log" : "both",
@@ -86,17 +103,21 @@ export class LockEvents {
     if (event.type === "lock-believes" && !event.holds) this.#add("lock-let-go", when);
     else if (event.type === "notified") this.#add("lab-woken", when, { what: event.what }, "log");
     else if (event.type === "program-failed") this.#add("lab-failed", when, { error: event.error });
-    else if (event.type === "resumed" && standing === "holder" && holder?.leases?.some(({ span }) => span !== null))
+    else if (event.type === "resumed" && standing === "holder" && holder !== null && hasTtl(holder))
       this.#add("lock-kept", when, { why: this.#survivalOf(holder, at) }, "account");
   }
 
   #survivalOf({ client, leases = [] }: Hold, now: Micros): Survival {
     const pausedAt = (client && this.#account.faultOf(client)?.from) ?? now;
     const { leader, since, hasQuorum } = this.#account.status();
-    const isUp = (until: Micros): boolean =>
-      (leases.findLast(({ from, expiresAt }) => from <= until && expiresAt !== null)?.expiresAt ?? Infinity) <= now;
-    if (!isUp(now)) return since > pausedAt && isUp(since - 1) ? "new-leader" : "in-time";
-    return leader !== null ? "overdue" : hasQuorum ? "no-leader" : "no-quorum";
+    const expiryAsOf = (time: Micros): Micros =>
+      leases.findLast(({ from, expiresAt }) => from <= time && expiresAt !== null)?.expiresAt ?? Infinity;
+    if (expiryAsOf(now) > now) {
+      const isSavedByElection = since > pausedAt && expiryAsOf(since - 1) <= now;
+      return isSavedByElection ? "new-leader" : "in-time";
+    }
+    if (leader !== null) return "overdue";
+    return hasQuorum ? "no-leader" : "no-quorum";
   }
 
   #add(
