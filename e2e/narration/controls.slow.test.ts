@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { ControlPlayer } from "../../app/playback/replay/control-player.ts";
 import type { Compute } from "../../app/playback/playback.ts";
-import { type Coordinator, present, type ProcessId, TIMER_RULES } from "../../engine/index.ts";
+import { type Coordinator, isEqual, present, type ProcessId, TIMER_RULES } from "../../engine/index.ts";
 import { A, B } from "../../engine/labs/stories/parts.ts";
 import { NO_DOWNTIMES, type Plot, plotOf } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
@@ -66,6 +66,20 @@ it.each([
     player.enterScene(replayOf(plotOf(story, present(story.script.scenes[run], "a scene").branch)), said);
     expect(player.state.chapter.missed).toEqual([said]);
   }
+});
+
+it("a slider prepares each value once, nearest first, and then needs no engine", async () => {
+  const { story, player, runs } = playerOf("pause");
+  const { scenes } = story.script;
+  const indexOf = (plot: Plot) => scenes.findIndex(({ branch }) => isEqual(plotOf(story, branch), plot));
+  player.warmUp();
+  await new Promise((resolve) => player.slider.subscribe(({ isPrepared }) => isPrepared && resolve(null)));
+  const distances = runs.map((plot) => Math.abs(indexOf(plot) - player.control.initial));
+  expect(distances).toEqual(distances.toSorted((a, b) => a - b));
+  const prepared = runs.length;
+  expect(prepared).toBeGreaterThanOrEqual(scenes.length - 1);
+  for (const index of scenes.keys()) await player.choose(index);
+  expect(runs).toHaveLength(prepared);
 });
 
 it("the label of the pause states how long A is paused", async () => {

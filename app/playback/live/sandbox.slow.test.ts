@@ -5,7 +5,7 @@ import { COMPARISONS, LAB_CASES, labRunConfig } from "../../../engine/lock-labs.
 import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { defaultLab } from "../../../engine/verify/search/testing.ts";
+import { defaultLab } from "../../../engine/verify/search/default-search.ts";
 import {
   fenceBefore,
   pauseBeforeWrite,

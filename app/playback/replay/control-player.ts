@@ -20,7 +20,7 @@ const BATCH = 10;
 
 export class ControlPlayer extends Presentation implements ControlPlayback {
   readonly control: RecordedControl;
-  readonly slider = createStore<SliderState>(() => ({ wanted: null, downtimes: {} }));
+  readonly slider = createStore<SliderState>(() => ({ wanted: null, isPrepared: false, downtimes: {} }));
   readonly #playsTrials: boolean;
   /** The trial on screen, unless it is the one that the script names. */
   #trial: Plot | null = null;
@@ -91,9 +91,23 @@ export class ControlPlayer extends Presentation implements ControlPlayback {
   warmUp(): void {
     if (this.#isWarm) return;
     this.#isWarm = true;
+    // A failure is reported when the user chooses that value.
+    this.#prepareValues().catch(() => null);
+  }
+
+  /** Records the other values, nearest first. It asks for one at a time, so that a choice waits for at most one. */
+  async #prepareValues(): Promise<void> {
     const { scenes } = this.story.script;
-    for (const { branch } of [-1, 1].flatMap((step) => scenes[this.state.chapter.first + step] ?? []))
-      this.record(plotOf(this.story, branch), []).catch(() => null);
+    const unprepared = [...scenes.keys()];
+    const distance = (index: number): number => Math.abs(index - this.state.chapter.first);
+    while (unprepared.length > 0) {
+      // oxlint-disable-next-line no-await-in-loop
+      await this.#queue;
+      const nearest = unprepared.sort((a, b) => distance(a) - distance(b)).shift() ?? 0;
+      // oxlint-disable-next-line no-await-in-loop
+      await this.record(plotOf(this.story, scenes[nearest]?.branch), []);
+    }
+    this.slider.setState({ isPrepared: true });
   }
 
   /** Runs one choice at a time, and skips those that a later one has replaced. */

@@ -75,6 +75,8 @@ export function legTo({ index, outcome }: Stop, { chapter, timeScale }: Pick<Rep
 /** Caches recent replays, so that going back needs no engine. The bundled replay never needs one. */
 export function cacheReplays({ story, replay }: StoryBundle, recordReplay: RecordReplay): RecordReplay {
   const shipped = JSON.stringify([plotOf(story), []]);
+  // A slider keeps all of its values.
+  const size = REPLAYS_CACHED + (story.script.control?.values.length ?? 0);
   const cache = new Map<string, Promise<Replay>>();
   return async (plot, own) => {
     const key = JSON.stringify([plot, own]);
@@ -83,7 +85,7 @@ export function cacheReplays({ story, replay }: StoryBundle, recordReplay: Recor
     cache.delete(key);
     cache.set(key, request);
     request.catch(() => cache.delete(key));
-    for (const old of [...cache.keys()].slice(0, -REPLAYS_CACHED)) cache.delete(old);
+    for (const old of [...cache.keys()].slice(0, -size)) cache.delete(old);
     return await request;
   };
 }

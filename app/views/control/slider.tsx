@@ -25,6 +25,7 @@ export function ControlSlider({ player, disabled = false }: Props) {
   const { values, extent } = player.control;
   const { first, from, to } = useReplayState(({ chapter }) => chapter);
   const index = useStore(player.slider, ({ wanted }) => wanted) ?? first;
+  const isPrepared = useStore(player.slider, (state) => state.isPrepared);
   const { label } = present(values[index], "a value");
   const last = values.length - 1;
   const zones = zonesOf(player.story, values);
@@ -32,7 +33,7 @@ export function ControlSlider({ player, disabled = false }: Props) {
   const onLanes = (seconds: number): string => `${(100 * (seconds * SECOND - from)) / (to - from)}%`;
   const place = (i: number): string => `${(100 * Math.max(0, Math.min(last, i))) / last}%`;
   return (
-    <div className={css["control"]} data-shown={first}>
+    <div className={css["control"]} data-shown={first} data-prepared={isPrepared ? "" : undefined}>
       <label htmlFor={id}>{of(label)}</label>
       <div
         className={css["scale"]}

@@ -22,23 +22,24 @@ async function sweep(page: Page, indexes: readonly number[], more = ""): Promise
   return times;
 }
 
-/** The worker is warmed on the even values, and measured on the odd ones, which the player has not cached. */
-export async function sliderInput({ site, newPage }: BrowserFixture): Promise<Measurement> {
+/**
+ * The even values warm the page and its worker, and the odd ones are measured.
+ *
+ * @param start whether the inputs begin at once, or when the slider has prepared its values
+ */
+export async function sliderInput(
+  { site, newPage }: BrowserFixture,
+  start: "at once" | "prepared",
+): Promise<Measurement> {
   const times: number[] = [];
   for (const { name, values } of CONTROLS.filter(({ measure }) => measure === undefined)) {
     const { page, context } = await newPage();
     await page.goto(`${site.address}?control=${name}`);
-    await page.getByRole("slider").waitFor();
-    await sweep(
-      page,
-      [...values.keys()].filter((i) => i % 2 === 0),
-    );
-    times.push(
-      ...(await sweep(
-        page,
-        [...values.keys()].filter((i) => i % 2 === 1),
-      )),
-    );
+    await (start === "prepared" ? page.locator("[data-prepared]") : page.getByRole("slider")).waitFor();
+    const even = [...values.keys()].filter((i) => i % 2 === 0);
+    const odd = [...values.keys()].filter((i) => i % 2 === 1);
+    await sweep(page, even);
+    times.push(...(await sweep(page, odd)));
     await context.close();
   }
   const value = times.toSorted((a, b) => a - b)[Math.ceil(0.95 * times.length) - 1] ?? 0;
