@@ -61,6 +61,30 @@ test("a card leads to a story, the debugger and a fix, and is the same for whoev
   await expect(other.getByText("The run starts.").first()).toBeVisible();
 });
 
+test("an unchanged lock shows its recorded verdicts before any search, and a changed one does not", async ({
+  page,
+}) => {
+  const recorded = page.locator("td > [data-recorded]");
+  await page.goto("/?sandbox=locks");
+  await expect(page.getByRole("heading", { name: "Lock queue" })).toBeVisible();
+  // The search's workers never get their requests, so every verdict on screen is a recorded one.
+  await page.evaluate(() => {
+    globalThis.Worker = class extends Worker {
+      override postMessage(): void {}
+    };
+  });
+  await button(page, "Find a failure").click();
+  await expect(recorded).toHaveCount(24);
+  await expect(page.getByRole("row", { name: /^Client pause/ })).toContainText(/Unavoidable recorded/);
+  await expect(page.getByText("The dashed verdicts are recorded.")).toBeVisible();
+  await page.getByRole("combobox", { name: "Fencing" }).selectOption("writes");
+  await expect(recorded).toHaveCount(0);
+  await page.getByRole("combobox", { name: "Fencing" }).selectOption("reads");
+  await expect(recorded).toHaveCount(24);
+  await button(page, "Cancel").click();
+  await expect(recorded).toHaveCount(0);
+});
+
 test("fencing only the writes loses an increment, and the links replay it", { tag: "@long" }, async ({ page }) => {
   test.slow();
   await page.goto("/?sandbox=locks&find=writes");

@@ -12,7 +12,7 @@ import { run } from "../verify/run.ts";
 import type { FailingCase } from "../verify/search/failing-cases.ts";
 import { contendersOf, isRenewing, withOneTurn } from "../verify/search/lab-setups.ts";
 import { timingOf } from "../verify/search/lab-timing.ts";
-import { defaultLab } from "../verify/search/testing.ts";
+import { defaultLab } from "../verify/search/default-search.ts";
 
 type Row = FailingCase["row"];
 type Failure = FailingCase["fails"][number];

@@ -11,6 +11,7 @@ import {
   type Verdict,
 } from "../../../engine/fault-search.ts";
 import { fencingOf, type LabConfig } from "../../../engine/lock-labs.ts";
+import type { ShownCell } from "../../../engine/outcomes.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { runUrl } from "../../shared/url/location.ts";
 import { faultTitle, serverRoleOf, verdictWord } from "../../views/report/lab-terms.ts";
@@ -48,7 +49,7 @@ export const selectionOf = ({ row, property, example }: PlacedCell): Selection =
 
 interface Props {
   readonly lab: LabConfig;
-  readonly card: readonly PlacedCell[];
+  readonly card: readonly ShownCell[];
   readonly selection: Selection | undefined;
   readonly onSelect: (selection: Selection) => void;
   /** In a comparison: this card's name, and the other card. */
@@ -60,7 +61,7 @@ export function ReportCard({ lab, card, selection, onSelect, caption, beside }: 
   const messages = useMessages(SEARCH_MESSAGES);
   const clickable = card.filter((cell) => cell.example && !cell.case).map((cell) => selectionOf(cell).id);
   const tabStop = clickable.find((id) => id === selection?.id) ?? clickable[0];
-  const cellAt = (cell: PlacedCell) => {
+  const cellAt = (cell: ShownCell) => {
     const { verdict, row, property, example } = cell;
     const own = selectionOf(cell);
     const rival = beside?.[card.indexOf(cell)]?.verdict ?? verdict;
@@ -68,11 +69,12 @@ export function ReportCard({ lab, card, selection, onSelect, caption, beside }: 
     const attributes = {
       className: css["cell"],
       "data-state": verdict,
+      "data-recorded": cell.isRecorded && "",
       "data-throws": throws ? "" : undefined,
       "data-differs": rival !== verdict && rival !== "pending" && verdict !== "pending" ? "" : undefined,
     };
     const word = verdictWord(messages, cell);
-    const detail = messages.detail(cell);
+    const detail = cell.isRecorded ? messages.recorded : messages.detail(cell);
     const label = `${faultTitle(messages, lab, row)}, ${messages.properties[property]}: ${word} ${detail}`;
     const content = (
       <>

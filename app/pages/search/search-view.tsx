@@ -12,6 +12,7 @@ import {
   reportCardOf,
 } from "../../../engine/fault-search.ts";
 import { type Fencing, fencingOf, type LabConfig, splitSource, withFencing } from "../../../engine/lock-labs.ts";
+import { recordedCells, withRecorded } from "../../../engine/outcomes.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { Select } from "../../shared/ui/select.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
@@ -78,6 +79,9 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
   const pass = findings[part] ?? findings.singles;
 
   const card = useMemo(() => (results === null ? [] : reportCardOf(results)), [results]);
+  const recorded = useMemo(() => recordedCells(spec.seed, spec.config.lab), [spec]);
+  const shownCard = findings.singles.status === "running" ? withRecorded(card, recorded) : card;
+  const showsRecorded = !isByLine && other === "" && shownCard.some((cell) => "isRecorded" in cell);
   const worst = headlineCell(card);
   const diagnosis = useMemo(() => lab.source && results && diagnosisOf(results), [lab, results]);
   const { driver } = splitSource(lab.source?.text ?? "");
@@ -176,13 +180,14 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
               ))}
             </div>
           </header>
-          {results === null ? null : isByLine ? (
-            <Matrix {...{ lab, results, selection }} onSelect={select} />
-          ) : other === "" ? (
-            <ReportCard {...{ lab, card, selection }} onSelect={select} />
-          ) : (
-            <ComparedCards {...{ spec, card, other, selection }} isDue={!results.isRunning} onSelect={select} />
-          )}
+          {isByLine
+            ? results && <Matrix {...{ lab, results, selection }} onSelect={select} />
+            : other === ""
+              ? shownCard.length > 0 && <ReportCard {...{ lab, selection }} card={shownCard} onSelect={select} />
+              : results && (
+                  <ComparedCards {...{ spec, card, other, selection }} isDue={!results.isRunning} onSelect={select} />
+                )}
+          {showsRecorded && <p>{messages.confirming}</p>}
           {results && <CardNotes {...{ lab, card, results }} />}
         </section>
         {shown && <RunView run={shown} property={property} isChosen={isChosen} />}

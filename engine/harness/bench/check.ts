@@ -5,7 +5,7 @@ import { SECOND } from "../../base/units.ts";
 import { type LabConfig, WARM_UP } from "../../labs/config.ts";
 import { diagnosisOf } from "../../verify/search/diagnosis.ts";
 import { reportCardOf } from "../../verify/search/report-card.ts";
-import { defaultLab } from "../../verify/search/testing.ts";
+import { defaultLab } from "../../verify/search/default-search.ts";
 import { sample } from "../own-locks/samples.ts";
 import { type Measurement, quantile, spread, stopwatch } from "./benchmark.ts";
 import { type Benchmark, shared } from "./definition.ts";

@@ -3,7 +3,7 @@ import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
 import type { BrowserFixture } from "./browser.ts";
 
 const VISITS = 3;
-const SELECTORS = { counterexample: "[data-found]", card: "[data-status=done]" } as const;
+const SELECTORS = { recorded: "[data-recorded]", counterexample: "[data-found]", card: "[data-status=done]" } as const;
 /** The slowest program of each system, by a case that uses it. */
 const CASES = [
   "kubernetes-lease",

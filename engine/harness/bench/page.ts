@@ -64,7 +64,8 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     wait("list-slow-4g", 1_000, (fixture) => measureCatalogue(fixture, "list")),
     wait("story-from-list", 1_000, (fixture) => measureCatalogue(fixture, "story")),
     atMost("initial-scripts", 135_000, "gzip bytes", inPage(initialScripts)),
-    wait("slider-input", 100, sliderInput),
+    wait("slider-input", 100, (fixture) => sliderInput(fixture, "at once")),
+    { ...wait("slider-prepared", 50, (fixture) => sliderInput(fixture, "prepared")), budget: null },
     wait("slider-crashes", 1_500, sliderCrashes),
     wait("mark-30-links", 10_000, markClass),
     wait("embed-click", 1_000, (fixture) => article(fixture, "wait")),
@@ -95,6 +96,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     },
     { ...wait("why", 50, diagramAnswers), unit: "ms, p95" },
     // The baseline has no search to compare with.
+    { ...wait("search-recorded", 1_000, (fixture) => measureSearch(fixture, "recorded")), budget: null },
     { ...wait("search-counterexample", 2_000, (fixture) => measureSearch(fixture, "counterexample")), budget: null },
     { ...wait("search-matrix", 10_000, (fixture) => measureSearch(fixture, "card")), budget: null },
     { ...wait("edit-mistake-redis", 1_000, (fixture) => measureFirstMistake(fixture, "redis")), budget: null },

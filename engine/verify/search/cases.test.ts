@@ -11,7 +11,8 @@ import { ALL_STORIES } from "../../story/catalog.ts";
 import { FAILING_CASES, type FailingCase } from "./failing-cases.ts";
 import type { LabTrialResult } from "./lab-types.ts";
 import { type CardRow, reportCardOf } from "./report-card.ts";
-import { defaultLab, searchOf } from "./testing.ts";
+import { defaultLab } from "./default-search.ts";
+import { searchOf } from "./testing.ts";
 
 const labOf = (id: string) => ALL_STORIES.find((story) => story.id === id)!.spec.config.lab!;
 

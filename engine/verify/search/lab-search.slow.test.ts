@@ -9,7 +9,8 @@ import { LabSearch } from "./lab-search.ts";
 import { runTrial } from "./lab-trial.ts";
 import type { LabJob } from "./lab-types.ts";
 import { cellOf, failureIn, headlineCell, reportCardOf, type SearchResults } from "./report-card.ts";
-import { defaultLab, resultsOf, searchOf } from "./testing.ts";
+import { defaultLab } from "./default-search.ts";
+import { resultsOf, searchOf } from "./testing.ts";
 
 const at = (kind: string, step: string) => (job: LabJob) => job.kind === kind && job.step === step;
 const runsIn = ({ jobs }: SearchResults) => jobs.flatMap((runs = []) => runs);

@@ -4,7 +4,8 @@ import type { AnyProgram, CommonLocals, ProgramStep, StepTransition } from "../.
 import { believing, type WorkLocals } from "../../labs/steps/work.ts";
 import { PROGRAMS, programNamed } from "../../labs/systems.ts";
 import { RECORDED_CARDS } from "./recorded-cards.ts";
-import { defaultLab, searchOf, violationsIn } from "./testing.ts";
+import { defaultLab } from "./default-search.ts";
+import { searchOf, violationsIn } from "./testing.ts";
 
 type Step = ProgramStep<WorkLocals, object>;
 type Turn = StepTransition<CommonLocals>;

@@ -3,7 +3,8 @@ import { expect, it } from "vitest";
 import { DECLARED } from "../../labs/catalog.ts";
 import { RECORDED_CARDS as CARDS } from "./recorded-cards.ts";
 import { reportCardOf } from "./report-card.ts";
-import { cardOf, defaultLab, resultsOf, searchOf, violationsIn } from "./testing.ts";
+import { defaultLab } from "./default-search.ts";
+import { cardOf, resultsOf, searchOf, violationsIn } from "./testing.ts";
 
 const SEARCHED = DECLARED.filter(({ observes }) => observes === undefined);
 const SAMPLE = ["redis-token-counted", "pg-version-published"];

@@ -1,24 +1,16 @@
 /** Searches for tests, and for recording the report cards. */
-import { present } from "../../base/assert.ts";
-import { declarationOf } from "../../labs/catalog.ts";
-import { type Fencing, type LabConfig, withFencing } from "../../labs/config.ts";
-import { withProgram } from "../../labs/form.ts";
-import { labOf } from "../../labs/stories/parts.ts";
+import type { LabConfig } from "../../labs/config.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { defaultLab, RECORDED_SEED } from "./default-search.ts";
 import { LabSearch } from "./lab-search.ts";
 import { jobsToRepeat } from "./lab-stalls.ts";
 import type { LabJob, LabSearchRequest, LabTrialResult } from "./lab-types.ts";
 import type { RecordedCard } from "./recorded-cards.ts";
 import { type PlacedCell, reportCardOf, type SearchResults } from "./report-card.ts";
 
-/** The lab that the page searches when the program is chosen. */
-export function defaultLab(program: string, fencing: Fencing = "reads"): LabConfig {
-  return withFencing(withProgram(labOf("etcd-fair", "mended", []), present(declarationOf(program), program)), fencing);
-}
-
 export const searchOf = (lab: LabConfig, options: Omit<LabSearchRequest, "spec"> = {}): LabSearch =>
-  new LabSearch(ALL_SYSTEMS, { spec: { seed: 1, config: labRunConfig(lab) }, ...options });
+  new LabSearch(ALL_SYSTEMS, { spec: { seed: RECORDED_SEED, config: labRunConfig(lab) }, ...options });
 
 /** @param includes the jobs to run. Default: all */
 export function resultsOf(search: LabSearch, includes: (job: LabJob) => boolean = () => true): SearchResults {
