@@ -12,6 +12,8 @@ import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 
 /** With more clients than this, they share one lane for holders and one for stale holders. */
 const CLIENT_LANES_MAX = 5;
+/** About the width of a run on the timeline. A long run's lanes are costly, and show nothing of less than a pixel. */
+const PIXELS_PER_RUN = 500;
 /** These notes begin or end a span, which another lane shows. */
 const ON_LANES =
   /^(?:crashed|panicked|restarted|paused|resumed|cut-off|mended-off|partitioned|healed|request-delayed|request-released|disk-slow|disk-changed)$/;
@@ -38,6 +40,8 @@ export function liveLanes(run: Mirror, end: Micros, language: Language, showsSer
 
 /** Whether building the lanes again can be skipped. Most changes of a view, such as heartbeats, are on no lane. */
 export function hasSameLanes(before: Mirror, after: Mirror): boolean {
+  const elapsed = after.at - before.at;
+  if (elapsed > 0 && elapsed < after.at / PIXELS_PER_RUN) return true;
   return (
     before.candidacies === after.candidacies &&
     before.violation === after.violation &&

@@ -55,7 +55,11 @@ describe("the lanes", () => {
     expect(hasSameLanes(before, applyDelta(before, run.keyframe()))).toBe(true);
     run.command({ type: "pause", process: "n1" } as Command);
     await run.advance(2 * SECOND);
-    expect(hasSameLanes(before, applyDelta(before, run.keyframe()))).toBe(false);
+    const after = applyDelta(before, run.keyframe());
+    expect(hasSameLanes(before, after)).toBe(false);
+    // In a long run, the fault waits until the playhead has moved by a pixel.
+    expect(hasSameLanes({ ...before, at: 3_000 * SECOND }, { ...after, at: 3_001 * SECOND })).toBe(true);
+    expect(hasSameLanes({ ...before, at: 3_000 * SECOND }, { ...after, at: 3_010 * SECOND })).toBe(false);
   });
   it("show an ongoing leadership up to the current time", async () => {
     expect(await bandsAfter(/leads/)).toEqual(["n5: n5 leads term 1 0-1"]);
