@@ -41,6 +41,21 @@ test("an early click is acknowledged, takes effect once, and is answered and ann
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
 });
 
+test("Space pauses after a click on a fault's button, but presses a button that the keyboard has reached", async ({
+  page,
+}) => {
+  await page.goto("/");
+  await button(page, "Crash the leader").click();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  await page.keyboard.press("Space");
+  await expect(button(page, "Play")).toBeVisible();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("Space");
+  await expect(member(page, "n1")).not.toHaveAccessibleName(/crashed/);
+});
+
 test("under reduced motion it opens paused, the engine changes no pixel, and a visit leaves no trace", async ({
   page,
 }) => {

@@ -12,11 +12,11 @@ const PRESSED = "button, a[href], summary, [role=button], [role=menuitem], input
 const CLOSED = "dialog, [role=dialog], [role=menu]";
 
 /** Whether the control that has the focus wants this key for itself. */
-export function keyIsTaken(target: EventTarget | null, key: string): boolean {
+function keyIsTaken(target: EventTarget | null, key: string, clicked: Element | null): boolean {
   if (!(target instanceof Element)) return false;
   if (target.closest(CLOSED) !== null || target.closest(TYPING) !== null) return true;
   if (key.startsWith("Arrow")) return target.closest(ARROWS) !== null;
-  return key === " " && target.closest(PRESSED) !== null;
+  return key === " " && target !== clicked && target.closest(PRESSED) !== null;
 }
 
 /** @returns whether the key is a shortcut */
@@ -37,14 +37,24 @@ function runShortcut({ key, altKey, shiftKey }: KeyboardEvent, player: LivePlayb
 export function usePageKeys(on: boolean, onHelp: () => void): void {
   const player = usePlayer();
   useEffect(() => {
+    // A button keeps the focus after a mouse click. Its user means Space to pause, and not to press it again.
+    let clicked: Element | null = null;
+    const onClick = ({ detail }: MouseEvent): void => {
+      clicked = detail > 0 && document.activeElement?.matches("button") ? document.activeElement : null;
+    };
+    const onFocus = (): void => void (clicked = null);
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey) return;
       if (!on && event.key !== "?") return;
       if (event.altKey && !event.key.startsWith("Arrow")) return;
-      if (keyIsTaken(event.target, event.key)) return;
+      if (keyIsTaken(event.target, event.key, clicked)) return;
       if (runShortcut(event, player, onHelp)) event.preventDefault();
     };
-    window.addEventListener("keydown", onKeyDown);
-    return () => window.removeEventListener("keydown", onKeyDown);
+    const listening = new AbortController();
+    const { signal } = listening;
+    window.addEventListener("click", onClick, { signal, capture: true });
+    window.addEventListener("focusin", onFocus, { signal });
+    window.addEventListener("keydown", onKeyDown, { signal });
+    return () => listening.abort();
   }, [on, onHelp, player]);
 }
