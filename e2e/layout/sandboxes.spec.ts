@@ -100,6 +100,19 @@ for (const [sandbox, journey] of Object.entries(JOURNEYS)) {
     });
 }
 
+test("the etcd sandbox's More menu is on screen, with its first and last entries", async ({ page }) => {
+  await page.goto("/?sandbox=etcd");
+  const more = page.locator("[data-menu=try] > summary");
+  await atEachSize(page, SIZES.slice(0, 2), async () => {
+    await more.click();
+    const entries = page.locator("[data-menu=try] button");
+    await expect(entries.first()).toBeInViewport({ ratio: 1 });
+    await entries.last().scrollIntoViewIfNeeded();
+    await expect(entries.last()).toBeInViewport({ ratio: 1 });
+    await more.click();
+  });
+});
+
 async function checkMenu(page: Page, opener: Locator, sandbox: string): Promise<void> {
   const menu = page.getByRole("menu");
   // A left click on a server would crash it.

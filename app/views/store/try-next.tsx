@@ -36,7 +36,7 @@ export function TryNext() {
       <Button look="solid" {...propsOf(first)}>
         {first.label}
       </Button>
-      <Disclosure name="try" opens="up" label={more}>
+      <Disclosure name="try" label={more}>
         {suggestions.map(
           (one) =>
             one !== first && (
