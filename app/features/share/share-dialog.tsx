@@ -124,7 +124,7 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
           isSelected={prefersStory}
         />
       )}
-      {link !== null && isLocal(link) ? <p>{messages.local}</p> : null}
+      {link?.includes("#") && isLocal(link) ? <p>{messages.local}</p> : null}
       <div>
         <Button onClick={() => setEmbedding(true)}>{messages.embed}</Button>{" "}
         {onAnnotate && <Button onClick={onAnnotate}>{messages.annotate}</Button>}

@@ -67,7 +67,7 @@ const EN = {
   partitioned: "partitioned",
   heal: "Heal",
   waitsFor: (who: string) => `“I’m waiting for ${who}.”`,
-  yesToken: (token: string) => `Yes. Fencing token ${token}.`,
+  yesToken: (token: string) => `Yes, with token ${token}.`,
   space: " ",
   paused: "paused",
   questions: {

@@ -76,11 +76,12 @@ export function keyModels(facts: KeyFacts, naming: Naming): KeyModel[] {
     .toSorted((a, b) => a.createRevision - b.createRevision)
     .map((key, i): KeyModel => {
       const { id, lease, createRevision } = key;
-      // A member that is behind may still have a former holder's key first.
       const place = queue?.find(({ order }) => (isObject(id) ? !isBehind : order === createRevision));
-      const holds = place !== undefined && place === queue?.[0];
-      const owner = ownerOfKey(key, leases) ?? place?.client ?? null;
       const isRanked = queue !== null && isInQueue(id);
+      // A member that is behind may still have a former holder's key first. Its store then shows no holder.
+      const isStillQueued = isBehind && isRanked && i > 0;
+      const holds = place !== undefined && place === queue?.[0] && !isStillQueued;
+      const owner = ownerOfKey(key, leases) ?? place?.client ?? null;
       const revision = isRanked ? createRevision : key.revision;
       const heldBy = holds && owner !== null ? messages.heldBy(naming.nameOf(owner)) : "";
       const ownLease = isObject(id) && place ? ({ id: null, countdown: place, status: "elsewhere" } as const) : null;
