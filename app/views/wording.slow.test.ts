@@ -11,7 +11,7 @@ import { SUBJECT_SPECS } from "../playback/live/subjects.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../playback/store/mirror.ts";
 import { accountFor, clusterOf } from "../playback/store/selectors.ts";
 import { headline } from "./cluster/headline.ts";
-import { lockHeadline } from "./lock/headline.tsx";
+import { lockHeadline } from "./lock/headline-text.ts";
 import { fixFor } from "./lock/next-step.tsx";
 import { lockSummarySelector } from "./lock/summary.ts";
 import { latestNote } from "./panels/note-line.tsx";

@@ -7,7 +7,7 @@ import { slowDiskCommand } from "../../app/playback/store/slowing.ts";
 import { electionNews } from "../../app/views/cluster/election-news.ts";
 import { diskNews, stallNews } from "../../app/views/cluster/stalls.ts";
 import { hasLock } from "../../app/views/lock/card-model.ts";
-import { lockHeadline } from "../../app/views/lock/headline.tsx";
+import { lockHeadline } from "../../app/views/lock/headline-text.ts";
 import { serverNews } from "../../app/views/lock/server-news.ts";
 import { summaryOf } from "../../app/views/lock/summary.ts";
 import { latestElection, resultText, slotsOf } from "../../app/views/raft/tally.ts";

@@ -12,7 +12,7 @@ import type { MistakeKind } from "../../../engine/verify/search/lab-types.ts";
 import type { SearchResults } from "../../../engine/verify/search/report-card.ts";
 import { importedBy } from "./imported.ts";
 import { installedFor } from "./installed.ts";
-import { type Report, reportOf } from "./report.ts";
+import { exitCodeOf, NOT_TESTED, reportOf } from "./report.ts";
 import { check, type Checked, type CheckOptions, draft } from "./search.ts";
 import { locate, type Paths, readSource } from "./source.ts";
 import { atLine, printable, problemText, reportText } from "./text.ts";
@@ -51,7 +51,6 @@ const FLAGS = {
   out: { type: "string" },
   help: { type: "boolean", short: "h" },
 } as const;
-const NOT_TESTED = 2;
 
 interface Options {
   readonly failsOnCells: boolean;
@@ -59,11 +58,6 @@ interface Options {
   readonly program: CheckOptions;
   readonly isJson: boolean;
   readonly out: string | undefined;
-}
-
-function exitCodeOf({ verdict, mistakes, allowed }: Report, failsOnCells: boolean): number {
-  if (verdict === "not-tested") return NOT_TESTED;
-  return Number(failsOnCells ? verdict === "violated" : mistakes.some(({ kind }) => !allowed.includes(kind)));
 }
 
 /** @param assets the folder of the worker and the runtime */

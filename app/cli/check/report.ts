@@ -29,6 +29,7 @@ import { locate, type Located, type Paths } from "./source.ts";
 
 const WORDS = SEARCH_MESSAGES.en;
 const LOGS_MAX = 20;
+export const NOT_TESTED = 2;
 
 export interface ReportedCell {
   readonly fault: CardRow;
@@ -188,6 +189,11 @@ export function reportOf(
     counterexamples: searched.examples.map(counterexampleOf),
     errors: errorsIn(runs, source),
   };
+}
+
+export function exitCodeOf({ verdict, mistakes, allowed }: Report, failsOnCells: boolean): number {
+  if (verdict === "not-tested") return NOT_TESTED;
+  return Number(failsOnCells ? verdict === "violated" : mistakes.some(({ kind }) => !allowed.includes(kind)));
 }
 
 function driverIn(source: string, file: string | null): ReportedDriver | null {

@@ -14,6 +14,11 @@ const BEFORE_FORMULA = /(^|;)(?=[ "]*[=+\-@＝＋－＠])/g;
 
 export type Line = Readonly<Record<(typeof COLUMNS)[number], string>>;
 
+export const countsOf = (rows: readonly Row[]): { done: number; solved: number } => ({
+  done: rows.filter(({ verdict }) => verdict).length,
+  solved: rows.filter(({ verdict }) => verdict?.outcome === "solved").length,
+});
+
 /** Numbers the answers that occur more than once. */
 export function identicalGroups(rows: readonly Row[]): ReadonlyMap<Row["answerKey"], number> {
   const repeated = groups(rows, (row) => row.answerKey).filter(([key, same]) => key !== undefined && same.length > 1);

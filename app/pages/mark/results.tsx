@@ -8,7 +8,7 @@ import css from "./mark.module.css";
 import type { Marking, Row } from "./marking.ts";
 import { MARK_MESSAGES } from "./messages.ts";
 import { relevantRows } from "./relevant-rows.ts";
-import { csvOf, identicalGroups, lineOf } from "./report.ts";
+import { countsOf, csvOf, identicalGroups, lineOf } from "./report.ts";
 
 export function Results({ marking }: { readonly marking: Marking }) {
   const messages = useMessages(MARK_MESSAGES);
@@ -19,8 +19,7 @@ export function Results({ marking }: { readonly marking: Marking }) {
   const { source, challenge } = marking.named;
   const { columns } = messages;
   const hasFaults = challenge.kind === "break";
-  const done = rows.filter(({ verdict }) => verdict).length;
-  const solved = rows.filter(({ verdict }) => verdict?.outcome === "solved").length;
+  const { done, solved } = countsOf(rows);
   const identical = identicalGroups(rows);
   const fileName = typeof source === "string" ? `${source}.marks.csv` : "marks.csv";
   const save = (): void => saveFile(new Blob([csvOf(rows, headings, lang)], { type: "text/csv" }), fileName);
