@@ -4,7 +4,6 @@ import { MUTANTS } from "./catalogue.ts";
 import { INVARIANT_MUTANTS } from "./invariant-catalogue.ts";
 import { LOCK_MUTANTS } from "./lock-catalogue.ts";
 import { matches } from "./runner.ts";
-import { UNIT_MUTANTS } from "./unit-catalogue.ts";
 
 describe("the mutant catalogue", () => {
   it("has at least forty mutants, with unique names", () => {
@@ -12,7 +11,7 @@ describe("the mutant catalogue", () => {
     expect(MUTANTS.length).toBeGreaterThanOrEqual(40);
   });
 
-  for (const mutant of [...MUTANTS, ...INVARIANT_MUTANTS, ...LOCK_MUTANTS, ...UNIT_MUTANTS])
+  for (const mutant of [...MUTANTS, ...INVARIANT_MUTANTS, ...LOCK_MUTANTS])
     it(`${mutant.name}: changes exactly one place`, () => {
       expect(matches(mutant)).toBe(1);
     });

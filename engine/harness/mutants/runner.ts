@@ -31,7 +31,7 @@ const NODE_FLAGS = [
 ];
 const CHOICE = "LOCKSTEP_MUTANT";
 
-export function sourceOf({ file }: SourceMutation): string {
+function sourceOf({ file }: SourceMutation): string {
   return readFileSync(join(ENGINE, file), "utf8");
 }
 
@@ -40,7 +40,7 @@ export function matches(mutant: SourceMutation): number {
   return sourceOf(mutant).split(mutant.find).length - 1;
 }
 
-export function mutatedSource(mutant: SourceMutation): string {
+function mutatedSource(mutant: SourceMutation): string {
   const parts = sourceOf(mutant).split(mutant.find);
   if (parts.length !== 2) throw new Error(`${mutant.name}: matches ${parts.length - 1} times in ${mutant.file}`);
   return parts.join(mutant.replace);

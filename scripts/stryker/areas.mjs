@@ -1,0 +1,52 @@
+/**
+ * @param {string} folder
+ * @param {string} names separated by spaces
+ */
+const filesIn = (folder, names) => names.split(" ").map((name) => `${folder}/${name}.ts`);
+
+/**
+ * The code that decides what users are told, and globs for the unit tests that must notice a change in it.
+ *
+ * @type {Record<string, { mutate: string[], tests: string[] }>}
+ */
+export const AREAS = {
+  diagnosis: {
+    mutate: filesIn("engine/verify/search", "diagnosis report-card"),
+    tests: ["engine/verify/search/{diagnosis,report-card}.test.ts"],
+  },
+  check: {
+    mutate: filesIn("app/cli/check", "report text"),
+    tests: ["app/cli/check/{report,text}.test.ts"],
+  },
+  marking: {
+    mutate: filesIn("app/pages/mark", "hand-in judge-break judge-fix marking relevant-rows report"),
+    tests: ["app/pages/mark/!(list).test.ts"],
+  },
+  "class-list": {
+    mutate: filesIn("app/pages/mark", "columns find-links headings list list-text"),
+    tests: ["app/pages/mark/{list,relevant-rows,report}.test.ts"],
+  },
+  kit: {
+    mutate: [
+      ...filesIn("app/cli/export", "kit kit-folder kit-url"),
+      "app/features/export/kit-zip.ts",
+      "app/shared/player/kit.ts",
+    ],
+    tests: ["app/cli/export/{export,kit}.test.ts"],
+  },
+  stack: {
+    mutate: [
+      ...filesIn("app/views/stack", "client-model following live-model member-store"),
+      ...filesIn("app/views/stage/stack", "client-model entry-text key-model log-model next-request"),
+    ],
+    tests: ["app/views/stack/{stack,models}.test.ts", "app/views/stage/stack/*.test.ts"],
+  },
+  headlines: {
+    mutate: [...filesIn("app/views/lock", "headline-text server-news summary"), "app/views/store/headline.ts"],
+    tests: [
+      "app/views/lock/{headline-text,server-news,summary}.test.ts",
+      "app/views/store/headline.test.ts",
+      "app/views/stack/stack.test.ts",
+    ],
+  },
+};
