@@ -39,14 +39,10 @@ export const AREAS = {
       ...filesIn("app/views/stack", "client-model following live-model member-store"),
       ...filesIn("app/views/stage/stack", "client-model entry-text key-model log-model next-request"),
     ],
-    tests: ["app/views/stack/{stack,models}.test.ts", "app/views/stage/stack/*.test.ts"],
+    tests: ["app/views/stack/models.test.ts", "app/views/stage/stack/*.test.ts"],
   },
   headlines: {
     mutate: [...filesIn("app/views/lock", "headline-text server-news summary"), "app/views/store/headline.ts"],
-    tests: [
-      "app/views/lock/{headline-text,server-news,summary}.test.ts",
-      "app/views/store/headline.test.ts",
-      "app/views/stack/stack.test.ts",
-    ],
+    tests: ["app/views/lock/{headline-text,server-news,summary}.test.ts", "app/views/store/headline.test.ts"],
   },
 };

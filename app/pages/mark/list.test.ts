@@ -1,6 +1,8 @@
 import { deflateRawSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { type List, readList, readListFile, ROWS_MAX } from "./list.ts";
+import { linksIn } from "./find-links.ts";
+import { headerOf, kindsOf } from "./headings.ts";
+import { type List, MEGABYTES_MAX, readList, readListFile, ROWS_MAX, type Sheet } from "./list.ts";
 
 function linkOf(seed: number): string {
   const answer = Array.from({ length: 40 }, (_, i) => seed * i ** 3);
@@ -27,6 +29,12 @@ it.each([
   ["names above", `Ann Lee\n${wrapped(A)}\n\nBo Wu\n${B}`],
   ["quoted mail", `> Ann Lee ${wrapped(A, "> ")}\n> Bo Wu ${wrapped(B, "> ")}`],
   ["a wrapped table", `Ann Lee,${wrapped(A)}\nBo Wu,${wrapped(B)}`],
+  ["a wrapped address", `Ann Lee ${A.replace("?chall", "$&\n")}\n> Bo Wu ${B.replace("?chall", "$&\n> ")}`],
+  ["a title without a header", `Homework 1\nAnn Lee,${A}\nBo Wu,${B}`],
+  ["an undivided row", `Name,Link\nAnn Lee,${A}\nBo Wu ${B}`],
+  ["an undivided row with a comment", `Ann Lee,${A}\nBo Wu ${B},late`],
+  ["names after links", `<${A}> Ann   Lee\r(${B}) Bo Wu`],
+  ["one name above and one beside", `Ann Lee\n${A}\nHello\nBo Wu: ${B}`],
 ])("reads %s", (_, text) => expect(pairsOf(readList(text))).toEqual(both("Ann Lee", "Bo Wu")));
 
 it.each([
@@ -50,6 +58,16 @@ it.each([
   ["no header and a full name", "", "Ann Lee,Fun,@", "Ann Lee"],
   ["no header and a Chinese name", "", "2026001,张三,很难,@", "张三"],
   ["no header and no capitals", "", "ann,fun,@", "ann"],
+  ["no header and an address", "", "was hard,ann@b-school.test,@", "ann@b-school.test"],
+  ["no header and a lettered number", "", "was hard,room 101,101 times,s2026x,@", "s2026x"],
+  ["no header and prose about an address", "", "ask a@b.test,a@b.test knows,007,@", "007"],
+  ["no header, a time and a gap", "", "12:30,,@,ann", "ann"],
+  ["no header and particles", "", "very hard,Ann de la Cruz del,@", "Ann de la Cruz del"],
+  ["no header and a long title", "", "It Was Far Too Hard Today,Ann Lee,@", "Ann Lee"],
+  ["no header and a distant word", "", "Ann,was hard,Fun,@", "Ann"],
+  ["no header and a Chinese sentence", "", "这道题太难了,阿里·木江,@", "阿里·木江"],
+  ["no header and a divided Chinese name", "", "张,三,@", "张 三"],
+  ["a very long name", "", `${"x".repeat(201)}: @`, "x".repeat(200)],
   ["a line of text", "", "Ann Lee: @ sorry it is late", "Ann Lee"],
 ])("takes no comment for a name, with %s", (_, header, row, name) => {
   expect(pairsOf(readList(`${header}\n${row.replace(/@(?!b)/, A)}`))).toEqual([{ name, link: A }]);
@@ -73,8 +91,83 @@ it.each([
   ["张三", Buffer.from(`\uFEFF张三\t${A}`, "utf16le")],
   ["张三", Buffer.from(`\xd5\xc5\xc8\xfd,${A}`, "latin1")],
   ["Jérémy Conceição", Buffer.from(`Jérémy Conceição,${A}`, "latin1")],
+  ["张三\uFFFD", Buffer.from(`张三\uFFFD,${A}`)],
+  ["张三\uFFFD", Buffer.from(`\uFEFF张三\uFFFD,${A}`, "utf16le")],
+  ["张三\uFFFD", Buffer.from(`\uFEFF张三\uFFFD,${A}`, "utf16le").swap16()],
+  ["Müller", Buffer.from(`Müller,${A}`, "latin1")],
 ])("decodes %s (%#)", async (name, bytes) => {
   expect(pairsOf(await readListFile(new Blob([bytes])))).toEqual([{ name, link: A }]);
+});
+
+it.each([
+  [`Hello\n${A}\n${B}\nThanks`, both("", "")],
+  [
+    `Ann,${A.slice(0, 80)}\n${A.slice(80, 120)}\nBo,${B}`,
+    [
+      { name: "Ann", link: A.slice(0, 120) },
+      { name: "Bo", link: B },
+    ],
+  ],
+  [`Ann (late) ${A}`, [{ name: "Ann (late)", link: A }]],
+])("tells prose from names, and names from the rest of a link (%#)", (text, pairs) => {
+  expect(pairsOf(readList(text))).toEqual(pairs);
+});
+
+it.each([
+  ["see s=12.abc", ["s=12.abc"]],
+  ["x%23s%3D1.abc and s=3D1.abc", ["x%23s%3D1.abc", "s=3D1.abc"]],
+  ["http://a.test/http://b.test/", ["http://a.test/"]],
+  [`https://a.test/ ${A} ${A}`, [A]],
+])("finds the links in %s", (text, links) => expect(linksIn(text)).toEqual(links));
+
+it.each([
+  ["other", "Note,Remarks,Comentarios,Name a fault,备注,File name"],
+  ["name", "Name1,Apellido,Name of the student"],
+  ["id", "Student No,StudentNumber,Roll #"],
+  ["class", "Class,Team name"],
+  [undefined, "Your link,Namespace,Was it the first"],
+])("the headings of the kind %s", (kind, headings) => {
+  expect(new Set(kindsOf(headings.split(",")))).toEqual(new Set([kind]));
+});
+
+it.each([
+  ["ID,Start time,ID", "other,,id"],
+  ["ID,Exam start time", "id,"],
+  ["ID,Start time (UTC)", "id,"],
+  ["Student ID,Start time", "id,"],
+  ["ID card,Start time", "id,"],
+])("only Microsoft Forms numbers responses: %s", (header, kinds) =>
+  expect(kindsOf(header.split(",")).join()).toBe(kinds),
+);
+
+it.each([
+  ["Email,Work / a,@", "Email,Work"],
+  ["Timestamp,Work / a,@", "Timestamp,Work"],
+  ["My email,No timestamp / a,@", undefined],
+  ["Names, / a,@", undefined],
+  ["Links / @", undefined],
+  ["a,@ / Name,Link / b,@", undefined],
+])("the header of %s is %s", (rows, header) => {
+  expect(headerOf(rows.split(" / ").map((row) => row.replace("@", A).split(",")))?.join()).toBe(header);
+});
+
+it.each([
+  ["Ann,@ / Bo,", []],
+  ["Name,Link / Ann,@ / Bo,absent", ["Name", "Link"]],
+  ["Name,Link,Mark / Ann,@,", ["Name", "Link", "Mark"]],
+  ["Ann @", []],
+])("the export repeats a table only if it has more than names and links: %s", (rows, headings) => {
+  expect(readList(rows.replaceAll(" / ", "\n").replace("@", A))).toMatchObject({ headings });
+});
+
+it("tells namesakes apart by their class, and ignores capitals", () => {
+  const { entries } = readList(`Name,Class,Link\nAnn,1a,${A}\nANN,1A,${B}\nAnn,1b,${A}`) as Sheet;
+  expect(entries.map(({ student }) => student === entries[0]?.student)).toEqual([true, true, false]);
+});
+
+it("refuses a large list without reading it", async () => {
+  const size = MEGABYTES_MAX * 1_000_000 + 1;
+  expect([readList("\0".repeat(size)), await readListFile({ size } as Blob)]).toEqual(["too-large", "too-large"]);
 });
 
 it("refuses too many rows, a workbook, and a list without links", () => {

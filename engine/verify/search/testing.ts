@@ -2,12 +2,22 @@
 import type { LabConfig } from "../../labs/config.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import type { ProcessId } from "../../sim/command.ts";
 import { defaultLab, RECORDED_SEED } from "./default-search.ts";
 import { LabSearch } from "./lab-search.ts";
 import { jobsToRepeat } from "./lab-stalls.ts";
-import type { LabJob, LabSearchRequest, LabTrialResult } from "./lab-types.ts";
+import type {
+  FailureKind,
+  LabFailure,
+  LabFault,
+  LabFaultKind,
+  LabJob,
+  LabPlan,
+  LabSearchRequest,
+  LabTrialResult,
+} from "./lab-types.ts";
 import type { RecordedCard } from "./recorded-cards.ts";
-import { type PlacedCell, reportCardOf, type SearchResults } from "./report-card.ts";
+import { type PlacedCell, PROPERTIES, reportCardOf, type SearchResults } from "./report-card.ts";
 
 export const searchOf = (lab: LabConfig, options: Omit<LabSearchRequest, "spec"> = {}): LabSearch =>
   new LabSearch(ALL_SYSTEMS, { spec: { seed: RECORDED_SEED, config: labRunConfig(lab) }, ...options });
@@ -64,4 +74,57 @@ export function violationsIn({ plan, jobs }: SearchResults): Record<string, stri
   return Object.fromEntries(
     [...setups.keys()].sort().map((cell) => [cell, [...(setups.get(cell) ?? [])].sort().join(" ")]),
   );
+}
+
+export const failureOf = (kind: FailureKind, given: Partial<LabFailure> = {}): LabFailure => ({
+  kind,
+  at: 0,
+  client: "c1" as ProcessId,
+  other: "c2" as ProcessId,
+  cause: "",
+  ...given,
+});
+
+interface RunParts extends Partial<LabTrialResult>, Pick<LabTrialResult["trial"], "setup"> {
+  readonly lab?: LabConfig;
+  readonly faults?: readonly LabFaultKind[];
+}
+
+/** A result that is made without a simulation. By default, clients competed and nothing failed. */
+export function madeUpRun({
+  lab = defaultLab("etcd-fair-mended"),
+  faults = [],
+  setup,
+  ...given
+}: RunParts = {}): LabTrialResult {
+  return {
+    trial: {
+      spec: { seed: 1, config: labRunConfig(lab) },
+      setup,
+      faults: faults.map((kind) => ({ kind }) as LabFault),
+    },
+    status: "passed",
+    failures: [],
+    atRisk: ["overlap"],
+    troubles: [],
+    work: { skipped: [], blocked: [], isForced: false, idle: 0 },
+    ...given,
+  };
+}
+
+/** A search in which each job is a pause. */
+export function madeUpResults(jobs: SearchResults["jobs"], given: Partial<LabPlan> = {}): SearchResults {
+  const plan: LabPlan = {
+    baselines: [madeUpRun()],
+    kinds: ["pause"],
+    checked: PROPERTIES,
+    reached: [],
+    jobs: jobs.map((_, i) => ({ program: "own", step: String(i), kind: "pause" })),
+    knownBugs: [],
+    hasCounter: true,
+    hasTokens: false,
+    progressBound: 0,
+    ...given,
+  };
+  return { plan, jobs, isRunning: false };
 }
