@@ -141,17 +141,17 @@ function errorLine({ ending, message, runs, ...located }: ReportedError): string
   return `  In ${count(runs, "run")}, a client${atLine(located)} ${what}`;
 }
 
-function notesOf({ card, lab, cutRuns }: Report): string[] {
+function notesOf({ card, cutRuns }: Report, lab: NonNullable<Report["lab"]>): string[] {
   const reasons = new Map(card.flatMap(({ reason, property }) => (reason === null ? [] : [[reason, property]])));
   return [
     ...(card.some(({ verdict }) => verdict === "unavoidable") ? [`Unavoidable: ${WORDS.whyUnavoidable}`] : []),
     ...Array.from(reasons, ([reason, property]) => `Not tested: ${WORDS.whyUntested(reason, property)}`),
     ...(cutRuns > 0 ? [WORDS.cutShort(cutRuns)] : []),
-    ...(lab?.hasFixedWork
+    ...(lab.hasFixedWork
       ? ["The section has a fixed length. With work() in it, the search also tries long holds."]
       : []),
-    ...(lab?.skipsDiscovery ? [WORDS.noDiscovery] : []),
-    ...(lab?.libraries.length ? [`Tested with ${lab.libraries.join(", ")}.`] : []),
+    ...(lab.skipsDiscovery ? [WORDS.noDiscovery] : []),
+    ...(lab.libraries.length ? [`Tested with ${lab.libraries.join(", ")}.`] : []),
     `${WORDS.notProof} ${WORDS.facts.notTried}: ${WORDS.notTriedFact(false).toLowerCase()}.`,
   ];
 }
@@ -177,7 +177,7 @@ export function reportText(report: Report, source: string, failsOnCells: boolean
       logs.map(({ seconds, client, text }) => `  ${seconds.toFixed(3)} s  ${client} logs: ${text}`),
     ),
     titled("How clients ended (this alone violates nothing)", errors.slice(0, ERRORS_MAX).map(errorLine)),
-    notesOf(report),
+    notesOf(report, lab),
     [
       ...(runFile === null ? [] : [`The counterexample is in ${runFile}.`]),
       ...report.otherVersions.map(versionLine),

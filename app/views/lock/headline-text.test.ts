@@ -12,7 +12,6 @@ const HELD: LockSummary = {
   waiters: [B],
   areQueued: true,
   overlap: null,
-  fenced: false,
   lost: 0,
   refused: 0,
   staleWriter: null,

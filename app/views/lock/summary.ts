@@ -10,7 +10,6 @@ export interface LockSummary {
   readonly areQueued: boolean;
   /** The last time that two clients both thought they held the lock. */
   readonly overlap: LabView["overlaps"][number] | null;
-  readonly fenced: boolean;
   /** The number of lost updates, and of writes that the resource refused. */
   readonly lost: number;
   readonly refused: number;
@@ -31,7 +30,6 @@ export function summaryOf(lab: LabView, at: Micros): LockSummary {
     verdict: verdictOf(lab),
     ...waitersOf(lab),
     overlap: lab.overlaps.findLast(({ to }) => (to ?? at) >= since) ?? null,
-    fenced: lab.resource?.fenced ?? false,
     lost: lab.isEndless && stale === undefined ? 0 : (lab.resource?.lostUpdates ?? 0),
     refused: lab.resource?.refused ?? 0,
     staleWriter: stale?.client ?? null,

@@ -32,7 +32,7 @@ export function logInWords(facts: LogFacts, { columns, hasRevisions }: LogLayout
     }),
   );
   if (!hasRevisions) return { first, columns, fields: [], rows };
-  const applied = [...entries.values()].filter((entry) => entry.index >= first && isApplied(entry));
+  const applied = [...entries.values()].filter(isApplied);
   const revisions = Array.from({ length: columns }, (_, i) =>
     String(applied.findLast(({ index }) => index === first + i)?.revision ?? ""),
   );
