@@ -81,7 +81,7 @@ const linesOf = (given: Partial<Report>, failsOnCells = true) =>
 it("a report has no empty sections, and the card's columns line up", () => {
   const card = ["None", "Client pause"].flatMap((name) => [
     cell(name, "held"),
-    cell(name, "held"),
+    cell(name, name === "None" ? "held" : "pending"),
     cell(name, "does-not-apply"),
   ]);
   expect(linesOf({ card })).toEqual([
@@ -89,7 +89,7 @@ it("a report has no empty sections, and the card's columns line up", () => {
     "",
     "Fault         Counter stays right  One holder at a time  Others make progress",
     "None          held                 held                  does-not-apply",
-    "Client pause  held                 held                  does-not-apply",
+    "Client pause  held                 pending               does-not-apply",
     "",
     NO_PROOF,
     "",

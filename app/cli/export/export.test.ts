@@ -105,6 +105,15 @@ describe("a kit's folder", () => {
     expect(readRecord(folder).all).toBe(true);
   });
 
+  it("remembers its files over several exports, and never adopts a user's identical file", async () => {
+    const { folder, update } = emptyKit();
+    writeFileSync(join(folder, "mine.json"), "1");
+    await update({ "ours.json": "1", "mine.json": "1", "player/main.00000000.js": "1" });
+    await update({});
+    expect(Object.keys(readRecord(folder).files)).toEqual(["ours.json"]);
+    await expect(update({ "mine.json": "2" })).rejects.toThrow(/mine\.json/);
+  });
+
   it("is left alone if a folder is in a file's place", async () => {
     const { folder, update } = emptyKit();
     mkdirSync(join(folder, "b.js"));
@@ -117,4 +126,13 @@ it("a kit's snippet has the prefix of the MkDocs site that contains the kit", ()
   const project = tempFolder({ "mkdocs.yml": "site_name: A\r\nsite_url: 'https://me.github.io/repo/' # Pages\r\n" });
   expect(likelyUrl(join(project, "docs/assets/lockstep"))).toBe("/repo/assets/lockstep");
   expect(likelyUrl("docs/lockstep/")).toBe("/lockstep");
+});
+
+it.each([
+  ["site_url:  http://a.test/repo", "public/a", "/repo/a"],
+  ["# site_url: https://a.test/old", "static/a", "/a"],
+  ["site_url: https://a.test/repo", "build/out/my kit", "/repo/my%20kit"],
+  ["site_url: https://a.test/repo", "", "/repo/"],
+])("with %j in mkdocs.yaml, the folder %j is served at %s", (config, folder, url) => {
+  expect(likelyUrl(join(tempFolder({ "mkdocs.yaml": config }), folder))).toBe(url);
 });

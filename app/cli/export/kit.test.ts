@@ -73,7 +73,7 @@ async function linkTo(seconds: number, story?: object): Promise<string> {
     n: 0,
     hash: "0".repeat(16),
     story,
-  } as never);
+  });
   return (link as { value: string }).value;
 }
 
@@ -85,7 +85,7 @@ it.each([
   const out = tempFolder();
   expect(markupIn(await exported(out, [source, source]))).toEqual([attribute]);
   expect(blocksIn(listFiles(out))).toBe(blocks);
-  expect(listFiles(out).filter((path) => path.startsWith("story/lease/poster."))).toHaveLength(posterCount);
+  expect(listFiles(out).filter((path) => path.endsWith(".svg"))).toHaveLength(posterCount);
 });
 
 it.each([

@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Judgement, Move } from "../../../engine/challenge.ts";
 import { madeUpResults, madeUpRun } from "../../../engine/verify/search/testing.ts";
@@ -56,6 +57,13 @@ describe("“Break it”", () => {
     ["no link", null, "No verdict | This row has no link."],
   ])("marks %s", async (_, answer, expected) => {
     expect(textOf(await rowsOf(await started("lose-a-write", [answer])))).toEqual([expected]);
+  });
+
+  it("gives no verdict if the simulation fails", async () => {
+    await rowsOf(await started("lose-a-write", [[]]));
+    vi.mocked(loader.computeOnWorker).mockRejectedValue(new Error("No engine"));
+    const [row] = await rowsOf(await started("lose-a-write", [[{ ...crash, on: "n3" }]]));
+    expect(row?.verdict?.outcome).toBe("unjudged");
   });
 });
 
@@ -127,6 +135,9 @@ describe("“Fix it”", () => {
       stop();
       search.mockImplementationOnce(() => new Promise(() => marking.cancel()));
     });
+    await rowsOf(marking);
+    // The abandoned search ends a moment after the cancellation.
+    await setTimeout(20);
     const rows = await rowsOf(marking);
     expect([textOf(rows), countsOf(rows).done]).toEqual([["Solved", "Not marked yet"], 1]);
     marking.start("no-links");

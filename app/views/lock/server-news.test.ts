@@ -72,7 +72,7 @@ it.each<[Facts, RegExp | null]>([
     },
     { at: 10 * SECOND, lab: labView({ held: [HOLD], clients: [labClientView("c2"), HOLDER], ...lab }) },
   );
-  expect(serverNews(view, languageOf("en"))?.join(" | ") ?? null).toEqual(expected && expect.stringMatching(expected));
+  expect(serverNews(view, languageOf("en"))?.join(" | ") ?? "null").toMatch(expected ?? /^null$/);
   expect(serverNews(view, languageOf("zh-CN"))?.join() ?? "").not.toMatch(/undefined|^,$/);
   for (const missing of [{ lab: null }, { etcd: null }])
     expect(serverNews({ ...view, ...missing }, languageOf("en"))).toBeNull();

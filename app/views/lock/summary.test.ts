@@ -37,7 +37,7 @@ it("reports only lasting states during playback, and every state when stepping",
 it.each([
   [1, 299_999, "holder"],
   [1, 300_000, "releasing"],
-  [2, 599_999, "holder"],
+  [10, 2_999_999, "holder"],
   ["max", 2_999_999, "holder"],
   ["max", 3_000_000, "releasing"],
   ["auto", 0, "releasing"],

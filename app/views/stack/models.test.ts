@@ -87,6 +87,13 @@ describe("a member's store", () => {
     ).toEqual(leases);
   });
 
+  it("shows a lease as expiring only on the leader, also while its revocation is not applied", () => {
+    const leases = byId(leaseView("b", B, { state: "expiring" }));
+    const entries = byId(entryView(6), entryView(7, { action: "revoke", lease: "b", stage: "stored" }));
+    const states = [N1, N2].map((id) => on(id, 6, 4, { leases, entries }).etcd.leases.get("b")?.state);
+    expect(states).toEqual(["expiring", "alive"]);
+  });
+
   const cutAt = (revision: number) => byId(keyView("whole", {}), { ...keyView("k", { revision }), cut: true });
   const MANY = byId(...Array.from({ length: KEYS_SHOWN }, (_, i) => keyView(String(i), {})));
 
@@ -123,7 +130,7 @@ it.each<[Followed | null, string]>([
   [{ kind: "client", id: "c2" }, "c2 | job/b | b | 1/3 1/4 1/5"],
   [{ kind: "client", id: "c3" }, "c3 |  |  | "],
   [{ kind: "key", id: "job/a" }, "c1 | job/a | a | 1/1 1/2 1/5"],
-  [{ kind: "key", id: "c2" }, " |  |  | "],
+  [{ kind: "key", id: "1/5" }, " |  |  | "],
   [{ kind: "lease", id: "b" }, "c2 | job/b | b | 1/3 1/4"],
   [{ kind: "entry", id: "1/5" }, "c1 c2 | job/a | a | 1/5"],
 ])("following %j marks the clients, keys, leases and entries %s", (followed, expected) => {

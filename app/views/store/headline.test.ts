@@ -54,7 +54,7 @@ function headlineOf({ won, queued, has, refused, expires, watchers = [], ...fact
   const watches = watchers.map((client, i) => ({
     id: String(i),
     client,
-    delivered: client === "idle" ? [] : [{ revision: 7 }],
+    delivered: client === "idle" ? [] : [{ revision: facts.etcd?.revision ?? 7 }],
   }));
   const etcd = {
     revision: 7,

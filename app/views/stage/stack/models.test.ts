@@ -110,7 +110,7 @@ describe("the log", () => {
     ["a leader", [{}, {}, { term: 0 }], {}, ["2 of 3 votes", "voted n1", "voted n1"]],
     [
       "a candidate",
-      [{}, {}, { role: "candidate", votedFor: "n3", votes: 1 }],
+      [{}, {}, { role: "pre-candidate", votedFor: "n3", votes: 1 }],
       {},
       ["2 of 3 votes", "voted n1", "1 of 3 votes"],
     ],
