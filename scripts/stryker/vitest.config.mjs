@@ -1,8 +1,16 @@
 /** Stryker runs Vitest with this configuration, in a copy of the sources that contains the mutants. */
+import { join } from "node:path";
+import { normalizePath } from "vite";
 import { defineConfig } from "vitest/config";
+import { ROOT } from "../lib/files.mjs";
 import { LOAD_TYPESCRIPT } from "../lib/process.mjs";
 import { AREAS } from "./areas.mjs";
 import { KEPT_POOL } from "./kept-worker.mjs";
+
+const escaped = (/** @type {string} */ path) => normalizePath(join(ROOT, path)).replaceAll(/\W/g, "\\$&");
+const MUTATED = Object.values(AREAS).flatMap(({ mutate }) => mutate.map(escaped));
+/** Node loads these once. Vitest loads every other module anew for each run, so that mutants in constants take effect. */
+const UNMUTATED_ENGINE = new RegExp(`^(?!${MUTATED.join("|")}|.*\\.test\\.ts$)${escaped("engine/")}.*\\.ts$`);
 
 export default defineConfig({
   plugins: [
@@ -15,10 +23,7 @@ export default defineConfig({
   ],
   test: {
     include: AREAS[process.env["MUTANT_AREA"] ?? ""]?.tests ?? [],
-    // Node loads a module only once, so a mutant in one of its constants would have no effect. Vitest loads the rest anew.
-    server: {
-      deps: { external: [/\/engine\/(?!verify\/search\/(?:diagnosis|report-card)\.ts$)(?!.*\.test\.ts$).*\.ts$/] },
-    },
+    server: { deps: { external: [UNMUTATED_ENGINE] } },
     execArgv: [LOAD_TYPESCRIPT],
     setupFiles: ["scripts/stryker/reset-mutant.mjs"],
     css: { include: [/\?raw$/] },
