@@ -11,8 +11,8 @@ const filesIn = (folder, names) => names.split(" ").map((name) => `${folder}/${n
  */
 export const AREAS = {
   diagnosis: {
-    mutate: filesIn("engine/verify/search", "diagnosis report-card"),
-    tests: ["engine/verify/search/{diagnosis,report-card}.test.ts"],
+    mutate: filesIn("engine/verify/search", "default-search diagnosis report-card"),
+    tests: ["engine/verify/search/{default-search,diagnosis,report-card}.test.ts"],
   },
   check: {
     mutate: filesIn("app/cli/check", "report text"),
@@ -36,10 +36,14 @@ export const AREAS = {
   },
   stack: {
     mutate: [
-      ...filesIn("app/views/stack", "client-model following live-model member-store"),
+      ...filesIn("app/views/stack", "choices client-model following live-model member-store"),
       ...filesIn("app/views/stage/stack", "client-model entry-text key-model log-model next-request"),
     ],
     tests: ["app/views/stack/models.test.ts", "app/views/stage/stack/*.test.ts"],
+  },
+  cluster: {
+    mutate: filesIn("app/views/cluster", "election-news headline stalls waits"),
+    tests: ["app/views/cluster/{headline,news}.test.ts"],
   },
   headlines: {
     mutate: [...filesIn("app/views/lock", "headline-text server-news summary"), "app/views/store/headline.ts"],

@@ -1,4 +1,4 @@
-import { setTimeout } from "node:timers/promises";
+import { setImmediate } from "node:timers/promises";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Judgement, Move } from "../../../engine/challenge.ts";
 import { madeUpResults, madeUpRun } from "../../../engine/verify/search/testing.ts";
@@ -136,8 +136,8 @@ describe("“Fix it”", () => {
       search.mockImplementationOnce(() => new Promise(() => marking.cancel()));
     });
     await rowsOf(marking);
-    // The abandoned search ends a moment after the cancellation.
-    await setTimeout(20);
+    // The abandoned search ends in the promise callbacks that follow the cancellation.
+    await setImmediate();
     const rows = await rowsOf(marking);
     expect([textOf(rows), countsOf(rows).done]).toEqual([["Solved", "Not marked yet"], 1]);
     marking.start("no-links");

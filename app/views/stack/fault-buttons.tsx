@@ -1,13 +1,15 @@
 /** The three faults that are worth trying first. After its fault, each button offers the repair in the same place. */
 import { useState } from "react";
-import { clientName, type Command, isDown } from "../../../engine/index.ts";
+import { useShallow } from "zustand/react/shallow";
+import { clientName, type Command } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
-import { confPlaceOf, isWaiting, leaderOrPrimary, livenessOf } from "../../playback/store/selectors.ts";
+import { isWaiting } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import { hasLock } from "../lock/card-model.ts";
+import { crashOffer, pauseOffer } from "./choices.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
 import { WithQuestion } from "./invitation.tsx";
 
@@ -43,28 +45,17 @@ function CommandButton({ command, label, fault }: Props) {
 export function CrashButton() {
   const { restart } = useMessages(CONTROL_MESSAGES);
   const { crash } = useMessages(CLUSTER_MESSAGES);
-  const leader = useView(leaderOrPrimary);
-  const down = useView((view) =>
-    view.memberIds.find((id) => isDown(livenessOf(id)(view)) && confPlaceOf(id)(view) !== "outside"),
-  );
-  if (down !== undefined)
-    return <CommandButton fault="crash" label={restart(down)} command={{ type: "restart", process: down }} />;
-  return <CommandButton fault="crash" label={crash.leader} command={leader && { type: "crash", process: leader }} />;
+  const offer = useView(useShallow(crashOffer));
+  const label = offer?.type === "restart" ? restart(offer.process) : crash.leader;
+  return <CommandButton fault="crash" label={label} command={offer} />;
 }
 
 export function PauseButton() {
   const { resume, pauseHolder } = useMessages(CONTROL_MESSAGES);
-  const paused = useView(({ lab }) => lab?.clients.find(({ liveness }) => liveness === "paused")?.id);
-  const holder = useView(
-    ({ lab }) =>
-      lab?.clients.find(({ id, liveness }) => id === lab.queue[0]?.client && liveness === "running")?.id ?? null,
-  );
+  const offer = useView(useShallow(pauseOffer));
   if (!useView(({ lab }) => lab !== null && hasLock(lab))) return null;
-  if (paused !== undefined)
-    return (
-      <CommandButton fault="pause" label={resume(clientName(paused))} command={{ type: "resume", process: paused }} />
-    );
-  return <CommandButton fault="pause" label={pauseHolder} command={holder && { type: "pause", process: holder }} />;
+  const label = offer?.type === "resume" ? resume(clientName(offer.process)) : pauseHolder;
+  return <CommandButton fault="pause" label={label} command={offer} />;
 }
 
 export function PartitionButton() {

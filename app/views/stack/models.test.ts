@@ -20,6 +20,7 @@ import {
   memberView,
 } from "../../playback/store/testing.ts";
 import type { Followed } from "../../shared/link/stack-focus.ts";
+import { crashOffer, pauseOffer, storeStatus } from "./choices.ts";
 import { clientModels } from "./client-model.ts";
 import { marksOf } from "./following.ts";
 import { flightWords, keyCardsOn } from "./live-model.ts";
@@ -136,6 +137,51 @@ it.each<[Followed | null, string]>([
 ])("following %j marks the clients, keys, leases and entries %s", (followed, expected) => {
   const { client, key, lease, entry } = marksOf(VIEW.etcd!, followed);
   expect([client, key, lease, entry].map((ids) => [...ids].map(String).join(" ")).join(" | ")).toBe(expected);
+});
+
+describe("the buttons and the store's header", () => {
+  const withMember = (id: string, given: object): Mirror => ({
+    ...VIEW,
+    members: new Map(VIEW.members).set(id as ProcessId, {
+      ...memberView(id),
+      ...VIEW.members.get(id as ProcessId),
+      ...given,
+    }),
+    memberIds: [...new Set([...VIEW.memberIds, id as ProcessId])],
+  });
+  const CRASHED = withMember("n2", { liveness: "crashed" });
+  const NO_LEADER = { ...withMember("n1", { role: "follower" }), status: { ...VIEW.status, leader: null } };
+
+  it.each<[string, Mirror, object | null]>([
+    ["a leader", VIEW, { type: "crash", process: N1 }],
+    ["a crashed follower", CRASHED, { type: "restart", process: N2 }],
+    ["a removed member", withMember("n4", { liveness: "crashed" }), { type: "crash", process: N1 }],
+    ["no leader", NO_LEADER, null],
+  ])("the crash button, with %s", (_, view, offer) => expect(crashOffer(view)).toEqual(offer));
+
+  it.each([
+    ["running", "running", { type: "pause", process: B }],
+    ["paused", "running", { type: "resume", process: A }],
+    ["running", "crashed", null],
+  ] as const)("the pause button, if A is %s and the holder B is %s", (a, b, offer) => {
+    const clients = [labClientView("c1", { liveness: a }), labClientView("c2", { liveness: b })];
+    expect(pauseOffer({ ...VIEW, lab: { ...LAB, clients } })).toEqual(offer);
+  });
+
+  it("the pause button has nobody to pause without a holder", () => {
+    const labs = [null, { ...LAB, clients: [labClientView("c1")], queue: [] }];
+    expect(labs.map((lab) => pauseOffer({ ...VIEW, lab }))).toEqual([null, null]);
+  });
+
+  it.each([
+    [N1, 4, "revision 4", false],
+    [undefined, 4, "revision 4", false],
+    [N1, 3, "revision 3 · 1 behind", true],
+    [N2, 2, "revision 2 · 2 behind · as of its crash", true],
+  ])("the header for %s at revision %i", (member, revision, text, isBehind) => {
+    const store = { member, etcd: { ...VIEW.etcd!, revision }, isIncomplete: false };
+    expect(storeStatus(CRASHED, VIEW.etcd!, store, "en")).toEqual({ text, isBehind });
+  });
 });
 
 const OBJECT = { ...STORE, keys: byId(keyView("/registry/job", {})) };

@@ -36,3 +36,17 @@ it("a verdict of the search replaces the recorded one, even if they differ", () 
     expect.objectContaining({ row: "crash", property: "overlap", verdict: "violated", isRecorded: true }),
   ]);
 });
+
+it("a lab that spells out its defaults is unchanged", () => {
+  const clients = LAB.clients.map((client) => ({ ...client, params: {} }));
+  expect(recordedCells(1, { ...LAB, clients, params: { ...LAB.params, again: false } })).toHaveLength(24);
+});
+
+it("a recorded exception qualifies only its row's progress", () => {
+  const throwing = recordedCells(1, defaultLab("etcd-txn-published")).filter(({ throws }) => throws);
+  expect(throwing.map(({ row, property }) => `${row} ${property}`)).toEqual([
+    "pause no-progress",
+    "partition no-progress",
+    "delayed-request no-progress",
+  ]);
+});

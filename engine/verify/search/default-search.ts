@@ -6,7 +6,7 @@ import { type Fencing, fencingOf, type LabConfig, withFencing } from "../../labs
 import { withProgram } from "../../labs/form.ts";
 import { labOf } from "../../labs/stories/parts.ts";
 import { RECORDED_CARDS } from "./recorded-cards.ts";
-import { type CardRow, type PlacedCell, PROPERTIES } from "./report-card.ts";
+import { type CardRow, type PlacedCell, PROPERTIES, type Verdict } from "./report-card.ts";
 
 export const RECORDED_SEED = 1;
 
@@ -32,14 +32,13 @@ export function recordedCells(seed: number, lab: LabConfig): ShownCell[] {
   if (card === undefined || seed !== RECORDED_SEED) return [];
   if (!isEqual(spelledOut(lab), spelledOut(defaultLab(program, fencing)))) return [];
   const verdicts = { reads: card.verdicts, writes: undefined, off: card.unfenced }[fencing];
-  return Object.entries(verdicts ?? {}).flatMap(([row, inRow]) =>
-    inRow.map((verdict, column) => ({
-      row: row as CardRow,
-      property: present(PROPERTIES[column], "a property"),
-      verdict,
-      ...(verdict === "held" &&
-        PROPERTIES[column] === "no-progress" &&
-        card.throws?.includes(row as CardRow) && { throws: 1 }),
+  const rows = Object.entries(verdicts ?? {}) as [CardRow, readonly Verdict[]][];
+  return rows.flatMap(([row, inRow]) =>
+    PROPERTIES.map((property, column) => ({
+      row,
+      property,
+      verdict: present(inRow[column], "a verdict"),
+      ...(property === "no-progress" && card.throws?.includes(row) && { throws: 1 }),
       runs: 0,
       failures: 0,
       example: undefined,

@@ -166,8 +166,17 @@ describe("the keys' cards", () => {
     [
       "a member that still has the former holder",
       QUEUE,
-      { queue: [place(B, 3)] },
-      [{ rank: "1st", holds: false }, { rank: "holder" }],
+      { queue: [place(B, 3)], isBehind: true },
+      [
+        { rank: "1st", holds: false },
+        { rank: "2nd", holds: false },
+      ],
+    ],
+    [
+      "a member that is behind, but has the holder first",
+      QUEUE,
+      { queue: [place(A, 2)], isBehind: true },
+      [{ rank: "holder" }, { rank: "2nd" }],
     ],
     ["an empty queue", QUEUE, { queue: [] }, [{ holds: false }, { holds: false, owner: null }]],
     ["plain values", QUEUE.slice(2, 4), {}, [{ rank: "", value: "v", revision: 5, entry: 9 }, { id: "other/job" }]],
