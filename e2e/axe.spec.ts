@@ -59,11 +59,12 @@ test("every element has an accessible name while the remaining strings are still
   let release = (): void => {};
   const held = new Promise<void>((resolve) => (release = resolve));
   await page.route(/\/en-[^/]*\.js$/u, async (route) => {
-    if (!route.request().url().includes("/en-first-")) await held;
+    await held;
     await route.continue();
   });
   await page.goto(`/?seed=${SEED}&speed=1&autoplay=1&lang=en`);
-  await expect(page.getByRole("button", { name: /^n\d: leader/ })).toBeVisible();
+  // The sandbox's panels load together with the strings, but the playback controls do not wait for them.
+  await expect(page.getByRole("status", { name: "Virtual time" })).not.toHaveText("0.000");
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join("; ")}`)).toEqual([]);
   await expect(page.getByRole("button", { name: "Partition…" })).toHaveCount(0);

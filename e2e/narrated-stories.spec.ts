@@ -85,7 +85,7 @@ for (const { id } of NARRATED_STORIES)
     ] as const) {
       await page.setViewportSize({ width, height: 800 });
       await page.goto(`/?story=${id}&${looks}`);
-      await expect(page.locator("[aria-current=step]")).toBeVisible();
+      await expect(page.locator("[aria-current=step]:not([data-layout=stack] *)")).toBeVisible();
       const { violations } = await new AxeBuilder({ page }).analyze();
       expect(violations.flatMap(({ id: rule, nodes }) => nodes.map(({ html }) => `${rule}: ${html}`))).toEqual([]);
       expect(await page.locator("#root > *").evaluate((root) => root.scrollWidth)).toBeLessThanOrEqual(width);

@@ -15,7 +15,8 @@ for (const engine of ["Firefox", "WebKit"] as const)
       await visitor.open(`/?seed=${SEED}&speed=1`);
       await visitor.see(/n5: leader/);
       await visitor.click(/^Write x=1/);
-      await visitor.see(/Write x=2/);
+      // With a shorter log, n2 and n3 would be refused for another reason.
+      for (const id of ["n2", "n3"]) await visitor.see(new RegExp(`Log of ${id}: 2 entries.*committed up to 2`));
       await visitor.select(/^Speed/, "0.01");
       await visitor.click(/^Pause/);
       await visitor.openMenuOf(/^n2: /);

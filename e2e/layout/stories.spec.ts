@@ -38,7 +38,7 @@ for (const [i, { lang, sizes }] of VARIANTS.entries())
 
 /** Steps through the story as a reader would, and answers each turn with "Show me". */
 async function visitScenes(page: Page, script: StoryScript, visit: (frame: string) => Promise<void>): Promise<void> {
-  const current = page.locator("[aria-current=step]");
+  const current = page.locator("[aria-current=step]:not([data-layout=stack] *)");
   const showMe = current.getByRole("button", { name: /^(Show me|演示给我看)$/ });
   const shownScene = (): number => Number(new URL(page.url()).searchParams.get("scene") ?? 1);
   const visited = new Set<number>();
