@@ -11,7 +11,7 @@ const SLOW = 0.1;
 const ROUTINE_REST_MS = 28;
 /** About 12 frames per second, when no message is in flight and only timers move. */
 const STILL_REST_MS = 75;
-/** 10 frames per second, which is how often `onSlowFrame` draws the timers and the clock. */
+/** 10 frames per second, which is how often `onSlowFrame` draws the timers. */
 const TIMERS_REST_MS = 92;
 /** 5 frames per second, which is how often text changes. */
 const TEXT_REST_MS = 192;

@@ -3,9 +3,10 @@ import { SECOND, type StepKind } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { stepBy } from "../../playback/live/line-steps.ts";
+import { onRefresh } from "../../playback/live/refresh.ts";
 import { runAgain } from "../../playback/live/run-again.ts";
-import { onSlowFrame } from "../../playback/live/slow-frames.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
 import {
   awaitsEngine,
   hasStoppedItself,
@@ -104,11 +105,16 @@ function Clock() {
   const origin = useRunState(originOf);
   const player = usePlayer();
   const shown = useRef<HTMLOutputElement>(null);
+  const playing = useRunState((state) => state.playing);
+  // During playback the time changes together with the page's other text, so that both share one layout.
   useEffect(() => {
-    return onSlowFrame(player, (_view, now) => {
-      if (shown.current !== null) writeText(shown.current, language.number((now - origin) / SECOND, 3));
-    });
-  }, [player, language, origin]);
+    const write = (): void => {
+      const { at } = readRunState(player.runId).view;
+      if (shown.current !== null) writeText(shown.current, language.number((at - origin) / SECOND, 3));
+    };
+    write();
+    return playing ? onRefresh(write) : player.onFrame(write);
+  }, [player, language, origin, playing]);
   return (
     <span className={css["clock"]}>
       <output ref={shown} aria-label={messages.time} aria-live="off">
