@@ -116,9 +116,9 @@ function scrollingRegions(): string[] {
 
 /** Runs in the frame. The check of the text misses a lock that covers only the corner of a client's card. */
 function coveredCards(): string[] {
-  // The whole stack has a `data-layout` too, but its children are the cards themselves.
-  const lock = document.querySelector("[data-layout] > div:not(:has(> [data-part=belief]))")?.getBoundingClientRect();
-  return [...document.querySelectorAll("[data-layout] :has(> [data-part=belief])")]
+  const stage = document.querySelector("[data-layout=pair], [data-layout=row], [data-layout=crowd]");
+  const lock = stage?.querySelector(":scope > div")?.getBoundingClientRect();
+  return [...(stage?.querySelectorAll(":has(> [data-part=belief])") ?? [])]
     .filter((card) => card.getBoundingClientRect().top < (lock?.bottom ?? 0) - 1)
     .map((card) => `the lock covers ${card.ariaLabel}`);
 }
