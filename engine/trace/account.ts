@@ -31,7 +31,7 @@ export interface Account {
 }
 
 export function spansAt({ spans }: Pick<Account, "spans">, at: Micros, ...kinds: readonly SpanKind[]): Span[] {
-  return spans.filter((span) => covers(span, at) && kinds.includes(span.kind));
+  return spans.filter((span) => kinds.includes(span.kind) && covers(span, at));
 }
 
 /** The hold on the lock at that time. A real client's lock is not included, because a run can have several of those. */

@@ -14,6 +14,13 @@ export interface TableChange<Item extends Identified = Identified> {
   readonly gone?: readonly Item["id"][];
 }
 
+/** A list that loses items at its start and changes at its end. It keeps the slice `from`..`to`, and then has `added`. */
+export interface HistoryChange<Item = unknown> {
+  readonly from: number;
+  readonly to: number;
+  readonly added: readonly Item[];
+}
+
 type Table = ReadonlyMap<unknown, unknown>;
 
 /** The changes to one part, as plain JSON. A keyframe includes all fields and tables. */
@@ -28,6 +35,10 @@ export interface PartChange<Shown> {
   };
   /** List items that replace the item with the same id. */
   readonly rows?: { readonly [K in keyof Shown]?: Shown[K] extends readonly Identified[] ? Shown[K] : never };
+  /** Changes to long lists of past events. */
+  readonly histories?: {
+    readonly [K in keyof Shown]?: Shown[K] extends readonly (infer Item)[] ? HistoryChange<Item> : never;
+  };
 }
 
 export type PartChanges = { readonly [Id in PartId]?: PartChange<PartViews[Id]> };
@@ -37,7 +48,7 @@ export type PartsShown = { readonly [Id in PartId]: PartViews[Id] | null };
 /** The reducer for every part. Unchanged objects keep their identity, even across a keyframe (`whole`). */
 export function applyPart<Shown>(
   before: Shown | null,
-  { fields, tables = {}, rows = {} }: PartChange<Shown>,
+  { fields, tables = {}, rows = {}, histories = {} }: PartChange<Shown>,
   whole: boolean,
 ): Shown {
   const after: Record<string, unknown> = { ...before };
@@ -48,6 +59,8 @@ export function applyPart<Shown>(
     after[name] = (after[name] as readonly Identified[]).map((row) =>
       share(row, changed.find(({ id }) => id === row.id) ?? row),
     );
+  for (const [name, { from, to, added }] of Object.entries(histories as Record<string, HistoryChange>))
+    after[name] = [...(after[name] as readonly unknown[]).slice(from, to), ...added];
   const isSame = Object.entries(after).every(([name, value]) => value === before?.[name as keyof Shown]);
   return (isSame ? before : after) as Shown;
 }

@@ -23,7 +23,10 @@ it("drops bands outside the axis, clips the others, and widens those that would 
 
 it("a lease drains, jumps back at its renewal, and stays empty after it expires", () => {
   const levelAt = (at: number) => Math.max(0, 1 - (at - (at < 1_200 ? 1_000 : 1_200)) / 400);
-  const [placed] = layoutLane([{ ...BAND, from: 1_000, to: 2_000, fill: { levelAt, breaks: [1_600, 1_200] } }], AXIS);
+  const [placed] = layoutLane(
+    [{ ...BAND, from: 1_000, to: 2_000, fill: { levelAt, breaks: () => [1_600, 1_200] } }],
+    AXIS,
+  );
   expect(rounded(placed?.fill)?.join(" ")).toBe("10,1 10,0 29.9,0.5 30,0 69.9,1 70,1 109.9,1 110,1");
 });
 
@@ -37,7 +40,7 @@ it("a fill has a corner where the playback speed changes", () => {
     0,
     100,
   );
-  const fill = { levelAt: (at: number) => 1 - at / 1_000_000, breaks: [] };
+  const fill = { levelAt: (at: number) => 1 - at / 1_000_000, breaks: () => [] };
   expect(rounded(layoutLane([{ ...BAND, from: 0, to: 1_000_000, fill }], axis)[0]?.fill)).toContainEqual([50, 0.1]);
 });
 

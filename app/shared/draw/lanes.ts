@@ -10,7 +10,8 @@ import type { BandKind } from "./band-kinds.ts";
 /** A value from 0 to 1 that changes linearly between its breaks, and may jump at them. */
 export interface Fill {
   readonly levelAt: (at: Micros) => number;
-  readonly breaks: readonly Micros[];
+  /** A function, because most bands of a long run are too narrow to show a level. */
+  readonly breaks: () => readonly Micros[];
 }
 
 export interface LaneBand extends TimeSpan {
@@ -69,7 +70,7 @@ export function layoutLane(bands: readonly LaneBand[], axis: TimeAxis, minWidth 
 }
 
 function fillPolygon({ levelAt, breaks }: Fill, { from, to }: TimeSpan, axis: TimeAxis): [number, number][] {
-  const inside = [...new Set([...breaks, ...axis.breaks])].filter((at) => at > from && at < to).sort((a, b) => a - b);
+  const inside = [...new Set([...breaks(), ...axis.breaks])].filter((at) => at > from && at < to).sort((a, b) => a - b);
   const times = [from, ...inside.flatMap((at) => [at - 1, at]), Math.max(from, to - 1)];
   return [
     [axis.xOf(from), 1],

@@ -61,8 +61,9 @@ export interface KeyFacts {
 }
 
 export function storeFacts({ keys, leases, entries }: EtcdView): Pick<KeyFacts, "keys" | "leases" | "entries"> {
-  const latest = [...keys.values()].flatMap(({ id, changes }) => changes.slice(-1).map((last) => ({ ...last, id })));
-  return { keys: latest.filter(({ type }) => type === "put"), leases, entries: [...entries.values()] };
+  const present = [...keys.values()].filter(({ changes }) => changes.at(-1)?.type === "put");
+  const latest = present.flatMap(({ id, changes }) => changes.slice(-1).map((last) => ({ ...last, id })));
+  return { keys: latest, leases, entries: [...entries.values()] };
 }
 
 /** Oldest first. */

@@ -29,7 +29,7 @@ export function leaseFill({ leases = [] }: Pick<Hold, "leases">): Fill {
         leases.findLast(({ from }) => from <= at),
         at,
       ),
-    breaks: leases.flatMap(({ from, expiresAt }) => [from, expiresAt ?? from]),
+    breaks: () => leases.flatMap(({ from, expiresAt }) => [from, expiresAt ?? from]),
   };
 }
 
@@ -49,7 +49,8 @@ export function processBands(source: BandSource, id: ProcessId): LaneBand[] {
     return label === undefined ? [] : markAt("failure", at, label);
   });
   const isBox = ({ kind }: LaneBand): number => Number(BAND_LOOKS[kind].fill !== undefined);
-  return [...holds.flatMap((hold) => holdBands(hold, states, source)), ...states, ...marks].sort(
+  const claims = states.filter(({ kind }) => kind === "holder");
+  return [...holds.flatMap((hold) => holdBands(hold, claims, source)), ...states, ...marks].sort(
     (a, b) => isBox(a) - isBox(b),
   );
 }
@@ -83,12 +84,12 @@ export function observedText({ clients }: Account, text: string): string {
 }
 
 /** The parts of a hold that its client does not claim, and a cross if the client lost it. */
-function holdBands(hold: Hold, states: readonly LaneBand[], { end, messages }: BandSource): LaneBand[] {
+function holdBands(hold: Hold, allClaims: readonly LaneBand[], { end, messages }: BandSource): LaneBand[] {
   const { from, ending = "released", event: began } = hold;
   const [to, fill] = [hold.to ?? end, leaseFill(hold)];
   const lost = ending === "released" ? [] : [markAt("failure", to, messages.endings[ending])];
   if (hold.isLease) return [{ kind: "holder", from, to, began, fill, label: messages.lease }, ...lost];
-  const claims = states.filter((band) => band.kind === "holder" && covers(hold, band.from));
+  const claims = allClaims.filter((band) => covers(hold, band.from));
   const parts = [...claims, null].flatMap((next, i): LaneBand[] => {
     const part = { from: claims[i - 1]?.to ?? from, to: next?.from ?? to };
     const label = next === null && claims.length > 0 ? messages.states.listed : "";

@@ -31,20 +31,25 @@ export function LaneRows({ lanes, axis }: { readonly lanes: readonly TimelineLan
   );
 }
 
+/** The stripes' units in one percent of a lane. Whole numbers are much cheaper to print than fractions. */
+const UNITS = 100;
+
 /** All bands of one kind are one path. */
 function Stripes({ bands, axis }: { readonly bands: readonly LaneBand[]; readonly axis: TimeAxis }) {
-  const paths = new Map<BandKind, string>();
+  const paths = new Map<BandKind, string[]>();
   for (const { kind, from, to } of bands) {
-    const left = axis.xOf(from).toFixed(2);
-    const right = axis.xOf(to).toFixed(2);
+    const left = Math.round(axis.xOf(from) * UNITS);
+    const right = Math.round(axis.xOf(to) * UNITS);
     const { fill, above } = BAND_LOOKS[kind];
     const shape = fill === undefined ? `M${left} ${above ? 0 : 0.5}H${right}` : `M${left} 0H${right}V1H${left}Z`;
-    paths.set(kind, (paths.get(kind) ?? "") + shape);
+    const shapes = paths.get(kind) ?? [];
+    shapes.push(shape);
+    paths.set(kind, shapes);
   }
   return (
-    <svg viewBox="0 0 100 1" preserveAspectRatio="none">
-      {Array.from(paths, ([kind, path]) => (
-        <path key={kind} d={path} data-kind={kind} style={{ color: `var(--${BAND_LOOKS[kind].edge})` }} />
+    <svg viewBox={`0 0 ${100 * UNITS} 1`} preserveAspectRatio="none">
+      {Array.from(paths, ([kind, shapes]) => (
+        <path key={kind} d={shapes.join("")} data-kind={kind} style={{ color: `var(--${BAND_LOOKS[kind].edge})` }} />
       ))}
     </svg>
   );

@@ -1,0 +1,25 @@
+import * as fc from "fast-check";
+import { expect, it } from "vitest";
+import { applyPart } from "../../trace/part.ts";
+import { historyChange } from "./changes.ts";
+
+it.each([
+  ["a first item", "", "a", { from: 0, to: 0, added: ["a"] }],
+  ["a new item", "ab", "abc", { from: 0, to: 2, added: ["c"] }],
+  ["a changed last item", "abc", "abC", { from: 0, to: 2, added: ["C"] }],
+  ["a full history that moves on", "abcd", "cdef", { from: 2, to: 4, added: ["e", "f"] }],
+  ["a history that has moved past all its items", "ab", "cd", { from: 0, to: 0, added: ["c", "d"] }],
+  ["a removed last item", "abc", "ab", { from: 0, to: 2, added: [] }],
+])("sends only what is new for %s", (_, before, after, change) => {
+  expect(historyChange(before.split(""), after.split(""))).toEqual(change);
+});
+
+it("gives the reducer the later list, for any two lists", () => {
+  const lists = fc.array(fc.nat(4));
+  fc.assert(
+    fc.property(lists, lists, (before, after) => {
+      const change = { fields: {}, histories: { held: historyChange(before, after) } };
+      expect(applyPart({ held: before }, change, false).held).toEqual(after);
+    }),
+  );
+});
