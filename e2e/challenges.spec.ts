@@ -107,7 +107,7 @@ test("the first challenge works by keyboard, and the budget holds on the stage t
 test.describe("by touch, on a phone", () => {
   test.use({ hasTouch: true, viewport: { width: 360, height: 740 }, colorScheme: "dark" });
 
-  test("an update is lost", async ({ page }) => {
+  test("an update is lost", { tag: "@long" }, async ({ page }) => {
     await page.goto("/?challenge=lose-an-update");
     await stepUntil(page, "A reads 0");
     await act(page, "Pause", "A", "tap");
@@ -321,7 +321,7 @@ test("a challenge is embedded by its id, and its rules bind the host page", asyn
   await expect(page.getByRole("alert")).toContainText("is accepted");
 });
 
-test("a teacher's file is embedded from a kit", async ({ page, installed }) => {
+test("a teacher's file is embedded from a kit", { tag: "@long" }, async ({ page, installed }) => {
   writeFileSync(join(installed.folder, "mine.json"), JSON.stringify(fileOf("redisson-two-holders")));
   const { stdout, stderr } = installed.lockstep("export", "mine.json", "kit/", "--url", "/kit/");
   expect(stderr).toBe("");

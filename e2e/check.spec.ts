@@ -52,7 +52,7 @@ test("the guide's lock is violated between its check and its set, and its run fi
   }
 });
 
-test("CI passes a sound lock, fails a mistake at its line, and can allow it", ({ installed }) => {
+test("CI passes a sound lock, fails a mistake at its line, and can allow it", { tag: "@long" }, ({ installed }) => {
   test.slow();
   const run = (name: string, ...flags: string[]) => check(installed, shape(name), "--fail-on", "mistakes", ...flags);
   expect(run("textbook.js")).toMatchObject({
@@ -74,7 +74,9 @@ test("CI passes a sound lock, fails a mistake at its line, and can allow it", ({
   });
 });
 
-test("a lock with sentinels is checked, and the last line names the flag for its mistake", ({ installed }) => {
+test("a lock with sentinels is checked, and the last line names the flag for its mistake", { tag: "@long" }, ({
+  installed,
+}) => {
   test.slow();
   const program = readFileSync(join(ROOT, "engine/labs/own/starting-points/redis-buggy.txt"), "utf8");
   const withSentinels = program.replace("new Redis()", 'new Redis({ sentinels: [{ host: "s" }], name: "main" })');

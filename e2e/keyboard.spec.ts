@@ -43,7 +43,7 @@ test("etcd: type a command, inspect its key, then crash and restart the member t
   await expect(member(page, id)).toHaveAccessibleName(/follower|leader/);
 });
 
-test("locks: step a client, and make the resource check fencing tokens", async ({ page }) => {
+test("locks: step a client, and make the resource check fencing tokens", { tag: "@long" }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "link", "Locks");

@@ -100,7 +100,9 @@ test("every list of keywords belongs to a page", { tag: "@long" }, async ({ page
   expect(lost).toEqual([]);
 });
 
-test("a Chinese reader finds a definition, and a library's listing with Chinese comments", async ({ page }) => {
+test("a Chinese reader finds a definition, and a library's listing with Chinese comments", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("/stories/?lang=zh-CN&q=硬状态 香蕉");
   await expect(page.getByText("没有页面提到“香蕉”。")).toBeVisible();
   await page.getByRole("searchbox").fill("硬状态");

@@ -174,7 +174,7 @@ test("a lock without tokens is offered a program with them, a comparison, and it
   await expect(page.getByRole("heading", { name: /has crashed, but still holds the lock/ })).toBeVisible();
 });
 
-test("a wider search adds pairs of faults", async ({ page }) => {
+test("a wider search adds pairs of faults", { tag: "@long" }, async ({ page }) => {
   test.slow();
   await openSearch(page, "Version column");
   await button(page, "Widen the search").click();

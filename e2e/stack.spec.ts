@@ -110,7 +110,7 @@ test("an entry is followed by keyboard through its stages, and the view travels"
   await expect(frame.getByRole("region", { name: "Raft log" })).toBeVisible();
 });
 
-test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", async ({ page }) => {
+test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox=locks&edit=etcd-fixed&stack");
   await expect(layer(page, "keys")).toContainText(/job held by/, { timeout: 45_000 });
   await button(page, "Step through it").click();
@@ -124,7 +124,7 @@ test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", 
 
 for (const [query, width, colorScheme, tag] of [
   ["locks", 1366, "dark", []],
-  ["etcd", 1366, "light", []],
+  ["etcd", 1366, "light", ["@long"]],
   ["locks&lang=zh", 360, "light", []],
   ["etcd&lang=zh", 360, "dark", ["@long"]],
   ["etcd&members=9", 1024, "dark", ["@long"]],

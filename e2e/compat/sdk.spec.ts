@@ -5,9 +5,14 @@ import { unpack } from "../links/page-facts.mjs";
 import { words } from "./surface.ts";
 
 const METHODS = words("play pause next back link seek do step open set picture");
+/** In CI, `links/released.spec.ts` opens every link of engine 8, so one of them is enough here. */
+const tagOf = (name: string) => (name.startsWith("e8-") && name !== "e8-embed-own" ? "@long" : []);
 
 for (const { name, packed, kept } of RELEASED_RUNS)
-  test(`${name} reports the same state at its moment and five seconds later`, async ({ page, hosts }) => {
+  test(`${name} reports the same state at its moment and five seconds later`, { tag: tagOf(name) }, async ({
+    page,
+    hosts,
+  }) => {
     await hosts.mount(page, { s: packed });
     const reaches = (expected: Observed) =>
       expect

@@ -40,11 +40,12 @@ const SUBJECTS = {
     sees: /the lock/,
     isVariant: true,
   },
-  "your own story": { url: ownStory(OUTAGE), sees: /Made with Lockstep/ },
+  "your own story": { url: ownStory(OUTAGE), sees: /Made with Lockstep/, isVariant: true },
   "your own program": { url: PROGRAM, sees: /counter/i, isVariant: true },
   "a slider": {
     url: "?control=pause",
     sees: /pause/,
+    isVariant: true,
     async use(frame) {
       const before = await frame.locator("body").innerText();
       await frame.getByRole("slider").first().press("Home");

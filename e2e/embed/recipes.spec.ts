@@ -142,10 +142,9 @@ for (const instant of [false, true])
   });
 
 // Installing Marp takes most of the time.
-test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", async ({
-  page,
-  installed,
-}) => {
+test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", {
+  tag: "@long",
+}, async ({ page, installed }) => {
   const tools = await installTool("Marp", "package-lock.json", installPackages);
   const { folder, own } = await project(installed, "Marp", "lockstep/");
   write(join(folder, "deck.md"), `# Before\n\n---\n\n${own}\n\n---\n\n# After\n`);

@@ -80,7 +80,9 @@ for (const engine of ENGINES)
       });
     });
 
-    test("a kit over HTTP", async ({ visitor, installed: { lockstep, folder } }) => {
+    // Other tests open kits in Chromium.
+    const kitTag = engine === "Chromium" ? "@long" : [];
+    test("a kit over HTTP", { tag: kitTag }, async ({ visitor, installed: { lockstep, folder } }) => {
       expect(lockstep("export", STORY.story, "?sandbox=locks&stack", "blog/lockstep/")).toMatchObject({ status: 0 });
       const headers = new Map<string, string>();
       const site = await serveFolder(folder, headers);

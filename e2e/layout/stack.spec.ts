@@ -29,7 +29,7 @@ for (const [i, place] of PLACES.entries())
         hasTouch: place.hasTouch ?? false,
         contextOptions: { reducedMotion: "reduce" },
       });
-      test(`${place.name} shows every layer, in ${lang}`, { tag: i < 4 && i % 2 === j ? [] : "@long" }, async ({
+      test(`${place.name} shows every layer, in ${lang}`, { tag: i < 2 && i % 2 === j ? [] : "@long" }, async ({
         page,
       }) => {
         const check = (moment: string) =>

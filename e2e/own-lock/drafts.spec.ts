@@ -19,7 +19,10 @@ async function typeInFirstLine(page: Page, text: string) {
   await page.keyboard.type(text);
 }
 
-test("a link, a second tab and a starting point each begin another draft", async ({ page, context }) => {
+test("a link, a second tab and a starting point each begin another draft", { tag: "@long" }, async ({
+  page,
+  context,
+}) => {
   await openEditor(page, "redis-buggy", named("theirs"));
   await expect(lock(page)).toContainText("theirs");
   const link = await shareLink(page);
@@ -74,7 +77,7 @@ test("full storage is announced, with the draft as a file", async ({ page }) => 
   expect(readFileSync(await download(page, /^Download it/, scratchFolder()), "utf8")).toBe(named("mine"));
 });
 
-test("the editor has a loading state, a URL and a history entry of its own", async ({ page }) => {
+test("the editor has a loading state, a URL and a history entry of its own", { tag: "@long" }, async ({ page }) => {
   const held: (() => Promise<void>)[] = [];
   await page.route(/code-sandbox.*js$/, (route) => void held.push(() => route.continue()), { times: 1 });
   await page.goto("/?sandbox=locks&edit=redis-buggy", { waitUntil: "commit" });

@@ -49,7 +49,7 @@ test("the runtime loads only with the editor, which marks the line that breaks a
   await expect(page.getByRole("rowheader", { name: "17 await counter.write(n + 1, token);" })).toBeVisible();
 });
 
-test("the editor returns to the case from which it was opened", async ({ page }) => {
+test("the editor returns to the case from which it was opened", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox&story=pg-table-lost-commit");
   await press(page, "Write your own lock");
   await expect(editor(page)).toBeVisible(SEARCH);
