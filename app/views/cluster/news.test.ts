@@ -225,33 +225,30 @@ const asking = (method: string, facts: Facts): Facts => ({ request: { method }, 
 
 it.each<[Facts, string]>([
   [asking("KV/Put", {}), "asks n2 |  | "],
-  [asking("KV/Put", { n2: PAUSED }), "asks n2 | n2 is paused. | c1’s put went to n2, which is paused."],
+  [asking("KV/Put", { n2: PAUSED }), "asks n2 | n2 is paused. | A’s put went to n2, which is paused."],
   [
     asking("KV/Range", { apart: "c1-n2" }),
-    "asks n2 | It cannot reach n2. | c1’s read went to n2, which it cannot reach.",
+    "asks n2 | It cannot reach n2. | A’s read went to n2, which it cannot reach.",
   ],
-  [
-    asking("KV/Txn", { apart: N2_ALONE }),
-    "asks n2 | n2 has no quorum. | c1’s request went to n2, which has no quorum.",
-  ],
+  [asking("KV/Txn", { apart: N2_ALONE }), "asks n2 | n2 has no quorum. | A’s request went to n2, which has no quorum."],
   [
     asking("KV/Txn", { apart: "n2-n1", view: lab(null, "releasing") }),
-    "asks n2 | n2 reaches no leader. | c1’s unlock went to n2, which reaches no leader.",
+    "asks n2 | n2 reaches no leader. | A’s unlock went to n2, which reaches no leader.",
   ],
   [
     { ...staged("lost"), view: lab(null) },
-    "asks n2 | The leader never got it. | c1’s request went to n2, but is not in the leader’s log.",
+    "asks n2 | The leader never got it. | A’s request went to n2, but is not in the leader’s log.",
   ],
   [{ request: { sentAt: 9_901 * MS }, n2: PAUSED, view: lab(null) }, "asks n2 |  | "],
   [
     { request: { sentAt: 9_900 * MS }, disks: { n2: 200 }, etcd: { console: { id: A } } },
-    "asks n2 | n2 waits for a slow disk. | c1’s request went to n2, which waits for a slow disk.",
+    "asks n2 | n2 waits for a slow disk. | etcdctl’s request went to n2, which waits for a slow disk.",
   ],
   [{ watch: {}, n2: PAUSED, view: lab("c2") }, "watch on n2 | n2 is paused. | "],
-  [{ watch: {}, n2: PAUSED, view: lab("c1") }, "watch on n2 | n2 is paused. | c1’s watch is on n2, which is paused."],
+  [{ watch: {}, n2: PAUSED, view: lab("c1") }, "watch on n2 | n2 is paused. | A’s watch is on n2, which is paused."],
   [
     { watch: {}, n2: PAUSED, etcd: { console: { id: A } } },
-    "watch on n2 | n2 is paused. | c1’s watch is on n2, which is paused.",
+    "watch on n2 | n2 is paused. | etcdctl’s watch is on n2, which is paused.",
   ],
 ])("a stall, on the client's card and in the headline (%#)", (facts, expected) => {
   const view = viewOf(facts);
@@ -259,7 +256,7 @@ it.each<[Facts, string]>([
     ...Object.values(waitText(view, waitOf(view, A)!, language)),
     stallNews(view, language),
   ]);
-  expect(text.replace(/\b(?:A|etcdctl)’s/, "c1’s")).toBe(expected);
+  expect(text).toBe(expected);
 });
 
 it.each<[Facts, string]>([

@@ -22,7 +22,7 @@ export const TOOL_MESSAGES = defineMessages({
     panic: (id: string) => `${id} panicked`,
     panicStack: "Stack",
     log: (id: string, length: number, term: number, commit: number, applied: number) =>
-      `Log of ${id}: ${length} entries, the last of term ${term}; committed up to ${commit}, applied up to ${applied}`,
+      `Log of ${id}: ${length === 1 ? "1 entry," : `${length} entries, the last`} of term ${term}; committed up to ${commit}, applied up to ${applied}`,
     promote: "Promote to voter",
     remove: "Remove from the cluster",
     whyLeads: "It is already the leader.",

@@ -124,7 +124,7 @@ it.each<[Facts, RegExp]>([
   [{ expires: 35, has: "fault" }, /^api is paused\. Its lease expires in 5 s/],
   [
     { etcd: { leases: byId(leaseView("a", null, { expiresAt: 0 })) } },
-    /^a client’s lease has run out\. \| The leader revokes it/,
+    /^A client’s lease has run out\. \| The leader revokes it/,
   ],
   [{ typed: 29, watchers: ["x", "x", "y", "z", "idle"] }, /revision 7\. Watch events went to x, y,? and z\.$/],
   [{ typed: 29, watchers: ["w", "x", "y", "z"] }, PUT],

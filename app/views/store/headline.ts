@@ -116,5 +116,5 @@ function notifiedText(etcd: EtcdView, { lang, list }: Language): string {
 }
 
 function nameOf(etcd: EtcdView, client: ProcessId | null, { lang }: Language): string {
-  return client === null ? STORE_MESSAGES[lang].unknownClient : etcdClientName(etcd, client);
+  return client === null ? STORE_MESSAGES[lang].headline.unknownOwner : etcdClientName(etcd, client);
 }

@@ -51,6 +51,7 @@ const EN = {
       `Remove ${ids} first, with “member remove”. A dead member still counts towards the quorum.`,
     unsettled: "The members must have been connected to each other for 5 s.",
     noLeaderDetail: "No write can commit and no lease can expire until a quorum elects one.",
+    unknownOwner: "A client",
     expires: (name: string, time: string) => `${name}’s lease expires in ${time}.`,
     faulty: {
       down: (name: string, time: string) => `${name} crashed. Its lease expires in ${time}.`,
@@ -120,6 +121,7 @@ const ZH: StoreStrings = {
     removeFirst: (ids) => `请先用“member remove”移除 ${ids}。宕机的成员仍会计入多数派的基数。`,
     unsettled: "成员之间必须已经连通 5 秒。",
     noLeaderDetail: "在多数派选出领导者之前，写入无法提交，租约也不会过期。",
+    unknownOwner: "某客户端",
     expires: (name, time) => `${name} 的租约将在 ${time} 后过期。`,
     faulty: {
       down: (name, time) => `${name} 已宕机，它的租约将在 ${time} 后过期。`,
