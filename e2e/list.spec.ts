@@ -105,6 +105,7 @@ for (const [looks, width] of [
   test(`no axe violations and no horizontal overflow: ${looks}, ${width} px`, {
     tag: "@long",
   }, async ({ page }) => {
+    test.slow(); // axe reads nine pages, some with hundreds of cases
     await page.setViewportSize({ width, height: 1_080 });
     for (const path of [
       `/stories/?${looks}`,

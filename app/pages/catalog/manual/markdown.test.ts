@@ -15,6 +15,7 @@ it.each([
     '<lockstep-story story="lease" at="3"><a href="../../../?story=lease',
   ],
   ["See [x](http://127.0.0.1:4173/?story=lease).", "<p>See <a"],
+  ["See <http://127.0.0.1:4173/>.", '<a href="../../../">/</a>'],
   ["<script>alert(1)</script>", "&#60;script"],
   ["## The `etcd` command", '<h2 id="the-etcd-command">'],
 ])("%s", (markdown, expected) => {

@@ -37,9 +37,9 @@ export function renderMarkdown(markdown: string, file: string): string {
       isInLink = true;
       const [url, text] = [urlOf(href), this.parser.parseInline(tokens)];
       isInLink = false;
-      return url === null
-        ? text
-        : `<a href="${escapeXml(url)}">${text === escapeXml(href) ? href.replace(LOCAL_SITE, "") : text}</a>`;
+      if (url === null) return text;
+      const shown = text === escapeXml(href) ? href.replace(LOCAL_SITE, "") || "/" : text;
+      return `<a href="${escapeXml(url)}">${shown}</a>`;
     },
     image: ({ href, text }) => `<img src="${escapeXml(urlOf(href) ?? "")}" alt="${escapeXml(text)}" loading="lazy">`,
     codespan({ text }) {
