@@ -133,7 +133,8 @@ for (const [query, width, colorScheme, tag] of [
     await page.setViewportSize({ width, height: 700 });
     await page.emulateMedia({ colorScheme });
     await page.goto(`/?sandbox=${query}&stack&speed=1`);
-    await expect(layer(page, "log")).toContainText(/C’s key|C 的键|backup/);
+    // Nine members' workers run well below normal speed on two cores.
+    await expect(layer(page, "log")).toContainText(/C’s key|C 的键|backup/, { timeout: 45_000 });
     await page.keyboard.press("Space");
     await expectCleanLayout(page, "the whole stack");
     expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);

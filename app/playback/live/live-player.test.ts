@@ -115,7 +115,9 @@ class Scripted implements Coordinator {
     this.goals.delete(runId);
     return this.#update(runId, this.#now(runId));
   }
-  async advance(runId: string, to: number) {
+  budgetMs = 0;
+  async advance(runId: string, to: number, budgetMs: number) {
+    this.budgetMs = budgetMs;
     const from = this.#now(runId);
     this.asked.push(`advance ${to - from}`);
     return this.#update(runId, Math.min(to, from + this.reach));
@@ -288,6 +290,21 @@ describe("the frame loop", () => {
     await frame(16);
     await frame(16);
     expect(coordinator.asked.slice(1)).toStrictEqual(["advance 16000", "advance 16000", "advance 16000"]);
+  });
+
+  it.each([
+    [1, 12],
+    [0.01, 37.5],
+    ["max", 200],
+  ] as const)("at speed %s, the engine may work for %d ms in a frame", async (speed, budgetMs) => {
+    const { player, coordinator, frame } = setup(`budget at ${speed}`);
+    await player.restart(SPEC);
+    await player.seek(1_000);
+    player.setSpeed(speed);
+    player.play();
+    await frame();
+    await frame();
+    expect(coordinator.budgetMs).toBe(budgetMs);
   });
 
   it("pauses at an invariant violation, and resumes on request", async () => {
