@@ -122,19 +122,19 @@ test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", 
   await expect(layer(page, "log")).toContainText("ZooKeeper replicates with ZAB");
 });
 
-for (const [query, width, colorScheme, tag] of [
+for (const [query, width, colorScheme, tag, wait] of [
   ["locks", 1366, "dark", []],
   ["etcd", 1366, "light", ["@long"]],
   ["locks&lang=zh", 360, "light", []],
   ["etcd&lang=zh", 360, "dark", ["@long"]],
-  ["etcd&members=9", 1024, "dark", ["@long"]],
+  // Nine members' workers run well below normal speed on two cores.
+  ["etcd&members=9", 1024, "dark", ["@long"], { timeout: 45_000 }],
 ] as const)
   test(`${query} is clean and accessible at ${width} px`, { tag: [...tag] }, async ({ page }) => {
     await page.setViewportSize({ width, height: 700 });
     await page.emulateMedia({ colorScheme });
     await page.goto(`/?sandbox=${query}&stack&speed=1`);
-    // Nine members' workers run well below normal speed on two cores.
-    await expect(layer(page, "log")).toContainText(/C’s key|C 的键|backup/, { timeout: 45_000 });
+    await expect(layer(page, "log")).toContainText(/C’s key|C 的键|backup/, wait);
     await page.keyboard.press("Space");
     await expectCleanLayout(page, "the whole stack");
     expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
