@@ -31,7 +31,7 @@ export function LaneRows({ lanes, axis }: { readonly lanes: readonly TimelineLan
   );
 }
 
-/** The stripes' units in one percent of a lane. Whole numbers are much cheaper to print than fractions. */
+/** The stripes' units in one percent of a lane. Their positions are rounded to these. */
 const UNITS = 100;
 
 /** All bands of one kind are one path. */
