@@ -14,6 +14,21 @@ export const AREAS = {
     mutate: filesIn("engine/verify/search", "default-search diagnosis report-card"),
     tests: ["engine/verify/search/{default-search,diagnosis,report-card}.test.ts"],
   },
+  mistakes: {
+    mutate: [
+      ...filesIn("engine/verify/search", "own-facts own-ledger own-limits own-mistakes own-problems"),
+      ...filesIn("engine/verify/search/kinds/expiring", "ledger limits measure mistakes renewal rules"),
+      ...filesIn("engine/verify/search/kinds/session", "diagnosis ledger measure rules"),
+    ],
+    tests: ["engine/verify/search/own-!(*.slow).test.ts", "engine/verify/search/kinds/**/*.test.ts"],
+  },
+  module: {
+    mutate: [
+      ...filesIn("app/cli/check", "ignored-options imported installed logs"),
+      ...filesIn("engine/guest/paste", "call-graph coverage entries entry-names evidence imported-clients"),
+    ],
+    tests: ["app/cli/check/{ignored-options,imported,installed,logs}.test.ts", "engine/guest/paste/*.test.ts"],
+  },
   check: {
     mutate: filesIn("app/cli/check", "report text"),
     tests: ["app/cli/check/{report,text}.test.ts"],
