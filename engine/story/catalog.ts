@@ -11,7 +11,7 @@ import type { ScriptedStory, Story } from "./story-data.ts";
 /** The introductory stories: locks, leader election and quorums. */
 const BASICS = [...LOCK_STORIES.slice(0, 2), ...RAFT_STORIES.slice(0, 3)];
 
-/** The scripted stories, in teaching order. The site opens with the first. */
+/** The scripted stories, in teaching order. */
 export const NARRATED_STORIES: readonly ScriptedStory[] = [
   ...new Set([
     ...BASICS,

@@ -56,6 +56,33 @@ export const AREAS = {
     ],
     tests: ["app/views/stack/models.test.ts", "app/views/stage/stack/*.test.ts"],
   },
+  store: {
+    mutate: [
+      "app/views/members/member-facts.ts",
+      "app/views/stage/member/model.ts",
+      "app/views/store/queues.ts",
+      "engine/systems/etcd/fold/comparisons.ts",
+    ],
+    tests: [
+      "app/views/{members,stage/member}/*.test.ts",
+      "app/views/store/queues.test.ts",
+      "engine/systems/etcd/fold/comparisons.test.ts",
+    ],
+  },
+  replays: {
+    mutate: [
+      ...filesIn("app/views/story/stage", "members/model stack/model"),
+      ...filesIn("engine/story", "recorders/stack stack-replay"),
+    ],
+    tests: [
+      "app/views/story/stage/{members,stack}/model.test.ts",
+      "engine/story/{recorders/stack,stack-replay}.test.ts",
+    ],
+  },
+  pace: {
+    mutate: ["app/playback/live/auto-speed.ts", "app/views/debugger/slow-step.ts"],
+    tests: ["app/playback/live/auto-speed.test.ts", "app/views/debugger/slow-step.test.ts"],
+  },
   cluster: {
     mutate: filesIn("app/views/cluster", "election-news headline stalls waits"),
     tests: ["app/views/cluster/{headline,news}.test.ts"],
