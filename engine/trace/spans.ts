@@ -78,3 +78,6 @@ export function joined(spans: Iterable<Span>, kinds: readonly SpanKind[]): Span[
   }
   return all;
 }
+
+/** A live run keeps only this many closed spans: those that ended last. */
+export const SPANS_KEPT = 1_000;

@@ -1,5 +1,5 @@
 /** A live run's lanes: those of its account, with votes, and with the faults that no process's lane shows. */
-import { type Micros, isEqual, isFault, nameIn } from "../../../engine/index.ts";
+import { HOLDS_SHOWN, isEqual, isFault, type Micros, nameIn, SPANS_KEPT } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { accountFor } from "../../playback/store/selectors.ts";
@@ -47,6 +47,13 @@ export function hasSameLanes(before: Mirror, after: Mirror): boolean {
     before.violation === after.violation &&
     isEqual(accountFor(before), accountFor(after))
   );
+}
+
+/** A long run drops its oldest holds and spans. The lanes are complete only from this time on. */
+export function keptSince({ spans, lab }: Mirror): Micros {
+  const ends = [...spans.values()].flatMap(({ to }) => to ?? []);
+  const holds = [lab?.held ?? [], lab?.believed ?? []].map((list) => list.at(-HOLDS_SHOWN)?.from ?? 0);
+  return Math.max(ends.length < SPANS_KEPT ? 0 : Math.min(...ends), ...holds);
 }
 
 /** The whole stack has room for few lanes. It has none for the resource, and its clients share theirs if they must. */

@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { type Command, DEFAULT_CONFIG, SECOND } from "../../../engine/index.ts";
+import { type Command, DEFAULT_CONFIG, HOLDS_SHOWN, SECOND, SPANS_KEPT } from "../../../engine/index.ts";
 import { Run } from "../../../engine/scenario/run.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
+import { labView } from "../../playback/store/testing.ts";
 import { markAt } from "../stage/timeline/bands.ts";
-import { hasSameLanes, liveLanes } from "./live-lanes.ts";
+import { hasSameLanes, keptSince, liveLanes } from "./live-lanes.ts";
 import { spanFor, thinned, ticksFor } from "./scale.ts";
 
 await loadLang("en");
@@ -46,6 +47,19 @@ describe("the lanes", () => {
       ),
     );
   }
+
+  it.each([
+    [SPANS_KEPT - 1, HOLDS_SHOWN - 1, HOLDS_SHOWN - 1, 0],
+    [SPANS_KEPT, 0, 0, 10],
+    [SPANS_KEPT, HOLDS_SHOWN, 0, 20],
+    [0, HOLDS_SHOWN, HOLDS_SHOWN, 30],
+  ])("with %i closed spans, %i holds and %i beliefs are complete from %i on", (closed, held, believed, expected) => {
+    const listOf = (length: number, first: number) =>
+      Array.from({ length }, (_, i) => ({ from: first + i, to: first + i }));
+    const spans = new Map([{ from: 0, to: null }, ...listOf(closed, 10)].entries());
+    const lab = labView({ held: listOf(held, 20), believed: listOf(believed, 30) } as never);
+    expect(keptSince({ ...EMPTY_MIRROR, spans, lab } as never)).toBe(expected);
+  });
 
   it("are built again after a fault, but not after heartbeats", async () => {
     const run = new Run({ seed: 7, config: DEFAULT_CONFIG });

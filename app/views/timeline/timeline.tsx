@@ -14,7 +14,7 @@ import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { useScenes, useSceneText } from "../panels/scenes/use-scenes.ts";
 import { LaneRows } from "../stage/timeline/lane-rows.tsx";
-import { hasSameLanes, liveLanes, stackLanes } from "./live-lanes.ts";
+import { hasSameLanes, keptSince, liveLanes, stackLanes } from "./live-lanes.ts";
 import { TIMELINE_MESSAGES } from "./messages.ts";
 import css from "./timeline.module.css";
 import { spanFor, thinned, ticksFor } from "./scale.ts";
@@ -169,10 +169,17 @@ const Lanes = memo(function Lanes({ showsServers, width, height, span, from, x }
       ...thinned(bands, x, width),
     }));
   }, [isStack, showsServers, run, end, language, width, height, scale, x]);
+  const dropped = useMemo(() => x(keptSince(run)), [x, run]);
+  const { timelineDropped } = TIMELINE_MESSAGES[language.lang];
   const ticks = ticksFor(span, width, 90 * scale);
   return (
     <div aria-hidden>
       <LaneRows lanes={lanes} axis={linearAxis({ from, to: from + span }, 0, 100)} />
+      {dropped > 0 && (
+        <div className={css["dropped"]} style={{ width: dropped }} title={timelineDropped}>
+          <span>{timelineDropped}</span>
+        </div>
+      )}
       {run.violation === null ? null : <span className={css["violation"]} style={{ left: x(run.violation.at) }} />}
       {isStack ? null : <TimelineScenes x={x} scale={scale} />}
       {ticks.map((tick) => (

@@ -110,7 +110,10 @@ function Clock() {
   useEffect(() => {
     const write = (): void => {
       const { at } = readRunState(player.runId).view;
-      if (shown.current !== null) writeText(shown.current, language.number((at - origin) / SECOND, 3));
+      if (shown.current === null) return;
+      const seconds = (at - origin) / SECOND;
+      writeText(shown.current, language.number(seconds, 3));
+      shown.current.parentElement?.toggleAttribute("data-long", seconds >= 100);
     };
     write();
     return playing ? onRefresh(write) : player.onFrame(write);

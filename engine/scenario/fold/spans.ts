@@ -10,9 +10,6 @@ export interface SpansState {
   readonly open: readonly (readonly [string, number])[];
 }
 
-/** A live run drops its oldest closed spans beyond this number. */
-export const SPANS_KEPT = 1_000;
-
 export class Spans {
   readonly kept: TrackedMap<number, Span>;
   readonly #open: Map<string, number>;
@@ -39,10 +36,14 @@ export class Spans {
     this.#count += 1;
     this.#open.set(`${process} ${slot}`, this.#count);
     this.kept.put({ id: this.#count, process, ...next, from: at, to: null, began: event, ended: 0 });
-    for (const { id, to } of this.kept.values()) {
-      if (this.kept.size - this.#open.size <= this.#limit) return;
-      if (to !== null) this.kept.remove(id);
-    }
+    while (this.kept.size - this.#open.size > this.#limit) this.kept.remove(this.#firstToEnd());
+  }
+
+  /** The span that began first may be a leadership that has only just ended, so the end decides which one is dropped. */
+  #firstToEnd(): number {
+    let first = { id: 0, to: Infinity };
+    for (const { id, to } of this.kept.values()) if (to !== null && to < first.to) first = { id, to };
+    return first.id;
   }
 
   state(): SpansState {
