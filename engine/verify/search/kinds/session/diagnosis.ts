@@ -57,7 +57,9 @@ export function sessionMistakes(run: Run): Mistake[] {
 function ungranted(run: Run, { client, from }: Hold): Mistake[] {
   const own = run.sessions.filter((one) => one.client === client);
   const lock = own.findLast((one) => one.at <= from && isLock(one)) ?? own.find(isLock);
-  const hasBegun = own.some((one) => one.connection === lock?.connection && one.at <= lock.at && isBegin(one));
+  const before = own.filter((one) => one.connection === lock?.connection && one.at <= lock.at);
+  const boundary = before.findLast((one) => isBegin(one) || isTransactionEnd(one));
+  const hasBegun = boundary !== undefined && isBegin(boundary);
   // Without BEGIN, the lock ends with its own statement, so the server never shows it.
   if (lock && !isSessionLock(lock) && !hasBegun) return blame("transaction-ends", from, lock);
   if (client === null || !isHolderShown(run.lab.source)) return [];
