@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { draftDriver } from "../../../engine/guest/paste/driver.ts";
 import { type Draft, openPointsIn } from "../../../engine/labs/own/draft.ts";
+import { joinSource } from "../../../engine/labs/own/driver.ts";
 import { importedBy } from "./imported.ts";
 
 const IOREDIS = 'import Redis from "ioredis"; export const redis = new Redis(process.env.URL);';
@@ -16,15 +17,19 @@ const WRAPPED = 'import { setNx } from "./redis";';
 const CONSTANT = 'import { TTL } from "./ttl.js";';
 const wrapper = (body: string): string => `${IOREDIS} export async function setNx(k, v, ttl) { ${body} }`;
 
-function draftOf(imports: string, acquire: string, files: Readonly<Record<string, string>>): string {
+function projectWith(files: Readonly<Record<string, string>>): string {
   const project = mkdtempSync(join(tmpdir(), "lockstep-"));
   onTestFinished(() => rm(project, { recursive: true }));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(project, name)), { recursive: true });
     writeFileSync(join(project, name), text);
   }
+  return project;
+}
+
+function draftOf(imports: string, acquire: string, files: Readonly<Record<string, string>>): string {
   const module = `${imports}\nexport async function withLock(key, fn) { if (await ${acquire}) await fn(); }`;
-  return (draftDriver(module, { imported: importedBy(module, join(project, "lock.ts")) }) as Draft).body;
+  return (draftDriver(module, { imported: importedBy(module, join(projectWith(files), "lock.ts")) }) as Draft).body;
 }
 
 it.each([
@@ -113,4 +118,57 @@ it.each([
   const draft = draftOf(imports, acquire, files);
   expect(openPointsIn(draft)).toEqual([]);
   expect(draft).toContain(text);
+});
+
+it.each([
+  ...["ts", "tsx", "mts", "cts", "js", "jsx", "mjs", "cjs"].map((one) => [
+    "lock.ts",
+    "./db",
+    `db.${one}`,
+    "db/index.ts",
+  ]),
+  ["lock.ts", "./db", "db.ts", "db.js"],
+  ["lock.js", "./db", "db.js", "db.ts"],
+  ["lock.ts", "./db", "db/index.js", "db/other.js"],
+  ["lock.mts", "./db.mjs", "db.mts", "db.mjs"],
+  ["lock.tsx", "./db.jsx", "db.tsx", "db.jsx"],
+  ["lock.ts.js", "./db.js", "db.js", "db.ts"],
+  ["lock.js", "./db.js", "db.ts", "db.mjs"],
+  ["lock.ts", "./a.js/db.js", "a.js/db.ts", "a.js/db.js"],
+  ["lock.ts", "./db.lua", "db.lua.ts", "db.lua"],
+  ["lock.ts", "./db/", "db/index.ts", "db.ts"],
+  ["db/lock.ts", ".", "db/index.ts", "db.ts"],
+  ["db/a/lock.ts", "..", "db/index.ts", "db.ts"],
+])("in %s, the path %s names %s and not %s", (file, specifier, right, wrong) => {
+  const project = projectWith({ [right]: "right", [wrong]: "wrong" });
+  expect(importedBy(`import db from "${specifier}";`, join(project, file))).toEqual({ [specifier]: "right" });
+});
+
+it.each([
+  ["export*from'./db'", ["./db"]],
+  ['require ( "./db" )', ["./db"]],
+  ['await import("./db")', ["./db"]],
+  ['import db from "db"; import alias from "@/db"; import absent from "./absent"; log("./db");', []],
+  ['import db from "./db.ts/inner";', []],
+  [joinSource({ module: 'import db from "./db";', driver: "" }), []],
+])("for %j, reads %j", (source, keys) => {
+  expect(Object.keys(importedBy(source, join(projectWith({ "db.ts": "" }), "lock.ts")))).toEqual(keys);
+});
+
+it("follows four levels of imports, even in a cycle", () => {
+  const source = 'require("./a");';
+  const keys = Object.keys(importedBy(source, join(projectWith({ "a.js": source }), "lock.js")));
+  expect(keys).toEqual(["./a", "./a > ./a", "./a > ./a > ./a", "./a > ./a > ./a > ./a"]);
+});
+
+it("reads at most 64 files, the nearest first", () => {
+  const paths = Array.from({ length: 65 }, (_, i) => `./${i}.js`);
+  const project = projectWith(Object.fromEntries(paths.map((path) => [path, 'require("./0.js");'])));
+  const source = paths.map((path) => `require("${path}");`).join("");
+  expect(Object.keys(importedBy(source, join(project, "lock.js")))).toEqual(paths.slice(0, 64));
+});
+
+it("skips a file of more than 128 KiB", () => {
+  const project = projectWith({ "a.js": " ".repeat(128 * 1024), "b.js": " ".repeat(128 * 1024 + 1) });
+  expect(Object.keys(importedBy('require("./a"); require("./b");', join(project, "lock.js")))).toEqual(["./a"]);
 });
