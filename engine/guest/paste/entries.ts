@@ -62,7 +62,7 @@ function rankOf({ title, isExported, isWrapper, isNamed, hasLockCommand }: Entry
  * face of a private one. Testing it tests both, whatever they are called.
  */
 function extendsAcquiring({ graph, uses }: Subject, outer: Entry, inner: Entry): boolean {
-  if (outer === inner || outer.isWrapper || inner.isWrapper || (inner.isExported && !outer.isExported)) return false;
+  if (outer.isWrapper || inner.isWrapper || (inner.isExported && !outer.isExported)) return false;
   if (contains(outer.node, inner.node) || !graph.reaches(outer.node, inner.node)) return false;
   const nodes = allIn(outer.node);
   const callees = nodes.map((one) => nameOf(nodeIn(one, "callee")));

@@ -65,7 +65,6 @@ export function peculiaritiesOf(origin: Origin | undefined): string[] {
 }
 
 function clientsReachedBy(use: Use, origin: Origin | undefined): string[] {
-  if (origin === undefined || origin.kind === "unclear") return [];
   const kind = clientKindOf(origin);
   if (kind !== undefined) return [kind];
   return [...use.parts].flatMap(([key, part]) =>
