@@ -29,7 +29,7 @@ it.each([
   expect(ignoredOptionIn(`import "${name}"; f({ ${option}: "NX" });`, { [name]: version })?.untested).toContain(remedy);
 });
 
-it.each([
+it.each<readonly [string, number]>([
   ["const options = { NX: true, expiration };\nredis.set(k, v, { ...options })", 2],
   ['const options = {};\noptions.condition = "NX"', 3],
   ["const options = {};\noptions.condition = mode;\nredis.set(k, v, options)", 3],
@@ -47,6 +47,7 @@ it.each([
   "cache.reset(k, v, { expiration }); cache.setMany(k, v, { expiration })",
   'send({ condition: "EXPIRED" }, { condition: "INDEX" })',
   "lock.expiration = time; redis.set(k, v, options)",
+  'if (options.condition === "NX") log()',
   'let condition; condition = "NX"',
   'const { condition = "NX" } = options',
   'redis.set(k, v, { condition: "NX" }',

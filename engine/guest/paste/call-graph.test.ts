@@ -38,6 +38,7 @@ it.each([
     "a",
   ],
   ["a property that is no function", "const o = { id: a(), g() {} }; function main() { return job.id; }", ""],
+  ["a default value with a method's name", "function g(take = () => a()) {} function main() { redis.take(); }", "take"],
   ["a class field", "class C { id = a(); other; main() { return [this.id, this.other]; } }", "a"],
   ["a method of the same class", `${A} class C { take() { c(); } main() { this.take(); } }`, "c"],
   ["a method of the same object", `${A} const o = { take() { c(); }, main() { self.take(); } };`, "c"],

@@ -28,7 +28,7 @@ describe("a function without a telling name", () => {
   });
 
   it.each([
-    ...["setIfAbsent", "getset", "eval", "evalsha", "incr", "incrby", "sadd", "zadd", "multi", "put"].map(
+    ...["setIfAbsent", "compareAndSet", "eval", "evalsha", "incr", "incrby", "sadd", "zadd", "multi", "put"].map(
       (method) => `redis.${method}(key)`,
     ),
     ...["get", "exists", "pttl"].map((read) => `if (!(await redis.${read}(key))) await redis.setex(key, 5, id)`),
@@ -155,6 +155,11 @@ describe("a function that calls acquire()", () => {
       "a retry without a lock command",
       `export function acquire() {} export async function lockSeat(key) { ${RETRY} }`,
       "acquire lockSeat",
+    ],
+    [
+      "mutual retries",
+      `export async function acquire(key) { try { ${TAKE} } catch { return outer(key); } } export async function outer(key) { ${RETRY} }`,
+      "outer acquire",
     ],
     [
       "two levels",

@@ -33,7 +33,7 @@ it.each([
     "a unique ID",
     isUnique,
     ["() => crypto.randomUUID()", 'require("uuid").v4', 'require("crypto").randomUUID'],
-    ["() => 1"],
+    ["() => 1", "f"],
   ],
   [
     "the same key everywhere",
@@ -45,6 +45,7 @@ it.each([
       "() => os.hostname()",
       "() => n++",
       "() => Math.random()",
+      "() => makeUUID()",
       'require("keys").of',
     ],
   ],
@@ -77,7 +78,7 @@ it.each([
   expect(constantIn(...importOf(name, definition, code))).toBe(text);
 });
 
-it.each([
+it.each<readonly [string, string, string, string | undefined]>([
   ["a computed value", "TTL", "compute()", undefined],
   ["a value that only the environment gives", "TTL", "Number(process.env.TTL)", undefined],
   ["an object whose members are read one by one", "config", "{ ttl: 1, other: 2 }", "log(config.ttl)"],
