@@ -24,10 +24,10 @@ export const AREAS = {
   },
   module: {
     mutate: [
-      ...filesIn("app/cli/check", "ignored-options imported installed logs"),
+      ...filesIn("app/cli/check", "ignored-options imported installed"),
       ...filesIn("engine/guest/paste", "call-graph coverage entries entry-names evidence imported-clients"),
     ],
-    tests: ["app/cli/check/{ignored-options,imported,installed,logs}.test.ts", "engine/guest/paste/*.test.ts"],
+    tests: ["app/cli/check/{ignored-options,imported,installed}.test.ts", "engine/guest/paste/*.test.ts"],
   },
   check: {
     mutate: filesIn("app/cli/check", "report text"),
@@ -78,6 +78,14 @@ export const AREAS = {
       "app/views/story/stage/{members,stack}/model.test.ts",
       "engine/story/{recorders/stack,stack-replay}.test.ts",
     ],
+  },
+  terminals: {
+    mutate: ["app/views/console/terminals.ts", "engine/systems/etcd/core/ctl/handover.ts"],
+    tests: ["app/views/console/terminals.test.ts", "engine/systems/etcd/terminals.test.ts"],
+  },
+  search: {
+    mutate: filesIn("app/pages/catalog/browser", "listing search spelling words"),
+    tests: ["app/pages/catalog/browser/*.test.ts"],
   },
   pace: {
     mutate: ["app/playback/live/auto-speed.ts", "app/views/debugger/slow-step.ts"],

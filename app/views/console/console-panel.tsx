@@ -17,9 +17,8 @@ import { EXAMPLE_COMMANDS } from "../panels/etcd/example-commands.ts";
 import { ETCD_MESSAGES } from "../panels/etcd/messages.ts";
 import { Prompt } from "./prompt.tsx";
 import { Screens, useTerminals } from "./screens.tsx";
+import { endpointChoice, NO_CHOICE, recentTerminals } from "./terminals.ts";
 import { type ConsoleControls, useConsole } from "../panels/etcd/use-console.ts";
-
-const ALL_ENDPOINTS = "";
 
 export default function ConsolePanel() {
   const messages = useMessages(ETCD_MESSAGES);
@@ -45,7 +44,7 @@ export default function ConsolePanel() {
         ))}
         <NewTerminal isSpelledOut={busy} onOpened={switchTo} />
         <span />
-        <Endpoint console={console} isHidden={isUnused || busy} />
+        {!isUnused && !busy && <Endpoint console={console} />}
         {!isUnused && <FaultMenu client={id} />}
       </header>
       {isUnused && (
@@ -68,19 +67,11 @@ export default function ConsolePanel() {
   );
 }
 
-/**
- * The two terminals that were used last, the latest first. A paste that moves on takes the prompt with it.
- * Rewinding can remove a terminal, and another then takes its place.
- */
 function useRecent(all: readonly ConsoleView[]): [recent: ProcessId[], choose: (id: ProcessId) => void] {
-  const byCommand = all.toSorted((a, b) => (b.lastCommand ?? 0) - (a.lastCommand ?? 0)).map(({ id }) => id);
-  const [choice, setChoice] = useState<{ readonly ids: ProcessId[]; readonly active?: ProcessId | undefined }>({
-    ids: [],
-  });
-  const [active] = byCommand;
-  if (choice.active !== active) setChoice({ active, ids: choice.ids[0] === active ? choice.ids : [] });
-  const recent = [...new Set([...choice.ids, ...byCommand])].filter((id) => byCommand.includes(id)).slice(0, 2);
-  return [recent, (id) => setChoice({ active, ids: [id, ...recent] })];
+  const [chosen, setChosen] = useState(NO_CHOICE);
+  const { choice, recent } = recentTerminals(all, chosen);
+  if (choice !== chosen) setChosen(choice);
+  return [recent, (id) => setChosen({ ...choice, ids: [id, ...recent] })];
 }
 
 interface NewTerminalProps {
@@ -126,27 +117,15 @@ function FaultMenu({ client }: { readonly client: ProcessId }) {
 }
 
 /** Selects the member to talk to, by setting the console's variable for etcdctl's endpoints. */
-function Endpoint({ console, isHidden }: { readonly console: ConsoleControls; readonly isHidden: boolean }) {
+function Endpoint({ console }: { readonly console: ConsoleControls }) {
   const messages = useMessages(ETCD_MESSAGES);
   const members = useView(memberIds);
-  const [chosen, setChosen] = useState<Readonly<Record<string, string>>>({});
-  if (isHidden) return null;
-  const options = [
-    { value: ALL_ENDPOINTS, text: messages.consoleEndpointAll },
-    ...members.map((id) => ({ value: String(id), text: `${id}:2379` })),
-  ];
-  const choose = (to: string): void => {
-    setChosen({ ...chosen, [console.view.id]: to });
-    const ids = to === ALL_ENDPOINTS ? members : [to];
-    console.line(`ETCDCTL_ENDPOINTS=${ids.map((id) => `${id}:2379`).join(",")}`);
-  };
   return (
     <Select
       bare
       label={messages.consoleEndpoint}
-      value={chosen[console.view.id] ?? ALL_ENDPOINTS}
-      options={options}
-      onChange={choose}
+      {...endpointChoice(console.view, members, messages.consoleEndpointAll)}
+      onChange={(endpoints) => console.line(`ETCDCTL_ENDPOINTS=${endpoints}`)}
     />
   );
 }

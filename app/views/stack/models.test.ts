@@ -276,6 +276,14 @@ describe("a client's card", () => {
     expect(cardOf(...args)).toMatchObject({ card: { text: [expect.stringMatching(/^“/), truth] }, isTruthNews });
   });
 
+  it("warns of a revocation only the real holder, and not a stale one", () => {
+    const clients = [labClientView("c1", { ...HOLDER, standing: "stale-holder" }), labClientView("c2", HOLDER)];
+    const lab = { ...LAB, clients };
+    const context = { language: languageOf("en"), isStepping: false, source: undefined };
+    const models = clientModels(etcdMirror({ ...STORE, ...revoking }, { lab }), lab, context);
+    expect(models.map(({ card }) => card.text[1].startsWith("Only until"))).toEqual([false, true]);
+  });
+
   it.each<[Partial<LabClientView>, object, string]>([
     [main("await", "event"), { isStepping: true }, "next: run all until I wake"],
     [main("await", "event"), {}, "now: wait for a change"],

@@ -79,11 +79,12 @@ function headlineOf({ won, queued, has, refused, expires, watchers = [], ...fact
 
 const IDLE = /^The store is at revision 7\. \| Every change/;
 const PUT = /puts k{23}… = “v”\. \| That is revision 7\.$/;
-const CRASHED = byId(
-  ...[...etcdMirror().members.values()].map(({ id, conf }) =>
-    memberView(id, { conf, liveness: id === "n3" ? "crashed" : "running" }),
-  ),
-);
+const crashed = (...ids: string[]) =>
+  byId(
+    ...[...etcdMirror().members.values()].map(({ id, conf }) =>
+      memberView(id, { conf, liveness: ids.includes(id) ? "crashed" : "running" }),
+    ),
+  );
 
 beforeAll(() => loadLang("en"));
 afterEach(() => void vi.restoreAllMocks());
@@ -97,7 +98,8 @@ it.each<[Facts, RegExp]>([
   [{ has: "disk", won: 29, refused: 29 }, /^Disk/],
   [{ has: "stall", failed: 29 }, /^etcdctl is waiting\. \| Stall$/],
   [{ has: "stall", refused: 10 }, /^etcd refuses to add a member\. \| The members must have been connected/],
-  [{ refused: 29, view: { members: CRASHED } }, /\| Remove n3 first/],
+  [{ refused: 29, view: { members: crashed("n3") } }, /\| Remove n3 first/],
+  [{ refused: 29, view: { members: crashed("n2", "n3") } }, /\| Remove n2 and n3 first/],
   [{ refused: 9 }, IDLE],
   [{ refused: 29, request: { error: null } }, IDLE],
   [{ refused: 29, request: { error: "peer URL exists" } }, IDLE],

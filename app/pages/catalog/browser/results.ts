@@ -4,14 +4,12 @@ import { setQuery, withAppearance } from "../../../shared/url/location.ts";
 import { axisFor, percent, ticksOf } from "../axis.ts";
 import { all, queryValue, one } from "./document.ts";
 import { loadIndexFile, type ManualEntry } from "./index-files.ts";
-import { Index, type Results, type Searchable } from "./search.ts";
+import { type Gap, gapsOf, type Listable, listOf } from "./listing.ts";
+import { Index, type Searchable } from "./search.ts";
 
-interface Entry extends Searchable {
+interface Entry extends Searchable, Listable {
   readonly row: HTMLElement;
   readonly span: number;
-  readonly tone: string | undefined;
-  /** Only the best entry of a page is listed. */
-  readonly page: string;
 }
 
 export function initSearch(): void {
@@ -102,16 +100,11 @@ function manualEntryOf({ path, anchor, title, lead, chineseLead, weight, words }
   return { id, page: path, row, tone: undefined, weight, span: 0, names, text: words };
 }
 
-const bestOfEachPage = (entries: readonly Entry[]): Entry[] =>
-  entries.filter((entry) => entries.find(({ page }) => page === entry.page) === entry);
-
 function show(index: Index<Entry>, query: string, ending: string): void {
   const results = index.search(query);
-  const found = bestOfEachPage(results.entries);
-  showGaps(results);
-  const ended = (how?: string): Entry[] => found.filter(({ tone }) => how === "all" || tone === how);
-  const chosen = ended(ending).length > 0 ? ending : "all";
-  document.documentElement.dataset["search"] = found.length > 0 ? "found" : "none";
+  const { ended, chosen } = listOf(results.entries, ending);
+  showGaps(gapsOf(results));
+  document.documentElement.dataset["search"] = results.entries.length > 0 ? "found" : "none";
   for (const count of all("[data-count]")) count.textContent = String(ended(count.dataset["count"]).length);
   for (const radio of all<HTMLInputElement>("[name=ending]")) {
     radio.checked = radio.value === chosen;
@@ -120,16 +113,14 @@ function show(index: Index<Entry>, query: string, ending: string): void {
   draw(ended(chosen), results.answer);
 }
 
-/** Names the parts of the query that the results are not about. */
-function showGaps(results: Results<Entry>): void {
-  for (const gap of ["notCovered", "unknown"] as const) {
-    const sentence = one(`[data-gap=${gap}]`);
-    const quoted = results[gap].map((text) => `“${text}”`);
-    sentence.hidden = quoted.length === 0;
-    one("[lang=en] > b", sentence).textContent = quoted.join(", ");
-    one("[lang=zh-CN] > b", sentence).textContent = quoted.join("");
+function showGaps(gaps: readonly Gap[]): void {
+  for (const sentence of all("[data-gap]")) {
+    const gap = gaps.find(({ kind }) => kind === sentence.dataset["gap"]);
+    sentence.hidden = gap === undefined;
+    one("[lang=en] > b", sentence).textContent = gap?.quoted.join(", ") ?? "";
+    one("[lang=zh-CN] > b", sentence).textContent = gap?.quoted.join("") ?? "";
   }
-  one(".gaps").hidden = results.notCovered.length + results.unknown.length === 0;
+  one(".gaps").hidden = gaps.length === 0;
 }
 
 function draw(entries: readonly Entry[], answer: Entry | undefined): void {

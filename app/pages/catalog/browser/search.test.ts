@@ -1,16 +1,20 @@
 /** The search's rules, on a few entries. `e2e/learn-search.spec.ts` measures its ranking on the site's own. */
 import { expect, it } from "vitest";
-import { Index } from "./search.ts";
+import { Index, type Searchable } from "./search.ts";
 import { SYNONYMS } from "./vocabulary.ts";
 import { tokensOf, wordsOf } from "./words.ts";
 
-const INDEX = new Index([
+const ENTRIES = [
   { id: "pause-long", names: ["A pause"], text: "A heartbeat is lost after 18 s; the fence blocks it. 进程停顿" },
   { id: "old-3.4", names: ["One heartbeat lost", "丢失一次心跳"], text: "etcd 3.4.23" },
   { id: "pause", names: ["Figure 8", "图 8"], text: "etcd’s lock" },
   { id: "question/tie", names: ["Can an election end in a tie?"], text: "A timer in the cluster settles it." },
   { id: "voting", names: ["Rounds"], text: "An election in a cluster." },
-]);
+];
+
+const search = (query: string, entries: readonly Searchable[] = ENTRIES) => new Index(entries).search(query);
+const idsOf = (...args: Parameters<typeof search>) => search(...args).entries.map(({ id }) => id);
+const page = (id: string, text: string, ...names: string[]): Searchable => ({ id, text, names });
 
 it.each([
   ["LOST heartbeats", ["old-3.4", "pause-long"]],
@@ -26,14 +30,16 @@ it.each([
   ["fence卡顿", ["pause-long", "pause"]],
   ["heartbeat banana", ["old-3.4", "pause-long"]],
   ["haertbeat lost", ["old-3.4", "pause-long"]],
+  ["haertbeat", ["old-3.4", "pause-long"]],
+  ["1", []],
   ["(.*", []],
   ["constructor", []],
 ])("%s finds %j", (query, ids) => {
-  expect(INDEX.search(query).entries.map(({ id }) => id)).toEqual(ids);
+  expect(idsOf(query)).toEqual(ids);
 });
 
 it("names the subjects that are not covered, and the words that no entry has", () => {
-  expect(INDEX.search("how does Paxos lock a banana 香蕉")).toMatchObject({
+  expect(search("how does Paxos lock a banana 香蕉")).toMatchObject({
     notCovered: ["paxos"],
     unknown: ["banana", "香蕉"],
   });
@@ -44,9 +50,53 @@ it.each([
   ["presidential election tie", "voting"],
   ["kafka election tie", "voting"],
   ["cluster timer", "voting"],
+  ["election tie settles cluster", "voting"],
+  ["election", "voting"],
+  ["election ends in a tie, banana", "voting"],
+  ["election ends in a tie, kafka", "voting"],
+  ["election ends in a tie, kafka banana", "voting"],
+  ["election ends in a tie in the cluster", "question/tie"],
 ])("a question leads only if the query asks it: %s", (query, id) => {
-  const { entries, answer } = INDEX.search(query);
+  const { entries, answer } = search(query);
   expect([entries[0]?.id, answer?.id]).toEqual([id, id === "voting" ? undefined : id]);
+});
+
+it.each<[string, string, Searchable[], string[]]>([
+  ["a title", "plum pear", [{ ...page("a", "", "Pear or plum"), weight: 9 }, page("b", "", "Plum: pear")], ["b", "a"]],
+  [
+    "the first of two equal titles",
+    "plum",
+    [page("a", "", "Plum"), { ...page("b", "", "Plum"), weight: 9 }],
+    ["a", "b"],
+  ],
+  ["an introduction", "共识", [page("a", "", "Consensus today"), page("first-election", "")], ["first-election", "a"]],
+  [
+    "a name from the paper",
+    "voted_for",
+    [page("a", "", "Voted twice"), page("paper/votedFor", "")],
+    ["paper/votedFor", "a"],
+  ],
+  ["a word of such a name", "match", [page("a", "match"), page("paper/matchIndex", "")], ["paper/matchIndex", "a"]],
+  ["no introduction of another subject", "plum", [page("first-election", ""), page("b", "plum")], ["b"]],
+  ["a keyword", "flapping", [page("a", "flapping"), page("pre-vote", "")], ["pre-vote", "a"]],
+  ["a word of a title", "plum", [page("a", "plum"), page("b", "", "Pear or plum")], ["b", "a"]],
+  ["a phrase", "plum pear", [page("a", "", "Plum fig pear"), page("b", "", "Fig pear plum")], ["b", "a"]],
+  ["a heavier page", "plum", [page("a", "plum"), { ...page("b", "plum"), weight: 2 }], ["b", "a"]],
+  ["a whole word, and not a longer one", "plum", [page("a", "plumber"), page("b", "plum")], ["b"]],
+  ["an id, and not a manual's folder", "guides", [page("docs/guides/a", ""), page("b-guides", "")], ["b-guides"]],
+  ["a page's rare word, and not its correction", "leaden", [page("a", "leader"), page("b", "leaden")], ["b"]],
+  ["the correction of a title's word", "plumm", [page("a", "", "Plum"), page("b", "pear")], ["a"]],
+  ["the correction of the field's word", "quorun", [page("a", "majority"), page("b", "pear")], ["a"]],
+])("the search prefers %s", (_, query, entries, ids) => expect(idsOf(query, entries)).toEqual(ids));
+
+it("after the first eight, lists a weak match only if it has all of the words", () => {
+  const weak = (id: string, text: string) => ({ ...page(id, text), weight: 0.001 });
+  const strong = Array.from({ length: 9 }, (_, i) => page(`${i}`, i === 0 ? "plum pear" : "plum"));
+  const rest = [weak("both", "plum pear"), weak("one", "plum")];
+  expect(idsOf("plum pear", [...strong.slice(0, 6), ...rest]).slice(-2)).toEqual(["both", "one"]);
+  expect(idsOf("plum pear", [...strong.slice(0, 7), ...rest]).at(-1)).toBe("both");
+  expect(idsOf("plum fig", [...strong, ...strong.map(({ id }) => page(`${id}-too`, "fig"))])).toHaveLength(18);
+  expect(idsOf("plum pear", [...strong, ...rest]).at(-1)).toBe("both");
 });
 
 it("no word is the synonym of two ideas", () => {

@@ -7,6 +7,8 @@ import { CONSOLE_LINES_SHOWN, type ConsoleLine, type ConsoleView } from "../view
 /** Longer lines are truncated, because they would fill the page. */
 const LINE_MAX = 4_000;
 const LIMITS = { lines: CONSOLE_LINES_SHOWN, lineLength: LINE_MAX };
+/** A command that only sets or unsets etcdctl's default endpoints. A prefix of another command has no lasting effect. */
+const SETS_ENDPOINTS = /^(?:(?:export +)?ETCDCTL_ENDPOINTS=["']?([^\s"']*)["']?|unset +ETCDCTL_ENDPOINTS)$/;
 
 export function emptyConsole(id: ProcessId): ConsoleView {
   return { id, lines: [], busy: false, waiting: 0, isOpen: false, backups: [], folders: [], code: null };
@@ -40,7 +42,7 @@ export class ConsoleScreen {
       case "console-started":
         return this.#set({ busy: true });
       case "console-read":
-        if (event.by === "prompt") this.#set({ lastCommand: id });
+        if (event.by === "prompt") this.#onCommand(id, event.text);
         return this.#read(event.by, event.text);
       case "console-waits":
         return this.#set({ waiting: event.lines, isOpen: event.isOpen });
@@ -52,9 +54,15 @@ export class ConsoleScreen {
         return this.#set({ backups: event.backups, folders: event.folders });
       case "crashed":
       case "panicked":
-        return this.#set({ busy: false, waiting: 0, isOpen: false, backups: [], folders: [] });
+        return this.#set({ busy: false, waiting: 0, isOpen: false, backups: [], folders: [], endpoints: undefined });
       default:
     }
+  }
+
+  #onCommand(event: number, text: string): void {
+    const settings = text.split(/[;\n]/).map((command) => SETS_ENDPOINTS.exec(command.trim()));
+    const last = settings.findLast((setting) => setting !== null);
+    this.#set({ lastCommand: event, ...(last && { endpoints: last[1] }) });
   }
 
   /** The first line of a multi-line command is shown at the prompt. */
