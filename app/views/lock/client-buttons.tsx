@@ -1,33 +1,32 @@
 /** The buttons on a lock client's card. */
 import { type ReactNode, useState } from "react";
-import { clientName, type Command, isDown, type LabClientView, linkKey } from "../../../engine/index.ts";
+import { clientName, type LabClientView } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
 import { isWaiting, memberIds } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
-import { linksOf } from "../cluster/gesture.ts";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
 import { type ClientRow, statusText } from "./card-model.ts";
+import { clientAction } from "./client-action.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
 
 const ProcessMenu = lazyPanel(() => import("../cluster/process-menu.tsx"));
 
-/** Pauses a healthy client, and repairs any other. */
-export function FaultButton({ client: { id, liveness } }: { readonly client: LabClientView }) {
+export function FaultButton({ client }: { readonly client: LabClientView }) {
   const messages = useMessages(LOCK_MESSAGES);
   const player = usePlayer();
   const cuts = useView((view) => view.cuts);
-  const links = linksOf(id, useView(memberIds)).filter((link) => cuts.has(linkKey(link)));
-  const type = isDown(liveness) ? "restart" : liveness === "paused" ? "resume" : "pause";
-  const heals = type === "pause" && links.length > 0;
-  const label = heals ? messages.heal : messages.action[type];
-  const command: Command = heals ? { type: "mend", links } : { type, process: id };
+  const { label, command } = clientAction(client, { cuts, memberIds: useView(memberIds) }, messages);
   const isBusy = useRunState(isWaiting(command));
   return (
-    <Button aria-busy={isBusy} aria-label={`${label} ${clientName(id)}`} onClick={() => void player.dispatch(command)}>
+    <Button
+      aria-busy={isBusy}
+      aria-label={`${label} ${clientName(client.id)}`}
+      onClick={() => void player.dispatch(command)}
+    >
       {label}
     </Button>
   );

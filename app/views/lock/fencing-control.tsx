@@ -6,6 +6,7 @@ import { usePlayer } from "../../playback/live/use.ts";
 import { Select } from "../../shared/ui/select.tsx";
 import toggle from "../sandbox/toggle.module.css";
 import { LAB_MESSAGES } from "../panels/lab/messages.ts";
+import { chooseFencing, toggleFencing } from "./fence-commands.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
 
 /** Chooses the requests whose fencing tokens the resource checks. */
@@ -14,16 +15,14 @@ export function FencingControl({ resource }: { readonly resource: ResourceView }
   const text = useText();
   const { fenceWhat } = useMessages(LAB_MESSAGES);
   const player = usePlayer();
-  const { id, fenced, counter } = resource;
-  const fence = (fencing: string) =>
-    void player.dispatch({ type: "fence", process: id, on: fencing !== "off", reads: fencing === "reads" });
+  const { fenced, counter } = resource;
   return counter ? (
     <Select
       bare
       label={messages.fencing}
       value={fencingOf(resource)}
       options={FENCINGS.map((value) => ({ value, text: text(`lab.fence.${value}`) }))}
-      onChange={fence}
+      onChange={(fencing) => void player.dispatch(chooseFencing(resource, fencing))}
     />
   ) : (
     <button
@@ -33,7 +32,7 @@ export function FencingControl({ resource }: { readonly resource: ResourceView }
       aria-checked={fenced}
       aria-label={messages.fencing}
       title={fenceWhat}
-      onClick={() => void player.dispatch({ type: "fence", process: id, on: !fenced })}
+      onClick={() => void player.dispatch(toggleFencing(resource))}
     >
       <span data-long>{messages.fencing}</span>
       <span data-short>{messages.shortFencing}</span> <b>{fenced ? messages.on : messages.off}</b>

@@ -1,10 +1,23 @@
-/** Decides what the whole stack's buttons offer, and what the store's header says about its member. */
-import { type Command, type EtcdView, isDown, type ProcessId } from "../../../engine/index.ts";
+/** Decides what the whole stack's buttons offer, and what its headers say. */
+import {
+  clientName,
+  type Command,
+  type EtcdView,
+  isDown,
+  type LabClientView,
+  type LabView,
+  type ProcessId,
+} from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { confPlaceOf, leaderOrPrimary, livenessOf } from "../../playback/store/selectors.ts";
+import type { RunState } from "../../playback/store/run-state.ts";
+import { confPlaceOf, isStepping, leaderId, leaderOrPrimary, livenessOf } from "../../playback/store/selectors.ts";
+import type { Followed } from "../../shared/link/stack-focus.ts";
+import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import type { StepNote } from "../debugger/step-note.ts";
 import { STACK_MESSAGES } from "../stage/stack/messages.ts";
-import type { MemberStore } from "./member-store.ts";
+import { defaultMember, type MemberStore } from "./member-store.ts";
+import { CONTROL_MESSAGES } from "./messages.ts";
 
 /** A fault, or else the repair of an earlier one. Null while there is nobody to apply it to. */
 export type Offer = (Command & { readonly process: ProcessId }) | null;
@@ -23,6 +36,51 @@ export function pauseOffer({ lab }: Mirror): Offer {
   if (paused !== undefined) return { type: "resume", process: paused.id };
   const holder = lab.clients.find(({ id }) => id === lab.queue[0]?.client);
   return holder?.liveness === "running" ? { type: "pause", process: holder.id } : null;
+}
+
+export const crashLabel = (offer: Offer, lang: Lang): string =>
+  offer?.type === "restart" ? CONTROL_MESSAGES[lang].restart(offer.process) : CLUSTER_MESSAGES[lang].crash.leader;
+
+export function pauseLabel(offer: Offer, lang: Lang): string {
+  const { resume, pauseHolder } = CONTROL_MESSAGES[lang];
+  return offer?.type === "resume" ? resume(clientName(offer.process)) : pauseHolder;
+}
+
+/** The second half of a double click would undo the first. A key press has no clicks. */
+export const commandOfClick = (offer: Offer, clicks: number): Offer => (clicks < 2 ? offer : null);
+
+/** Whether the partition dialog, or a partition that the user has chosen, waits for the engine to start. */
+export const isPartitionWaiting = ({ waiting }: RunState, isOpen: boolean): boolean =>
+  waiting !== undefined && (isOpen || waiting.some(({ type }) => type === "partition" || type === "cut"));
+
+/** A client that is paused or down keeps the button that repairs it. */
+export const hasStepButton = ({ liveness }: LabClientView, steps: boolean): boolean => steps && liveness === "running";
+
+/** What the headline adds while the user steps. */
+export function stepText(state: RunState, note: StepNote | null, lang: Lang): string | undefined {
+  if (!isStepping(state)) return undefined;
+  const messages = CONTROL_MESSAGES[lang];
+  const { n, at, lab } = state.view;
+  if (note?.event === n) return messages[note.kind](clientName(note.client));
+  return at <= (lab?.startsAt ?? 0) ? messages.choose : undefined;
+}
+
+/** A click on the followed item stops following it. */
+export const followedAfter = (before: Followed | null, clicked: Followed): Followed | undefined =>
+  before?.kind === clicked.kind && before.id === clicked.id ? undefined : clicked;
+
+/** Only a lock with a key for each client has a queue to describe. */
+export const queueAbout = (lab: LabView | null, lang: Lang): string | undefined =>
+  lab?.queue[0]?.identity.startsWith(`${lab.lock}/`) ? STACK_MESSAGES[lang].queueAbout(lab.lock) : undefined;
+
+/** The first option follows the default member, whichever that is. */
+export function memberOptions(view: Mirror, lang: Lang): { value: string; text: string }[] {
+  const messages = STACK_MESSAGES[lang];
+  const usual = defaultMember(view);
+  return [
+    { value: "", text: (usual === leaderId(view) ? messages.onLeader : messages.onNewest)(usual ?? "") },
+    ...view.memberIds.map((value) => ({ value, text: messages.on(value) })),
+  ];
 }
 
 export function storeStatus(

@@ -7,6 +7,7 @@ import { nextRequestOf } from "../stage/stack/next-request.ts";
 import { clientRows } from "../lock/card-model.ts";
 import { FaultButton, MenuButton } from "../lock/client-buttons.tsx";
 import { ClientCards } from "../stage/stack/client-cards.tsx";
+import { hasStepButton } from "./choices.ts";
 import { clientModels } from "./client-model.ts";
 import type { LayerProps } from "./following.ts";
 import { keyCardsOn } from "./live-model.ts";
@@ -30,7 +31,7 @@ export function Clients({ view, etcd, lab, ...cards }: Props) {
     const { client } = row;
     return (
       <>
-        {isStepping && client.liveness === "running" ? (
+        {hasStepButton(client, isStepping) ? (
           <StepButton id={id} canMove={nextRequestOf(client, lab, language.lang) !== null} />
         ) : (
           <FaultButton client={client} />

@@ -8,6 +8,7 @@ import { cardsIn, isNarrow, type Room } from "../stage/stack/layout.ts";
 import { STACK_MESSAGES } from "../stage/stack/messages.ts";
 import { useRoom } from "../stage/stack/use-room.ts";
 import { Clients } from "./clients.tsx";
+import { placeTools, type Tool } from "./compact-tools.ts";
 import { CrashButton, PartitionButton, PauseButton } from "./fault-buttons.tsx";
 import { LogLayer } from "./log-layer.tsx";
 import { CONTROL_MESSAGES } from "./messages.ts";
@@ -97,18 +98,26 @@ interface ToolsProps {
   readonly tool: ReactNode;
 }
 
+const TOOLS = {
+  pause: PauseButton,
+  partition: PartitionButton,
+  stepBack: StepBackButton,
+  stepThrough: StepThroughButton,
+  code: CodeButton,
+  settings: Settings,
+};
+
+function renderTool(tool: Tool) {
+  const Control = TOOLS[tool];
+  return <Control key={tool} />;
+}
+
 function Tools({ isNarrow, hasSettings, more, tool }: ToolsProps) {
   const messages = useMessages(CONTROL_MESSAGES);
   const hasLab = useHasLab();
   const steps = useRunState(isStepping);
   const [isOpen, setOpen] = useState(false);
-  const isTight = isNarrow && hasLab;
-  const faults = (
-    <>
-      {!steps && <PauseButton />}
-      <PartitionButton />
-    </>
-  );
+  const { row, menu } = placeTools({ isNarrow, hasLab, isStepping: steps, hasSettings });
   return (
     <div
       className={css["tools"]}
@@ -117,26 +126,16 @@ function Tools({ isNarrow, hasSettings, more, tool }: ToolsProps) {
       onKeyDown={({ key }) => key === "Escape" && setOpen(false)}
     >
       <CrashButton />
-      {!isTight && faults}
-      {steps && <StepBackButton />}
-      {hasLab && !(steps && isTight) && <StepThroughButton />}
-      {hasLab && !hasSettings && <CodeButton />}
+      {row.map(renderTool)}
       {tool}
-      {((hasLab && hasSettings) || more) && (
+      {(menu.length > 0 || more) && (
         <Button aria-label={messages.more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           ⋯
         </Button>
       )}
       {isOpen && (
         <div className={css["more"]}>
-          {isTight && faults}
-          {isTight && steps && <StepThroughButton />}
-          {hasLab && hasSettings && (
-            <>
-              <CodeButton />
-              <Settings />
-            </>
-          )}
+          {menu.map(renderTool)}
           {more}
         </div>
       )}

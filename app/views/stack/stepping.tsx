@@ -1,13 +1,14 @@
 /** The buttons that step the whole stack. The debugger's session needs every listing, so it loads on demand. */
 import { useEffect, useTransition } from "react";
 import { clientName, type ProcessId } from "../../../engine/index.ts";
-import { useMessages } from "../../i18n/store.ts";
+import { useLang, useMessages } from "../../i18n/store.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { startStepping } from "../../playback/live/stack.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { isStepping } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useStepNote } from "../debugger/step-note.ts";
+import { stepText } from "./choices.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
 
 function withSession(
@@ -58,14 +59,8 @@ export function StepBackButton() {
   return <Button onClick={() => withSession(player, ({ undoRequest }) => undoRequest(player))}>{stepBack}</Button>;
 }
 
-/** What the headline adds while the user steps. */
 export function useStepText(): string | undefined {
-  const messages = useMessages(CONTROL_MESSAGES);
+  const lang = useLang();
   const note = useStepNote();
-  return useRunState((state) => {
-    if (!isStepping(state)) return undefined;
-    const { n, at, lab } = state.view;
-    if (note?.event === n) return messages[note.kind](clientName(note.client));
-    return at <= (lab?.startsAt ?? 0) ? messages.choose : undefined;
-  });
+  return useRunState((state) => stepText(state, note, lang));
 }

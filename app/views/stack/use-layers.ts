@@ -1,6 +1,7 @@
 import { focusOn } from "../../playback/live/stack.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
+import { followedAfter } from "./choices.ts";
 import { type LayerProps, marksOf } from "./following.ts";
 import { defaultMember, type MemberStore, storeOn } from "./member-store.ts";
 
@@ -18,8 +19,7 @@ export function useLayers(): (LayerProps & { readonly store: MemberStore }) | nu
     following: {
       followed,
       marks: marksOf(etcd, followed),
-      toggle: (kind, id) =>
-        focusOn(player, { followed: followed?.kind === kind && followed.id === id ? undefined : { kind, id } }),
+      toggle: (kind, id) => focusOn(player, { followed: followedAfter(followed, { kind, id }) }),
     },
   };
 }
