@@ -49,12 +49,39 @@ export const AREAS = {
     ],
     tests: ["app/cli/export/{export,kit}.test.ts"],
   },
+  embeds: {
+    mutate: [
+      ...filesIn("app/pages/embed", "options live/model"),
+      ...filesIn("app/features/share/embed", "opening run-openings snippets"),
+      ...filesIn("app/pages/sandbox", "session session-urls"),
+      ...filesIn("app/shared/player", "page policy"),
+      "app/shared/url/site.ts",
+    ],
+    tests: [
+      "app/pages/embed/**/*.test.ts",
+      "app/features/share/embed/*.test.ts",
+      "app/pages/sandbox/session.test.ts",
+      "app/shared/{url/site,player/page}.test.ts",
+    ],
+  },
   stack: {
     mutate: [
-      ...filesIn("app/views/stack", "choices client-model following live-model member-store"),
+      ...filesIn("app/views/stack", "client-model following live-model member-store"),
       ...filesIn("app/views/stage/stack", "client-model entry-text key-model log-model next-request"),
     ],
     tests: ["app/views/stack/models.test.ts", "app/views/stage/stack/*.test.ts"],
+  },
+  stepping: {
+    mutate: [
+      ...filesIn("app/views/stack", "choices compact-tools lock-settings-model log-facts"),
+      ...filesIn("app/views/lock", "client-action fence-commands"),
+      "app/views/cluster/partition-form.ts",
+      "engine/scenario/client-stepping.ts",
+    ],
+    tests: [
+      "app/views/{stack/choices,stack/models,lock/buttons,cluster/partition-form}.test.ts",
+      "engine/scenario/client-stepping.test.ts",
+    ],
   },
   store: {
     mutate: [
