@@ -1,10 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { CONSOLE_TEXT_MAX } from "../../../engine/index.ts";
 import type { RunView } from "../../playback/playback.ts";
 import type { Answer } from "../../sdk/protocol.ts";
 import { readOptions } from "./options.ts";
 import { requestQueue } from "./port.ts";
-import { readCommand } from "./requests.ts";
+import { readCommand, readRequest } from "./requests.ts";
 import { RequestError } from "./content.ts";
 
 const VIEW = { leader: { id: "n2", term: 1 }, lock: { holds: "c2" }, clients: ["c1", "c2"] } as unknown as RunView;
@@ -29,6 +30,23 @@ describe("a frame's URL", () => {
       ]);
     },
   );
+});
+
+describe("a host's run request", () => {
+  it.each([{}, { terminal: 1 }, { terminal: 4 }])("is accepted with %o", (fields) => {
+    const request = { type: "run", text: "put k 1", ...fields };
+    expect(readRequest({ id: 1, ...request })).toEqual(request);
+  });
+
+  it.each([{ terminal: 0 }, { terminal: 5 }, { terminal: 1.5 }, { text: 1 }])("is rejected with %o", (fields) => {
+    expect(() => readRequest({ type: "run", text: "put k 1", ...fields })).toThrow("invalid");
+  });
+
+  it("has the size limit of a paste", () => {
+    const text = "x".repeat(CONSOLE_TEXT_MAX);
+    expect(() => readRequest({ type: "run", text })).not.toThrow();
+    expect(() => readRequest({ type: "run", text: `${text}x` })).toThrow("invalid");
+  });
 });
 
 describe("a host's command", () => {

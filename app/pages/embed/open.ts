@@ -15,6 +15,7 @@ import {
   invalidOption,
   isHostsFile,
   isOwnStory,
+  startOf,
   wantsLive,
   wantsScenes,
 } from "./options.ts";
@@ -131,13 +132,7 @@ function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions:
 
 async function start(show: EmbedContent, options: EmbedOptions): Promise<void> {
   const hasScenes = show instanceof StoryContent;
-  // A slider can be dragged at once, so it has no poster. A case's poster has lanes, and would hide the whole stack.
-  const hasPoster =
-    (hasScenes && !isControl(show.playback)) ||
-    (!hasScenes && options.story !== undefined && options.link === undefined && options.stack !== true);
-  const {
-    start: when = options.autoplay === true ? "now" : hasPoster && options.size !== "talk" ? "poster" : "still",
-  } = options;
+  const when = startOf(options, hasScenes, isControl(show.playback));
   const isUntouched = (): boolean => useFrame.getState().show === show && !useFrame.getState().started;
   if (when === "poster") return await show.showPoster().then(() => engine.sleep());
   if (when === "visible" || (when === "still" && !hasScenes)) await waitUntilVisible();

@@ -33,6 +33,11 @@ export function saveRun(slot: Slot, run: SavedRun, hasPasswords: boolean): void 
   if (!store(slot, hasPasswords ? { key, lost: "passwords" } : run)) store(slot, { key, lost: "too-large" });
 }
 
+/** Forgets the runs in memory, as a reload does. Tests use this. */
+export function forgetRuns(): void {
+  inMemory.clear();
+}
+
 function store(slot: Slot, value: SavedRun | LostRun): boolean {
   return writeStored("sessionStorage", nameOf(slot), value);
 }

@@ -26,6 +26,17 @@ it("reads valid parameters", () => {
   expect(read("?speed=max").values.speed).toBe("max");
 });
 
+it.each([
+  ["", true],
+  ["=1", true],
+  ["=true", true],
+  ["=0", false],
+  ["=false", false],
+  ["=no", undefined],
+])("reads a switch that ends in “%s” as %s", (ending, isOn) => {
+  expect(read(`?stack${ending}&services${ending}`).values).toEqual({ stack: isOn, services: isOn });
+});
+
 it("ignores unknown parameters, and uses defaults for missing ones", () => {
   const { values, problems } = read("?utm_source=x&__proto__=1&toString=2");
   expect({ values, problems }).toStrictEqual({ values: {}, problems: [] });

@@ -9,7 +9,7 @@ import { Choice } from "./choice.tsx";
 import css from "./dialog.module.css";
 import { parseFolder, rememberedFolder, rememberFolder, thisSite, usualFolder } from "./hosting.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
-import { type Opening, type OwnFile, SWITCHES } from "./opening.ts";
+import { attributesOf, type Opening, type OwnFile } from "./opening.ts";
 import { isSlide, KINDS, type SnippetKind } from "./snippets.ts";
 import { Steps } from "./steps.tsx";
 
@@ -33,10 +33,10 @@ export function EmbedDialog({ openings, children, footer, onClose }: Props) {
   const folderText = typed ?? usualFolder(kind);
   const folder = parseFolder(folderText);
   const chosen = openings.findIndex(({ id }) => id === openingId);
-  const { title = "", named: plain = null, problem, onSlide, makeFile, switches = [] } = openings[chosen] ?? {};
+  const opening = openings[chosen];
+  const { title = "", problem, makeFile, switches = [] } = opening ?? {};
   const [isOn, setOn] = useState({ terminal: false, services: false });
-  const switched = Object.fromEntries(switches.filter((name) => isOn[name]).map((name) => [name, SWITCHES[name]]));
-  const named = plain && { ...plain, ...switched, ...(isSlide(kind) && onSlide) };
+  const named = opening === undefined ? null : attributesOf(opening, kind, isOn);
   const isTooLarge = problem === "too-large";
   const usesFile = makeFile !== undefined && (isTooLarge || (prefersFile ?? folder !== thisSite()));
   const file = useAsync<OwnFile | null>(usesFile ? makeFile : noFile);

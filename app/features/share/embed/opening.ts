@@ -1,14 +1,14 @@
 /** What the Embed dialog can show. */
 import { RUN_FILE_ENDING } from "../../../../engine/index.ts";
 import { digestOf } from "../../../shared/player/kit.ts";
-import type { EmbedAttributes } from "./snippets.ts";
+import { type EmbedAttributes, isSlide, type SnippetKind } from "./snippets.ts";
 
 export interface OwnFile {
   readonly name: string;
   readonly content: Uint8Array<ArrayBuffer>;
 }
 
-export const SWITCHES = { terminal: "1", services: "0" };
+const SWITCHES = { terminal: "1", services: "0" };
 export type Switch = keyof typeof SWITCHES;
 
 /** One choice under "Show". */
@@ -27,6 +27,16 @@ export interface Opening {
   readonly onSlide?: EmbedAttributes | undefined;
   /** Set if a file can hold it instead of the link. The function must keep its identity between renders. */
   readonly makeFile?: (() => Promise<OwnFile>) | undefined;
+}
+
+/** The attributes of a choice for one kind of page. A switch counts only if that choice offers it. */
+export function attributesOf(
+  { named, switches = [], onSlide }: Opening,
+  kind: SnippetKind,
+  isOn: Readonly<Record<Switch, boolean>>,
+): EmbedAttributes | null {
+  const switched = Object.fromEntries(switches.filter((name) => isOn[name]).map((name) => [name, SWITCHES[name]]));
+  return named && { ...named, ...switched, ...(isSlide(kind) && onSlide) };
 }
 
 /** Two stories may have one title. The name includes a hash, so that the second kit does not replace the first's file. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { exportCommand, parseFolder, siteRootsOf } from "./hosting.ts";
-import { KINDS, policyFor, snippetFor } from "./snippets.ts";
+import { type EmbedAttributes, isSlide, KINDS, policyFor, type SnippetKind, snippetFor } from "./snippets.ts";
 
 describe("the folder that the user types", () => {
   it.each([
@@ -78,4 +78,70 @@ it("lists connect-src only for a story file", () => {
     "script-src https://a.example; img-src https://a.example; frame-src https://a.example; connect-src 'self'",
     "frame-src 'self'",
   ]);
+});
+
+it.each([
+  ["HTML", "/x/", "https://your-site.example 'self'", "'self'"],
+  ["iframe", "/http:/", "https://your-site.example 'self'", "'self'"],
+  ["iframe", "http://a.example/x/", "http://a.example 'self'", "http://a.example"],
+  ["React", "https://a.example/x/", "https://a.example 'self'", "https://a.example"],
+] as const)(
+  "the policy for %s with a kit in %s names an origin for the player's scripts",
+  (kind, site, scripts, frames) => {
+    const directives = policyFor(kind, { site, isExported: true, named: {} }).split("; ");
+    expect(directives[0]?.split(" ").toSorted()).toEqual(
+      `script-src ${scripts} 'unsafe-inline' 'wasm-unsafe-eval'`.split(" ").toSorted(),
+    );
+    expect(directives.slice(1)).toEqual([
+      "style-src 'self' 'unsafe-inline'",
+      expect.stringMatching(/^img-src .*'self' data:$/),
+      "worker-src blob:",
+      `frame-src ${frames}`,
+    ]);
+  },
+);
+
+it("a policy allows no script for React, which bundles the element, and no request for an iframe", () => {
+  const embed = { site: "/x/", named: { src: "https://b.example/a.json" } };
+  expect(policyFor("React", embed)).toBe("img-src 'self'; frame-src 'self'; connect-src https://b.example");
+  expect(policyFor("iframe", embed)).toBe("frame-src 'self'");
+});
+
+describe("a snippet", () => {
+  const snippet = (kind: SnippetKind, named: EmbedAttributes, more = {}): string =>
+    snippetFor(kind, { site: "/x/", lang: "en", title: "A_b", named, ...more });
+  const SCRIPT = '<script async src="/x/lockstep.js"></script>';
+  const POSTER = "/x/story/lease/poster.en.light.svg";
+
+  it.each([
+    ["HTML", `${SCRIPT}\n<lockstep-story story="lease"><a href="/x/story/lease/"><img src="${POSTER}" alt="A_b"`],
+    ["Markdown/MDX", `${SCRIPT}\n<lockstep-story story="lease">`],
+    ["MkDocs", `${SCRIPT}\n<lockstep-story story="lease">`],
+    ["VitePress", '<ClientOnly><component is="script" async src="/x/lockstep.js" /></ClientOnly><component'],
+    ["VitePress", `<component is="lockstep-story" story="lease"><a href="/x/story/lease/"><img :src="'${POSTER}'"`],
+    ["Docusaurus", `{globalThis.document && <Head>${SCRIPT}</Head>}\n\n<lockstep-story story="lease">`],
+    ["React", '<lockstep-story site="/x/" story="lease">'],
+    ["reveal.js", '<section data-lockstep="lease"><script src="/x/lockstep-reveal.js"></script>'],
+    ["reveal.js", '<a data-lockstep-fallback href="/x/story/lease/">'],
+    ["Marp", '<lockstep-story size="talk" keys="slide" start="still" story="lease">'],
+    ["iframe", '<iframe src="/x/player.html#story=lease" title="A_b"'],
+  ] as const)("for %s contains %j", (kind, markup) => expect(snippet(kind, { story: "lease" })).toContain(markup));
+
+  it.each([
+    ["HTML", { sandbox: "etcd", terminal: "1" }, '<lockstep-story sandbox="etcd" terminal="1">'],
+    ["HTML", { sandbox: "etcd", services: "0" }, '<a href="/x/?sandbox=etcd&#38;services=0">A&#95;b</a>'],
+    ["HTML", { s: "1.a" }, '<a href="/x/#s=1.a">'],
+    ["HTML", { src: "/a.json" }, '<a href="/a.json">'],
+    ["reveal.js", { sandbox: "locks", story: "lease" }, 'data-lockstep="sandbox=locks&#38;story=lease"'],
+    ["iframe", { src: "/a.json", at: "scene:2" }, "#src=/a.json&#38;at=scene:2"],
+    ["iframe", { sandbox: "locks", stack: "1" }, 'height="600"'],
+    ["iframe", { control: "pause" }, 'height="680"'],
+    ["iframe", { challenge: "leaderless" }, 'height="680"'],
+  ] as const)("for %s with %o contains %s", (kind, named, markup) => expect(snippet(kind, named)).toContain(markup));
+
+  it("escapes an apostrophe in the expression that Vue evaluates", () => {
+    expect(snippet("VitePress", { story: "lease" }, { site: "/it's/" })).toContain(`:src="'/it%27s/story/`);
+  });
+
+  it("is a slide for reveal.js and Marp", () => expect(KINDS.filter(isSlide)).toEqual(["reveal.js", "Marp"]));
 });

@@ -1,6 +1,6 @@
 /** Embeds a run without scenes, such as a link or a plain cluster. It shows the sandbox's stage on a running engine. */
 import type { ReactNode } from "react";
-import { type Command, type Micros, SECOND, SPARE_TERMINALS, type StepKind } from "../../../../engine/index.ts";
+import { type Command, type Micros, SECOND, type StepKind } from "../../../../engine/index.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { currentLang } from "../../../i18n/store.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
@@ -16,9 +16,9 @@ import { MESSAGES } from "../messages.ts";
 import type { EmbedOptions } from "../options.ts";
 import { RequestError, type EmbedContent, type ContentStatus } from "../content.ts";
 import { pauseFor, reportAction, useFrame } from "../state.ts";
+import { consoleCommand, isReplaced, marksOf } from "./model.ts";
 import { type EmbedRun, embedRunOf, describeRun } from "./run.ts";
 import { LiveView } from "./view.tsx";
-import { submission } from "../../../playback/live/submit.ts";
 
 /** Replaces the whole embed by another story, with its own title. */
 type SwitchStory = (story: string) => Promise<void>;
@@ -37,7 +37,7 @@ class LiveContent implements EmbedContent {
   readonly acceptsCommands = true;
   readonly #subject: EmbedRun;
   /** Counted from the origin. */
-  readonly #marks = new Map<Mark, Micros>([["start", 0]]);
+  readonly #marks: ReadonlyMap<Mark, Micros>;
   readonly #unsubscribe: () => void;
   #opened: Promise<void> | null = null;
   #previousAt: Micros = 0;
@@ -51,9 +51,7 @@ class LiveContent implements EmbedContent {
       switchStory,
     });
     this.#subject = subject;
-    const overlap = subject.outcome?.account.overlaps[0]?.from;
-    if (typeof overlap === "number") this.#marks.set("overlap", overlap);
-    if (subject.outcome !== null && !subject.outcome.isEndless) this.#marks.set("verdict", subject.outcome.endsAt);
+    this.#marks = marksOf(subject.outcome);
     this.view = <LiveView key={this.playback.runId} player={this.playback} subject={subject} show={this} />;
     this.#unsubscribe = this.playback.subscribe(() => this.#stopAtMarks());
   }
@@ -63,10 +61,8 @@ class LiveContent implements EmbedContent {
     return at - origin;
   }
 
-  /** The reader has picked another lock. */
   get #isReplaced(): boolean {
-    const { status, story } = readRunState(this.playback.runId);
-    return status === "open" && story === undefined && this.#subject.story !== undefined;
+    return isReplaced(readRunState(this.playback.runId), this.#subject.story);
   }
 
   get #landmark(): StepKind {
@@ -119,9 +115,7 @@ class LiveContent implements EmbedContent {
     if (first === undefined) throw new RequestError({ rule: "no-console" });
     // A run that opens paused has not booted its terminal yet.
     if (this.playback.position().event === 0) await this.playback.runTo(1);
-    const text = typed.replace(/\r?\n$/, "");
-    if (terminal === undefined) return submission(readRunState(this.playback.runId).view, first, text);
-    return { type: "console", client: SPARE_TERMINALS[terminal - 2] ?? first, input: { do: "paste", text } };
+    return consoleCommand(readRunState(this.playback.runId).view, first, typed, terminal);
   }
 
   close(): void {

@@ -11,6 +11,7 @@ import { MESSAGES } from "../messages.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { canType } from "../options.ts";
 import { useFrame } from "../state.ts";
+import { terminalsPanelOf } from "./model.ts";
 import css from "./running.module.css";
 
 const ConsolePanel = lazyPanel(() => import("../../../views/console/console-panel.tsx"));
@@ -31,17 +32,17 @@ export default function StoreSubject() {
   );
 }
 
-/** The console if the reader may type, or else its output if there is any. */
 export function useTerminalsPanel(): ReactNode {
   const lang = useLang();
   const terminals = useTerminals();
-  if (useFrame(({ options }) => canType(options)) && terminals.length > 0)
+  const panel = useFrame(({ options }) => terminalsPanelOf(options, terminals));
+  if (panel === "console")
     return (
       <div className={css["typing"]}>
         <ConsolePanel />
       </div>
     );
-  if (terminals.every(({ lines }) => lines.length === 0)) return null;
+  if (panel === null) return null;
   return (
     <div className={css["console"]}>
       <Screens terminals={terminals} label={MESSAGES[lang].console} isInteractive={false} />
