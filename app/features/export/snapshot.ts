@@ -4,18 +4,17 @@
  */
 import { type Rect, escapeXml, tag } from "../../shared/draw/svg.ts";
 import { dataUrlOf, imageBlob, pngOf, rasterize } from "./canvas.ts";
+import { cropOf } from "./crop.ts";
 
 /** @param area in the window's coordinates */
 export async function snapshotOf(area: Rect, theme: "light" | "dark", as: "svg" | "png"): Promise<Blob> {
-  const size = { width: Math.ceil(area.width), height: Math.ceil(area.height) };
-  const crop = { x: area.x + scrollX, y: area.y + scrollY, ...size };
-  const page = { width: innerWidth, height: Math.max(innerHeight, Math.ceil(crop.y + area.height)) };
+  const { crop, page } = cropOf(area, window);
   const whole = pageAsSvg(page, theme);
   // Firefox draws nothing on a canvas for a nested image of the page, so the canvas does the cropping.
   if (as === "png") return await pngOf(await rasterize(whole, undefined, crop));
   // The copy is a nested image, so that media queries see the window's width.
   const image = tag("image", { x: -crop.x, y: -crop.y, ...page, href: dataUrlOf(whole) });
-  return await imageBlob(tag("svg", { xmlns: SVG, ...size }, image), "svg");
+  return await imageBlob(tag("svg", { xmlns: SVG, width: crop.width, height: crop.height }, image), "svg");
 }
 
 function pageAsSvg(page: Pick<Rect, "width" | "height">, theme: "light" | "dark"): string {

@@ -1,18 +1,12 @@
 /** The list of captions, with the fields of the selected one, and the suggestions. */
 import { useEffect, useRef } from "react";
-import {
-  ANNOTATION_LIMITS,
-  type Caption,
-  highlightsOf,
-  isOnEtcd,
-  type TimedAnnotation,
-} from "../../../engine/annotate.ts";
+import { ANNOTATION_LIMITS, highlightsOf, type TimedAnnotation } from "../../../engine/annotate.ts";
 import { inMicros } from "../../../engine/index.ts";
-import { hostsAt } from "../../../engine/replay.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
+import { type CaptionView, changeOfView, shownView, viewsOf } from "./caption-view.ts";
 import css from "./captions.module.css";
 import { captionAt, type DraftCaption, withoutCaption } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";
@@ -97,15 +91,8 @@ function CaptionFields({ caption, n }: { readonly caption: DraftCaption; readonl
   const nameOf = (part: string): string =>
     messages.parts[part] ??
     (replay.servers.some((server) => server.id === part) ? messages.server(part) : messages.client(part));
-  const views = [
-    ...(replay.programs.length > 0 ? (["lock"] as const) : []),
-    ...(hostsAt(replay, 0).length === 0 ? (["servers"] as const) : []),
-    ...(isOnEtcd(editor.state.playback.story.spec) ? (["stack"] as const) : []),
-  ];
-  const shown = caption.show ?? draft.show ?? views[0] ?? "lock";
-  // The part that the caption points at may not be in the other view.
-  const setView = (show: Caption["show"]): void =>
-    editor.change(id, { show, highlight: highlightsOf(replay, show).find((name) => name === caption.highlight) });
+  const views = viewsOf(replay, editor.state.playback.story.spec);
+  const shown = shownView(caption, draft, views);
   const remove = (): void => {
     editor.edit(withoutCaption(draft, id));
     document.querySelector<HTMLElement>("[data-undo]")?.focus();
@@ -145,7 +132,7 @@ function CaptionFields({ caption, n }: { readonly caption: DraftCaption; readonl
               label={messages.show}
               value={shown}
               options={views.map((value) => ({ value, text: messages.views[value] }))}
-              onChange={(show) => setView(show as Caption["show"])}
+              onChange={(show) => editor.change(id, changeOfView(replay, caption, show as CaptionView))}
             />
           )}
           <button type="button" className={css["link"]} onClick={remove}>

@@ -1,0 +1,24 @@
+/** Decides which views a caption can show, and what becomes of its highlight when its view changes. */
+import { type Annotation, type Caption, highlightsOf, isOnEtcd } from "../../../engine/annotate.ts";
+import type { RunSpec } from "../../../engine/index.ts";
+import { hostsAt, type Replay } from "../../../engine/replay.ts";
+
+export type CaptionView = NonNullable<Caption["show"]>;
+
+/** The run's default view comes first. */
+export function viewsOf(replay: Replay, spec: RunSpec): CaptionView[] {
+  return [
+    ...(replay.programs.length > 0 ? (["lock"] as const) : []),
+    ...(hostsAt(replay, 0).length === 0 ? (["servers"] as const) : []),
+    ...(isOnEtcd(spec) ? (["stack"] as const) : []),
+  ];
+}
+
+export function shownView(caption: Caption, story: Annotation, views: readonly CaptionView[]): CaptionView {
+  return caption.show ?? story.show ?? views[0] ?? "lock";
+}
+
+/** The part that the caption points at may not be in the other view. */
+export function changeOfView(replay: Replay, { highlight }: Caption, show: CaptionView): Partial<Caption> {
+  return { show, highlight: highlightsOf(replay, show).find((name) => name === highlight) };
+}
