@@ -1,23 +1,34 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { ANNOTATION_LIMITS } from "../../../engine/annotate.ts";
 import { DEFAULT_CONFIG, SECOND } from "../../../engine/index.ts";
-import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
-import { bundleOfRun } from "../../playback/own-story.ts";
+import { crash, N1 } from "../../../engine/scenario/stories/story.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { stepsOf } from "../../../engine/story/cases.ts";
+import { recordingAt } from "../../../engine/story/record-replay.ts";
+import { ETCD } from "../../../engine/story/scripts/etcd/parts.ts";
+import { bundleOfRun, type StorySource } from "../../playback/own-story.ts";
 import type { Compute } from "../../playback/playback.ts";
 import { ReplayPlayer } from "../../playback/replay/replay-player.ts";
+import { computeInPage } from "../../playback/testing.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
+import { stackViews } from "../../views/story/lazy-views.ts";
 import { rangeOf, withEdge, withoutCaption } from "./draft.ts";
-import { Editor } from "./editor.ts";
+import { Editor, secondsAt } from "./editor.ts";
 
-const engine = inPageCoordinator();
-const compute: Compute = (task) => task(engine as never);
-
-async function open() {
-  const bundle = await bundleOfRun({ spec: { seed: 7, config: DEFAULT_CONFIG }, commands: [], at: SECOND }, compute);
+async function open(run: Partial<StorySource> = {}, compute = computeInPage) {
+  const spec = { seed: 7, config: DEFAULT_CONFIG };
+  const bundle = await bundleOfRun({ spec, commands: [], at: SECOND, ...run }, computeInPage);
   if (!bundle.ok) throw new Error(bundle.problem.why);
-  const createPlayback = (story: typeof bundle.value) => new ReplayPlayer(story, compute, { autoplay: false });
+  const createPlayback = (shown: typeof bundle.value) => new ReplayPlayer(shown, computeInPage, { autoplay: false });
   return new Editor(bundle.value, { compute, createPlayback, save: () => true, latest: 600 });
 }
+
+const TWO_CAPTIONS = {
+  captions: [
+    { at: 0.2, heading: "a" },
+    { at: 0.5, heading: "b" },
+  ],
+};
 
 const scenesOf = ({ state }: Editor) =>
   state.playback.state.chapter.scenes.map(({ title, stillTime }) => `${title[0]}@${stillTime / SECOND}`);
@@ -71,10 +82,117 @@ describe("the editor", () => {
     });
   });
 
+  it("opens the first caption, and follows the caption that an undo changes", async () => {
+    const editor = await open({ story: TWO_CAPTIONS });
+    const shown = () => [editor.state.selected, editor.state.playback.state.at / SECOND];
+    expect([shown(), editor.state.isSaved]).toEqual([[0, 0.2], null]);
+    editor.change(1, { heading: "c" });
+    expect([shown(), editor.state.isSaved]).toEqual([[1, 0.5], true]);
+    editor.select(0);
+    editor.select(9);
+    expect(shown()).toEqual([0, 0.2]);
+    editor.undo();
+    expect(shown()).toEqual([1, 0.5]);
+  });
+
+  it("starts a new undo step for another field, another caption or another visit", async () => {
+    const editor = await open({ story: TWO_CAPTIONS });
+    editor.change(0, { heading: "1" });
+    editor.change(0, { text: "2" });
+    editor.change(1, { text: "3" });
+    editor.endEdit();
+    editor.change(1, { text: "4" });
+    editor.change(9, { text: "no such caption" });
+    editor.edit(editor.state.draft);
+    expect(editor.state.past).toHaveLength(4);
+    editor.undo();
+    editor.undo();
+    editor.redo();
+    expect([editor.state.past.length, editor.state.future.length]).toEqual([3, 1]);
+    expect(editor.state.draft.captions[1]?.text).toBe("3");
+  });
+
+  it("adds a caption to a restored story without replacing one", async () => {
+    const editor = await open();
+    editor.replace({ ...TWO_CAPTIONS, origin: 0, start: 0, end: 1 });
+    editor.add({ at: 0.8, heading: "c" });
+    expect(scenesOf(editor)).toEqual(["a@0.2", "b@0.5", "c@0.8"]);
+  });
+
   it("stops adding captions at the limit", async () => {
     const editor = await open();
     for (let i = 0; i <= ANNOTATION_LIMITS.captions; i += 1) editor.add({ at: i / 100, heading: String(i) });
     expect(scenesOf(editor)).toHaveLength(ANNOTATION_LIMITS.captions);
     expect(await encodeLink(await editor.recording())).toMatchObject({ ok: true });
   });
+});
+
+describe("the editor's replay", () => {
+  /** An editor of an etcd run, whose engine answers when the test calls a function in `pending`. */
+  async function openWithSlowEngine() {
+    const pending: ((failure?: Error) => void)[] = [];
+    const compute: Compute = (task) =>
+      new Promise((resolve, reject) => {
+        pending.push((failure) => (failure ? reject(failure) : resolve(computeInPage(task))));
+      });
+    return { editor: await open({ spec: ETCD.spec, story: TWO_CAPTIONS }, compute), pending };
+  }
+  const until = (condition: () => unknown) => vi.waitUntil(condition, { interval: 1, timeout: 15_000 });
+  const replayOf = ({ state }: Editor) => state.playback.state.replay;
+
+  it.each([
+    [{ title: "T" }, 0],
+    [{ show: "servers" }, 0],
+    [{ origin: 0.1 }, 1],
+    [{ start: 0.1 }, 1],
+    [{ end: 2 }, 1],
+  ] as const)("after the change %j is recorded %i more times", async (change, count) => {
+    const { editor, pending } = await openWithSlowEngine();
+    editor.edit({ ...editor.state.draft, ...change });
+    expect(pending).toHaveLength(count);
+  });
+
+  it("is recorded with the stack for the first caption that shows it, and the stack's views are loaded", async () => {
+    const { editor, pending } = await openWithSlowEngine();
+    editor.change(0, { show: "stack" });
+    editor.change(1, { show: "stack" });
+    expect([pending.length, replayOf(editor).stack]).toEqual([1, undefined]);
+    pending[0]?.();
+    await until(() => replayOf(editor).stack);
+    expect(editor.state.playback.state.chapter.scenes.map(({ show }) => show)).toEqual(["stack", "stack"]);
+    expect(stackViews).toBeDefined();
+  });
+
+  it("ignores an outdated recording, and is reused for later captions", async () => {
+    const { editor, pending } = await openWithSlowEngine();
+    for (const end of [0.6, 0.7]) editor.edit(withEdge(editor.state.draft, "end", end));
+    for (const answer of pending.toReversed()) answer();
+    await until(() => replayOf(editor).endsAt !== SECOND);
+    editor.change(0, { heading: "c" });
+    expect([replayOf(editor).endsAt, scenesOf(editor)[0], pending.length]).toEqual([0.7 * SECOND, "c@0.2", 2]);
+  });
+
+  it("reports only the failure of the latest recording, until the next edit", async () => {
+    const { editor, pending } = await openWithSlowEngine();
+    for (const end of [2, 3]) editor.edit(withEdge(editor.state.draft, "end", end));
+    pending[1]?.(new Error("latest"));
+    pending[0]?.(new Error("outdated"));
+    await until(() => editor.state.failure);
+    expect(editor.state.failure).toContain("latest");
+    editor.undo();
+    expect(editor.state.failure).toBeNull();
+  });
+
+  it("is shared with the run's commands, its branch's name and its new end", async () => {
+    const plot = { spec: ETCD.spec, startsAt: 0, steps: stepsOf([crash(100, N1)]), endsAt: 1 };
+    const { spec, commands } = recordingAt(ALL_SYSTEMS, plot, [], SECOND);
+    const editor = await open({ spec, commands, name: "main" });
+    expect(await editor.recording()).toMatchObject({ at: SECOND, commands, name: "main" });
+    editor.edit(withEdge(editor.state.draft, "end", 0.5));
+    expect(await editor.recording()).toMatchObject({ at: SECOND / 2, commands, name: "main" });
+  });
+});
+
+it("an event's time is rounded up to a millisecond", () => {
+  expect([1_000, 1_001, 2 * SECOND].map(secondsAt)).toEqual([0.001, 0.002, 2]);
 });

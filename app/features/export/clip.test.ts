@@ -1,0 +1,226 @@
+import { beforeAll, describe, expect, it } from "vitest";
+import { inMicros, MS, SECOND } from "../../../engine/index.ts";
+import { A, at, labOf, N1, who } from "../../../engine/labs/stories/parts.ts";
+import { layOut, type Replay, type ShownScene } from "../../../engine/replay.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { recordReplay } from "../../../engine/story/record-replay.ts";
+import { MEMBER_RESTART } from "../../../engine/story/scripts/etcd/member-restart.ts";
+import { labPlot } from "../../../engine/story/scripts/locks/parts.ts";
+import { loadLang } from "../../i18n/language.ts";
+import { type Clip, clipOf, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
+import { NARROW, WIDE } from "./draw/frame.ts";
+import { drawMoment, drawPosters, posterPaths, type PosterSubject } from "./posters.ts";
+
+const LIGHT = { lang: "en", theme: "light" } as const;
+const FRAMES = { wide: WIDE, narrow: NARROW };
+const { script } = MEMBER_RESTART;
+
+/** A holds the lock, and C and B queue. A's pause outlasts its lease, and then the leader crashes. */
+let lock: Replay;
+/** A put reaches n3. Then n2 crashes before its fsync and n3 after it, and both restart at 145 ms. */
+let put: Replay;
+
+function lockReplay(starts: number[], seconds: number, servers = 3): Replay {
+  const times = { work: 60 * SECOND, ttl: 3 * SECOND, beatFirst: SECOND, beatEvery: SECOND };
+  const clients = starts.map((start) => who(start));
+  const faults = [at(0.9, { type: "pause", process: A }), at(4.5, { type: "crash", process: N1 })];
+  const plot = labPlot(labOf("etcd-fair", "mended", clients, times, { servers }), seconds, faults);
+  return recordReplay(ALL_SYSTEMS, { ...plot, hasStack: true });
+}
+
+beforeAll(async () => {
+  lock = lockReplay([0.1, 0.5, 0.3], 4.6);
+  put = recordReplay(ALL_SYSTEMS, MEMBER_RESTART);
+  await loadLang("en");
+});
+
+const stillOf = (replay: Replay): Clip => plainClip(["T", "T"], replay, { from: 0, to: replay.endsAt }, STILL_SECONDS);
+const membersClip = (): Clip => clipOf(script, put, layOut(script, 0, put));
+
+/** The image's texts in the order of drawing, each between two bars. */
+const textsOf = (svg: string): string =>
+  `|${Array.from(svg.matchAll(/<text[^>]*>([^<]*)/g), ([, text]) => text).join("|")}|`;
+const textsAt = (clip: Clip, seconds: number, frame = WIDE): string =>
+  textsOf(imageAt(clip, inMicros(seconds), LIGHT, frame));
+
+const dashedAt = (clip: Clip, seconds: number): number =>
+  imageAt(clip, inMicros(seconds), LIGHT).split('stroke-dasharray="3 2"').length - 1;
+
+function withScene(replay: Replay, fields: Partial<ShownScene>): Clip {
+  const scene = { ...membersClip().scenes[0]!, from: 0, to: replay.endsAt, stillTime: 0, ...fields };
+  return { ...stillOf(replay), scenes: [scene] };
+}
+
+describe("a clip without scenes", () => {
+  /** Each segment's start in milliseconds of the run, and its start and duration in seconds of playback. */
+  function paceOf(changes: number[] | null, to = 2_000) {
+    const stack = changes && { entries: [["1", changes.map((ms) => [ms * MS, null])]], members: [] };
+    const replay = { stack: stack ?? undefined } as unknown as Replay;
+    const { timeScale } = plainClip(["", ""], replay, { from: SECOND, to: to * MS });
+    return timeScale.map(({ from, starts, lasts }) => `${from / MS}: ${starts.toFixed(1)} + ${lasts.toFixed(1)}`);
+  }
+
+  it.each([
+    ["no stack", null, ["1000: 0.0 + 10.0"]],
+    ["an idle stack", [], ["1000: 0.0 + 10.0"]],
+    ["one entry", [1_203], ["1000: 0.0 + 1.0", "1200: 1.0 + 5.0", "1206: 6.0 + 4.0"]],
+    ["an entry at each end", [1_003, 1_997], ["1000: 0.0 + 2.5", "1006: 2.5 + 5.0", "1994: 7.5 + 2.5"]],
+  ])("with %s lasts 10 s, of which entries get half", (_, changes, pace) => expect(paceOf(changes)).toEqual(pace));
+
+  it("of one instant has one segment", () => expect(paceOf([], 1_000)).toEqual(["1000: 0.0 + 10.0"]));
+});
+
+describe("an image", () => {
+  it.each([
+    ["a run with the stack", () => stillOf(lock), "|Raft log|"],
+    ["a scene with the stack", () => withScene(lock, { show: "stack" }), "|Raft log|"],
+    ["a scene with the clients", () => withScene(lock, { show: "lock" }), undefined],
+    ["a run without the stack", () => stillOf({ ...lock, stack: undefined } as never), undefined],
+    ["a story that opens its members", membersClip, "|MVCC store|"],
+  ])("of %s has its own picture", (_, clip, mark) => {
+    expect(/\|(?:Raft log|MVCC store)\|/.exec(textsAt(clip(), 0.1))?.[0]).toBe(mark);
+  });
+
+  it("has a key's numbers if the story is about them", () => {
+    const detailed = clipOf({ ...script, staging: { detail: "key-numbers" } }, put, layOut(script, 0, put));
+    expect(textsAt(detailed, 0.1)).toContain("|shop/open = yes|create 2 · mod 2 · version 1|");
+  });
+});
+
+describe("the whole stack", () => {
+  it.each([
+    [0.8, "wide", "|T|n1|leader|n2|term 1|n3|term 1|Lock|A|now: do the work|“I have the lock.”|Yes.|B|"],
+    [0.8, "wide", "|Store|A’s key|holder|revision 2 · from entry 3|lease: 2.3 s left|C’s key|2nd|"],
+    [0.8, "wide", "|B’s key|3rd|revision 4 · from entry 7|lease: 2.7 s left|Raft log|3|4|5|6|7|n1|"],
+    [0.8, "wide", "|n1|leader · term 1|3 of 3 votes|put|A’s key|grant|C’s lease|"],
+    [0.8, "wide", "|n3|follower · term 1|voted n1|put|A’s key|"],
+    [0.8, "wide", "|Entry 7: proposed → stored on 3 of 3 → committed → applied|"],
+    [0.05, "wide", "|term 1|no-op|"],
+    [4.6, "wide", "|A|paused|“I have the lock.”|No. It expired 1 s ago.|"],
+    [4.6, "wide", "|lease: not timed|"],
+    [4.6, "wide", "→ applied → watchers told|"],
+    [0.8, "narrow", "|T|A|“I have|the lock.”|Yes.|B|"],
+    [0.8, "narrow", "|Watches A.|A’s key|holder|revision 2|lease: 2.3 s left|"],
+    [0.8, "narrow", "|Raft log|6|7|n1|"],
+    [4.6, "narrow", "|Entry 8: applied → watchers told|"],
+  ] as const)("at %s s, %s, says %s", (seconds, frame, expected) => {
+    expect(textsAt(stillOf(lock), seconds, FRAMES[frame])).toContain(expected);
+  });
+
+  it("counts the clients and keys that do not fit, and has no ring and fewer columns for seven members", () => {
+    const texts = textsAt(stillOf(lockReplay([0.1, 0.2, 0.3, 0.4], 0.8, 7)), 0.8);
+    expect(texts).toMatch(
+      /^\|T\|Lock\|A\|.*\|B\|.*\|\+ 2 more\|Store\|A’s key\|.*\|B’s key\|.*\|\+ 2 more\|Raft log\|/,
+    );
+    expect(texts).toMatch(/\|Raft log\|6\|7\|8\|9\|n1\|.*\|put D’s key\|/);
+  });
+
+  it("has the console and the plain keys in a run without a lock", () => {
+    expect(textsAt(stillOf(put), 0.12)).toContain(
+      "|$ etcdctl put shop/open yes|OK|shop/open = yes|revision 2|Raft log|",
+    );
+  });
+
+  it.each([
+    [0.057, "proposed"],
+    [0.06, "proposed → stored on 1 of 3"],
+    [0.1, "proposed → stored on 2 of 3 → committed → applied"],
+  ])("at %s s lists the stages %s", (seconds, stages) => {
+    expect(textsAt(stillOf(put), seconds)).toContain(`|Entry 2: ${stages}|`);
+  });
+
+  it.each([
+    [0.05, 0],
+    [0.06, 1],
+  ])("at %s s has %i dashed entries, which are not committed", (seconds, count) => {
+    expect(dashedAt(stillOf(put), seconds)).toBe(count);
+  });
+
+  it("says that an entry is lost, and nothing without an entry", () => {
+    const textsWith = (entries: unknown) =>
+      textsAt(stillOf({ ...put, stack: { ...put.stack, entries } } as never), 0.1);
+    const [id, track] = put.stack!.entries.find(([, [first]]) => first?.[1]?.index === 2)!;
+    expect(textsWith([[id, [[0, { ...track[0]![1], stage: "lost" }]]]])).toContain("|Entry 2: lost: a newer leader’s");
+    expect(textsWith([])).not.toContain("|Entry");
+  });
+
+  it.each([
+    ["lock", ["Store", "Raft log"]],
+    ["keys", ["Lock", "Raft log"]],
+  ] as const)("without the layer %s has %j", (hidden, layers) => {
+    const texts = textsAt(withScene(lock, { show: "stack", hides: [hidden] }), 0.8);
+    expect(texts.match(/(?<=\|)(?:Lock|Store|Raft log)(?=\|)/g)).toEqual(layers);
+  });
+
+  it.each(["A", "n2", "lock", "keys", "logs"])("outlines %s if the caption points at it", (highlight) => {
+    const clip = withScene(lock, { show: "stack", moment: { isAuthored: true, highlight } });
+    expect(imageAt(clip, inMicros(0.8), LIGHT, NARROW).match(/(?<=data-highlighted=")\w+/g)).toEqual([highlight]);
+  });
+
+  it.each([
+    [0.8, false],
+    [4.6, true],
+  ])("at %s s hatches a client that is wrong: %s", (seconds, isHatched) => {
+    expect(/<rect[^>]*fill="url\(/.test(imageAt(stillOf(lock), inMicros(seconds), LIGHT))).toBe(isHatched);
+  });
+});
+
+describe("opened members", () => {
+  it.each([
+    [0.05, "wide", "|$ etcdctl put shop/open yes|n2 · follower|API server|gRPC|idle|↓ propose|Raft|in memory|1|"],
+    [0.05, "wide", "|n3 · follower|API server|gRPC|a client is waiting|"],
+    [0.05, "wide", "|fwd|"],
+    [0.04, "wide", "|n3 · follower|↓ call|"],
+    [0.135, "wide", "|$ etcdctl put shop/open yes|OK|n2 · crashed|API server|gRPC|stopped|"],
+    [0.135, "wide", "|WAL|on disk|1|2 ✓ durable|apply, once committed ↓|MVCC store|on disk*|rev 2: shop/open = yes|"],
+    [0.135, "wide", "|* In etcd, a bbolt file."],
+    [0.135, "narrow", "|$ etcdctl put shop/open yes|OK|n1|leader|n2|crashed|n3|crashed|n3 · crashed|"],
+    [0.135, "narrow", "|* In etcd, a bbolt file."],
+  ] as const)("at %s s, %s, say %s", (seconds, frame, expected) => {
+    expect(textsAt(membersClip(), seconds, FRAMES[frame])).toContain(expected);
+  });
+
+  it.each([
+    [0.05, 0],
+    [0.057, 2],
+    [0.06, 1],
+  ])("at %s s have %i dashed entries, which are not committed or not durable", (seconds, count) => {
+    expect(dashedAt(membersClip(), seconds)).toBe(count);
+  });
+
+  it.each([
+    ["wide", ["n2", "n1", "n3"]],
+    ["narrow", ["n1"]],
+  ] as const)("in a %s image of the leader's fsync are %j", (frame, ids) => {
+    expect(imageAt(membersClip(), 60 * MS, LIGHT, FRAMES[frame]).match(/(?<=data-inside=")\w+/g)).toEqual(ids);
+  });
+});
+
+describe("a poster", () => {
+  const text = { en: { title: "Title", caption: "Outcome" }, "zh-CN": { title: "标题", caption: "结果" } };
+  const caseOf = (more = {}): PosterSubject => ({ account: lock.account, endsAt: lock.endsAt, text, ...more });
+  const storyOf = (poster: number) => ({ script: { ...script, poster }, replay: put, chapter: layOut(script, 0, put) });
+
+  it.each([
+    ["a story", "poster", () => storyOf(0.135), /^\|What survives a crash\?\|.*\|0\.135 s · Lockstep\|$/],
+    ["a story", "verdict", () => storyOf(0.135), /\|0\.290 s · Lockstep\|$/],
+    ["a story's first chapter", "poster", () => storyOf(9), /\|0\.290 s · Lockstep\|$/],
+    ["a case", "poster", caseOf, /^\|Title\|.*\|Outcome\|Lockstep\|$/],
+    [
+      "a case with an opening",
+      "verdict",
+      () => caseOf({ opening: { replay: lock, at: 800 * MS } }),
+      /^\|Title\|.*\|Raft log\|.*\|0\.800 s · Lockstep\|$/,
+    ],
+  ] as const)("of %s shows its %s", (_, moment, subject, expected) => {
+    expect(textsOf(drawMoment(subject(), moment, { ...LIGHT, frame: WIDE }))).toMatch(expected);
+  });
+
+  it("is drawn in each language, theme and size", () => {
+    const posters = new Map(drawPosters("x", caseOf()));
+    const looks = ["en.light", "en.dark", "zh-CN.light", "zh-CN.dark"];
+    const paths = looks.flatMap((look) => [`story/x/poster.${look}.svg`, `story/x/poster.${look}.narrow.svg`]);
+    expect([[...posters.keys()], posterPaths("x")]).toEqual([paths, paths]);
+    expect(posters.get("story/x/poster.zh-CN.dark.narrow.svg")).toMatch(/width="340".*标题/s);
+  });
+});

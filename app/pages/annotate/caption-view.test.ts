@@ -1,0 +1,47 @@
+import { expect, it } from "vitest";
+import { labOf, who } from "../../../engine/labs/stories/parts.ts";
+import { cluster } from "../../../engine/scenario/stories/story.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { recordReplay } from "../../../engine/story/record-replay.ts";
+import { ETCD } from "../../../engine/story/scripts/etcd/parts.ts";
+import { labPlot } from "../../../engine/story/scripts/locks/parts.ts";
+import { changeOfView, shownView, viewsOf } from "./caption-view.ts";
+
+const SPECS = {
+  raft: cluster(1, {}),
+  etcd: ETCD.spec,
+  fair: labPlot(labOf("etcd-fair", "mended", [who(0)]), 1).spec,
+  redlock: labPlot(labOf("redlock", "published", [who(0)], {}, { servers: 5 }), 1).spec,
+};
+const CAPTION = { at: 0, heading: "" };
+
+const replayOf = (name: keyof typeof SPECS) =>
+  recordReplay(ALL_SYSTEMS, { spec: SPECS[name], startsAt: 0, steps: [], endsAt: 0.01 });
+
+it.each([
+  ["raft", ["servers"]],
+  ["etcd", ["servers", "stack"]],
+  ["fair", ["lock", "servers", "stack"]],
+  ["redlock", ["lock"]],
+] as const)("the %s run offers the views %j", (name, views) => {
+  expect(viewsOf(replayOf(name), SPECS[name])).toEqual(views);
+});
+
+it.each([
+  ["lock", "stack", ["servers"], "lock"],
+  [undefined, "stack", ["servers", "stack"], "stack"],
+  [undefined, undefined, ["servers", "stack"], "servers"],
+  [undefined, undefined, [], "lock"],
+] as const)("a caption with %s in a story with %s and the views %j shows %s", (own, show, views, expected) => {
+  expect(shownView({ ...CAPTION, show: own }, { show }, views)).toBe(expected);
+});
+
+it.each([
+  ["n2", "stack", "n2"],
+  ["lock", "stack", "lock"],
+  ["file", "stack", undefined],
+  ["keys", "lock", undefined],
+  [undefined, "servers", undefined],
+] as const)("the highlight %s, after a change to %s, is %s", (highlight, show, kept) => {
+  expect(changeOfView(replayOf("fair"), { ...CAPTION, highlight }, show)).toStrictEqual({ show, highlight: kept });
+});

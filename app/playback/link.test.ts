@@ -1,0 +1,111 @@
+import { describe, expect, it } from "vitest";
+import { LINK_LIMITS, SECOND } from "../../engine/index.ts";
+import { cluster, N1 } from "../../engine/scenario/stories/story.ts";
+import { decodeLink } from "../shared/link/link.ts";
+import { linkFragment, sharedRecording, storyBundleOf } from "./link.ts";
+import type { Playback } from "./playback.ts";
+import { computeInPage } from "./testing.ts";
+
+const RUN = { spec: cluster(1, {}), commands: [], at: SECOND / 10, n: 5, hash: "0123456789abcdef" };
+const AS_STORY = { asStory: true };
+
+/** A playback whose clock shows 70 s of 100 s, after 5 s of warm-up. */
+function playbackOf(info: object = {}, run: object | null = RUN, engine?: object): Playback {
+  return {
+    position: () => ({ at: 75 * SECOND, origin: 5 * SECOND }),
+    info: () => ({ view: { tab: "log" }, isEdited: false, span: { from: 0, to: 100 * SECOND }, ...info }),
+    recording: () => Promise.resolve(run),
+    compute: engine === undefined ? computeInPage : (task: (given: object) => unknown) => task(engine),
+  } as unknown as Playback;
+}
+
+const storyOf = async (info: object, options: object = AS_STORY) =>
+  (await sharedRecording(playbackOf(info), options)).story;
+
+describe("a run that is shared as a story", () => {
+  it.each([
+    [0, 100, {}],
+    [40, 60, { start: 40, end: 60 }],
+    [0, 20, { start: 0, end: 20 }],
+    [60, 80, { start: 60, end: 70 }],
+    [70, 90, {}],
+  ])("with the stack from %i s to %i s proposed has the span %j", async (from, to, span) => {
+    const proposed = { from: from * SECOND, to: to * SECOND };
+    expect(await storyOf({ proposed })).toStrictEqual({ origin: 5, show: "stack", ...span });
+  });
+
+  it.each([
+    [undefined, {}],
+    [{ story: { script: {} } }, {}],
+    [{ story: { hasStack: true, script: {} } }, { show: "stack" }],
+    [{ story: { hasStack: true, script: { staging: { opensMembers: true } } } }, {}],
+  ])("from the bundle %j has %j", async (bundle, view) => {
+    expect(await storyOf({ bundle })).toStrictEqual({ origin: 5, ...view });
+  });
+
+  it("keeps its captions until the reader changes the run", async () => {
+    const story = { title: "T", origin: 0, start: 0, end: 0.1 };
+    const plot = { spec: RUN.spec, startsAt: 0, steps: [], endsAt: 0.2, branches: {}, script: { scenes: [] } };
+    const bundle = { story: plot, replay: { endsAt: SECOND / 5 }, own: { story } };
+    expect(await sharedRecording(playbackOf({ bundle }), AS_STORY)).toMatchObject({ story, at: SECOND / 5 });
+    expect(await storyOf({ bundle, isEdited: true })).toEqual({ origin: 5 });
+    expect(await storyOf({ bundle }, {})).toBeUndefined();
+  });
+
+  it.each([
+    [{}, false, true],
+    [{}, true, false],
+    [{ isEdited: true }, false, false],
+    [{ bundle: undefined }, false, false],
+  ])("with %j (masked: %s) reuses the bundle on screen: %s", async (info, masked, isReused) => {
+    const bundle = { story: { script: {} } };
+    const playback = { ...playbackOf({ bundle, ...info }), position: () => ({ origin: 10_000 }) } as Playback;
+    const result = await storyBundleOf(playback, { masked });
+    expect(result.ok && (result.value === bundle || result.value.own?.story.origin)).toBe(isReused || 0.01);
+  });
+});
+
+describe("a shared run", () => {
+  const crash = { type: "crash", process: N1 };
+
+  async function linkOf(run: object) {
+    const link = await linkFragment(playbackOf({}, { ...RUN, ...run }));
+    const opened = decodeLink(link.ok ? link.value : "");
+    return opened.ok && { ...opened.value, isTrimmed: link.isTrimmed };
+  }
+
+  it("is whole if it fits in a link", async () => {
+    const commands = [{ n: 9, at: SECOND, command: crash }];
+    expect(await linkOf({ commands })).toMatchObject({ commands, view: { tab: "log" }, isTrimmed: undefined });
+  });
+
+  it("loses the commands after the current position if it does not fit, unless it is a story with an end", async () => {
+    const past = { n: RUN.n, at: RUN.at, command: crash };
+    const later = Array.from({ length: LINK_LIMITS.commands }, (_, i) => ({ ...past, n: RUN.n + 1 + i }));
+    const commands = [past, { ...past, at: RUN.at + 1 }, ...later];
+    expect(await linkOf({ commands })).toMatchObject({ commands: [past], isTrimmed: true });
+    const story = playbackOf({ proposed: { from: 0, to: SECOND } }, { ...RUN, commands });
+    expect(await linkFragment(story, AS_STORY)).toMatchObject({ ok: false, problem: { why: "too-large" } });
+  });
+
+  it("must be open", async () => {
+    const playback = playbackOf({}, null);
+    expect(await linkFragment(playback)).toMatchObject({ ok: false, problem: { why: "not-replayable" } });
+    await expect(sharedRecording(playback, {})).rejects.toThrow("no run is open");
+  });
+
+  it.each([true, false])("is masked only on request (%s)", async (masked) => {
+    const playback = playbackOf({}, RUN, { mask: () => ({ ...RUN, hash: "masked" }) });
+    expect((await sharedRecording(playback, { masked })).hash).toBe(masked ? "masked" : RUN.hash);
+  });
+
+  it("has marks if a command names a message, unless marking fails", async () => {
+    const commandsOf = async (commands: object[], markMessages: () => Promise<unknown>) =>
+      (await sharedRecording(playbackOf({}, { ...RUN, commands }, { markMessages }), {})).commands;
+    const plain = [{ command: crash }];
+    const dropping = [...plain, { command: { type: "drop", message: 1 } }];
+    expect(await commandsOf(plain, () => Promise.resolve("marked"))).toBe(plain);
+    expect(await commandsOf(dropping, () => Promise.resolve("marked"))).toBe("marked");
+    expect(await commandsOf(dropping, () => Promise.reject(new Error("failed")))).toBe(dropping);
+  });
+});

@@ -1,0 +1,88 @@
+import { describe, expect, it } from "vitest";
+import type { Annotation } from "../../engine/annotate.ts";
+import { ENGINE_VERSION, SECOND } from "../../engine/index.ts";
+import { cluster, N1 } from "../../engine/scenario/stories/story.ts";
+import { ETCD } from "../../engine/story/scripts/etcd/parts.ts";
+import { encodeLink } from "../shared/link/link.ts";
+import { encodeFile } from "../shared/link/run-file.ts";
+import { bundleOfRun, openOwnStory, type StorySource, wholeRecording } from "./own-story.ts";
+import type { Compute } from "./playback.ts";
+import { computeInPage } from "./testing.ts";
+
+const SPECS = { raft: cluster(1, {}), etcd: ETCD.spec };
+const RUN = { spec: SPECS.raft, commands: [], at: SECOND / 10 };
+
+async function open(run: Partial<StorySource>, compute = computeInPage) {
+  const result = await bundleOfRun({ ...RUN, ...run }, compute);
+  return result.ok ? { bundle: result.value } : { problem: result.problem };
+}
+
+const captioned = (...fields: object[]): Annotation => ({
+  captions: fields.map((own, i) => ({ at: i / 100, heading: "", ...own })),
+});
+
+describe("a story", () => {
+  it.each([
+    ["raft", { start: 0.1 }, "at", "> 0"],
+    ["raft", { show: "stack" }, "story.show", "lock | servers"],
+    ["raft", { show: "stack", ...captioned({}) }, "story.show", "lock | servers"],
+    ["raft", captioned({ show: "stack" }), "story.captions.0.show", "lock | servers"],
+    ["raft", captioned({ show: "servers" }, { show: "stack" }), "story.captions.1.show", "lock | servers"],
+    ["raft", captioned({}, { highlight: "keys" }), "story.captions.1.highlight", "n1 | n2 | n3 | logs"],
+    [
+      "etcd",
+      { show: "stack", ...captioned({ show: "servers", highlight: "logs" }) },
+      "story.captions.0.highlight",
+      "n1 | n2 | n3 | console | keys",
+    ],
+  ] as const)("of a %s run with %j is refused at %s", async (name, story, path, expected) => {
+    expect(await open({ spec: SPECS[name], story })).toEqual({ problem: { why: "not-valid", path, expected } });
+  });
+
+  it.each<Annotation>([
+    captioned({ show: "stack", highlight: "logs" }),
+    { show: "stack", ...captioned({ highlight: "logs" }) },
+  ])("of an etcd run with %j can point at the log", async (story) => {
+    const { bundle } = await open({ spec: SPECS.etcd, story });
+    expect(bundle?.story.script.scenes).toMatchObject([{ show: "stack", moment: { highlight: "logs" } }]);
+    expect(bundle?.replay.stack).toBeDefined();
+  });
+
+  it.each([
+    ["commands.12 does not fit the run", { why: "not-valid", path: "commands.12" }],
+    ["commands.12 is odd", { why: "not-replayable", detail: expect.stringContaining("commands.12 is odd") }],
+  ])("is refused if the engine says that %s", async (message, problem) => {
+    expect(await open({}, () => Promise.reject(new Error(message)))).toEqual({ problem });
+  });
+
+  it("opens from a link and from a file, but not from other text", async () => {
+    const { bundle } = await open({ name: "main" });
+    const run = { ...(await wholeRecording(bundle!, computeInPage)), story: { title: "T" } };
+    const own = { story: { title: "T", end: 0.1 }, branches: { name: "main" } };
+    for (const source of [await encodeLink(run), encodeFile(run)])
+      expect(source.ok && (await openOwnStory(source.value, computeInPage))).toMatchObject({ value: { own } });
+    expect(await openOwnStory("no link", computeInPage)).toMatchObject({ ok: false });
+  });
+});
+
+describe("a stored run", () => {
+  /** No engine of today issues this command after that event. */
+  const commands = [{ n: 9_999, at: SECOND / 20, command: { type: "crash", process: N1 } }] as const;
+
+  it("of this release is exact, and keeps its branch's name", async () => {
+    const { bundle } = await open({ version: ENGINE_VERSION, name: "main" });
+    expect([bundle?.isApproximate, bundle?.own?.branches.name]).toEqual([undefined, "main"]);
+  });
+
+  it("of an old release is approximate, and has its commands at their times", async () => {
+    const { bundle } = await open({ version: 1, name: "main", commands });
+    expect([bundle?.isApproximate, bundle?.own?.branches.name]).toEqual([true, undefined]);
+    expect(bundle?.story.recorded?.commands).toMatchObject([{ at: SECOND / 20, command: { type: "crash" } }]);
+  });
+
+  it("of an old release is refused if it has too many events", async () => {
+    const compute: Compute = (task) => task({ rerunCommands: () => null } as never);
+    const problem = { why: "not-replayable", detail: expect.stringMatching(/more than \d+ events/) };
+    expect(await open({ version: 1 }, compute)).toEqual({ problem });
+  });
+});
