@@ -49,6 +49,22 @@ export const AREAS = {
     ],
     tests: ["app/cli/export/{export,kit}.test.ts"],
   },
+  captions: {
+    mutate: [
+      ...filesIn("app/pages/annotate", "caption-view editor"),
+      ...filesIn("app/playback", "link own-story"),
+      ...filesIn("app/features/export", "crop posters"),
+      "app/cli/export/image-source.ts",
+      "engine/story/annotation.ts",
+    ],
+    tests: [
+      "app/pages/annotate/*.test.ts",
+      "app/playback/{link,own-story}.test.ts",
+      "app/features/export/{clip,crop}.test.ts",
+      "app/cli/export/image-source.test.ts",
+      "engine/story/annotation.test.ts",
+    ],
+  },
   embeds: {
     mutate: [
       ...filesIn("app/pages/embed", "options live/model"),
