@@ -81,3 +81,15 @@ test("a tutorial's Run buttons drive the cluster beside it, and the reader can t
     });
   expect(refusals).toEqual(["terminal", "text", "no-console", "no-console"]);
 });
+
+test("the menu of endpoints follows the typed variable, and a link keeps it", async ({ page }) => {
+  await page.goto("/?sandbox=etcd&services=0&speed=10");
+  await paste(page, "ETCDCTL_ENDPOINTS=n2:2379\nput k 1");
+  const menu = page.getByRole("combobox", { name: "Endpoint" });
+  await expect(menu).toHaveValue("n2:2379");
+  await menu.selectOption("n3:2379");
+  await expect(menu).toHaveValue("n3:2379");
+  await page.goto(await shareLink(page));
+  await page.reload();
+  await expect(menu).toHaveValue("n3:2379");
+});

@@ -105,6 +105,18 @@ describe("a kit's folder", () => {
     expect(readRecord(folder).all).toBe(true);
   });
 
+  it.each([
+    [true, false],
+    [false, true],
+  ])("has every story if the export (%s) or the zip (%s) had", (...alls) => {
+    const { folder } = emptyKit();
+    const zipRecord = [...withZipRecord(new Map()).keys()].at(-1)!;
+    mkdirSync(join(folder, "player"));
+    for (const [i, name] of ["player/kit.json", zipRecord].entries())
+      writeFileSync(join(folder, name), JSON.stringify({ all: alls[i], parts: [`part ${i}`], files: {} }));
+    expect(readRecord(folder)).toMatchObject({ all: true, parts: ["part 0", "part 1"] });
+  });
+
   it("remembers its files over several exports, and never adopts a user's identical file", async () => {
     const { folder, update } = emptyKit();
     writeFileSync(join(folder, "mine.json"), "1");

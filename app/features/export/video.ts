@@ -9,6 +9,7 @@ import {
   WebMOutputFormat,
 } from "mediabunny";
 import { present } from "../../../engine/index.ts";
+import { fittedInto } from "./crop.ts";
 
 export type VideoKind = "webm" | "mp4";
 
@@ -55,10 +56,8 @@ export async function videoOf(
 function onSlide(frame: HTMLCanvasElement): HTMLCanvasElement {
   const slide = Object.assign(document.createElement("canvas"), SLIDE);
   const context = present(slide.getContext("2d", { willReadFrequently: true }), "a canvas");
-  const scale = Math.min(SLIDE.width / frame.width, SLIDE.height / frame.height);
-  const width = frame.width * scale;
-  const height = frame.height * scale;
+  const { x, y, width, height } = fittedInto(SLIDE, frame);
   context.drawImage(frame, 2, 2, 1, 1, 0, 0, SLIDE.width, SLIDE.height);
-  context.drawImage(frame, (SLIDE.width - width) / 2, (SLIDE.height - height) / 2, width, height);
+  context.drawImage(frame, x, y, width, height);
   return slide;
 }

@@ -3,7 +3,15 @@ import { CANDIDACIES_KEPT, MS, type ProcessId, SECOND } from "../../../engine/in
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { clusterOf } from "../../playback/store/selectors.ts";
-import { byId, entryView, etcdMirror, labClientView, labView, leaseView } from "../../playback/store/testing.ts";
+import {
+  byId,
+  entryView,
+  etcdMirror,
+  labClientView,
+  labView,
+  leaseView,
+  memberView,
+} from "../../playback/store/testing.ts";
 import { electionNews } from "./election-news.ts";
 import { headline } from "./headline.ts";
 import { diskNews, majorityText, pausedText, stallNews, waitText } from "./stalls.ts";
@@ -274,4 +282,13 @@ it.each<[Facts, string]>([
     ...Object.values(diskNews(view, language) ?? {}),
   ]);
   expect(texts).toBe(expected);
+});
+
+it.each([CRASHED, PAUSED])("the majority of five that carries on does not include a member that is %j", (fault) => {
+  const voters = ["n1", "n2", "n3", "n4", "n5"];
+  const view = viewOf({ apart: `${N2_ALONE} n2-n4 n2-n5` });
+  const conf = { ...view.members.get("n1" as ProcessId)?.conf, voters };
+  const given: Record<string, object> = { n1: { role: "leader" }, n3: fault };
+  const members = byId(...voters.map((id) => memberView(id, { conf, ...given[id] } as never)));
+  expect(majorityText({ ...view, members, memberIds: voters } as never, languageOf("en"))).toContain("n1, n4, and n5,");
 });

@@ -7,6 +7,7 @@ import type { Followed } from "../../shared/link/stack-focus.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import type { LogRow } from "../stage/log/model.ts";
 import {
+  canHeal,
   commandOfClick,
   crashLabel,
   followedAfter,
@@ -37,6 +38,10 @@ describe("the fault buttons", () => {
     ["Pause the holder", pauseLabel, null],
     ["Resume B", pauseLabel, { type: "resume", process: B }],
   ])("read “%s” (%#)", (label, labelOf, offer) => expect(labelOf(offer, "en")).toBe(label));
+
+  it("offer Heal as soon as one link is cut", () => {
+    expect([[], ["n1>n2"]].map((links) => canHeal(etcdMirror({}, { cuts: new Set(links) })))).toEqual([false, true]);
+  });
 
   it("act on a key press and a first click, but not on further clicks", () => {
     expect([0, 1, 2, 3].map((clicks) => commandOfClick(CRASH, clicks))).toEqual([CRASH, CRASH, null, null]);

@@ -38,6 +38,9 @@ export function pauseOffer({ lab }: Mirror): Offer {
   return holder?.liveness === "running" ? { type: "pause", process: holder.id } : null;
 }
 
+/** Any cut link, even in one direction, makes the partition button offer its repair. */
+export const canHeal = ({ cuts }: Mirror): boolean => cuts.size > 0;
+
 export const crashLabel = (offer: Offer, lang: Lang): string =>
   offer?.type === "restart" ? CONTROL_MESSAGES[lang].restart(offer.process) : CLUSTER_MESSAGES[lang].crash.leader;
 

@@ -8,6 +8,7 @@ import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { hasLock } from "../lock/card-model.ts";
 import {
+  canHeal,
   commandOfClick,
   crashLabel,
   crashOffer,
@@ -63,7 +64,7 @@ export function PauseButton() {
 export function PartitionButton() {
   const { heal, partition } = useMessages(CONTROL_MESSAGES);
   const player = usePlayer();
-  const isWhole = useView(({ cuts }) => cuts.size === 0);
+  const isWhole = !useView(canHeal);
   const [isOpen, setOpen] = useState(false);
   const isBusy = useRunState((state) => isPartitionWaiting(state, isOpen));
   return (

@@ -73,7 +73,7 @@ function storeNews(view: Mirror, language: Language): HeadlineText {
   const fault = faultOf(view, expiring.grantedTo);
   const title = (fault === null ? headline.expires : headline.faulty[fault])(
     name,
-    language.seconds(wholeSeconds(left), 0),
+    language.seconds(wholeSeconds(left), 0).replace(" ", "\u00a0"),
   );
   return { title, detail: headline.willDelete(expiring.keys.length) };
 }

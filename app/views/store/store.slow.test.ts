@@ -95,7 +95,7 @@ describe("the store", () => {
   it("announces an expiry, and then reports it with the watcher that was notified", async () => {
     const sandbox = await new Sandbox().until(10);
     expect(sandbox.headline).toEqual({
-      title: "api-3’s lease expires in 4 s.",
+      title: "api-3’s lease expires in 4\u00a0s.",
       detail: "Unless a keep-alive renews it, etcd will delete its 2 keys in one revision.",
     });
     await sandbox.until(16);
@@ -123,7 +123,7 @@ describe("the store", () => {
     const sandbox = await new Sandbox().until(10);
     await sandbox.accept("lease", "Renew api-3’s lease").accept("client", "Crash api-2").until(16);
     expect(sandbox.liveKeys).toContain("/jobs/backup");
-    expect(sandbox.headline.title).toMatch(/^api-2 crashed\. Its lease expires in \d s\.$/);
+    expect(sandbox.headline.title).toMatch(/^api-2 crashed\. Its lease expires in \d\u00a0s\.$/);
     await sandbox.until(25);
     await sandbox.accept("history", "Compact to revision 9").accept("client", "Restart api-2").until(26);
     expect(sandbox.etcd.compactRevision).toBe(9);
