@@ -1,7 +1,8 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
+import type { LabView } from "../../trace/lab-view.ts";
 import { applyPart } from "../../trace/part.ts";
-import { historyChange } from "./changes.ts";
+import { changesOf, historyChange } from "./changes.ts";
 
 it.each([
   ["a first item", "", "a", { from: 0, to: 0, added: ["a"] }],
@@ -22,4 +23,12 @@ it("gives the reducer the later list, for any two lists", () => {
       expect(applyPart({ held: before }, change, false).held).toEqual(after);
     }),
   );
+});
+
+it.each(["believed", "held"])("sends a new item of `%s` without the older ones or the other history", (name) => {
+  const before = { clients: [], queue: [], believed: ["a"], held: ["a"] } as unknown as LabView;
+  expect(changesOf(before, { ...before, [name]: ["a", "b"] })).toEqual({
+    fields: {},
+    histories: { [name]: { from: 0, to: 1, added: ["b"] } },
+  });
 });
