@@ -1,7 +1,8 @@
 import "./open-story.ts"; // with all stories: fetched by a test, it would take that one's time
 import { deflateRawSync } from "node:zlib";
-import { afterEach, describe, expect, it, vi } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import {
+  type Command,
   type Coordinator,
   DEFAULT_CONFIG,
   ENGINE_VERSION,
@@ -9,15 +10,21 @@ import {
   HASH_RECIPE,
   isProcessId,
   type ProcessId,
+  SECOND,
   type RunSpec,
   type RunUpdate,
 } from "../../../engine/index.ts";
+import { labOf, who } from "../../../engine/labs/stories/parts.ts";
+import { labRunConfig } from "../../../engine/lock-labs.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
-import { EngineFailure } from "../engine/engine.ts";
+import { type Engine, EngineFailure } from "../engine/engine.ts";
 import { linkFragment } from "../link.ts";
-import { readRunState, runsStore } from "../store/run-state.ts";
+import { patchRunState, readRunState, type RunState, runsStore } from "../store/run-state.ts";
+import { hasStoppedItself } from "../store/selectors.ts";
 import { type Environment, LivePlayer } from "./live-player.ts";
+import { focusOn, startStepping } from "./stack.ts";
+import { startLab } from "./start-lab.ts";
 import { startRun } from "./start.ts";
 
 const SPEC: RunSpec = { seed: 3, config: DEFAULT_CONFIG };
@@ -844,5 +851,275 @@ describe("real failures", () => {
     expect(readRunState("twice").problems).toHaveLength(1);
     if (problem !== undefined) player.dismissProblem(problem);
     expect(readRunState("twice").problems).toStrictEqual([]);
+  });
+});
+
+const LAB = labOf("etcd-fair", "mended", [who(0)]);
+const LAB_SPEC: RunSpec = { seed: 3, config: labRunConfig(LAB) };
+const HEAL: Command = { type: "heal" };
+
+/** A player that is closed after the test, with an engine of any bundle that it asks for. */
+function temporary(engine: Partial<Engine> = {}) {
+  const bundles: string[] = [];
+  const page = setup("temporary", {
+    connect: async (name) => {
+      const { coordinator } = page;
+      bundles.push(name);
+      return { name, coordinator, inPageBecause: null, lastError: () => null, dispose: () => undefined, ...engine };
+    },
+  });
+  onTestFinished(() => page.player.close());
+  return { ...page, bundles, read: () => readRunState("temporary") };
+}
+
+describe("a run that has stopped by itself", () => {
+  it.each<[string, Command, boolean, boolean]>([
+    ["an action", HEAL, false, true],
+    ["a rejected action", HEAL, true, false],
+    ["a change of settings", { type: "settings" } as Command, false, false],
+    ["a change of fencing", { type: "fence" } as Command, false, false],
+  ])("plays on only if there are consequences to watch: %s", async (_, command, isRefused, playing) => {
+    const { player, coordinator, read } = temporary();
+    await player.restart(SPEC);
+    await player.stop(5);
+    coordinator.refuse = isRefused;
+    await player.dispatch(command);
+    expect(read()).toMatchObject({ playing, stoppedAt: playing ? undefined : 5 });
+  });
+
+  it.each<[string, (player: LivePlayer) => unknown]>([
+    ["a seek", (player) => player.seek(1)],
+    ["a new run", (player) => player.restart(SPEC)],
+    ["playing and pausing", (player) => [player.play(), player.pause()]],
+    [
+      "playing during a stop",
+      (player) => {
+        const stopped = player.stop();
+        player.play();
+        return stopped.then(() => player.pause());
+      },
+    ],
+  ])("counts as paused by the user after %s, so that an action does not start it", async (_, act) => {
+    const { player, read } = temporary();
+    await player.restart(SPEC);
+    await player.stop();
+    await act(player);
+    await player.dispatch(HEAL);
+    expect(read().playing).toBe(false);
+  });
+
+  it("has stopped where the pending calls leave it", async () => {
+    const { player, read } = temporary();
+    await player.restart(SPEC);
+    await Promise.all([player.seek(9), player.stop()]);
+    expect(read().stoppedAt).toBe(9);
+  });
+
+  it.each<[string, Partial<RunState>, number, number]>([
+    ["the end of a plan", {}, Number.POSITIVE_INFINITY, 80_000],
+    ["a violation", {}, 10_000, 10_000],
+    ["a violation that is overshot by only 20 ms", {}, 60_000, 80_000],
+    ["a violation beyond the record", { recordEndsAt: 0 }, 10_000, 80_000],
+  ])("is the result of %s", async (_, state, breaksAt, at) => {
+    const { player, coordinator, frame, read } = temporary();
+    await player.restart(SPEC);
+    patchRunState(player.runId, { speed: 1, ...state });
+    coordinator.breaksAt = breaksAt;
+    player.playPlan([{ to: breaksAt > SECOND ? 80_000 : SECOND, factor: 1 }]);
+    await frame();
+    await frame(80);
+    expect([read().playing, read().view.at, hasStoppedItself(read())]).toEqual([false, at, true]);
+  });
+});
+
+describe("a run that opens at a recorded moment", () => {
+  async function opening(engine: Partial<Engine> = {}) {
+    const page = temporary(engine);
+    const update = await new Scripted().seek("", 77);
+    const opened = page.player.openAt({
+      story: "s",
+      plot: { spec: LAB_SPEC },
+      commands: [],
+      update,
+    } as never);
+    return { ...page, opened };
+  }
+
+  it("is shown before the engine has loaded, and a repeated click counts once until then", async () => {
+    const { player, coordinator, opened, read } = await opening();
+    expect(read()).toMatchObject({ status: "open", story: "s", spec: LAB_SPEC, view: { at: 77 } });
+    await Promise.all([
+      player.dispatch(HEAL),
+      player.dispatch(HEAL),
+      player.dispatch({ type: "crash", process: n1() }),
+    ]);
+    await opened;
+    expect(coordinator.asked).toEqual(["open temporary.1", "dispatch", "dispatch"]);
+    await player.dispatch(HEAL);
+    await player.dispatch(HEAL);
+    expect([read().actionTimes, player.latestRequest]).toEqual([[77, 77, 77, 77], 1]);
+  });
+
+  it("keeps the home page's engine for another etcd lab, but not for diagrams", async () => {
+    const { player, bundles, opened } = await opening();
+    await opened;
+    await player.restart(LAB_SPEC);
+    expect([bundles, player.ownEngine()]).toEqual([["etcd"], null]);
+    await player.restart(SPEC);
+    expect(player.ownEngine()?.name).toBe("register");
+  });
+
+  it("reports an engine that fails to open it", async () => {
+    const { opened, read } = await opening({
+      coordinator: Object.assign(new Scripted(), { failing: new Error("no") }),
+    });
+    await opened;
+    expect(read()).toMatchObject({ status: "failed", problems: [{ detail: "Error: no" }] });
+  });
+});
+
+it("an engine on the main thread gets a short budget even at maximum speed", async () => {
+  const { player, coordinator, frame } = temporary({ inPageBecause: "no workers" });
+  await player.restart(SPEC);
+  patchRunState(player.runId, { speed: "max" });
+  player.play();
+  await frame();
+  expect(coordinator.budgetMs).toBe(12);
+});
+
+describe("the whole stack", () => {
+  /** Every view has an etcd part and a client that is held back. */
+  async function stack(state: Partial<RunState> = {}) {
+    const page = temporary();
+    const { player, coordinator } = page;
+    const show = player.show.bind(player);
+    const lab = { fields: { clients: [{ held: true, liveness: "running" }] } };
+    player.show = (update) =>
+      show({ ...update, delta: { ...update.delta, parts: { etcd: { fields: { revision: 1 } }, lab } } } as RunUpdate);
+    player.debug = async (request) => {
+      coordinator.asked.push(request.do);
+      return null;
+    };
+    await player.restart(LAB_SPEC);
+    patchRunState(player.runId, { isStack: true, ...state });
+    coordinator.asked.length = 0;
+    return page;
+  }
+
+  it("pauses and rewinds for stepping, which ends on play and leaves the rest of the focus", async () => {
+    const { player, coordinator, read } = await stack({ playing: true, focus: { member: n1() } });
+    await startStepping(player);
+    expect([coordinator.asked, read().playing]).toEqual([["restart"], false]);
+    expect(player.info().view).toMatchObject({ stack: true, focus: { member: N1, isStepping: true } });
+    player.play();
+    expect(read().focus).toEqual({ member: N1 });
+  });
+
+  it.each([
+    ["event", undefined, ["release"]],
+    ["event", true, []],
+    ["stage:1/2", true, []],
+    ["lock", true, ["release"]],
+    ["step:c1", true, ["release"]],
+  ] as const)("releases held clients if a step needs them: %s, stepping: %s", async (kind, isStepping, before) => {
+    const { player, coordinator } = await stack({ focus: { isStepping } });
+    await player.step(kind);
+    expect(coordinator.asked).toEqual([...before, `step ${kind}`]);
+  });
+
+  it.each([
+    [true, { playing: false, focus: { isStepping: true } }],
+    [undefined, { playing: true, focus: undefined }],
+  ] as const)(
+    "starts another lab after its warm-up, with the same seed; stepping: %s",
+    async (isStepping, expected) => {
+      const { player, read } = await stack({ focus: { isStepping, member: n1() } });
+      const lab = { ...LAB, variant: "published" };
+      await startLab(player, lab);
+      expect(read()).toMatchObject({ spec: { seed: 3, config: { lab } }, view: { at: lab.warmUp } });
+      expect({ playing: read().playing, focus: read().focus }).toEqual(expected);
+    },
+  );
+
+  it("plays a lab that has no layers to step through", async () => {
+    const { player, read } = await stack({ focus: { isStepping: true } });
+    Reflect.deleteProperty(player, "show");
+    await startLab(player, LAB);
+    expect(read().playing).toBe(true);
+  });
+
+  it("leaves the run alone if the other lab does not open", async () => {
+    const { player, coordinator, read } = await stack();
+    coordinator.open = () => Promise.reject(new Error("no"));
+    await startLab(player, LAB);
+    expect(read()).toMatchObject({ playing: false, view: { at: 0 } });
+  });
+
+  it.each([
+    [true, { from: 38 * SECOND, to: 58 * SECOND }],
+    [false, undefined],
+  ])("if shown (%s), is exported, from 2 s before an action to 18 s after it", async (isStack, proposed) => {
+    const loadedStory = { plot: { startsAt: 10 * SECOND } } as RunState["loadedStory"];
+    const { player, coordinator } = await stack({ isStack, loadedStory, headAt: 100 * SECOND });
+    const recordExcerpt = vi.fn<() => void>();
+    const span = { from: 0, to: 90 * SECOND };
+    Object.assign(coordinator, { recordExcerpt });
+    patchRunState(player.runId, { actionTimes: [50 * SECOND] });
+    expect(player.info()).toMatchObject({ span, proposed });
+    await player.replay(span);
+    expect(recordExcerpt).toHaveBeenCalledWith(expect.anything(), { ...span, origin: 10 * SECOND, hasStack: isStack });
+  });
+
+  it.each([
+    ["key", undefined, true],
+    ["key", {}, false],
+    ["lease", {}, true],
+  ] as const)("shares a followed %s unless it may be a real client's key (%j)", async (kind, outside, isShared) => {
+    const { player } = await stack({ spec: { seed: 3, config: { ...LAB_SPEC.config, etcd: { outside } } } as RunSpec });
+    const followed = { kind, id: "secret" };
+    focusOn(player, { followed, member: n1() });
+    expect(player.info().view.focus).toEqual({ member: N1, ...(isShared && { followed }) });
+  });
+
+  it("shares no focus while it is hidden", async () => {
+    const { player, read } = await stack({ isStack: false, focus: { member: n1() } });
+    expect(player.info().view).toEqual({ speed: read().speed });
+  });
+});
+
+describe("opening a link", () => {
+  const source = { text: "x", runtime: { runtime: "1" }, holder: "key", hasFixedWork: false, addresses: [] } as const;
+  const own = labRunConfig({ ...labOf("own-redis", "program", [who(0)], {}, { servers: 1 }), source });
+
+  function linkTo(part: object): string {
+    const body = { v: ENGINE_VERSION, ...SPEC, commands: [], at: 0, n: 0, hash: HASH, recipe: HASH_RECIPE, ...part };
+    return `#s=1.${deflateRawSync(JSON.stringify(body)).toString("base64url")}`;
+  }
+
+  it("restores the focus of the whole stack", async () => {
+    const { player, read } = temporary();
+    await player.loadLink(linkTo({ view: { stack: true, focus: { member: N1 } } }));
+    expect(read()).toMatchObject({ isStack: true, focus: { member: N1 } });
+  });
+
+  it.each<[string, object, boolean, object]>([
+    ["a newer engine", { v: ENGINE_VERSION + 1 }, false, { kind: "retold", by: "newer" }],
+    ["a program that diverges on this runtime", { config: own }, true, { kind: "retold", by: "older" }],
+    ["a program that still fits", { config: own }, false, { kind: "diverged" }],
+  ])("compares hashes only in an exact replay: %s", async (_, part, diverges, problem) => {
+    const { player, coordinator, read } = temporary();
+    const rerunCommands = async () => ({ leftOut: [] });
+    Object.assign(coordinator, { hash: "other", rerunCommands, divergesOnThisRuntime: async () => diverges });
+    await player.loadLink(linkTo(part));
+    expect(read().problems).toMatchObject([problem]);
+  });
+
+  it.each([
+    ["too-large", async () => null],
+    ["not-replayable", () => Promise.reject(new Error("no"))],
+  ])("reports an approximate replay that is %s", async (why, rerunCommands) => {
+    const { player, coordinator } = temporary();
+    Object.assign(coordinator, { rerunCommands });
+    expect(await player.loadLink(linkTo({ v: 7 }))).toMatchObject({ why });
   });
 });
