@@ -995,7 +995,10 @@ describe("the whole stack", () => {
     const show = player.show.bind(player);
     const lab = { fields: { clients: [{ held: true, liveness: "running" }] } };
     player.show = (update) =>
-      show({ ...update, delta: { ...update.delta, parts: { etcd: { fields: { revision: 1 } }, lab } } } as RunUpdate);
+      show({
+        ...update,
+        delta: { ...update.delta, parts: { etcd: { fields: { revision: 1 } }, lab } },
+      } as unknown as RunUpdate);
     player.debug = async (request) => {
       coordinator.asked.push(request.do);
       return null;

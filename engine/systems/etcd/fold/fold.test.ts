@@ -236,3 +236,12 @@ it("a long key is shown by its ends, and stays distinct from one that differs in
   expect(keyText(key("a"))).not.toBe(keyText(key("b")));
   expect(keyText("k".repeat(200))).toBe("k".repeat(200));
 });
+
+it.each([
+  [null, false, []],
+  [CONSOLE, false, ["claims", "terminals"]],
+  [null, true, ["claims", "programs"]],
+])("with the console %s and external clients %s, the optional tables are %j", (terminal, hasOutside, expected) => {
+  const view = listed(new EtcdFold(terminal, null, hasOutside).keyframe());
+  expect(["claims", "programs", "terminals"].filter((name) => name in view)).toEqual(expected);
+});
