@@ -24,11 +24,11 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => unknown>> = {
   "??": (a, b) => a ?? b,
   "||": (a, b) => a || b,
 };
-const CONVERSIONS: Readonly<Record<string, (text: string, radix: number) => unknown>> = {
-  Number,
-  parseInt: Number.parseInt,
-  "Number.parseInt": Number.parseInt,
-};
+const CONVERSIONS = new Map<string, (text: string, radix: number) => unknown>([
+  ["Number", Number],
+  ["parseInt", Number.parseInt],
+  ["Number.parseInt", Number.parseInt],
+]);
 
 function combined(
   parts: readonly (Literal | undefined)[],
@@ -68,7 +68,7 @@ function evaluate(origin: Written, depth: number): Literal | undefined {
       return combined(values, (...all) => Object.fromEntries(keys.map((key, i) => [key, all[i]])));
     }
     case "CallExpression":
-      return combined(parts("arguments"), CONVERSIONS[file.textOf(nodeIn(node, "callee"))]);
+      return combined(parts("arguments"), CONVERSIONS.get(file.textOf(nodeIn(node, "callee"))));
     case "MemberExpression":
       return file.textOf(nodeIn(node, "object")) === "process.env"
         ? { value: undefined, unset: [nameOf(node)] }
