@@ -4,6 +4,8 @@
  */
 const filesIn = (folder, names) => names.split(" ").map((name) => `${folder}/${name}.ts`);
 
+const DRAFTER = "arguments callbacks calls forwarding literals origins project-file release statements values wrappers";
+
 /**
  * The code that decides what users are told, and globs for the unit tests that must notice a change in it.
  *
@@ -27,7 +29,14 @@ export const AREAS = {
       ...filesIn("app/cli/check", "ignored-options imported installed"),
       ...filesIn("engine/guest/paste", "call-graph coverage entries entry-names evidence imported-clients"),
     ],
-    tests: ["app/cli/check/{ignored-options,imported,installed}.test.ts", "engine/guest/paste/*.test.ts"],
+    tests: [
+      "app/cli/check/{ignored-options,imported,installed}.test.ts",
+      "engine/guest/paste/{call-graph,coverage,entr*,evidence,imported-clients}.test.ts",
+    ],
+  },
+  drafts: {
+    mutate: filesIn("engine/guest/paste", DRAFTER),
+    tests: [`engine/guest/paste/{${DRAFTER.replaceAll(" ", ",")}}.test.ts`],
   },
   check: {
     mutate: filesIn("app/cli/check", "report text"),
