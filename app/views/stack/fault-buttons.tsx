@@ -64,14 +64,14 @@ export function PauseButton() {
 export function PartitionButton() {
   const { heal, partition } = useMessages(CONTROL_MESSAGES);
   const player = usePlayer();
-  const isWhole = !useView(canHeal);
+  const heals = useView(canHeal);
   const [isOpen, setOpen] = useState(false);
   const isBusy = useRunState((state) => isPartitionWaiting(state, isOpen));
   return (
     <>
       <WithQuestion fault="partition">
-        <Button aria-busy={isBusy} onClick={() => (isWhole ? setOpen(true) : void player.dispatch({ type: "heal" }))}>
-          {isWhole ? partition : heal}
+        <Button aria-busy={isBusy} onClick={() => (heals ? void player.dispatch({ type: "heal" }) : setOpen(true))}>
+          {heals ? heal : partition}
         </Button>
       </WithQuestion>
       {isOpen && <PartitionDialog onClose={() => setOpen(false)} />}

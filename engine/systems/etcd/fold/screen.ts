@@ -7,7 +7,7 @@ import { CONSOLE_LINES_SHOWN, type ConsoleLine, type ConsoleView } from "../view
 /** Longer lines are truncated, because they would fill the page. */
 const LINE_MAX = 4_000;
 const LIMITS = { lines: CONSOLE_LINES_SHOWN, lineLength: LINE_MAX };
-/** A command that only sets or unsets etcdctl's default endpoints. A prefix of another command has no lasting effect. */
+/** A command that sets or unsets the variable. In `ETCDCTL_ENDPOINTS=n1 etcdctl get k`, it lasts only for that call. */
 const SETS_ENDPOINTS = /^(?:(?:export +)?ETCDCTL_ENDPOINTS=["']?([^\s"']*)["']?|unset +ETCDCTL_ENDPOINTS)$/;
 
 export function emptyConsole(id: ProcessId): ConsoleView {
