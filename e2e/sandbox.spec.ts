@@ -1,8 +1,9 @@
 /** The sandbox among the stories: its addresses, a story that the reader takes part in, and time as it deserves. */
 import { AxeBuilder } from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
 import { pause, shareLink, virtualTime } from "./cluster.ts";
 import { EMBED_FILE, expect, test } from "./harness.ts";
-import { chooseInMenu, section } from "./header.ts";
+import { chooseInMenu, menuButton, openMenu, section } from "./header.ts";
 
 test("the selected system survives a reload and a link, and outgoing links keep the language and theme", {
   tag: "@long",
@@ -71,4 +72,35 @@ test("the language and theme that the user chooses survive a reload", async ({ p
   await page.reload();
   await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+});
+
+/** Opens the etcd sandbox without its page's code. @returns lets the code arrive, and waits for the page */
+async function openSlowly(page: Page): Promise<() => Promise<void>> {
+  let arrive = (): void => {};
+  const arrived = new Promise<void>((resolve) => (arrive = resolve));
+  await page.route("**/etcd-page-*.js", (route) => arrived.then(() => route.continue()));
+  await page.goto("/?sandbox=etcd", { waitUntil: "commit" });
+  // The run has opened, so this is the last frame that stands in for the page.
+  await expect(page.locator("main[data-sandbox=etcd]")).toBeVisible();
+  return async () => {
+    arrive();
+    await expect(page.locator("[data-panel=console]")).toBeVisible();
+  };
+}
+
+test("a menu that is opened while the sandbox loads stays open, and keeps the focus", async ({ page }) => {
+  const load = await openSlowly(page);
+  await openMenu(page);
+  await load();
+  await expect(page.locator("[data-drawer=details]")).toBeVisible();
+  await expect(menuButton(page)).toBeFocused();
+});
+
+test("the help stays open while the sandbox loads, and shortcuts stay off", async ({ page }) => {
+  const load = await openSlowly(page);
+  await chooseInMenu(page, /^Help/);
+  const shortcuts = page.getByRole("checkbox", { name: "Enable page-wide shortcuts" });
+  await shortcuts.uncheck();
+  await load();
+  await expect(shortcuts).not.toBeChecked();
 });

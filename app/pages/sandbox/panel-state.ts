@@ -1,4 +1,4 @@
-/** Which drawer and which of its panels are open. */
+/** What the user has opened around the run: a drawer, its panels, the debugger and the help. */
 import type { ReactNode } from "react";
 import { create } from "zustand";
 import type { RunState } from "../../playback/store/run-state.ts";
@@ -24,6 +24,9 @@ interface PanelState {
   readonly open: Readonly<Record<string, boolean>>;
   /** Whether the lock sandbox shows its Step buttons, variables and breakpoints. */
   readonly isDebugging: boolean;
+  readonly isHelpOpen: boolean;
+  /** Whether the page-wide shortcuts work. The help has a switch for them. */
+  readonly hasPageKeys: boolean;
   /** The request of the last link, which is applied once. */
   readonly appliedLinkTab?: RunState["linkTab"];
 }
@@ -34,6 +37,8 @@ export const usePanelState = create<PanelState>(() => ({
   latest: null,
   open: {},
   isDebugging: queryParam("debug") !== null,
+  isHelpOpen: false,
+  hasPageKeys: true,
 }));
 
 /** The URL follows, so that a reload keeps the debugger open. */

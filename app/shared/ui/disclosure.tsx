@@ -11,10 +11,26 @@ interface Props {
   readonly children: ReactNode;
 }
 
+/** The open menu that React has removed in its current commit. */
+let removed: string | undefined;
+
+/** A page that has loaded replaces its stand-in, header and all. A menu that the user has just opened must survive that. */
+function staysOpen(menu: HTMLDetailsElement): () => void {
+  const name = menu.dataset["menu"];
+  if (name === removed) {
+    menu.open = true;
+    menu.querySelector("summary")?.focus();
+  }
+  return () => {
+    if (menu.open) removed = name;
+    queueMicrotask(() => (removed = undefined));
+  };
+}
+
 export function Disclosure({ name, label, opens, children }: Props) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/click-events-have-key-events -- its summary is the control
-    <details data-menu={name} data-opens={opens} onClick={closeMenusOnUse}>
+    <details ref={staysOpen} data-menu={name} data-opens={opens} onClick={closeMenusOnUse}>
       <summary>{label}</summary>
       <div>{children}</div>
     </details>
