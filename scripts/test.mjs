@@ -27,9 +27,11 @@ export async function main(args) {
   delete process.env["NODE_ENV"];
   const verbose = Boolean(values.verbose || values.long);
   console.log(`Stages to run: ${stages.length}. Each reports when it ends; --verbose shows their progress.`);
+  const installing = installTools(verbose ? [] : stages);
   // Most stages use one core, so two workers take them from one queue.
   const queue = stages.filter(({ alone }) => !alone).values();
   const results = await Promise.all(Array.from({ length: verbose ? 1 : 2 }, () => runStages(queue, verbose)));
+  await installing;
   results.push(
     await runStages(
       stages.filter(({ alone }) => alone),
@@ -39,6 +41,16 @@ export async function main(args) {
   const { text, exitCode } = summarize(sum(results));
   console.log(`\n${text}`);
   process.exitCode = exitCode;
+}
+
+/**
+ * They take turns, because apt allows one installation at a time. A stage whose tools are still missing tries again,
+ * and reports the failure.
+ *
+ * @param {ReturnType<typeof selectStages>} stages
+ */
+async function installTools(stages) {
+  for (const { install } of stages) await install?.().catch(() => undefined);
 }
 
 /**

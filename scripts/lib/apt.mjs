@@ -21,9 +21,9 @@ export async function aptInstall(...packages) {
  * Finds an optional program. Only CI installs it.
  *
  * @param {string} program
- * @param {string} debianPackage
+ * @param {string[]} debianPackages
  */
-export async function optionalProgram(program, debianPackage) {
-  if (which(program) === null && process.env["CI"]) await aptInstall(debianPackage);
+export async function optionalProgram(program, ...debianPackages) {
+  if (which(program) === null && process.env["CI"]) await aptInstall(...debianPackages);
   return which(program);
 }

@@ -6,10 +6,12 @@ import { aptInstall, optionalProgram } from "./apt.mjs";
 import { causeIn, log } from "./log.mjs";
 import { run, runPackage, TOOLS, which } from "./process.mjs";
 
+const CHINESE_FONT = "fonts-noto-cjk";
+
 /** @returns {Promise<string>} the path of a working Chromium */
 export async function ensureChromium() {
   const installed =
-    (await findChromium()) ?? ((await aptInstall("chromium", "fonts-noto-cjk")) ? await findChromium() : null);
+    (await findChromium()) ?? ((await aptInstall("chromium", CHINESE_FONT)) ? await findChromium() : null);
   if (installed !== null) return installed;
   log("Downloading Playwright's Chromium into your user cache …");
   const { code, output } = await runPackage(TOOLS.playwright, ["install", "--no-shell", "chromium"], {
@@ -23,9 +25,9 @@ export async function ensureChromium() {
 
 /** Debian's headless shell runs the same engine without a browser window for each test, which halves the CPU time. */
 export async function ensureTestChromium() {
-  const chromium = await ensureChromium();
-  if (process.env["CHROMIUM_PATH"]) return chromium;
-  return (await optionalProgram("chromium-headless-shell", "chromium-headless-shell")) ?? chromium;
+  if (process.env["CHROMIUM_PATH"]) return await ensureChromium();
+  const shell = await optionalProgram("chromium-headless-shell", "chromium-headless-shell", CHINESE_FONT);
+  return shell ?? (await ensureChromium());
 }
 
 /** @returns {Promise<NodeJS.ProcessEnv>} the variables by which the tests find Firefox and WebKit, if they are here */

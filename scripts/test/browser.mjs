@@ -49,14 +49,19 @@ export const journeys = async (context) => {
   return await playwright([...files, "--grep", "@quick"], env)(context);
 };
 
+/**
+ * Finds or installs every browser.
+ *
+ * @returns {Promise<NodeJS.ProcessEnv>} the variables that name them
+ */
+export async function allBrowsers() {
+  return { CHROMIUM_PATH: await ensureTestChromium(), ...(await otherEngines()) };
+}
+
 /** @type {(tier: "full" | "long") => Runner} */
 export const endToEnd = (tier) => async (context) => {
   await buildEverything();
-  const env = {
-    CHROMIUM_PATH: await ensureTestChromium(),
-    ...(await otherEngines()),
-    E2E_LONG: tier === "long" ? "1" : undefined,
-  };
+  const env = { ...(await allBrowsers()), E2E_LONG: tier === "long" ? "1" : undefined };
   return await playwright(["--grep-invert", "@quick"], env)(context);
 };
 

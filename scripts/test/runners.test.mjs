@@ -59,7 +59,7 @@ it("npm test fails if everything that it selects is skipped", async () => {
 });
 
 it.each([
-  ["world", ["unit tests", "slow unit tests", "tooling"]],
+  ["world", ["unit tests", "tooling", "slow unit tests"]],
   ["mutants", ["mutants"]],
   ["campaign: etcd", ["fuzz: etcd", "fuzz: etcd"]],
   ["end-to-end", ["browser journeys", "end-to-end tests"]],

@@ -2,17 +2,19 @@
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { optionalProgram } from "../lib/apt.mjs";
+import { ensureTestChromium } from "../lib/browsers.mjs";
 import { readText, ROOT } from "../lib/files.mjs";
-import { endToEnd, journeys, quickSite, sizeBudgets } from "./browser.mjs";
+import { runSource } from "../lib/process.mjs";
+import { allBrowsers, endToEnd, journeys, quickSite, sizeBudgets } from "./browser.mjs";
 import { result } from "./results.mjs";
 import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest, vitestWith } from "./runners.mjs";
 
 /**
  * @typedef {import("./runners.mjs").Runner} Runner
  * @typedef {"quick" | "full" | "long"} Tier
- * @typedef {{ name: string, alias?: string, alone?: boolean } & { [T in Tier]?: Runner }} Stage
+ * @typedef {{ name: string, alias?: string, alone?: boolean, install?: () => Promise<unknown> } & { [T in Tier]?: Runner }} Stage
  * `alias` is a released name that still selects the stage. A stage runs `alone` if it depends on real time, or shares
- * files with another stage.
+ * files with another stage. Its `install` fetches its tools early, while the other stages run.
  */
 
 /** @type {(recordings: string) => (file: string) => boolean} The unit tests already run our own recordings. */
@@ -22,13 +24,14 @@ const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.tes
 const SEARCHES = ["engine/verify/search/cases", "engine/verify/search/report-cards"];
 const OWN_LOCKS = ["engine/guest/samples", "engine/guest/variants"];
 const NARRATION = "e2e/narration/narration";
+/** @type {(...args: string[]) => Runner} Another stage has the second core, and a third process would slow both. */
+const oneWorker = (...args) => vitest("--maxWorkers=1", ...args);
 const transcripts = externalData("etcd-raft");
 
 /** @type {readonly Stage[]} */
 export const STAGES = [
   // The build comes first, because the unit tests reuse its replays.
   { name: "site for the journeys", quick: quickSite },
-  // The full tier starts with its longest stages, so that the short ones fill the end of the queue.
   { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
   { name: "build and size budgets", full: sizeBudgets },
   { name: "transcripts of go.etcd.io/raft", quick: external("raft", "etcd-raft") },
@@ -38,7 +41,7 @@ export const STAGES = [
   { name: "help texts of etcdctl 3.4.23", full: external("etcdctl", "etcdctl/sessions", hasHelpText) },
   live("raft", { full: 100, long: 5_000 }),
   // Releases are pinned, because whichever one is installed may rightly answer differently.
-  live("etcd", { full: 11, long: 220 }, "--topics", "all", "--release", "3.7.4"),
+  { ...live("etcd", { full: 11, long: 220 }, "--topics", "all", "--release", "3.7.4"), install: buildEtcd },
   { name: "live: etcd 3.4.23", alone: true, long: liveOldEtcd },
   live("etcd-faults", { long: 1 }, "--release", "3.7.4"),
   live("etcdctl", { full: 3, long: 50 }, "--release", "3.7.4"),
@@ -52,19 +55,20 @@ export const STAGES = [
   fuzzing("etcd", { quick: 3, full: 15, long: 1_000 }, "--system", "etcd"),
   fuzzing("lock labs", { quick: 4, full: 12, long: 1_000 }, "--labs"),
   { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=shared") },
-  { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
-  { name: "fault search", full: vitest(...SEARCHES), long: vitestWith({ SEARCH_CASES: "all" }, ...SEARCHES) },
-  { name: "own locks", full: vitest(...OWN_LOCKS), long: vitestWith({ SEARCH_CASES: "all" }, ...OWN_LOCKS) },
+  { name: "fault search", full: oneWorker(...SEARCHES), long: vitestWith({ SEARCH_CASES: "all" }, ...SEARCHES) },
+  { name: "own locks", full: oneWorker(...OWN_LOCKS), long: vitestWith({ SEARCH_CASES: "all" }, ...OWN_LOCKS) },
   { name: "live: ioredis", alone: true, long: vitest("engine/guest/real-ioredis") },
   { name: "live: pg", alone: true, long: vitest("engine/guest/real-pg") },
   { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION) },
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
-  { name: "tooling", alias: "unit and world tests", full: vitest("--project=tooling") },
+  { name: "tooling", alias: "unit and world tests", full: oneWorker("--project=tooling") },
   { name: "workflows", full: actionlint },
   { name: "listings", full: script("scripts/listings.mjs") },
+  // This stage keeps every core busy by itself, so it starts when the others are about to end.
+  { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
   { name: "listings with planted mistakes", alone: true, full: script("scripts/listings.mjs", "--planted") },
-  { name: "browser journeys", alias: "end-to-end tests", alone: true, quick: journeys },
-  { name: "end-to-end tests", alone: true, full: endToEnd("full"), long: endToEnd("long") },
+  { name: "browser journeys", alias: "end-to-end tests", alone: true, install: ensureTestChromium, quick: journeys },
+  { name: "end-to-end tests", alone: true, install: allBrowsers, full: endToEnd("full"), long: endToEnd("long") },
 ];
 
 /**
@@ -102,6 +106,12 @@ function live(suite, { full, long }, ...flags) {
     long: compare(long),
     ...(full !== undefined && { full: compare(full) }),
   };
+}
+
+/** The first comparison builds the server. Its result does not count, because it does not run alone. */
+function buildEtcd() {
+  const args = ["conformance", "etcd", "--live", "1", "--release", "3.7.4"];
+  return runSource("engine/harness/main.ts", args, { output: "keep" });
 }
 
 /** @param {import("./runners.mjs").Context} context */
