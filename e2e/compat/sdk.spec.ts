@@ -5,8 +5,17 @@ import { unpack } from "../links/page-facts.mjs";
 import { words } from "./surface.ts";
 
 const METHODS = words("play pause next back link seek do step open set picture");
-/** In CI, `links/released.spec.ts` opens every link of engine 8, so one of them is enough here. */
-const tagOf = (name: string) => (name.startsWith("e8-") && name !== "e8-embed-own" ? "@long" : []);
+/** `stored-runs.test.ts` replays every run to its hashes. CI also opens each engine and kind of run in a browser. */
+const IN_CI = new Set([
+  "e8-embed-own",
+  "e9-etcd-services",
+  "e9-lock-first-story",
+  "e10-lock-counter-pause",
+  "e10-raft-crash",
+  "cli-etcd3.lockstep.json",
+  "lock-fair-pause-story.lockstep.json",
+]);
+const tagOf = (name: string) => (IN_CI.has(name) ? [] : "@long");
 
 for (const { name, packed, kept } of RELEASED_RUNS)
   test(`${name} reports the same state at its moment and five seconds later`, { tag: tagOf(name) }, async ({

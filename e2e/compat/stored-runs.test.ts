@@ -1,13 +1,15 @@
-/** Released links and run files decode whole and replay event for event. `sdk.spec.ts` opens them in a browser. */
+/** Released links and run files decode whole and replay event for event, or go to the engine that recorded them. */
 import { readFileSync } from "node:fs";
 import { assert, expect, it, onTestFinished, vi } from "vitest";
 import { SavedDrafts } from "../../app/pages/annotate/saved-drafts.ts";
 import { decodeLink } from "../../app/shared/link/link.ts";
+import { releaseUrl } from "../../app/shared/link/releases.ts";
 import { decodeFile, encodeFile } from "../../app/shared/link/run-file.ts";
 import { SECOND } from "../../engine/base/units.ts";
 import { Run } from "../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
-import { EXPLORE_FILE, RELEASED_RUNS, RUN_FILES } from "../links/corpus.ts";
+import { CORPUS, EXPLORE_FILE, RELEASED_RUNS, RUN_FILES } from "../links/corpus.ts";
+import { unpack } from "../links/page-facts.mjs";
 
 it("the corpora of engines 8 to 10 are complete", () =>
   expect([RELEASED_RUNS.length, RUN_FILES.length]).toEqual([32, 5]));
@@ -24,6 +26,15 @@ it.each(RELEASED_RUNS)("$name replays, with its branches", async ({ packed, kept
     return { n: run.position.n, hash: run.hash };
   });
   expect([kept.later, ...(kept.futures ?? [])]).toMatchObject(await Promise.all(ends));
+});
+
+const ENGINE_7_LINKS = CORPUS.filter(({ address }) => unpack(address)?.v === 7);
+
+it("the corpus of engine 7 is complete", () => expect(ENGINE_7_LINKS).toHaveLength(17));
+
+it.each(ENGINE_7_LINKS)("$name goes to engine 7 with its whole address", ({ address }) => {
+  const there = releaseUrl(`https://a.example/${address}`, { releases: [7], single: address.startsWith("embed.html") });
+  expect(there?.href).toBe(`https://a.example/v7/${address}`);
 });
 
 const explored = { name: "the file of lockstep explore", text: readFileSync(EXPLORE_FILE, "utf8") };

@@ -3,8 +3,13 @@ import { expect, test } from "../harness.ts";
 import { CORPUS, HAS_V7, NO_V7 } from "./corpus.ts";
 import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.mjs";
 
-/** Every link opens in CI. One for each sandbox is also rerun there, and the others in the long tier. */
+/** One link for each sandbox is rerun in CI, and the others in the long tier. */
 const RERUN_IN_CI = new Set(["raft-crashes", "etcd-console", "lock-etcd-pause"]);
+/**
+ * Engine 7 is built from its own commit, so today's code only redirects to it. `stored-runs.test.ts` checks that for
+ * every link, and CI opens these.
+ */
+const ENGINE_7_IN_CI = new Set([...RERUN_IN_CI, "embed-raft", "etcd-zh", "lock-compare-tab"]);
 
 for (const { name, address, locale, shown } of CORPUS)
   test.describe(name, () => {
@@ -21,7 +26,8 @@ for (const { name, address, locale, shown } of CORPUS)
       return;
     }
 
-    test("shows the same state as when it was released", async ({ page }) => {
+    const isVariant = body.v === 7 && !ENGINE_7_IN_CI.has(name);
+    test("shows the same state as when it was released", { tag: isVariant ? "@long" : [] }, async ({ page }) => {
       test.skip(body.v === 7 && !HAS_V7, NO_V7);
       const { keys, console: typed, run, ...stage } = shown.facts;
       await page.goto(`/${address}`);
