@@ -74,7 +74,11 @@ test("the language and theme that the user chooses survive a reload", async ({ p
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
 });
 
-/** Opens the etcd sandbox without its page's code. @returns lets the code arrive, and waits for the page */
+/**
+ * Opens the etcd sandbox, but holds back its page's code.
+ *
+ * @returns a function that lets the code arrive, and waits for the page
+ */
 async function openSlowly(page: Page): Promise<() => Promise<void>> {
   let arrive = (): void => {};
   const arrived = new Promise<void>((resolve) => (arrive = resolve));

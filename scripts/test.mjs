@@ -44,8 +44,8 @@ export async function main(args) {
 }
 
 /**
- * They take turns, because apt allows one installation at a time. A stage whose tools are still missing tries again,
- * and reports the failure.
+ * Installs the stages' tools one after another, because apt allows one installation at a time. Failures are ignored
+ * here: a stage whose tools are still missing tries again, and reports the result.
  *
  * @param {ReturnType<typeof selectStages>} stages
  */

@@ -5,7 +5,7 @@ import { unpack } from "../links/page-facts.mjs";
 import { words } from "./surface.ts";
 
 const METHODS = words("play pause next back link seek do step open set picture");
-/** `stored-runs.test.ts` replays every run to its hashes. CI also opens each engine and kind of run in a browser. */
+/** `stored-runs.test.ts` replays every run to its hashes, so CI's browser opens only a few of each engine. */
 const IN_CI = new Set([
   "e8-embed-own",
   "e9-etcd-services",

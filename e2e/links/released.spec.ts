@@ -6,8 +6,8 @@ import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./pag
 /** One link for each sandbox is rerun in CI, and the others in the long tier. */
 const RERUN_IN_CI = new Set(["raft-crashes", "etcd-console", "lock-etcd-pause"]);
 /**
- * Engine 7 is built from its own commit, so today's code only redirects to it. `stored-runs.test.ts` checks that for
- * every link, and CI opens these.
+ * Engine 7 is built from its own commit. Today's code only redirects to it and adds a notice, so CI opens just these.
+ * `stored-runs.test.ts` checks the redirect of every link.
  */
 const ENGINE_7_IN_CI = new Set([...RERUN_IN_CI, "embed-raft", "etcd-zh", "lock-compare-tab"]);
 

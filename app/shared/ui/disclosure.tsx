@@ -11,10 +11,13 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** The open menu that React has removed in its current commit. */
+/** The name of the open menu that React has removed in its current update. */
 let removed: string | undefined;
 
-/** A page that has loaded replaces its stand-in, header and all. A menu that the user has just opened must survive that. */
+/**
+ * When a page has loaded, React replaces its placeholder, including the header. That would close a menu that the user
+ * has just opened, so this ref opens the new copy.
+ */
 function staysOpen(menu: HTMLDetailsElement): () => void {
   const name = menu.dataset["menu"];
   if (name === removed) {
