@@ -4,19 +4,14 @@ import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
 import { storedBy } from "../links/stored.ts";
 import { editor } from "../own-lock/editor.ts";
+import { expectFacts, LOADING, WINDOW } from "./stored-facts.ts";
 
 const { storedLines, storedLink, storedPath, storedText } = storedBy("17485662");
-const LOADING = { timeout: 45_000 };
 
-test.use({ viewport: { width: 1_366, height: 768 } });
+test.use({ viewport: WINDOW });
 
 for (const [file, facts] of Object.entries<string[]>(JSON.parse(storedText("expected.json"))))
-  test(`${file} shows its facts`, async ({ page }) => {
-    await page.goto(`/${storedText(file).trim()}`);
-    const shown = async () => (await page.locator("body").innerText()).replaceAll(/\s+/g, " ");
-    for (const fact of facts) await expect.poll(shown, LOADING).toMatch(new RegExp(fact));
-    expect(await shown()).not.toMatch(/differs from the one|may end differently/);
-  });
+  test(`${file} shows its facts`, ({ page }) => expectFacts(page, storedText(file), facts));
 
 test("a browser's drafts, attempt and challenge file are restored", async ({ page }) => {
   const restore = async (area: "local" | "session") => {

@@ -110,6 +110,11 @@ it.each(["initial-logs", "own-redlock-4", "own-ignored"])("%s of release 1748566
   expect(replayed(storedBy("17485662").storedLink(name)).hasSameHash).toBe(true);
 });
 
+it.each(["queue-faults", "queue-stepped", "queue-followed", "three-terminals", "stack-story", "trial-work-throws"])(
+  "%s of release b99a8e8b keeps its hash",
+  (name) => expect(replayed(storedBy("b99a8e8b").storedLink(name)).hasSameHash).toBe(true),
+);
+
 // ioredis logs an unhandled error with its stack, so these hashes cover positions in the bundles of `guest/inside`.
 it.each(RUNTIME_2_RUNS)("runtime 2: $client keeps its hash after a $fault", ({ link, states, writes }) => {
   expect(replayed(link)).toEqual({ states, writes, hasSameHash: true });
