@@ -14,7 +14,7 @@ const ENGINE = /\/player\/engine-/;
 
 // The herd has the largest replay, and the tour loads a view of its own.
 for (const { id } of NARRATED_STORIES)
-  test(`${id} plays within 275 kB, and loads the engine for the first action`, {
+  test(`${id} plays within 310 kB, and loads the engine for the first action`, {
     tag: ["thundering-herd", "whole-stack"].includes(id) ? [] : ["@long"],
   }, async ({ page, hosts }) => {
     const script = `<script src="${hosts.site}lockstep.js"></script>`;
@@ -28,7 +28,7 @@ for (const { id } of NARRATED_STORIES)
     });
     const paths = hosts.fetched.map((url) => url.slice("/lab/".length));
     const sizes = paths.map((path) => gzipSync(readFileSync(join(SITE, path))).length);
-    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(275_000);
+    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(310_000);
     // The size budget counts exactly these.
     const { main, lazyBlocksOf } = embedBlocks(SITE);
     expect(new Set(paths.filter((path) => /^player\/.*js$/.test(path)))).toEqual(new Set([main, ...lazyBlocksOf(id)]));

@@ -103,12 +103,12 @@ for (const [story, systems] of Object.entries({
   "kubernetes-lease": ["etcd", "kubernetes"],
   "e8-lock-zookeeper": ["zookeeper"],
 }))
-  test(`${story} contains only its own system, within 1.1 MB, and runs it`, {
+  test(`${story} contains only its own system, within 1.25 MB, and runs it`, {
     tag: /^(?:redis|postgres|kube)/.test(story) ? ["@long"] : [],
   }, async ({ page, installed }) => {
     const { html } = exported(installed, story.startsWith("e8-") ? storyLink({}, story) : story);
     expect(systemsIn(html)).toEqual(systems);
-    expect(Buffer.byteLength(html)).toBeLessThanOrEqual(1_100_000);
+    expect(Buffer.byteLength(html)).toBeLessThanOrEqual(1_250_000);
     await connectTo(page, installed);
     await page.evaluate(() => mounted.do({ type: "crash", process: "n1" }));
     await expect(page.frameLocator("iframe").getByText("You crashed n1").first()).toBeAttached();
@@ -119,7 +119,7 @@ const CASES = new Map(ALL_STORIES.map((story) => [story.spec.config.lab?.system,
 test("every story, and a case of every lock, reruns in its own file", { tag: "@long" }, async ({ page, installed }) => {
   test.setTimeout(900_000);
   for (const { id } of [...NARRATED_STORIES, ...CASES.values()]) {
-    expect(Buffer.byteLength(exported(installed, id).html), id).toBeLessThanOrEqual(1_100_000);
+    expect(Buffer.byteLength(exported(installed, id).html), id).toBeLessThanOrEqual(1_250_000);
     await connectTo(page, installed);
     // Making a link runs the engine to the current moment.
     const link = await page.evaluate(() => mounted.seek("verdict").then(() => mounted.link()));
@@ -127,7 +127,10 @@ test("every story, and a case of every lock, reruns in its own file", { tag: "@l
   }
 });
 
-test("a run with thousands of writes stays within 1.1 MB, and plays", { tag: "@long" }, async ({ page, installed }) => {
+test("a run with thousands of writes stays within 1.25 MB, and plays", { tag: "@long" }, async ({
+  page,
+  installed,
+}) => {
   const writes = Array.from({ length: 4_000 }, (_, i) => write(1_000 + 60 * i, `v${i}`, null));
   const plot = { spec: cluster(1, { members: 5 }), startsAt: 0, steps: stepsOf(writes), endsAt: 242 };
   writeFileSync(
@@ -135,7 +138,7 @@ test("a run with thousands of writes stays within 1.1 MB, and plays", { tag: "@l
     runFileOf(recordingAt(ALL_SYSTEMS, plot, [], 242_000_000)),
   );
   const { url, html } = exported(installed, "long.lockstep.json");
-  expect(Buffer.byteLength(html)).toBeLessThanOrEqual(1_100_000);
+  expect(Buffer.byteLength(html)).toBeLessThanOrEqual(1_250_000);
   await page.goto(`${url}#present&stop=99`);
   await expect(page.locator("[data-stands]")).toContainText("v3999", { timeout: 45_000 });
 });

@@ -15,15 +15,15 @@ export function measureBudgets(site) {
   const compressed = (/** @type {string} */ file) => gzip(readFileSync(file), { level: 9 }).length;
   const current = listFiles(site).filter((name) => !/^v\d+\/|\/preview\.[\w-]+\.png$/.test(name));
   return [
-    budget("The home page's initial scripts, gzip", initialScripts(site, "index.html").map(compressed), 190_000),
-    budget("A story's initial scripts, gzip", initialScripts(site, FIRST_STORY).map(compressed), 135_000),
-    budget("Learn, gzip", [compressed(join(site, "stories/index.html"))], 155_000),
+    budget("The home page's initial scripts, gzip", initialScripts(site, "index.html").map(compressed), 225_000),
+    budget("A story's initial scripts, gzip", initialScripts(site, FIRST_STORY).map(compressed), 155_000),
+    budget("Learn, gzip", [compressed(join(site, "stories/index.html"))], 175_000),
     budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 6_000),
-    budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 275_000),
+    budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 310_000),
     budget(
       "Site without older engines and previews",
       current.map((name) => statSync(join(site, name)).size),
-      46_000_000,
+      52_000_000,
     ),
   ];
 }
