@@ -8,7 +8,7 @@ import css from "./cards.module.css";
 import { type ClientModel, isKeyOf, withCards } from "./client-model.ts";
 import { Follow, type Following } from "./follow.tsx";
 import { LeaseLine } from "./key-cards.tsx";
-import { type KeyModel, leaseText } from "./key-model.ts";
+import { type KeyModel, levelOf } from "./key-model.ts";
 import { STACK_MESSAGES } from "./messages.ts";
 
 interface Props {
@@ -43,7 +43,7 @@ export function ClientCards({ clients, keys, at, room, layout, following, button
             {...{ label, highlighted }}
             card={layout === "wide" || isTruthNews ? card : { ...card, text: [card.text[0], ""] }}
             className={css["client"]}
-            level={{ style: { "--level": held ? (leaseText(held.lease, at, lang, true)[1] ?? 1).toFixed(2) : 0 } }}
+            level={{ style: { "--level": held ? levelOf(held.lease, at).toFixed(2) : 0 } }}
             isMarked={following?.marks.client.has(id)}
             badge={
               <Follow kind="client" {...{ id, name, following }}>
@@ -84,7 +84,12 @@ function OwnKeys({ keys: [key, ...others], at }: { readonly keys: readonly KeyMo
   const messages = useMessages(STACK_MESSAGES);
   if (key === undefined) return <div className={css["own"]}>{messages.noKey}</div>;
   return (
-    <div className={css["own"]} data-holds={key.holds ? "" : undefined} title={key.id}>
+    <div
+      className={css["own"]}
+      data-holds={key.holds ? "" : undefined}
+      data-expired={levelOf(key.lease, at) === 0 ? "" : undefined}
+      title={key.id}
+    >
       <p>
         <span>{messages.revision(key.revision)}</span>{" "}
         <b className={css["rank"]}>

@@ -4,7 +4,7 @@ import type { Micros } from "../../../../engine/index.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import css from "./cards.module.css";
 import { Follow, type Following } from "./follow.tsx";
-import { type KeyModel, type LeaseModel, leaseText } from "./key-model.ts";
+import { type KeyModel, type LeaseModel, leaseText, levelOf } from "./key-model.ts";
 import { STACK_MESSAGES } from "./messages.ts";
 
 interface Props {
@@ -26,6 +26,7 @@ export function KeyCards({ keys, at, columns, following }: Props) {
           key={id}
           className={css["key"]}
           data-holds={holds ? "" : undefined}
+          data-expired={levelOf(lease, at) === 0 ? "" : undefined}
           data-arrow={watches === shown[i - 1]?.id ? "" : undefined}
           data-marked={following?.marks.key.has(id) ? "" : undefined}
         >
@@ -56,6 +57,9 @@ export function KeyCards({ keys, at, columns, following }: Props) {
   );
 }
 
+/** A lease with less than this part left is drawn as a warning. */
+const LOW_LEVEL = 0.45;
+
 interface LeaseProps {
   readonly lease: LeaseModel | null;
   readonly at: Micros;
@@ -69,7 +73,7 @@ export function LeaseLine({ lease, at, isShort, children }: LeaseProps) {
   return (
     <p className={css["lease"]} data-status={level === null ? (lease?.status ?? "none") : undefined}>
       {children} <b>{text}</b>
-      {level !== null && <i style={{ "--level": level.toFixed(2) }} />}
+      {level !== null && <i data-low={level < LOW_LEVEL ? "" : undefined} style={{ "--level": level.toFixed(2) }} />}
     </p>
   );
 }

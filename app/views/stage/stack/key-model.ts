@@ -33,6 +33,11 @@ export function leaseText(lease: LeaseModel | null, at: Micros, lang: Lang, isSh
   return [messages.left((Math.max(0, countdown.expiresAt - at) / SECOND).toFixed(1)), leaseLevel(countdown, at)];
 }
 
+/** The part of its lease that a key has left. A lease that nobody counts down is full, unless it has expired. */
+export function levelOf(lease: LeaseModel | null, at: Micros): number {
+  return lease?.status === "revoking" ? 0 : leaseLevel(lease?.countdown ?? undefined, at);
+}
+
 export interface KeyModel {
   readonly id: string;
   readonly name: string;

@@ -14,7 +14,15 @@ import { MEMBERS_EN } from "../cluster/strings.ts";
 import type { LogRow } from "../log/model.ts";
 import { type ClientModel, isKeyOf, withCards } from "./client-model.ts";
 import { entryText, keyName, type Naming } from "./entry-text.ts";
-import { type KeyFacts, type KeyModel, keyModels, type LeaseModel, leaseText, storeFacts } from "./key-model.ts";
+import {
+  type KeyFacts,
+  type KeyModel,
+  keyModels,
+  type LeaseModel,
+  leaseText,
+  levelOf,
+  storeFacts,
+} from "./key-model.ts";
 import { copiesOf, headModels, logInWords, stageLabels } from "./log-model.ts";
 import { doingText, localStepsOf } from "./next-request.ts";
 
@@ -200,6 +208,11 @@ describe("the keys' cards", () => {
   ])("word the lease %j", (lease, hasLeader, ...expected) => {
     const [card] = cards([keyView("k", { lease: "a" })], { hasLeader }, leaseView("a", A, lease));
     expect(leaseText(card!.lease, SECOND, "en", false)).toEqual(expected);
+  });
+
+  it("are empty once their lease has expired, and full while nobody counts it down", () => {
+    const statuses = ["revoking", "uncounted", "elsewhere"] as const;
+    expect(statuses.map((status) => levelOf({ id: "a", countdown: null, status }, 0))).toEqual([0, 1, 1]);
   });
 
   it("have short words for leases", () => {
