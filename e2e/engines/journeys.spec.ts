@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "@playwright/test";
 import { policyFor, snippetFor, YOUR_SITE } from "../../app/features/share/embed/snippets.ts";
-import { write } from "../../scripts/lib/files.mjs";
+import { readText, write } from "../../scripts/lib/files.mjs";
 import { hashIn } from "../cluster.ts";
 import { DIST, listen, serveFolder } from "../embed/host.ts";
 import { writePage } from "../embed/post.ts";
@@ -80,10 +80,8 @@ for (const engine of ENGINES)
       });
     });
 
-    // Other tests open kits in Chromium.
-    const kitTag = engine === "Chromium" ? "@long" : [];
-    test("a kit over HTTP", { tag: kitTag }, async ({ visitor, installed: { lockstep, folder } }) => {
-      expect(lockstep("export", STORY.story, "?sandbox=locks&stack", "blog/lockstep/")).toMatchObject({ status: 0 });
+    test("a kit over HTTP", async ({ visitor, installed: { lockstep, folder } }) => {
+      expect(lockstep("export", STORY.story, "lock-queue", "blog/lockstep/")).toMatchObject({ status: 0 });
       const headers = new Map<string, string>();
       const site = await serveFolder(folder, headers);
       let posts = 0;
@@ -108,17 +106,17 @@ for (const engine of ENGINES)
         await visitor.enterEmbed();
         await crashLeader(visitor);
       });
-      await test.step("the live stack, under the policy that the Embed dialog prints", async () => {
-        const embed = { ...KIT, named: { sandbox: "locks", stack: "", speed: "1" } };
+      await test.step("the README's lines, under the policy that the Embed dialog prints", async () => {
+        const embed = { ...KIT, named: { story: "lock-queue", stack: "1" } };
         headers.set(
           "content-security-policy",
           `default-src 'none'; ${policyFor("HTML", embed).replace(YOUR_SITE, site)}`,
         );
-        await publish(snippetFor("HTML", embed));
+        await publish(/```html\n(.*?)```/s.exec(readText("README.md"))![1]!);
         await visitor.enterEmbed();
-        await visitor.click(/^Play/);
-        await replaceLeader(visitor);
-        await visitor.see(/etcd.*, 3 servers/);
+        await visitor.click(/^Crash the leader/);
+        await visitor.see(/n[23] is elected for term 2/);
+        await visitor.see(/A lock queue that never ends/);
       });
     });
 

@@ -7,7 +7,7 @@ import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { createLivePlayback } from "../../../playback/live/create.ts";
 import { openParameters } from "../../../playback/live/open-url.ts";
 import { verdictOf } from "../../../playback/store/lock-facts.ts";
-import { readRunState } from "../../../playback/store/run-state.ts";
+import { patchRunState, readRunState } from "../../../playback/store/run-state.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
 import { describeViolation } from "../../../views/panels/violation.ts";
 import { STORY_MESSAGES } from "../../../views/story/messages.ts";
@@ -15,8 +15,8 @@ import { engine } from "../engine.ts";
 import { MESSAGES } from "../messages.ts";
 import type { EmbedOptions } from "../options.ts";
 import { RequestError, type EmbedContent, type ContentStatus } from "../content.ts";
-import { pauseFor, reportAction, useFrame } from "../state.ts";
-import { consoleCommand, isReplaced, marksOf } from "./model.ts";
+import { hostCommands, pauseFor, reportAction, useFrame } from "../state.ts";
+import { consoleCommand, isReplaced, marksOf, playsAfter } from "./model.ts";
 import { type EmbedRun, embedRunOf, describeRun } from "./run.ts";
 import { LiveView } from "./view.tsx";
 
@@ -47,7 +47,7 @@ class LiveContent implements EmbedContent {
     runs += 1;
     this.playback = createLivePlayback(`frame-${runs}`, {
       connect: async (name) => ({ name, coordinator, lastError, dispose, inPageBecause: null }),
-      onDispatch: reportAction,
+      onDispatch: (command) => this.#onDispatch(command),
       switchStory,
     });
     this.#subject = subject;
@@ -71,10 +71,10 @@ class LiveContent implements EmbedContent {
 
   about() {
     const end = this.#marks.get("verdict");
-    const isEdited = this.playback.info().isEdited || this.#isReplaced;
-    // The options name a story only by its id, so only the running spec describes an edited one.
-    const { spec } = isEdited ? readRunState(this.playback.runId) : this.#subject;
-    const { title } = describeRun({ ...this.#subject, spec }, STORY_MESSAGES[currentLang()], isEdited);
+    // A fault keeps the title. Another lock does not, and only the running spec describes that.
+    const { spec } = readRunState(this.playback.runId);
+    const subject = this.#isReplaced ? { ...this.#subject, story: undefined, spec } : this.#subject;
+    const { title } = describeRun(subject, STORY_MESSAGES[currentLang()]);
     return { title, steps: [], marks: [...this.#marks.keys()], endsAt: end === undefined ? null : end / SECOND };
   }
 
@@ -106,8 +106,11 @@ class LiveContent implements EmbedContent {
   async seek(to: Mark): Promise<void> {
     const at = this.#timeOf(to);
     if (at === undefined) throw new RequestError({ rule: "unknown-mark", allowed: [...this.#marks.keys()] });
+    const { wasPaused = false } = readRunState(this.playback.runId);
     this.playback.pause();
     await this.playback.runTo(this.playback.position().origin + at);
+    // The author has chosen this moment, and the reader has not paused.
+    patchRunState(this.playback.runId, { wasPaused });
   }
 
   async commandToRun(typed: string, terminal: number | undefined): Promise<Command> {
@@ -126,7 +129,15 @@ class LiveContent implements EmbedContent {
   async #open(): Promise<void> {
     const { link = "", at, autoplay: _, ...parameters } = useFrame.getState().options;
     await openParameters(this.playback, parameters, link, false);
+    patchRunState(this.playback.runId, { wasPaused: false });
     if (at !== undefined) await this.seek(at);
+  }
+
+  /** A host's script may send several commands for one instant, so it decides by itself when to play. */
+  #onDispatch(command: Command): void {
+    reportAction(command);
+    if (hostCommands.has(command)) return;
+    if (playsAfter(command, readRunState(this.playback.runId), useFrame.getState().pausedBy)) this.playback.play();
   }
 
   #timeOf(mark: Mark | undefined): Micros | undefined {

@@ -1,10 +1,18 @@
 import { expect, it } from "vitest";
-import { DEFAULT_CONFIG, type ProcessId } from "../../../../engine/index.ts";
+import { type Command, DEFAULT_CONFIG, type ProcessId } from "../../../../engine/index.ts";
 import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { emptyRunState, type RunState } from "../../../playback/store/run-state.ts";
 import { etcdMirror } from "../../../playback/store/testing.ts";
 import type { EmbedOptions } from "../options.ts";
-import { consoleCommand, embedsStack, fullPagePath, isReplaced, marksOf, terminalsPanelOf } from "./model.ts";
+import {
+  consoleCommand,
+  embedsStack,
+  fullPagePath,
+  isReplaced,
+  marksOf,
+  playsAfter,
+  terminalsPanelOf,
+} from "./model.ts";
 
 const STORE: RunState = {
   ...emptyRunState("embed"),
@@ -30,6 +38,16 @@ it.each<[Partial<RunState>, string | undefined, boolean]>([
   [{ status: "opening" }, "lease", false],
 ])("whether a run with %o has replaced the story %s is %s", (state, story, expected) => {
   expect(isReplaced({ ...STORE, ...state }, story)).toBe(expected);
+});
+
+it.each<[string, Partial<RunState>, "crowded" | null, boolean]>([
+  ["crash", {}, null, true],
+  ["crash", { wasPaused: true }, null, false],
+  ["crash", { wasPaused: true }, "crowded", true],
+  ["crash", { isStack: true, focus: { isStepping: true } }, null, false],
+  ["fence", {}, null, false],
+])("whether %s plays a run with %o, which the embed paused for %s, is %s", (type, state, pausedBy, expected) => {
+  expect(playsAfter({ type } as Command, { ...STORE, ...state }, pausedBy)).toBe(expected);
 });
 
 it.each<[Partial<RunState>, boolean, boolean]>([

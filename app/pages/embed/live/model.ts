@@ -4,8 +4,9 @@ import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { submission } from "../../../playback/live/submit.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
 import type { RunState } from "../../../playback/store/run-state.ts";
-import { showsLayers } from "../../../playback/store/selectors.ts";
+import { hasConsequences, isStepping, showsLayers } from "../../../playback/store/selectors.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
+import type { PauseReason } from "../content.ts";
 import { canType, type EmbedOptions, wantsStack } from "../options.ts";
 
 /** The times count from the run's origin. */
@@ -20,6 +21,14 @@ export function marksOf(outcome: CaseOutcome | null): ReadonlyMap<Mark, Micros> 
 /** Whether the reader has picked another lock in place of the embedded story. */
 export function isReplaced({ status, story }: RunState, embedded: string | undefined): boolean {
   return status === "open" && story === undefined && embedded !== undefined;
+}
+
+/**
+ * An embed opens still, where a fault would seem to do nothing. So the fault plays it, unless the reader has paused it.
+ * @param pausedBy set if the embed has paused itself
+ */
+export function playsAfter(command: Command, state: RunState, pausedBy: PauseReason | null): boolean {
+  return hasConsequences(command) && !isStepping(state) && (state.wasPaused !== true || pausedBy !== null);
 }
 
 /** Until the run has opened, only the options can tell. */
