@@ -33,6 +33,11 @@ describe("choosing a program", () => {
       for (const { from, to } of believed) expect(((to ?? 0) - from) / SECOND).toBeCloseTo(2, 1);
     },
   );
+  it.each(DECLARED.filter(({ fields }) => fields.includes("again")))("$id keeps an endless queue's pace", ({ id }) => {
+    const pace = { again: true, ttl: 8 * SECOND, beatEvery: 2 * SECOND } as const;
+    const lab = chosen(id, withParams(chosen("etcd-fair-mended"), pace));
+    expect([lab.params, checkLab(lab)]).toMatchObject([pace, null]);
+  });
   it("keeps a chosen release only on the same system", () => {
     const old = { ...chosen("redis-token-published"), setup: { release: "7.0.15" } };
     expect(serversLabel(chosen("redlock-published", old))).toBe("Redis 7.0.15");

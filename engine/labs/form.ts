@@ -25,7 +25,7 @@ export const CONTENDERS = 3;
 /**
  * A lab for another program, with that program's defaults and the shared counter. The client count, the fencing, a
  * chosen release and `again` are kept. A single client is what is left of a counterexample, so that count is not
- * kept.
+ * kept. An endless queue also keeps its TTL and renewals, because a viewer waits for its leases to expire.
  */
 export function withProgram(
   before: LabConfig,
@@ -33,6 +33,7 @@ export function withProgram(
 ): LabConfig {
   const chosen =
     release === undefined && backingSystemOf(before.system) === lock.system ? chosenRelease(before) : undefined;
+  const { again, ttl, beatEvery } = before.params;
   const lab: LabConfig = {
     system: lock.id,
     variant,
@@ -41,7 +42,7 @@ export function withProgram(
     ...(hasResource(id) && { resource: "counter" }),
     fenced: before.fenced,
     ...(before.fencedReads && { fencedReads: true }),
-    params: { ...DEFAULT_PARAMS, ...params, ...(before.params.again && fields.includes("again") && { again: true }) },
+    params: { ...DEFAULT_PARAMS, ...params, ...(again && fields.includes("again") && { again, ttl, beatEvery }) },
     clients: observes === undefined ? [] : [{ startAt: 0, variant: observes }],
     stepTime: STEP_TIME,
     warmUp: WARM_UP,

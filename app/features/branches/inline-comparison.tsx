@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useRef } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import type { ComparedRuns } from "../../playback/branching.ts";
+import { useReturnFocus } from "../../shared/ui/focus.ts";
 import { usePlayback } from "../../playback/use.ts";
 import { encodeLink } from "../../shared/link/link.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -21,15 +22,13 @@ export default function InlineComparison({ branch }: { readonly branch: number }
     : (["", ""] as const);
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
-    const [opener, element] = [document.activeElement, section.current];
+    const element = section.current;
     const onKey = ({ key }: KeyboardEvent): void => void (key === "Escape" && playback.compare(undefined));
     element?.focus();
     element?.addEventListener("keydown", onKey);
-    return () => {
-      element?.removeEventListener("keydown", onKey);
-      if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus();
-    };
+    return () => element?.removeEventListener("keydown", onKey);
   }, [playback]);
+  useReturnFocus();
   return (
     <section ref={section} className={css["inStory"]} tabIndex={-1} aria-label={strings.heading}>
       <BranchComparison {...{ fork, names, strings }}>

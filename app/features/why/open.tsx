@@ -10,6 +10,7 @@ import { detachedPlayhead } from "./playhead.ts";
 import css from "./view.module.css";
 import { DiagramView } from "./view.tsx";
 import { MESSAGES } from "./text/narrator.ts";
+import { returnFocus } from "../../shared/ui/focus.ts";
 import { pushView } from "../../shared/url/history.ts";
 
 let isOpen = false;
@@ -40,6 +41,7 @@ export async function openDiagram(playback: Playback, keepsRunning: boolean, que
     charts.close();
     root.unmount();
     dialog.remove();
+    returnFocus();
   };
   const root = renderRoot(dialog, <DiagramView model={model} strings={strings} onClose={close} />);
   // Each of these events may replace the run behind the dialog.

@@ -61,7 +61,8 @@ export function SandboxHeader({ onHelp, onReturn, tools }: Props & { readonly to
       .then(({ annotateRun }) => annotateRun(player))
       .catch((error: unknown) => player.reportError(error));
   const onAnnotate = isConnected ? undefined : annotate;
-  const onSection = (section: Section): boolean => {
+  const onSection = (section: Section | "home"): boolean => {
+    if (section === "home") return session.returnHome();
     if (section === current) onReturn?.();
     else if (section === "raft" || section === "etcd" || section === "labs") void session.switchTo(section);
     else return false;

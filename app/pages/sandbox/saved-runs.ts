@@ -9,6 +9,9 @@ import { writeStored } from "../../shared/storage.ts";
 /** The editor's run is kept apart from the lock sandbox's, so that the user can return to either. */
 export type Slot = SandboxKind | "editor";
 
+/** `stack` has the run that the user has left for a lock without layers, so that Back returns to it. */
+type Place = Slot | "stack";
+
 type Reason = Extract<Problem, { kind: "saved-run" }>["why"];
 
 export interface SavedRun {
@@ -24,10 +27,10 @@ interface LostRun {
   readonly lost: Reason;
 }
 
-const inMemory = new Map<Slot, SavedRun>();
-const nameOf = (slot: Slot): string => `lockstep-run-${slot}`;
+const inMemory = new Map<Place, SavedRun>();
+const nameOf = (slot: Place): string => `lockstep-run-${slot}`;
 
-export function saveRun(slot: Slot, run: SavedRun, hasPasswords: boolean): void {
+export function saveRun(slot: Place, run: SavedRun, hasPasswords: boolean): void {
   inMemory.set(slot, run);
   const { key } = run;
   if (!store(slot, hasPasswords ? { key, lost: "passwords" } : run)) store(slot, { key, lost: "too-large" });
@@ -38,11 +41,11 @@ export function forgetRuns(): void {
   inMemory.clear();
 }
 
-function store(slot: Slot, value: SavedRun | LostRun): boolean {
+function store(slot: Place, value: SavedRun | LostRun): boolean {
   return writeStored("sessionStorage", nameOf(slot), value);
 }
 
-export function loadRun(slot: Slot): SavedRun | LostRun | null {
+export function loadRun(slot: Place): SavedRun | LostRun | null {
   const kept = inMemory.get(slot);
   if (kept !== undefined) return kept;
   let text: string | null = null;

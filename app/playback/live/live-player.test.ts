@@ -1044,11 +1044,10 @@ describe("the whole stack", () => {
     },
   );
 
-  it("plays a lab that has no layers to step through", async () => {
-    const { player, read } = await stack({ focus: { isStepping: true } });
-    Reflect.deleteProperty(player, "show");
-    await startLab(player, LAB);
-    expect(read().playing).toBe(true);
+  it.each([true, undefined] as const)("leaves the stack for a lock that is not on etcd; stepping: %s", async (isStepping) => {
+    const { player, read } = await stack({ speed: "auto", focus: { isStepping } });
+    await startLab(player, { ...LAB, system: "zookeeper" });
+    expect(read()).toMatchObject({ isStack: false, speed: 1, playing: !isStepping });
   });
 
   it("leaves the run alone if the other lab does not open", async () => {

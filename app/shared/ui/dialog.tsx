@@ -2,6 +2,7 @@ import { type MouseEvent, type ReactNode, useEffect, useId, useRef } from "react
 import { createPortal } from "react-dom";
 import { Button } from "./button.tsx";
 import css from "./controls.module.css";
+import { useReturnFocus } from "./focus.ts";
 import { Icon } from "./icon.tsx";
 
 interface Props {
@@ -21,6 +22,7 @@ export function Dialog({ title, close, wide = false, onClose, children }: Props)
     element?.showModal();
     return () => element?.close();
   }, []);
+  useReturnFocus();
   const onBackdrop = (event: MouseEvent<HTMLDialogElement>): void => {
     if (event.target !== event.currentTarget) return;
     const box = event.currentTarget.getBoundingClientRect();

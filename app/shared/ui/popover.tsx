@@ -1,6 +1,7 @@
 import { Popover as Radix } from "radix-ui";
 import type { ReactNode } from "react";
 import css from "./controls.module.css";
+import { useReturnFocus } from "./focus.ts";
 import { portalContainer } from "./landmark.ts";
 
 interface Props {
@@ -13,6 +14,7 @@ interface Props {
 
 /** A popover at a position in the window, in CSS pixels. */
 export function PopoverAt({ label, x, y, onClose, children }: Props) {
+  useReturnFocus();
   return (
     <Radix.Root open onOpenChange={(open) => (open ? undefined : onClose())}>
       <Radix.Anchor asChild>

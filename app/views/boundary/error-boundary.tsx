@@ -3,6 +3,7 @@ import { Component, type ReactNode } from "react";
 import { createRoot, type Root } from "react-dom/client";
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
+import { followFocus } from "../../shared/ui/focus.ts";
 
 const MESSAGES = defineMessages({
   en: { failed: "This part of the page has failed:", retry: "Try again" },
@@ -33,6 +34,7 @@ export class ErrorBoundary extends Component<{ readonly children: ReactNode }, S
 
 /** Creates a React root with an error boundary. The linter forbids any other way of creating one. */
 export function renderRoot(container: Element, children: ReactNode): Root {
+  followFocus();
   const root = createRoot(container);
   root.render(<ErrorBoundary>{children}</ErrorBoundary>);
   return root;

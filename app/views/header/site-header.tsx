@@ -19,7 +19,7 @@ export type Section = keyof typeof SECTIONS;
 export interface PageParts {
   readonly current?: Section | undefined;
   /** @returns whether the page shows the section itself, so that the link is not followed */
-  readonly onSection?: (section: Section) => boolean;
+  readonly onSection?: (section: Section | "home") => boolean;
   /** Shown between the navigation and the buttons. */
   readonly children?: ReactNode;
   /** Given where the page has a run. */
@@ -40,7 +40,7 @@ interface Props extends PageParts {
 
 export function SiteHeader(props: Props) {
   const { word, urlOf, current, onSection, children, onShare, menu, theme, onTheme, language, id } = props;
-  const follow = (section: Section) => (event: MouseEvent) => {
+  const follow = (section: Section | "home") => (event: MouseEvent) => {
     if (!event.ctrlKey && !event.metaKey && !event.shiftKey && onSection?.(section) === true) event.preventDefault();
   };
   const label = (
@@ -51,7 +51,7 @@ export function SiteHeader(props: Props) {
   );
   return (
     <header className="head" id={id}>
-      <a className="brand" href={urlOf("")}>
+      <a className="brand" href={urlOf("")} onClick={follow("home")}>
         <Brand />
         <span>Lockstep</span>
       </a>

@@ -1,6 +1,6 @@
 /** Chooses the lock and its client program. A choice starts a new run with that program's defaults. */
 import { DropdownMenu as Menu } from "radix-ui";
-import { useState } from "react";
+import { type Ref, use, useState } from "react";
 import {
   DECLARED,
   type LabConfig,
@@ -10,10 +10,12 @@ import {
 } from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { startLab } from "../../playback/live/start-lab.ts";
+import { leavesStack, startLab } from "../../playback/live/start-lab.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
 import { portalContainer } from "../../shared/ui/landmark.ts";
 import { variantName } from "../panels/lab/names.ts";
+import { OnLeaveStack } from "./leave-stack.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
 import css from "./picker.module.css";
 
@@ -21,27 +23,51 @@ const LOCKS = [...new Map(DECLARED.map(({ lock }) => [lock.id, lock])).values()]
 
 const programsOf = (id: string) => DECLARED.filter(({ lock }) => lock.id === id);
 
+/** Most locks cannot queue endlessly. A lab of such a lock remembers the pace for the next lock that can. */
+const paceBefore = new WeakMap<LabConfig, LabConfig["params"]>();
+
+function labFor(before: LabConfig, program: DeclaredProgram): LabConfig {
+  const params = paceBefore.get(before) ?? before.params;
+  const lab = withProgram({ ...before, params }, program);
+  if (params.again && !lab.params.again) paceBefore.set(lab, params);
+  return lab;
+}
+
+/** The picker is replaced together with its view, so the next one takes the focus. */
+let isBeingReplaced = false;
+
+function keepFocus(trigger: HTMLButtonElement | null): void {
+  if (trigger === null || !isBeingReplaced) return;
+  isBeingReplaced = false;
+  trigger.focus({ preventScroll: true });
+}
+
 export function LockPicker({ isShort = false }: { readonly isShort?: boolean }) {
   const player = usePlayer();
   const lab = useRunState(({ spec }) => spec.config.lab);
-  return lab === undefined ? null : (
-    <LockMenu lab={lab} isShort={isShort} onChange={(next) => void startLab(player, next)} />
-  );
+  const onLeaveStack = use(OnLeaveStack);
+  const choose = (next: LabConfig): void => {
+    isBeingReplaced = leavesStack(readRunState(player.runId), next);
+    if (isBeingReplaced) onLeaveStack();
+    void startLab(player, next);
+  };
+  return lab === undefined ? null : <LockMenu ref={keepFocus} lab={lab} isShort={isShort} onChange={choose} />;
 }
 
 interface MenuProps {
+  readonly ref?: Ref<HTMLButtonElement>;
   readonly lab: LabConfig;
   /** The button shows only the lock's name. */
   readonly isShort?: boolean;
   readonly onChange: (lab: LabConfig) => void;
 }
 
-export function LockMenu({ lab, isShort = false, onChange }: MenuProps) {
+export function LockMenu({ ref, lab, isShort = false, onChange }: MenuProps) {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   // Opening renders this again, because the menu's container does not exist yet during the first render.
   const [isOpen, setOpen] = useState(false);
-  const choose = (program: DeclaredProgram | undefined): void => program && onChange(withProgram(lab, program));
+  const choose = (program: DeclaredProgram | undefined): void => program && onChange(labFor(lab, program));
   const { find } = language;
   const locks = LOCKS.map(({ id, system, excludes }) => ({
     id,
@@ -54,7 +80,7 @@ export function LockMenu({ lab, isShort = false, onChange }: MenuProps) {
   const current = locks.find(({ id }) => id === lab.system);
   return (
     <Menu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
-      <Menu.Trigger className={css["trigger"]} data-short={isShort ? "" : undefined}>
+      <Menu.Trigger ref={ref} className={css["trigger"]} data-short={isShort ? "" : undefined}>
         <span className={isShort ? "sr-only" : css["label"]}>{messages.picker}</span>{" "}
         <span className={css["choice"]}>
           <b>

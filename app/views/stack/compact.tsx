@@ -4,6 +4,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { isStepping } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { useReturnFocus } from "../../shared/ui/focus.ts";
 import { cardsIn, isNarrow, type Room } from "../stage/stack/layout.ts";
 import { STACK_MESSAGES } from "../stage/stack/messages.ts";
 import { useRoom } from "../stage/stack/use-room.ts";
@@ -134,11 +135,16 @@ function Tools({ isNarrow, hasSettings, more, tool }: ToolsProps) {
         </Button>
       )}
       {isOpen && (
-        <div className={css["more"]}>
+        <MoreTools>
           {menu.map(renderTool)}
           {more}
-        </div>
+        </MoreTools>
       )}
     </div>
   );
+}
+
+function MoreTools({ children }: { readonly children: ReactNode }) {
+  useReturnFocus();
+  return <div className={css["more"]}>{children}</div>;
 }

@@ -74,6 +74,12 @@ it("one comparison fails in a race for the transaction lock", async () => {
   expect([isStepping(state()), believers(), log().slice(2)]).toEqual([true, ["B"], ["B puts lock", "A fails on lock"]]);
 });
 
+it.each([...new Set(DECLARED.map(({ lock }) => lock.id))])("%s opens in a view that shows the lock", async (id) => {
+  const { pick, state } = await open();
+  await pick(usualProgramOf(id));
+  expect(state().isStack).toBe(state().view.etcd !== null);
+});
+
 it("a paused holder's lease expires within a waiter's step, and nobody else moves", async () => {
   const { player, step, believers, next } = await open();
   await step("AAA");

@@ -1,0 +1,98 @@
+/** From the home page, every lock can be reached and left again, and the keyboard never loses its place. */
+import type { Page } from "@playwright/test";
+import { member } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+import { pickLock } from "./lock-picker.ts";
+
+test.use({ viewport: { width: 1366, height: 700 } });
+
+const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
+const introduction = (page: Page) => page.getByText("A simulated etcd cluster");
+const picker = (page: Page) => button(page, /^Lock /);
+
+test("a lock that is not on etcd opens in its own view, and Back and the logo lead home", async ({ page }) => {
+  await page.goto("/");
+  await button(page, "Crash the leader").click();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  await pickLock(page, "ZooKeeper lock");
+  await expect(picker(page)).toContainText("ZooKeeper");
+  await expect(picker(page)).toBeFocused();
+  await expect(button(page, "Whole stack")).toHaveAttribute("aria-pressed", "false");
+  await page.reload();
+  await expect(picker(page)).toContainText("ZooKeeper");
+  await page.goBack();
+  await expect(introduction(page)).toBeVisible();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  await pickLock(page, "Kubernetes Lease");
+  await expect(picker(page)).toContainText("Kubernetes");
+  await pickLock(page, "Lock API");
+  await expect(page.locator("[data-panel=keys]")).toContainText(/lease [5-8]\.\d s/);
+  await page.getByRole("link", { name: "Lockstep" }).click();
+  await expect(picker(page)).toContainText("Fair lock");
+  await expect(member(page, "n1")).toHaveAccessibleName(/leader/);
+});
+
+test("the servers of such a lock keep the picker", async ({ page }) => {
+  await page.goto("/?sandbox=locks&stack");
+  await pickLock(page, "ZooKeeper lock");
+  await expect(picker(page)).toContainText("ZooKeeper");
+  await button(page, "Whole stack").click();
+  await expect(member(page, "n1")).toBeVisible();
+  await pickLock(page, "Fair lock");
+  await expect(page.locator("[data-panel=keys]")).toContainText("A’s key");
+});
+
+for (const viewport of [
+  { width: 1366, height: 700 },
+  { width: 390, height: 800 },
+])
+  test(`each lock can be chosen, stepped and left at ${viewport.width} px`, { tag: "@long" }, async ({ page }) => {
+    test.slow();
+    await page.setViewportSize(viewport);
+    const openPicker = async () => {
+      await expect(page.getByText("Starting…")).toBeHidden();
+      if (viewport.width < 800) await button(page, "More controls").click();
+      await picker(page).click();
+    };
+    await page.goto("/");
+    await expect(introduction(page)).toBeVisible();
+    await openPicker();
+    const locks = page.getByRole("menuitemradio").locator("b");
+    await expect(locks).toHaveCount(16);
+    for (const name of await locks.allTextContents())
+      await test.step(name, async () => {
+        await locks.getByText(name, { exact: true }).click();
+        await expect(picker(page)).toContainText(name);
+        await button(page, "Step through it").click();
+        if (!page.url().endsWith("/")) await button(page, /^Restart and step/).click();
+        await button(page, /^Step A\b.*/).click();
+        await expect(page.locator("main")).toContainText(/\bA (started|is|has|got|holds|waits)|A’s/);
+        await page.getByRole("link", { name: "Lockstep" }).click();
+        await expect(page.getByText("A holds the lock. B and C are queued.")).toBeVisible();
+        await page.keyboard.press("Escape");
+        if (await picker(page).isVisible()) await picker(page).click();
+        else await openPicker();
+      });
+  });
+
+test("every dialog returns the focus to the button that opened it", async ({ page }) => {
+  await page.goto("/");
+  const dialog = page.getByRole("dialog");
+  const open = async (name: string) => {
+    await button(page, name).press("Enter");
+    await expect(dialog).toBeVisible();
+  };
+  for (const name of ["Share", "Embed", "Partition…"]) {
+    await open(name);
+    await page.keyboard.press("Escape");
+    await expect(button(page, name)).toBeFocused();
+  }
+  await open("Partition…");
+  await dialog.getByRole("button", { name: "Partition", exact: true }).press("Enter");
+  await expect(button(page, "Heal")).toBeFocused();
+  const menu = page.locator("[data-menu=site] > summary");
+  await menu.press("Enter");
+  await button(page, /^Help.*/).press("Enter");
+  await dialog.getByRole("button", { name: "Close" }).press("Enter");
+  await expect(menu).toBeFocused();
+});
