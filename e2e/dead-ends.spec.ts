@@ -65,8 +65,10 @@ for (const viewport of [
         await expect(picker(page)).toContainText(name);
         await button(page, "Step through it").click();
         if (!page.url().endsWith("/")) await button(page, /^Restart and step/).click();
+        const untouched = page.getByText(/^(Choose who moves|No client has run a line yet)/).first();
+        await expect(untouched).toBeAttached();
         await button(page, /^Step A\b.*/).click();
-        await expect(page.locator("main")).toContainText(/\bA (started|is|has|got|holds|waits)|A’s/);
+        await expect(untouched).not.toBeAttached();
         await page.getByRole("link", { name: "Lockstep" }).click();
         await expect(page.getByText("A holds the lock. B and C are queued.")).toBeVisible();
         await page.keyboard.press("Escape");
