@@ -108,17 +108,15 @@ describe("an author's caption", () => {
   ];
   const clip = ownClip({ ...releasedRun("e8-raft-own"), story: { title, captions } });
 
-  it("is labelled in the reader's language", async () => {
-    const shown = textsOf(imageAt(await clip, inMicros(1), { ...LIGHT, lang: "zh-CN" })).join("");
-    expect(shown).toContain("字幕并非 Lockstep 撰写");
-    expect(shown).not.toContain("not written");
+  it.each(["en", "zh-CN"] as const)("has no disclaimer in %s, because its author publishes the image", async (lang) => {
+    const shown = textsOf(imageAt(await clip, inMicros(1), { ...LIGHT, lang }));
+    expect(shown.filter((line) => line.includes("Lockstep"))).toEqual([expect.stringMatching(/ · Lockstep$/)]);
   });
 
-  it.each([undefined, NARROW])("is complete, escaped and labelled", async (frame) => {
+  it.each([undefined, NARROW])("is complete and escaped", async (frame) => {
     const svg = imageAt(await clip, inMicros(1), LIGHT, frame);
     const shown = textsOf(svg).join("").replaceAll(" ", "");
-    for (const part of [title, "Caption not written by Lockstep", heading, text])
-      expect(shown).toContain(part.replaceAll(/[ \p{Cc}\p{Cs}]/gu, ""));
+    for (const part of [title, heading, text]) expect(shown).toContain(part.replaceAll(/[ \p{Cc}\p{Cs}]/gu, ""));
     expect(svg).not.toMatch(/<script|[\p{Cc}\p{Cs}]/u);
     const height = Number(/height="(\d+)"/.exec(svg)?.[1]);
     expect(Math.max(...Array.from(svg.matchAll(/<text x="[^"]+" y="([^"]+)"/g), ([, y]) => Number(y)))).toBeLessThan(

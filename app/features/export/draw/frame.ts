@@ -1,5 +1,4 @@
 /** The frame of every exported image: title, caption and the Lockstep name. */
-import { defineMessages } from "../../../i18n/messages.ts";
 import { type Rect, path, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { type DrawStyle, svgDocument } from "./style.ts";
 import { text, type TextStyle, twoLines, widthOf, wrap } from "./text.ts";
@@ -30,16 +29,13 @@ export interface FrameText {
   readonly caption: string;
   /** With this, the caption is a heading. See `frameFor`. */
   readonly detail?: string | undefined;
+  /** An author's caption may be of any length, so it wraps. */
   readonly isAuthored?: boolean;
   readonly time?: string;
 }
 
 type Caption = Pick<FrameText, "caption" | "detail" | "isAuthored">;
 
-const MESSAGES = defineMessages({
-  en: { authored: "Caption not written by Lockstep" },
-  zh: { authored: "字幕并非 Lockstep 撰写" },
-});
 const SIGN_WIDTH = 150;
 const LINE_HEIGHT = 1.25;
 const PADDING = 3;
@@ -63,9 +59,12 @@ function captionLines(style: DrawStyle, { inside, isNarrow }: ImageFrame, { capt
     // A generated headline shrinks instead of wrapping, because it changes during an animation.
     (isAuthored ? wrap(content, type) : content === "" ? [] : [content]).map((line) => ({ line, type }));
   return [
-    ...linesOf(isAuthored ? MESSAGES[style.lang].authored : "", { size: 11, fill: style["ink-2"], room: besideSign }),
-    ...linesOf(caption, { size: 15, fill: style.ink, bold: true, room: isAuthored ? inside.width : besideSign }),
-    ...linesOf(detail, { size: isAuthored ? 14 : 12, fill: style["ink-2"], room: inside.width }),
+    ...linesOf(caption, { size: 15, fill: style.ink, bold: true, room: besideSign }),
+    ...linesOf(detail, {
+      size: isAuthored ? 14 : 12,
+      fill: style["ink-2"],
+      room: caption === "" ? besideSign : inside.width,
+    }),
   ];
 }
 
