@@ -34,6 +34,24 @@ async function decoded(page: Page, file: Buffer, type: string) {
   );
 }
 
+test("a GIF shows its progress while it is made, and can be stopped", async ({ page }) => {
+  const downloads: string[] = [];
+  page.on("download", (download) => downloads.push(download.suggestedFilename()));
+  await page.goto("/?story=figure-8&autoplay=0");
+  await page.getByRole("button", { name: "Share" }).click();
+  await page.getByLabel("plays for").fill("120");
+  await page.getByRole("button", { name: "GIF" }).click();
+  const progress = page.getByRole("dialog").getByRole("progressbar");
+  const framesDone = async () => Math.round(1_200 * Number(await progress.getAttribute("value")));
+  const first = await framesDone();
+  await expect.poll(framesDone).toBeGreaterThan(first);
+  expect(await framesDone()).toBeLessThan(600);
+  await page.getByRole("button", { name: "Stop" }).click();
+  await expect(progress).toHaveCount(0);
+  await saved(page, "Image of this moment", "SVG");
+  expect(downloads).toEqual([expect.stringMatching(/\.svg$/)]);
+});
+
 test("a story is exported as images, a video and a run file that opens as the same run", async ({ page, context }) => {
   await page.goto("/?story=figure-8&autoplay=0");
   await page.getByRole("button", { name: "Share" }).click();

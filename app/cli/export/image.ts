@@ -31,7 +31,7 @@ export async function renderImage(
     return svg.replace(/width="(\d+)" height="(\d+)"/, (_, w, h) => `width="${width}" height="${(width * h) / w}"`);
   }
   const perSecond = kind === ".gif" ? GIF_FRAMES_A_SECOND : VIDEO_FRAMES_A_SECOND;
-  const frames = framesOf(clip, span, request, perSecond * (seconds ?? secondsOf(clip, span)));
+  const frames = framesOf(clip, span, request, perSecond * (seconds ?? secondsOf(clip, span))).map((frame) => frame());
   if (video !== null && encodeVideo !== undefined) return await encodeVideo({ kind: video, frames, perSecond, width });
   const { bitmap } = await createRasterizer(assets, fonts, frames);
   return await gifOf(frames, (svg) => bitmap(svg, width));

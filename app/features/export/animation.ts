@@ -1,9 +1,10 @@
 /** Renders part of a playback as a GIF, WebM or MP4 file, in the browser. */
 import type { TimeSpan } from "../../../engine/replay.ts";
+import { yieldToEventLoop } from "../../playback/engine/engine.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { rasterize } from "./canvas.ts";
 import { captureSpan } from "./capture.ts";
-import { framesOf, VIDEO_FRAMES_A_SECOND } from "./clip.ts";
+import { framesOf, type LazyFrame, VIDEO_FRAMES_A_SECOND } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
 import { GIF_FRAMES_A_SECOND, gifOf } from "./gif.ts";
 
@@ -30,14 +31,16 @@ export async function animationOf(
     perSecond * seconds,
   );
   let done = 0;
-  const paint = (svg: string): Promise<CanvasRenderingContext2D> => {
+  const paint = async (frame: LazyFrame): Promise<CanvasRenderingContext2D> => {
+    // Decoding an SVG may finish within the same task, and the page could then neither draw nor handle a click.
+    await yieldToEventLoop();
     done += 1;
     onProgress(done / frames.length);
-    return rasterize(svg, width);
+    return await rasterize(frame(), width);
   };
   if (as !== "gif") return await (await import("./video.ts")).videoOf(as, frames, perSecond, paint);
-  const gif = await gifOf(frames, async (svg) => {
-    const context = await paint(svg);
+  const gif = await gifOf(frames, async (frame) => {
+    const context = await paint(frame);
     return context.getImageData(0, 0, width, context.canvas.height);
   });
   return new Blob([gif], { type: "image/gif" });

@@ -15,15 +15,15 @@ const LAST_FRAME_MS = 2_000;
 const UNCHANGED = 0;
 const KEEP_FRAME = 1;
 
-export async function gifOf(
-  frames: readonly string[],
-  paint: (svg: string) => Bitmap | Promise<Bitmap>,
+export async function gifOf<Frame>(
+  frames: readonly Frame[],
+  paint: (frame: Frame) => Bitmap | Promise<Bitmap>,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const gif = GIFEncoder();
   let before: Uint32Array = new Uint32Array();
-  for (const [i, svg] of frames.entries()) {
+  for (const [i, frame] of frames.entries()) {
     // oxlint-disable-next-line no-await-in-loop
-    const { width, height, data } = await paint(svg);
+    const { width, height, data } = await paint(frame);
     const pixels = new Uint32Array(new Uint8Array(data).buffer);
     const { indices, palette } = changesOf(pixels, before);
     const delay = i === frames.length - 1 ? LAST_FRAME_MS : 1_000 / GIF_FRAMES_A_SECOND;

@@ -22,18 +22,18 @@ export async function canEncode(kind: VideoKind): Promise<boolean> {
   return await canEncodeVideo(codec, { ...SLIDE, bitrate });
 }
 
-export async function videoOf(
+export async function videoOf<Frame>(
   kind: VideoKind,
-  frames: readonly string[],
+  frames: readonly Frame[],
   perSecond: number,
-  paint: (svg: string) => Promise<CanvasRenderingContext2D>,
+  paint: (frame: Frame) => Promise<CanvasRenderingContext2D>,
 ): Promise<Blob> {
   const format = kind === "mp4" ? new Mp4OutputFormat({ fastStart: "in-memory" }) : new WebMOutputFormat();
   const output = new Output({ format, target: new BufferTarget() });
   const source = new VideoSampleSource(ENCODINGS[kind]);
   output.addVideoTrack(source, { frameRate: perSecond });
-  const add = async (svg: string, i: number): Promise<void> => {
-    const { canvas } = await paint(svg);
+  const add = async (frame: Frame, i: number): Promise<void> => {
+    const { canvas } = await paint(frame);
     const sample = new VideoSample(kind === "mp4" ? onSlide(canvas) : canvas, {
       timestamp: i / perSecond,
       duration: 1 / perSecond,
@@ -43,7 +43,7 @@ export async function videoOf(
   await output.start();
   try {
     // oxlint-disable-next-line no-await-in-loop
-    for (const [i, svg] of frames.entries()) await add(svg, i);
+    for (const [i, frame] of frames.entries()) await add(frame, i);
   } catch (error) {
     await output.cancel();
     throw error;

@@ -1,6 +1,8 @@
 /** The page's handle on an engine. Comlink promises never settle if the worker is dead, so calls have a timeout. */
 import type { Coordinator, RunSpec } from "../../../engine/index.ts";
 
+export { yieldToEventLoop } from "../../../engine/worker/time-slices.ts";
+
 /** The worker bundle: one with Raft alone, the home page's with etcd and its locks, or the one with every system. */
 export type EngineBundleName = "register" | "etcd" | "systems";
 
