@@ -11,7 +11,7 @@ const [, fragment] = /^#\/(?:\d+\/\d+|\D[^/]*)\/(\d+)$/.exec(location.hash) ?? [
 
 async function join(): Promise<void> {
   const deck = page.Reveal as PageDeck | undefined;
-  if (deck?.isReady?.() !== true || document.querySelector("[data-lockstep] > [slot=frame]") !== null) return;
+  if (deck?.isReady?.() !== true || document.querySelector(".has-lockstep") !== null) return;
   const first = deck.getCurrentSlide();
   await lockstep().init(deck);
   if (fragment !== undefined && deck.getCurrentSlide() === first) deck.navigateFragment(Number(fragment));

@@ -2,7 +2,7 @@
  * A reveal.js plugin. `<section data-lockstep="figure-8">` gets that story, with one slide fragment per scene. The deck
  * owns the position and sends it to the iframe, so the two cannot get out of step.
  */
-import { mount, type MountOptions, SITE, type Stage } from "./embed.ts";
+import { type Mark, mount, type MountOptions, SITE, type Stage } from "./embed.ts";
 
 /** The part of the reveal.js API that the plugin uses. */
 export interface Deck {
@@ -15,68 +15,199 @@ export interface Deck {
   triggerKey(keyCode: number): void;
   sync(): void;
   layout(): void;
+  getConfig?(): {
+    readonly view?: string | null | undefined;
+    readonly scrollActivationWidth?: number | null | undefined;
+    readonly pdfSeparateFragments?: boolean | undefined;
+  };
+  isPrintView?(): boolean;
+  /** The name of `isPrintView` before reveal.js 5. */
+  isPrintingPDF?(): boolean;
 }
+
+/** A slide's iframe, from the moment that it is requested. */
+interface Embed {
+  /** The slide's parent at that moment. Moving a slide reloads its iframe. */
+  readonly parent: Element | null;
+  stage?: Stage;
+  /** The index in `steps`, or -1 while another slide is shown. */
+  shown: number;
+}
+
+const EVENTS = ["ready", "slidechanged", "fragmentshown", "fragmenthidden", "resize"];
+const SCENE = "lockstep-scene";
+/** The part of a page's height that a slide may fill in the scroll view. */
+const SCROLL_FILL = 0.96;
 
 export default function lockstep({ site = SITE }: Pick<MountOptions, "site"> = {}) {
   return {
     id: "lockstep",
     async init(deck: Deck): Promise<void> {
-      const slides = deck.getRevealElement()?.querySelectorAll<HTMLElement>("section[data-lockstep]") ?? [];
-      await Promise.all([...slides].map((slide) => fill(deck, slide, site)));
+      const root = deck.getRevealElement();
+      root?.classList.add("has-lockstep");
+      if (!(deck.isPrintView?.() ?? deck.isPrintingPDF?.())) return await follow(deck, site);
+      // The deck lays out its pages only after its plugins have started, so this must not wait for them.
+      const printAll = (): void => slidesOf(deck).forEach((slide) => void print(deck, slide, site));
+      if (root?.querySelector(".pdf-page")) printAll();
+      else deck.on("pdf-ready", printAll);
     },
   };
 }
 
-async function fill(deck: Deck, slide: HTMLElement, site: string): Promise<void> {
+function slidesOf(deck: Deck): HTMLElement[] {
+  return [...(deck.getRevealElement()?.querySelectorAll<HTMLElement>("section[data-lockstep]") ?? [])];
+}
+
+/** @returns undefined if the story did not load. The slide then says why. */
+async function fill(slide: HTMLElement, site: string): Promise<Stage | undefined> {
   const named = slide.dataset["lockstep"] ?? "";
   const options = named.includes("=") ? Object.fromEntries(new URLSearchParams(named)) : { story: named };
+  // A slide that was moved or copied still has its old iframe, or the alert that replaced it.
+  slide.querySelector(":scope > [slot=frame]")?.remove();
+  const mounting = mount(slide, { site, size: "talk", start: "still", ...options });
+  const frame = slide.querySelector(":scope > [slot=frame]");
   try {
-    const stage = await mount(slide, { site, size: "talk", start: "still", ...options });
+    const stage = await mounting;
     slide.querySelector("[data-lockstep-fallback]")?.remove();
-    stage.on("key", ({ keyCode }) => deck.triggerKey(keyCode));
-    follow(deck, slide, stage);
+    return stage;
   } catch (error) {
-    const alert = Object.assign(document.createElement("p"), { role: "alert", textContent: (error as Error).message });
-    slide.querySelector("iframe[slot=frame]")?.replaceWith(alert);
+    const alert = { role: "alert", slot: "frame", textContent: (error as Error).message };
+    frame?.replaceWith(Object.assign(document.createElement("p"), alert));
+    return undefined;
   }
 }
 
-function follow(deck: Deck, slide: HTMLElement, stage: Stage): void {
-  const { steps, isChallenge } = stage.ready;
-  const className = slide.closest(".past") === null ? "fragment" : "fragment visible";
-  const fragments = steps.slice(1).map(() => Object.assign(document.createElement("span"), { className }));
-  slide.append(...fragments);
-  /** The index in `steps`, or -1 while another slide is shown. */
-  let shown = -1;
-  const show = (): void => {
-    const before = shown;
-    shown = deck.getCurrentSlide() === slide ? fragments.filter((one) => one.matches(".visible")).length : -1;
-    if (shown >= 0) fit(deck, stage.frame);
-    if (shown === before) return;
-    // A hidden iframe would keep the keyboard focus.
-    if (shown < 0 && document.activeElement === stage.frame) window.focus();
-    const step = steps[shown];
-    const waits = shown < 0 || isChallenge;
-    const going = step !== undefined ? stage.seek(step, shown === before + 1) : waits ? stage.pause() : stage.play();
-    going.catch(() => null); // the iframe displays its own failure
+/**
+ * Keeps each slide's iframe at the deck's position. Entering the scroll view moves every slide, and leaving it replaces
+ * them by copies, so the slides are looked up again after each event. Turning a phone does both.
+ */
+async function follow(deck: Deck, site: string): Promise<void> {
+  const embeds = new Map<HTMLElement, Embed>();
+  const open = async (slide: HTMLElement): Promise<void> => {
+    const embed: Embed = { parent: slide.parentElement, shown: -1 };
+    embeds.set(slide, embed);
+    const stage = await fill(slide, site);
+    if (stage === undefined || embeds.get(slide) !== embed) return;
+    embed.stage = stage;
+    stage.on("key", ({ keyCode }) => deck.triggerKey(keyCode));
+    addFragments(deck, slide, stage.ready.steps.length - 1);
+    await update();
   };
-  for (const type of ["ready", "slidechanged", "fragmentshown", "fragmenthidden", "resize"])
-    deck.on(type, () => queueMicrotask(show));
+  const update = async (): Promise<void> => {
+    for (const [slide, embed] of embeds) {
+      if (slide.isConnected && slide.parentElement === embed.parent) show(deck, slide, embed);
+      else if (embeds.delete(slide)) embed.stage?.close();
+    }
+    await Promise.all(slidesOf(deck).flatMap((slide) => (embeds.has(slide) ? [] : [open(slide)])));
+  };
+  for (const type of EVENTS) deck.on(type, () => queueMicrotask(() => void update()));
+  // The deck reports a resize only if its scale changes. By the next frame, it has done its own layout.
+  addEventListener("resize", () => requestAnimationFrame(() => void update()));
+  // Until it starts, a deck cannot lay out its scroll view, and that view would reload the iframes anyway.
+  if (deck.isReady() || !startsScrolling(deck)) await update();
+}
+
+function startsScrolling(deck: Deck): boolean {
+  const { view, scrollActivationWidth } = deck.getConfig?.() ?? {};
+  return view === "scroll" || deck.getComputedSlideSize().presentationWidth <= (scrollActivationWidth ?? -1);
+}
+
+const scrollPageOf = (slide: HTMLElement): HTMLElement | null => slide.closest(".scroll-page-sticky");
+
+function addFragments(deck: Deck, slide: HTMLElement, count: number): void {
+  if (slide.querySelector(`.${SCENE}`)) return;
+  const className = `${SCENE} fragment${slide.closest(".past") ? " visible" : ""}`;
+  slide.append(...Array.from({ length: count }, () => Object.assign(document.createElement("span"), { className })));
   if (!deck.isReady()) return;
-  deck.sync();
-  show();
+  if (!scrollPageOf(slide)) return deck.sync();
+  // Each fragment makes its page longer, which would push the reader's slide off the screen.
+  const page = deck.getCurrentSlide()?.closest(".scroll-page");
+  const top = (): number => page?.getBoundingClientRect().top ?? 0;
+  const before = top();
+  deck.layout();
+  slide.closest(".reveal-viewport")?.scrollBy(0, top() - before);
+}
+
+function show(deck: Deck, slide: HTMLElement, embed: Embed): void {
+  const { stage, shown: before } = embed;
+  if (stage === undefined || !deck.isReady()) return;
+  const shown = deck.getCurrentSlide() === slide ? slide.querySelectorAll(`.${SCENE}.visible`).length : -1;
+  embed.shown = shown;
+  const page = scrollPageOf(slide);
+  if (page) fitPage(deck, slide, stage.frame, page);
+  else if (shown >= 0) fitSlide(deck, stage.frame);
+  if (shown === before) return;
+  // A hidden iframe would keep the keyboard focus.
+  if (shown < 0 && document.activeElement === stage.frame) window.focus();
+  const step = stage.ready.steps[shown];
+  const waits = shown < 0 || stage.ready.isChallenge;
+  const going = step !== undefined ? stage.seek(step, shown === before + 1) : waits ? stage.pause() : stage.play();
+  going.catch(() => null); // the iframe displays its own failure
+}
+
+/** Centres the iframe, and fixes its size against the deck's styles and the height that the iframe asks for. */
+function resize(frame: HTMLIFrameElement, width: number, height: number, scale = 1): void {
+  Object.assign(frame.style, {
+    maxWidth: "none",
+    width: `${width}px`,
+    minHeight: `${height}px`,
+    maxHeight: `${height}px`,
+    scale: `${scale}`,
+    margin: `${(height * (scale - 1)) / 2}px calc(50% - ${width / 2}px)`,
+  });
 }
 
 /** Gives the iframe the slide's remaining height and the screen's full width, even in a 4:3 deck. */
-function fit(deck: Deck, frame: HTMLIFrameElement): void {
+function fitSlide(deck: Deck, frame: HTMLIFrameElement): void {
   const { height, presentationWidth } = deck.getComputedSlideSize();
-  const width = presentationWidth / deck.getScale();
-  Object.assign(frame.style, {
-    maxWidth: "none",
-    maxHeight: "none",
-    width: `${width}px`,
-    height: `${height - frame.offsetTop}px`,
-    margin: `0 calc(50% - ${width / 2}px)`,
-  });
-  deck.layout();
+  const before = frame.style.cssText;
+  resize(frame, presentationWidth / deck.getScale(), height - frame.offsetTop);
+  // A layout may send the events that lead here.
+  if (frame.style.cssText !== before) deck.layout();
+}
+
+/** Fills a page of the scroll view. The deck's scale is undone, so that a phone gets the narrow layout at full size. */
+function fitPage(deck: Deck, slide: HTMLElement, frame: HTMLIFrameElement, page: HTMLElement): void {
+  const scale = deck.getScale();
+  const above = (frame.offsetTop - (Number.parseFloat(frame.style.marginTop) || 0)) * scale;
+  slide.style.setProperty("--slide-height", "auto");
+  resize(
+    frame,
+    deck.getComputedSlideSize().presentationWidth,
+    Math.round(page.clientHeight * SCROLL_FILL - above),
+    1 / scale,
+  );
+}
+
+/**
+ * Gives each scene a page of the PDF. The deck's own copies for fragments would not do: it makes them before the story
+ * has loaded, and a copied iframe starts again. A slide is `aria-busy` until it shows its scene.
+ */
+async function print(deck: Deck, slide: HTMLElement, site: string): Promise<void> {
+  const page = slide.closest(".pdf-page") as HTMLElement;
+  const draw = async (one: HTMLElement, stage: Stage | undefined, step: Mark | undefined): Promise<void> => {
+    if (stage !== undefined) {
+      const margin = one.offsetLeft;
+      one.style.top = `${margin}px`;
+      resize(stage.frame, one.clientWidth, document.body.clientHeight - 2 * margin - stage.frame.offsetTop);
+      if (step !== undefined) await stage.seek(step).catch(() => null); // the iframe displays its own failure
+    }
+    one.ariaBusy = null;
+  };
+  slide.ariaBusy = "true";
+  const stage = await fill(slide, site);
+  const all = stage?.ready.steps ?? [];
+  // The author's own fragments come first, and the deck has already made a page for each.
+  const steps = slide.querySelector(".fragment:not(.visible, .fade-out)") ? all.slice(0, 1) : all;
+  const [first, ...later] = deck.getConfig?.().pdfSeparateFragments === false ? steps.slice(-1) : steps;
+  const copies = later.map(() => page.cloneNode(true) as HTMLElement);
+  for (const copy of copies) copy.querySelector("[slot=frame]")?.remove();
+  page.after(...copies);
+  await draw(slide, stage, first);
+  for (const [i, copy] of copies.entries()) {
+    const one = copy.querySelector("section") as HTMLElement;
+    // One iframe loads at a time, because each may have to simulate the run.
+    // oxlint-disable-next-line no-await-in-loop
+    await draw(one, await fill(one, site), later[i]);
+  }
 }

@@ -23,7 +23,7 @@ declare global {
 
 export const DIST = pathToFileURL(`${SITE}/`);
 
-interface Hosts {
+export interface Hosts {
   /** The URL of Lockstep's site, under a sub-path. */
   readonly site: string;
   /** The paths requested from Lockstep's site. */
