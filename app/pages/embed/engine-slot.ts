@@ -16,6 +16,8 @@ let lastClaimAt = Number.NEGATIVE_INFINITY;
 
 export const hasSlot = (): boolean => slotOwners.includes(window);
 
+export const isQuiet = (): boolean => lastClaimAt <= performance.now() - QUIET_MS;
+
 export function watchSlot(onLost: () => void): void {
   addEventListener("message", ({ data, source }) => {
     if (data !== SLOT_MESSAGE) return;
@@ -41,15 +43,15 @@ export async function takeSlot(): Promise<void> {
 export async function waitForQuiet(): Promise<void> {
   const since = performance.now() - QUIET_MS;
   await sleepMs(RELEASE_MS * Math.max(0, framesOfPage().indexOf(window)) + (lastClaimAt > since ? QUIET_MS : 0));
-  if (lastClaimAt > performance.now() - QUIET_MS) await waitForQuiet();
+  if (!isQuiet()) await waitForQuiet();
 }
 
 /** Even a cross-origin window lets its child frames be listed. */
-function framesOfPage(): Window[] {
+export function framesOfPage(): Window[] {
   const found = [window.top ?? window];
   for (const one of found)
     for (let i = 0; i < one.length && found.length < FRAMES_MAX; i += 1) found.push(one[i] as Window);
   return found.slice(1);
 }
 
-const sleepMs = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+export const sleepMs = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

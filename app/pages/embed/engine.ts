@@ -1,5 +1,6 @@
 /** The embed's engine. Its code is not unpacked until the first call. */
 import { startEngine } from "../../playback/engine/loader.ts";
+import { isDrawingUnseen } from "./draw-unseen.ts";
 import { claimSlot, takeSlot } from "./engine-slot.ts";
 import { IdleEngine } from "./idle-engine.ts";
 import { useFrame } from "./state.ts";
@@ -8,8 +9,9 @@ import { useFrame } from "./state.ts";
 const ANNOUNCE_MS = 150;
 
 export const engine = new IdleEngine(async () => {
-  await takeSlot();
-  const announceTimer = setInterval(claimSlot, ANNOUNCE_MS);
+  const needsSlot = !isDrawingUnseen();
+  if (needsSlot) await takeSlot();
+  const announceTimer = needsSlot ? setInterval(claimSlot, ANNOUNCE_MS) : undefined;
   const started = await startEngine().finally(() => clearInterval(announceTimer));
   useFrame.setState({ workersBlocked: started.inPageBecause !== null });
   return started;

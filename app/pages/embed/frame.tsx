@@ -15,6 +15,7 @@ import { PresentLink } from "./present-link.tsx";
 import type { PauseReason } from "./content.ts";
 import { emit, play, useFrame, useShows } from "./state.ts";
 import { canType } from "./options.ts";
+import { Printable } from "./printable.tsx";
 
 function useTitle(): string {
   useStoryStrings();
@@ -43,7 +44,9 @@ export function Frame() {
         {workersBlocked ? <p>{strings.workers}</p> : null}
         {failure === null ? null : <p>{failure}</p>}
       </div>
-      {show?.view ?? (failure === null ? <p className={css["loading"]}>{strings.loading}</p> : null)}
+      <Printable>
+        {show?.view ?? (failure === null ? <p className={css["loading"]}>{strings.loading}</p> : null)}
+      </Printable>
     </div>
   );
 }

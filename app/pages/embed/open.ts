@@ -5,6 +5,7 @@ import { isChallengeLink } from "../../shared/link/fragment.ts";
 import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { applyAppearance } from "./appearance.ts";
+import { drawUnseen } from "./draw-unseen.ts";
 import { claimSlot, waitForQuiet } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { waitUntilVisible } from "./in-view.ts";
@@ -133,13 +134,24 @@ function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions:
 async function start(show: EmbedContent, options: EmbedOptions): Promise<void> {
   const hasScenes = show instanceof StoryContent;
   const when = startOf(options, hasScenes, isControl(show.playback));
-  const isUntouched = (): boolean => useFrame.getState().show === show && !useFrame.getState().started;
+  /** Where the run stood after it was drawn out of view. */
+  let drawnAt: number | undefined;
+  const isUntouched = (): boolean =>
+    useFrame.getState().show === show && (!useFrame.getState().started || show.playback.position().at === drawnAt);
+  const draw = async (): Promise<void> => {
+    await begin(show);
+    drawnAt = show.playback.position().at;
+    await engine.sleep();
+  };
   if (when === "poster") return await show.showPoster().then(() => engine.sleep());
-  if (when === "visible" || (when === "still" && !hasScenes)) await waitUntilVisible();
+  if (when === "visible" || (when === "still" && !hasScenes)) {
+    const seen = waitUntilVisible();
+    if (!hasScenes) await drawUnseen(seen, async () => (isUntouched() ? await draw() : undefined));
+    await seen;
+  }
   if (!hasScenes) await waitForQuiet();
   if (!isUntouched()) return;
   const plays = when === "now" || (when === "visible" && !matchMedia("(prefers-reduced-motion: reduce)").matches);
   if (plays && !show.about().isChallenge) return await play();
-  await begin(show);
-  await engine.sleep();
+  await draw();
 }
