@@ -33,6 +33,7 @@ type Story = FakeElement & Pick<StoryElement, "ready" | "run"> & { connectedCall
 let StoryClass: new () => Story;
 let port: FakePort;
 let lang: string;
+let hasPlayer: boolean;
 
 /** An arrow function cannot be called with `new`. */
 const classOf = (create: () => object) =>
@@ -42,6 +43,7 @@ const classOf = (create: () => object) =>
 
 beforeEach(() => {
   lang = "en";
+  hasPlayer = true;
   vi.useFakeTimers({ toFake: ["setTimeout"] });
   const observer = classOf(() => ({ observe: () => {} }));
   const globals = {
@@ -52,7 +54,10 @@ beforeEach(() => {
     MessageChannel: classOf(() => ({ port1: (port = new FakePort()) })),
     Image: class {
       set onload(loaded: () => void) {
-        loaded();
+        if (hasPlayer) loaded();
+      }
+      set onerror(failed: () => void) {
+        if (!hasPlayer) failed();
       }
     },
     customElements: { get: () => undefined, define: (_: string, given: typeof StoryClass) => (StoryClass = given) },
@@ -110,6 +115,21 @@ describe("the element", () => {
     await vi.advanceTimersByTimeAsync(0);
     const terminal = where?.terminal && { terminal: where.terminal };
     expect(port.sent.at(-1)).toStrictEqual({ id: expect.any(Number), type: "run", text: "get k", ...terminal });
+  });
+
+  it.each([
+    ["", false, "its script was inlined"],
+    ["data:text/javascript;base64,", false, "its script was inlined"],
+    ["", true, "allow img-src and frame-src"],
+    ["https://b.example/lockstep.js", false, "allow img-src and frame-src"],
+  ])("explains a silent frame whose script is at “%s” (player found: %s)", async (src, isFound, cause) => {
+    hasPlayer = isFound;
+    Object.assign(document, { currentScript: { src } });
+    vi.resetModules();
+    await import("./element.ts");
+    const story = await embed({ sandbox: "raft" });
+    await vi.runAllTimersAsync();
+    await expect(story.ready).rejects.toThrow(cause);
   });
 
   it.each([

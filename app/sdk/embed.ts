@@ -1,6 +1,7 @@
 /** The host page's side of the embed protocol. It has no dependencies, because every page with an embed loads it. */
 import {
   type Answer,
+  type BlockRequest,
   type StageCommand,
   type EventOf,
   type FetchedFile,
@@ -65,8 +66,9 @@ export interface MountOptions extends Options {
 /** Older names, kept for compatibility. */
 export type { MountOptions as Placing, StageMethods as Verbs };
 
-/** The default site: the script tag's URL, or else the page's folder. */
-export const SITE = (globalThis.document?.currentScript as HTMLScriptElement | null)?.src || "";
+/** The default site: the script tag's URL, or else the page's folder. A data: URL has no folder. */
+export const SITE =
+  (globalThis.document?.currentScript as HTMLScriptElement | null)?.src?.replace(/^data:.*/s, "") ?? "";
 const PATIENCE_MS = 10_000;
 const FRAME_NEEDS = "'unsafe-inline' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; worker-src blob:";
 const stages = new WeakMap<HTMLIFrameElement, Promise<Stage>>();
@@ -97,6 +99,16 @@ async function fetchFile(src: string): Promise<FetchedFile> {
     .catch(() => ({ ...request, status: 0 }));
 }
 
+/** Behind a login, only this page's requests carry the cookie. The frame may ask for nothing but its own code. */
+function serveBlocks(frameUrl: string): MessagePort {
+  const { port1, port2 } = new MessageChannel();
+  port1.onmessage = async ({ data, ports: [reply] }: MessageEvent<BlockRequest>) =>
+    reply?.postMessage(
+      /^player\/[\w.-]+\.[\da-f]{8}\.js$/.test(data) ? await fetchFile(new URL(data, frameUrl).href) : {},
+    );
+  return port2;
+}
+
 /** Detects language and theme. Light text means a dark page. A canvas is used because it parses any colour syntax. */
 export function lookOf(place: Element): { lang: string; theme: "light" | "dark" } {
   const pen = document.createElement("canvas").getContext("2d") as CanvasRenderingContext2D;
@@ -122,9 +134,12 @@ export async function mount(where: string | Element, { site = SITE, ...options }
   frame.style.cssText = "display:block;width:100%;height:480px;border:0;transition:color 1ms!important";
   if (options.src) files.set(frame, fetchFile(options.src));
   place.append(frame);
+  const player = await playerIn(site);
   // `anew` prevents a redirect to an older release, whose page does not support this protocol.
-  frame.src = addressIn(site, `${await playerIn(site)}.html#anew&${given}`);
-  const stage = await connect(frame);
+  frame.src = addressIn(site, `${player}.html#anew&${given}`);
+  const stage = await connect(frame).catch((error: Error) => {
+    throw site || player === "player" || "rule" in error ? error : noFolder(place);
+  });
   const followTheme = (): unknown => options.theme ?? stage.set({ theme: lookOf(place).theme }).catch(() => {});
   frame.addEventListener("transitionend", followTheme);
   if (lookOf(place).theme !== given.get("theme")) followTheme();
@@ -133,6 +148,13 @@ export async function mount(where: string | Element, { site = SITE, ...options }
   stage.on("page", ({ address }) => address.startsWith(addressIn(site, ".")) && open(address, "", "noopener"));
   return stage;
 }
+
+const noFolder = (place: Element): Error =>
+  new Error(
+    lookOf(place).lang !== "en"
+      ? 'Lockstep 找不到它的文件夹，因为脚本被内联或打包了。请用 site 属性指定该文件夹。使用 pandoc 时，也可以给 script 标签加上 data-external="1"。'
+      : 'Lockstep cannot find its folder, because its script was inlined or bundled. Name the folder in the attribute site. With pandoc, you can add data-external="1" to the script tag instead.',
+  );
 
 /** Connects to an existing iframe, whether or not it has loaded. */
 export function connect(frame: HTMLIFrameElement): Promise<Stage> {
@@ -159,10 +181,12 @@ function greet(frame: HTMLIFrameElement): Promise<Stage> {
       const { port1, port2 } = new MessageChannel();
       port1.onmessage = ({ data }) => {
         if (data.type === "loading") isLoading = true;
+        else if (data.type === "hello-again") hello();
         else if (data.type === "refused") reject(refused(data));
         else resolve(stageOf(frame, port1, data));
       };
-      frame.contentWindow?.postMessage({ lockstep: VERSION, type: "hello", loading: true }, "*", [port2]);
+      const ports = origin === globalThis.origin ? [port2, serveBlocks(frame.src)] : [port2];
+      frame.contentWindow?.postMessage({ lockstep: VERSION, type: "hello", loading: true }, "*", ports);
       void files.get(frame)?.then((file) => port1.postMessage(file));
     };
     // The timeout starts after loading, so a slow download does not fail. Simulating a long run may take longer.

@@ -90,6 +90,12 @@ export interface FetchedFile {
   readonly file?: Blob;
 }
 
+/**
+ * The path of a script that the frame could not load, relative to its page. It arrives on the second port of `hello`,
+ * with a port for the reply, which is a `FetchedFile`.
+ */
+export type BlockRequest = string;
+
 /** Included in every event and every `done` reply. */
 export interface Position {
   readonly at: number;

@@ -14,6 +14,7 @@ import { applyAppearance, hasSite } from "./appearance.ts";
 import { watchSlot } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { Frame } from "./frame.tsx";
+import { HANDSHAKE_MS } from "./host-blocks.ts";
 import { pauseWhenHidden } from "./in-view.ts";
 import { listenForKeys } from "./keys.ts";
 import { MESSAGES } from "./messages.ts";
@@ -22,9 +23,6 @@ import { openEmbed } from "./open.ts";
 import { type EmbedOptions, readOptions } from "./options.ts";
 import { waitForFile, waitForHandshake } from "./port.ts";
 import { pauseFor, useFrame } from "./state.ts";
-
-/** The SDK connects as soon as the frame has loaded. */
-const HANDSHAKE_MS = 3_000;
 
 /** @param defaults the options that apply unless the URL sets them */
 export async function startEmbed(root: HTMLElement, defaults: EmbedOptions = {}): Promise<void> {

@@ -3,9 +3,11 @@
  * and is unpacked on demand, so ten posters in an article do not parse ten engines. The Content-Security-Policy lists
  * each block's hash.
  */
+import type { Answer } from "../../sdk/protocol.ts";
 import { blockPath, loadedPlayerFile, loadPlayerFile } from "../../shared/player/files.ts";
 import { type ChunkTable, MAIN, type Packed } from "../../shared/player/manifest.ts";
 import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
+import { blockFromHost, HANDSHAKE_MS, waitForHost } from "./host-blocks.ts";
 
 /** `scripts/vite/player.mjs` compiles chunks against this interface. */
 interface Runtime {
@@ -21,6 +23,10 @@ const { version, chunks }: ChunkTable = JSON.parse(document.getElementById("chun
 const definitions: Definitions = {};
 const unpacked = new Set<string>();
 const requests = new Map<string, Promise<unknown>>();
+const host = waitForHost();
+const fromHost = new Map<string, Packed>();
+/** The page has a script tag for the main block. A server that refused that would refuse the others too. */
+const isRefused = blockNamed(MAIN) === undefined;
 
 /** Workers get this function as text, so it must not use anything outside itself. */
 function run(defined: Definitions, entry: string, extras: Omit<Runtime, "optional">): void {
@@ -56,13 +62,22 @@ async function load(path: string): Promise<void> {
 
 /** A failed request is forgotten, so that the next use tries again. */
 function request(name: string): Promise<unknown> {
-  const pending = requests.get(name) ?? loadPlayerFile(blockPath(name, version)).finally(() => requests.delete(name));
+  const pending = requests.get(name) ?? download(name).finally(() => requests.delete(name));
   requests.set(name, pending);
   return pending;
 }
 
+async function download(name: string): Promise<void> {
+  const path = blockPath(name, version);
+  if (!isRefused && (await loadPlayerFile(path).catch(() => null)) !== null) return;
+  const block = await blockFromHost(host, path);
+  if (block !== null) fromHost.set(name, block);
+}
+
 function blockNamed(name: string): Packed | undefined {
-  return inlineBlock(`./${name}`) ?? (loadedPlayerFile(blockPath(name, version)) as Packed | undefined);
+  return (
+    inlineBlock(`./${name}`) ?? fromHost.get(name) ?? (loadedPlayerFile(blockPath(name, version)) as Packed | undefined)
+  );
 }
 
 function define(name: string): void {
@@ -86,11 +101,49 @@ async function workerProgram(path: string): Promise<string> {
   return `(${String(run)})({${entries.join()}},"${path}",{})`;
 }
 
-try {
-  define(MAIN);
-  run(definitions, pathOf(MAIN), { load, workerProgram });
-} catch (error) {
-  // The translations are in the block that failed.
-  document.getElementById("root")?.replaceChildren(`Lockstep could not start. Lockstep 无法启动。${String(error)}`);
-  throw error;
+// The translations are in the main block, so this script has its own.
+function showFailure(message: string): void {
+  document.getElementById("root")?.replaceChildren(message);
 }
+
+function start(): void {
+  try {
+    define(MAIN);
+    run(definitions, pathOf(MAIN), { load, workerProgram });
+  } catch (error) {
+    showFailure(`Lockstep could not start. Lockstep 无法启动。${String(error)}`);
+    throw error;
+  }
+}
+
+function whyRefused(): string {
+  const path = blockPath(MAIN, version);
+  return /^zh/i.test(/[#&?]lang=([^&]*)/.exec(location.href)?.[1] ?? navigator.language)
+    ? `Lockstep 无法加载 ${path}。请检查该文件是否存在，以及 script-src 是否写明了它的源。沙箱化的 iframe 不会发送登录 Cookie：如果站点需要登录，请让 player/ 免登录访问，或在同源且允许 connect-src 'self' 的页面中使用 <lockstep-story>。`
+    : `Lockstep could not load ${path}. Check that the file exists, and that script-src names its origin. A sandboxed frame sends no login cookie, so if the site needs a login, exempt player/ from it, or use <lockstep-story> in a page of the same origin that allows connect-src 'self'.`;
+}
+
+async function startThroughHost(): Promise<void> {
+  const message = whyRefused();
+  const timer = setTimeout(showFailure, HANDSHAKE_MS, message);
+  const { port, blocks } = await host;
+  clearTimeout(timer);
+  if (blocks !== undefined) port.postMessage({ type: "loading" });
+  await download(MAIN);
+  if (!fromHost.has(MAIN)) {
+    showFailure(message);
+    return port.postMessage({
+      type: "refused",
+      id: null,
+      rule: "failed",
+      figures: { why: message },
+      message,
+    } satisfies Answer);
+  }
+  start();
+  // The player was not running yet when the handshake arrived.
+  port.postMessage({ type: "hello-again" });
+}
+
+if (isRefused) void startThroughHost();
+else start();
