@@ -1,4 +1,4 @@
-/** Shares a clicker between an embed and any deck that listens for keys on its document, such as Marp's. */
+/** Shares a clicker between an embed and any deck that listens for keys on its document, such as Marp or Slidev. */
 import type { Stage } from "./embed.ts";
 
 /** While its slide is on screen, the embed steps through its scenes. Before the first and after the last, the deck moves. */
@@ -29,7 +29,9 @@ export function shareClicker(stage: Stage, signal: AbortSignal): void {
   // A click moves the focus into the iframe, which forwards the next key.
   stage.on("key", ({ key, keyCode }) => {
     window.focus();
-    document.body.dispatchEvent(new KeyboardEvent("keydown", { key, keyCode, bubbles: true }));
+    // Slidev knows the space bar by its code, and repeats a key until it is released.
+    const press = { key, keyCode, code: key === " " ? "Space" : key, bubbles: true };
+    for (const type of ["keydown", "keyup"]) document.body.dispatchEvent(new KeyboardEvent(type, press));
   });
   show(0);
 }

@@ -2,10 +2,7 @@
 import { join } from "node:path";
 import { write } from "../../scripts/lib/files.mjs";
 import { serveFolder } from "./host.ts";
-import { installTool, succeed } from "./tools.ts";
-
-const IS_WINDOWS = process.platform === "win32";
-const PYTHON = IS_WINDOWS ? "venv/Scripts/python.exe" : "venv/bin/python";
+import { installPythonTool, succeed } from "./tools.ts";
 
 /** The palette toggle is Material's documented one. Web fonts are off, because the tests allow no outside requests. */
 const configFor = (url: string, instant: boolean): string => `site_name: Runbook
@@ -31,24 +28,11 @@ export async function serveMkDocs(
   project: string,
   { instant = false, prefix = "", beforeBuild = (): void => undefined } = {},
 ): Promise<string> {
-  const tools = await installTool("MkDocs", "requirements.txt", async (folder) => {
-    await succeed(folder, IS_WINDOWS ? "python" : "python3", "-m", "venv", "venv");
-    await succeed(
-      folder,
-      join(folder, PYTHON),
-      "-m",
-      "pip",
-      "install",
-      "--no-deps",
-      "--no-compile",
-      "-r",
-      "requirements.txt",
-    );
-  });
+  const python = await installPythonTool("MkDocs", "requirements.txt");
   // Instant navigation works only at the URL that the site was built for, so the server starts first.
   const url = (await serveFolder(join(project, "site"))) + prefix;
   write(join(project, "mkdocs.yml"), configFor(url, instant));
   beforeBuild();
-  await succeed(project, join(tools, PYTHON), "-m", "mkdocs", "build", "--strict", "--site-dir", `site/${prefix}`);
+  await succeed(project, python, "-m", "mkdocs", "build", "--strict", "--site-dir", `site/${prefix}`);
   return url;
 }

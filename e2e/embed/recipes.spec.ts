@@ -1,9 +1,9 @@
 /** The recipes of docs/reference/embeds.md: the Embed dialog's command and snippet, in projects of the real tools. */
-import { mkdirSync, symlinkSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { exportCommand } from "../../app/features/share/embed/hosting.ts";
-import { type SnippetKind, snippetFor } from "../../app/features/share/embed/snippets.ts";
+import { setupFor, type SnippetKind, snippetFor } from "../../app/features/share/embed/snippets.ts";
 import { Builder } from "../../scripts/build/builder.mjs";
 import { ROOT, write } from "../../scripts/lib/files.mjs";
 import { installPackages } from "../../scripts/lib/install.mjs";
@@ -12,23 +12,31 @@ import { expect, type Installed, test } from "../installed.ts";
 import { serveFolder } from "./host.ts";
 import { serveMkDocs } from "./mkdocs.ts";
 import { OUTAGE, storyFile } from "./stories.ts";
-import { installTool, succeed } from "./tools.ts";
+import { installCondaTool, installPythonTool, installTool, succeed } from "./tools.ts";
 
 const FILE = "outage.lockstep.json";
 const STORY = "crash-the-leader";
 /** GitHub Pages serves a project's site below such a path. */
 const BASE = "/handbook/";
 const KIT = `${BASE}lockstep/`;
+const TITLE = 'Our *outage* {1}_a_ "<b>" \\ & >}}';
 const PAUSE = { name: "Pause", exact: true };
 
-/** Creates a project with the story file, runs the dialog's command in it, and returns the dialog's snippets. */
-async function project({ program }: Installed, kind: SnippetKind, site: string) {
+/**
+ * Creates a project with the story file, follows the dialog's steps in it, and returns the dialog's snippets.
+ *
+ * @param files the contents of the files that the project had before, by their paths
+ */
+async function project({ program }: Installed, kind: SnippetKind, site: string, files: Record<string, string> = {}) {
   const folder = test.info().outputPath("project");
   mkdirSync(folder, { recursive: true });
+  for (const [path, content] of Object.entries(files)) write(join(folder, path), content);
   write(join(folder, FILE), storyFile("e8-raft-futures", OUTAGE));
   const args = exportCommand(kind, FILE, site).replace("npx --no-install lockstep ", "").split(" ");
   await succeed(folder, process.execPath, program, ...args.toSpliced(1, 0, STORY));
-  const options = { site, isExported: true, lang: "en", title: "Our *outage* {1}_a_" } as const;
+  const options = { site, isExported: true, lang: "en", title: TITLE } as const;
+  const setup = setupFor(kind, options);
+  if (setup !== null) (setup.action === "create" ? write : appendFileSync)(join(folder, setup.file), setup.content);
   return {
     folder,
     builtIn: snippetFor(kind, { ...options, named: { story: STORY } }),
@@ -47,6 +55,7 @@ async function expectBothToPlay(page: Page): Promise<void> {
   await builtIn.getByRole("button").click();
   await expect(builtIn.frameLocator("iframe").getByRole("button", PAUSE)).toBeVisible();
   const own = page.locator("lockstep-story").last();
+  await expect(own.locator("a")).toHaveText(TITLE);
   await own.scrollIntoViewIfNeeded();
   await expect(own.frameLocator("iframe").getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
 }
@@ -127,7 +136,7 @@ for (const instant of [false, true])
     expect(await page.evaluate(() => window.name === String(performance.timeOrigin))).toBe(instant);
     await expect(page.locator("article img:visible")).toHaveCount(1);
     await expect(first.locator("a > img")).toHaveCount(1);
-    await expect(second.locator("a")).toHaveText("Our *outage* {1}_a_");
+    await expect(second.locator("a")).toHaveText(TITLE);
 
     await page.getByTitle("Switch to dark mode").click();
     await expect(first.locator("button img")).toHaveAttribute("src", /poster\.en\.dark\.svg$/);
@@ -140,6 +149,62 @@ for (const instant of [false, true])
     await frame.getByRole("button", { name: /^Play: / }).press("Enter");
     await expect(frame.getByRole("button", PAUSE)).toBeVisible();
   });
+
+test("Hugo builds and plays embeds under a base path, with raw HTML forbidden", { tag: "@long" }, async ({
+  page,
+  installed,
+}) => {
+  const hugo = await installCondaTool("hugo");
+  const { folder, builtIn, own } = await project(installed, "Hugo", KIT, {
+    "hugo.toml": `baseURL = "https://a.example${BASE}"\ndisableKinds = ["home", "section", "taxonomy", "term"]`,
+    "layouts/page.html": '<!doctype html><html lang="en"><meta charset="utf-8">{{ .Content }}',
+  });
+  const withHandler = own.replace("lockstep ", 'lockstep onclick="alert(1)" ');
+  write(join(folder, "content/ops/outage.md"), `# Outage\n\n${builtIn}\n\n${withHandler}\n`);
+  await succeed(folder, hugo, "--panicOnWarning", "--destination", `site${BASE}`);
+  await openBuilt(page, folder, "ops/outage/");
+  await expectBothToPlay(page);
+  await expect(page.locator("[onclick]")).toHaveCount(0);
+});
+
+for (const [kind, file, heading] of [
+  ["Sphinx", "outage.rst", "Outage\n======"],
+  ["Sphinx (MyST)", "outage.md", "# Outage"],
+] as const)
+  test(`${kind} builds and plays embeds under a base path`, { tag: "@long" }, async ({ page, installed }) => {
+    const python = await installPythonTool("Sphinx", "sphinx/requirements.txt");
+    const { folder, builtIn, own } = await project(installed, kind, KIT, {
+      "conf.py": 'extensions = ["myst_parser"]\nhtml_extra_path = ["robots.txt"]\n',
+      "robots.txt": "",
+      "index.rst": "Home\n====\n\n.. toctree::\n\n   ops/outage\n",
+    });
+    write(join(folder, "ops", file), `${heading}\n\n${builtIn}\n\n${own}\n`);
+    await succeed(folder, python, "-m", "sphinx", "--fail-on-warning", ".", `site${BASE}`);
+    expect(existsSync(join(folder, "site", BASE, "robots.txt"))).toBe(true);
+    await openBuilt(page, folder, "ops/outage.html");
+    await expectBothToPlay(page);
+  });
+
+/** The deck is on its first slide. The story with its three scenes is on the second, and another slide follows. */
+async function expectClickerToStep(page: Page, { x, width }: Record<"x" | "width", unknown>): Promise<void> {
+  const frame = page.locator("iframe").first();
+  const slide = frame.contentFrame().locator("main");
+  const press = async (key: string, expected: { slide: number; stop: number }): Promise<void> => {
+    await page.keyboard.press(key);
+    await expect(page).toHaveURL(new RegExp(`[#/]${expected.slide}$`));
+    await expect(slide).toHaveAttribute("data-stands", String(expected.stop));
+  };
+  await press("PageDown", { slide: 2, stop: 1 });
+  await expect.poll(() => frame.boundingBox()).toEqual({ x, y: 0, width, height: 720 });
+  await press("PageDown", { slide: 2, stop: 2 });
+  await slide.getByRole("heading", { name: OUTAGE.captions[1].heading }).click();
+  await expect(frame).toBeFocused();
+  await press("PageDown", { slide: 2, stop: 3 });
+  await slide.getByRole("heading", { level: 1 }).click();
+  await press("PageDown", { slide: 3, stop: 3 });
+  for (const stop of [3, 2, 1]) await press("PageUp", { slide: 2, stop });
+  await press("PageUp", { slide: 1, stop: 1 });
+}
 
 // Installing Marp takes most of the time.
 test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", {
@@ -154,22 +219,32 @@ test("a Marp slide fits its stage, and a clicker steps through its scenes, also 
   await page.setViewportSize({ width: 1_280, height: 720 });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${await serveFolder(join(folder, ".."))}project/deck.html`);
-  const slide = page.frameLocator("iframe").locator("main");
-  const press = async (key: string, expected: { slide: number; stop: number }): Promise<void> => {
-    await page.keyboard.press(key);
-    await expect(page).toHaveURL(new RegExp(`#${expected.slide}$`));
-    await expect(slide).toHaveAttribute("data-stands", String(expected.stop));
-  };
-  await press("PageDown", { slide: 2, stop: 1 });
-  expect(await page.locator("iframe").boundingBox()).toEqual({ x: 0, y: 0, width: 1_280, height: 720 });
-  await press("PageDown", { slide: 2, stop: 2 });
-  await slide.getByRole("heading", { name: OUTAGE.captions[1].heading }).click();
-  await expect(page.locator("iframe")).toBeFocused();
-  await press("PageDown", { slide: 2, stop: 3 });
-  await slide.getByRole("heading", { level: 1 }).click();
-  await press("PageDown", { slide: 3, stop: 3 });
-  for (const stop of [3, 2, 1]) await press("PageUp", { slide: 2, stop });
-  await press("PageUp", { slide: 1, stop: 1 });
+  await expectClickerToStep(page, { x: 0, width: 1_280 });
+});
+
+/** Web fonts and the default icon are off, because the tests allow no outside requests. */
+const SLIDEV_HEAD = '---\ntheme: none\nfavicon: "data:,"\nfonts: { provider: none }\nwakeLock: false\n---';
+
+test("a Slidev slide fits its stage under a base path, and shares the clicker", { tag: "@long" }, async ({
+  page,
+  installed,
+}) => {
+  test.slow();
+  const tools = await installTool("Slidev", "slidev/package-lock.json", (copy) =>
+    installPackages(join(copy, "slidev")),
+  );
+  const { folder, builtIn, own } = await project(installed, "Slidev", KIT, { "package.json": "{}" });
+  linkPackages(join(tools, "slidev"), folder);
+  const slides = ["# Before", own, "# After", builtIn];
+  write(join(folder, "slides.md"), `${SLIDEV_HEAD}\n\n${slides.join("\n\n---\n\n")}\n`);
+  const slidev = "node_modules/@slidev/cli/bin/slidev.mjs";
+  await succeed(folder, process.execPath, slidev, "build", "--base", BASE, "--out", `site${BASE}`);
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openBuilt(page, folder);
+  await expect(page.getByRole("heading", { name: "Before" })).toBeVisible();
+  // Slidev rounds its canvas to 980 × 552, which is slightly narrower than 16:9.
+  await expectClickerToStep(page, { x: expect.closeTo(0.87), width: expect.closeTo(1_278.26) });
 });
 
 const REACT_APP = `import { StrictMode, useRef, useState } from "react";

@@ -46,3 +46,34 @@ export async function installTool(
   }
   return folder;
 }
+
+/** Installs pinned Python packages in an environment of their own. @returns its interpreter */
+export async function installPythonTool(name: string, requirements: string): Promise<string> {
+  const isWindows = process.platform === "win32";
+  const python = isWindows ? "venv/Scripts/python.exe" : "venv/bin/python";
+  const tools = await installTool(name, requirements, async (folder) => {
+    await succeed(folder, isWindows ? "python" : "python3", "-m", "venv", "venv");
+    await succeed(
+      folder,
+      join(folder, python),
+      "-m",
+      "pip",
+      "install",
+      "--no-deps",
+      "--no-compile",
+      "-r",
+      requirements,
+    );
+  });
+  return join(tools, python);
+}
+
+/** Installs a pinned program from conda-forge, which needs `micromamba` on the PATH. @returns the program's path */
+export async function installCondaTool(program: string): Promise<string> {
+  const pins = `${program}/conda.txt`;
+  const flags = ["--yes", "--override-channels", "--channel", "conda-forge", "--file", pins];
+  // A conda environment cannot be moved, so it is created outside the draft.
+  const prefix = join(CACHE, `conda-${digest(readText(PINS, pins))}`);
+  await installTool(program, pins, (folder) => succeed(folder, "micromamba", "create", "--prefix", prefix, ...flags));
+  return join(prefix, process.platform === "win32" ? "Library/bin" : "bin", program);
+}

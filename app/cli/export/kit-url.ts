@@ -2,15 +2,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
 import { foldersUpFrom } from "../../../engine/node/launcher.ts";
-
-/** MkDocs, Vite and Docusaurus copy these folders to the root of their site. */
-const STATIC_FOLDERS = new Set(["docs", "public", "static"]);
+import { STATIC_FOLDERS } from "../../features/share/embed/hosting.ts";
 
 export function likelyUrl(folder: string): string {
   const configOf = (root: string) => ["mkdocs.yml", "mkdocs.yaml"].map((name) => join(root, name)).find(existsSync);
   const project = foldersUpFrom(resolve(folder)).find(configOf) ?? ".";
   const [top = "", ...rest] = relative(project, folder).split(sep);
-  const path = STATIC_FOLDERS.has(top) || top === "" ? rest : [basename(resolve(folder))];
+  const path = Object.values(STATIC_FOLDERS).includes(`${top}/`) || top === "" ? rest : [basename(resolve(folder))];
   const config = configOf(project);
   return `${config === undefined ? "" : prefixIn(config)}/${path.map(encodeURIComponent).join("/")}`;
 }

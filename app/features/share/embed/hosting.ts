@@ -1,15 +1,19 @@
 /** Where an embed's files will live, and the command that writes them there. */
 import { controlStoryId } from "../../../../engine/replay.ts";
 import { siteUrl } from "../../../shared/url/site.ts";
-import { type EmbedAttributes, parametersOf, type SnippetKind } from "./snippets.ts";
+import { type EmbedAttributes, parametersOf, type SnippetKind, SPHINX_FOLDER } from "./snippets.ts";
 
 const STORAGE_KEY = "lockstep.embed-folder";
 /** The folder that each tool copies unchanged to the root of its site. */
-const STATIC_FOLDERS: Partial<Record<SnippetKind, string>> = {
+export const STATIC_FOLDERS: Partial<Record<SnippetKind, string>> = {
   MkDocs: "docs/",
+  Hugo: "static/",
+  Sphinx: `${SPHINX_FOLDER}/`,
+  "Sphinx (MyST)": `${SPHINX_FOLDER}/`,
   VitePress: "public/",
   Docusaurus: "static/",
   React: "public/",
+  Slidev: "public/",
 };
 
 /** An embed that loads its files from here needs no kit. */
@@ -74,6 +78,12 @@ export function siteRootsOf(folder: string): { readonly roots: readonly string[]
     roots: ["/", ...parents.map((_, i) => rootAt(i + 1))],
     likely: rootAt(depth < 0 ? parents.length : depth),
   };
+}
+
+/** The folder that `projectPath` is relative to. Only its author knows which folder an unnamed Markdown site copies. */
+export function placeOf(kind: SnippetKind): "project" | "sphinx" | "static" {
+  if (kind === "Markdown/MDX") return "static";
+  return kind.startsWith("Sphinx") ? "sphinx" : "project";
 }
 
 /** Where the kit goes in the author's project. @param root one of `siteRootsOf(folder)` */

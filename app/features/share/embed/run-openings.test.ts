@@ -84,10 +84,10 @@ it.each([
 });
 
 it.each([
-  [{}, "Lockstep"],
+  [{}, "An interactive simulation of a distributed lock"],
   [CASE, "A lease"],
   [{ ...CASE, title: ["Own title", "标题"] }, "Own title"],
-  [{ ...CASE, isEdited: true }, "Lockstep"],
+  [{ ...CASE, isEdited: true }, "An interactive simulation of a distributed lock"],
 ])("the link of %j has the title “%s”", (info, title) => expect(choice("moment", info, LOCK)?.title).toBe(title));
 
 it.each([

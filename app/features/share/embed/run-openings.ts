@@ -23,9 +23,10 @@ export function openingsOfRun(info: RunInfo, forms: SharedForms, language: Langu
   const messages = EMBED_MESSAGES[language.lang];
   const storyTitle = storyTitleOf(info, language);
   const story = storyTitle === null ? undefined : info.view.story;
-  const title = storyTitle ?? "Lockstep";
+  const untitled = messages.untitled(messages.subjects[spec === undefined ? "raft" : sandboxOf(spec)]);
+  const title = storyTitle ?? untitled;
   // The story's title may be false of a run that the user has changed.
-  const linkTitle = info.isEdited ? "Lockstep" : title;
+  const linkTitle = info.isEdited ? untitled : title;
   const isLive = info.narration === undefined;
   const hasConsole = spec?.config.etcd?.console === true;
   const moment: Opening = {
@@ -75,7 +76,7 @@ function storyForms({ moment, asStory, makeFile }: SharedForms): Pick<Opening, "
   return { named: null, problem: moment?.ok ? "nothing-to-play" : undefined };
 }
 
-export function sandboxOf({ config }: RunSpec): string {
+export function sandboxOf({ config }: RunSpec): "raft" | "etcd" | "locks" {
   if (config.lab !== undefined) return "locks";
   return config.system === "etcd" ? "etcd" : "raft";
 }

@@ -1,6 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { exportCommand, parseFolder, siteRootsOf } from "./hosting.ts";
-import { type EmbedAttributes, isSlide, KINDS, policyFor, type SnippetKind, snippetFor } from "./snippets.ts";
+import {
+  type EmbedAttributes,
+  entryFileOf,
+  isSlide,
+  KINDS,
+  policyFor,
+  setupFor,
+  type SnippetKind,
+  snippetFor,
+} from "./snippets.ts";
 
 describe("the folder that the user types", () => {
   it.each([
@@ -28,6 +37,9 @@ describe("the folder that the user types", () => {
 
 it.each([
   ["MkDocs", "lease", "/lockstep/", "lease docs/lockstep/"],
+  ["Hugo", "lease", "/lockstep/", "lease static/lockstep/"],
+  ["Sphinx", "lease", "/lockstep/", "lease _extra/lockstep/"],
+  ["Slidev", "lease", "/lockstep/", "lease public/lockstep/"],
   ["HTML", "a b.lockstep.json", "https://cdn.example/x/", '"a b.lockstep.json" x/'],
   ["HTML", "https://a.example/#s=1.x", "/", '"https://a.example/#s=1.x" ./'],
   ["iframe", "-a.lockstep.json", "../lockstep/", '"./-a.lockstep.json" lockstep/'],
@@ -66,7 +78,8 @@ describe.each(KINDS)("the %s snippet for exported files", (kind) => {
       expect(file).toMatch(
         /^\/x\/(?:lockstep(?:-reveal)?\.js|player\.html|story\/lease\/poster.*svg|a\.lockstep\.json)$/,
       );
-    expect(snippet).not.toMatch(/<b>|\{\{/);
+    // A Hugo shortcode begins with braces of its own.
+    expect(kind === "Hugo" ? snippet.slice("{{".length) : snippet).not.toMatch(/<b>|\{\{/);
   });
 });
 
@@ -124,6 +137,11 @@ describe("a snippet", () => {
     ["reveal.js", '<section data-lockstep="lease"><script src="/x/lockstep-reveal.js"></script>'],
     ["reveal.js", '<a data-lockstep-fallback href="/x/story/lease/">'],
     ["Marp", '<lockstep-story size="talk" keys="slide" start="still" story="lease">'],
+    ["Slidev", '<component is="lockstep-story" size="talk" keys="slide" start="still" story="lease">'],
+    ["Slidev", '<a href="/x/story/lease/">A&#95;b</a></component>'],
+    ["Hugo", `{{< lockstep story="lease" title="A_b" href="/x/story/lease/" poster="${POSTER}" >}}`],
+    ["Sphinx", `.. raw:: html\n\n   ${SCRIPT}\n   <lockstep-story story="lease">`],
+    ["Sphinx (MyST)", `\`\`\`{raw} html\n${SCRIPT}\n<lockstep-story story="lease">`],
     ["iframe", '<iframe src="/x/player.html#story=lease" title="A_b"'],
   ] as const)("for %s contains %j", (kind, markup) => expect(snippet(kind, { story: "lease" })).toContain(markup));
 
@@ -143,5 +161,16 @@ describe("a snippet", () => {
     expect(snippet("VitePress", { story: "lease" }, { site: "/it's/" })).toContain(`:src="'/it%27s/story/`);
   });
 
-  it("is a slide for reveal.js and Marp", () => expect(KINDS.filter(isSlide)).toEqual(["reveal.js", "Marp"]));
+  it("is a slide for each deck", () => expect(KINDS.filter(isSlide)).toEqual(["reveal.js", "Marp", "Slidev"]));
+
+  it("for Hugo has no character that would end a parameter", () => {
+    expect(snippet("Hugo", { s: "1.a" }, { title: '"a\\\n>}}' })).toBe(
+      '{{< lockstep s="1.a" title="&#34;a&#92;&#10;&#62;&#125;&#125;" href="/x/#s=1.a" >}}',
+    );
+  });
+
+  it.each(KINDS.filter((kind) => kind !== "React"))("for %s loads the file that the steps name", (kind) => {
+    const setup = setupFor(kind, { site: "/x/" })?.content ?? "";
+    expect(setup + snippet(kind, { s: "1.a" })).toContain(`src="/x/${entryFileOf(kind)}`);
+  });
 });

@@ -3,16 +3,26 @@ export const KINDS = [
   "HTML",
   "Markdown/MDX",
   "MkDocs",
+  "Hugo",
+  "Sphinx",
+  "Sphinx (MyST)",
   "VitePress",
   "Docusaurus",
   "React",
   "reveal.js",
   "Marp",
+  "Slidev",
   "iframe",
 ] as const;
 export type SnippetKind = (typeof KINDS)[number];
 
-export const isSlide = (kind: SnippetKind): boolean => kind === "reveal.js" || kind === "Marp";
+export const isSlide = (kind: SnippetKind): boolean => kind === "reveal.js" || kind === "Marp" || kind === "Slidev";
+
+/** The first file of the kit that a page loads. React bundles the element, and an iframe needs none. */
+export function entryFileOf(kind: SnippetKind): string {
+  if (kind === "iframe" || kind === "React") return "player.html";
+  return kind === "reveal.js" ? "lockstep-reveal.js" : "lockstep.js";
+}
 
 type SourceAttribute = "story" | "at" | "control" | "value" | "challenge" | "s" | "src";
 type SandboxAttribute = "sandbox" | "stack" | "members" | "seed" | "timing" | "speed";
@@ -38,30 +48,42 @@ const escaped = (text: string): string => text.replaceAll(/[&<>"{}*`[\]]/g, enti
 /** Between tags, Markdown interprets more characters than in an attribute. */
 const escapedText = (text: string): string => escaped(text).replaceAll(/[_~|$\\\n]/g, entity);
 
-export function attributesText(named: EmbedAttributes): string {
+export function attributesText(named: Readonly<Record<string, string>>): string {
   return Object.entries(named)
     .map(([name, value]) => `${name}="${escaped(value)}"`)
     .join(" ");
 }
+
+const ON_SLIDE = 'size="talk" keys="slide" start="still" ';
 
 export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string {
   const { named } = embedded;
   const site = escaped(embedded.site);
   const attributes = attributesText(named);
   const fragment = escaped(parametersOf(named));
-  const script = `<script async src="${site}lockstep.js"></script>`;
+  const entry = site + entryFileOf(kind);
+  const script = `<script async src="${entry}"></script>`;
   const element = (more = ""): string =>
     `<lockstep-story ${more}${attributes}>${fallback(kind, embedded)}</lockstep-story>`;
+  // Vue would treat a script tag as the page's own, and an unknown tag as a component.
+  const vueScript = `<component is="script" async src="${entry}" />`;
+  const vueElement = (more = ""): string =>
+    `<component is="lockstep-story" ${more}${attributes}>${fallback(kind, embedded)}</component>`;
   switch (kind) {
     // Without the line break, Python-Markdown moves the fallback image out of the element.
     case "HTML":
     case "Markdown/MDX":
     case "MkDocs":
       return `${script}\n${element()}`;
-    // Vue would treat a script tag as the page's own, and an unknown tag as a component. Hydration would remove
-    // a frame that the element had already added, so the script loads afterwards.
+    case "Hugo":
+      return hugoCall(embedded);
+    case "Sphinx":
+      return `.. raw:: html\n\n   ${script}\n   ${element()}`;
+    case "Sphinx (MyST)":
+      return ["```{raw} html", script, element(), "```"].join("\n");
+    // Hydration would remove a frame that the element had already added, so the script loads afterwards.
     case "VitePress":
-      return `<ClientOnly><component is="script" async src="${site}lockstep.js" /></ClientOnly><component is="lockstep-story" ${attributes}>${fallback(kind, embedded)}</component>`;
+      return `<ClientOnly>${vueScript}</ClientOnly>${vueElement()}`;
     // After client-side navigation, only a script in the head runs. The server leaves it out, so that it runs after
     // hydration here too.
     case "Docusaurus":
@@ -69,12 +91,57 @@ export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string 
     case "React":
       return `import "lockstep/embed/react";\n\nexport const Story = () => (\n  ${element(`site="${site}" `)}\n);`;
     case "reveal.js":
-      return `<section data-lockstep="${named.sandbox === undefined ? (named.story ?? fragment) : fragment}"><script src="${site}lockstep-reveal.js"></script>${fallback(kind, embedded)}</section>`;
+      return `<section data-lockstep="${named.sandbox === undefined ? (named.story ?? fragment) : fragment}"><script src="${entry}"></script>${fallback(kind, embedded)}</section>`;
     case "Marp":
-      return `${script}\n${element('size="talk" keys="slide" start="still" ')}`;
+      return `${script}\n${element(ON_SLIDE)}`;
+    case "Slidev":
+      return `${vueScript}\n${vueElement(ON_SLIDE)}`;
     case "iframe":
-      return `<iframe src="${site}player.html#${fragment}" title="${escaped(embedded.title)}" loading="lazy" sandbox="allow-scripts" width="100%" height="${iframeHeight(named)}" frameborder="0"></iframe>`;
+      return `<iframe src="${entry}#${fragment}" title="${escaped(embedded.title)}" loading="lazy" sandbox="allow-scripts" width="100%" height="${iframeHeight(named)}" frameborder="0"></iframe>`;
   }
+}
+
+/** Hugo has no escape for a backslash or a line break in a parameter, so the shortcode decodes entities. */
+function hugoCall(embedded: SnippetOptions): string {
+  const { named, title } = embedded;
+  const poster = named.story === undefined ? {} : { poster: posterUrl(embedded) };
+  const parameters = attributesText({ ...named, title, href: fallbackUrl(embedded), ...poster });
+  return `{{< lockstep ${parameters.replaceAll(/[\\\n]/g, entity)} >}}`;
+}
+
+/** The shortcode passes no event handler on, because a site that forbids raw HTML does not want scripts in its content. */
+const hugoShortcode = (site: string): string => `<script async src="${escaped(site)}lockstep.js"></script>
+<lockstep-story
+  {{- range $name, $value := .Params }}{{ if not (findRE \`(?i)^(on|title|href|poster)\` $name) }}
+  {{ printf \`%s="%s"\` $name ($value | htmlUnescape | htmlEscape) | safeHTMLAttr }}
+  {{- end }}{{ end }}>
+  {{- $title := .Get "title" | htmlUnescape -}}
+  <a href="{{ .Get "href" | htmlUnescape }}">
+    {{- with .Get "poster" }}<img src="{{ htmlUnescape . }}" alt="{{ $title }}" width="100%" loading="lazy">
+    {{- else }}{{ $title }}{{ end -}}
+  </a></lockstep-story>`;
+
+/** Sphinx publishes no folder unchanged unless `conf.py` names it. */
+export const SPHINX_FOLDER = "_extra";
+
+/** Text that a project needs once, besides the kit and the snippets. */
+export interface Setup {
+  readonly action: "create" | "append";
+  readonly file: string;
+  readonly content: string;
+}
+
+export function setupFor(
+  kind: SnippetKind,
+  { site, isExported }: Pick<SnippetOptions, "site" | "isExported">,
+): Setup | null {
+  // Hugo drops raw HTML by default. A shortcode works with either setting.
+  if (kind === "Hugo")
+    return { action: "create", file: "layouts/shortcodes/lockstep.html", content: hugoShortcode(site) };
+  if (!kind.startsWith("Sphinx") || isExported !== true) return null;
+  // The line keeps any folders that the file already lists.
+  const content = `html_extra_path = [*globals().get("html_extra_path", []), "${SPHINX_FOLDER}"]`;
+  return { action: "append", file: "conf.py", content };
 }
 
 function iframeHeight({ control, challenge }: EmbedAttributes): number {
@@ -86,14 +153,18 @@ export function parametersOf(named: EmbedAttributes): string {
   return String(new URLSearchParams(named)).replaceAll(/%2F|%3A/g, decodeURIComponent);
 }
 
+const posterUrl = ({ site, lang, named }: SnippetOptions): string =>
+  `${site}story/${named.story}/poster.${lang}.light.svg`;
+
 function fallback(kind: SnippetKind, embedded: SnippetOptions): string {
-  const { site, title, lang, named } = embedded;
-  const poster = `${escaped(site)}story/${named.story}/poster.${lang}.light.svg`;
+  const { title, named } = embedded;
+  const poster = escaped(posterUrl(embedded));
   // Vue imports a static `src` at build time, and cannot resolve one that includes the site's base path.
   const source = kind === "VitePress" ? `:src="'${poster.replaceAll("'", "%27")}'"` : `src="${poster}"`;
   const marker = kind === "reveal.js" ? " data-lockstep-fallback" : "";
+  // Slidev preloads each image of a slide, and puts the base path in front of a URL that already has it.
   const content =
-    named.story === undefined
+    named.story === undefined || kind === "Slidev"
       ? escapedText(title)
       : `<img ${source} alt="${escaped(title)}" width="100%" loading="lazy" />`;
   return `<a${marker} href="${escaped(fallbackUrl(embedded))}">${content}</a>`;
@@ -127,7 +198,7 @@ export function policyFor(
     policy.set(directive, [...new Set([source, ...(policy.get(directive) ?? [])])]);
   };
   if (isExported === true) allow("script-src", /^https?:/i.test(site) ? site : YOUR_SITE);
-  if (kind !== "iframe" && kind !== "React") allow("script-src", site);
+  if (entryFileOf(kind).endsWith(".js")) allow("script-src", site);
   if (kind !== "iframe") allow("img-src", site);
   allow("frame-src", site);
   if (kind !== "iframe" && src !== undefined) allow("connect-src", src);

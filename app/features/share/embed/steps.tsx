@@ -8,10 +8,19 @@ import { CopyField } from "../copy-field.tsx";
 import { useExportJob } from "../use-export-job.ts";
 import { Choice } from "./choice.tsx";
 import css from "./dialog.module.css";
-import { exportCommand, isRelative, projectPath, siteRootsOf, sourceOf, thisSite } from "./hosting.ts";
+import { exportCommand, isRelative, placeOf, projectPath, siteRootsOf, sourceOf, thisSite } from "./hosting.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 import type { Opening, OwnFile } from "./opening.ts";
-import { type EmbedAttributes, policyFor, type SnippetKind, snippetFor, YOUR_SITE } from "./snippets.ts";
+import {
+  type EmbedAttributes,
+  entryFileOf,
+  policyFor,
+  type Setup,
+  setupFor,
+  type SnippetKind,
+  snippetFor,
+  YOUR_SITE,
+} from "./snippets.ts";
 
 interface Embed {
   readonly kind: SnippetKind;
@@ -51,6 +60,8 @@ function WithKit(embed: Embed) {
   const { roots, likely } = siteRootsOf(folder);
   const root = roots.find((one) => one === chosenRoot) ?? likely;
   const command = exportCommand(kind, file?.name ?? sourceOf(named, thisSite()), folder, root);
+  const place = messages.places[placeOf(kind)];
+  const setup = setupFor(kind, { site: folder, isExported: true });
   return (
     <>
       {roots.length > 1 && (
@@ -68,9 +79,14 @@ function WithKit(embed: Embed) {
         </li>
         <li>
           {isRelative(folder)
-            ? messages.unzipBeside(`${folder}lockstep.js`)
-            : messages.unzipInProject(`${projectPath(kind, folder, root)}lockstep.js`)}
+            ? messages.unzipBeside(folder + entryFileOf(kind))
+            : messages.unzipIn(place, projectPath(kind, folder, root) + entryFileOf(kind))}
         </li>
+        {setup && (
+          <li>
+            <SetupField {...setup} />
+          </li>
+        )}
         <li>
           <Code {...embed} />
         </li>
@@ -78,7 +94,7 @@ function WithKit(embed: Embed) {
       <details>
         <summary>{messages.withCommand}</summary>
         {file && <SaveFile file={file} />}
-        <CopyField key={command} label={messages.command} content={command} rows={3} />
+        <CopyField key={command} label={messages.command(place)} content={command} rows={3} />
       </details>
     </>
   );
@@ -103,16 +119,23 @@ function DownloadKit({ folder, named: { story }, file }: Embed) {
 }
 
 function FromThisSite(embed: Embed) {
-  const { file, folder } = embed;
+  const { kind, file, folder } = embed;
   const messages = useMessages(EMBED_MESSAGES);
+  const setup = setupFor(kind, { site: folder });
   return (
     <>
       {file && <SaveFile file={file} />}
       {file && <p>{messages.beside(file.name)}</p>}
+      {setup && <SetupField {...setup} />}
       <Code {...embed} />
       {isLocal(folder) && <p>{messages.local}</p>}
     </>
   );
+}
+
+function SetupField({ action, file, content }: Setup) {
+  const messages = useMessages(EMBED_MESSAGES);
+  return <CopyField key={content} label={messages.setup[action](file)} content={content} rows={3} />;
 }
 
 function Code({ kind, folder, title, named }: Embed) {
