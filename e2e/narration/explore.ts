@@ -2,7 +2,7 @@
 import { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly } from "../../app/playback/replay/state.ts";
 import { cacheReplays, type RecordReplay, replayAtStop } from "../../app/playback/replay/stops.ts";
-import { EN } from "../../app/views/story/en.ts";
+import { EN } from "../../app/views/stage/words/en.ts";
 import { buttonsAt, showsServers, toggleCommand } from "../../app/views/story/stage/actions.ts";
 import { isEqual } from "../../engine/base/share.ts";
 import type { Command, Coordinator, Micros } from "../../engine/index.ts";

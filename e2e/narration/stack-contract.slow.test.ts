@@ -2,23 +2,25 @@
 import { beforeAll, expect, it } from "vitest";
 import { languageOf, loadLang } from "../../app/i18n/language.ts";
 import { SUBJECT_SPECS } from "../../app/playback/live/subjects.ts";
-import { applyDelta, EMPTY_MIRROR } from "../../app/playback/store/mirror.ts";
+import { applyDelta, EMPTY_MIRROR } from "../../app/shared/view/mirror.ts";
 import { slowDiskCommand } from "../../app/playback/store/slowing.ts";
-import { electionNews } from "../../app/views/cluster/election-news.ts";
-import { diskNews, stallNews } from "../../app/views/cluster/stalls.ts";
-import { hasLock } from "../../app/views/lock/card-model.ts";
-import { lockHeadline } from "../../app/views/lock/headline-text.ts";
-import { serverNews } from "../../app/views/lock/server-news.ts";
-import { summaryOf } from "../../app/views/lock/summary.ts";
+import { electionNews } from "../../app/views/stage/headline/election-news.ts";
+import { diskNews, majorityText, stallNews } from "../../app/views/stage/waits/stalls.ts";
+import { hasLock } from "../../app/views/stage/lock/card-model.ts";
+import { lockHeadline } from "../../app/views/stage/headline/lock-text.ts";
+import { headlineOf } from "../../app/views/stage/headline/headline.ts";
+import { chainOf } from "../../app/views/stage/stack/chains.ts";
+import { summaryOf } from "../../app/views/stage/headline/summary.ts";
 import { latestElection, resultText, slotsOf } from "../../app/views/raft/tally.ts";
-import { keyCardsOn, namingOf } from "../../app/views/stack/live-model.ts";
-import { storeOn } from "../../app/views/stack/member-store.ts";
+import { keyCardsOn } from "../../app/views/stage/stack/stack-model.ts";
+import { namingOf } from "../../app/views/stage/stack/naming.ts";
+import { storeOn } from "../../app/views/stage/stack/member-store.ts";
 import { entryText } from "../../app/views/stage/stack/entry-text.ts";
 import type { KeyModel } from "../../app/views/stage/stack/key-model.ts";
 import { logInWords } from "../../app/views/stage/stack/log-model.ts";
 import { type LogModel, rowLayout } from "../../app/views/stage/log/model.ts";
-import { logRows } from "../../app/views/raft/log-model.ts";
-import { STORY_MESSAGES } from "../../app/views/story/messages.ts";
+import { logRows } from "../../app/views/stage/log/rows.ts";
+import { STORY_MESSAGES } from "../../app/views/stage/words/messages.ts";
 import { stackAt } from "../../app/views/story/stage/stack/model.ts";
 import { type Rng, rngFor } from "../../engine/base/rng.ts";
 import {
@@ -104,14 +106,16 @@ class Watched {
     const { view, truth } = this;
     const english = languageOf("en");
     const news = electionNews(view, english) ?? diskNews(view, english);
-    const texts =
-      view.lab === null
-        ? [news?.title, news?.detail, stallNews(view, english)]
-        : [...(serverNews(view, english) ?? [])];
-    const summary = view.lab && hasLock(view.lab) ? summaryOf(view.lab, view.at) : null;
+    const summary = view.lab && summaryOf(view.lab, view.at);
     // Beliefs and lost updates are not in the members. The stories' contract checks those.
-    if (summary?.overlap === null && summary.staleWriter === null && summary.verdict.is !== "over")
-      texts.push(...lockHeadline(english, summary));
+    const sound = summary && { ...summary, overlap: null, staleWriter: null };
+    const { title, detail, topic } = headlineOf(view, english, { summary: sound, chain: chainOf(view) });
+    const isAboutBeliefs = !view.lab || !hasLock(view.lab) || ["over", "overlap"].includes(summary!.verdict.is);
+    const stall = stallNews(view, english);
+    const texts = view.lab === null ? [news?.title, news?.detail, stall] : [];
+    if (view.lab !== null)
+      texts.push(...(topic === "lock" && isAboutBeliefs ? [majorityText(view, english), stall] : [title, detail]));
+    if (sound !== null && !isAboutBeliefs) texts.push(...lockHeadline(english, sound));
     const owners = this.queue?.flatMap(({ lease, value }) => {
       // A program that ignores a failed grant puts its key without a lease.
       if (view.lab?.lab !== "kube-lease") return [truth.leaseOwners.get(lease) ?? clientName(value)];

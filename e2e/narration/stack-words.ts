@@ -121,6 +121,7 @@ export function isTrueSentence(text: string, truth: Truth, queue: readonly (stri
       /^(\w)(?: still holds the lock|’s key still blocks the lock| holds the lock.*| is about to unlock| has crashed, but.*)$/,
       holds,
     ],
+    [/^(\w) unlocks, and (\w) is next$/, (who, next) => queue?.find((owner) => owner !== who) === next],
     [/^An orphaned key of (\w) holds the lock$/, holds],
     [/^(\w) thinks it holds the lock, but does not$/, (who) => queue?.[0] !== who],
     [/^(?:The lock is free|All clients have exited)$/, () => !queue?.length],

@@ -91,10 +91,11 @@ export const AREAS = {
   },
   stack: {
     mutate: [
-      ...filesIn("app/views/stack", "client-model following live-model member-store"),
-      ...filesIn("app/views/stage/stack", "client-model entry-text key-model log-model next-request"),
+      "app/views/stack/flight-words.ts",
+      ...filesIn("app/views/stage/stack", "card-models client-model entry-text key-model log-model"),
+      ...filesIn("app/views/stage/stack", "marks member-store naming next-request"),
     ],
-    tests: ["app/views/stack/models.test.ts", "app/views/stage/stack/*.test.ts"],
+    tests: ["app/views/stack/models.test.ts", "app/views/stage/stack/{models,transcripts}.test.ts"],
   },
   stepping: {
     mutate: [
@@ -112,12 +113,12 @@ export const AREAS = {
     mutate: [
       "app/views/members/member-facts.ts",
       "app/views/stage/member/model.ts",
-      "app/views/store/queues.ts",
+      "app/views/stage/stack/queues.ts",
       "engine/systems/etcd/fold/comparisons.ts",
     ],
     tests: [
       "app/views/{members,stage/member}/*.test.ts",
-      "app/views/store/queues.test.ts",
+      "app/views/stage/stack/queues.test.ts",
       "engine/systems/etcd/fold/comparisons.test.ts",
     ],
   },
@@ -140,15 +141,18 @@ export const AREAS = {
     tests: ["app/pages/catalog/browser/*.test.ts"],
   },
   pace: {
-    mutate: ["app/playback/live/auto-speed.ts", "app/views/debugger/slow-step.ts"],
-    tests: ["app/playback/live/auto-speed.test.ts", "app/views/debugger/slow-step.test.ts"],
+    mutate: ["app/playback/live/auto-speed.ts", "app/playback/live/course.ts"],
+    tests: ["app/playback/live/auto-speed.test.ts", "app/playback/live/live-player.test.ts"],
   },
   cluster: {
-    mutate: filesIn("app/views/cluster", "election-news headline stalls waits"),
-    tests: ["app/views/cluster/{headline,news}.test.ts"],
+    mutate: [
+      ...filesIn("app/views/stage/headline", "cluster-status election-news"),
+      ...filesIn("app/views/stage/waits", "stalls waits"),
+    ],
+    tests: ["app/views/stage/headline/{cluster-status,news}.test.ts"],
   },
   headlines: {
-    mutate: [...filesIn("app/views/lock", "headline-text server-news summary"), "app/views/store/headline.ts"],
-    tests: ["app/views/lock/{headline-text,server-news,summary}.test.ts", "app/views/store/headline.test.ts"],
+    mutate: filesIn("app/views/stage/headline", "headline lock-rules lock-text store-rules summary"),
+    tests: ["app/views/stage/headline/{lock-rules,lock-text,store-rules,summary}.test.ts"],
   },
 };

@@ -14,7 +14,8 @@ import {
   storeAt,
 } from "../../../engine/replay.ts";
 import { languageOf } from "../../i18n/language.ts";
-import { cardText, holderNames, stringsFor } from "../../views/story/stage/card-text.ts";
+import { cardText, holderNames } from "../../views/story/stage/card-text.ts";
+import { stringsFor } from "../../views/stage/words/prizes.ts";
 import { answerOf } from "../../views/story/stage/cluster/call-text.ts";
 import { CLUSTER_MESSAGES } from "../../views/story/stage/cluster/messages.ts";
 import { fileAt } from "../../views/story/stage/file-state.ts";

@@ -1,8 +1,8 @@
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { defineMessages } from "../../i18n/messages.ts";
-import { STORY_MESSAGES } from "../../views/story/messages.ts";
-import type { StoryStrings } from "../../views/story/strings.ts";
+import { STORY_MESSAGES } from "../../views/stage/words/messages.ts";
+import type { StoryStrings } from "../../views/stage/words/strings.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 

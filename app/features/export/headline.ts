@@ -3,7 +3,7 @@ import type { Micros } from "../../../engine/index.ts";
 import { clusterAt, type Replay } from "../../../engine/replay.ts";
 import { languageOf } from "../../i18n/language.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import { headline } from "../../views/cluster/headline.ts";
+import { headline } from "../../views/stage/headline/cluster-status.ts";
 import { describeStatus, headlineDetails, partitionText } from "../../views/cluster/labels.ts";
 
 /** The language's dictionary must have been loaded. */

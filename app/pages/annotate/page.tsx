@@ -4,7 +4,7 @@ import { ANNOTATION_LIMITS, type TimedAnnotation } from "../../../engine/annotat
 import ShareDialog from "../../features/share/share-dialog.tsx";
 import { classes } from "../../shared/ui/css.ts";
 import { usePageTitle } from "../../shared/ui/use-page-title.ts";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import page from "../../views/story/page.module.css";
 import { openFile } from "../open-file.ts";
 import { PlaybackProvider } from "../playback-provider.tsx";

@@ -6,7 +6,7 @@ import "../../shared/ui/css.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { codeViewsOf } from "../../views/story/lazy-views.ts";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { useTalkStrings } from "../talk/messages.ts";
 import { useEditor, useEditorState } from "./editor.ts";

@@ -2,7 +2,7 @@ import { useMemo } from "react";
 import { type Caption, notableEvents } from "../../../engine/annotate.ts";
 import { inMicros } from "../../../engine/index.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { captionAt, isFull } from "./draft.ts";
 import { secondsAt, useEditorState } from "./editor.ts";
 

@@ -7,8 +7,8 @@ import type { Localized } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { type Language, languageOf, loadLang } from "../../i18n/language.ts";
 import { localize, oneLine } from "../../i18n/messages.ts";
-import { STORY_MESSAGES } from "../../views/story/messages.ts";
-import type { StoryStrings } from "../../views/story/strings.ts";
+import { STORY_MESSAGES } from "../../views/stage/words/messages.ts";
+import type { StoryStrings } from "../../views/stage/words/strings.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 

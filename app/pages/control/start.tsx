@@ -15,7 +15,7 @@ import { siteUrl } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { ControlSlider, Experiment } from "../../views/control/index.ts";
 import { Header } from "../../views/header/header.tsx";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import page from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";

@@ -6,7 +6,7 @@ import { Icon } from "../../shared/ui/icon.tsx";
 import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import page from "../../views/story/page.module.css";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { useTalkStrings } from "../talk/messages.ts";
 import { hasSite, pageUrl } from "./appearance.ts";
 import css from "./frame.module.css";

@@ -1,7 +1,8 @@
 /** Adds the panels that all sandbox pages share. In each drawer they follow the page's own panels. */
 import { useEffect, useRef } from "react";
 import { useMessages } from "../../i18n/store.ts";
-import { runsRaft, subjectOf } from "../../playback/store/selectors.ts";
+import { subjectOf } from "../../playback/store/selectors.ts";
+import { runsRaft } from "../../shared/view/facts.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { InvariantStatus } from "../../views/panels/invariant-status.tsx";

@@ -3,7 +3,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { Header } from "../../views/header/header.tsx";
 import { HEADER_MESSAGES } from "../../views/header/messages.ts";
-import { useStoryStrings } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/stage/words/strings.ts";
 import { loadStoryLang } from "./language.ts";
 
 export function StoryHeader() {

@@ -3,7 +3,7 @@ import { isAnsweredWrongly } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { queryParam } from "../../shared/url/location.ts";
 import { LANG_PARAMETER } from "../../shared/url/site.ts";
-import { formatInstant, useStoryStrings } from "../../views/story/strings.ts";
+import { formatInstant, useStoryStrings } from "../../views/stage/words/strings.ts";
 import css from "../../views/story/page.module.css";
 import { TurnControls } from "../../views/story/turn-controls.tsx";
 

@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import { isSuggestedAction, type EvaluatedTurn } from "../../../engine/replay.ts";
 import { isAsking, isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { useStoryStrings } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/stage/words/strings.ts";
 import css from "../../views/story/page.module.css";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
 import { TurnControls } from "../../views/story/turn-controls.tsx";

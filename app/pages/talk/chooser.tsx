@@ -5,7 +5,7 @@ import { controlStoryId } from "../../../engine/replay.ts";
 import { oneLine } from "../../i18n/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { describeFileProblem } from "../../views/file-problem.ts";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { CONTROL_NAMES } from "../load-control.ts";
 import { KeyList } from "./speaker.tsx";
 import { useTalkStrings } from "./messages.ts";

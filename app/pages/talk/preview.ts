@@ -3,7 +3,7 @@ import { layOut, playbackTimeAt, segmentAt, timeScaleOf } from "../../../engine/
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { legTo } from "../../playback/replay/stops.ts";
 import type { LaneBand } from "../../shared/draw/lanes.ts";
-import type { StoryStrings } from "../../views/story/strings.ts";
+import type { StoryStrings } from "../../views/stage/words/strings.ts";
 import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
 import { TALK_MESSAGES } from "./messages.ts";
 

@@ -3,7 +3,7 @@ import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
 import { Lanes } from "../../views/story/timeline/lanes.tsx";
 import { Playhead } from "../../views/story/timeline/playhead.tsx";
 import { useReplayState } from "../../playback/replay/use.ts";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import "../../shared/ui/css.ts";
 import css from "./slide.module.css";
 

@@ -5,7 +5,7 @@ import { useStore } from "zustand";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { useTalkStrings } from "./messages.ts";
 import { type Preview, previewOf } from "./preview.ts";
 import { Slide } from "./slide.tsx";

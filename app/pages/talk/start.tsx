@@ -10,7 +10,7 @@ import { asTheme, currentTheme, setTheme } from "../../shared/ui/theme.ts";
 import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { parseParams, setFragmentParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
-import { useStoryStrings } from "../../views/story/messages.ts";
+import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { Chooser } from "./chooser.tsx";
 import { useTalkStrings } from "./messages.ts";
 import css from "./slide.module.css";

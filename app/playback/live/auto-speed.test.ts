@@ -1,27 +1,20 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { DEFAULT_CONFIG, type Highlight, MS, SECOND } from "../../../engine/index.ts";
-import type { Mirror } from "../store/mirror.ts";
 import { forgetRunState, patchRunState, readRunState } from "../store/run-state.ts";
-import { byId, etcdMirror } from "../store/testing.ts";
+import { etcdMirror } from "../store/testing.ts";
 import { AutoSpeed } from "./auto-speed.ts";
 import type { EngineConnection } from "./connection.ts";
 
 const RUN = "auto-speed";
 const CONFIG = { ...DEFAULT_CONFIG, system: "etcd" } as const;
-const MEMBERS = [...etcdMirror().members.values()];
-
-/** Only these members are running. */
-const only = (...ids: string[]) => ({
-  members: byId(...MEMBERS.map((one) => (ids.includes(one.id) ? one : { ...one, liveness: "crashed" as const }))),
-});
 
 /** An event whose caption takes 5 s to read. */
 const event = (what: string, ms: number) => ({ note: { what, at: ms * MS, process: "n2" }, seconds: 5 }) as Highlight;
 
 /** A run whose messages take up to 10 ms, and in which the engine finds these events in turn. */
-function runWith(isStack: boolean, events: readonly Highlight[], given: Partial<Mirror> = {}) {
-  const view = etcdMirror({}, { network: { ...etcdMirror().network, latencyMax: 10 * MS }, ...given });
-  patchRunState(RUN, { isStack, view, spec: { seed: 1, config: CONFIG } });
+function runWith(events: readonly Highlight[]) {
+  const view = etcdMirror({}, { network: { ...etcdMirror().network, latencyMax: 10 * MS } });
+  patchRunState(RUN, { view, spec: { seed: 1, config: CONFIG } });
   const ahead = [...events];
   const coordinator = { nextHighlight: async () => ahead.shift() ?? null };
   const connection = { pending: 0, call: (ask: (engine: object) => unknown) => ask(coordinator) };
@@ -52,7 +45,7 @@ describe("outside the whole stack", () => {
   it("rushes to an event, slows down before it, and stays slow while its caption is read", async () => {
     // A second covers six election timeouts of 150 ms, and the engine looks two seconds ahead.
     const first = event("elected", 910);
-    const { play } = runWith(false, [first]);
+    const { play } = runWith([first]);
     expect(await play()).toBe("900 in 1 rushed, 910 in 0.6 slowed");
     expect(readRunState(RUN).highlight).toBeNull();
     expect(await play()).toBe("930 in 5 slowed, 2710 in 1.98 rushed");
@@ -60,58 +53,24 @@ describe("outside the whole stack", () => {
   });
 
   it("gives a caption its whole time, even if the next event follows at once", async () => {
-    const { play } = runWith(false, [event("voted", 100), event("elected", 105)]);
+    const { play } = runWith([event("voted", 100), event("elected", 105)]);
     await play();
     expect(await play()).toBe("105 in 5 slowed");
   });
 });
 
-describe("in the whole stack", () => {
-  it.each<[string, Highlight, Partial<Mirror>, string]>([
-    ["an expiry", event("expired", 1_010), {}, "1000 in 1 normal, 1010 in 0.6 slowed"],
-    ["the pre-votes of a campaign", event("voted", 1_040), only("n2", "n3"), "1000 in 1 normal, 1040 in 2 slowed"],
-    ["no vote without a quorum", event("voted", 1_000), only("n2"), "1000 in 1 normal"],
-    ["no election without a quorum", event("election-began", 1_000), only("n2"), "1000 in 1 normal"],
-    ["a crash without a quorum", event("crashed", 1_010), only("n2"), "1000 in 1 normal, 1010 in 0.6 slowed"],
-    [
-      "no first election",
-      event("voted", 1_000),
-      { status: { leader: null, since: 0, hasQuorum: true } },
-      "2000 in 2 normal",
-    ],
-  ])("waits pass in real time, and playback slows down for %s", async (_, next, given, expected) => {
-    expect(await runWith(true, [next], given).play()).toBe(expected);
-  });
-
-  it.each<[string, Highlight[], string]>([
-    ["a commit is held for 2 s", [event("committed", 100)], "120 in 2 slowed, 2100 in 1.98 normal"],
-    ["another event is held briefly", [event("expired", 100)], "120 in 1.1 slowed, 2100 in 1.98 normal"],
-    ["a handover stays slow", [event("expired", 100), event("granted", 260)], "120 in 1.1 slowed, 260 in 1.5 slowed"],
-    ["a short gap is shorter", [event("expired", 100), event("granted", 140)], "120 in 1.1 slowed, 140 in 1.2 slowed"],
-    [
-      "a longer gap is a wait",
-      [event("expired", 100), event("granted", 270)],
-      "120 in 1.1 slowed, 260 in 0.14 normal, 270 in 0.6 slowed",
-    ],
-  ])("after an event, %s", async (_, events, expected) => {
-    const { play } = runWith(true, events);
-    await play();
-    expect(await play()).toBe(expected);
-  });
-});
-
 describe("a seek or a command", () => {
   it("discards the plan and the caption", async () => {
-    const { auto, play } = runWith(true, [event("expired", 100), event("granted", 140)]);
+    const { auto, play } = runWith([event("expired", 100), event("granted", 140)]);
     await play();
     await play();
     auto.forget();
     expect(readRunState(RUN)).toMatchObject({ speedChange: null, highlight: null });
-    expect(await play()).toBe("2140 in 2 normal");
+    expect(await play()).toBe("1940 in 2 rushed");
   });
 
   it("discards a look-ahead that was under way", async () => {
-    const { auto } = runWith(true, [event("expired", 100)]);
+    const { auto } = runWith([event("expired", 100)]);
     auto.segmentAt(0);
     auto.forget();
     await Promise.resolve();

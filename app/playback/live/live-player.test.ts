@@ -55,6 +55,10 @@ class Scripted implements Coordinator {
   /** What a record does not fit with, once the run has come to it. */
   misfitAt = Number.POSITIVE_INFINITY;
 
+  async outlook() {
+    return { legs: [], alarms: [] };
+  }
+
   #update(runId: string, at: number): RunUpdate {
     if (this.failing !== null) throw this.failing;
     this.at.set(runId, at);
@@ -1044,11 +1048,14 @@ describe("the whole stack", () => {
     },
   );
 
-  it.each([true, undefined] as const)("leaves the stack for a lock that is not on etcd; stepping: %s", async (isStepping) => {
-    const { player, read } = await stack({ speed: "auto", focus: { isStepping } });
-    await startLab(player, { ...LAB, system: "zookeeper" });
-    expect(read()).toMatchObject({ isStack: false, speed: 1, playing: !isStepping });
-  });
+  it.each([true, undefined] as const)(
+    "leaves the stack for a lock that is not on etcd; stepping: %s",
+    async (isStepping) => {
+      const { player, read } = await stack({ speed: "auto", focus: { isStepping } });
+      await startLab(player, { ...LAB, system: "zookeeper" });
+      expect(read()).toMatchObject({ isStack: false, speed: 1, playing: !isStepping });
+    },
+  );
 
   it("leaves the run alone if the other lab does not open", async () => {
     const { player, coordinator, read } = await stack();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Flight, MemberView, MessageId, ProcessId } from "../../../engine/index.ts";
-import { EMPTY_MIRROR } from "../store/mirror.ts";
+import { EMPTY_MIRROR } from "../../shared/view/mirror.ts";
 import { frameDelay, isIdleBetween, stackFrameDelay } from "./pace.ts";
 
 const flight = (id: MessageId, part: Partial<Flight>): Flight =>

@@ -6,7 +6,7 @@ import { type FlightKind, isEqual, type Micros, MS, type SimulationView } from "
 import type { Speed } from "../../shared/speed.ts";
 
 /** The highest speed at which the frame rate is lowered. */
-const SLOW = 0.1;
+export const SLOW = 0.1;
 /** 30 frames per second on a 60 Hz screen. */
 const ROUTINE_REST_MS = 28;
 /** About 12 frames per second, when no message is in flight and only timers move. */
@@ -60,7 +60,7 @@ const IDLE_MAX: Micros = 90 * MS;
 export function isIdleBetween(before: SimulationView, after: SimulationView): boolean {
   const isSame = (name: keyof SimulationView): boolean => {
     if (name === "at") return before.at <= after.at && after.at - before.at < IDLE_MAX;
-    if (name === "flights")
+    if (name === "flights" && before.flights !== after.flights)
       return [...before.flights.values(), ...after.flights.values()].every(({ kind }) => ROUTINE.has(kind));
     if (name === "members") return isEqual(withoutTimers(before), withoutTimers(after));
     return name === "n" || before[name] === after[name];

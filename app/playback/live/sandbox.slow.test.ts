@@ -14,8 +14,13 @@ import {
   staleWriteStep,
 } from "../../views/lock/stale-write.ts";
 import { leaseFill } from "../../views/stage/timeline/bands.ts";
+import { currentStep } from "../../views/stage/stack/chain.ts";
+import { chainOf } from "../../views/stage/stack/chains.ts";
+import { stackModel } from "../../views/stage/stack/stack-model.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { linkFragment } from "../link.ts";
-import { accountFor, hasStoppedItself, originOf, subjectOf } from "../store/selectors.ts";
+import { hasStoppedItself, originOf, shownView, subjectOf } from "../store/selectors.ts";
+import { accountFor } from "../../shared/view/facts.ts";
 import { readRunState } from "../store/run-state.ts";
 import { LivePlayer } from "./live-player.ts";
 import { focusOn } from "./stack.ts";
@@ -23,6 +28,7 @@ import { startLab } from "./start-lab.ts";
 import { startRun } from "./start.ts";
 
 const A = "c1" as ProcessId;
+const N1 = "n1" as ProcessId;
 const crash = (id: string): Command => ({ type: "crash", process: id as ProcessId });
 const FRAME_MS = 50;
 let runs = 0;
@@ -39,6 +45,7 @@ async function open(search: string, hash = "") {
       onFrame = callback;
       return () => {};
     },
+    now: () => nowMs,
     isHidden: () => false,
     onVisibility: () => () => {},
     linkBase: () => "",
@@ -295,16 +302,72 @@ it.each(["etcd-fair-mended", "zookeeper-mended", "redis-token-counted", "pg-row-
 describe("the endless queue in the whole stack", () => {
   const QUEUE = "?story=lock-queue&stack";
 
-  it("opens with a full queue, and hands the lock over about every 10 s", async () => {
+  /** Plays until the condition holds, and lists the steps that were current meanwhile, each with its seconds. */
+  async function stepsUntil({ state, secondsUntil }: Awaited<ReturnType<typeof open>>, isDone: () => boolean) {
+    const seconds = new Map<string, number>();
+    await secondsUntil(() => {
+      const chain = chainOf(shownView(state()));
+      const step = chain && currentStep(chain);
+      if (step) seconds.set(`${chain.kind} ${step.name}`, (seconds.get(`${chain.kind} ${step.name}`) ?? 0) + 0.02);
+      return isDone();
+    });
+    for (const [step, lasted] of seconds) expect(lasted, step).toBeGreaterThanOrEqual(0.5);
+    return [...seconds.keys()].join(", ");
+  }
+
+  it("opens with a full queue, and hands the lock over at least every 14 s", async () => {
     const { state, secondsUntil, player } = await open(QUEUE);
     const lab = () => state().view.lab!;
     expect(lab().clients.map(({ standing }) => standing)).toEqual(["holder", "waiting", "waiting"]);
     expect([lab().queue.length, state().speed]).toEqual([3, "auto"]);
     for (const holds of [2, 3, 4, 5, 6, 7]) {
       const seconds = await secondsUntil(() => lab().believed.length === holds);
-      expect(Math.abs(seconds - 10)).toBeLessThan(holds === 2 ? 3 : 1.5);
+      expect(seconds).toBeGreaterThan(9);
+      expect(seconds).toBeLessThanOrEqual(14);
     }
     expect(player.position().isOver).toBe(false);
+  });
+
+  it("gives each step of each client's handover half a second", async () => {
+    const opened = await open(QUEUE);
+    for (const holds of [2, 3, 4])
+      expect(await stepsUntil(opened, () => opened.state().view.lab!.believed.length === holds)).toBe(
+        "write asks, write copies, write commits, write changes, write wakes",
+      );
+  });
+
+  it.each([
+    [crash("n1"), 2.5, "election silence, election timer, election campaigns, election votes, election leads"],
+    [
+      { type: "pause", process: A } as const,
+      10,
+      "expiry asks, expiry copies, expiry commits, expiry changes, expiry wakes",
+    ],
+  ])("gives each step half a second after %j", async (fault, until, steps) => {
+    const opened = await open(QUEUE);
+    await opened.player.dispatch(fault);
+    expect(await stepsUntil(opened, () => opened.state().view.at > opened.instant(until))).toBe(steps);
+  });
+
+  it("holds a deletion back from the lock and the store during its beat, and a pause ends the beat", async () => {
+    const { state, secondsUntil, player } = await open(QUEUE);
+    const facts = ({ lab, etcd, members }: Mirror) => [lab!.queue.length, etcd!.revision, members.get(N1)!.commit];
+    await secondsUntil(() => shownView(state()).isInBeat === true);
+    expect(facts(shownView(state()))).toEqual([3, 4, 8]);
+    player.toggle();
+    await player.settle();
+    const paused = shownView(state());
+    expect([facts(paused), paused.isInBeat, player.clock()]).toEqual([
+      [2, 5, 8],
+      undefined,
+      { at: paused.at, rate: 0 },
+    ]);
+    await player.seek(0);
+    await player.seek(paused.at);
+    expect(stackModel(shownView(state()), languageOf("en"))).toEqual({
+      ...stackModel(paused, languageOf("en")),
+      logIn: expect.any(Function),
+    });
   });
 
   it.each([0.5, 1.3, 2.9, 7.2, 8.6, 14])("shows an election for 4 to 8 s, after a crash at %d s", async (second) => {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ProcessId } from "../../../engine/index.ts";
-import type { Mirror } from "../store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { submission } from "./submit.ts";
 
 it.each([

@@ -1,5 +1,5 @@
 import { type Command, type ProcessId, SPARE_TERMINALS } from "../../../engine/index.ts";
-import type { Mirror } from "../store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 
 /**
  * Commands for any terminal that is free. The view may not show yet that one is busy, so they go to the first terminal

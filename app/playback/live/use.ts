@@ -2,9 +2,10 @@ import { createContext, useContext, useState } from "react";
 import { useStore } from "zustand";
 import type { Micros, RunId } from "../../../engine/index.ts";
 import { usePlayback } from "../use.ts";
-import type { Mirror } from "../store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { MAIN_RUN, type RunState, runStateIn, runsStore } from "../store/run-state.ts";
-import { hasStarted } from "../store/selectors.ts";
+import { shownView } from "../store/selectors.ts";
+import { hasStarted } from "../../shared/view/facts.ts";
 import type { LivePlayback } from "./controls.ts";
 
 /** For the sandbox's views, which are only rendered for a live run. */
@@ -28,7 +29,7 @@ export function useRunId(): RunId {
 
 export function useView<T>(selector: (view: Mirror) => T, runId?: RunId): T {
   const current = useRunId();
-  return useStore(runsStore, (state) => selector(runStateIn(state, runId ?? current).view));
+  return useStore(runsStore, (state) => selector(shownView(runStateIn(state, runId ?? current))));
 }
 
 export function useRunState<T>(selector: (state: RunState) => T, runId?: RunId): T {

@@ -5,7 +5,7 @@ import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { FAILURE_DETECTION } from "../../../engine/story/scripts/locks/failure-detection.ts";
 import { TWO_OWNERS } from "../../../engine/story/scripts/locks/two-owners.ts";
-import { EN } from "../../views/story/en.ts";
+import { EN } from "../../views/stage/words/en.ts";
 import { cardText } from "../../views/story/stage/card-text.ts";
 import { computeInPage } from "../testing.ts";
 import { ReplayPlayer } from "./replay-player.ts";

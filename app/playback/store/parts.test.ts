@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG, type Delta, MS, type RecordedStory, SECOND } from "../.
 import { Run } from "../../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { recordOf } from "../../../engine/story/record.ts";
-import { applyDelta, EMPTY_MIRROR } from "./mirror.ts";
+import { applyDelta, EMPTY_MIRROR } from "../../shared/view/mirror.ts";
 
 const cluster: RecordedStory = {
   spec: { seed: 3, config: { ...DEFAULT_CONFIG, system: "etcd", members: 3, etcd: { console: true } } },

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { inPast, leaderId, memberIds } from "./selectors.ts";
+import { inPast } from "./selectors.ts";
+import { leaderId, memberIds } from "../../shared/view/facts.ts";
 import { emptyRunState, forgetRunState, patchRunState, readRunState, runStateIn, runsStore } from "./run-state.ts";
 
 it("two open simulations are isolated from each other", () => {

@@ -1,6 +1,6 @@
 import { type ProcessId, sidesOf as connected } from "../../../engine/index.ts";
 import { memoized } from "../../shared/memoized.ts";
-import type { Mirror } from "./mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 
 export type Sides = readonly (readonly ProcessId[])[];
 

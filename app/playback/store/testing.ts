@@ -11,7 +11,7 @@ import {
   newMember,
   type ProcessId,
 } from "../../../engine/index.ts";
-import { EMPTY_MIRROR, type Mirror } from "./mirror.ts";
+import { EMPTY_MIRROR, type Mirror } from "../../shared/view/mirror.ts";
 
 export function memberView(id: string, given: Partial<MemberView> = {}): MemberView {
   return { ...newMember(id as ProcessId), term: 1, ...given };
@@ -126,6 +126,7 @@ export function etcdMirror(etcd: Partial<EtcdView> = {}, given: Partial<Mirror> 
     watches: none,
     requests: none,
     entries: none,
+    legs: none,
     members: none,
   };
   return {

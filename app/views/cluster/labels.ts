@@ -2,8 +2,8 @@
 import { shorten } from "../../shared/shorten.ts";
 import type { Flight, LogCell, SimulationView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
-import { cellAt, entryLabel } from "../../playback/store/entries.ts";
-import type { ClusterStatus, Headline } from "./headline.ts";
+import { cellAt, entryLabel } from "../../shared/view/entries.ts";
+import type { ClusterStatus, Headline } from "../stage/headline/cluster-status.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 
 /** A message's short label on the stage. Null if its icon is enough. */

@@ -1,8 +1,8 @@
 import { memo } from "react";
 import { isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
-import { memberIds } from "../../playback/store/selectors.ts";
-import { waitOf } from "./waits.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
+import { memberIds } from "../../shared/view/facts.ts";
+import { waitOf } from "../stage/waits/waits.ts";
 import { useView } from "../../playback/live/use.ts";
 import { lane, type NodePosition, type Pair, pairsOf, type StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";

@@ -2,14 +2,7 @@ import { type Command, isDown, linkKey, type MembershipStep, type ProcessId } fr
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
-import {
-  confPlaceOf,
-  leaderId,
-  leaderOrPrimary,
-  livenessOf,
-  memberIds,
-  roleOf,
-} from "../../playback/store/selectors.ts";
+import { confPlaceOf, leaderId, leaderOrPrimary, livenessOf, memberIds, roleOf } from "../../shared/view/facts.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../playback/store/slowing.ts";
 import { useWhyEntry } from "../why-button/why-button.tsx";

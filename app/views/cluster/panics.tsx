@@ -1,6 +1,6 @@
 import type { MemberView } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { useView } from "../../playback/live/use.ts";
 import css from "./stage.module.css";
 import { RecoveryActions } from "./recovery/recovery-actions.tsx";

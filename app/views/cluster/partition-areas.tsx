@@ -1,9 +1,9 @@
 /** Draws the sides of a partition. Each says whether it has a quorum. */
 import { useShallow } from "zustand/react/shallow";
 import { useView } from "../../playback/live/use.ts";
-import { clusterOf } from "../../playback/store/selectors.ts";
+import { clusterOf } from "../../shared/view/facts.ts";
 import { sideModels } from "../stage/cluster/model.ts";
-import { useStoryStrings } from "../story/messages.ts";
+import { useStoryStrings } from "../stage/words/messages.ts";
 import type { PartitionArea, StageLayout } from "./geometry.ts";
 import css from "./grounds.module.css";
 

@@ -4,7 +4,7 @@ import { useLang, useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
-import { accountFor, leaderOrPrimary, memberIds } from "../../playback/store/selectors.ts";
+import { accountFor, leaderOrPrimary, memberIds } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Select } from "../../shared/ui/select.tsx";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { linkKey, type ProcessId } from "../../../engine/index.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import type { Sides } from "../../playback/store/sides.ts";
 import { etcdMirror, labClientView, labView } from "../../playback/store/testing.ts";
 import { linksOf } from "./gesture.ts";

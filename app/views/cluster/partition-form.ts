@@ -1,8 +1,8 @@
 /** The state of the partition dialog: the sides that it opens on, their changes, and the commands that apply them. */
 import { type Command, linked, linkKey, majority, type ProcessId } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
-import { leaderOrPrimary } from "../../playback/store/selectors.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
+import { leaderOrPrimary } from "../../shared/view/facts.ts";
 import { type Sides, sidesOf } from "../../playback/store/sides.ts";
 import { linksOf } from "./gesture.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";

@@ -3,7 +3,7 @@ import { clientName, type Command, isDown, linkKey } from "../../../engine/index
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { memberIds } from "../../playback/store/selectors.ts";
+import { memberIds } from "../../shared/view/facts.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { useWhyEntry } from "../why-button/why-button.tsx";
 import { MemberMenu } from "./member-menu.tsx";

@@ -1,7 +1,7 @@
 /** Shows the numbered scenes of the console's request on the stage, while that request is in progress. */
 import type { RunScene } from "../../../engine/index.ts";
 import { isOver, requestScenes } from "../../playback/store/request-scenes.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { useView } from "../../playback/live/use.ts";
 import { lane, type Point, type StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";

@@ -5,12 +5,12 @@ import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { describeUncommitted } from "../raft/log-entries.ts";
 import { liveLanes } from "../timeline/live-lanes.ts";
-import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
+import { applyDelta, EMPTY_MIRROR } from "../../shared/view/mirror.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { closest, layoutRing } from "./geometry.ts";
 import { sideModels } from "../stage/cluster/model.ts";
 import { MEMBERS_EN } from "../stage/cluster/strings.ts";
-import { clusterOf } from "../../playback/store/selectors.ts";
+import { clusterOf } from "../../shared/view/facts.ts";
 import { layoutSplit } from "./split-layout.ts";
 
 const ids = (names: string) => names.split(" ") as ProcessId[];

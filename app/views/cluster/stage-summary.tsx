@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { everLed, memberIds } from "../../playback/store/selectors.ts";
+import { everLed, memberIds } from "../../shared/view/facts.ts";
 import { useView, useRunId } from "../../playback/live/use.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 import { flightName } from "./flight-labels.ts";

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { leaderKind, leaderOrPrimary, suggestsCrash } from "../../playback/store/selectors.ts";
+import { leaderKind, leaderOrPrimary, suggestsCrash } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { CLUSTER_MESSAGES } from "./messages.ts";

@@ -3,7 +3,7 @@ import { clientName, etcdClientName, isTerminal, type ProcessId } from "../../..
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useView } from "../../playback/live/use.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { type StageLayout, TILE, tileWidth } from "./geometry.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";

@@ -6,7 +6,7 @@ import { useState } from "react";
 import { type ConsoleView, type ProcessId, SPARE_TERMINALS, terminalName } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
-import { memberIds } from "../../playback/store/selectors.ts";
+import { memberIds } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { Select } from "../../shared/ui/select.tsx";

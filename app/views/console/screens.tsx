@@ -4,7 +4,7 @@ import { type ConsoleView, terminalName, terminalsOf } from "../../../engine/ind
 import { useLang } from "../../i18n/store.ts";
 import { useView } from "../../playback/live/use.ts";
 import { Transcript } from "../stage/console/transcript.tsx";
-import { faultOf } from "../store/clients.ts";
+import { faultOf } from "../stage/store/clients.ts";
 import { STORE_MESSAGES } from "../store/messages.ts";
 import css from "../panels/etcd/console.module.css";
 import { lineText } from "../panels/etcd/shell-messages.ts";

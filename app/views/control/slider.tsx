@@ -7,7 +7,7 @@ import { useMessages } from "../../i18n/store.ts";
 import type { ControlPlayback } from "../../playback/replay/controls.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import "../../shared/ui/css.ts";
-import { useStoryStrings } from "../story/messages.ts";
+import { useStoryStrings } from "../stage/words/messages.ts";
 import css from "./control.module.css";
 import { CONTROL_MESSAGES } from "./messages.ts";
 

@@ -1,4 +1,5 @@
 /** Works out the listing line that a client runs next, and what stepping it would do. */
+import type { Question } from "../stage/lock/card-model.ts";
 import { type BreakpointHit, isDown, type LabClientView, type ProcessId } from "../../../engine/index.ts";
 import { isBlocked, linesOfMove, type ListingLanguage, mainThreadOf } from "../../../engine/lock-labs.ts";
 import { languagesFor, listingOf, listingId } from "../panels/code/listings.ts";
@@ -81,7 +82,6 @@ export function positionOf(client: LabClientView, view: DebuggerView, hit: Break
 }
 
 /** What a client finds out from a comparison: whether it is first, still queued, or granted the lock. */
-export type Question = "first" | "present" | "granted";
 
 /** By the name in a line's `=sentence` marker. */
 const QUESTIONS: Readonly<Record<string, Question>> = {

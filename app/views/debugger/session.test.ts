@@ -26,7 +26,7 @@ const clientAt = (id: ProcessId, step: string | null = "work"): LabClientView =>
   });
 const LAB = labView({ clients: [clientAt(A), clientAt(B)] });
 
-/** Each request takes the run to event 7 at 5 µs. A replay that ends there counts as interrupted. */
+/** Each request takes the run to event 7 at 5 µs. A slow step is always interrupted. */
 function playerOf(lab: LabView | null, result: DebugResult | null = DONE) {
   const requests: object[] = [];
   const debug = async (request: object) => {
@@ -37,7 +37,14 @@ function playerOf(lab: LabView | null, result: DebugResult | null = DONE) {
   const nothing = async () => {};
   patchRunState(RUN, { view: etcdMirror({}, { lab }) });
   useStepNote.setState(OLD_NOTE, true);
-  const player = { runId: RUN, debug, pause: nothing, settle: nothing, setBreakpoints: nothing };
+  const player = {
+    runId: RUN,
+    debug,
+    pause: nothing,
+    settle: nothing,
+    setBreakpoints: nothing,
+    showStep: async () => false,
+  };
   return { player: player as unknown as LivePlayback, requests };
 }
 

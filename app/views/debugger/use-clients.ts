@@ -2,7 +2,8 @@ import { listingId } from "../panels/code/listings.ts";
 import type { LabClientView } from "../../../engine/index.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { useThrottledPart } from "../../playback/live/use-throttled.ts";
-import { type Position, positionOf, type Question, questionOf } from "./position.ts";
+import { type Position, positionOf, questionOf } from "./position.ts";
+import { type Question } from "../stage/lock/card-model.ts";
 import { useSession } from "./session.ts";
 
 export function useClients(): readonly LabClientView[] | undefined {

@@ -2,7 +2,7 @@
 import { MS, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { LANE_MESSAGES } from "../stage/timeline/messages.ts";
 import { useInheritedFault } from "./gateway-status.ts";

@@ -1,6 +1,6 @@
 /** Lists the external clients to show, each with the status of its locks. */
 import { type ClaimView, isIsolated, linkKey, type ProcessId, type ProgramView } from "../../../engine/index.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 
 export type ClaimStatus = "lost" | "holds" | "dropped" | "waits";
 

@@ -2,10 +2,10 @@
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
-import { leaderId } from "../../playback/store/selectors.ts";
+import { leaderId } from "../../shared/view/facts.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { Headline } from "../sandbox/parts.tsx";
-import { storeHeadline } from "../store/headline.ts";
+import { headlineOf } from "../stage/headline/headline.ts";
 import { type ClaimStatus, type ExternalClient, externalClientsOf } from "./clients.ts";
 import css from "./external.module.css";
 import { useGateway } from "./gateway-status.ts";
@@ -28,7 +28,7 @@ export function ExternalHeadline() {
       : headlineFor(strings, language.list, externalClients, leaderId(view) !== null);
   return (
     <div className={css["headline"]} data-tone={isClosed ? "notice" : hasLostLock ? "danger" : undefined}>
-      <Headline title={<span role="status">{title}</span>}>{storeHeadline(view, language).title}</Headline>
+      <Headline title={<span role="status">{title}</span>}>{headlineOf(view, language).title}</Headline>
       <p role="status">{recordEndsAt === undefined ? null : strings.recordFull(language.seconds(recordEndsAt, 1))}</p>
     </div>
   );

@@ -3,7 +3,7 @@ import { type LabClientView, linkKey, type ProcessId, type ResourceView } from "
 import { etcdMirror, labClientView } from "../../playback/store/testing.ts";
 import { clientAction } from "./client-action.ts";
 import { chooseFencing, toggleFencing } from "./fence-commands.ts";
-import { LOCK_MESSAGES } from "./messages.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 
 const A = "c1" as ProcessId;
 const N2 = "n2" as ProcessId;

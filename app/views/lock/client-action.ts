@@ -1,7 +1,7 @@
 import { type Command, isDown, type LabClientView, linkKey } from "../../../engine/index.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { linksOf } from "../cluster/gesture.ts";
-import type { LockMessages } from "./messages.ts";
+import type { LockMessages } from "../stage/lock/messages.ts";
 
 /** The button on a client's card pauses a healthy client, and repairs any other. */
 export function clientAction(

@@ -4,14 +4,15 @@ import { clientName, type LabClientView } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
-import { isWaiting, memberIds } from "../../playback/store/selectors.ts";
+import { isWaiting } from "../../playback/store/selectors.ts";
+import { memberIds } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
-import { type ClientRow, statusText } from "./card-model.ts";
+import { type ClientRow, statusText } from "../stage/lock/card-model.ts";
 import { clientAction } from "./client-action.ts";
-import { LOCK_MESSAGES } from "./messages.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 
 const ProcessMenu = lazyPanel(() => import("../cluster/process-menu.tsx"));
 

@@ -7,7 +7,7 @@ import { Select } from "../../shared/ui/select.tsx";
 import toggle from "../sandbox/toggle.module.css";
 import { LAB_MESSAGES } from "../panels/lab/messages.ts";
 import { chooseFencing, toggleFencing } from "./fence-commands.ts";
-import { LOCK_MESSAGES } from "./messages.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 
 /** Chooses the requests whose fencing tokens the resource checks. */
 export function FencingControl({ resource }: { readonly resource: ResourceView }) {

@@ -1,36 +1,42 @@
-/**
- * A lock run's headline: which client holds the lock, and whether the clients agree. When no client will request the
- * lock again, it pauses the run.
- */
+/** A lock run's headline: which client holds the lock, and whether the clients agree. */
 import { useEffect, useMemo } from "react";
+import { useLang } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useRunState } from "../../playback/live/use.ts";
-import { Headline } from "../sandbox/parts.tsx";
-import css from "./headline.module.css";
-import { shownHeadline } from "./headline-text.ts";
-import { LOCK_MESSAGES } from "./messages.ts";
-import { serverNews } from "./server-news.ts";
-import { lockSummarySelector } from "./summary.ts";
 import { useThrottled, useThrottledView } from "../../playback/live/use-throttled.ts";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
+import { verdictOf } from "../../shared/view/lock-facts.ts";
 import { politenessOf } from "../../playback/store/selectors.ts";
+import { Headline } from "../sandbox/parts.tsx";
+import { headlineOf } from "../stage/headline/headline.ts";
+import type { Headline as HeadlineModel } from "../stage/headline/rule.ts";
+import css from "./headline.module.css";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
+import { lockSummarySelector } from "../stage/headline/summary.ts";
 
 /** A title with more characters is set smaller, so that the debugger keeps its room. */
 const LINE_LENGTH = 24;
 
-/** @param note replaces the second sentence */
-export function LockHeadline({ note }: { readonly note?: string | undefined }) {
+export function LockHeadline() {
   const language = useLanguage();
+  const summary = useThrottled(useRunState(useMemo(() => lockSummarySelector(), [])));
+  const view = useThrottledView();
+  useStopWhenOver();
+  if (summary === null || view.lab === null) return null;
+  return <AnnouncedHeadline {...headlineOf(view, language, { summary })} />;
+}
+
+/** Pauses the run when no client will request the lock again. */
+export function useStopWhenOver(): void {
   const player = usePlayer();
-  const latest = useRunState(useMemo(() => lockSummarySelector(), []));
-  const summary = useThrottled(latest);
-  const news = serverNews(useThrottledView(), language);
-  const politeness = useRunState(politenessOf);
-  const over = latest?.verdict.is === "over";
+  const isOver = useRunState(({ view: { lab } }) => lab !== null && verdictOf(lab).is === "over");
   useEffect(() => {
-    if (over) void player.stop();
-  }, [over, player]);
-  if (summary === null) return null;
-  const { title, detail, isTwoLines } = shownHeadline(language, summary, news, note);
+    if (isOver) void player.stop();
+  }, [isOver, player]);
+}
+
+export function AnnouncedHeadline({ title, detail, isRunOn = false }: HeadlineModel) {
+  const { stop } = LOCK_MESSAGES[useLang()];
+  const politeness = useRunState(politenessOf);
   return (
     <div
       role="status"
@@ -38,11 +44,11 @@ export function LockHeadline({ note }: { readonly note?: string | undefined }) {
       className={css["status"]}
       data-long={title.length > LINE_LENGTH ? "" : undefined}
     >
-      {isTwoLines ? (
+      {isRunOn ? (
         <Headline
           title={
             <>
-              {title + LOCK_MESSAGES[language.lang].stop} <span>{detail}</span>
+              {title + stop} <span>{detail}</span>
             </>
           }
         />

@@ -4,11 +4,11 @@ import { present, SECOND } from "../../../engine/index.ts";
 import { DECLARED, LAB_CASES, labRunConfig, withProgram } from "../../../engine/lock-labs.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
-import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
-import { accountFor } from "../../playback/store/selectors.ts";
+import { rowsOf, standsForClient } from "../../shared/view/lock-facts.ts";
+import { applyDelta, EMPTY_MIRROR } from "../../shared/view/mirror.ts";
+import { accountFor } from "../../shared/view/facts.ts";
 import { variablesOf } from "../debugger/client-variables.ts";
-import { cardModel, type ClientRow, hasLock } from "./card-model.ts";
+import { cardModel, type ClientRow, hasLock } from "../stage/lock/card-model.ts";
 import { liveLanes } from "../timeline/live-lanes.ts";
 
 await loadLang("en");

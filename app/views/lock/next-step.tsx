@@ -7,10 +7,10 @@ import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { verdictOf } from "../../playback/store/lock-facts.ts";
+import { verdictOf } from "../../shared/view/lock-facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
-import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
+import { LOCK_MESSAGES, type LockMessages } from "../stage/lock/messages.ts";
 import css from "./stage.module.css";
 import { fenceBefore, pauseBeforeWrite, resumeAfterRead, type StaleWriteStep, staleWriteStep } from "./stale-write.ts";
 

@@ -16,7 +16,7 @@ import { readRunState } from "../../playback/store/run-state.ts";
 import { portalContainer } from "../../shared/ui/landmark.ts";
 import { variantName } from "../panels/lab/names.ts";
 import { OnLeaveStack } from "./leave-stack.ts";
-import { LOCK_MESSAGES } from "./messages.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import css from "./picker.module.css";
 
 const LOCKS = [...new Map(DECLARED.map(({ lock }) => [lock.id, lock])).values()];

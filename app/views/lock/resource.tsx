@@ -3,9 +3,9 @@ import { checksTokens, type ResourceView } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { fileAfter } from "../stage/lock/model.ts";
 import { SharedFile } from "../stage/lock/shared-file.tsx";
-import { STORY_MESSAGES } from "../story/messages.ts";
+import { STORY_MESSAGES } from "../stage/words/messages.ts";
 import { FencingControl } from "./fencing-control.tsx";
-import { LOCK_MESSAGES } from "./messages.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import css from "./stage.module.css";
 
 /** @param isOwn the clients run a user's program, which decides what is fenced */

@@ -2,13 +2,13 @@
 import { isDown } from "../../../engine/index.ts";
 import { useLanguage, useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { clusterOf } from "../../playback/store/selectors.ts";
+import { clusterOf } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { memberModel } from "../stage/cluster/model.ts";
 import { MemberInside } from "../stage/member/member-inside.tsx";
 import { INSIDE_MESSAGES } from "../stage/member/messages.ts";
 import { insideModel } from "../stage/member/model.ts";
-import { useStoryStrings } from "../story/messages.ts";
+import { useStoryStrings } from "../stage/words/messages.ts";
 import css from "./members.module.css";
 import { liveFacts } from "./member-facts.ts";
 

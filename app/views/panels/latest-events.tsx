@@ -1,15 +1,16 @@
 import { SECOND } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { accountFor, everLed, originOf, subjectOf } from "../../playback/store/selectors.ts";
+import { originOf, subjectOf } from "../../playback/store/selectors.ts";
+import { accountFor, everLed } from "../../shared/view/facts.ts";
 import { useView, useRunState } from "../../playback/live/use.ts";
 import { useThrottledPart, useThrottledView } from "../../playback/live/use-throttled.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
 import { latestNote, NoteLine } from "./note-line.tsx";
-import { noteLine } from "./note-text.ts";
+import { noteLine } from "../stage/headline/note-text.ts";
 import css from "./panels.module.css";
-import { STATUS_MESSAGES } from "./status-messages.ts";
+import { STATUS_MESSAGES } from "../stage/headline/status-messages.ts";
 
 /** Loaded on demand, because violations are rare. */
 const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));

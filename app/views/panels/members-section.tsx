@@ -4,7 +4,7 @@ import type { Language } from "../../i18n/language.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { confOf, confPlaceOf, leaderId, memberIds } from "../../playback/store/selectors.ts";
+import { confOf, confPlaceOf, leaderId, memberIds } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { TOOL_MESSAGES } from "../cluster/tool-messages.ts";

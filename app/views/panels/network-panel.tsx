@@ -3,7 +3,7 @@ import { type LinkQuality, type Micros, MS, type ProcessId } from "../../../engi
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
-import { memberIds } from "../../playback/store/selectors.ts";
+import { memberIds } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Range } from "../../shared/ui/field.tsx";
 import { formatSpan } from "../../i18n/span.ts";

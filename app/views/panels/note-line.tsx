@@ -3,8 +3,8 @@ import type { Note } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunId } from "../../playback/live/use.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
-import { accountFor } from "../../playback/store/selectors.ts";
-import { noteLine } from "./note-text.ts";
+import { accountFor } from "../../shared/view/facts.ts";
+import { noteLine } from "../stage/headline/note-text.ts";
 
 /** One event as a sentence with its reason, and with the servers' names in bold. */
 export const NoteLine = memo(function NoteLine({ note }: { readonly note: Note }) {

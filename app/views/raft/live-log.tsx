@@ -2,7 +2,7 @@
 import { use } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { leaderId } from "../../playback/store/selectors.ts";
+import { leaderId } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Range } from "../../shared/ui/field.tsx";
 import { usePalette } from "../../shared/ui/palette.ts";
@@ -15,6 +15,7 @@ import { useAskWhy, WhyButton } from "../why-button/why-button.tsx";
 import { describeEntry, describeUncommitted } from "./log-entries.ts";
 import { LogTable } from "./log-table.tsx";
 import css from "./log.module.css";
+import { logRows } from "../stage/log/rows.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 import { useLogWindow } from "./use-log-window.ts";
 
@@ -50,11 +51,12 @@ export function LiveLog() {
   // A note in a one-line row needs two short columns.
   const shown = columns < SPARE_FROM ? columns : columns - (isDense ? 2 : 1);
   // A finger cannot hover, so a tap only describes the entry.
-  const { first, last, rows, cursor, entry, setCursor, gridProps, range } = useLogWindow(
+  const { first, last, restart, cursor, entry, setCursor, gridProps, range } = useLogWindow(
     view,
     shown,
     (chosen, byTouch) => byTouch || askWhy({ about: "entry", ...chosen }),
   );
+  const rows = logRows(view, language, first, restart);
   const indexes = Array.from({ length: columns }, (_, i) => first + i);
   const fields = isNarrow ? ["match", "next"] : ["matchIndex", "nextIndex"];
   const question = entry && ({ about: "entry", ...entry } as const);

@@ -1,16 +1,9 @@
 /** Describes the entries of the log grid in sentences. */
-import {
-  halvesOf,
-  LOG_WINDOW,
-  type LogView,
-  type MemberView,
-  newestConf,
-  type ProcessId,
-  type SimulationView,
-} from "../../../engine/index.ts";
+import { halvesOf, type MemberView, newestConf, type ProcessId, type SimulationView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
-import { cellAt, counts, entryLabel } from "../../playback/store/entries.ts";
+import { cellAt, counts, entryLabel } from "../../shared/view/entries.ts";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import { isCutShort } from "../stage/log/rows.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 type Logs = Pick<SimulationView, "members" | "logs">;
@@ -19,11 +12,6 @@ export function cellState(member: Pick<MemberView, "applied" | "commit" | "durab
   if (index <= member.applied) return "applied";
   if (index <= member.commit) return "committed";
   return index <= member.durable ? "durable" : "volatile";
-}
-
-/** Whether earlier entries are missing because of the view's window, rather than because of a snapshot. */
-export function isCutShort({ firstIndex, cells }: LogView): boolean {
-  return firstIndex > 1 && cells.length >= LOG_WINDOW;
 }
 
 /** Describes one member's entry in full. */

@@ -3,10 +3,10 @@ import { type Command, DEFAULT_CONFIG, MS, present, type ProcessId } from "../..
 import { REGISTER_ONLY } from "../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
+import { applyDelta, EMPTY_MIRROR } from "../../shared/view/mirror.ts";
 import { linksOf } from "../cluster/gesture.ts";
 import { liveLanes } from "../timeline/live-lanes.ts";
-import { logRows } from "./log-model.ts";
+import { logRows } from "../stage/log/rows.ts";
 import { explainIgnoredElection, explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";
 
 const ids = (names: string) => names.split(" ") as ProcessId[];

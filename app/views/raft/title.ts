@@ -1,10 +1,10 @@
 import { linked, type ProcessId } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
-import { cellAt } from "../../playback/store/entries.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
-import type { Headline } from "../cluster/headline.ts";
+import { cellAt } from "../../shared/view/entries.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
+import type { Headline } from "../stage/headline/cluster-status.ts";
 import { describeStatus, partitionText } from "../cluster/labels.ts";
-import { STATUS_MESSAGES } from "../panels/status-messages.ts";
+import { STATUS_MESSAGES } from "../stage/headline/status-messages.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 import { votesMissing } from "./tally.ts";
 

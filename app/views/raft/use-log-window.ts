@@ -1,12 +1,11 @@
 /** The indexes that a live log shows, and the cursor that the pointer and the arrow keys move through it. */
 import { type ComponentProps, type KeyboardEvent, useState } from "react";
+import type { ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import type { Range } from "../../shared/ui/field.tsx";
-import type { LogCursor, LogRow } from "../stage/log/model.ts";
-import { logRows } from "./log-model.ts";
+import type { LogCursor } from "../stage/log/model.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 const FAR = Number.POSITIVE_INFINITY;
@@ -25,7 +24,8 @@ interface LogWindow {
   readonly first: number;
   /** The end of the longest log. */
   readonly last: number;
-  readonly rows: readonly LogRow[];
+  /** For the button in the row of a crashed member. */
+  readonly restart: (id: ProcessId) => void;
   readonly cursor: LogCursor | null;
   /** The cursor, if the member's log reaches that far. */
   readonly entry: LogCursor | null;
@@ -47,7 +47,6 @@ export function useLogWindow(
   onChoose: (entry: LogCursor, byTouch: boolean) => void,
   wanted = FAR,
 ): LogWindow {
-  const language = useLanguage();
   const messages = useMessages(RAFT_MESSAGES);
   const player = usePlayer();
   const [cursor, setCursor] = useState<LogCursor | null>(null);
@@ -57,11 +56,11 @@ export function useLogWindow(
   const last = Math.max(0, ...ids.map((id) => view.members.get(id)?.lastIndex ?? 0));
   const end = Math.max(shown, Math.min(last, upTo));
   const first = end - shown + 1;
-  const rows = logRows(view, language, first, (process) => {
+  const restart = (process: ProcessId): void => {
     // The Restart button is about to disappear, so its focus moves to the grid.
     document.activeElement?.closest<HTMLElement>("[role=application]")?.focus({ preventScroll: true });
     void player.dispatch({ type: "restart", process });
-  });
+  };
   const entry = cursor !== null && cursor.index <= (view.members.get(cursor.id)?.lastIndex ?? 0) ? cursor : null;
 
   /** At the end of the log, the window follows new entries. */
@@ -93,5 +92,5 @@ export function useLogWindow(
   };
   const label = messages.logWindow;
   const range = { label, min: shown, max: last, step: 1, value: end, valueText: `${first}–${end}`, onChange: show };
-  return { first, last, rows, cursor, entry, setCursor, gridProps, range: last > shown ? range : null };
+  return { first, last, restart, cursor, entry, setCursor, gridProps, range: last > shown ? range : null };
 }

@@ -1,12 +1,12 @@
 import { use, useMemo, useState } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
-import { clientIds, leaderId, suggestsCrash } from "../../playback/store/selectors.ts";
+import { clientIds, leaderId, suggestsCrash } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
-import { headlineSelector } from "../cluster/headline.ts";
+import { headlineSelector } from "../stage/headline/cluster-status.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 /** The largest N among the recent writes of the form `x=N`. */

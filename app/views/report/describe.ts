@@ -20,7 +20,7 @@ import {
 } from "../../../engine/fault-search.ts";
 import { backingSystemOf, placeOf } from "../../../engine/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import { LOCK_MESSAGES } from "../lock/messages.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import { faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";
 import { serverRoleOf } from "./lab-terms.ts";
 import { lineOf } from "./matrix-model.ts";

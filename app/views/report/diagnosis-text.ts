@@ -3,7 +3,7 @@ import { clientName } from "../../../engine/index.ts";
 import type { Diagnosis, FoundLimit, FoundMistake } from "../../../engine/fault-search.ts";
 import { clientIds, paramsOf } from "../../../engine/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import { LOCK_MESSAGES } from "../lock/messages.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import { labOf } from "./causes.ts";
 import { faultClause, secondsText, systemOf } from "./describe.ts";
 import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";

@@ -11,7 +11,7 @@ import {
 } from "../../../engine/fault-search.ts";
 import { declarationOf, type LabConfig } from "../../../engine/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import { LOCK_MESSAGES } from "../lock/messages.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import { aftermathOf, faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";
 import { poolOf, signalOf, systemOf } from "./describe.ts";
 import { DIAGNOSIS_MESSAGES } from "./diagnosis-messages.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Command, EntryView, LabView, ProcessId, ResourceView } from "../../../engine/index.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { emptyRunState, type RunState } from "../../playback/store/run-state.ts";
 import { byId, entryView, etcdMirror, labClientView, labView, memberView } from "../../playback/store/testing.ts";
 import type { Followed } from "../../shared/link/stack-focus.ts";

@@ -6,18 +6,26 @@ import {
   isDown,
   type LabClientView,
   type LabView,
+  type Micros,
+  MS,
   type ProcessId,
 } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import type { RunState } from "../../playback/store/run-state.ts";
-import { confPlaceOf, isStepping, leaderId, leaderOrPrimary, livenessOf } from "../../playback/store/selectors.ts";
+import { isInSlowMotion } from "../../playback/live/picture.ts";
+import { isStepping, shownView } from "../../playback/store/selectors.ts";
+import { confPlaceOf, leaderId, leaderOrPrimary, livenessOf } from "../../shared/view/facts.ts";
 import type { Followed } from "../../shared/link/stack-focus.ts";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import type { StepNote } from "../debugger/step-note.ts";
+import type { Chain } from "../stage/stack/chain.ts";
 import { STACK_MESSAGES } from "../stage/stack/messages.ts";
-import { defaultMember, type MemberStore } from "./member-store.ts";
+import { defaultMember, type MemberStore } from "../stage/stack/member-store.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
+
+/** A chain that is older than this has ended and lingers, or is slow by itself. */
+const FLEETING: Micros = 50 * MS;
 
 /** A fault, or else the repair of an earlier one. Null while there is nobody to apply it to. */
 export type Offer = (Command & { readonly process: ProcessId }) | null;
@@ -66,6 +74,12 @@ export function stepText(state: RunState, note: StepNote | null, lang: Lang): st
   const { n, at, lab } = state.view;
   if (note?.event === n) return messages[note.kind](clientName(note.client));
   return at <= (lab?.startsAt ?? 0) ? messages.choose : undefined;
+}
+
+/** A write that Auto gives no time, or that plays at normal speed, is over before its steps could be read. */
+export function isFleeting({ kind, legs: [first] }: Chain, state: RunState): boolean {
+  if (!state.playing || kind === "election" || isInSlowMotion(state)) return false;
+  return shownView(state).at - (first?.start ?? 0) < FLEETING;
 }
 
 /** A click on the followed item stops following it. */

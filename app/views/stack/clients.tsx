@@ -4,26 +4,23 @@ import { useRunState } from "../../playback/live/use.ts";
 import { isStepping as isSteppingIn } from "../../playback/store/selectors.ts";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { nextRequestOf } from "../stage/stack/next-request.ts";
-import { clientRows } from "../lock/card-model.ts";
+import { clientRows } from "../stage/lock/card-model.ts";
 import { FaultButton, MenuButton } from "../lock/client-buttons.tsx";
 import { ClientCards } from "../stage/stack/client-cards.tsx";
 import { hasStepButton } from "./choices.ts";
-import { clientModels } from "./client-model.ts";
-import type { LayerProps } from "./following.ts";
-import { keyCardsOn } from "./live-model.ts";
+import type { LayerProps } from "./use-layers.ts";
 import { StepButton } from "./stepping.tsx";
 
-interface Props extends LayerProps {
+interface Props extends Omit<LayerProps, "etcd"> {
   readonly lab: LabView;
   readonly room: number;
   readonly layout: "wide" | "compact" | "rows";
 }
 
 /** The lock clients' cards, with their buttons. */
-export function Clients({ view, etcd, lab, ...cards }: Props) {
+export function Clients({ view, model, lab, ...cards }: Props) {
   const language = useLanguage();
   const isStepping = useRunState(isSteppingIn);
-  const source = useRunState(({ spec }) => spec.config.lab?.source?.text);
   const rows = clientRows(lab);
   const buttonsOf = (id: ProcessId) => {
     const row = rows.find(({ client }) => client.id === id);
@@ -42,13 +39,5 @@ export function Clients({ view, etcd, lab, ...cards }: Props) {
       </>
     );
   };
-  return (
-    <ClientCards
-      {...cards}
-      clients={clientModels(view, lab, { language, isStepping, source })}
-      keys={keyCardsOn(view, etcd, language.lang)}
-      at={view.at}
-      buttonsOf={buttonsOf}
-    />
-  );
+  return <ClientCards {...cards} clients={model.cards} keys={model.keys} at={view.at} buttonsOf={buttonsOf} />;
 }

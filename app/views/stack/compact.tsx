@@ -13,7 +13,8 @@ import { placeTools, type Tool } from "./compact-tools.ts";
 import { CrashButton, PartitionButton, PauseButton } from "./fault-buttons.tsx";
 import { LogLayer } from "./log-layer.tsx";
 import { CONTROL_MESSAGES } from "./messages.ts";
-import { Code, CodeButton, LockSettings, StackHeadline, useHasLab, useShowsCode } from "./parts.tsx";
+import { Code, CodeButton, LockSettings, useHasLab, useShowsCode } from "./parts.tsx";
+import { StackHeadline } from "./headline.tsx";
 import css from "./stack.module.css";
 import { StepBackButton, StepThroughButton } from "./stepping.tsx";
 import { MemberChoice, StoreLayer } from "./store-layer.tsx";
@@ -40,7 +41,7 @@ export default function CompactStack({ top, more, tool }: Props) {
     <div ref={measureAll} className={css["compact"]} data-roomy={all.width >= ROOMY ? "" : undefined}>
       <div ref={measure} className={css["column"]} data-narrow={isNarrow(room.width) ? "" : undefined}>
         <Introduction />
-        <StackHeadline />
+        <StackHeadline hasAllWords={room.width >= ROOMY} />
         {hasSettingsRow && (
           <div className={css["settingsRow"]}>
             <Settings />
@@ -58,7 +59,7 @@ function Layers({ top, room: { width } }: { readonly top: ReactNode; readonly ro
   const messages = useMessages(STACK_MESSAGES);
   const layers = useLayers();
   if (layers === null) return null;
-  const { view, following, store } = layers;
+  const { view, following, model } = layers;
   const { lab } = view;
   return (
     <>
@@ -70,8 +71,7 @@ function Layers({ top, room: { width } }: { readonly top: ReactNode; readonly ro
       ) : (
         <section aria-label={messages.lock} data-panel="lock">
           <Clients
-            {...{ view, lab, following }}
-            etcd={store.etcd}
+            {...{ view, model, lab, following }}
             room={cardsIn(width, lab.clients.length)}
             layout={isNarrow(width) ? "rows" : "compact"}
           />

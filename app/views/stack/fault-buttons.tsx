@@ -6,7 +6,7 @@ import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
 import { isWaiting } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
-import { hasLock } from "../lock/card-model.ts";
+import { hasLock } from "../stage/lock/card-model.ts";
 import {
   canHeal,
   commandOfClick,

@@ -1,8 +1,8 @@
 import type { ResourceView } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
-import { hasLock } from "../lock/card-model.ts";
-import { LOCK_MESSAGES } from "../lock/messages.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
+import { hasLock } from "../stage/lock/card-model.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
 
 export const protectedResource = ({ lab }: Mirror): ResourceView | null =>

@@ -1,8 +1,8 @@
 /** Reads from a live run's view what its log layer shows besides the cells. */
 import { type ClusterState, entryId, type EntryView, halvesOf, type ProcessId } from "../../../engine/index.ts";
-import { cellAt } from "../../playback/store/entries.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
-import { clusterOf, confOf } from "../../playback/store/selectors.ts";
+import { cellAt } from "../../shared/view/entries.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
+import { clusterOf, confOf } from "../../shared/view/facts.ts";
 import type { LogCursor, LogRow } from "../stage/log/model.ts";
 import { copiesOf } from "../stage/stack/log-model.ts";
 

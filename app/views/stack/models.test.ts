@@ -8,7 +8,7 @@ import {
   SECOND,
 } from "../../../engine/index.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import {
   byId,
   entryView,
@@ -21,10 +21,11 @@ import {
 } from "../../playback/store/testing.ts";
 import type { Followed } from "../../shared/link/stack-focus.ts";
 import { crashOffer, pauseOffer, storeStatus } from "./choices.ts";
-import { clientModels } from "./client-model.ts";
-import { marksOf } from "./following.ts";
-import { flightWords, keyCardsOn } from "./live-model.ts";
-import { defaultMember, storeOn } from "./member-store.ts";
+import { clientModels } from "../stage/stack/card-models.ts";
+import { marksOf } from "../stage/stack/marks.ts";
+import { flightWords } from "./flight-words.ts";
+import { keyCardsOn } from "../stage/stack/stack-model.ts";
+import { defaultMember, storeOn } from "../stage/stack/member-store.ts";
 
 const [A, B, N1, N2] = ["c1", "c2", "n1", "n2"] as [ProcessId, ProcessId, ProcessId, ProcessId];
 const [OF_A, OF_B] = [

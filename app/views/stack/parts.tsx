@@ -4,14 +4,10 @@ import { useMessages } from "../../i18n/store.ts";
 import { useView } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
-import { LockHeadline } from "../lock/headline.tsx";
 import { CONTROL_MESSAGES } from "./messages.ts";
-import css from "./stack.module.css";
-import { useStepText } from "./stepping.tsx";
 
 export const Code = lazyPanel(() => import("./code.tsx"));
 export const LockSettings = lazyPanel(() => import("./lock-settings.tsx"));
-const StoreHeadline = lazyPanel(async () => ({ default: (await import("../store/store-headline.tsx")).StoreHeadline }));
 
 const useWantsCode = create<boolean>(() => false);
 
@@ -30,9 +26,4 @@ export function CodeButton() {
       {code}
     </Button>
   );
-}
-
-export function StackHeadline() {
-  const note = useStepText();
-  return <div className={css["headline"]}>{useHasLab() ? <LockHeadline note={note} /> : <StoreHeadline />}</div>;
 }

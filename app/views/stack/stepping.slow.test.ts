@@ -9,21 +9,29 @@ import { startStepping } from "../../playback/live/stack.ts";
 import { startLab } from "../../playback/live/start-lab.ts";
 import { startRun } from "../../playback/live/start.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
-import { isStepping } from "../../playback/store/selectors.ts";
+import { isStepping, shownView } from "../../playback/store/selectors.ts";
 import { nextRequestOf } from "../stage/stack/next-request.ts";
 import { stepRequest, undoRequest } from "../debugger/session.ts";
 import { useStepNote } from "../debugger/step-note.ts";
+import { currentStep } from "../stage/stack/chain.ts";
+import { chainOf } from "../stage/stack/chains.ts";
 import { entryText } from "../stage/stack/entry-text.ts";
-import { namingOf } from "./live-model.ts";
+import { namingOf } from "../stage/stack/naming.ts";
 
 const idOf = (name: string) => `c${"ABC".indexOf(name) + 1}` as ProcessId;
 let runs = 0;
 
 async function open(hash = "") {
   const coordinator = inPageCoordinator();
+  let onFrame: ((nowMs: number) => void) | undefined;
+  let nowMs = 0;
   const player = new LivePlayer(`stepping-${runs++}`, {
     connect: async (name) => ({ coordinator, name, inPageBecause: null, lastError: () => null, dispose: () => {} }),
-    requestFrame: () => () => {},
+    requestFrame: (callback) => {
+      onFrame = callback;
+      return () => {};
+    },
+    now: () => nowMs,
     isHidden: () => false,
     onVisibility: () => () => {},
     linkBase: () => "",
@@ -43,6 +51,22 @@ async function open(hash = "") {
       nextRequestOf(lab().clients["ABC".indexOf(name)]!, lab(), lang),
     believers: () => lab().clients.flatMap(({ id, believes }) => (believes ? clientName(id) : [])),
     pick: (program: (typeof DECLARED)[number]) => startLab(player, withProgram(state().spec.config.lab!, program)),
+    /** Shows a step in slow motion. @returns the seconds for which each of its numbered steps was the current one */
+    stepSlowly: async (name: string, onEachFrame = () => {}) => {
+      const seconds: Record<string, number> = {};
+      const progress = { isOver: false };
+      void stepRequest(player, idOf(name), true).then(() => (progress.isOver = true));
+      while (!progress.isOver) {
+        onFrame?.((nowMs += 20));
+        await new Promise(setImmediate);
+        if (!state().isShowingStep) continue;
+        const chain = chainOf(shownView(state()), true);
+        const step = (chain && currentStep(chain)?.name) ?? "none";
+        seconds[step] = (seconds[step] ?? 0) + 0.02;
+        onEachFrame();
+      }
+      return seconds;
+    },
     step: async (names: string) => {
       for (const name of names) await stepRequest(player, idOf(name), false);
     },
@@ -101,19 +125,40 @@ it("a link restores the stepped run, and Play leaves stepping", async () => {
   expect(isStepping(state())).toBe(false);
 });
 
+it("a slow step has Auto's pace, and ends where a quick one does", async () => {
+  const [slow, quick] = [await open(), await open()];
+  const expectTime = (seconds: Record<string, number>, steps: string[]) =>
+    expect(
+      steps.filter((step) => !(seconds[step]! >= 0.5)),
+      JSON.stringify(seconds),
+    ).toEqual([]);
+  expectTime(await slow.stepSlowly("B"), ["asks", "copies", "commits"]);
+  expectTime(await slow.stepSlowly("B"), ["asks", "copies", "commits", "changes"]);
+  // A read has no chain, and the six seconds of work are shortened.
+  for (let i = 0; i < 3; i++) expect((await slow.stepSlowly("B"))["none"]).toBeCloseTo(1.2, 0);
+  await quick.step("BBBBB");
+  expect([slow.state().hash, isStepping(slow.state())]).toEqual([quick.state().hash, true]);
+});
+
+it.each<[string, (player: LivePlayer) => unknown, string | undefined]>([
+  ["the next step finishes", (player) => stepRequest(player, idOf("A"), false), undefined],
+  ["Play interrupts", (player) => player.play(), "interrupted"],
+  ["a seek interrupts", (player) => player.seek(0), "interrupted"],
+])("%s a slow step", async (_, act, note) => {
+  const { player, stepSlowly, log, state } = await open();
+  await stepSlowly(
+    "B",
+    vi.fn().mockImplementationOnce(() => act(player)),
+  );
+  expect([useStepNote.getState()?.kind, state().isShowingStep]).toEqual([note, false]);
+  expect(log().includes("grant B’s lease")).toBe(note === undefined);
+});
+
 it("a crash within a slow step interrupts it before the put commits", async () => {
-  const { player, step, entries, state } = await open();
+  const { player, step, stepSlowly, entries, state } = await open();
   await step("B");
-  let now = 0;
-  const clock = vi.spyOn(performance, "now").mockImplementation(() => now);
-  const unsubscribe = player.subscribe(() => {
-    now += 40;
-    if (entries()[2]?.stage !== "proposed") return;
-    unsubscribe();
-    void player.dispatch({ type: "crash", process: "n1" as ProcessId });
-  });
-  await stepRequest(player, idOf("B"), true);
-  clock.mockRestore();
+  const crash = vi.fn().mockImplementationOnce(() => player.dispatch({ type: "crash", process: "n1" as ProcessId }));
+  await stepSlowly("B", () => entries()[2]?.stage === "proposed" && crash());
   expect([entries()[2]!.stage, useStepNote.getState()?.kind]).toEqual(["proposed", "interrupted"]);
   await step("B");
   expect(state().view.status.leader).toMatch(/n[23]/);

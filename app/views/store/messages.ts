@@ -43,31 +43,6 @@ const EN = {
     compact: (revision: number) => `Compact to revision ${revision}`,
     put: (key: string) => `Put ${key}`,
   },
-  headline: {
-    starting: "The cluster is electing its first leader.",
-    stalled: "etcdctl is waiting.",
-    addRefused: "etcd refuses to add a member.",
-    removeFirst: (ids: string) =>
-      `Remove ${ids} first, with “member remove”. A dead member still counts towards the quorum.`,
-    unsettled: "The members must have been connected to each other for 5 s.",
-    noLeaderDetail: "No write can commit and no lease can expire until a quorum elects one.",
-    unknownOwner: "A client",
-    expires: (name: string, time: string) => `${name}’s lease expires in ${time}.`,
-    faulty: {
-      down: (name: string, time: string) => `${name} crashed. Its lease expires in ${time}.`,
-      paused: (name: string, time: string) => `${name} is paused. Its lease expires in ${time}.`,
-      isolated: (name: string, time: string) => `${name} is isolated. Its lease expires in ${time}.`,
-    },
-    expiring: (name: string) => `${name}’s lease has run out.`,
-    willDelete: (count: number) =>
-      count === 0
-        ? "No key is attached to it, so nothing will be deleted."
-        : `Unless a keep-alive renews it, etcd will delete its ${count === 1 ? "key" : `${count} keys in one revision`}.`,
-    revoking: "The leader revokes it through the Raft log, which deletes any keys attached to it.",
-    notified: (names: string) => ` Watch events went to ${names}.`,
-    idle: (revision: number) => `The store is at revision ${revision}.`,
-    idleDetail: "Every change to the keys creates a new revision.",
-  },
   tabLeases: "Leases",
   tabWatches: "Watches",
   tabRequests: "Requests",
@@ -113,30 +88,6 @@ const ZH: StoreStrings = {
     restart: (name) => `重启 ${name}`,
     compact: (revision) => `压缩到 revision ${revision}`,
     put: (key) => `写入 ${key}`,
-  },
-  headline: {
-    starting: "集群正在选举第一个领导者。",
-    stalled: "etcdctl 正在等待。",
-    addRefused: "etcd 拒绝添加成员。",
-    removeFirst: (ids) => `请先用“member remove”移除 ${ids}。宕机的成员仍会计入多数派的基数。`,
-    unsettled: "成员之间必须已经连通 5 秒。",
-    noLeaderDetail: "在多数派选出领导者之前，写入无法提交，租约也不会过期。",
-    unknownOwner: "某客户端",
-    expires: (name, time) => `${name} 的租约将在 ${time} 后过期。`,
-    faulty: {
-      down: (name, time) => `${name} 已宕机，它的租约将在 ${time} 后过期。`,
-      paused: (name, time) => `${name} 停顿了，它的租约将在 ${time} 后过期。`,
-      isolated: (name, time) => `${name} 被隔离，它的租约将在 ${time} 后过期。`,
-    },
-    expiring: (name) => `${name} 的租约已到期。`,
-    willDelete: (count) =>
-      count === 0
-        ? "它没有绑定任何键，所以不会删除数据。"
-        : `如果没有续约，etcd 会${count === 1 ? "删除它的键" : `在同一个 revision 中删除它的 ${count} 个键`}。`,
-    revoking: "领导者通过 Raft 日志撤销它，同时删除绑定的键。",
-    notified: (names) => `监听事件已发给 ${names}。`,
-    idle: (revision) => `存储当前的 revision 是 ${revision}。`,
-    idleDetail: "每次修改键都会产生一个新的 revision。",
   },
   tabLeases: "租约",
   tabWatches: "监听",

@@ -1,12 +1,12 @@
 import type { EtcdView } from "../../../engine/index.ts";
 import { useLang } from "../../i18n/store.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import type { Following } from "../stage/stack/follow.tsx";
 import { KeyCards } from "../stage/stack/key-cards.tsx";
 import { cardsIn, isNarrow } from "../stage/stack/layout.ts";
 import { useRoom } from "../stage/stack/use-room.ts";
 import css from "./controls.module.css";
-import { queueCards, queueName, queuesOf } from "./queues.ts";
+import { queueCards, queueName, queuesOf } from "../stage/stack/queues.ts";
 
 interface Props {
   readonly view: Mirror;

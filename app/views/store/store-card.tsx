@@ -3,7 +3,7 @@ import { type ReactNode, use, useLayoutEffect, useMemo, useRef, useState } from 
 import { type EtcdView, isTerminal } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
 import { useSize } from "../../shared/ui/use-size.ts";

@@ -7,11 +7,11 @@ import {
   type WatchView,
 } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import type { LeaseState } from "../stage/store/rows.ts";
 import type { CardModel, WatchRow } from "../stage/store/model.ts";
-import { faultOf } from "./clients.ts";
-import { isUnrenewed, nextToExpire, timeLeft } from "./leases.ts";
+import { faultOf } from "../stage/store/clients.ts";
+import { isUnrenewed, nextToExpire, timeLeft } from "../stage/store/leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 
 interface Source {

@@ -7,13 +7,13 @@ import { Run } from "../../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { SUBJECT_SPECS } from "../../playback/live/subjects.ts";
-import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../playback/store/mirror.ts";
-import { leaderId } from "../../playback/store/selectors.ts";
+import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../shared/view/mirror.ts";
+import { leaderId } from "../../shared/view/facts.ts";
 import { linksOf } from "../cluster/gesture.ts";
 import { keyCount } from "../panels/etcd/keyspace.ts";
 import { changeSpans } from "../stage/store/axis.ts";
 import { revisionAxis } from "./axis.ts";
-import { storeHeadline } from "./headline.ts";
+import { headlineOf } from "../stage/headline/headline.ts";
 import { liveLanes } from "../timeline/live-lanes.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 import { KEY_ROWS_MAX, keyRows, watchRows } from "./rows.ts";
@@ -33,7 +33,7 @@ class Sandbox {
     return present(this.view.etcd, "the store");
   }
   get headline() {
-    return storeHeadline(this.view, languageOf("en"));
+    return headlineOf(this.view, languageOf("en"));
   }
   get liveKeys(): string[] {
     return [...this.etcd.keys.values()].flatMap((key) => (key.changes.at(-1)?.type === "put" ? key.id : [])).sort();

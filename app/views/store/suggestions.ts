@@ -7,9 +7,9 @@ import {
   isTerminal,
   SERVICE_TO_CRASH,
 } from "../../../engine/index.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
-import { isSimulatedClient } from "./clients.ts";
-import { expiringLeases } from "./leases.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
+import { isSimulatedClient } from "../stage/store/clients.ts";
+import { expiringLeases } from "../stage/store/leases.ts";
 import type { StoreStrings } from "./messages.ts";
 
 export interface Suggestion {

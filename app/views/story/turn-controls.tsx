@@ -1,6 +1,6 @@
 import { openTurn, solutionOf } from "../../../engine/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { useStoryStrings } from "./strings.ts";
+import { useStoryStrings } from "../stage/words/strings.ts";
 
 interface Props {
   readonly className?: string | undefined;

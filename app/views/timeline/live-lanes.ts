@@ -1,8 +1,8 @@
 /** A live run's lanes: those of its account, with votes, and with the faults that no process's lane shows. */
 import { HOLDS_SHOWN, isEqual, isFault, type Micros, nameIn, SPANS_KEPT } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
-import type { Mirror } from "../../playback/store/mirror.ts";
-import { accountFor } from "../../playback/store/selectors.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
+import { accountFor } from "../../shared/view/facts.ts";
 import type { LaneBand } from "../../shared/draw/lanes.ts";
 import { markAt } from "../stage/timeline/bands.ts";
 import { lanesOf, type TimelineLane, withMarks } from "../stage/timeline/lanes.ts";

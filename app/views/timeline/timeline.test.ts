@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, HOLDS_SHOWN, SECOND, SPANS_KEPT } from "../../../engine/index.ts";
 import { Run } from "../../../engine/scenario/run.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
+import { applyDelta, EMPTY_MIRROR } from "../../shared/view/mirror.ts";
 import { labView } from "../../playback/store/testing.ts";
 import { markAt } from "../stage/timeline/bands.ts";
 import { hasSameLanes, keptSince, liveLanes } from "./live-lanes.ts";

@@ -8,6 +8,7 @@ export {
   ENTRY_STAGES,
   entryId,
   ownerOfKey,
+  isBlockingCall,
   watchCovers,
 } from "../etcd/view.ts";
 export type * from "../etcd/view.ts";

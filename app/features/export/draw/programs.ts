@@ -11,7 +11,8 @@ import {
 } from "../../../../engine/replay.ts";
 import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { isClaimTrue } from "../../../views/stage/lock/card-text.ts";
-import { cardText, holderNames, stringsFor } from "../../../views/story/stage/card-text.ts";
+import { cardText, holderNames } from "../../../views/story/stage/card-text.ts";
+import { stringsFor } from "../../../views/stage/words/prizes.ts";
 import { fileAt, leaseFraction } from "../../../views/story/stage/file-state.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";

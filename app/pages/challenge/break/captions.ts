@@ -4,7 +4,7 @@ import type { RecordedFlight, Replay } from "../../../../engine/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { flightName } from "../../../views/cluster/flight-labels.ts";
 import { CLUSTER_MESSAGES } from "../../../views/cluster/messages.ts";
-import { noteText } from "../../../views/panels/note-text.ts";
+import { noteText } from "../../../views/stage/headline/note-text.ts";
 import { BOARD_MESSAGES } from "./messages.ts";
 
 const firstSentence = (text: string): string => text.split(/(?<=\.) |(?<=。)/u)[0] ?? text;

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { useMessages } from "../../../i18n/store.ts";
 import { useView } from "../../../playback/live/use.ts";
-import { runsRaft } from "../../../playback/store/selectors.ts";
+import { runsRaft } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Ring } from "../../../views/cluster/ring.tsx";
 import { RAFT_MESSAGES } from "../../../views/raft/messages.ts";

@@ -2,7 +2,7 @@
 import { type Command, type Micros, type ProcessId, SPARE_TERMINALS } from "../../../../engine/index.ts";
 import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { submission } from "../../../playback/live/submit.ts";
-import type { Mirror } from "../../../playback/store/mirror.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { RunState } from "../../../playback/store/run-state.ts";
 import { hasConsequences, isStepping, showsLayers } from "../../../playback/store/selectors.ts";
 import type { Mark } from "../../../sdk/protocol.ts";

@@ -8,7 +8,7 @@ import { defineMessages, oneLine } from "../../../i18n/messages.ts";
 import { FIRST_LOCK_STORY, FIRST_SPEC } from "../../../playback/live/subjects.ts";
 import { specOf } from "../../../playback/live/open-url.ts";
 import type { SharedRun } from "../../../shared/link/link.ts";
-import type { StoryStrings } from "../../../views/story/strings.ts";
+import type { StoryStrings } from "../../../views/stage/words/strings.ts";
 import { EN } from "../../catalog/en.ts";
 import { describeEnding } from "../../catalog/entry.ts";
 import { ZH } from "../../catalog/zh.ts";

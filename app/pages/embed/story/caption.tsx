@@ -3,7 +3,7 @@ import { isCaptionDue } from "../../../../engine/replay.ts";
 import type { PresentationPlayback, StopPosition } from "../../../playback/replay/controls.ts";
 import { captionOf, captionTime, type ReplayState } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
-import { useStoryStrings } from "../../../views/story/messages.ts";
+import { useStoryStrings } from "../../../views/stage/words/messages.ts";
 import css from "../frame.module.css";
 import { useEmbedStrings } from "../messages.ts";
 

@@ -5,7 +5,7 @@ import { type LabSource, placeOf } from "../../../../engine/lock-labs.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
-import { verdictOf } from "../../../playback/store/lock-facts.ts";
+import { verdictOf } from "../../../shared/view/lock-facts.ts";
 import { useSelectedClient } from "../../../views/debugger/selection.ts";
 import { closeDebugger, setOwnBreakpoints, useSession } from "../../../views/debugger/session.ts";
 import { useClients, usePositionOf } from "../../../views/debugger/use-clients.ts";

@@ -2,7 +2,7 @@
 import { type Micros, type ProcessId, SECOND } from "../../../../engine/index.ts";
 import type { LabTrialRun } from "../../../../engine/fault-search.ts";
 import type { LivePlayback, PlannedSegment } from "../../../playback/live/controls.ts";
-import { verdictOf } from "../../../playback/store/lock-facts.ts";
+import { verdictOf } from "../../../shared/view/lock-facts.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
 import { useSelectedClient } from "../../../views/debugger/selection.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { MemberView, ProcessId } from "../../../../engine/index.ts";
-import { EMPTY_MIRROR, type Mirror } from "../../../playback/store/mirror.ts";
+import { EMPTY_MIRROR, type Mirror } from "../../../shared/view/mirror.ts";
 import { memberView } from "../../../playback/store/testing.ts";
 import { problemsOf, unstarted } from "./problems.ts";
 

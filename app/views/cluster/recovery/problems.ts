@@ -1,7 +1,7 @@
 /** Detects the problems that a cluster cannot recover from without an operator. */
 import { isDown, isQuorum, MEMBERS_MAX, type MemberView, type ProcessId, placeIn } from "../../../../engine/index.ts";
-import type { Mirror } from "../../../playback/store/mirror.ts";
-import { confOf, storedConfOf } from "../../../playback/store/selectors.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+import { confOf, storedConfOf } from "../../../shared/view/facts.ts";
 
 export type RecoveryProblem =
   /** A member has lost its disk, and with it its votes and log. */

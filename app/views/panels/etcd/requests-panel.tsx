@@ -4,7 +4,7 @@ import { type RequestStep, type RequestView, SECOND } from "../../../../engine/i
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePauseAt, useView } from "../../../playback/live/use.ts";
-import { STATUS_MESSAGES } from "../status-messages.ts";
+import { STATUS_MESSAGES } from "../../stage/headline/status-messages.ts";
 import { ETCD_MESSAGES } from "./messages.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";

@@ -4,7 +4,7 @@ import { type DiskFileView, type DiskView, isDown, NEWEST, type ProcessId, share
 import { FILLED_BYTES_MAX, fillLine } from "../../../../engine/console.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { memberIds } from "../../../playback/store/selectors.ts";
+import { memberIds } from "../../../shared/view/facts.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { throttle } from "../../../shared/ui/throttle.ts";

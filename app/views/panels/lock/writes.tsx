@@ -5,7 +5,8 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePauseAt, useRunState } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
 import { LAB_MESSAGES } from "../lab/messages.ts";
-import { STATUS_MESSAGES } from "../status-messages.ts";
+import { STATUS_MESSAGES } from "../../stage/headline/status-messages.ts";
+import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
 import { Badge } from "./badge.tsx";
 import css from "./lock.module.css";
 
@@ -14,11 +15,10 @@ const SHOWN = 20;
 /** The latest writes to the resource. Each one's time seeks to it. */
 export const Writes = memo(function Writes({ resource }: { readonly resource: ResourceView }) {
   const messages = useMessages(LAB_MESSAGES);
+  const { lostUpdates } = useMessages(LOCK_MESSAGES);
   return (
     <section role="group" aria-label={messages.resourceHeading}>
-      {resource.lostUpdates === 0 ? null : (
-        <p className={css["danger"]}>{messages.lostUpdates(resource.lostUpdates)}</p>
-      )}
+      {resource.lostUpdates === 0 ? null : <p className={css["danger"]}>{lostUpdates(resource.lostUpdates)}</p>}
       <ol className={css["writes"]}>
         {resource.writes
           .slice(-SHOWN)

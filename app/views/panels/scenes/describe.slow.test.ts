@@ -10,9 +10,9 @@ import { recordReplay } from "../../../../engine/story/record-replay.ts";
 import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { SUBJECT_SPECS } from "../../../playback/live/subjects.ts";
-import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../playback/store/mirror.ts";
-import { accountFor } from "../../../playback/store/selectors.ts";
-import { noteLine } from "../note-text.ts";
+import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../shared/view/mirror.ts";
+import { accountFor } from "../../../shared/view/facts.ts";
+import { noteLine } from "../../stage/headline/note-text.ts";
 import { lastLines } from "../raft/listing.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

@@ -5,9 +5,9 @@ import { clientName, type Command, nameOf, type RunScene, isFault } from "../../
 import { topicAndTitle } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
-import type { Mirror } from "../../../playback/store/mirror.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
-import { leaderId } from "../../../playback/store/selectors.ts";
+import { leaderId } from "../../../shared/view/facts.ts";
 import { ShowPanel } from "../../../shared/ui/show-panel.ts";
 import { WhyButton } from "../../why-button/why-button.tsx";
 import { SiteLink } from "../site-link.tsx";

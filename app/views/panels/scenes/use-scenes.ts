@@ -4,8 +4,8 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView, useRunState, useRunId } from "../../../playback/live/use.ts";
 import { useThrottled } from "../../../playback/live/use-throttled.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
-import { accountFor } from "../../../playback/store/selectors.ts";
-import { type NoteText, noteText } from "../note-text.ts";
+import { accountFor } from "../../../shared/view/facts.ts";
+import { type NoteText, noteText } from "../../stage/headline/note-text.ts";
 
 /** `shown` has the scenes up to the playhead. `all` adds the later ones that have already been simulated. */
 export function useScenes(): { readonly shown: readonly RunScene[]; readonly all: readonly RunScene[] } {

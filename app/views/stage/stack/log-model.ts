@@ -14,7 +14,11 @@ interface LogFacts extends Pick<LogModel, "first" | "rows"> {
   readonly marked?: ReadonlySet<string>;
 }
 
-export function logInWords(facts: LogFacts, { columns, hasRevisions }: LogLayout, naming: Naming): LogModel {
+export function logInWords(
+  facts: LogFacts,
+  { columns, hasRevisions }: Pick<LogLayout, "columns" | "hasRevisions">,
+  naming: Naming,
+): LogModel {
   const { first, entries, revisionOf, marked } = facts;
   const messages = STACK_MESSAGES[naming.lang];
   const rows = facts.rows.map(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type ClusterState, type EntryView, type ProcessId, SECOND } from "../../../../engine/index.ts";
-import { clusterOf } from "../../../playback/store/selectors.ts";
+import { clusterOf } from "../../../shared/view/facts.ts";
 import {
   byId,
   entryView,

@@ -3,16 +3,8 @@ import { clientName, type Micros } from "../../../../engine/index.ts";
 import { CARDS_MAX, holdersAt, type ProgramSnapshot, type Replay } from "../../../../engine/replay.ts";
 import { cardOf } from "../../stage/lock/card-text.ts";
 import type { CardModel, CardText } from "../../stage/lock/model.ts";
-import type { StoryText } from "../en.ts";
-
-/** Overrides the strings about a lock with those for this run's goal, such as leadership or a row version. */
-export function stringsFor<All extends StoryText>(
-  strings: All,
-  { account: { subject, reads } }: Pick<Replay, "account">,
-): All {
-  const own = strings.lab.prizes[subject === "register" || subject === "store" ? "lock" : subject];
-  return { ...strings, ...own, ...(reads && strings.counter), says: { ...strings.says, ...own.says } };
-}
+import { stringsFor } from "../../stage/words/prizes.ts";
+import type { StoryText } from "../../stage/words/en.ts";
 
 /** The names of the actual holders, or an empty string. */
 export function holderNames({ lab }: StoryText, replay: Replay, at: Micros): string {

@@ -6,7 +6,7 @@ import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { tileStateOf } from "../../stage/lock/tile-state.ts";
 import { Tiles } from "../../stage/lock/tiles.tsx";
-import { useStoryStrings } from "../strings.ts";
+import { useStoryStrings } from "../../stage/words/strings.ts";
 import { cardText } from "./card-text.ts";
 import css from "./crowd.module.css";
 import { fileAt } from "./file-state.ts";

@@ -3,7 +3,7 @@ import { holdsAt, hostsAt } from "../../../../engine/replay.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
-import { useStoryStrings } from "../strings.ts";
+import { useStoryStrings } from "../../stage/words/strings.ts";
 import { toggleCommand } from "./actions.ts";
 import css from "./hosts.module.css";
 import sessionCss from "./sessions.module.css";

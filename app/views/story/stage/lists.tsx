@@ -2,8 +2,9 @@
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { cellAt, serversAt, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
-import { useStoryStrings } from "../strings.ts";
-import { holderNames, stringsFor } from "./card-text.ts";
+import { useStoryStrings } from "../../stage/words/strings.ts";
+import { holderNames } from "./card-text.ts";
+import { stringsFor } from "../../stage/words/prizes.ts";
 import css from "./lists.module.css";
 import { useHighlight } from "./use-highlight.ts";
 

@@ -1,7 +1,7 @@
 /** A message in flight between two servers, with its label. */
 import { clampedRatio, type ReplayMessage } from "../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
-import { useStoryStrings } from "../strings.ts";
+import { useStoryStrings } from "../../stage/words/strings.ts";
 import css from "./message.module.css";
 import type { Ring } from "./ring.ts";
 import { entryIn } from "./server-state.ts";

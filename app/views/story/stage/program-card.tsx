@@ -13,7 +13,7 @@ import {
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { ClientCard } from "../../stage/lock/client-card.tsx";
-import { useStoryStrings } from "../strings.ts";
+import { useStoryStrings } from "../../stage/words/strings.ts";
 import { cardAt } from "./card-text.ts";
 import { leaseFraction } from "./file-state.ts";
 import { ProgramLines } from "./program-lines.tsx";

@@ -1,8 +1,8 @@
 import { isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
 import { type Replay, servedBy, type ProgramReplay, type Staging, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
-import { useStoryStrings, type StoryStrings } from "../strings.ts";
-import { stringsFor } from "./card-text.ts";
+import { useStoryStrings, type StoryStrings } from "../../stage/words/strings.ts";
+import { stringsFor } from "../../stage/words/prizes.ts";
 import css from "./programs.module.css";
 
 interface Line {

@@ -1,7 +1,7 @@
 import { clientName, type Micros, type ProcessId } from "../../../../engine/index.ts";
 import { CARDS_MAX, programsAt, type Replay, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
-import { useStoryStrings } from "../strings.ts";
+import { useStoryStrings } from "../../stage/words/strings.ts";
 import css from "./stage.module.css";
 
 /** The front of the queue with its ordering numbers, if the story has a label for them. */

@@ -5,7 +5,7 @@ import { clusterAt, reachableFrom, serversAt, type ServerSnapshot, targetOf } fr
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
-import { useStoryStrings } from "../strings.ts";
+import { useStoryStrings } from "../../stage/words/strings.ts";
 import { toggleCommand } from "./actions.ts";
 import { extra } from "../extra.ts";
 import { Message } from "./message.tsx";

@@ -2,7 +2,7 @@ import { useMemo } from "react";
 import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
-import { useStoryStrings } from "../strings.ts";
+import { useStoryStrings } from "../../stage/words/strings.ts";
 import { extra } from "../extra.ts";
 import { programLanes } from "./program-lanes.ts";
 import { LaneRows } from "../../stage/timeline/lane-rows.tsx";

@@ -1,7 +1,7 @@
 /** The playhead and its invisible slider. Both lie over the lanes, on the story page and in embeds and talks. */
 import { lengthOf } from "../../../../engine/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
-import { formatInstant, useStoryStrings } from "../strings.ts";
+import { formatInstant, useStoryStrings } from "../../stage/words/strings.ts";
 import css from "./playhead.module.css";
 
 export function Slider({ steps }: { readonly steps: number }) {

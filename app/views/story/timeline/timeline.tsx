@@ -6,7 +6,7 @@ import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
 import WhySuggestion from "../../why-button/suggestion.tsx";
-import { formatInstant, formatSpan, useStoryStrings } from "../strings.ts";
+import { formatInstant, formatSpan, useStoryStrings } from "../../stage/words/strings.ts";
 import { SceneNumber } from "../../stage/timeline/scene-number.tsx";
 import { Lanes } from "./lanes.tsx";
 import { Playhead, Slider } from "./playhead.tsx";

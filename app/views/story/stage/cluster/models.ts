@@ -14,7 +14,7 @@ import {
 } from "../../../../../engine/replay.ts";
 import type { TranscriptModel } from "../../../stage/console/model.ts";
 import { type LogModel, logRow } from "../../../stage/log/model.ts";
-import type { StoryStrings } from "../../strings.ts";
+import type { StoryStrings } from "../../../stage/words/strings.ts";
 import { isEverHighlighted } from "../highlight.ts";
 
 const LOG_COLUMNS_MIN = 4;

@@ -1,7 +1,7 @@
 import { clusterAt } from "../../../../../engine/replay.ts";
 import { sideModels } from "../../../stage/cluster/model.ts";
 import { useReplayFrame } from "../../../../playback/replay/use.ts";
-import { useStoryStrings } from "../../strings.ts";
+import { useStoryStrings } from "../../../stage/words/strings.ts";
 import type { Ring } from "../ring.ts";
 import { BACKGROUND_SCALE, outlineOf, sideLabels } from "./partition.ts";
 import css from "./sides.module.css";

@@ -7,7 +7,7 @@ import { MemberInside } from "../../../stage/member/member-inside.tsx";
 import { INSIDE_MESSAGES } from "../../../stage/member/messages.ts";
 import { insideModel } from "../../../stage/member/model.ts";
 import { useRoom } from "../../../stage/stack/use-room.ts";
-import { useStoryStrings } from "../../messages.ts";
+import { useStoryStrings } from "../../../stage/words/messages.ts";
 import { Console } from "../cluster/cluster-data.tsx";
 import { Server, Servers } from "../servers.tsx";
 import { busiestAt, replayFacts, rowOf } from "./model.ts";

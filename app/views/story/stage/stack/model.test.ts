@@ -5,7 +5,7 @@ import { LOG_COLUMNS_MAX, type Replay, type StackReplay } from "../../../../../e
 import { ALL_SYSTEMS } from "../../../../../engine/scenario/systems.ts";
 import { recordReplay } from "../../../../../engine/story/record-replay.ts";
 import { cut, labPlot } from "../../../../../engine/story/scripts/locks/parts.ts";
-import { STORY_MESSAGES } from "../../messages.ts";
+import { STORY_MESSAGES } from "../../../stage/words/messages.ts";
 import { stackAt, type StackModel } from "./model.ts";
 
 /** A holds the lock, and C and B queue in that order. */

@@ -29,7 +29,7 @@ import { type KeyModel, keyModels } from "../../../stage/stack/key-model.ts";
 import type { LogLayout } from "../../../stage/stack/layout.ts";
 import { copiesOf, type HeadModel, headModels, logInWords } from "../../../stage/stack/log-model.ts";
 import { doingText } from "../../../stage/stack/next-request.ts";
-import type { StoryStrings } from "../../strings.ts";
+import type { StoryStrings } from "../../../stage/words/strings.ts";
 import { cardAt } from "../card-text.ts";
 
 export interface StackModel {

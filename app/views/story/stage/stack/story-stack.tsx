@@ -9,7 +9,7 @@ import { cardsIn, isNarrow, logLayout } from "../../../stage/stack/layout.ts";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { StackLog, StageList } from "../../../stage/stack/stack-log.tsx";
 import { useRoom } from "../../../stage/stack/use-room.ts";
-import { useStoryStrings } from "../../messages.ts";
+import { useStoryStrings } from "../../../stage/words/messages.ts";
 import { Console, Store } from "../cluster/cluster-data.tsx";
 import { showsConsole } from "../cluster/models.ts";
 import { Server, Servers } from "../servers.tsx";

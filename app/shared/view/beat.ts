@@ -1,0 +1,27 @@
+import { isBeat, type Leg } from "../../../engine/index.ts";
+import type { Mirror } from "./mirror.ts";
+
+/**
+ * The picture while Auto holds an instant for its beats. The side that a beat leaves shows the instant, and the side that
+ * it goes to shows the moment before. The lock, the store and the headline are one side, and the log is the other.
+ *
+ * @param before the view one microsecond earlier
+ */
+export function duringBeat(before: Mirror, view: Mirror): Mirror {
+  const { etcd, at } = view;
+  if (etcd === null || before.etcd === null) return view;
+  const all = [...etcd.legs.values()];
+  const beats = all.filter((leg) => isBeat(leg) && leg.start === at);
+  const followsBeat = (leg: Leg): boolean => beats.some(({ chain, id }) => chain === leg.chain && id < leg.id);
+  const legs = new Map(all.filter((leg) => !followsBeat(leg)).map((leg) => [leg.id, leg]));
+  const entries = new Map(etcd.entries);
+  for (const { kind, entry = "" } of beats) {
+    const earlier = before.etcd.entries.get(entry);
+    if (kind === "propose") entries.delete(entry);
+    if (kind === "apply" && earlier !== undefined) entries.set(entry, { ...earlier, stage: "committed" });
+  }
+  const store = beats.some(({ kind }) => kind === "apply") ? before : view;
+  const { logs } = beats.some(({ kind }) => kind === "propose") ? before : view;
+  const { lab, notes, scenes } = store;
+  return { ...view, lab, notes, scenes, logs, etcd: { ...etcd, ...store.etcd, legs, entries }, isInBeat: true };
+}

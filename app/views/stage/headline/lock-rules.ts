@@ -1,0 +1,111 @@
+/** The headline's rules for a run with lock clients. `headline.ts` gives their order. */
+import { clientName, type LabView } from "../../../../engine/index.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
+import { RESULT_SHOWN } from "./election-news.ts";
+import { majorityText, stallNews } from "../waits/stalls.ts";
+import { hasLock } from "../lock/card-model.ts";
+import { currentStep } from "../stack/chain.ts";
+import { holdersLease, pendingRevocation } from "../stack/revocation.ts";
+import { isDeletion } from "../stack/write-chain.ts";
+import { lockHeadline, wentWrong } from "./lock-text.ts";
+import type { Facts, Headline } from "./rule.ts";
+import type { LockSummary } from "./summary.ts";
+
+const MESSAGES = defineMessages({
+  en: {
+    stillHolds: (who: string) => ` ${who} still holds the lock.`,
+    keyStays: (who: string) => ` ${who}’s key still blocks the lock.`,
+    expired: (who: string) => `${who}’s lease has expired.`,
+    mustWait: (who: string) => ` ${who} must wait for Raft.`,
+    handover: (who: string, next: string) => `${who} unlocks, and ${next} is next.`,
+    unnoticed: "The leader looks for expired leases every 0.5 s, and then revokes them through the log.",
+    revoking: (who: string, index: number) =>
+      `The leader proposed its revocation as entry ${index}. ${who}’s key stays until the leader hears that a majority has it.`,
+  },
+  zh: {
+    stillHolds: (who) => `${who} 仍然持有锁。`,
+    keyStays: (who) => `${who} 的键仍然占着锁。`,
+    expired: (who) => `${who} 的租约已到期。`,
+    mustWait: (who) => `${who} 必须等待 Raft。`,
+    handover: (who, next) => `${who} 解锁，下一个是 ${next}。`,
+    unnoticed: "领导者每 0.5 秒检查一次到期的租约，再通过日志撤销它们。",
+    revoking: (who, index) => `领导者已把撤销提议为条目 ${index}。领导者得知多数派已存下它之前，${who} 的键不会删除。`,
+  },
+});
+
+export interface LockFacts extends Facts {
+  readonly lab: LabView;
+  readonly summary: LockSummary;
+}
+
+export function lockFactsOf(facts: Facts): LockFacts | null {
+  const { view, summary } = facts;
+  return view.lab === null || summary === null ? null : { ...facts, lab: view.lab, summary };
+}
+
+/** Damage stays in the headline. Below it stands the servers' news, or else its cause. */
+export function damage({ language, summary }: LockFacts, rest: () => Headline): Headline | null {
+  if (!wentWrong(summary)) return null;
+  const [title, cause] = lockHeadline(language, summary);
+  const news = rest();
+  return { title, detail: news.topic === "lock" || summary.verdict.is === "over" ? cause : news.title, topic: "alarm" };
+}
+
+/** An election that is going on, or has just ended, and what has become of the lock meanwhile. */
+export function electionUnderLock(facts: LockFacts): Headline | null {
+  const { view, lab, language, election } = facts;
+  const wonAt = election?.wonAt ?? view.at;
+  if (election === null || view.at - wonAt >= RESULT_SHOWN) return null;
+  const messages = MESSAGES[language.lang];
+  const { hold, holder } = holdOf(lab);
+  const isSameHold = holder !== undefined && (hold?.from ?? view.at) <= wonAt;
+  const state = holder?.believes ? messages.stillHolds : messages.keyStays;
+  const stall = election.wonAt === null ? null : stallText(facts);
+  return { title: election.title + (isSameHold ? state(clientName(holder.id)) : ""), detail: stall ?? election.detail };
+}
+
+export function expiredHolder({ view, lab, language, summary }: LockFacts): Headline | null {
+  const messages = MESSAGES[language.lang];
+  const { holder } = holdOf(lab);
+  const lease = holdersLease(view);
+  const hasExpired = lease?.state === "expiring" || (lease?.expiresAt ?? Infinity) <= view.at;
+  if (holder === undefined || !hasExpired) return null;
+  const who = clientName(holder.id);
+  const [next] = summary.waiters;
+  const entry = pendingRevocation(view);
+  return {
+    title: messages.expired(who) + (next === undefined ? "" : messages.mustWait(clientName(next))),
+    detail: entry === undefined ? messages.unnoticed : messages.revoking(who, entry.index),
+  };
+}
+
+/** While its steps are shown, a handover has one title in place of the three states that it passes through. */
+export function handover({ lab, language, summary, chain }: LockFacts, rest: () => Headline): Headline | null {
+  const first = chain?.legs[0];
+  if (!chain || !first || chain.kind !== "write" || !isDeletion(chain.legs)) return null;
+  const hold = lab.held.findLast(({ client }) => client === first.from);
+  const wasHolder = hold !== undefined && hold.from <= first.start && (hold.to ?? Infinity) >= first.start;
+  const isGoing = (currentStep(chain)?.state ?? "now") === "now";
+  const next = lab.queue.find(({ client }) => client !== first.from)?.client;
+  if (!wasHolder || !isGoing || !next || !["releasing", "unaware"].includes(summary.verdict.is)) return null;
+  const title = MESSAGES[language.lang].handover(clientName(first.from), clientName(next));
+  return { title, detail: rest().detail, topic: "lock" };
+}
+
+export function lockState(facts: LockFacts): Headline {
+  const { language, summary } = facts;
+  const [title, detail] = lockHeadline(language, summary);
+  const stall = stallText(facts);
+  const isRunOn = stall === null && summary.verdict.is === "holder" && summary.waiters.length > 0;
+  return { title, detail: stall ?? detail, topic: "lock", isRunOn };
+}
+
+function holdOf(lab: LabView) {
+  const hold = hasLock(lab) ? lab.held.findLast(({ to }) => to === null) : undefined;
+  return { hold, holder: lab.clients.find(({ id }) => id === hold?.client) };
+}
+
+function stallText({ view, language }: Facts): string | null {
+  if (view.etcd === null) return null;
+  return (majorityText(view, language) + (stallNews(view, language) ?? "")).trim() || null;
+}

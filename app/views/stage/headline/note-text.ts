@@ -1,0 +1,32 @@
+/** Words a note in the page's language: with the narrator, or from the dictionary if it is a detail of a protocol. */
+import { type Account, type Note, nameIn } from "../../../../engine/index.ts";
+import { narrate } from "../../../../engine/narrator.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { localize } from "../../../i18n/messages.ts";
+
+export interface NoteText {
+  readonly title: string;
+  readonly body: string;
+  /** The ids of related stories. */
+  readonly related: readonly string[];
+}
+
+export function noteText(note: Note, account: Account, { lang, translateText }: Language, byUser = false): NoteText {
+  const { title, text = ["", ""] as const, related = [] } = narrate(note, account, byUser) ?? {};
+  if (title !== undefined)
+    return { title: escaped(localize(title, lang)), body: escaped(localize(text, lang)), related };
+  const { process, what, figures } = note;
+  const named = (id: Note["figures"][string] | undefined) => (typeof id === "string" ? nameIn(account, id) : id);
+  const names = { process: named(process), from: named(figures["from"]), to: named(figures["to"]) };
+  return { title: translateText("note", what, { ...figures, ...names }), body: "", related };
+}
+
+/** A direction override in a key or value would reverse the rest of the sentence. */
+function escaped(text: string): string {
+  return text.replaceAll(/\p{Bidi_Control}/gu, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
+export function noteLine(note: Note, account: Account, language: Language): string {
+  const { title, body } = noteText(note, account, language);
+  return [title, body].join(language.lang === "en" ? " " : "").trim();
+}

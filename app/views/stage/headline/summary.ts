@@ -1,0 +1,81 @@
+/** Derives the facts for a lock run's headline. */
+import { type LabView, type Micros, type ProcessId, SECOND, share } from "../../../../engine/index.ts";
+import { type LockVerdict, verdictOf, waitersOf } from "../../../shared/view/lock-facts.ts";
+import type { Speed } from "../../../shared/speed.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+
+export interface LockSummary {
+  readonly verdict: LockVerdict;
+  readonly waiters: readonly ProcessId[];
+  /** Every waiter has an entry in the servers' queue, rather than polling. */
+  readonly areQueued: boolean;
+  /** The last time that two clients both thought they held the lock. */
+  readonly overlap: LabView["overlaps"][number] | null;
+  /** The number of lost updates, and of writes that the resource refused. */
+  readonly lost: number;
+  readonly refused: number;
+  /** The client whose write first lost an update. */
+  readonly staleWriter: ProcessId | null;
+  /** For a counter: that write's value, and the client and value of the write that it replaced. */
+  readonly overwritten: { readonly wrote: number; readonly client: ProcessId; readonly value: number } | null;
+  readonly lab: string;
+}
+
+/** In a run without an end, damage leaves the headline after this long. */
+const DAMAGE_SHOWN: Micros = 6 * SECOND;
+
+export function summaryOf(lab: LabView, at: Micros): LockSummary {
+  const since = lab.isEndless ? at - DAMAGE_SHOWN : 0;
+  const stale = lab.resource?.writes.find((write) => write.fate === "stale" && write.at >= since);
+  return {
+    verdict: verdictOf(lab),
+    ...waitersOf(lab),
+    overlap: lab.overlaps.findLast(({ to }) => (to ?? at) >= since) ?? null,
+    lost: lab.isEndless && stale === undefined ? 0 : (lab.resource?.lostUpdates ?? 0),
+    refused: lab.resource?.refused ?? 0,
+    staleWriter: stale?.client ?? null,
+    overwritten: overwrittenBy(stale?.event, lab),
+    lab: lab.lab,
+  };
+}
+
+function overwrittenBy(event: number | undefined, { resource }: LabView): LockSummary["overwritten"] {
+  const writes = resource?.writes.filter(({ fate }) => fate !== "refused") ?? [];
+  const stale = writes.findIndex((write) => write.event === event);
+  const [before, write] = [writes[stale - 1], writes[stale]];
+  if (before?.count === undefined || write?.count === undefined) return null;
+  return { wrote: write.count.value, client: before.client, value: before.count.value };
+}
+
+/** Every handover briefly passes through these states. */
+const PASSING: ReadonlySet<LockVerdict["is"]> = new Set(["free", "unaware", "releasing"]);
+/** The wall time that such a state must last to be readable. */
+const READABLE: Micros = 300_000;
+const FASTEST = 10;
+
+interface Playing {
+  readonly view: Mirror;
+  readonly playing: boolean;
+  readonly speed: Speed;
+}
+
+/**
+ * Returns the same object while the summary is unchanged, because the view changes with every message. During playback
+ * it skips states that are too brief to read. Stepping or slow motion shows them all.
+ */
+export function lockSummarySelector(): (state: Playing) => LockSummary | null {
+  let last: LockSummary | null = null;
+  let since: Micros | null = null;
+  return ({ view: { lab, at }, playing, speed }) => {
+    const summary = lab && summaryOf(lab, at);
+    const isNews = summary !== null && last !== null && summary.verdict.is !== last.verdict.is;
+    if (playing && speed !== "auto" && isNews && PASSING.has(summary.verdict.is)) {
+      since ??= at;
+      const lasted = (at - since) / (speed === "max" ? FASTEST : speed);
+      if (lasted >= 0 && lasted < READABLE) return last;
+    }
+    since = null;
+    last = share(last, summary);
+    return last;
+  };
+}

@@ -1,0 +1,97 @@
+/** A client's card in the sandbox, which adds tokens, rivals and the debugger's questions to a story's card. */
+import { type Account, clientName, isDown, type LabClientView, type LabView } from "../../../../engine/index.ts";
+import { DECLARED, sampleOf } from "../../../../engine/lock-labs.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { type LockRow, rowsOf, standsForClient } from "../../../shared/view/lock-facts.ts";
+import { cardOf, type CardStrings } from "./card-text.ts";
+import type { CardModel } from "./model.ts";
+import { STORY_MESSAGES } from "../words/messages.ts";
+import { stringsFor } from "../words/prizes.ts";
+import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
+
+/** A comparison that a lock program makes, in the client's words. */
+export type Question = keyof LockMessages["questions"];
+
+export type ClientRow = LockRow & { readonly client: LabClientView };
+
+/** One row for each client, in the order of their names. */
+export function clientRows(lab: LabView): ClientRow[] {
+  const rows = rowsOf(lab);
+  return lab.clients.flatMap(
+    ({ id }) => rows.find((row): row is ClientRow => row.client?.id === id && standsForClient(row)) ?? [],
+  );
+}
+
+export const hasLock = ({ goal }: LabView): boolean => goal === "lock" || goal === "lead";
+
+/** @param question the comparison that the debugger has yet to run. Until then, the client does not know its result. */
+export function cardModel(
+  { lang }: Language,
+  lab: LabView,
+  account: Account,
+  row: ClientRow,
+  question: Question | null,
+): CardModel {
+  const { client } = row;
+  const [own, sample] = [LOCK_MESSAGES[lang], sampleOf(client, lab, 0)];
+  const base = stringsFor(STORY_MESSAGES[lang], { account });
+  // The queue counts the lease down, so the card needs no times.
+  const facts = { ...sample, id: client.id, lease: null, isObserver: isObserver(client.program) };
+  const cardWith = (strings: CardStrings): CardModel => cardOf(strings, facts, account, Infinity);
+  if (!hasLock(lab)) return cardWith(base);
+
+  const rivals = rivalsText(own, lab, facts.place, client);
+  if (question !== null) {
+    const isYes = question === "present" ? row.place !== null : facts.place === 0;
+    const truth = isYes ? base.yes : [base.no, rivals].join(own.space).trim();
+    return { text: [own.questions[question], truth], isTrue: undefined, isDown: false };
+  }
+  const hasExpired = lab.held.findLast((hold) => hold.client === client.id)?.ending === "expired";
+  const no = [base.no, rivals || (hasExpired ? own.hasExpired : "")].join(own.space).trim();
+  // The sandbox names tokens and rivals, which a story leaves to its narration.
+  const strings = {
+    ...base,
+    yes: client.token === null ? base.yes : own.yesToken(client.token),
+    no,
+    expired: (): string => no,
+    nextInLine: rivals,
+    says: {
+      ...base.says,
+      ...(row.watches && lab.goal === "lock" && { waits: own.waitsFor(clientName(row.watches)) }),
+    },
+    lab: { ...base.lab, watches: lab.lab.startsWith("etcd") ? own.wakesWhenKey : own.wakesWhen },
+  };
+  const card = cardWith(strings);
+  const [belief, truth] = card.text;
+  if (client.state === "failed" && !isDown(client.liveness)) return { ...card, text: [belief, client.error ?? truth] };
+  if (truth !== "" || !["waiting", "unaware"].includes(client.standing)) return card;
+  return { ...card, text: [belief, facts.place === 0 ? base.notToldYet : rivals] };
+}
+
+/** More clients than this are counted instead of named. */
+export const NAMED_MAX = 3;
+
+/** Says which clients stand between this one and the lock. */
+function rivalsText(own: LockMessages, lab: LabView, place: number | null, { id, standing }: LabClientView): string {
+  const [first] = lab.queue;
+  if (first?.client === id && first.remark === "orphaned" && standing === "waiting") return own.blocksItself;
+  const holder = lab.held.findLast(({ to }) => to === null)?.client ?? id;
+  if (place === null || place < 2) return holder === id ? "" : own.heldBy(clientName(holder));
+  const names = lab.queue.slice(0, place).flatMap(({ client }) => (client === null ? [] : clientName(client)));
+  return names.length === place && place <= NAMED_MAX ? own.namesAhead(names) : own.ahead(place);
+}
+
+/** A few words on a row's part in the lock, for its accessible name. */
+export function statusText({ lang, text }: Language, { client, place, holds, watches }: LockRow): string {
+  const messages = LOCK_MESSAGES[lang];
+  if (place?.remark !== undefined) return text(`lock.remark.${place.remark}`);
+  if (client === null) return text(holds ? "lock.standing.holder" : "lock.state.waiting");
+  const { liveness, standing, state } = client;
+  if (isDown(liveness)) return messages.crashed;
+  if (standing === "holder" || standing === "stale-holder" || standing === "other-lock" || standing === "unaware")
+    return text(`lock.standing.${standing}`);
+  return state === "waiting" && watches ? messages.cardWaitsFor(clientName(watches)) : text(`lock.state.${state}`);
+}
+
+const isObserver = (program: string): boolean =>
+  DECLARED.some(({ id, observedVariable }) => id === program && observedVariable !== undefined);

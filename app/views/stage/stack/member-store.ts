@@ -1,0 +1,71 @@
+/** The view has one keyspace, the newest. A member's own store is read from its history, at that member's revision. */
+import {
+  type EtcdView,
+  isDown,
+  KEYS_SHOWN,
+  type KeyView,
+  type LeaseView,
+  type ProcessId,
+} from "../../../../engine/index.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+import { leaderId } from "../../../shared/view/facts.ts";
+import { isApplied } from "./entry-text.ts";
+
+export interface MemberStore {
+  readonly member: ProcessId | undefined;
+  readonly etcd: EtcdView;
+  /** The history no longer reaches back to the member's revision. */
+  readonly isIncomplete: boolean;
+}
+
+/** The leader, or else the member that has applied the most. */
+export function defaultMember(view: Mirror): ProcessId | undefined {
+  const ranked = [...view.members.values()].toSorted(
+    (a, b) => b.applied - a.applied || Number(isDown(a.liveness)) - Number(isDown(b.liveness)),
+  );
+  return leaderId(view) ?? ranked[0]?.id;
+}
+
+export function storeOn(view: Mirror, newest: EtcdView, member: ProcessId | undefined): MemberStore {
+  if (member === undefined) return { member, etcd: newest, isIncomplete: false };
+  const { revision = 1, compactRevision = -1 } = newest.members.get(member) ?? {};
+  const isKnown = (change: { readonly revision: number }): boolean => change.revision <= revision;
+  // A long run remembers hundreds of deleted keys, so only those that differ are copied.
+  const all = Array.from(newest.keys.values(), (key) =>
+    key.changes.every(isKnown) ? key : { ...key, changes: key.changes.filter(isKnown) },
+  );
+  const keys = all.filter(({ changes }) => changes.length > 0);
+  const isCut = all.length >= KEYS_SHOWN || all.some(({ cut, changes }) => cut && changes.length === 0);
+  return {
+    member,
+    etcd: {
+      ...newest,
+      revision,
+      compactRevision,
+      keys: byId(keys),
+      leases: byId(leasesOn(view, newest, member, keys)),
+    },
+    isIncomplete: revision < newest.revision && (revision < newest.compactRevision || isCut),
+  };
+}
+
+const byId = <Item extends { readonly id: string }>(items: readonly Item[]): Map<string, Item> =>
+  new Map(items.map((item) => [item.id, item]));
+
+/** A grant makes no revision, so leases are placed by their entries. Only the leader counts them down. */
+function leasesOn(view: Mirror, etcd: EtcdView, member: ProcessId, keys: readonly KeyView[]): LeaseView[] {
+  const applied = view.members.get(member)?.applied ?? 0;
+  const isLeader = member === leaderId(view);
+  const done = [...etcd.entries.values()].filter(isApplied);
+  const isBehind = done.some(({ index }) => index > applied);
+  if (isLeader && !isBehind) return [...etcd.leases.values()];
+  // A client may revoke a lease again after it has expired, so the first such entry is the one that counts.
+  const lacks = (action: string, id: string): boolean =>
+    (done.find((entry) => entry.action === action && entry.lease === id)?.index ?? 0) > applied;
+  return [...etcd.leases.values()].flatMap((lease): LeaseView[] => {
+    if (lacks("grant", lease.id)) return [];
+    if (lease.endedAt !== null && !lacks("revoke", lease.id)) return [lease];
+    const attached = keys.filter(({ changes }) => changes.at(-1)?.lease === lease.id).map(({ id }) => id);
+    return [{ ...lease, keys: attached, state: "alive", endedAt: null, expiresAt: isLeader ? lease.expiresAt : null }];
+  });
+}

@@ -1,0 +1,185 @@
+/** Words a chain's steps. A step that has not happened names no winner. */
+import { linkKey, type ProcessId } from "../../../../engine/index.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+import { type Chain, type ChainStep, ofKind } from "./chain.ts";
+import { isApplied } from "./entry-text.ts";
+import { namingOf } from "./naming.ts";
+import { isDeletion, keysOf, revokedLease, wakingLegs } from "./write-chain.ts";
+
+const MESSAGES = defineMessages({
+  en: {
+    asks: (who: string) => `${who} asks`,
+    askStuck: (who: string) => `${who}’s request gets no further`,
+    askFailed: (who: string) => `${who}’s request reaches no log`,
+    revokes: (who: string | null) => `the leader revokes ${who === null ? "a" : `${who}’s`} lease`,
+    copies: "the leader copies",
+    copiesStuck: "no copy gets through",
+    commits: "a majority commits",
+    commitsStuck: "no majority has confirmed it",
+    lost: "a newer leader’s log does not have it",
+    granted: (who: string) => `${who} gets a lease`,
+    leaseEnds: "the lease ends",
+    unchanged: "nothing changes",
+    joins: (who: string) => `${who}’s key joins the queue`,
+    deleted: (who: string | null) => `${who === null ? "the" : `${who}’s`} key is deleted`,
+    written: "the key is written",
+    keysChange: (count: number) => `${count} keys change`,
+    nextWakes: "a waiting client wakes",
+    wakes: (names: string, count: number) => `${names} ${count === 1 ? "wakes" : "wake"}`,
+    nextFires: "a watch fires",
+    fires: (names: string, count: number) => (count === 1 ? `${names}’s watch fires` : `${count} watches fire`),
+    clients: (count: number) => `${count} clients`,
+    wakesStuck: (names: string | null) => `${names ?? "the watcher"} has not heard of it`,
+    silence: "heartbeats stop",
+    unanswered: (id: string) => `${id} loses its quorum`,
+    timer: (id: string | null) => `${id === null ? "a" : `${id}’s`} timer runs out`,
+    timerFailed: (id: string) => `${id}’s pre-vote finds no majority`,
+    campaigns: (id: string | null) => `${id ?? "a candidate"} asks for votes`,
+    votes: "a majority votes",
+    votesFailed: "no majority: they will try again",
+    leads: (id: string | null) => `${id ?? "it"} leads, and commits a no-op`,
+    resends: (id: string) => `the leader sends ${id} what it missed`,
+    snapshot: (id: string) => `the leader sends ${id} a snapshot`,
+    catchesUp: (id: string) => `${id} confirms it`,
+  },
+  zh: {
+    asks: (who) => `${who} 发出请求`,
+    askStuck: (who) => `${who} 的请求停在半路`,
+    askFailed: (who) => `${who} 的请求没有进入日志`,
+    revokes: (who) => (who === null ? "领导者撤销一个租约" : `领导者撤销 ${who} 的租约`),
+    copies: "领导者复制条目",
+    copiesStuck: "副本发不出去",
+    commits: "多数派提交",
+    commitsStuck: "还没有多数派确认",
+    lost: "新领导者的日志里没有它",
+    granted: (who) => `${who} 获得租约`,
+    leaseEnds: "租约结束",
+    unchanged: "没有任何改变",
+    joins: (who) => `${who} 的键加入队列`,
+    deleted: (who) => (who === null ? "键被删除" : `${who} 的键被删除`),
+    written: "键被写入",
+    keysChange: (count) => `${count} 个键发生变化`,
+    nextWakes: "等待的客户端醒来",
+    wakes: (names) => `${names} 醒来`,
+    nextFires: "监听被触发",
+    fires: (names, count) => (count === 1 ? `${names} 的监听被触发` : `${count} 个监听被触发`),
+    clients: (count) => `${count} 个客户端`,
+    wakesStuck: (names) => (names === null ? "监听者还没有收到通知" : `${names} 还没有收到通知`),
+    silence: "心跳停止",
+    unanswered: (id) => `${id} 失去多数派`,
+    timer: (id) => (id === null ? "某个计时器到期" : `${id} 的计时器到期`),
+    timerFailed: (id) => `${id} 的预投票没有得到多数`,
+    campaigns: (id) => (id === null ? "候选者请求投票" : `${id} 请求投票`),
+    votes: "多数派投票",
+    votesFailed: "没有多数：将再次选举",
+    leads: (id) => (id === null ? "它当选并提交空条目" : `${id} 当选并提交空条目`),
+    resends: (id) => `领导者给 ${id} 补发缺少的条目`,
+    snapshot: (id) => `领导者给 ${id} 发送快照`,
+    catchesUp: (id) => `${id} 确认收到`,
+  },
+});
+
+/** More woken clients than this are counted instead of named. */
+const NAMED_MAX = 2;
+
+export interface StepModel extends ChainStep {
+  readonly text: string;
+}
+
+export function stepModels(chain: Chain, view: Mirror, language: Language): StepModel[] {
+  const textOf = chain.kind === "election" || chain.kind === "catch-up" ? raftText : writeText;
+  return chain.steps.map((step) => ({ ...step, text: textOf(step, chain, view, language) }));
+}
+
+/** The client whose key or lease a write or an expiry concerns. */
+export function ownerOf({ kind, legs, entry }: Chain, view: Mirror): ProcessId | null {
+  const lease = view.etcd?.leases.get(revokedLease(view, legs) ?? "");
+  return entry?.owner ?? lease?.grantedTo ?? (kind === "write" ? (legs[0]?.from ?? null) : null);
+}
+
+function writeText({ name, state }: ChainStep, chain: Chain, view: Mirror, language: Language): string {
+  const messages = MESSAGES[language.lang];
+  const { nameOf } = namingOf(view, language.lang);
+  const [first] = chain.legs;
+  if (first === undefined) return "";
+  if (state === "failed") return name === "asks" ? messages.askFailed(nameOf(first.from)) : messages.lost;
+  const isStuck = state === "stuck";
+  const owner = ownerOf(chain, view);
+  switch (name) {
+    case "asks":
+      if (chain.kind === "expiry") return messages.revokes(owner && nameOf(owner));
+      return (isStuck ? messages.askStuck : messages.asks)(nameOf(first.from));
+    case "copies":
+      return isStuck ? messages.copiesStuck : messages.copies;
+    case "commits":
+      return isStuck ? messages.commitsStuck : messages.commits;
+    case "changes":
+      return changeText(chain, view, owner && nameOf(owner), language);
+    default:
+      return wakingText(isStuck, chain, view, language);
+  }
+}
+
+function changeText({ legs, entry }: Chain, view: Mirror, owner: string | null, { lang }: Language): string {
+  const messages = MESSAGES[lang];
+  const cause = legs[0]?.cause;
+  if (cause?.is === "write" && cause.action === "grant" && owner !== null) return messages.granted(owner);
+  const isDone = entry !== undefined && isApplied(entry);
+  if (isDone && entry.revision === null) return entry.counts === undefined ? messages.leaseEnds : messages.unchanged;
+  const keys = keysOf(view, legs, entry);
+  if (keys.length === 0 && revokedLease(view, legs) !== undefined) return messages.leaseEnds;
+  const count = entry?.counts === undefined ? keys.length : entry.counts.put + entry.counts.deleted;
+  if (count > 1) return messages.keysChange(count);
+  // The Lock API names its key only when the entry is applied.
+  const isInQueue = view.lab !== null && keys.every((key) => key.startsWith(`${view.lab?.lock}/`));
+  if (isDone ? entry.action !== "put" : isDeletion(legs)) return messages.deleted(isInQueue ? owner : null);
+  const isNew = (view.etcd?.keys.get(keys[0] ?? "")?.changes.at(-1)?.version ?? 0) <= (isDone ? 1 : 0);
+  return isInQueue && isNew && owner !== null ? messages.joins(owner) : messages.written;
+}
+
+function wakingText(isStuck: boolean, { legs }: Chain, view: Mirror, { lang, list }: Language): string {
+  const messages = MESSAGES[lang];
+  const waking = wakingLegs(legs);
+  const reached = waking.filter(({ stop }) => stop === undefined);
+  const ids = [...new Set((reached.length > 0 ? reached : waking).map(({ to }) => to))];
+  const names = ids.length > NAMED_MAX ? messages.clients(ids.length) : list(ids.map(namingOf(view, lang).nameOf));
+  if (isStuck) return messages.wakesStuck(ids.length === 1 ? names : null);
+  const isWatch = view.lab === null && ofKind(legs, "unblock").length === 0;
+  if (ids.length === 0) return isWatch ? messages.nextFires : messages.nextWakes;
+  return (isWatch ? messages.fires : messages.wakes)(names, ids.length);
+}
+
+function raftText({ name, state }: ChainStep, { legs: [first] }: Chain, view: Mirror, { lang }: Language): string {
+  const messages = MESSAGES[lang];
+  const candidate = state === "to-come" ? null : (first?.from ?? null);
+  const isInVain = state === "failed" || state === "stuck";
+  switch (name) {
+    case "silence": {
+      const unanswered = unansweredLeader(view);
+      return unanswered === undefined ? messages.silence : messages.unanswered(unanswered);
+    }
+    case "timer":
+      return isInVain && candidate !== null ? messages.timerFailed(candidate) : messages.timer(candidate);
+    case "campaigns":
+      return messages.campaigns(candidate);
+    case "votes":
+      return isInVain ? messages.votesFailed : messages.votes;
+    case "leads":
+      return messages.leads(candidate);
+    case "resends": {
+      const isSnapshot = first?.cause?.is === "catch-up" && first.cause.isSnapshot;
+      return (isSnapshot ? messages.snapshot : messages.resends)(first?.to ?? "");
+    }
+    default:
+      return messages.catchesUp(first?.to ?? "");
+  }
+}
+
+/** A leader whose heartbeats still arrive everywhere, although it gets too few answers. */
+function unansweredLeader({ members, memberIds, cuts, status }: Mirror): ProcessId | undefined {
+  if (status.leader !== null) return undefined;
+  const leaders = [...members.values()].filter(({ role, liveness }) => role === "leader" && liveness === "running");
+  return leaders.find(({ id }) => memberIds.every((other) => !cuts.has(linkKey({ from: id, to: other }))))?.id;
+}

@@ -1,0 +1,127 @@
+/** Says why an etcd cluster, or one client's request, makes no progress. */
+import { leaderOf, type Micros, MS, nameIn, sidesOf, terminalsOf } from "../../../../engine/index.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
+import { formatSpan } from "../../../i18n/span.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+import { accountFor, clusterOf, livenessOf } from "../../../shared/view/facts.ts";
+import { busyDisks, stallOf, type Wait, waitOf, waitsForDisk } from "./waits.ts";
+
+const MESSAGES = defineMessages({
+  en: {
+    requests: { unlock: "unlock", put: "put", read: "read", other: "request" },
+    sent: (who: string, what: string, member: string, cause: string) => `${who}’s ${what} went to ${member}, ${cause}.`,
+    watches: (who: string, member: string, cause: string) => `${who}’s watch is on ${member}, ${cause}.`,
+    causes: {
+      unreachable: "which it cannot reach",
+      paused: "which is paused",
+      noQuorum: "which has no quorum",
+      slowDisk: "which waits for a slow disk",
+      noLeader: "which reaches no leader",
+      dropped: "but is not in the leader’s log",
+    },
+    shortCauses: {
+      unreachable: (id: string) => `It cannot reach ${id}.`,
+      paused: (id: string) => `${id} is paused.`,
+      noQuorum: (id: string) => `${id} has no quorum.`,
+      slowDisk: (id: string) => `${id} waits for a slow disk.`,
+      noLeader: (id: string) => `${id} reaches no leader.`,
+      dropped: () => "The leader never got it.",
+    },
+    asks: (id: string) => `asks ${id}`,
+    watchesOn: (id: string) => `watch on ${id}`,
+    carriesOn: (ids: string) => `The majority, ${ids}, carries on. `,
+    slowDisk: "Writes wait for a slow disk.",
+    fsync: (time: string, ids: string) => `An fsync takes up to ${time} on ${ids}.`,
+    paused: (ids: string, count: number) => `${ids} ${count === 1 ? "is" : "are"} paused. `,
+  },
+  zh: {
+    requests: { unlock: "解锁请求", put: "写入", read: "读取", other: "请求" },
+    sent: (who, what, member, cause) => `${who} 的${what}发给了 ${member}，${cause}。`,
+    watches: (who, member, cause) => `${who} 的监听建在 ${member} 上，${cause}。`,
+    causes: {
+      unreachable: "但两者之间不通",
+      paused: "而该成员已停顿",
+      noQuorum: "而该成员联系不到多数派",
+      slowDisk: "而该成员在等待慢磁盘",
+      noLeader: "而该成员联系不到领导者",
+      dropped: "但它不在领导者的日志里",
+    },
+    shortCauses: {
+      unreachable: (id) => `联系不到 ${id}。`,
+      paused: (id) => `${id} 已停顿。`,
+      noQuorum: (id) => `${id} 没有多数派。`,
+      slowDisk: (id) => `${id} 在等待慢磁盘。`,
+      noLeader: (id) => `${id} 联系不到领导者。`,
+      dropped: () => "领导者没有收到请求。",
+    },
+    asks: (id) => `请求 ${id}`,
+    watchesOn: (id) => `在 ${id} 监听`,
+    carriesOn: (ids) => `多数派（${ids}）继续工作。`,
+    slowDisk: "写入在等待慢磁盘。",
+    fsync: (time, ids) => `${ids} 上的一次 fsync 最长需要 ${time}。`,
+    paused: (ids) => `${ids} 已停顿。`,
+  },
+});
+
+/** Some requests need no quorum, and are answered within this time. */
+const PATIENCE: Micros = 100 * MS;
+
+const causeOf = (view: Mirror, wait: Wait): ReturnType<typeof stallOf> =>
+  view.at - (wait.request?.sentAt ?? 0) < PATIENCE ? null : stallOf(view, wait);
+
+/** For a client's card: the member that it waits for, and the reason if that member cannot answer. */
+export function waitText(view: Mirror, wait: Wait, { lang }: Language): { where: string; stall: string | undefined } {
+  const messages = MESSAGES[lang];
+  const cause = causeOf(view, wait);
+  return {
+    where: (wait.request === null ? messages.watchesOn : messages.asks)(wait.member),
+    stall: cause === null ? undefined : messages.shortCauses[cause](wait.member),
+  };
+}
+
+/** The stall that matters most: a terminal's, or that of the lock client that is furthest ahead. */
+export function stallNews(view: Mirror, { lang }: Language): string | null {
+  const messages = MESSAGES[lang];
+  const { lab, etcd } = view;
+  const holder = lab?.queue[0]?.client;
+  const terminals = etcd === null ? [] : terminalsOf(etcd).map(({ id }) => id);
+  for (const id of new Set([...terminals, holder, ...(lab?.clients.map((client) => client.id) ?? [])])) {
+    const wait = id ? waitOf(view, id) : null;
+    const cause = wait && causeOf(view, wait);
+    if (wait === null || cause === null) continue;
+    const who = nameIn(accountFor(view), wait.client);
+    if (wait.request !== null)
+      return messages.sent(who, messages.requests[kindOf(view, wait)], wait.member, messages.causes[cause]);
+    if (lab === null || id === holder) return messages.watches(who, wait.member, messages.causes[cause]);
+  }
+  return null;
+}
+
+function kindOf({ lab }: Mirror, { client, request }: Wait): keyof typeof MESSAGES.en.requests {
+  if (lab?.clients.find(({ id }) => id === client)?.standing === "releasing") return "unlock";
+  return request?.method === "KV/Put" ? "put" : request?.method === "KV/Range" ? "read" : "other";
+}
+
+/** Null unless slow disks keep every entry from committing. */
+export function diskNews(view: Mirror, language: Language): { title: string; detail: string } | null {
+  if (!waitsForDisk(view)) return null;
+  const messages = MESSAGES[language.lang];
+  const disks = busyDisks(view);
+  const longest = formatSpan(language, Math.max(...disks.map(({ takes }) => takes)));
+  return { title: messages.slowDisk, detail: messages.fsync(longest, language.list(disks.map(({ id }) => id))) };
+}
+
+/** A paused member looks connected, so a missing quorum needs this sentence before it. Empty if none is paused. */
+export function pausedText(view: Mirror, { lang, list }: Language): string {
+  const paused = view.memberIds.filter((id) => livenessOf(id)(view) === "paused");
+  return paused.length === 0 ? "" : MESSAGES[lang].paused(list(paused), paused.length);
+}
+
+/** Names the side of a partition that can still commit. Empty if there is no partition, or no such side. */
+export function majorityText(view: Mirror, { lang, list }: Language): string {
+  const leader = leaderOf(clusterOf(view))?.id;
+  const side = sidesOf(view.memberIds, view.cuts).find((ids) => ids.some((id) => id === leader));
+  if (side === undefined) return "";
+  return MESSAGES[lang].carriesOn(list(side.filter((id) => livenessOf(id)(view) === "running")));
+}

@@ -1,0 +1,11 @@
+import type { Replay } from "../../../../engine/replay.ts";
+import type { StoryText } from "./en.ts";
+
+/** Overrides the strings about a lock with those for this run's goal, such as leadership or a row version. */
+export function stringsFor<All extends StoryText>(
+  strings: All,
+  { account: { subject, reads } }: Pick<Replay, "account">,
+): All {
+  const own = strings.lab.prizes[subject === "register" || subject === "store" ? "lock" : subject];
+  return { ...strings, ...own, ...(reads && strings.counter), says: { ...strings.says, ...own.says } };
+}

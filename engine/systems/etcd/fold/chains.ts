@@ -1,0 +1,268 @@
+/** Joins messages and events into chains: a write or an expiry up to the clients that it wakes, and a campaign. */
+import type { Micros } from "../../../base/units.ts";
+import type { Message } from "../../../raft/types.ts";
+import { decodeEnvelope, requestKey } from "../../../replica/envelope.ts";
+import type { EntryShown, RequestKey } from "../../../replica/events.ts";
+import type { MessageId, ProcessId } from "../../../sim/command.ts";
+import type { TraceEvent } from "../../../sim/events.ts";
+import type { Cause } from "../../../trace/leg.ts";
+import { leaseHex } from "../core/api/ids.ts";
+import type { WatchResponse } from "../core/api/messages.ts";
+import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
+import type { CallId, EtcdEvent } from "../core/events.ts";
+import { callId } from "../core/member/core.ts";
+import { keyText } from "../key-text.ts";
+import { entryId, isBlockingCall } from "../view.ts";
+import type { EntryTracker } from "./entries.ts";
+import type { KeyTracker } from "./keys.ts";
+import { type LegsState, LegTracker, NO_LEGS, type Sending } from "./legs.ts";
+import { CHAINS_KEPT, type OpenChain, OpenChains } from "./open-chains.ts";
+import { addRaftLegs, campaignOf } from "./raft-legs.ts";
+import type { RequestTracker } from "./requests.ts";
+
+interface Waking {
+  readonly chain: number;
+  readonly at: Micros;
+}
+
+export interface ChainsState {
+  readonly legs: LegsState;
+  readonly chains: readonly OpenChain[];
+  readonly woken: readonly (readonly [ProcessId, Waking])[];
+  readonly expired: readonly string[];
+}
+
+export const NO_CHAINS: ChainsState = { legs: NO_LEGS, chains: [], woken: [], expired: [] };
+
+interface Store {
+  readonly keys: KeyTracker;
+  readonly requests: RequestTracker;
+  readonly entries: EntryTracker;
+}
+
+type Action = Extract<Cause, { is: "write" }>["action"];
+
+/** A client's read belongs to the watch event that it received at most this long before. */
+const WOKEN_FOR: Micros = 50_000;
+/** A lock client that writes again so soon after its release has done nothing in between. */
+const REJOINS_WITHIN: Micros = 1_000_000;
+
+/** The writes whose requests name no key. */
+const ACTIONS: Readonly<Record<string, Action>> = {
+  "Lease/LeaseGrant": "grant",
+  "Lease/LeaseRevoke": "revoke",
+  "Lock/Lock": "put",
+  "Lock/Unlock": "delete",
+  "Election/Campaign": "put",
+  "Election/Proclaim": "put",
+  "Election/Resign": "delete",
+};
+
+export class ChainTracker {
+  readonly legs: LegTracker;
+  readonly #store: Store;
+  readonly #chains: OpenChains;
+  /** The latest watch event of each client that has not made a call since. */
+  readonly #woken: Map<ProcessId, Waking>;
+  /** The leases whose revocations the leader is about to propose. */
+  #expired: readonly string[];
+  /** A member sends its watch events just before it reports the entry as applied, in the same round. */
+  #earlyEvents: readonly (readonly [Sending, revision: number])[] = [];
+
+  constructor({ legs, chains, woken, expired }: ChainsState, store: Store) {
+    this.legs = new LegTracker(legs);
+    this.#store = store;
+    this.#chains = new OpenChains(chains, this.legs);
+    this.#woken = new Map(woken);
+    this.#expired = expired;
+  }
+
+  state(): ChainsState {
+    return { legs: this.legs.state(), chains: this.#chains.all, woken: [...this.#woken], expired: this.#expired };
+  }
+
+  /** It gets each event after the trackers that it reads. */
+  add(traced: TraceEvent): void {
+    const { event, at } = traced;
+    const process = traced.process as ProcessId;
+    switch (event.type) {
+      case "sent":
+        return this.#onSend({ at, from: process, sent: event });
+      case "delivered":
+        this.#onDeliver(event.message, at);
+        return this.legs.onNetworkEvent(traced);
+      case "etcd-proposed":
+        return this.#onProposed(event);
+      case "etcd-lease-expired":
+        this.#expired = [...this.#expired.slice(-CHAINS_KEPT), leaseHex(event.lease)];
+        return;
+      case "entries-shown":
+        for (const entry of event.entries.slice(0, CHAINS_KEPT)) this.#onAppend(at, process, entry);
+        return;
+      case "entries-truncated":
+        return this.#onTruncate(process, event.from);
+      case "commit-advanced":
+        return this.#closeSettled(at);
+      case "etcd-applied":
+        return this.#onApplied(at, process, event);
+      case "founded":
+        return this.#chains.clear();
+      default:
+        return this.legs.onNetworkEvent(traced);
+    }
+  }
+
+  #onSend(sending: Sending): void {
+    const { segment, body } = sending.sent;
+    if (segment === null) return this.#onRaftMessage(sending, body as Message);
+    if (segment.part !== "data") return;
+    const frame = segment.data as ClientFrame | ServerFrame;
+    if (frame.type === "call") this.#onCall(sending, callId(segment.connection, frame.call), frame.method);
+    else if (frame.type === "answer") this.#onAnswer(sending, callId(segment.connection, frame.call), frame.body);
+    else if (frame.type === "message" && "events" in frame.body) this.#onEvents(sending, frame.body as WatchResponse);
+  }
+
+  #onRaftMessage(sending: Sending, message: Message): void {
+    if (message.type !== "ForwardProposal") return addRaftLegs(this.#chains, sending, message);
+    for (const { type, data } of message.entries.slice(0, CHAINS_KEPT)) {
+      if (type !== "normal" || data.length === 0) continue;
+      const chain = this.#chainOf(requestKey(decodeEnvelope(data)), sending.at);
+      if (chain !== undefined) this.#chains.send("forward", sending, chain);
+    }
+  }
+
+  #onCall(sending: Sending, call: CallId, method: string): void {
+    const { at, from } = sending;
+    const woken = this.#woken.get(from);
+    this.#woken.delete(from);
+    const target = this.#store.requests.kept.get(call)?.target;
+    const action = ACTIONS[method] ?? target?.action;
+    if (action !== undefined) {
+      const isRejoin = action === "put" && target?.lease !== null && this.#hasJustReleased(from, at);
+      const cause: Cause = { is: "write", action, call, ...(isRejoin && { isRejoin }) };
+      return this.#chains.send("ask", sending, this.#chains.open({ cause, startedAt: at, subject: from }));
+    }
+    const chain = woken && at - woken.at <= WOKEN_FOR && this.#chains.all.find(({ id }) => id === woken.chain);
+    if (!chain || !method.startsWith("KV/")) return;
+    this.#chains.amend(chain, { reads: [...(chain.reads ?? []), call] });
+    this.#chains.send("read", sending, chain);
+  }
+
+  #hasJustReleased(client: ProcessId, at: Micros): boolean {
+    return this.#chains.all.some(
+      ({ cause, subject, applied }) =>
+        cause.is === "write" && subject === client && !!applied?.deleted.length && at - applied.at < REJOINS_WITHIN,
+    );
+  }
+
+  #onAnswer(sending: Sending, call: CallId, body: { key?: string; leader?: { key: string } }): void {
+    const reader = this.#chains.all.findLast(({ reads }) => reads?.includes(call));
+    if (reader !== undefined) return this.#chains.send("answer", sending, reader);
+    const request = this.#store.requests.kept.get(call);
+    if (request === undefined || !isBlockingCall(request)) return;
+    const chain = this.#lastDeletionBefore(keyText(body.leader?.key ?? body.key ?? ""));
+    if (chain !== undefined) this.#chains.send("unblock", sending, chain);
+  }
+
+  /** The chain that deleted the last key ahead of this one in its queue. There is none if the key never had to wait. */
+  #lastDeletionBefore(own: string): OpenChain | undefined {
+    const createdAt = (key: string): number =>
+      this.#store.keys.kept.get(key)?.changes.findLast(({ type }) => type === "put")?.createRevision ?? Infinity;
+    const prefix = own.slice(0, own.lastIndexOf("/") + 1);
+    const isAhead = (key: string): boolean => key.startsWith(prefix) && createdAt(key) < createdAt(own);
+    return this.#chains.all
+      .filter(({ applied }) => applied && applied.revision > createdAt(own) && applied.deleted.some(isAhead))
+      .sort((a, b) => (a.applied?.revision ?? 0) - (b.applied?.revision ?? 0))
+      .at(-1);
+  }
+
+  #onEvents(sending: Sending, { events }: WatchResponse): void {
+    for (const revision of new Set(events.map(({ kv }) => kv?.modRevision ?? 0))) {
+      const chain = this.#chains.all.findLast(({ applied }) => applied?.revision === revision);
+      if (chain !== undefined) this.#chains.send("notify", sending, chain);
+      else this.#earlyEvents = [...this.#earlyEvents.filter(([{ at }]) => at === sending.at), [sending, revision]];
+    }
+  }
+
+  #onDeliver(message: MessageId, at: Micros): void {
+    for (const { kind, to, chain } of this.legs.carriedBy(message))
+      if (kind === "notify") this.#woken.set(to, { chain, at });
+  }
+
+  #onProposed({ call, key }: EtcdEvent & { type: "etcd-proposed" }): void {
+    const chain = this.#chains.all.findLast((one) => callOf(one) === call && one.request === undefined);
+    if (chain !== undefined) this.#chains.amend(chain, { request: key });
+  }
+
+  /** The lock and election services propose without naming the call. It is one that the member received just now. */
+  #chainOf(request: RequestKey, at: Micros): OpenChain | undefined {
+    const known = this.#chains.all.findLast((one) => one.request === request);
+    if (known !== undefined) return known;
+    const chain = this.#chains.all.find((one) => {
+      const { member, steps } = this.#store.requests.kept.get(callOf(one) ?? "") ?? {};
+      const isJustReceived = steps?.length === 1 && steps[0]?.at === at;
+      return one.request === undefined && isJustReceived && request.startsWith(`${member}/`);
+    });
+    return chain && this.#chains.amend(chain, { request });
+  }
+
+  #onAppend(at: Micros, member: ProcessId, shown: EntryShown): void {
+    const { term, index, type, request, label } = shown;
+    const pending = { entry: { term, index }, pendingAt: member };
+    if (request === null) return type === "normal" ? this.#onNoOp(at, member, shown) : undefined;
+    const isKnown = this.#chains.all.some((one) => one.request === request);
+    const lease = this.#expired.find((one) => label === `revoke ${one}`);
+    if (!isKnown && lease !== undefined && request.startsWith(`${member}/`)) {
+      this.#expired = this.#expired.filter((other) => other !== lease);
+      const cause = { is: "expiry", lease } as const;
+      const chain = this.#chains.open({ cause, startedAt: at, subject: member, request, ...pending });
+      this.#chains.beat("propose", at, member, chain);
+    } else {
+      const chain = this.#chainOf(request, at);
+      if (chain === undefined || chain.entry !== undefined) return;
+      this.#chains.amend(chain, pending);
+      this.legs.setEntry(chain.id, entryId(shown));
+    }
+    // A deposed leader's entry is lost from the start.
+    this.#closeSettled(at);
+  }
+
+  #onNoOp(at: Micros, member: ProcessId, { term, index }: EntryShown): void {
+    const [chain, wanted] = campaignOf(this.#chains, member);
+    if (chain === undefined || wanted !== term || chain.entry !== undefined) return;
+    this.#chains.beat("propose", at, member, this.#chains.amend(chain, { entry: { term, index }, pendingAt: member }));
+  }
+
+  /** Closes the chains whose entries are lost, and the committed no-ops, which the store never reports as applied. */
+  #closeSettled(at: Micros): void {
+    for (const chain of this.#chains.all) {
+      const { cause, entry, pendingAt } = chain;
+      if (entry === undefined || pendingAt === undefined) continue;
+      const stage = this.#store.entries.kept.get(entryId(entry))?.stage;
+      const isUncommitted = stage === "proposed" || stage === "stored";
+      if (isUncommitted || (stage === "committed" && cause.is !== "campaign")) continue;
+      this.#chains.amend(chain, { pendingAt: undefined, ...(stage === "lost" && { lostAt: pendingAt }) });
+      if (stage === "lost") this.#chains.beat("discard", at, pendingAt, chain);
+    }
+  }
+
+  #onTruncate(member: ProcessId, from: number): void {
+    for (const chain of this.#chains.all)
+      if (chain.lostAt === member && (chain.entry?.index ?? 0) >= from)
+        this.#chains.amend(chain, { lostAt: undefined });
+  }
+
+  #onApplied(at: Micros, member: ProcessId, event: EtcdEvent & { type: "etcd-applied" }): void {
+    const { key, index, revision, changes } = event;
+    const chain = this.#chains.all.findLast(({ request }) => request === key);
+    if (chain?.entry?.index !== index || chain.pendingAt === undefined) return;
+    if (changes.length === 0) return void this.#chains.amend(chain, { pendingAt: undefined });
+    const deleted = changes.slice(0, CHAINS_KEPT).flatMap(({ kv, tombstone }) => (tombstone ? keyText(kv.key) : []));
+    this.#chains.amend(chain, { pendingAt: undefined, applied: { at, revision, deleted } });
+    this.#chains.beat("apply", at, member, chain);
+    for (const [sending, told] of this.#earlyEvents)
+      if (told === revision && sending.at === at) this.#chains.send("notify", sending, chain);
+  }
+}
+
+const callOf = ({ cause }: OpenChain): CallId | undefined => (cause.is === "write" ? cause.call : undefined);
