@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import { member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { pickLock } from "./lock-picker.ts";
+import { expectKeys } from "./picture.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
@@ -26,7 +27,7 @@ test("a lock that is not on etcd opens in its own view, and Back and the logo le
   await pickLock(page, "Kubernetes Lease");
   await expect(picker(page)).toContainText("Kubernetes");
   await pickLock(page, "Lock API");
-  await expect(page.locator("[data-panel=keys]")).toContainText(/lease [5-8]\.\d s/);
+  await expectKeys(page, /lease [5-8]\.\d s/);
   await page.getByRole("link", { name: "Lockstep" }).click();
   await expect(picker(page)).toContainText("Fair lock");
   await expect(member(page, "n1")).toHaveAccessibleName(/leader/);
@@ -39,7 +40,7 @@ test("the servers of such a lock keep the picker", async ({ page }) => {
   await button(page, "Whole stack").click();
   await expect(member(page, "n1")).toBeVisible();
   await pickLock(page, "Fair lock");
-  await expect(page.locator("[data-panel=keys]")).toContainText("A’s key");
+  await expectKeys(page, /A’s key/);
 });
 
 for (const viewport of [
@@ -51,11 +52,9 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     const openPicker = async () => {
       await expect(page.getByText("Starting…")).toBeHidden();
-      if (viewport.width < 800) await button(page, "More controls").click();
       await picker(page).click();
     };
     await page.goto("/");
-    await expect(introduction(page)).toBeVisible();
     await openPicker();
     const locks = page.getByRole("menuitemradio").locator("b");
     await expect(locks).toHaveCount(16);
@@ -71,9 +70,7 @@ for (const viewport of [
         await expect(untouched).not.toBeAttached();
         await page.getByRole("link", { name: "Lockstep" }).click();
         await expect(page.getByText("A holds the lock. B and C are queued.")).toBeVisible();
-        await page.keyboard.press("Escape");
-        if (await picker(page).isVisible()) await picker(page).click();
-        else await openPicker();
+        await openPicker();
       });
   });
 

@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import { leader, member, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { atEachSize, expectCleanLayout } from "./layout/check.ts";
-import { expectSeen } from "./layout/seen.ts";
+import { expectSeen, visibleWords } from "./layout/seen.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
@@ -19,7 +19,7 @@ async function openWithoutEngine(page: Page) {
   await page.route(ENGINE, (route) => late.then(() => route.continue()));
   await page.goto("/", { waitUntil: "commit" });
   await expect(page.getByText("Starting…")).toBeVisible();
-  await expect(headline(page)).toContainText("A holds the lock. B and C are queued.");
+  await expect(headline(page)).toContainText("A holds the lock.");
   return arrive;
 }
 
@@ -61,14 +61,14 @@ test("under reduced motion it opens paused, the engine changes no pixel, and a v
 }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const arrive = await openWithoutEngine(page);
-  const parts = page.locator("[data-panel=keys], [data-panel=log], [data-panel=lock] [role=group]");
+  const parts = page.locator("[data-picture]");
   const picture = async () => {
     const shots = [];
     for (const part of await parts.all()) shots.push((await part.screenshot()).toString("base64"));
     return shots;
   };
   const before = await picture();
-  expect(before).toHaveLength(5);
+  expect(before).toHaveLength(1);
   arrive();
   await expect(page.getByText("Starting…")).toBeHidden();
   await expect(page.getByRole("slider")).toBeVisible();
@@ -79,10 +79,16 @@ test("under reduced motion it opens paused, the engine changes no pixel, and a v
     { width: 360, height: 740 },
   ];
   await atEachSize(page, sizes, async () => {
-    const invitations = page.getByText(/^(Take the tour|Does the holder keep the lock\?|Step through it|Embed)$/);
-    await expect(invitations.filter({ visible: true })).toHaveCount(4);
-    await expectSeen(invitations.filter({ visible: true }).or(page.locator("tr[data-row]")), "the home page");
+    await expectSeen(button(page, "Step through it").or(page.locator("[data-member], [data-entry]")), "the home page");
+    await expect(button(page, "Crash the leader")).toHaveAttribute("title", "Does the holder keep the lock?");
     await expectCleanLayout(page, "the home page");
+    const isNarrow = page.viewportSize()!.width < 896;
+    if (isNarrow) await button(page, "More controls").click();
+    await expectSeen(
+      button(page, "Embed").or(page.getByRole("link", { name: "Take the tour" }).last()),
+      "the invitations",
+    );
+    if (isNarrow) await page.keyboard.press("Escape");
   });
   await button(page, "Play").click();
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(0.6);
@@ -134,4 +140,13 @@ test("a failed download of the engine is reported", async ({ context }) => {
   await page.goto("/");
   await expect(page.getByRole("alert")).toContainText("worker-program");
   await expect(page.getByText("Starting…")).toBeHidden();
+});
+
+test("at rest it has at most 195 words", async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 800 });
+  await page.goto("/");
+  await expect.poll(() => virtualTime(page)).toBeGreaterThan(0.6);
+  await expect(headline(page)).toContainText("A holds the lock. B and C are queued.");
+  await page.keyboard.press("Space");
+  expect(await visibleWords(page.locator("body"))).toBeLessThanOrEqual(195);
 });

@@ -1,10 +1,12 @@
 /** The lock, the store and Raft on one screen. */
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
-import { leader, pause, shareLink, virtualTime } from "./cluster.ts";
+import { leader, member, pause, shareLink, virtualTime } from "./cluster.ts";
 import { expect, openSandboxed, test } from "./harness.ts";
 import { expectCleanLayout } from "./layout/check.ts";
 import { expectSeen } from "./layout/seen.ts";
+import { linkTo } from "./layout/states.ts";
+import { card, expectEntries, expectKeys, scrolling } from "./picture.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
@@ -12,62 +14,58 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 const layer = (page: Page, id: string) => page.locator(`[data-panel=${id}]`);
 const speed = (page: Page) => page.getByRole("combobox", { name: "Speed" });
 const boxes = (page: Page) =>
-  page.locator("main section[data-panel]").evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
-const scrolling = (page: Page) =>
   page
-    .locator("main, main *")
-    .evaluateAll((all) =>
-      all
-        .filter((one) => getComputedStyle(one).overflowY === "auto" && one.scrollHeight > one.clientHeight + 1)
-        .map((one) => `${one.className} ${one.scrollHeight - one.clientHeight}`),
-    );
+    .locator("[data-card], [data-member], [data-bay]")
+    .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 
 test("the lock survives the leader's crash, and nothing scrolls or moves", { tag: "@quick" }, async ({ page }) => {
   await page.goto("/?sandbox=locks&stack&autoplay=0");
   await expect(speed(page)).toHaveValue("auto");
-  await expect(layer(page, "log")).toBeVisible();
+  await expect(page.locator("[data-member]")).toHaveCount(3);
   const before = await boxes(page);
   await speed(page).selectOption("1");
   await button(page, "Play").click();
-  await expect(layer(page, "keys")).toContainText(/A’s key.*holder.*B’s key.*C’s key/);
+  await expectKeys(page, /A’s key: holder.*B’s key.*C’s key/);
   await leader(page).click();
   await expect(page.getByText(/is elected for term \d\. A still holds the lock/)).toBeVisible();
   await expect(page.getByText("restarts the leases’ timers")).toBeVisible();
-  await expect(layer(page, "log")).toContainText(/grant\sA’s lease.*put\sA’s key.*no-op/s);
+  await expectEntries(page, /put A’s key.*grant C’s lease.*no-op/);
   expect(await boxes(page)).toEqual(before);
   expect(await scrolling(page)).toEqual([]);
 });
 
 test("stepping lets C win although A started first", { tag: "@quick" }, async ({ page }) => {
   await page.goto("/?story=lock-queue&stack");
-  await expect(layer(page, "keys")).toContainText(/A’s key.*holder.*B’s key.*C’s key/);
+  await expectKeys(page, /A’s key: holder.*B’s key.*C’s key/);
   await button(page, "Step through it").click();
   await button(page, "Step A").click();
-  await expect(page.getByText("next: put my key")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "A has a lease, but no key yet." })).toBeVisible();
+  await expect(button(page, "Step A")).toContainText("put my key");
   for (const name of "CCC") await button(page, `Step ${name}`).press("Enter");
-  await expect(page.getByRole("heading", { name: "C holds the lock" })).toBeVisible();
-  await expect(layer(page, "log")).toContainText(/grant\sA’s lease.*grant\sC’s lease.*put\sC’s key/s);
-  await button(page, "Code").click();
+  await expect(page.getByRole("heading", { name: "C has the lock." })).toBeVisible();
+  await expectEntries(page, /grant A’s lease.*grant C’s lease.*put C’s key/);
   await expect(page.getByRole("region", { name: "Code" }).first()).toContainText("while True");
   expect(await scrolling(page)).toEqual([]);
   await button(page, "Step back").click();
-  await expect(page.getByText("next: check who is first")).toBeVisible();
+  await expect(button(page, "Step C")).toContainText("check who is first");
+  await expect(page.locator("[data-step-number]")).toHaveCount(0);
   await button(page, "Play").click();
-  await expect(button(page, "Pause A")).toBeVisible();
-  await expect(layer(page, "keys")).toContainText("B’s key");
+  await expect(button(page, "Step A")).toBeHidden();
+  await expectKeys(page, /B’s key/);
 });
 
 test("a client is put on a side of a partition, and a notice names the missing quorum", async ({ page }) => {
   await page.goto("/?story=lock-queue&stack&debug");
   await button(page, "Step A").click();
-  await expect(page.getByText("next: put my key")).toBeVisible();
+  await expect(button(page, "Step A")).toContainText("put my key");
   await button(page, "Partition…").click();
   await page.getByRole("combobox", { name: "B", exact: true }).selectOption("Side 1");
   await page.getByRole("combobox", { name: "n3" }).selectOption("New side");
   await expect(page.getByText("3 sides: n1 B | n2 | n3")).toBeVisible();
   await button(page, "Partition").click();
   await button(page, "Step A").click();
-  await expect(page.getByText("next: unlock")).toBeVisible();
+  await expect(button(page, "Step A")).toContainText("unlock");
+  await page.locator("[data-log=n1] [data-entry]").last().click();
   await button(page, "Next stage").click();
   await expectSeen(page.getByText(/There is no next stage.*no quorum/), "the notice");
 });
@@ -81,17 +79,19 @@ test("a crash resumes a run that has ended", async ({ page }) => {
 
 test("an entry is followed by keyboard through its stages, and the view travels", async ({ page }) => {
   await page.goto("/?sandbox=locks&stack");
-  await expect(layer(page, "keys")).toContainText("A’s key");
+  await expectKeys(page, /A’s key/);
   await pause(page);
   await button(page, "Follow A").press("Enter");
-  await expect(layer(page, "keys").locator("[data-marked]")).toContainText("A’s key");
-  await expect(page.locator("tr[data-role=leader] [data-marked]")).toHaveText([/A’s lease/, /A’s key/]);
+  await expect(page.locator("[data-key][data-marked]")).toHaveAccessibleName(/^A’s key/);
+  await expectEntries(page, /^[^;]*A’s lease[^;]*; [^;]*A’s key[^;]*$/, "[data-log=n1] [data-ring=marked]");
   await button(page, "Follow A").press("Enter");
-  const stage = layer(page, "log").locator("[aria-current=step]");
+  const stage = page.getByRole("list", { name: /^Entry \d/ }).locator("[aria-current=step] span");
   await expect(async () => {
     await page.keyboard.press("ArrowRight");
-    await expect(stage).toHaveText("proposed", { timeout: 300 });
+    await expect(page.locator("[data-entry]:not([data-committed])")).toHaveCount(1, { timeout: 300 });
   }).toPass({ intervals: [0] });
+  for (const key of ["End", "Enter"]) await page.getByRole("application").press(key);
+  await expect(stage).toHaveText("proposed");
   for (const next of [/stored on 1 of 3/, /applied/]) {
     await button(page, "Next stage").press("Enter");
     await expect(stage).toHaveText(next);
@@ -105,18 +105,17 @@ test("an entry is followed by keyboard through its stages, and the view travels"
   await expect(button(page, "Whole stack")).toHaveAttribute("aria-pressed", "false");
   await expect.poll(() => virtualTime(page)).toBe(at);
   await page.goto(link);
-  await expect(layer(page, "log")).toBeVisible();
+  await expect(stage).toHaveText(/applied/);
   const frame = await openSandboxed(page, `?size=talk&start=still${new URL(link).hash}`, 1200);
-  await expect(frame.getByRole("region", { name: "Raft log" })).toBeVisible();
+  await expect(frame.locator("[data-entry]").first()).toBeVisible();
 });
 
 test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox=locks&edit=etcd-fixed&stack");
-  await expect(layer(page, "keys")).toContainText(/job held by/, { timeout: 45_000 });
+  await expectKeys(page, /job: held by/, 45_000);
   await button(page, "Step through it").click();
   await button(page, "Step B").click();
-  await expect(layer(page, "lock")).toContainText(/next: .*await/);
-  await button(page, "Code").click();
+  await expect(card(page, "B")).toContainText(/await/);
   await expect(page.getByRole("region", { name: "Code" }).first()).toContainText("etcd3");
   await page.goto("/?sandbox&story=three-clients-zookeeper&stack");
   await expect(layer(page, "log")).toContainText("ZooKeeper replicates with ZAB");
@@ -134,9 +133,78 @@ for (const [query, width, colorScheme, tag, wait] of [
     await page.setViewportSize({ width, height: 700 });
     await page.emulateMedia({ colorScheme });
     await page.goto(`/?sandbox=${query}&stack&speed=1`);
-    await expect(layer(page, "log")).toContainText(/C’s key|C 的键|backup/, wait);
+    await expect(page.locator("[data-key=C]").or(layer(page, "log").getByText("backup")).first()).toBeVisible(wait);
     await page.keyboard.press("Space");
     await expectCleanLayout(page, "the whole stack");
     expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
     expect(width === 1366 ? await scrolling(page) : []).toEqual([]);
   });
+
+test("a click cuts a link, a click on its break reconnects it, and the keyboard does both", async ({ page }) => {
+  await page.goto("/?story=lock-queue&stack&speed=1");
+  await expect(page.locator("[data-heartbeat]")).toHaveCount(2);
+  const wire = (await page.locator("[data-link='c3 n3'] path").first().boundingBox())!;
+  await page.mouse.click(wire.x + wire.width / 2 + 8, wire.y + wire.height / 2);
+  await button(page, "Reconnect C and n3").click();
+  await expect(button(page, "Partition…")).toBeVisible();
+  await button(page, "Cut n1 and n2").press("ArrowRight");
+  await page.keyboard.press("Enter");
+  await expect(button(page, "Reconnect n1 and n3")).toBeFocused();
+  await expect(page.locator("[data-heartbeat]")).toHaveCount(1);
+  await button(page, "Heal").click();
+  await expect(page.locator("[data-cut]")).toHaveCount(0);
+});
+
+test("a member's panel isolates it and shows its store, and a click resumes a paused member", async ({ page }) => {
+  await page.goto("/?story=lock-queue&stack&speed=1");
+  const choose = async (id: string, item: string) => {
+    await page.getByRole("button", { name: `Actions for ${id}` }).click();
+    await page.getByRole("menuitem", { name: item, exact: true }).click();
+  };
+  await choose("n2", "Pause");
+  await expect(member(page, "n2")).toHaveAccessibleName(/paused/);
+  await member(page, "n2").click();
+  await expect(member(page, "n2")).toHaveAccessibleName("n2: follower, term 1");
+  await member(page, "n2").press("m");
+  await expect(page.getByRole("menu")).toContainText(/n2 follows n1 in term 1.*last entry \d+.*Serves B/);
+  await page.keyboard.press("Escape");
+  await choose("n1", "Isolate");
+  await expect(member(page, "n1")).toHaveAccessibleName(/no quorum/);
+  await expect(layer(page, "keys")).toContainText(/n[23]’s store/);
+  await choose("n1", "View its store");
+  await expect(layer(page, "keys")).toContainText("n1’s store");
+  await button(page, "Heal").click();
+  await expect(member(page, "n1")).toHaveAccessibleName(/^n1: follower, term 2/);
+});
+
+test("a paused run finds the entry of a key, holds a message, and opens the full timeline", async ({ page }) => {
+  await page.goto(`/#${await linkTo("handover")}`);
+  await page.locator("[data-key=B]").click();
+  await expect(page.getByRole("heading", { name: /B’s key.*Entry 5 made it/ })).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.locator("[data-key][data-marked]")).toHaveCount(0);
+  await page.locator("[data-flight=append]").first().press("Enter");
+  await page.getByRole("button", { name: /^Hold:/ }).click();
+  await page.keyboard.press("Escape");
+  await expect(page.locator("[data-flight][data-held]")).toHaveCount(1);
+  await button(page, "More controls").click();
+  await button(page, "Timeline and captions").click();
+  await expect(layer(page, "timeline")).toContainText(/A has it.*n1 leads term 1.*n1 commits up to index 8/);
+});
+
+test.describe(() => {
+  test.use({ viewport: { width: 390, height: 800 }, hasTouch: true });
+
+  test("on a phone, a tap mends a link but does not cut one, and the panel is a sheet", async ({ page }) => {
+    await page.goto("/?story=lock-queue&stack&speed=1");
+    await button(page, "Cut n1 and n3").tap();
+    await page.getByRole("button", { name: "Actions for n1" }).tap();
+    await expect.poll(() => page.getByRole("menu").boundingBox()).toMatchObject({ x: 0, width: 390 });
+    await expect(page.locator("[data-cut]")).toHaveCount(0);
+    await page.getByRole("menuitem", { name: "Isolate" }).tap();
+    await button(page, "Reconnect n1 and n3").tap();
+    await expect(page.locator("[data-cut]")).toHaveCount(1);
+    await button(page, "Heal").tap();
+    await expect(page.locator("[data-cut]")).toHaveCount(0);
+  });
+});

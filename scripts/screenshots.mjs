@@ -37,7 +37,7 @@ const SCREENSHOTS = {
   async [RECORDING](page) {
     await page.setViewportSize({ width: 1_366, height: 768 });
     await page.goto("/");
-    await page.locator("[data-arrow]").nth(1).waitFor();
+    await page.locator("[data-key]").nth(2).waitFor();
   },
   async preview(page) {
     await page.setViewportSize({ width: 1_200, height: 630 });
@@ -175,7 +175,7 @@ async function capture(site, screenshots) {
  */
 async function recordLeaderCrash(page) {
   const { width, height } = page.viewportSize() ?? VIEWPORT;
-  const committed = page.locator("[data-kind=no-op][data-is=committed]:not(:nth-child(2))");
+  const committed = page.locator("[data-entry][data-term='2'][data-committed]");
   /** @type {string[]} */
   const frames = [];
   for (let isOver = false; !isOver; ) {

@@ -21,7 +21,7 @@ test("a captioned crash has the same layers in images, an offline file and revea
   test.slow();
   const folder = scratchFolder();
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(hosts.site);
+  await page.goto(`${hosts.site}?story=lock-queue&stack&autoplay=0`);
   await button(page, "Crash the leader").click();
   await expect(page.locator("[data-fault]", { hasText: "Restart n1" })).toBeVisible();
   await chooseInMenu(page, "Annotate");

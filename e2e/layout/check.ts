@@ -11,7 +11,10 @@ const SCRIPT = `(${settle.toString()})().then(() => { ${DECLARATIONS.join("\n")}
 /** Runs in the page. Components that measure their container need one frame to do so, and another to render. */
 async function settle(): Promise<void> {
   await new Promise((resolve) => void requestAnimationFrame(() => requestAnimationFrame(resolve)));
-  const finite = document.getAnimations().filter(({ effect }) => Number.isFinite(effect?.getComputedTiming().endTime));
+  // An animation on the playback's clock lasts for as long as its lease.
+  const finite = document
+    .getAnimations()
+    .filter(({ id, effect }) => id !== "clocked" && Number.isFinite(effect?.getComputedTiming().endTime));
   await Promise.allSettled([document.fonts.ready, ...finite.map(({ finished }) => finished)]);
 }
 

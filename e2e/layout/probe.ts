@@ -185,9 +185,11 @@ export function covers(cover: Pick<Line, "element" | "box">, line: Line): boolea
   );
 }
 
-/** Drawers and pinned bars are meant to lie over the page, so text is only compared within its own layer. */
+/** Drawers, pinned bars and travelling tokens are meant to lie over the page, so text is only compared within its own layer. */
 export function layerOf(element: Element): Element | undefined {
-  return ancestorsOf(element).find((ancestor) => ["fixed", "sticky"].includes(getComputedStyle(ancestor).position));
+  return ancestorsOf(element).find(
+    (ancestor) => ancestor.matches("[data-token]") || ["fixed", "sticky"].includes(getComputedStyle(ancestor).position),
+  );
 }
 
 export function isOpaque(element: Element): boolean {

@@ -39,3 +39,25 @@ export function smallestType(root: Locator): Promise<number> {
     return Math.min(...texts.map((one) => Number.parseFloat(getComputedStyle(one).fontSize)));
   });
 }
+
+/** A word has a letter or a digit. */
+export function visibleWords(root: Locator): Promise<number> {
+  return root.evaluate((element) => {
+    const shown = [...element.querySelectorAll("*")].filter((one) => {
+      const { width, bottom } = one.getBoundingClientRect();
+      return (
+        one.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+        width > 1 &&
+        bottom > 0 &&
+        !one.closest(".sr-only")
+      );
+    });
+    const texts = shown.flatMap((one) =>
+      [...one.childNodes].flatMap((node) => (node instanceof Text ? node.data : [])),
+    );
+    return texts
+      .join(" ")
+      .split(/\s+/)
+      .filter((word) => /[\p{L}\d]/u.test(word)).length;
+  });
+}

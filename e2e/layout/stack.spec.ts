@@ -4,7 +4,7 @@ import { expect, test } from "../harness.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";
 import { expectSeen, smallestType } from "./seen.ts";
 
-const PARTS = "main h2, [data-panel=lock] [role=group], [data-panel=keys] li, tr[data-row], [data-fault], [data-step]";
+const PARTS = "main h2, [data-card], [data-key], [data-entry], [data-fault], [data-step]";
 const sizes = (...all: [number, number][]) => all.map(([width, height]) => ({ width, height }));
 const button = (page: Page, name: RegExp) => page.getByRole("button", { name });
 
@@ -14,7 +14,7 @@ const PLACES = [
     name: "an embed",
     url: "/player.html#start=now&",
     type: 13,
-    sizes: sizes([640, 572], [688, 572], [760, 608], [360, 640]),
+    sizes: sizes([640, 600], [688, 600], [760, 608], [360, 700]),
   },
   { name: "a touch screen", url: "/?", type: 13, sizes: sizes([360, 740]), hasTouch: true },
   { name: "a slide", url: "/player.html#start=now&size=talk&", type: 24, sizes: sizes([1920, 1080]) },
@@ -39,14 +39,20 @@ for (const [i, place] of PLACES.entries())
             expect(await smallestType(page.locator("main"))).toBeGreaterThanOrEqual(place.type);
           });
         await page.goto(`${place.url}story=lock-queue&stack=1&lang=${lang}`);
+        // An embed's bar has room for one button.
+        const isEmbed = place.name === "an embed";
+        const more = button(page, /^(More controls|更多操作)$/);
+        if (isEmbed) await more.click();
         await button(page, /^(Step through it|单步执行)$/).click();
+        if (isEmbed) await more.click();
         for (const name of "AAABBB") await button(page, new RegExp(`^(Step|单步) ${name}$`)).click();
-        await expect(page.getByText(/I’m waiting for A|我在等 A/)).toBeVisible();
+        await expect(page.locator("[data-card=B]").getByText(/aiting for A|After A|在等 A/)).toBeVisible();
         await check("stepping");
-        await page.locator("[data-fault]").first().click();
+        await page.locator("[data-member=n1]").click();
         await button(page, /^(Play|播放)$/).click();
         await page.waitForFunction(() => {
-          const isElecting = document.querySelector("tr[data-role$=candidate]") !== null;
+          const isElecting =
+            document.querySelector("[data-member]:is([data-look=pre-vote], [data-look=candidate])") !== null;
           if (isElecting) document.querySelector<HTMLElement>("[aria-label=Pause], [aria-label=暂停]")?.click();
           return isElecting;
         });
@@ -54,7 +60,7 @@ for (const [i, place] of PLACES.entries())
       });
     });
 
-test("more members get thinner rows, five clients keep their cards, and the leader stays in view", async ({ page }) => {
+test("more members get lower lanes, five clients keep their cards, and a small window scrolls", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 700 });
   await page.goto("/?story=lock-queue&stack&speed=1");
   for (const servers of [5, 9]) {
@@ -63,10 +69,12 @@ test("more members get thinner rows, five clients keep their cards, and the lead
     await page.getByRole("slider", { name: "Clients" }).fill("5");
     await button(page, /^Start this lab$/).click();
     await page.locator("[data-drawer=settings]").dispatchEvent("click");
-    await expect(page.locator("tr[data-row]")).toHaveCount(servers);
+    await expect(page.locator("[data-member]")).toHaveCount(servers);
     await expect(page.locator("[data-panel=lock] [role=group]")).toHaveCount(5);
     await expectSeen(page.locator(PARTS), `${servers} members`);
   }
   await page.setViewportSize({ width: 640, height: 560 });
-  await expectSeen(page.locator("tr[data-role=leader]"), "a small window");
+  await expectSeen(page.locator("[data-fault]"), "the bar of a small window");
+  await page.locator("[data-member=n9]").scrollIntoViewIfNeeded();
+  await expectSeen(page.locator("[data-member=n9], [data-fault]"), "a small window");
 });

@@ -3,7 +3,8 @@ import { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly } from "../../app/playback/replay/state.ts";
 import { cacheReplays, type RecordReplay, replayAtStop } from "../../app/playback/replay/stops.ts";
 import { EN } from "../../app/views/stage/words/en.ts";
-import { buttonsAt, showsServers, toggleCommand } from "../../app/views/story/stage/actions.ts";
+import { clickOn } from "../../app/views/stage/faults.ts";
+import { buttonsAt, showsServers } from "../../app/views/story/stage/actions.ts";
 import { isEqual } from "../../engine/base/share.ts";
 import type { Command, Coordinator, Micros } from "../../engine/index.ts";
 import { openTurn, playbackTimeAt, type ScriptedStory, serversAt } from "../../engine/replay.ts";
@@ -45,7 +46,10 @@ export class Explorer {
     const { story, state } = this.player;
     const { replay, at, chapter, scene } = state;
     const buttons = buttonsAt(EN, story.script, replay, at, showsServers(chapter.scenes[scene], replay));
-    const all = [...buttons.flatMap(([, command]) => command ?? []), ...serversAt(replay, at).map(toggleCommand)];
+    const all = [
+      ...buttons.flatMap(([, command]) => command ?? []),
+      ...serversAt(replay, at).map((server) => clickOn(server).command),
+    ];
     return all.filter((command, i) => all.findIndex((other) => isEqual(other, command)) === i);
   }
 

@@ -100,6 +100,22 @@ export function isTrueSentence(text: string, truth: Truth, queue: readonly (stri
     ],
     [/^(n\d.*) (?:is|are) paused$/, (ids) => listed(ids).every((id) => truth.member(id)?.isPaused)],
     [/^(n\d) starts an election$/, (id) => members.some((one) => one.id === id && campaigns(one) && !one.isPaused)],
+    [
+      /^A split vote: no candidate has (\d) votes$/,
+      (needed) =>
+        members.filter(campaigns).length > 1 &&
+        members.every(
+          ({ id, term }) => members.filter((one) => one.term === term && one.vote === id).length < Number(needed),
+        ),
+    ],
+    [
+      /^Two leaders, and only (n\d) can commit$/,
+      (id) => leader?.id === id && members.filter(({ role }) => role === "leader").length > 1,
+    ],
+    [
+      /^(n\d) still thinks that it leads, but it reaches no majority$/,
+      (id) => truth.member(id)?.role === "leader" && !truth.reachesQuorum(id),
+    ],
     [/^Several members start elections$/, () => members.filter(campaigns).length > 1],
     [/^(n\d) is elected for term (\d+)$/, (id, term) => leader?.id === id && leader.term === Number(term)],
     [

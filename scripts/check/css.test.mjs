@@ -7,8 +7,8 @@ import { listFiles, readText, ROOT } from "../lib/files.mjs";
  * is behind `@supports`. Look a function up in MDN's compatibility table before you add it.
  */
 const SUPPORTED = `attr calc clamp color-mix counter env fit-content inset light-dark linear-gradient max min minmax
-  oklch polygon radial-gradient repeat repeating-linear-gradient rgb rotate saturate scroll translateX
-  url var`.split(/\s+/);
+  oklch polygon radial-gradient repeat repeating-linear-gradient rgb rotate saturate scroll translate
+  translateX url var`.split(/\s+/);
 
 it("the styles use only CSS functions that the oldest supported browsers have", () => {
   const styles = listFiles(join(ROOT, "app")).filter((file) => file.endsWith(".css"));

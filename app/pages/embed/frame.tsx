@@ -17,7 +17,7 @@ import { emit, play, useFrame, useShows } from "./state.ts";
 import { canType } from "./options.ts";
 import { Printable } from "./printable.tsx";
 
-function useTitle(): string {
+export function useTitle(): string {
   useStoryStrings();
   const show = useFrame((frame) => frame.show);
   // A live run loses its story's title when the user changes it.
@@ -60,10 +60,12 @@ interface CardProps {
   readonly hasCode: boolean;
   /** A credit replaces the labels of the title and the program. */
   readonly isSelfHosted?: boolean;
+  /** The content shows the title itself. */
+  readonly hasOwnTitle?: boolean;
   readonly children: ReactNode;
 }
 
-export function Card({ isStory, isControl, isAuthored, hasCode, isSelfHosted, children }: CardProps) {
+export function Card({ isStory, isControl, isAuthored, hasCode, isSelfHosted, hasOwnTitle, children }: CardProps) {
   const [{ authorsTitle }, { authorsCode }] = [useEmbedStrings(), useStoryStrings()];
   const { credit } = useTalkStrings();
   const byline = isSelfHosted ? credit : isAuthored && authorsTitle;
@@ -74,7 +76,7 @@ export function Card({ isStory, isControl, isAuthored, hasCode, isSelfHosted, ch
       className={classes(isStory ? page["page"] : undefined, css["card"])}
       data-act={isControl ? "slide" : started ? act : "poster"}
     >
-      <hgroup className={useShows("title") ? css["title"] : "sr-only"}>
+      <hgroup className={useShows("title") && !hasOwnTitle ? css["title"] : "sr-only"}>
         <h1>{useTitle()}</h1>
         {byline ? <p className={css["author"]}>{byline}</p> : null}
       </hgroup>
@@ -89,11 +91,13 @@ interface ViewportProps {
   readonly isStack?: boolean;
   /** Default: the stage is inert unless the reader may act on it. */
   readonly inert?: boolean;
+  /** In pixels: the height that a stage that grows asks for. */
+  readonly height?: number;
   readonly children: ReactNode;
 }
 
 /** Scales the stage down if the frame is too small, and reports the height that it needs to the host page. */
-export function StageViewport({ grows = false, isStack = false, inert: isInert, children }: ViewportProps) {
+export function StageViewport({ grows = false, isStack = false, inert: isInert, height, children }: ViewportProps) {
   const [measureRoom, room] = useSize();
   const [measureStage, stage] = useSize();
   const { started, options } = useFrame();
@@ -129,7 +133,7 @@ export function StageViewport({ grows = false, isStack = false, inert: isInert, 
         className={grows ? css["gauge"] : css["scaled"]}
         data-stack={isStack ? "" : undefined}
         data-typing={canType(options) ? "" : undefined}
-        style={{ scale }}
+        style={{ scale, height }}
         inert={inert}
       >
         {grows ? null : children}

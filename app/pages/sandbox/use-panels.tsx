@@ -1,7 +1,7 @@
 /** Adds the panels that all sandbox pages share. In each drawer they follow the page's own panels. */
 import { useEffect, useRef } from "react";
 import { useMessages } from "../../i18n/store.ts";
-import { subjectOf } from "../../playback/store/selectors.ts";
+import { showsPicture, subjectOf } from "../../playback/store/selectors.ts";
 import { runsRaft } from "../../shared/view/facts.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
@@ -9,6 +9,7 @@ import { InvariantStatus } from "../../views/panels/invariant-status.tsx";
 import { READABLE_MS, throttle } from "../../shared/ui/throttle.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
 import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
+import { LIVE_MESSAGES } from "../../views/stack/picture/messages.ts";
 import type { Panel } from "./panel-state.ts";
 import css from "./drawer.module.css";
 
@@ -19,6 +20,7 @@ const NetworkPanel = lazyPanel(() => import("../../views/panels/network-panel.ts
 const RaftCode = lazyPanel(() => import("../../views/panels/raft/raft-code.tsx"));
 const RuleCases = lazyPanel(() => import("../../views/panels/rule-cases.tsx"));
 const InvariantsPanel = lazyPanel(() => import("../../views/panels/invariants-panel.tsx"));
+const TimelinePanel = lazyPanel(() => import("./timeline-panel.tsx"));
 const ScenesPanel = lazyPanel(() => import("../../views/panels/scenes/scenes-panel.tsx"));
 
 /** These panels are hidden if the servers do not run Raft. */
@@ -27,6 +29,8 @@ const OF_RAFT = new Set(["rules", "raft"]);
 export function usePanels(own: readonly Panel[]): readonly Panel[] {
   const frame = useMessages(FRAME_MESSAGES);
   const subject = useRunState(subjectOf);
+  const { timeline } = useMessages(LIVE_MESSAGES);
+  const hasPicture = useRunState(showsPicture);
   const raft = useView(runsRaft);
   const broken = useView(({ violation }) => violation !== null);
   const messages = (
@@ -35,6 +39,9 @@ export function usePanels(own: readonly Panel[]): readonly Panel[] {
     </>
   );
   const panels: readonly Panel[] = [
+    ...(hasPicture
+      ? [{ id: "timeline", drawer: "details", title: timeline, content: <TimelinePanel /> } as const]
+      : []),
     { id: "scenes", drawer: "details", title: frame.tabScenes, open: true, content: <ScenesPanel /> },
     ...own,
     { id: "cases", drawer: "details", title: frame.tabCases, content: <RuleCases /> },

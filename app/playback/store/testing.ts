@@ -127,6 +127,7 @@ export function etcdMirror(etcd: Partial<EtcdView> = {}, given: Partial<Mirror> 
     requests: none,
     entries: none,
     legs: none,
+    connections: none,
     members: none,
   };
   return {

@@ -1,4 +1,4 @@
-import { useEffect } from "react";
+import { type KeyboardEvent, useEffect } from "react";
 
 /** A ref that moves the focus into a view that the user has just opened. A view that a link opens does not take it. */
 export function focusOnMount(element: HTMLElement | null): void {
@@ -36,4 +36,16 @@ export function returnFocus(): void {
 /** For a dialog, a menu or a popover, which has the focus when it closes. */
 export function useReturnFocus(): void {
   useEffect(() => returnFocus, []);
+}
+
+const MOVES: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+/** Lets the arrow keys move through the buttons of a group that has one tab stop. */
+export function moveFocus(event: KeyboardEvent, group: Element | null): void {
+  const by = MOVES[event.key];
+  if (by === undefined || group === null) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const buttons = [...group.querySelectorAll("button")];
+  buttons.at((buttons.findIndex((button) => button === event.target) + by) % buttons.length)?.focus();
 }

@@ -1,4 +1,5 @@
 import { DropdownMenu as Radix } from "radix-ui";
+import { type ReactNode, useId } from "react";
 import css from "./controls.module.css";
 import { portalContainer } from "./landmark.ts";
 
@@ -9,16 +10,22 @@ export interface MenuEntry {
   readonly disabled?: boolean;
   readonly separated?: boolean;
   readonly why?: string;
+  /** In a panel, it is a button in the first row. */
+  readonly isMain?: boolean;
   readonly onSelect: () => void;
 }
 
 interface Props {
   readonly label: string;
   readonly title: string;
+  /** Facts in place of the title. They make the menu a panel, which is a sheet on a phone. */
+  readonly about?: ReactNode;
   readonly entries: readonly MenuEntry[];
   /** The position in the window, in CSS pixels. */
   readonly x: number;
   readonly y: number;
+  /** A panel stands this far to the right of that position, beside what it is about. */
+  readonly width?: number;
   /** If opened by keyboard, the first entry gets the focus. */
   readonly byKey: boolean;
   readonly onClose: () => void;
@@ -31,17 +38,21 @@ function focusSoon(item: HTMLElement | null): void {
   if (item !== null) requestAnimationFrame(() => item.focus());
 }
 
-export function MenuAt({ label, title, entries, x, y, byKey, onClose, returnTo }: Props) {
+export function MenuAt({ label, title, about, entries, x, y, width = 1, byKey, onClose, returnTo }: Props) {
+  const aboutId = useId();
   return (
     <Radix.Root open onOpenChange={(open) => (open ? undefined : onClose())} modal={false}>
       <Radix.Trigger asChild>
-        <span aria-hidden style={{ position: "fixed", left: x, top: y, width: 1, height: 1 }} />
+        <span aria-hidden style={{ position: "fixed", left: x, top: y, width, height: 1 }} />
       </Radix.Trigger>
       <Radix.Portal container={portalContainer()}>
         <Radix.Content
           className={css["menu"]}
           aria-label={label}
-          align="start"
+          aria-describedby={about === undefined ? undefined : aboutId}
+          data-about={about === undefined ? undefined : ""}
+          side={about === undefined ? "bottom" : "right"}
+          align={about === undefined ? "start" : "center"}
           sideOffset={2}
           collisionPadding={8}
           loop
@@ -51,7 +62,9 @@ export function MenuAt({ label, title, entries, x, y, byKey, onClose, returnTo }
               returnTo.focus({ preventScroll: true });
           }}
         >
-          <Radix.Label className={css["menuLabel"]}>{title}</Radix.Label>
+          <Radix.Label id={aboutId} className={css["menuLabel"]}>
+            {about ?? title}
+          </Radix.Label>
           {entries.flatMap((entry, i) => [
             entry.separated === true ? <Radix.Separator key={`${entry.id}-rule`} className={css["menuRule"]} /> : null,
             <Radix.Item
@@ -60,6 +73,7 @@ export function MenuAt({ label, title, entries, x, y, byKey, onClose, returnTo }
               className={css["menuItem"]}
               disabled={entry.disabled === true}
               data-danger={entry.danger === true ? "" : undefined}
+              data-main={entry.isMain === true ? "" : undefined}
               onSelect={entry.onSelect}
             >
               <span>

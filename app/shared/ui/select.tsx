@@ -1,7 +1,8 @@
 /** A labelled select. It is separate from `field.tsx`, because it is the only field in the first bundle. */
-import { useId } from "react";
+import { type ReactNode, useId } from "react";
 import "./css.ts";
 import css from "./controls.module.css";
+import { Icon } from "./icon.tsx";
 
 interface SelectProps {
   readonly label: string;
@@ -40,6 +41,17 @@ export function Select({ label, value, options, onChange, bare = false, what }: 
         )}
       </select>
       {what === undefined ? null : <span className={css["what"]}>{what}</span>}
+    </div>
+  );
+}
+
+/** Shows a short text in place of a control. The control lies over it unseen, so it keeps its own behaviour. */
+export function Masked({ text, children }: { readonly text: ReactNode; readonly children: ReactNode }) {
+  return (
+    <div className={css["masked"]}>
+      <span>{text}</span>
+      <Icon name="down" size={11} />
+      <div>{children}</div>
     </div>
   );
 }

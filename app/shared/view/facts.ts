@@ -11,12 +11,15 @@ import {
   type ConfView,
   hostRoleOf,
   isDown,
+  isQuorum,
+  linked,
   type MemberRole,
   type MemberView,
   newestConf,
   placeIn,
   type ProcessId,
   type ProcessLiveness,
+  reachedBy,
 } from "../../../engine/index.ts";
 import { memoized } from "../memoized.ts";
 import type { Mirror } from "./mirror.ts";
@@ -99,4 +102,14 @@ export const leaderOrPrimary = (view: Mirror): ProcessId | null => view.status.l
 /** Crashing the leader is the first thing worth trying. Once a member is down or the term has moved on, writing is. */
 export function suggestsCrash(view: Mirror): boolean {
   return [...view.members.values()].every(({ liveness, term }) => liveness === "running" && term <= 1);
+}
+
+/** The member runs, and reaches neither a quorum nor a leader that has one. */
+export function lacksQuorum(view: Mirror, member: MemberView): boolean {
+  const { id, liveness } = member;
+  const { status, cuts } = view;
+  if (liveness !== "running" || confPlaceOf(id)(view) === "outside") return false;
+  if (status.leader !== null && linked(cuts, id, status.leader)) return false;
+  const reached = reachedBy(member, clusterOf(view));
+  return !isQuorum(confOf(view), (voter) => reached.some((one) => one.id === voter));
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../engine/index.ts";
 import { layoutRing, type Point } from "./geometry.ts";
-import { commandOf, linksOf, gestureOf } from "./gesture.ts";
+import { linksOf } from "../stage/faults.ts";
+import { commandOf, gestureOf } from "./gesture.ts";
 
 const members = ["n1", "n2", "n3"] as ProcessId[];
 const { places } = layoutRing(members, [], { width: 900, height: 560, scale: 1 });

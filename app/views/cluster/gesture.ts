@@ -50,8 +50,3 @@ export function commandOf(meaning: Gesture, sides: Sides = []): Command | null {
       return { type: meaning.is, links: bothWays(meaning.pairs) };
   }
 }
-
-/** The links between one member and `others`, in both directions. */
-export function linksOf(id: ProcessId, others: readonly ProcessId[]): readonly LinkEnds[] {
-  return bothWays(others.filter((other) => other !== id).map((other) => ({ a: id, b: other })));
-}

@@ -1,12 +1,14 @@
-import { type Command, isDown, linkKey, type MembershipStep, type ProcessId } from "../../../engine/index.ts";
-import { useMessages } from "../../i18n/store.ts";
+import type { ReactNode } from "react";
+import { type Command, isDown, type MembershipStep, type ProcessId } from "../../../engine/index.ts";
+import { useLang, useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
-import { confPlaceOf, leaderId, leaderOrPrimary, livenessOf, memberIds, roleOf } from "../../shared/view/facts.ts";
+import { confPlaceOf, leaderId, leaderOrPrimary, memberIds, roleOf } from "../../shared/view/facts.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../playback/store/slowing.ts";
 import { useWhyEntry } from "../why-button/why-button.tsx";
-import { linksOf } from "./gesture.ts";
+import { offersFor, targetIn } from "../stage/faults.ts";
+import { faultEntries } from "./fault-entries.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 import { TOOL_MESSAGES } from "./tool-messages.ts";
 
@@ -14,20 +16,26 @@ interface Props {
   readonly id: ProcessId;
   readonly x: number;
   readonly y: number;
+  readonly width?: number;
   readonly byKey: boolean;
   readonly onClose: () => void;
   readonly onWrite: ((id: ProcessId) => void) | null;
+  /** Takes the place of its name, and makes the menu a panel. */
+  readonly about?: ReactNode;
+  readonly more?: readonly MenuEntry[];
 }
 
-export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
+export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
+  const lang = useLang();
   const text = useText();
   const messages = useMessages(TOOL_MESSAGES);
   const clusterMessages = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
   const whyEntry = useWhyEntry(id);
-  const liveness = useView(livenessOf(id));
-  const members = useView(memberIds);
-  const cuts = useView((view) => view.cuts);
+  const target = targetIn(
+    useView((view) => view),
+    id,
+  );
   const leader = useView(leaderId);
   const leads = useView(roleOf(id)) === "leader";
   const place = useView(confPlaceOf(id));
@@ -36,10 +44,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
     return applied === 0 || (view.logs.get(id)?.firstIndex ?? 1) > applied;
   });
   const slowEntries = useSlowEntries(id);
-  const links = linksOf(id, members);
-  const open = links.filter((link) => !cuts.has(linkKey(link)));
-  const cut = links.filter((link) => cuts.has(linkKey(link)));
-  const down = isDown(liveness);
+  const down = isDown(target.liveness);
   const entry = (name: string, title: string, command: Command, more: Partial<MenuEntry> = {}): MenuEntry => ({
     id: name,
     title,
@@ -68,20 +73,9 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
     });
   };
 
-  const entries: MenuEntry[] = [];
-  if (down) {
-    entries.push(
-      entry("restart", text("command.restart"), { type: "restart", process: id }),
-      entry("wipe", text("command.wipe"), { type: "wipe", process: id }, { danger: true }),
-    );
-  } else {
-    entries.push(
-      entry("crash", text("command.crash"), { type: "crash", process: id }, { danger: true }),
-      liveness === "paused"
-        ? entry("resume", text("command.resume"), { type: "resume", process: id })
-        : entry("pause", text("command.pause"), { type: "pause", process: id }),
-    );
-  }
+  const faults = offersFor(target, "restart", "crash", "resume", "pause", "isolate", "reconnect");
+  const entries = faultEntries(faults, player, lang).map((one): MenuEntry => ({ ...one, isMain: true }));
+  if (down) entries.push(entry("wipe", text("command.wipe"), { type: "wipe", process: id }, { danger: true }));
   if (place !== "outside") {
     const votes = place === "voter" || place === "new";
     const role = leads ? messages.whyLeads : votes ? null : messages.whyNoVoter;
@@ -119,9 +113,6 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   );
   if (place === "outside" || down)
     entries.push(entry("retire", text("command.retire"), { type: "retire", process: id }, { danger: true }));
-  if (open.length > 0) entries.push(entry("cut", messages.isolate, { type: "cut", links: open }, { separated: true }));
-  if (cut.length > 0)
-    entries.push(entry("mend", messages.reconnect, { type: "mend", links: cut }, { separated: open.length === 0 }));
   entries.push(...slowEntries);
   if (onWrite !== null)
     entries.push({
@@ -134,13 +125,10 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
 
   return (
     <MenuAt
+      {...menu}
       label={clusterMessages.menuLabel(id)}
       title={id}
-      entries={[...entries, whyEntry]}
-      x={x}
-      y={y}
-      byKey={byKey}
-      onClose={onClose}
+      entries={[...entries, ...own, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-member="${id}"]`)}
     />
   );

@@ -2,13 +2,15 @@
 import { type KeyboardEvent, memo, type MouseEvent, useEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { newMember, type ProcessId } from "../../../engine/index.ts";
-import { useMessages } from "../../i18n/store.ts";
+import { useLang } from "../../i18n/store.ts";
 import { onSlowFrame } from "../../playback/live/slow-frames.ts";
 import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
 import { isWaiting } from "../../playback/store/selectors.ts";
-import { clusterOf } from "../../shared/view/facts.ts";
+import { clusterOf, livenessOf } from "../../shared/view/facts.ts";
+import { isMenuKey } from "../../shared/ui/menu-key.ts";
 import { MemberButton } from "../stage/cluster/member.tsx";
 import { memberModel, type MemberModel } from "../stage/cluster/model.ts";
+import { clickOn, faultLabel } from "../stage/faults.ts";
 import { useStoryStrings } from "../stage/words/messages.ts";
 import { interactionOf } from "./interaction.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
@@ -27,14 +29,15 @@ interface Props {
 }
 
 export const Member = memo(function Member({ id, caught = false, swallowsClick, ...place }: Props) {
-  const messages = useMessages(CLUSTER_MESSAGES);
+  const lang = useLang();
+  const messages = CLUSTER_MESSAGES[lang];
   const player = usePlayer();
   const member = useMemberModel(id);
   const panic = useView((view) => view.members.get(id)?.panic?.message);
   // On the ring, `SlowMarks` has room for the fsync time too.
   const isSlow = useView(({ slow }) => slow.disks.some((disk) => disk.id === id)) && place.width === undefined;
-  const action = member.look === "down" ? "restart" : "crash";
-  const isBusy = useRunState(isWaiting({ type: action, process: id }));
+  const { name, command } = clickOn({ id, liveness: useView(livenessOf(id)) });
+  const isBusy = useRunState(isWaiting(command));
   const openMenu = (event: MouseEvent | KeyboardEvent): void => {
     event.preventDefault();
     event.stopPropagation();
@@ -55,21 +58,16 @@ export const Member = memo(function Member({ id, caught = false, swallowsClick, 
       style={place}
       title={panic ?? (place.width === undefined ? member.label : undefined)}
       data-caught={caught ? "" : undefined}
-      aria-description={messages.memberHint[action]}
+      aria-description={messages.memberHint(faultLabel(name, lang))}
       aria-haspopup="menu"
       aria-busy={isBusy}
-      onClick={() => swallowsClick?.() === true || void player.dispatch({ type: action, process: id })}
+      onClick={() => swallowsClick?.() === true || void player.dispatch(command)}
       onFocus={() => void loadMenu()}
       onContextMenu={openMenu}
       onKeyDown={(event) => isMenuKey(event) && openMenu(event)}
     />
   );
 });
-
-function isMenuKey({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-  if (ctrlKey || metaKey || altKey) return false;
-  return key.toLowerCase() === "m" || key === "ContextMenu" || (shiftKey && key === "F10");
-}
 
 function useMemberModel(id: ProcessId): MemberModel {
   const strings = useStoryStrings();

@@ -3,7 +3,7 @@ import { linkKey, type ProcessId } from "../../../engine/index.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import type { Sides } from "../../playback/store/sides.ts";
 import { etcdMirror, labClientView, labView } from "../../playback/store/testing.ts";
-import { linksOf } from "./gesture.ts";
+import { linksOf } from "../stage/faults.ts";
 import { clientsOf, groupsOf, initialSides, partitionCommands, sideOptions, sidesAfterMove } from "./partition-form.ts";
 
 const idsIn = (text: string) => (text.match(/\w+/g) ?? []) as ProcessId[];

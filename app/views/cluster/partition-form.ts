@@ -4,7 +4,7 @@ import type { Lang } from "../../i18n/lang.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import { leaderOrPrimary } from "../../shared/view/facts.ts";
 import { type Sides, sidesOf } from "../../playback/store/sides.ts";
-import { linksOf } from "./gesture.ts";
+import { linksOf } from "../stage/faults.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 
 export interface PartitionForm {

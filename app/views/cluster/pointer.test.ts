@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { ProcessId } from "../../../engine/index.ts";
-import { type Contact, HOLD_MS, Pointer } from "./pointer.ts";
+import { HOLD_MS } from "../../shared/ui/use-long-press.ts";
+import { type Contact, Pointer } from "./pointer.ts";
 
 const ON_N1 = { member: "n1" as ProcessId };
 const FINGER = { device: "touch" };

@@ -1,4 +1,5 @@
 /** A gesture recogniser for hover, tap, long press and drawn paths. It is independent of the DOM and the cluster. */
+import { HOLD_MS } from "../../shared/ui/use-long-press.ts";
 import type { ProcessId } from "../../../engine/index.ts";
 import type { Point } from "./geometry.ts";
 import { pathLength } from "./paths.ts";
@@ -28,7 +29,6 @@ type State =
   | { readonly is: "idle" | "spent" }
   | { readonly is: "pressed" | "drawing"; readonly first: Contact; readonly path: readonly Point[] };
 
-export const HOLD_MS = 480;
 /** A path shorter than this counts as a click. */
 const DRAG_MIN = 8;
 /** The minimum distance between a path's points. */

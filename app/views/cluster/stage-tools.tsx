@@ -1,9 +1,11 @@
 import { useState } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { leaderKind, leaderOrPrimary, suggestsCrash } from "../../shared/view/facts.ts";
+import { leaderKind, suggestsCrash } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
+import { leaderCrash } from "../stage/faults.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";
 import { TOOL_MESSAGES } from "./tool-messages.ts";
@@ -15,7 +17,7 @@ export default function StageTools() {
   const clusterMessages = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
   const kind = useView(leaderKind);
-  const primaryId = useView(leaderOrPrimary);
+  const crash = useView(useShallow(leaderCrash));
   const isSuggested = useView(suggestsCrash);
   const whole = useView((view) => view.cuts.size === 0);
   const [splitting, setSplitting] = useState(false);
@@ -24,9 +26,9 @@ export default function StageTools() {
       {kind === "none" ? null : (
         <Button
           {...(isSuggested && { look: "solid" })}
-          disabled={primaryId === null}
+          disabled={crash === null}
           aria-keyshortcuts="L"
-          onClick={() => (primaryId === null ? undefined : void player.dispatch({ type: "crash", process: primaryId }))}
+          onClick={() => void (crash && player.dispatch(crash))}
         >
           {clusterMessages.crash[kind]}
         </Button>

@@ -13,7 +13,7 @@ import { type StepNote, useStepNote } from "./step-note.ts";
 const RUN = "session";
 const A = "c1" as ProcessId;
 const B = "c2" as ProcessId;
-const OLD_NOTE: StepNote = { kind: "stuck", client: A, event: 1 };
+const OLD_NOTE: StepNote = { kind: "stuck", client: A, before: etcdMirror(), event: 1 };
 const DONE = { from: { at: 0 }, outcome: "done" } as DebugResult;
 const REWOUND = { ...DONE, to: { at: 9 } } as DebugResult;
 
@@ -75,15 +75,15 @@ it.each<[string, LabClientView, boolean, number]>([
   expect(requests).toHaveLength(count);
 });
 
-it.each<[string, DebugResult | null, StepNote | null]>([
-  ["is done", DONE, null],
-  ["is blocked", { ...DONE, outcome: "blocked" }, null],
+it.each<[string, DebugResult | null, Partial<StepNote>]>([
+  ["is done", DONE, { kind: "done", client: B, event: 7, before: etcdMirror({}, { lab: LAB }) }],
+  ["is blocked", { ...DONE, outcome: "blocked" }, { kind: "done" }],
   ["is stuck", { ...DONE, outcome: "stuck" }, { kind: "stuck", client: B, event: 7 }],
   ["is interrupted", REWOUND, { kind: "interrupted", client: B, event: 7 }],
   ["gets no answer from the engine", null, OLD_NOTE],
 ])("the note after a step that %s", async (_, result, note) => {
   await stepRequest(playerOf(LAB, result).player, B, true);
-  expect(useStepNote.getState()).toEqual(note);
+  expect(useStepNote.getState()).toMatchObject(note);
 });
 
 it("of two quick clicks, only the last is shown slowly", async () => {

@@ -1,11 +1,15 @@
-/** How the last step in the whole stack ended, if the picture does not show that. */
+/** The last step in the whole stack. */
 import { create } from "zustand";
 import type { ProcessId } from "../../../engine/index.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 
 export interface StepNote {
-  readonly kind: "interrupted" | "stuck";
+  /** `running`: it is still being shown. */
+  readonly kind: "running" | "done" | "interrupted" | "stuck";
   readonly client: ProcessId;
-  /** The note holds only while the run stands at this event. */
+  /** The run before the step. */
+  readonly before: Mirror;
+  /** Once the step is over, the note holds only while the run stands at this event. */
   readonly event: number;
 }
 

@@ -1,26 +1,34 @@
 /** The buttons on a lock client's card. */
 import { type ReactNode, useState } from "react";
 import { clientName, type LabClientView } from "../../../engine/index.ts";
-import { useMessages } from "../../i18n/store.ts";
+import { useLang, useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
-import { isWaiting } from "../../playback/store/selectors.ts";
 import { memberIds } from "../../shared/view/facts.ts";
+import { isWaiting } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
 import { type ClientRow, statusText } from "../stage/lock/card-model.ts";
-import { clientAction } from "./client-action.ts";
+import { buttonOn, faultLabel, linksIn } from "../stage/faults.ts";
 import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 
 const ProcessMenu = lazyPanel(() => import("../cluster/process-menu.tsx"));
 
 export function FaultButton({ client }: { readonly client: LabClientView }) {
-  const messages = useMessages(LOCK_MESSAGES);
+  const lang = useLang();
   const player = usePlayer();
-  const cuts = useView((view) => view.cuts);
-  const { label, command } = clientAction(client, { cuts, memberIds: useView(memberIds) }, messages);
+  const { name, command } = buttonOn({
+    ...client,
+    links: linksIn(
+      useView((view) => view.cuts),
+      client.id,
+      useView(memberIds),
+    ),
+  });
+  // "Reconnect" is too long for a card.
+  const label = name === "reconnect" ? LOCK_MESSAGES[lang].heal : faultLabel(name, lang);
   const isBusy = useRunState(isWaiting(command));
   return (
     <Button

@@ -34,7 +34,7 @@ export function useStopWhenOver(): void {
   }, [isOver, player]);
 }
 
-export function AnnouncedHeadline({ title, detail, isRunOn = false }: HeadlineModel) {
+function AnnouncedHeadline({ title, detail, isRunOn = false }: HeadlineModel) {
   const { stop } = LOCK_MESSAGES[useLang()];
   const politeness = useRunState(politenessOf);
   return (

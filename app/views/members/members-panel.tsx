@@ -1,9 +1,9 @@
 /** The Members panel: the inside of each member, with a button that crashes or restarts it. */
-import { isDown } from "../../../engine/index.ts";
-import { useLanguage, useText } from "../../i18n/use-text.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { clusterOf } from "../../shared/view/facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { clickOn, faultLabel } from "../stage/faults.ts";
 import { memberModel } from "../stage/cluster/model.ts";
 import { MemberInside } from "../stage/member/member-inside.tsx";
 import { INSIDE_MESSAGES } from "../stage/member/messages.ts";
@@ -14,7 +14,6 @@ import { liveFacts } from "./member-facts.ts";
 
 export default function MembersPanel() {
   const { lang } = useLanguage();
-  const text = useText();
   const strings = useStoryStrings();
   const player = usePlayer();
   const view = useView((current) => current);
@@ -25,15 +24,13 @@ export default function MembersPanel() {
     <div className={css["panel"]}>
       <div className={css["members"]}>
         {[...view.members.values()].map((member) => {
-          const type = isDown(member.liveness) ? "restart" : "crash";
+          const { name, command } = clickOn(member);
           return (
             <MemberInside key={member.id} model={insideModel(liveFacts(member, view, etcd), lang)}>
               <b>
                 {member.id} · {memberModel(member, cluster, strings).role}
               </b>
-              <Button onClick={() => void player.dispatch({ type, process: member.id })}>
-                {text(`command.${type}`)}
-              </Button>
+              <Button onClick={() => void player.dispatch(command)}>{faultLabel(name, lang)}</Button>
             </MemberInside>
           );
         })}

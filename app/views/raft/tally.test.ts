@@ -4,7 +4,7 @@ import { REGISTER_ONLY } from "../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../shared/view/mirror.ts";
-import { linksOf } from "../cluster/gesture.ts";
+import { linksOf } from "../stage/faults.ts";
 import { liveLanes } from "../timeline/live-lanes.ts";
 import { logRows } from "../stage/log/rows.ts";
 import { explainIgnoredElection, explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";

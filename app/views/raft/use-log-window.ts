@@ -5,6 +5,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import type { Range } from "../../shared/ui/field.tsx";
+import { commandFor, targetIn } from "../stage/faults.ts";
 import type { LogCursor } from "../stage/log/model.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
@@ -59,7 +60,8 @@ export function useLogWindow(
   const restart = (process: ProcessId): void => {
     // The Restart button is about to disappear, so its focus moves to the grid.
     document.activeElement?.closest<HTMLElement>("[role=application]")?.focus({ preventScroll: true });
-    void player.dispatch({ type: "restart", process });
+    const command = commandFor(targetIn(view, process), "restart");
+    if (command !== null) void player.dispatch(command);
   };
   const entry = cursor !== null && cursor.index <= (view.members.get(cursor.id)?.lastIndex ?? 0) ? cursor : null;
 

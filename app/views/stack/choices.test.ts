@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { Command, EntryView, LabView, ProcessId, ResourceView } from "../../../engine/index.ts";
+import type { Command, EntryView, ProcessId, ResourceView } from "../../../engine/index.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import { emptyRunState, type RunState } from "../../playback/store/run-state.ts";
-import { byId, entryView, etcdMirror, labClientView, labView, memberView } from "../../playback/store/testing.ts";
+import { byId, entryView, etcdMirror, labView, memberView } from "../../playback/store/testing.ts";
 import type { Followed } from "../../shared/link/stack-focus.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import type { LogRow } from "../stage/log/model.ts";
@@ -11,15 +11,12 @@ import {
   commandOfClick,
   crashLabel,
   followedAfter,
-  hasStepButton,
   isPartitionWaiting,
   memberOptions,
   type Offer,
   pauseLabel,
-  queueAbout,
   stepText,
 } from "./choices.ts";
-import { placeTools } from "./compact-tools.ts";
 import { damageText, protectedResource } from "./lock-settings-model.ts";
 import { entryAt, isAtLastStage, replicationOf, withVotes } from "./log-facts.ts";
 
@@ -69,7 +66,7 @@ describe("while the user steps", () => {
     focus: { isStepping: true },
     view: etcdMirror({}, { n: 7, at, lab }),
   });
-  const stuck: StepNote = { kind: "stuck", client: B, event: 7 };
+  const stuck: StepNote = { kind: "stuck", client: B, before: IDLE.view, event: 7 };
 
   it.each<[string, RunState, StepNote | null, string | undefined]>([
     ["invites the first step", stepping(100), null, "Choose who moves."],
@@ -80,14 +77,6 @@ describe("while the user steps", () => {
     ["is silent once stepping ends", { ...stepping(100), focus: {} }, stuck, undefined],
   ])("the headline %s", (_, state, note, start) => {
     expect(stepText(state, note, "en")?.slice(0, start?.length)).toBe(start);
-  });
-
-  it.each([
-    ["running", true, true],
-    ["running", false, false],
-    ["paused", true, false],
-  ] as const)("a %s client's card, with stepping %s, has a Step button: %s", (liveness, steps, has) => {
-    expect(hasStepButton(labClientView(B, { liveness }), steps)).toBe(has);
   });
 });
 
@@ -102,15 +91,6 @@ it.each<[string, Followed | null, boolean]>([
 });
 
 describe("the store's header", () => {
-  const queued = (identity: string) => labView({ lock: "job", queue: [{ identity } as never] });
-
-  it.each<[string, LabView | null, string | undefined]>([
-    ["a key for each client", queued("job/a"), "the keys of job, by create revision"],
-    ["one key for all clients", queued("job"), undefined],
-    ["an empty queue", labView(), undefined],
-    ["no lock", null, undefined],
-  ])("describes the queue, given %s", (_, lab, text) => expect(queueAbout(lab, "en")).toBe(text));
-
   it("offers the leader first, and then each member by name", () => {
     expect(memberOptions(etcdMirror(), "en")).toEqual([
       { value: "", text: "on n1, the leader" },
@@ -138,25 +118,6 @@ describe("the lock's settings", () => {
     [null, { ...file, lostUpdates: 0 }],
     [null, null],
   ])("warn of %s (%#)", (text, resource) => expect(damageText(resource, "en")).toBe(text));
-});
-
-it.each([
-  ["", "pause partition", ""],
-  ["narrow settings", "pause partition", ""],
-  ["lock", "pause partition stepThrough code", ""],
-  ["lock stepping", "partition stepBack stepThrough code", ""],
-  ["lock settings", "pause partition stepThrough", "code settings"],
-  ["lock settings stepping", "partition stepBack stepThrough", "code settings"],
-  ["lock settings narrow", "stepThrough", "pause partition code settings"],
-  ["lock settings narrow stepping", "stepBack", "partition stepThrough code settings"],
-])("the compact layout with “%s” has “%s” in its row, and “%s” in its menu", (needs, row, menu) => {
-  const tools = placeTools({
-    isNarrow: needs.includes("narrow"),
-    hasLab: needs.includes("lock"),
-    isStepping: needs.includes("stepping"),
-    hasSettings: needs.includes("settings"),
-  });
-  expect([tools.row.join(" "), tools.menu.join(" ")]).toEqual([row, menu]);
 });
 
 describe("the log layer", () => {

@@ -1,24 +1,15 @@
 /** Decides what the whole stack's buttons offer, and what its headers say. */
-import {
-  clientName,
-  type Command,
-  type EtcdView,
-  isDown,
-  type LabClientView,
-  type LabView,
-  type Micros,
-  MS,
-  type ProcessId,
-} from "../../../engine/index.ts";
+import { clientName, type Command, type EtcdView, isDown, type Micros, MS } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import type { RunState } from "../../playback/store/run-state.ts";
 import { isInSlowMotion } from "../../playback/live/picture.ts";
 import { isStepping, shownView } from "../../playback/store/selectors.ts";
-import { confPlaceOf, leaderId, leaderOrPrimary, livenessOf } from "../../shared/view/facts.ts";
+import { confPlaceOf, leaderId, livenessOf } from "../../shared/view/facts.ts";
 import type { Followed } from "../../shared/link/stack-focus.ts";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import type { StepNote } from "../debugger/step-note.ts";
+import { commandFor, leaderCrash, targetIn } from "../stage/faults.ts";
 import type { Chain } from "../stage/stack/chain.ts";
 import { STACK_MESSAGES } from "../stage/stack/messages.ts";
 import { defaultMember, type MemberStore } from "../stage/stack/member-store.ts";
@@ -28,22 +19,19 @@ import { CONTROL_MESSAGES } from "./messages.ts";
 const FLEETING: Micros = 50 * MS;
 
 /** A fault, or else the repair of an earlier one. Null while there is nobody to apply it to. */
-export type Offer = (Command & { readonly process: ProcessId }) | null;
+export type Offer = Command | null;
 
 /** A member that has been removed from the cluster stays down. */
 export function crashOffer(view: Mirror): Offer {
   const down = view.memberIds.find((id) => isDown(livenessOf(id)(view)) && confPlaceOf(id)(view) !== "outside");
-  if (down !== undefined) return { type: "restart", process: down };
-  const leader = leaderOrPrimary(view);
-  return leader && { type: "crash", process: leader };
+  return down === undefined ? leaderCrash(view) : commandFor(targetIn(view, down), "restart");
 }
 
 export function pauseOffer({ lab }: Mirror): Offer {
   if (lab === null) return null;
   const paused = lab.clients.find(({ liveness }) => liveness === "paused");
-  if (paused !== undefined) return { type: "resume", process: paused.id };
   const holder = lab.clients.find(({ id }) => id === lab.queue[0]?.client);
-  return holder?.liveness === "running" ? { type: "pause", process: holder.id } : null;
+  return commandFor(paused ?? holder, "resume", "pause");
 }
 
 /** Any cut link, even in one direction, makes the partition button offer its repair. */
@@ -64,15 +52,13 @@ export const commandOfClick = (offer: Offer, clicks: number): Offer => (clicks <
 export const isPartitionWaiting = ({ waiting }: RunState, isOpen: boolean): boolean =>
   waiting !== undefined && (isOpen || waiting.some(({ type }) => type === "partition" || type === "cut"));
 
-/** A client that is paused or down keeps the button that repairs it. */
-export const hasStepButton = ({ liveness }: LabClientView, steps: boolean): boolean => steps && liveness === "running";
-
 /** What the headline adds while the user steps. */
 export function stepText(state: RunState, note: StepNote | null, lang: Lang): string | undefined {
   if (!isStepping(state)) return undefined;
   const messages = CONTROL_MESSAGES[lang];
   const { n, at, lab } = state.view;
-  if (note?.event === n) return messages[note.kind](clientName(note.client));
+  if (note?.event === n && (note.kind === "interrupted" || note.kind === "stuck"))
+    return messages[note.kind](clientName(note.client));
   return at <= (lab?.startsAt ?? 0) ? messages.choose : undefined;
 }
 
@@ -85,10 +71,6 @@ export function isFleeting({ kind, legs: [first] }: Chain, state: RunState): boo
 /** A click on the followed item stops following it. */
 export const followedAfter = (before: Followed | null, clicked: Followed): Followed | undefined =>
   before?.kind === clicked.kind && before.id === clicked.id ? undefined : clicked;
-
-/** Only a lock with a key for each client has a queue to describe. */
-export const queueAbout = (lab: LabView | null, lang: Lang): string | undefined =>
-  lab?.queue[0]?.identity.startsWith(`${lab.lock}/`) ? STACK_MESSAGES[lang].queueAbout(lab.lock) : undefined;
 
 /** The first option follows the default member, whichever that is. */
 export function memberOptions(view: Mirror, lang: Lang): { value: string; text: string }[] {
@@ -114,4 +96,12 @@ export function storeStatus(
     member !== undefined && isDown(livenessOf(member)(view)) && messages.down,
   ];
   return { text: parts.filter(Boolean).join(" · "), isBehind: behind > 0 };
+}
+
+export type BarFault = "crash" | "pause" | "partition";
+
+/** The button that is solid: a repair if there is one, and otherwise the crash. */
+export function firstFault(view: Mirror): BarFault {
+  if (canHeal(view)) return "partition";
+  return pauseOffer(view)?.type === "resume" ? "pause" : "crash";
 }

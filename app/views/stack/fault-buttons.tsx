@@ -1,5 +1,5 @@
 /** The three faults that are worth trying first. After its fault, each button offers the repair in the same place. */
-import { useState } from "react";
+import { type ComponentProps, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
@@ -8,7 +8,9 @@ import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { hasLock } from "../stage/lock/card-model.ts";
 import {
+  type BarFault,
   canHeal,
+  firstFault,
   commandOfClick,
   crashLabel,
   crashOffer,
@@ -18,7 +20,6 @@ import {
   pauseOffer,
 } from "./choices.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
-import { WithQuestion } from "./invitation.tsx";
 
 const PartitionDialog = lazyPanel(() => import("../cluster/partition-dialog.tsx"));
 
@@ -29,22 +30,34 @@ interface Props {
   readonly fault: "crash" | "pause";
 }
 
+/** A button keeps the width of its fault when it offers the repair, and has the fault's question as its tooltip. */
+function useLook(fault: BarFault): ComponentProps<typeof Button> & { readonly "data-width-of": string } {
+  const lang = useLang();
+  const { questions, partition } = CONTROL_MESSAGES[lang];
+  const isFirst = useView(firstFault) === fault;
+  const widths = { crash: crashLabel(null, lang), pause: pauseLabel(null, lang), partition };
+  const hasQuestion = useView(({ lab }) => lab !== null && hasLock(lab));
+  return {
+    "data-width-of": widths[fault],
+    ...(isFirst && { look: "solid" }),
+    ...(hasQuestion && { title: questions[fault] }),
+  };
+}
+
 function CommandButton({ command, label, fault }: Props) {
   const isBusy = useRunState(isWaiting(command));
   const player = usePlayer();
   const run = (clicked: Offer): void => void (clicked && player.dispatch(clicked));
   return (
-    <WithQuestion fault={fault}>
-      <Button
-        {...(fault === "crash" && { look: "solid" })}
-        aria-busy={isBusy}
-        data-fault=""
-        aria-disabled={command === null}
-        onClick={({ detail }) => run(commandOfClick(command, detail))}
-      >
-        {label}
-      </Button>
-    </WithQuestion>
+    <Button
+      {...useLook(fault)}
+      aria-busy={isBusy}
+      data-fault=""
+      aria-disabled={command === null}
+      onClick={({ detail }) => run(commandOfClick(command, detail))}
+    >
+      {label}
+    </Button>
   );
 }
 
@@ -69,11 +82,13 @@ export function PartitionButton() {
   const isBusy = useRunState((state) => isPartitionWaiting(state, isOpen));
   return (
     <>
-      <WithQuestion fault="partition">
-        <Button aria-busy={isBusy} onClick={() => (heals ? void player.dispatch({ type: "heal" }) : setOpen(true))}>
-          {heals ? heal : partition}
-        </Button>
-      </WithQuestion>
+      <Button
+        {...useLook("partition")}
+        aria-busy={isBusy}
+        onClick={() => (heals ? void player.dispatch({ type: "heal" }) : setOpen(true))}
+      >
+        {heals ? heal : partition}
+      </Button>
       {isOpen && <PartitionDialog onClose={() => setOpen(false)} />}
     </>
   );

@@ -150,7 +150,7 @@ it.each<[string, (player: LivePlayer) => unknown, string | undefined]>([
     "B",
     vi.fn().mockImplementationOnce(() => act(player)),
   );
-  expect([useStepNote.getState()?.kind, state().isShowingStep]).toEqual([note, false]);
+  expect([useStepNote.getState()?.kind, state().isShowingStep]).toEqual([note ?? "done", false]);
   expect(log().includes("grant B’s lease")).toBe(note === undefined);
 });
 

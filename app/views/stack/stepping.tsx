@@ -1,6 +1,6 @@
 /** The buttons that step the whole stack. The debugger's session needs every listing, so it loads on demand. */
 import { useEffect, useTransition } from "react";
-import { clientName, type ProcessId } from "../../../engine/index.ts";
+import type { ProcessId } from "../../../engine/index.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { startStepping } from "../../playback/live/stack.ts";
@@ -18,18 +18,9 @@ function withSession(
   import("../debugger/session.ts").then(action).catch((error: unknown) => player.reportError(error));
 }
 
-export function StepButton({ id, canMove }: { readonly id: ProcessId; readonly canMove: boolean }) {
-  const messages = useMessages(CONTROL_MESSAGES);
-  const player = usePlayer();
-  const step = (): void => {
-    const isSlow = !matchMedia("(prefers-reduced-motion: reduce)").matches;
-    withSession(player, ({ stepRequest }) => stepRequest(player, id, isSlow));
-  };
-  return (
-    <Button data-step="" aria-disabled={!canMove} onClick={step}>
-      {messages.step(clientName(id))}
-    </Button>
-  );
+export function stepOf(player: LivePlayback, id: ProcessId): void {
+  const isSlow = !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  withSession(player, ({ stepRequest }) => stepRequest(player, id, isSlow));
 }
 
 export function StepThroughButton() {

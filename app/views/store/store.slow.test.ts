@@ -9,7 +9,7 @@ import { languageOf, loadLang } from "../../i18n/language.ts";
 import { SUBJECT_SPECS } from "../../playback/live/subjects.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../shared/view/mirror.ts";
 import { leaderId } from "../../shared/view/facts.ts";
-import { linksOf } from "../cluster/gesture.ts";
+import { linksOf } from "../stage/faults.ts";
 import { keyCount } from "../panels/etcd/keyspace.ts";
 import { changeSpans } from "../stage/store/axis.ts";
 import { revisionAxis } from "./axis.ts";

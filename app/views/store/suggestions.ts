@@ -8,6 +8,7 @@ import {
   SERVICE_TO_CRASH,
 } from "../../../engine/index.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
+import { clickOn, commandFor } from "../stage/faults.ts";
 import { isSimulatedClient } from "../stage/store/clients.ts";
 import { expiringLeases } from "../stage/store/leases.ts";
 import type { StoreStrings } from "./messages.ts";
@@ -58,15 +59,14 @@ function aboutWatches({ keys, watches, compactRevision }: EtcdView, labels: Labe
 function aboutClients(view: Mirror, etcd: EtcdView, labels: Labels): Suggestion[] {
   const leases = [...etcd.leases.values()].filter(({ endedAt }) => endedAt === null);
   const clients = [...view.clients.values()].filter(({ id }) => isSimulatedClient(etcd, id));
-  const down = clients.find(({ liveness }) => isDown(liveness))?.id;
-  if (down !== undefined)
-    return [{ kind: "client", label: labels.restart(down), action: { type: "restart", process: down } }];
+  const down = clients.find(({ liveness }) => isDown(liveness));
+  if (down !== undefined) return [{ kind: "client", label: labels.restart(down.id), action: clickOn(down).command }];
   // The example services get their leases one by one, and the button must not change under the pointer meanwhile.
-  const { id } =
+  const victim =
     clients.find((one) => one.id === SERVICE_TO_CRASH) ??
-    clients.findLast((one) => leases.some(({ grantedTo, renewals }) => grantedTo === one.id && renewals > 0)) ??
-    {};
-  return id === undefined ? [] : [{ kind: "client", label: labels.crash(id), action: { type: "crash", process: id } }];
+    clients.findLast((one) => leases.some(({ grantedTo, renewals }) => grantedTo === one.id && renewals > 0));
+  const action = commandFor(victim, "crash");
+  return victim && action ? [{ kind: "client", label: labels.crash(victim.id), action }] : [];
 }
 
 /** Offers compaction once it would discard a value, and until then a put that replaces one. */

@@ -17,7 +17,7 @@ import {
 } from "../../playback/store/selectors.ts";
 import { type Speed, SPEEDS } from "../../shared/speed.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { Select } from "../../shared/ui/select.tsx";
+import { Masked, Select } from "../../shared/ui/select.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { writeText } from "../../shared/ui/write-text.ts";
 import { TIMELINE_MESSAGES } from "./messages.ts";
@@ -26,8 +26,11 @@ import css from "./transport.module.css";
 
 const FRACTIONS: Readonly<Record<string, string>> = { 0.001: "1/1000", 0.01: "1/100", 0.0333: "1/30", 0.1: "1/10" };
 
-/** The playback controls: play, pause, step and speed, with the current time. */
-export function Transport() {
+/**
+ * The playback controls: play, pause, step and speed, with the current time.
+ * @param isStacked the speed stands under the clock
+ */
+export function Transport({ isStacked = false }: { readonly isStacked?: boolean }) {
   const { text } = useLanguage();
   const messages = useMessages(TIMELINE_MESSAGES);
   const player = usePlayer();
@@ -40,8 +43,20 @@ export function Transport() {
   const isStarting = useRunState(awaitsEngine);
   const kind = useStepKind();
   const stepName = (step: StepKind): string => text(`transport.step.${stepKey(step)}`);
+  const speedText = (value: Speed): string =>
+    typeof value === "string" ? messages.speedName[value] : messages.speedTimes(FRACTIONS[value] ?? value);
+  const pace = speedChange === null || past ? null : messages.speedChange[speedChange];
+  const choice = (
+    <Select
+      bare
+      label={messages.speed}
+      value={String(speed)}
+      options={SPEEDS.map((value) => ({ value: String(value), text: speedText(value) }))}
+      onChange={(value) => player.setSpeed(speedNamed(value))}
+    />
+  );
   return (
-    <section className={css["transport"]} aria-label={messages.label}>
+    <section className={css["transport"]} aria-label={messages.label} data-stacked={isStacked ? "" : undefined}>
       <Button
         square
         disabled={!open}
@@ -66,20 +81,20 @@ export function Transport() {
       >
         <Icon name="forward" />
       </Button>
-      <Clock />
-      <Select
-        bare
-        label={messages.speed}
-        value={String(speed)}
-        options={SPEEDS.map((value) => ({
-          value: String(value),
-          text: typeof value === "string" ? messages.speedName[value] : messages.speedTimes(FRACTIONS[value] ?? value),
-        }))}
-        onChange={(value) => player.setSpeed(speedNamed(value))}
-      />
+      {isStacked ? (
+        <div className={css["time"]} data-paced={pace === null ? undefined : ""}>
+          <Clock />
+          <Masked text={pace ?? speedText(speed)}>{choice}</Masked>
+        </div>
+      ) : (
+        <>
+          <Clock />
+          {choice}
+        </>
+      )}
       {hasStopped ? <Button onClick={() => void runAgain(player)}>{messages.again}</Button> : past && <PresentButton />}
       {isStarting && <b role="status">{messages.starting}</b>}
-      {speedChange === null || past ? null : <span className={css["pace"]}>{messages.speedChange[speedChange]}</span>}
+      {pace !== null && !isStacked && <span className={css["pace"]}>{pace}</span>}
     </section>
   );
 }

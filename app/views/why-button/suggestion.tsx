@@ -19,8 +19,8 @@ const QUESTIONS = {
   expiry: { about: "expiry" },
 } as const satisfies Record<Topic["kind"], Question>;
 
-/** @param hasDiagram false where a menu opens the diagram */
-export default function WhySuggestion({ hasDiagram = true }: { readonly hasDiagram?: boolean }) {
+/** Undefined while the moment suggests no question. */
+export function useSuggestion(): { readonly question: Question; readonly label: string | null } | undefined {
   const { topics } = useMessages(MESSAGES);
   const kind = usePlaybackValue((playback) => playback.topic()?.kind);
   const label = usePlaybackValue((playback) => {
@@ -28,9 +28,15 @@ export default function WhySuggestion({ hasDiagram = true }: { readonly hasDiagr
     if (topic === null || !("process" in topic)) return topic && topics[topic.kind];
     return topic.kind === "holder" ? topics.holder(clientName(topic.process)) : topics.leader(topic.process);
   });
+  return kind && { question: QUESTIONS[kind], label };
+}
+
+/** @param hasDiagram false where a menu opens the diagram */
+export default function WhySuggestion({ hasDiagram = true }: { readonly hasDiagram?: boolean }) {
+  const suggestion = useSuggestion();
   return (
     <div className={css["offer"]} data-alone={hasDiagram ? undefined : ""}>
-      {kind === undefined ? null : <WhyButton question={QUESTIONS[kind]}>{label}</WhyButton>}
+      {suggestion && <WhyButton question={suggestion.question}>{suggestion.label}</WhyButton>}
       {hasDiagram ? <WhyButton /> : null}
     </div>
   );

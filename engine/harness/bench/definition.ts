@@ -9,9 +9,12 @@ export const BASELINE = "bf6303c";
 export interface RatioBudget {
   readonly to: "peer" | "baseline";
   readonly limit: number;
+  /** Takes the place of `BASELINE`, for something that did not exist there. */
+  readonly commit?: string;
 }
 
 export const timesBaseline = (limit: number): RatioBudget => ({ to: "baseline", limit });
+export const timesCommit = (commit: string, limit: number): RatioBudget => ({ to: "baseline", limit, commit });
 export const timesPeer = (limit: number): RatioBudget => ({ to: "peer", limit });
 
 /** The budgets of a time and of a rate that must not regress. A tenth is allowed for noise. */

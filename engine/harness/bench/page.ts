@@ -4,13 +4,23 @@ import { SECOND } from "../../base/units.ts";
 import { type Measurement, median, quantile, spread } from "./benchmark.ts";
 import { privateMb, type BrowserFixture, taskSeconds, withBrowserFixture } from "./browser.ts";
 import type { Log } from "./build.ts";
-import { type Benchmark, type Measure, SAME_RATE, SAME_TIME, shared, timesBaseline, type Trial } from "./definition.ts";
+import {
+  type Benchmark,
+  type Measure,
+  SAME_RATE,
+  SAME_TIME,
+  shared,
+  timesBaseline,
+  timesCommit,
+  type Trial,
+} from "./definition.ts";
 import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
 import { measureFirstMistake, measureSearch, measureSecondWorker, measureSlowestCard } from "./find-failure.ts";
 import { linkTo } from "./link.ts";
 import { measureCatalogue } from "./list.ts";
 import { markClass } from "./marking.ts";
+import { movingFrames } from "./moving-frames.ts";
 import type { RecordedRun } from "./recordings.ts";
 import { diagramAnswers, diagramFrames, diagramOpening } from "./space-time.ts";
 import { sliderCrashes, sliderInput } from "./slider.ts";
@@ -55,12 +65,21 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     atMost("home-click", 1.35, "× the story's", async (trial) => (await home(trial)).click),
     atMost("home-story-link", 1.5, "× the story's", async (trial) => (await home(trial)).link),
     atMost("home-bytes", 750_000, "gzip bytes", async (trial) => (await home(trial)).bytes),
-    atMost(
-      "home-main-thread",
-      10,
-      "% busy",
-      inPage((fixture) => mainThread(fixture, "", HANDOVER_S)),
-    ),
+    {
+      name: "home-main-thread",
+      unit: "% busy",
+      better: "lower",
+      budget: timesCommit("b99a8e8b", 1.4),
+      measure: inPage((fixture) => mainThread(fixture, "", 1, HANDOVERS_S)),
+    },
+    {
+      name: "home-moving-frames",
+      unit: "% of frames",
+      better: "higher",
+      budget: 90,
+      requires: null,
+      measure: inPage(movingFrames),
+    },
     wait("list-slow-4g", 1_000, (fixture) => measureCatalogue(fixture, "list")),
     wait("story-from-list", 1_000, (fixture) => measureCatalogue(fixture, "story")),
     atMost("initial-scripts", 135_000, "gzip bytes", inPage(initialScripts)),
@@ -116,7 +135,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
       better: "lower",
       budget: SAME_TIME,
       target: 10,
-      measure: inPage((fixture) => mainThread(fixture, "?sandbox", IDLE_S)),
+      measure: inPage((fixture) => mainThread(fixture, "?sandbox", 3, IDLE_S)),
     },
     {
       name: "worker-steps",
@@ -212,17 +231,22 @@ function frameIntervals(page: Page, forMs: number): Promise<number[]> {
 // ── the main thread ──
 
 const IDLE_S = 12;
-/** A sample of the home page covers one whole handover. */
-const HANDOVER_S = 10;
+/** The sample of the home page covers several handovers. */
+const HANDOVERS_S = 60;
 
-async function mainThread({ site, newPage }: BrowserFixture, query: string, seconds: number): Promise<Measurement> {
+async function mainThread(
+  { site, newPage }: BrowserFixture,
+  query: string,
+  samples: number,
+  seconds: number,
+): Promise<Measurement> {
   const { page, cdp } = await newPage();
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
   await page.goto(site.address + query);
   await leader(page).waitFor();
   await page.waitForTimeout(2_000);
   const shares: number[] = [];
-  for (let i = 0; i < 3; i += 1) {
+  for (let i = 0; i < samples; i += 1) {
     // oxlint-disable-next-line no-await-in-loop
     const [before, began] = [await taskSeconds(cdp), performance.now()];
     // oxlint-disable-next-line no-await-in-loop

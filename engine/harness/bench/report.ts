@@ -37,10 +37,11 @@ function rowsOf(result: BenchmarkResult): readonly (readonly string[])[] {
 function budgetCells({ budget, ratioBudget, ok, peer, against }: BenchmarkResult, sign: string): readonly string[] {
   const verdict = ok === true ? "ok" : "MISSED";
   if (ratioBudget === null) return budget === null ? ["", ""] : [`${sign} ${number(budget)}`, verdict];
+  const { commit = BASELINE } = ratioBudget;
   const [reference, flag, wasAsked] =
     ratioBudget.to === "peer"
       ? ["peer", "--peers", peer !== null]
-      : [BASELINE, `--against ${BASELINE}`, against?.name === BASELINE];
+      : [commit, `--against ${commit}`, against?.name.startsWith(commit.slice(0, 7))];
   const unchecked = wasAsked ? "not checked" : `needs ${flag}`;
   return [`${sign} ${ratioBudget.limit} × ${reference}`, ok === null ? unchecked : verdict];
 }

@@ -51,8 +51,8 @@ export function resultOf(
   const within = (value: number, limit: number): boolean => (better === "lower" ? value <= limit : value >= limit);
   const peer = others.peer === undefined ? null : compare(ours, others.peer);
   const against = others.against === undefined ? null : compare(ours, others.against);
-  const meetsRatio = ({ to, limit }: RatioBudget): boolean | null => {
-    const other = to === "peer" ? peer : against?.name === BASELINE ? against : null;
+  const meetsRatio = ({ to, limit, commit = BASELINE }: RatioBudget): boolean | null => {
+    const other = to === "peer" ? peer : against?.name.startsWith(commit.slice(0, 7)) ? against : null;
     return other === null || "skipped" in other || other.ratio === null ? null : within(other.ratio.value, limit);
   };
   const isAbsolute = typeof budget === "number";

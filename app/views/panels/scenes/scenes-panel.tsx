@@ -9,6 +9,7 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
 import { leaderId } from "../../../shared/view/facts.ts";
 import { ShowPanel } from "../../../shared/ui/show-panel.ts";
+import { clickOn, commandFor } from "../../stage/faults.ts";
 import { WhyButton } from "../../why-button/why-button.tsx";
 import { SiteLink } from "../site-link.tsx";
 import { useThrottledView } from "../../../playback/live/use-throttled.ts";
@@ -151,12 +152,13 @@ function repair(view: Mirror, labels: Labels): Suggestion | null {
   const stopped = [...clients.values(), ...members.values()].find(({ liveness }) => liveness !== "running");
   if (stopped === undefined) return cuts.size === 0 ? null : [labels.heal, { type: "heal" }];
   const name = nameOf(view, stopped.id);
-  return [labels.bringBack(name), { type: stopped.liveness === "paused" ? "resume" : "restart", process: stopped.id }];
+  return [labels.bringBack(name), clickOn(stopped).command];
 }
 
 function fault(view: Mirror, labels: Labels): Suggestion | null {
-  const holder = view.lab?.clients.find(({ believes }) => believes)?.id;
-  if (holder !== undefined) return [labels.pauseHolder(clientName(holder)), { type: "pause", process: holder }];
+  const holder = view.lab?.clients.find(({ believes }) => believes);
+  const pause = commandFor(holder, "pause");
+  if (holder && pause) return [labels.pauseHolder(clientName(holder.id)), pause];
   const leader = leaderId(view);
   const others = view.memberIds.filter((id) => id !== leader);
   if (leader === null || others.length === 0) return null;

@@ -5,6 +5,7 @@ import { defineMessages } from "../../../i18n/messages.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { clusterOf, everLed, livenessOf } from "../../../shared/view/facts.ts";
 import { hasChangedLeader } from "../stack/chains.ts";
+import { splitVoteOf } from "../stack/split-vote.ts";
 import { headline } from "./cluster-status.ts";
 import { diskNews, pausedText } from "../waits/stalls.ts";
 
@@ -13,6 +14,7 @@ const MESSAGES = defineMessages({
     noLeader: "The cluster has no leader.",
     election: (id: string) => `${id} starts an election.`,
     elections: "Several members start elections.",
+    split: (needed: number) => `A split vote: no candidate has ${needed} votes.`,
     paused: (id: string) => `The leader, ${id}, is paused.`,
     /** For a store without leases. A Kubernetes Lease is timed by its clients, whatever happens to etcd. */
     plain: {
@@ -33,6 +35,7 @@ const MESSAGES = defineMessages({
     noLeader: "集群没有领导者。",
     election: (id) => `${id} 发起选举。`,
     elections: "多个成员同时发起选举。",
+    split: (needed) => `选票分散：没有候选者得到 ${needed} 票。`,
     paused: (id) => `领导者 ${id} 已停顿。`,
     plain: {
       waiting: "在多数派选出领导者之前，写入无法提交。",
@@ -81,6 +84,8 @@ export function electionNews(view: Mirror, language: Language): ElectionNews | n
   );
   const [first] = open;
   const detail = diskNews(view, language)?.detail ?? messages.waiting;
+  const split = splitVoteOf(view);
+  if (split !== null) return { title: messages.split(split.needed), detail, wonAt: null };
   if (first !== undefined)
     return { title: open.length > 1 ? messages.elections : messages.election(first.candidate), detail, wonAt: null };
   if (status.is === "alone") return { title: messages.alone(status.leader), detail: stuck, wonAt: null };

@@ -31,6 +31,7 @@ const RULES: readonly Rule<AllFacts>[] = [
   // Nothing can commit.
   store.startingCluster,
   slowDisk,
+  ofLock(lock.twoLeaders),
   ofLock(lock.electionUnderLock),
   ofStore(({ election }) => (election?.wonAt === null ? election : null)),
   // The user's command needs an explanation.

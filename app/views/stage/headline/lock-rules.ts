@@ -3,6 +3,7 @@ import { clientName, type LabView } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { RESULT_SHOWN } from "./election-news.ts";
 import { majorityText, stallNews } from "../waits/stalls.ts";
+import { lacksQuorum } from "../../../shared/view/facts.ts";
 import { hasLock } from "../lock/card-model.ts";
 import { currentStep } from "../stack/chain.ts";
 import { holdersLease, pendingRevocation } from "../stack/revocation.ts";
@@ -18,6 +19,8 @@ const MESSAGES = defineMessages({
     expired: (who: string) => `${who}’s lease has expired.`,
     mustWait: (who: string) => ` ${who} must wait for Raft.`,
     handover: (who: string, next: string) => `${who} unlocks, and ${next} is next.`,
+    twoLeaders: (id: string) => `Two leaders, and only ${id} can commit.`,
+    deposed: (id: string) => `${id} still thinks that it leads, but it reaches no majority.`,
     unnoticed: "The leader looks for expired leases every 0.5 s, and then revokes them through the log.",
     revoking: (who: string, index: number) =>
       `The leader proposed its revocation as entry ${index}. ${who}’s key stays until the leader hears that a majority has it.`,
@@ -28,6 +31,8 @@ const MESSAGES = defineMessages({
     expired: (who) => `${who} 的租约已到期。`,
     mustWait: (who) => `${who} 必须等待 Raft。`,
     handover: (who, next) => `${who} 解锁，下一个是 ${next}。`,
+    twoLeaders: (id) => `两个领导者，只有 ${id} 能提交。`,
+    deposed: (id) => `${id} 仍以为自己是领导者，但它连不上多数派。`,
     unnoticed: "领导者每 0.5 秒检查一次到期的租约，再通过日志撤销它们。",
     revoking: (who, index) => `领导者已把撤销提议为条目 ${index}。领导者得知多数派已存下它之前，${who} 的键不会删除。`,
   },
@@ -49,6 +54,14 @@ export function damage({ language, summary }: LockFacts, rest: () => Headline): 
   const [title, cause] = lockHeadline(language, summary);
   const news = rest();
   return { title, detail: news.topic === "lock" || summary.verdict.is === "over" ? cause : news.title, topic: "alarm" };
+}
+
+/** A leader that is cut off does not hear of its successor. */
+export function twoLeaders({ view, language }: LockFacts): Headline | null {
+  const messages = MESSAGES[language.lang];
+  const { leader } = view.status;
+  const deposed = [...view.members.values()].find((member) => member.role === "leader" && lacksQuorum(view, member));
+  return leader && deposed ? { title: messages.twoLeaders(leader), detail: messages.deposed(deposed.id) } : null;
 }
 
 /** An election that is going on, or has just ended, and what has become of the lock meanwhile. */

@@ -153,7 +153,6 @@ const EN = {
   nextOther: "Show the fix with etcd’s fair lock",
   nextNoToken: "This lock gives its writes no fencing token, so the fix needs another lock.",
   nextFence: "Show the fix",
-  action: { pause: "Pause", resume: "Resume", restart: "Restart" },
 };
 
 const ZH: typeof EN = {
@@ -291,7 +290,6 @@ const ZH: typeof EN = {
   nextOther: "用 etcd 公平锁演示修复",
   nextNoToken: "这把锁不为写入提供 fencing token，所以要换一把锁才能修复。",
   nextFence: "看看怎样避免",
-  action: { pause: "停顿", resume: "恢复", restart: "重启" },
 };
 
 export const LOCK_MESSAGES = defineMessages({ en: EN, zh: ZH });

@@ -19,7 +19,11 @@ export interface ClientModel {
 }
 
 /** Where the clients outnumber the places, the last place has tiles, and the followed client and the holders keep cards. */
-export function withCards(clients: readonly ClientModel[], room: number, marked?: ReadonlySet<string>): ClientModel[] {
+export function withCards<Client extends ClientModel>(
+  clients: readonly Client[],
+  room: number,
+  marked?: ReadonlySet<string>,
+): Client[] {
   if (clients.length <= room) return [...clients];
   const weight = ({ id, card }: ClientModel): number => (marked?.has(id) ? 2 : card.isTrue === undefined ? 0 : 1);
   const chosen = clients.toSorted((a, b) => weight(b) - weight(a)).slice(0, room - 1);

@@ -362,6 +362,6 @@ it("a split vote fails, and another election follows", async () => {
   };
   const faults = [settings, on("crash", "n1"), on("time-out", "n2"), on("time-out", "n3")];
   expect(await stepsAfter(faults, 3)).toMatchInlineSnapshot(
-    `"silence, campaigns, votes, votes stuck, campaigns, votes, leads, commits failed, copies, commits, changes, wakes, done, -"`,
+    `"silence, campaigns, votes failed, campaigns, votes, leads, commits failed, copies, commits, changes, wakes, done, -"`,
   );
 });

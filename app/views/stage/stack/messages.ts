@@ -6,7 +6,6 @@ const SUFFIXES: Readonly<Record<string, string>> = { one: "st", two: "nd", few: 
 const EN = {
   lock: "Lock",
   store: "Store",
-  queueAbout: (lock: string) => `the keys of ${lock}, by create revision`,
   log: "Raft log",
   logAbout: "every change to the store; renewals and reads are not in it",
   follow: (what: string) => `Follow ${what}`,
@@ -69,7 +68,6 @@ export const STACK_MESSAGES = defineMessages({
   zh: {
     lock: "锁",
     store: "存储",
-    queueAbout: (lock) => `${lock} 的键，按创建 revision 排序`,
     log: "Raft 日志",
     logAbout: "存储的每一次变更；续约和读取不在其中",
     follow: (what) => `跟踪 ${what}`,

@@ -2,6 +2,7 @@
 import type { Leg } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { type Chain, hasArrived, isCommitted, isQuiet, ofKind, type StepName, stepsOf } from "./chain.ts";
+import { splitVoteOf } from "./split-vote.ts";
 
 /** @param legs one campaign's, or none while every timer still runs */
 export function electionChain(view: Mirror, legs: readonly Leg[]): Chain {
@@ -24,11 +25,14 @@ export function electionChain(view: Mirror, legs: readonly Leg[]): Chain {
   const steps = progress.filter(([name]) => (name === "silence" ? !isTransfer : name !== "timer" || hasPreVote));
   const round = candidacies.findLast(({ candidate }) => candidate === first?.from);
   const hasFailed = hasWon ? entry?.stage === "lost" : status.leader === null && round?.outcome === "lost";
+  const isSplit = splitVoteOf(view) !== null;
   const isStuck = first !== undefined && isQuiet(legs, view);
   return {
     id: first?.id ?? 0,
     kind: "election",
-    steps: stepsOf(steps, () => (hasFailed ? "failed" : isStuck ? "stuck" : "now")),
+    steps: stepsOf(steps, (name) =>
+      hasFailed || (isSplit && name === "votes") ? "failed" : isStuck ? "stuck" : "now",
+    ),
     legs,
     entry,
   };

@@ -45,6 +45,7 @@ export interface StackModel {
   readonly store: MemberStore;
   /** The lock's keys in that store. Empty in a run without lock clients. */
   readonly keys: readonly KeyModel[];
+  readonly followed: Followed | null;
   /** What belongs to the followed item. */
   readonly marks: Marks;
   /** The cause that is being explained, and its steps in words. */
@@ -71,6 +72,7 @@ export function stackModel(view: Mirror, language: Language, options: StackOptio
     cards: lab === null ? [] : clientModels(view, lab, { language, isStepping, source }),
     store,
     keys: lab === null ? [] : keyCardsOn(view, store.etcd, language.lang),
+    followed,
     marks,
     chain,
     steps: chain === null ? [] : stepModels(chain, view, language),

@@ -6,6 +6,7 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { type Chain, type ChainStep, ofKind } from "./chain.ts";
 import { isApplied } from "./entry-text.ts";
 import { namingOf } from "./naming.ts";
+import { rivalsIn } from "./split-vote.ts";
 import { isDeletion, keysOf, revokedLease, wakingLegs } from "./write-chain.ts";
 
 const MESSAGES = defineMessages({
@@ -37,6 +38,8 @@ const MESSAGES = defineMessages({
     timer: (id: string | null) => `${id === null ? "a" : `${id}’s`} timer runs out`,
     timerFailed: (id: string) => `${id}’s pre-vote finds no majority`,
     campaigns: (id: string | null) => `${id ?? "a candidate"} asks for votes`,
+    timers: (count: number) => `${count} timers run out`,
+    rivals: (names: string) => `${names} ask for votes`,
     votes: "a majority votes",
     votesFailed: "no majority: they will try again",
     leads: (id: string | null) => `${id ?? "it"} leads, and commits a no-op`,
@@ -72,6 +75,8 @@ const MESSAGES = defineMessages({
     timer: (id) => (id === null ? "某个计时器到期" : `${id} 的计时器到期`),
     timerFailed: (id) => `${id} 的预投票没有得到多数`,
     campaigns: (id) => (id === null ? "候选者请求投票" : `${id} 请求投票`),
+    timers: (count) => `${count} 个计时器到期`,
+    rivals: (names) => `${names} 请求投票`,
     votes: "多数派投票",
     votesFailed: "没有多数：将再次选举",
     leads: (id) => (id === null ? "它当选并提交空条目" : `${id} 当选并提交空条目`),
@@ -151,8 +156,13 @@ function wakingText(isStuck: boolean, { legs }: Chain, view: Mirror, { lang, lis
   return (isWatch ? messages.fires : messages.wakes)(names, ids.length);
 }
 
-function raftText({ name, state }: ChainStep, { legs: [first] }: Chain, view: Mirror, { lang }: Language): string {
+function raftText({ name, state }: ChainStep, { legs }: Chain, view: Mirror, { lang, list }: Language): string {
   const messages = MESSAGES[lang];
+  const [first] = legs;
+  // The candidates of one term share one chain.
+  const own = view.candidacies.findLast((one) => one.candidate === first?.from && !one.pre);
+  const rivals =
+    own && ofKind(legs, "vote-request").length > 0 ? rivalsIn(view, own.term).map((one) => one.candidate) : [];
   const candidate = state === "to-come" ? null : (first?.from ?? null);
   const isInVain = state === "failed" || state === "stuck";
   switch (name) {
@@ -161,9 +171,10 @@ function raftText({ name, state }: ChainStep, { legs: [first] }: Chain, view: Mi
       return unanswered === undefined ? messages.silence : messages.unanswered(unanswered);
     }
     case "timer":
+      if (rivals.length > 1) return messages.timers(rivals.length);
       return isInVain && candidate !== null ? messages.timerFailed(candidate) : messages.timer(candidate);
     case "campaigns":
-      return messages.campaigns(candidate);
+      return rivals.length > 1 ? messages.rivals(list(rivals.sort())) : messages.campaigns(candidate);
     case "votes":
       return isInVain ? messages.votesFailed : messages.votes;
     case "leads":

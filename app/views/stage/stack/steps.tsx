@@ -9,17 +9,19 @@ const MESSAGES = defineMessages({ en: { steps: "Steps" }, zh: { steps: "步骤" 
 
 interface Props {
   readonly kind: Chain["kind"];
-  readonly steps: readonly StepModel[];
+  readonly steps: readonly Pick<StepModel, "state" | "text">[];
   readonly hasAllWords: boolean;
+  /** Default: "Steps". */
+  readonly label?: string | undefined;
 }
 
-export function Steps({ kind, steps, hasAllWords }: Props) {
+export function Steps({ kind, steps, hasAllWords, label }: Props) {
   const messages = useMessages(MESSAGES);
   const current = steps.find(({ state }) => state !== "done") ?? steps.at(-1);
   return (
-    <ol className={css["steps"]} aria-label={messages.steps} data-chain={kind}>
+    <ol className={css["steps"]} aria-label={label ?? messages.steps} data-chain={kind}>
       {steps.map((step, i) => (
-        <li key={step.name} data-state={step.state} aria-current={step === current ? "step" : undefined}>
+        <li key={step.text} data-state={step.state} aria-current={step === current ? "step" : undefined}>
           <b aria-hidden>{i + 1}</b>
           <span className={hasAllWords || step === current ? undefined : "sr-only"} title={step.text}>
             {step.text}

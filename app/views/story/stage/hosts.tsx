@@ -4,7 +4,7 @@ import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
-import { toggleCommand } from "./actions.ts";
+import { clickOn } from "../../stage/faults.ts";
 import css from "./hosts.module.css";
 import sessionCss from "./sessions.module.css";
 import { useHighlight } from "./use-highlight.ts";
@@ -36,7 +36,7 @@ export function Hosts() {
             data-link={from && (isCut ? "cut" : "whole")}
             aria-label={`${id}: ${description.filter(Boolean).join(", ")}`}
             title={runs ? strings.crash(id) : strings.bringBack(id)}
-            onClick={() => void player.dispatch(toggleCommand(host))}
+            onClick={() => void player.dispatch(clickOn(host).command)}
           >
             <b>{id}</b>
             <i

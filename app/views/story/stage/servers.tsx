@@ -6,7 +6,7 @@ import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
 import { useStoryStrings } from "../../stage/words/strings.ts";
-import { toggleCommand } from "./actions.ts";
+import { clickOn } from "../../stage/faults.ts";
 import { extra } from "../extra.ts";
 import { Message } from "./message.tsx";
 import css from "./servers.module.css";
@@ -119,7 +119,7 @@ export function Server({
         pending === "chapter" ? undefined : pending?.some((action) => action.at > at && targetOf(action.command) === id)
       }
       style={ring && { left: x, top: y, width: 2 * ring.radius }}
-      onClick={() => void player.dispatch(toggleCommand(server))}
+      onClick={() => void player.dispatch(clickOn(server).command)}
     />
   );
 }

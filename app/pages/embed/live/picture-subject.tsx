@@ -1,0 +1,54 @@
+/** The whole stack of a lock in an embed. The picture's own bar takes the place of the embed's. */
+import { showStack } from "../../../playback/live/stack.ts";
+import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
+import { HasDrawers } from "../../../shared/ui/show-panel.ts";
+import { useSize } from "../../../shared/ui/use-size.ts";
+import { ViewSwitch } from "../../../views/sandbox/view-switch.tsx";
+import { heightFor } from "../../../views/stack/picture/measures.ts";
+import PictureView from "../../../views/stack/picture/view.tsx";
+import { widthOf } from "../../../views/stage/stack/picture/text-fit.ts";
+import { FullPageLink, PlayButton, StageViewport, useTitle } from "../frame.tsx";
+import { useFrame, useShows } from "../state.ts";
+import { fullPagePath } from "./model.ts";
+import css from "./running.module.css";
+
+export default function PictureSubject({ hasTransport }: { readonly hasTransport: boolean }) {
+  const player = usePlayer();
+  const options = useFrame((frame) => frame.options);
+  const title = useTitle();
+  const playing = useRunState((state) => state.playing);
+  const members = useView(({ memberIds }) => memberIds.length);
+  const [measure, size] = useSize();
+  const { act = "all" } = options;
+  const canAct = act === "all";
+  const hasLink = useShows("open");
+  const aside = {
+    width: widthOf(title, { size: 13, isBold: true }),
+    content: (
+      <p className={css["title"]} aria-hidden>
+        {title}
+      </p>
+    ),
+  };
+  const more = (canAct || hasLink) && (
+    <>
+      {canAct && <ViewSwitch onChange={(isStack) => showStack(player, isStack)} />}
+      <FullPageLink path={fullPagePath(options)} />
+    </>
+  );
+  return (
+    <StageViewport grows isStack inert={false} height={heightFor(size?.width ?? innerWidth, members)}>
+      <HasDrawers value={false}>
+        <div ref={measure} className={css["picture"]}>
+          <PictureView
+            isEmbed
+            {...{ canAct, more }}
+            aside={useShows("title") ? aside : null}
+            hasTimeline={useShows("timeline") && act !== "none"}
+            transport={hasTransport ? undefined : <PlayButton playing={playing} />}
+          />
+        </div>
+      </HasDrawers>
+    </StageViewport>
+  );
+}

@@ -1,0 +1,97 @@
+/** What each client's card says: one sentence, its token, its fault, and a stamp while somebody's belief is wrong. */
+import {
+  clientName,
+  isDown,
+  type LabClientView,
+  type LabView,
+  linked,
+  type ProcessId,
+  SECOND,
+} from "../../../../../engine/index.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import { lacksQuorum } from "../../../../shared/view/facts.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { clientRows, hasLock } from "../../lock/card-model.ts";
+import { LOCK_MESSAGES } from "../../lock/messages.ts";
+import { STORY_MESSAGES } from "../../words/messages.ts";
+import type { ClientModel } from "../client-model.ts";
+import { PICTURE_MESSAGES } from "./messages.ts";
+import type { Wordings } from "./text-fit.ts";
+
+export interface CardFace extends ClientModel {
+  readonly name: string;
+  readonly says: Wordings;
+  readonly isIdle: boolean;
+  /** It believes that it holds the lock, rightly or not. */
+  readonly hasPadlock: boolean;
+  readonly token: string | null;
+  readonly fault: Wordings | null;
+  readonly isPaused: boolean;
+  readonly stamp: { readonly isTrue: boolean; readonly wordings: Wordings } | null;
+  /** All that the card has no room for. */
+  readonly description: string;
+}
+
+export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientModel[], lang: Lang): CardFace[] {
+  const messages = PICTURE_MESSAGES[lang];
+  const isAnybodyWrong = cards.some(({ card }) => card.isTrue === false);
+  const rows = clientRows(lab);
+  return cards.flatMap((model): CardFace | [] => {
+    const row = rows.find(({ client }) => client.id === model.id);
+    if (row === undefined) return [];
+    const { client, watches } = row;
+    const [belief, truth] = model.card.text;
+    const { isTrue } = model.card;
+    const hasPadlock = hasLock(lab) && isTrue !== undefined;
+    const isIdle = client.state === "not-started" && !isDown(client.liveness);
+    const stamp = (): CardFace["stamp"] => {
+      if (hasPadlock) return isAnybodyWrong ? { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) } : null;
+      return isTrue === false ? { isTrue, wordings: [truth, messages.no] } : null;
+    };
+    return {
+      ...model,
+      name: clientName(model.id),
+      says: isIdle ? [messages.notStarted] : [belief.replaceAll(/^“|”$/g, ""), ...shorterThan(belief, watches, lang)],
+      isIdle,
+      hasPadlock,
+      token: hasPadlock && client.token !== null ? messages.token(client.token) : null,
+      fault: faultOf(view, client, lang),
+      isPaused: client.liveness === "paused",
+      stamp: stamp(),
+      description: [model.where, truth, model.doing].filter(Boolean).join(" · "),
+    };
+  });
+}
+
+function shorterThan(belief: string, watches: ProcessId | null, lang: Lang): Wordings {
+  const messages = PICTURE_MESSAGES[lang];
+  if (watches !== null && belief === LOCK_MESSAGES[lang].waitsFor(clientName(watches)))
+    return messages.waitsFor(clientName(watches));
+  const says: Readonly<Record<string, string>> = STORY_MESSAGES[lang].says;
+  return Object.entries(messages.shortSays).find(([name]) => says[name] === belief)?.[1] ?? [];
+}
+
+function faultOf(view: Mirror, { id, liveness }: LabClientView, lang: Lang): Wordings | null {
+  const messages = PICTURE_MESSAGES[lang];
+  if (isDown(liveness)) return null;
+  if (liveness === "paused") return messages.paused;
+  const reached = [...view.members.values()].filter((member) => linked(view.cuts, id, member.id));
+  if (reached.length === view.members.size) return null;
+  if (reached.some((member) => member.liveness === "running" && !lacksQuorum(view, member))) return null;
+  return reached.length === 0 ? messages.cutOff : messages.reachesOnly(reached.map((one) => one.id).join(", "));
+}
+
+/** Answers a client that says that it has the lock. */
+function verdictOf({ at }: Mirror, lab: LabView, { id, token }: LabClientView, isTrue: boolean, lang: Lang): Wordings {
+  const messages = PICTURE_MESSAGES[lang];
+  if (isTrue) {
+    const left = (lab.queue.find(({ client }) => client === id)?.expiresAt ?? at) - at;
+    return [
+      ...(left > 0 ? [messages.yesFor(Math.max(1, Math.round(left / SECOND)))] : []),
+      ...(token === null ? [] : [messages.yesToken(token)]),
+      messages.yes,
+    ];
+  }
+  const { to = null, ending } = lab.held.findLast(({ client }) => client === id) ?? {};
+  return ending === "expired" && to !== null ? messages.expired(Math.floor((at - to) / SECOND)) : [messages.no];
+}

@@ -1,0 +1,43 @@
+/** While the run is paused, each message in flight is a dot on its link or wire, and can be held or dropped. */
+import { moveFocus } from "../../../../shared/ui/focus.ts";
+import { openingOf, type PictureProps } from "./controls.ts";
+import { along, clamp, lengthOf, mix } from "./geometry.ts";
+import { routeBetween } from "./hop-routes.ts";
+import { flag, pointStyle } from "./style.ts";
+import css from "./tokens.module.css";
+
+/** The ends of a route lie under a disc or on a card's edge. */
+const CLEARANCE = 14;
+
+export function Flights({ scene, controls }: PictureProps) {
+  if (controls === undefined) return null;
+  const { view, layout } = scene;
+  const insetAt = (id: string): number => CLEARANCE + (view.memberIds.some((one) => one === id) ? layout.radius : 0);
+  const placed = controls.flights.flatMap((flight) => {
+    const { from, to, sentAt, arrivesAt, heldAt } = flight;
+    const route = routeBetween(scene, from, to);
+    if (route === null) return [];
+    const part = arrivesAt === null ? 0 : clamp(((heldAt ?? view.at) - sentAt) / (arrivesAt - sentAt || 1), 0, 1);
+    return { flight, point: along(route.path, mix(insetAt(from), lengthOf(route.path) - insetAt(to), part)) };
+  });
+  return (
+    <div>
+      {placed.map(({ flight, point }, i) => (
+        <button
+          key={flight.id}
+          type="button"
+          className={css["flight"]}
+          style={pointStyle(point)}
+          data-flight={flight.kind}
+          data-held={flag(flight.heldAt !== null)}
+          tabIndex={i === 0 ? 0 : -1}
+          title={controls.flightLabel(flight)}
+          aria-label={controls.flightLabel(flight)}
+          aria-haspopup="dialog"
+          onClick={(event) => controls.openFlight(flight, openingOf(event))}
+          onKeyDown={(event) => moveFocus(event, event.currentTarget.parentElement)}
+        />
+      ))}
+    </div>
+  );
+}

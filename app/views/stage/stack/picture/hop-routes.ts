@@ -1,0 +1,95 @@
+/** Turns a hop's anchors into a path through a scene. Its token and its trail both follow that path. */
+import { linked, type ProcessId } from "../../../../../engine/index.ts";
+import type { Anchor, Hop } from "../hops.ts";
+import { keysOf } from "../write-chain.ts";
+import { centreOf, type Path, type Point, rounded } from "./geometry.ts";
+import { applyOf, boxAt, copyOf, countOf, laneAt, linkOf, type Route, tallyOf, wireOf } from "./routes.ts";
+import type { Scene } from "./scene.ts";
+
+export interface HopRoute {
+  readonly path: Path;
+  /** Set if a cut lies on the path. */
+  readonly breakAt?: Point;
+}
+
+const laneOf = ({ view }: Scene, id: ProcessId | undefined): number => view.memberIds.findIndex((one) => one === id);
+
+const reversed = (route: HopRoute): HopRoute => ({ ...route, path: route.path.toReversed() });
+
+/** The route from a client to a member, or between two members. Null if either is not in the picture. */
+export function routeBetween(scene: Scene, from: ProcessId, to: ProcessId): Route | null {
+  const { layout, cards, tiles, wires } = scene;
+  const start = laneOf(scene, from);
+  const end = laneOf(scene, to);
+  if (end < 0) {
+    const back = start < 0 ? null : routeBetween(scene, to, from);
+    return back && { ...back, path: back.path.toReversed() };
+  }
+  if (start === end) return { path: [laneAt(layout, end).disc], breakAt: laneAt(layout, end).disc };
+  if (start >= 0) return linkOf(layout, start, end);
+  const wire = wires.find(({ id }) => id === `${from} ${to}`);
+  if (wire !== undefined) return { ...wire, path: wire.from === from ? wire.path : wire.path.toReversed() };
+  const place = [...cards, ...tiles].findIndex(({ id }) => id === from);
+  return place < 0 ? null : wireOf(layout, place, end);
+}
+
+export function routeOf(scene: Scene, hop: Hop): HopRoute | null {
+  const { from, to } = hop;
+  if (from.is === "store") return to.is === "cell" ? reversed({ path: toStore(scene, hop, to.id, to.index) }) : null;
+  if (to.is === "store") {
+    const member = scene.model.store.member ?? from.id;
+    return from.is === "cell" && laneOf(scene, member) >= 0 ? { path: toStore(scene, hop, member, from.index) } : null;
+  }
+  const route =
+    from.is === "cell" && to.is !== "client" ? withinLog(scene, from, to) : overNetwork(scene, hop, from, to);
+  if (route === null) return null;
+  return linked(scene.view.cuts, from.id, to.id) ? { path: route.path } : route;
+}
+
+type Placed = Exclude<Anchor, { is: "store" }>;
+
+function withinLog(scene: Scene, from: Placed & { is: "cell" }, to: Placed): Route | null {
+  const { layout, logs, first } = scene;
+  const start = laneOf(scene, from.id);
+  const end = laneOf(scene, to.id);
+  if (start < 0 || end < 0 || start === end) return null;
+  const column = from.index - first;
+  const isLast = logs.every(({ filled }) => filled <= column + 1);
+  if (to.is === "cell") return copyOf(layout, start, end, column, isLast);
+  const cell = centreOf(boxAt(laneAt(layout, start).cells, column));
+  const count = centreOf(countOf(layout, end, logs[end]?.filled ?? 0));
+  const path = rounded([cell, { x: count.x, y: cell.y }, count], 24);
+  return { path, breakAt: { x: count.x, y: (cell.y + count.y) / 2 } };
+}
+
+/** Along a wire or a link, and along the lane to or from a cell. */
+function overNetwork(scene: Scene, { kind }: Hop, from: Placed, to: Placed): Route | null {
+  const { layout, first, members } = scene;
+  const route = routeBetween(scene, from.id, to.id);
+  if (route === null) return null;
+  const cellOf = (anchor: Placed): Point[] =>
+    anchor.is === "cell" ? [centreOf(boxAt(laneAt(layout, laneOf(scene, anchor.id)).cells, anchor.index - first))] : [];
+  const lane = laneOf(scene, to.id);
+  const tally = members[lane]?.tally ?? [];
+  const hasDots = kind === "vote" && tally.length > 0 && (layout.slotKind === "small" || layout.slotKind === "large");
+  const granted = tally.filter((ballot) => ballot === "granted").length;
+  const dot = hasDots ? [centreOf(boxAt(tallyOf(layout, lane, tally.length), granted))] : [];
+  return { ...route, path: [...cellOf(from), ...route.path, ...cellOf(to), ...dot] };
+}
+
+function toStore(scene: Scene, hop: Hop, member: ProcessId, index: number): Path {
+  return applyOf(scene.layout, Math.max(0, laneOf(scene, member)), index - scene.first, placeOfKey(scene, hop));
+}
+
+/** A key that is not in the store, or no longer, has the place that its age gives it. */
+function placeOfKey({ view, keys, store }: Scene, hop: Hop): number {
+  if (store.form === "single") return 0;
+  const legs = [...(view.etcd?.legs.values() ?? [])].filter(({ chain }) => chain === hop.chain);
+  const entry = view.etcd?.entries.get(legs[0]?.entry ?? "");
+  const [key = ""] = keysOf(view, legs, entry);
+  const place = keys.findIndex(({ id }) => id === key);
+  if (place >= 0) return place;
+  const put = view.etcd?.keys.get(key)?.changes.findLast(({ type }) => type === "put");
+  const age = entry?.action === "put" ? Infinity : (put?.createRevision ?? Infinity);
+  return store.keys.filter(({ revision }) => revision < age).length;
+}

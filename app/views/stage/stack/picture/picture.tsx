@@ -1,0 +1,50 @@
+/** The whole stack as one picture: the clients, the members with their logs, and one member's store. */
+import { use } from "react";
+import { Cards } from "./cards.tsx";
+import type { PictureProps } from "./controls.ts";
+import { Flights } from "./flights.tsx";
+import { Breaks, Links } from "./links.tsx";
+import { Logs } from "./logs.tsx";
+import { Lanes, Members } from "./members.tsx";
+import { PICTURE_MESSAGES } from "./messages.ts";
+import { MotionContext } from "./motion.ts";
+import css from "./picture.module.css";
+import { Store } from "./store.tsx";
+import { flag, sizeStyle } from "./style.ts";
+import { Tokens } from "./tokens.tsx";
+import { TrailLines, TrailNumbers } from "./trail.tsx";
+import { trailOf } from "./trail-model.ts";
+
+export function Picture(props: PictureProps) {
+  const { scene } = props;
+  const { layout, isRaftFaded, language } = scene;
+  const trail = trailOf(scene);
+  return (
+    <div
+      className={css["picture"]}
+      style={sizeStyle(layout)}
+      data-picture=""
+      data-moving={flag(use(MotionContext) !== null)}
+      data-phone={flag(layout.isPhone)}
+    >
+      <Cards {...props} />
+      <section
+        className={css["raft"]}
+        aria-label={PICTURE_MESSAGES[language.lang].raft}
+        data-panel="log"
+        data-faded={flag(isRaftFaded)}
+      >
+        <Lanes scene={scene} />
+        <Links {...props} />
+        <TrailLines trail={trail} layout={layout} />
+        <Members {...props} />
+        <Logs {...props} />
+        <Breaks {...props} />
+      </section>
+      <Store {...props} />
+      <TrailNumbers trail={trail} />
+      <Flights {...props} />
+      <Tokens scene={scene} />
+    </div>
+  );
+}

@@ -1,0 +1,111 @@
+/** The lines between the layout's boxes. Members are given by their lanes, and clients and keys by their places. */
+import { present } from "../../../../../engine/index.ts";
+import { along, type Box, centreOf, clamp, type Path, type Point, rounded, upright } from "./geometry.ts";
+import type { LaneLayout, Layout } from "./layout.ts";
+
+export interface Route {
+  readonly path: Path;
+  /** Where a cut is drawn, and where the messages that it stops come to rest. */
+  readonly breakAt: Point;
+}
+
+export const laneAt = ({ lanes }: Layout, lane: number): LaneLayout => present(lanes[lane], "a member has a lane");
+
+/** Whatever is beyond the last box is in that box. */
+export const boxAt = (boxes: readonly Box[], place: number): Box =>
+  present(boxes[clamp(place, 0, boxes.length - 1)], "a row has boxes");
+
+/** A link goes down from the upper member, and turns right into the lower. So each pair has a corner of its own. */
+export function linkOf(layout: Layout, from: number, to: number): Route {
+  const { lanes, radius, stair } = layout;
+  const upper = laneAt(layout, Math.min(from, to)).disc;
+  const lower = laneAt(layout, Math.max(from, to)).disc;
+  const apart = Math.abs(from - to);
+  // Up to five members, links leave a disc side by side. With more, they share one trunk.
+  const fan = lanes.length > 2 && lanes.length <= 5 ? Math.min(14, (1.1 * radius) / (lanes.length - 2)) : 0;
+  const offset = fan * (apart - lanes.length / 2);
+  const corner = { x: upper.x - offset, y: lower.y + offset };
+  const bend = Math.min(stair.x, stair.y) * (lanes.length <= 3 ? 0.62 * apart : 0.42);
+  const path = rounded([{ x: corner.x, y: upper.y }, corner, { x: lower.x, y: corner.y }], bend);
+  return {
+    path: from < to ? path : path.toReversed(),
+    breakAt: { x: corner.x + 0.29 * bend, y: corner.y - 0.29 * bend },
+  };
+}
+
+/**
+ * A wire leaves its card as near to its member as it can, and bends only in the gutter.
+ * @param nudge keeps apart the wires of one member
+ */
+export function wireOf(layout: Layout, place: number, lane: number, nudge = 0): Route {
+  const card = boxAt(layout.cards, place);
+  const { disc } = laneAt(layout, lane);
+  const x = disc.x + nudge;
+  const start = { x: clamp(x, card.x + 24, card.x + card.width - 24), y: card.y + card.height };
+  const path = [...upright(start, { x, y: laneAt(layout, 0).box.y - 2 }), { x, y: disc.y }];
+  return { path, breakAt: along(path, Math.max(layout.gutter, Math.abs(x - start.x)) / 2) };
+}
+
+/** A line beside a column of cells. The further it goes, the further out it runs, so that each has its own. */
+function besideCell({ log }: Layout, cell: Box, lanesApart: number, isLast: boolean): number {
+  const right = cell.x + cell.width;
+  if (!isLast) return right + (log.pitch - cell.width) / 2;
+  return right + Math.min(19, 8 + 3 * lanesApart);
+}
+
+/**
+ * A copy goes from the leader's cell to one follower's, around the cells between.
+ * @param isLast nothing stands to the right of the column
+ */
+export function copyOf(layout: Layout, from: number, to: number, column: number, isLast: boolean): Route {
+  const source = boxAt(laneAt(layout, from).cells, column);
+  const start = centreOf(source);
+  const end = centreOf(boxAt(laneAt(layout, to).cells, column));
+  const breakAt = { x: start.x, y: start.y + (Math.sign(to - from) * layout.stair.y) / 2 };
+  if (Math.abs(to - from) <= 1) return { path: [start, end], breakAt };
+  const x = besideCell(layout, source, Math.abs(to - from), isLast);
+  const out = { x: start.x + source.width / 3, y: start.y };
+  const corners = [start, out, { x: out.x, y: breakAt.y }, { x, y: breakAt.y }, { x, y: end.y }, end];
+  return { path: rounded(corners, 9), breakAt: { x: out.x, y: breakAt.y } };
+}
+
+/** From a member's cell to a key's place, around the other members' cells. */
+export function applyOf(layout: Layout, lane: number, column: number, place: number): Path {
+  const { isSide, lanes, log, keys, stair } = layout;
+  const cell = boxAt(laneAt(layout, lane).cells, column);
+  const key = boxAt(keys, place);
+  const start = centreOf(cell);
+  const outer = isSide ? 0 : lanes.length - 1;
+  const { box } = laneAt(layout, outer);
+  const edgeY = isSide ? box.y : box.y + box.height;
+  // The bay's tab and the store's heading stand above the keys.
+  const end = isSide
+    ? { x: key.x + key.width / 2, y: key.y + key.height + 2 }
+    : { x: key.x + key.width - 20, y: key.y - 28 };
+  if (lane === outer) return [start, ...upright({ x: start.x, y: edgeY }, end)];
+  // The copies run on the column's right.
+  const x = cell.x - (log.pitch - cell.width) / 2;
+  const gapY = start.y + (isSide ? -stair.y : stair.y) / 2;
+  const inner = cell.x + cell.width / 5;
+  const corners = [start, { x: inner, y: start.y }, { x: inner, y: gapY }, { x, y: gapY }, { x, y: edgeY }];
+  return [...rounded(corners, 7), ...upright({ x, y: edgeY }, end)];
+}
+
+/** The place of a count of copies or votes: after the last cell of a log. */
+export function countOf(layout: Layout, lane: number, filled: number): Box {
+  const { tail } = laneAt(layout, lane);
+  return { ...tail, x: Math.min(tail.x, layout.log.x + filled * layout.log.pitch) };
+}
+
+/** The dots of a candidate's tally. */
+export function tallyOf(layout: Layout, lane: number, voters: number): Box[] {
+  const { slot, disc } = laneAt(layout, lane);
+  const pitch = Math.min(30, (slot.width - 4) / voters);
+  const size = Math.min(pitch - 2, slot.height / 2 - 5);
+  return Array.from({ length: voters }, (_, i) => ({
+    x: slot.x + 1 + i * pitch,
+    y: disc.y + 4,
+    width: size,
+    height: size,
+  }));
+}

@@ -1,0 +1,181 @@
+import { describe, expect, it } from "vitest";
+import { MS, type ProcessId } from "../../../../../engine/index.ts";
+import { languageOf, loadLang } from "../../../../i18n/language.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { hopOf, hopsOf } from "../hops.ts";
+import { stackModel } from "../stack-model.ts";
+import { ScriptedRun } from "../testing.ts";
+import { type Box, distance, endOf, type Point } from "./geometry.ts";
+import { routeOf } from "./hop-routes.ts";
+import { layoutOf } from "./layout.ts";
+import { countsOf, type Scene, sceneOf } from "./scene.ts";
+import { tokenFaces } from "./token-faces.ts";
+import { trailOf } from "./trail-model.ts";
+
+await loadLang("en");
+
+const WIDE = { width: 1360, height: 558 };
+const PHONE = { width: 366, height: 480 };
+const FIVE = "run servers=5 clients=5";
+
+function sceneIn(view: Mirror, room = WIDE, pointed: string | null = null): Scene {
+  const language = languageOf("en");
+  const model = stackModel(view, language)!;
+  const layout = layoutOf(room, countsOf(view, view.lab!));
+  const options = { chain: model.chain, hops: hopsOf(view), pointed: pointed as ProcessId };
+  return sceneOf({ view, model, layout, language }, view.lab!, options);
+}
+
+const sceneAfter = async (script: string, room = WIDE) => sceneIn((await ScriptedRun.of(script)).view, room);
+const links = (scene: Scene) => scene.links.map(({ from, to, look }) => `${from} ${to} ${look}`);
+const cells = ({ logs }: Scene) => logs.map((log) => `${log.cells.at(-1)?.verb[0]} ${log.cells.at(-1)?.name}`.trim());
+const counts = ({ members }: Scene) =>
+  members.flatMap(({ id, count }) => (count ? `${id} ${count.figure[0]} ${count.what[0]}` : []));
+const beats = (scene: Scene) => scene.links.flatMap(({ to, hasHeartbeats }) => (hasHeartbeats ? to : []));
+
+describe("members and links", () => {
+  it("heartbeats flow only where the trace delivers them", async () => {
+    expect(beats(await sceneAfter("run; at 0.9"))).toEqual(["n2", "n3"]);
+    expect(beats(await sceneAfter("run; at 0.9; crash n1"))).toEqual([]);
+    expect(beats(await sceneAfter("run; at 0.9; cut n1 n3"))).toEqual(["n2"]);
+    expect(beats(await sceneAfter("run; at 0.9; pause n2"))).toEqual(["n3"]);
+    expect(beats(await sceneAfter("run; at 0.9; pause n1; at 1.2"))).toEqual([]);
+  });
+
+  it("a wire moves with its client's connection, which only renewals use", async () => {
+    const wires = async (script: string) => (await sceneAfter(script)).wires.map(({ id }) => id);
+    expect(await wires("run; at 0.9")).toEqual(["c1 n1", "c2 n2", "c3 n3"]);
+    expect(await wires("run; at 0.9; crash n1 B")).toEqual(["c3 n3"]);
+    expect(await wires("run; at 0.9; crash n1; at 5.5")).toEqual([expect.stringMatching(/c1 n[23]/), "c2 n2", "c3 n3"]);
+  });
+
+  it("a deposed leader is alone with its stuck entry, and so is its client", async () => {
+    const scene = await sceneAfter("run; at 5.5; split n1 A; at 6.75");
+    expect(scene.members.map(({ look, term, isAlone }) => [look, term, isAlone])).toEqual([
+      ["isolated", 1, true],
+      ["follower", 2, false],
+      ["leader", 2, false],
+    ]);
+    expect(counts(scene)).toEqual(["n1 1 of 3 stuck", "n3 2 of 3 committed"]);
+    expect(cells(scene)).toEqual(["revoke lease A", "no-op", "no-op"]);
+    expect(scene.cards.map(({ fault }) => fault?.[0])).toEqual(["reaches only n1", undefined, undefined]);
+    expect(trailOf(scene)?.numbers.map(({ n, isFailed }) => [n, isFailed])).toEqual([
+      [1, false],
+      [2, true],
+    ]);
+  });
+
+  it("the members around an isolated one say that they reach each other", async () => {
+    const scene = await sceneAfter("run; at 5.5; split n2; at 6.65");
+    expect(scene.members.map(({ note }) => note?.wordings[0])).toEqual(["reaches n3", undefined, "reaches n1"]);
+    expect(links(scene)).toEqual(["n1 n2 cut", "n1 n3 leads", "n2 n3 cut"]);
+  });
+
+  it("a one-way cut points the way that is cut", async () => {
+    expect(links(await sceneAfter("run; at 0.9; cut-one-way n3 n1"))).toContain("n3 n1 one-way");
+  });
+
+  it("a split vote has two tallies and five links, and a member that is pointed at has all of its own", async () => {
+    const { view } = await ScriptedRun.of(`${FIVE}; at 1; crash n5; slow n1 n3 8; at 1.99; time-out n1 n4; at 2.016`);
+    const scene = sceneIn(view);
+    expect(counts(scene)).toEqual(["n1 2 of 5 votes", "n4 2 of 5 votes"]);
+    expect(scene.members[0]?.tally).toEqual(["granted", "granted", "refused", "refused", "asked"]);
+    expect(links(scene)).toEqual(["n2 n1 votes", "n1 n3 asks", "n1 n4 asks", "n4 n2 asks", "n3 n4 votes"]);
+    expect(links(sceneIn(view, WIDE, "n2")).filter((link) => link.includes("n2"))).toHaveLength(4);
+  });
+
+  it("a tally goes a second after its election", async () => {
+    const tallies = async (at: number) =>
+      (await sceneAfter(`run; at 2; crash n1; at ${at}`)).members.flatMap(({ tally }) => tally);
+    expect([await tallies(3.5), await tallies(4.5)]).toEqual([["granted", "granted", "asked"], []]);
+  });
+});
+
+describe("cards, keys and cells", () => {
+  it("two believers get their stamps, and Raft fades for two seconds", async () => {
+    const scene = await sceneAfter("run; at 2; pause A; at 9.2");
+    expect(scene.cards.map(({ stamp }) => stamp?.wordings[0])).toEqual([
+      "No. Expired 1 s ago",
+      "Yes, for 7 s more",
+      undefined,
+    ]);
+    expect(scene.keys.map(({ letter, holds }) => [letter, holds])).toEqual([
+      ["B", true],
+      ["C", false],
+    ]);
+    expect([scene.isRaftFaded, (await sceneAfter("run; at 2; pause A; at 10.5")).isRaftFaded]).toEqual([true, false]);
+  });
+
+  it("a transaction's outcome shows on a member only once it has applied it", async () => {
+    const scene = await sceneAfter("run program=etcd-txn-watch; at 0.165");
+    expect([scene.store.form, ...cells(scene)]).toEqual(["single", "failed B", "try B", "try B"]);
+  });
+
+  it("clients and keys that have no place are counted", async () => {
+    const { cards, tiles, keys, store } = await sceneAfter("run servers=9 clients=12; at 1.5");
+    expect([cards.length, tiles.length, keys.length, store.keys.length]).toEqual([4, 8, 4, 12]);
+  });
+
+  it("the first visible entry of each term names it", async () => {
+    const { logs } = await sceneAfter("run; at 2; crash n1; at 4");
+    expect(logs[2]?.cells.flatMap(({ namesTerm, index, term }) => (namesTerm ? `${index} t${term}` : []))).toEqual([
+      "3 t1",
+      "8 t2",
+    ]);
+  });
+});
+
+describe("what travels", () => {
+  const isIn = ({ x, y }: Point, box: Box, slack: number) =>
+    x >= box.x - slack && x <= box.x + box.width + slack && y >= box.y - slack && y <= box.y + box.height + slack;
+
+  it("a handover leaves five numbers, and its count stops at a majority", async () => {
+    const scene = await sceneAfter("run; at 6; until wakes; until done");
+    expect(trailOf(scene)?.numbers.map(({ n }) => n)).toEqual([1, 2, 3, 4, 5]);
+    expect(counts(scene)).toEqual(["n1 2 of 3 a majority"]);
+  });
+
+  it.each([
+    ["a handover", "run; at 6.07", WIDE],
+    ["a handover on a phone", "run; at 6.07", PHONE],
+    ["an expiry", "run; at 2; pause A; at 8; until copies", PHONE],
+    ["an election", "run; at 2; crash n1; until timer", WIDE],
+    ["five members", `${FIVE}; at 6; until asks`, WIDE],
+  ])("each token of %s ends at the thing that it changes", async (_, script, room) => {
+    const scripted = await ScriptedRun.of(script);
+    const kinds = new Set<string>();
+    for (let i = 0; i < 50; i += 1) {
+      const scene = sceneIn(scripted.view, room);
+      const { view, layout, first, hops } = scene;
+      for (const token of tokenFaces(scene)) {
+        const { to, kind, stop } = hops.find(({ id }) => id === token.id)!;
+        if (stop !== undefined || to.is === "store") continue;
+        const lane = layout.lanes[view.memberIds.indexOf(to.id)];
+        const card = layout.cards[scene.cards.findIndex(({ id }) => id === to.id)];
+        const target = to.is === "client" ? card : to.is === "cell" ? lane?.cells[to.index - first] : lane?.box;
+        expect(isIn(token.pointAt(1), target!, 1), `${kind} at ${view.at}`).toBe(true);
+        kinds.add(kind);
+      }
+      await scripted.advance(view.at + MS);
+    }
+    expect(kinds.size).toBeGreaterThanOrEqual(3);
+  });
+
+  it("a deletion goes to the place that its key had, and a put to the queue's end", async () => {
+    const placeOf = async (script: string) => {
+      const scene = await sceneAfter(script);
+      const leg = [...scene.view.etcd!.legs.values()].findLast(({ kind }) => kind === "apply")!;
+      const end = endOf(routeOf(scene, hopOf(leg, scene.view))!.path);
+      return scene.layout.keys.findIndex((box) => isIn(end, box, 3));
+    };
+    expect([await placeOf("run; at 6; until wakes"), await placeOf("run; at 0.28")]).toEqual([0, 2]);
+  });
+
+  it("a request stops before the break in its wire", async () => {
+    const scene = await sceneAfter("run; at 6.07; cut A n1; at 6.09");
+    const ask = tokenFaces(scene).find(({ kind }) => kind === "ask");
+    const wire = scene.wires[0]!;
+    expect([wire.look, ask?.span]).toEqual(["cut", null]);
+    expect(distance(ask!.pointAt(1), wire.breakAt)).toBeCloseTo(22);
+  });
+});

@@ -1,0 +1,93 @@
+/** What the store's row shows: a queue that ends in the holder's bay, a bay alone, or plain keys. */
+import { clientName, type LabView, type Micros, SECOND, watchCovers } from "../../../../../engine/index.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import type { Language } from "../../../../i18n/language.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { hasLock, NAMED_MAX } from "../../lock/card-model.ts";
+import { type KeyModel, type LeaseModel, leaseText } from "../key-model.ts";
+import { STACK_MESSAGES } from "../messages.ts";
+import type { StackModel } from "../stack-model.ts";
+import type { TimeSpan } from "./member-faces.ts";
+import { PICTURE_MESSAGES } from "./messages.ts";
+import type { Wordings } from "./text-fit.ts";
+
+export interface KeyFace extends KeyModel {
+  /** Its owner's letter. Empty for a key that is nobody's. */
+  readonly letter: string;
+  /** Empty for a key that is called after its owner. */
+  readonly ownName: string;
+  readonly left: Wordings;
+  /** The time over which its lease's bar drains. Null while nobody counts it down. */
+  readonly draining: TimeSpan | null;
+  /** The accessible name. */
+  readonly label: string;
+}
+
+export interface StoreFace {
+  readonly form: "queue" | "single" | "plain";
+  readonly keys: readonly KeyFace[];
+  /** For the tab of the bay. */
+  readonly holder: Wordings;
+  readonly about: Wordings;
+  /** Stands in the place of the queue that a lock with one key does not have. */
+  readonly watchers: string;
+}
+
+export function storeFace(view: Mirror, lab: LabView, { keys }: StackModel, language: Language): StoreFace {
+  const { lang } = language;
+  const messages = PICTURE_MESSAGES[lang];
+  const form = formOf(view, lab);
+  return {
+    form,
+    keys: keys.map((key) => keyFace(key, view.at, lang)),
+    holder: lab.goal === "lead" ? messages.leader : messages.holder,
+    about: { queue: messages.queueAbout, single: messages.singleAbout, plain: [""] }[form],
+    watchers: form === "single" ? watchersOf(view, keys[0]?.id ?? lab.lock, language) : "",
+  };
+}
+
+/** A user's program shows its form only by the keys that it has written. */
+function formOf({ etcd }: Mirror, lab: LabView): StoreFace["form"] {
+  if (!hasLock(lab) || lab.isHolderUnknown) return "plain";
+  const isSingle = lab.lab === "etcd-txn" || lab.lab === "kube-lease" || etcd?.keys.has(lab.lock) === true;
+  return isSingle ? "single" : "queue";
+}
+
+function keyFace(key: KeyModel, at: Micros, lang: Lang): KeyFace {
+  const stack = STACK_MESSAGES[lang];
+  const { name, owner, rank, value, revision, entry, lease } = key;
+  const letter = owner === null || (value !== null && lease === null) ? "" : clientName(owner);
+  const { expiresAt = null, span = null } = lease?.countdown ?? {};
+  const facts = [
+    value ?? rank,
+    stack.revision(revision),
+    entry !== undefined && stack.fromEntry(entry),
+    `${stack.lease} ${leaseText(lease, at, lang, false)[0]}`,
+  ];
+  return {
+    ...key,
+    letter,
+    ownName: name === stack.keyOf(letter) ? "" : name,
+    left: leftOf(lease, at, lang),
+    draining: expiresAt === null || span === null ? null : { from: expiresAt - span, to: expiresAt },
+    label: `${name}: ${facts.filter(Boolean).join(", ")}`,
+  };
+}
+
+function leftOf(lease: LeaseModel | null, at: Micros, lang: Lang): Wordings {
+  const messages = PICTURE_MESSAGES[lang];
+  if (lease === null) return messages.noLease;
+  const expiresAt = lease.countdown?.expiresAt ?? null;
+  if (expiresAt === null) return messages.leases[lease.status];
+  return [messages.seconds((Math.max(0, expiresAt - at) / SECOND).toFixed(1))];
+}
+
+function watchersOf({ etcd }: Mirror, key: string, { lang, list }: Language): string {
+  const messages = PICTURE_MESSAGES[lang];
+  const watches = [...(etcd?.watches.values() ?? [])].filter(
+    ({ state, target }) => state !== "cancelled" && watchCovers(target, key),
+  );
+  const names = [...new Set(watches.map(({ client }) => clientName(client)))].sort();
+  if (names.length === 0) return messages.noWatchers;
+  return messages.watchers(names.length > NAMED_MAX ? messages.manyClients(names.length) : list(names), names.length);
+}

@@ -1,0 +1,111 @@
+/** Runs of the home page's lab for tests, written as lines such as `at 2`, `pause A` and `until copies`. */
+import {
+  assert,
+  type Command,
+  MS,
+  type ProcessId,
+  type RunConfig,
+  type RunSpec,
+  SECOND,
+} from "../../../../engine/index.ts";
+import { DECLARED, type LabConfig, labRunConfig, withClients, withProgram } from "../../../../engine/lock-labs.ts";
+import type { DebugRequest } from "../../../../engine/scenario/debug-request.ts";
+import { Run } from "../../../../engine/scenario/run.ts";
+import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
+import { storyNamed } from "../../../playback/live/stories.ts";
+import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../shared/view/mirror.ts";
+import { linksOf } from "../faults.ts";
+import { currentStep } from "./chain.ts";
+import { chainOf } from "./chains.ts";
+
+const HOME = storyNamed("lock-queue")!.spec.config.lab!;
+
+const idOf = (name: string) => (/^[A-Z]$/.test(name) ? `c${name.charCodeAt(0) - 64}` : name) as ProcessId;
+
+/** The home page's lab, with changes such as `servers=5`. */
+function labWith(settings: string[]): LabConfig {
+  const { program, servers, clients, fenced, deadline } = Object.fromEntries(settings.map((one) => one.split("=")));
+  const declared = DECLARED.find(({ id }) => id === program);
+  const lab = withClients(declared ? withProgram(HOME, declared) : HOME, Number(clients ?? 3));
+  const params = { ...lab.params, ...(deadline === "off" && { ownDeadline: false }) };
+  return { ...lab, params, servers: Number(servers ?? 3), fenced: fenced === "on" };
+}
+
+function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunConfig): Command[] {
+  const ids = names.map(idOf);
+  if (verb === "heal") return [{ type: "heal" }];
+  if (verb === "slow") {
+    const latency = Number(names[2]) * MS;
+    const quality = { ...view.network, latencyMin: latency, latencyMax: latency };
+    return [{ type: "link", link: { from: ids[0]!, to: ids[1]! }, quality }];
+  }
+  if (verb === "cut") return [{ type: "cut", links: linksOf(ids[0]!, ids.slice(1)) }];
+  if (verb === "cut-one-way") return [{ type: "cut", links: [{ from: ids[0]!, to: ids[1]! }] }];
+  if (verb === "slow-disk")
+    return [{ type: "disk", process: ids[0]!, quality: { ...disk, fsyncMin: SECOND, fsyncMax: SECOND } }];
+  if (verb === "add-learner" || verb === "remove") {
+    const change: Command = {
+      type: "membership",
+      member: view.status.leader!,
+      transition: "auto",
+      steps: [{ operation: verb, id: ids[0]! }],
+    };
+    return [change];
+  }
+  if (verb !== "split") return ids.map((process) => ({ type: verb, process }) as Command);
+  // A client that is not named keeps all its links.
+  const hasClient = names.some((name) => /^[A-Z]$/.test(name));
+  const others = [...view.memberIds, ...(hasClient ? view.lab!.clients.map(({ id }) => id) : [])];
+  return [{ type: "partition", groups: [ids, others.filter((id) => !ids.includes(id))] }];
+}
+
+export class ScriptedRun {
+  readonly spec: RunSpec;
+  readonly run: Run;
+  view = EMPTY_MIRROR;
+  readonly #origin: number;
+
+  /** @param settings such as `run servers=5 program=etcd-txn-watch` */
+  constructor(settings: string) {
+    const lab = labWith(settings.split(" "));
+    this.#origin = lab.warmUp;
+    this.spec = { seed: 1, config: labRunConfig(lab) };
+    this.run = new Run(this.spec, [], undefined, ALL_SYSTEMS);
+  }
+
+  /** @param script lines between semicolons, the first of which has the settings */
+  static async of(script: string): Promise<ScriptedRun> {
+    const [settings = "", ...lines] = script.split("; ");
+    const scripted = new ScriptedRun(settings);
+    for (const line of lines) await scripted.do(line);
+    return scripted;
+  }
+
+  async do(line: string): Promise<void> {
+    const [verb = "", ...args] = line.split(" ");
+    if (verb === "at") return await this.advance(this.#origin + Math.round(Number(args[0]) * SECOND));
+    if (verb === "until") {
+      const limit = this.view.at + 2 * SECOND;
+      const isReached = (chain = chainOf(this.view)) =>
+        chain !== null && (currentStep(chain)?.name ?? "done") === args[0];
+      while (!isReached() && this.view.at < limit) await this.advance(this.view.at + MS);
+      return assert(isReached(), line);
+    }
+    for (const command of commandsFor(verb, args, this.view, this.spec.config)) {
+      const refusal = this.run.command(command);
+      assert(refusal === null, `${line}: ${JSON.stringify(refusal)}`);
+    }
+    await this.advance(this.view.at);
+  }
+
+  async debug(request: DebugRequest): Promise<void> {
+    await ALL_SYSTEMS.debug!(this.run, request, () => undefined);
+    this.view = applyDelta(this.view, this.run.keyframe());
+  }
+
+  async advance(to: number): Promise<void> {
+    do await this.run.advance(to);
+    while (this.run.position.at < to);
+    this.view = applyDelta(this.view, this.run.keyframe());
+  }
+}

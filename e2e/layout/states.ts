@@ -1,0 +1,42 @@
+/** The hard states of the whole stack's picture, as links that open paused. */
+import { assert } from "../../engine/index.ts";
+import { encodeLink } from "../../app/shared/link/link.ts";
+import type { StackFocus } from "../../app/shared/link/stack-focus.ts";
+import { ScriptedRun } from "../../app/views/stage/stack/testing.ts";
+
+const FIVE = "run servers=5 clients=5";
+
+export const STATES = {
+  rest: "run; at 0.9",
+  handover: "run; at 6; until wakes",
+  election: "run; at 2; crash n1; until votes",
+  believers: "run; at 2; pause A; at 9.2",
+  partition: "run; at 5.5; split n1 A; at 6.75",
+  "partition-middle": "run; at 5.5; split n2; at 6.65",
+  "cut-wire": "run; at 0.9; cut C n3; at 1",
+  "one-way": "run; at 0.9; cut-one-way n1 n3; at 1.3",
+  five: `${FIVE}; at 1; crash n5; slow n1 n3 8; at 1.99; time-out n1 n4; at 2.016`,
+  "five-partition": `${FIVE}; at 1; split n2 n5; at 2.08`,
+  nine: "run servers=9 clients=12; at 1.5",
+  fifty: "run clients=50; at 5.8",
+  one: "run servers=1 clients=2; at 0.9",
+  txn: "run program=etcd-txn-watch; at 0.165",
+  "paused-member": "run; at 0.9; pause n2; slow-disk n3; at 6.3",
+  learner: "run; at 0.9; snapshot n1; add-learner n3; at 1.5",
+  removed: "run; at 0.9; remove n3; at 1.5",
+  discovery: "run program=etcd-uses-published; at 2",
+  optimistic: "run program=optimistic-published; at 0.5",
+  kubernetes: "run program=kube-lease-published; at 3",
+} as const;
+
+export type StateName = keyof typeof STATES;
+
+/** @returns the link's fragment, without its `#` */
+export async function linkTo(name: StateName, focus?: StackFocus): Promise<string> {
+  const { run, spec } = await ScriptedRun.of(STATES[name]);
+  const { at, n } = run.position;
+  const view = { stack: true, speed: "auto", ...(focus && { focus }) } as const;
+  const link = await encodeLink({ spec, commands: run.commands, at, n, hash: run.hash, view });
+  assert(link.ok, name);
+  return link.value.replace(/^#/, "");
+}
