@@ -17,7 +17,7 @@ import { lockSummarySelector } from "./stage/headline/summary.ts";
 import { latestNote } from "./panels/note-line.tsx";
 import { noteLine } from "./stage/headline/note-text.ts";
 import { writeStage } from "./panels/write-results.tsx";
-import { describeUncommitted } from "./raft/log-entries.ts";
+import { describeUncommitted } from "./raft/uncommitted.ts";
 import { raftTitle } from "./raft/title.ts";
 
 await loadLang("en");

@@ -20,6 +20,7 @@ const IN_CI = new Set([
   "partition page zh",
   "five page en",
   "nine page en",
+  "txn-lost page en",
   "handover embed en",
   "election slide zh",
 ]);

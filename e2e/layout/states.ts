@@ -21,6 +21,8 @@ export const STATES = {
   fifty: "run clients=50; at 5.8",
   one: "run servers=1 clients=2; at 0.9",
   txn: "run program=etcd-txn-watch; at 0.165",
+  "txn-lost": "run program=etcd-txn-watch deadline=off; at 2; pause A; at 15; resume A; at 15.5",
+  "txn-refused": "run program=etcd-txn-watch deadline=off fenced=on; at 2; pause A; at 15; resume A; at 15.5",
   "paused-member": "run; at 0.9; pause n2; slow-disk n3; at 6.3",
   learner: "run; at 0.9; snapshot n1; add-learner n3; at 1.5",
   removed: "run; at 0.9; remove n3; at 1.5",

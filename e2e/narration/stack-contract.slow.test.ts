@@ -6,13 +6,15 @@ import { applyDelta, EMPTY_MIRROR } from "../../app/shared/view/mirror.ts";
 import { slowDiskCommand } from "../../app/playback/store/slowing.ts";
 import { electionNews } from "../../app/views/stage/headline/election-news.ts";
 import { diskNews, majorityText, stallNews } from "../../app/views/stage/waits/stalls.ts";
+import { linksOf } from "../../app/views/stage/faults.ts";
 import { hasLock } from "../../app/views/stage/lock/card-model.ts";
 import { lockHeadline } from "../../app/views/stage/headline/lock-text.ts";
 import { headlineOf } from "../../app/views/stage/headline/headline.ts";
 import { chainOf } from "../../app/views/stage/stack/chains.ts";
 import { summaryOf } from "../../app/views/stage/headline/summary.ts";
 import { latestElection, resultText, slotsOf } from "../../app/views/raft/tally.ts";
-import { keyCardsOn } from "../../app/views/stage/stack/stack-model.ts";
+import { cardFaces } from "../../app/views/stage/stack/picture/card-faces.ts";
+import { keyCardsOn, stackModel } from "../../app/views/stage/stack/stack-model.ts";
 import { namingOf } from "../../app/views/stage/stack/naming.ts";
 import { storeOn } from "../../app/views/stage/stack/member-store.ts";
 import { entryText } from "../../app/views/stage/stack/entry-text.ts";
@@ -27,6 +29,7 @@ import {
   clientName,
   type Command,
   entryId,
+  isBlockingCall,
   isDown,
   MS,
   type ProcessId,
@@ -46,6 +49,7 @@ const QUEUE = caseNamed("lock-queue").spec;
 const ON_ETCD = DECLARED.filter(({ lock }) => ["etcd", "kubernetes"].includes(lock.system));
 const SEEDS = Array.from({ length: Number(process.env["STACK_SEEDS"] ?? 1) }, (_, i) => i + 1);
 const A = "c1" as ProcessId;
+const N1 = "n1" as ProcessId;
 
 beforeAll(() => loadLang("en"));
 
@@ -56,6 +60,7 @@ class Watched {
   readonly truth;
   view;
   readonly said = new Set<string>();
+  readonly stalledSince = new Map<ProcessId, { what: string; at: number }>();
   readonly lies = new Map<string, number>();
 
   constructor(spec: RunSpec) {
@@ -79,6 +84,7 @@ class Watched {
       if (!hasChanged && !isMoving && passed % (500 * MS) !== 0) continue;
       await this.truth.read();
       this.checkHeadline();
+      this.checkReasons();
       this.checkCells();
       this.checkKeys();
       this.checkTally();
@@ -124,6 +130,37 @@ class Watched {
     });
     for (const sentence of texts.flatMap((text) => text?.split(/\.(?: |$)/) ?? []).filter(Boolean))
       this.claim(sentence, isTrueSentence(sentence, truth, owners ?? null));
+  }
+
+  /** A client that has given up, or has waited in vain for a few seconds, has a reason on its card. */
+  checkReasons() {
+    const { view, truth } = this;
+    const { lab, etcd, at } = view;
+    if (lab === null) return;
+    const faces = cardFaces(view, lab, stackModel(view, languageOf("en"))!.cards, "en");
+    for (const { id, liveness, believes, state } of lab.clients) {
+      const who = clientName(id);
+      const { stamp, fault } = faces.find((face) => face.id === id)!;
+      const request = [...etcd!.requests.values()].findLast(({ client }) => client === id);
+      const watch = [...etcd!.watches.values()].findLast((one) => one.client === id && one.state !== "cancelled");
+      const { leader } = truth;
+      const isUnanswered = request?.outcome === "pending" && !request.isCancelled && !isBlockingCall(request);
+      const isDeaf =
+        state === "waiting" && watch !== undefined && leader !== undefined && !truth.isLinked(watch.member, leader.id);
+      const isWaitingInVain = liveness === "running" && (isUnanswered || isDeaf);
+      const since = this.stalledSince.get(id);
+      const what = isUnanswered ? request.id : `${watch?.id} ${leader?.id}`;
+      if (!isWaitingInVain) this.stalledSince.delete(id);
+      else if (since?.what !== what) this.stalledSince.set(id, { what, at });
+      const isStalled = isWaitingInVain && since?.what === what && at - since.at > 3 * SECOND;
+      const hasGivenUp =
+        !isDown(liveness) &&
+        !believes &&
+        state !== "not-started" &&
+        at - (truth.gaveUpAt.get(who) ?? -Infinity) < 400 * MS;
+      if (isStalled) this.claim(`${who} has a reason for its wait`, (stamp ?? fault) !== null);
+      if (hasGivenUp) this.claim(`${who} has a reason for giving up`, stamp !== null);
+    }
   }
 
   checkCells() {
@@ -200,6 +237,15 @@ class Watched {
         { type: "crash", process: anyone },
         { type: "pause", process: anyone },
         { type: "partition", groups: [side, rest] },
+        {
+          type: "cut",
+          links: linksOf(member, [
+            pick(
+              rng,
+              memberIds.filter((id) => id !== member),
+            ),
+          ]),
+        },
         slowDiskCommand(3 * SECOND, member, this.run.spec.config.disk),
       ]),
     );
@@ -240,6 +286,9 @@ it.each(ON_ETCD.flatMap((program) => SEEDS.map((seed) => ({ ...program, seed }))
 it.each<[string, Command[], number]>([
   ["A’s key stays until the leader hears that a majority has it", [{ type: "pause", process: A }], 9],
   ["The leader, n1, is paused", [{ type: "pause", process: "n1" as ProcessId }], 1],
+  ["B’s watch is on n2, which reaches no leader", [{ type: "cut", links: linksOf(N1, ["n2" as ProcessId]) }], 5],
+  ["B’s lease has expired, so it is no longer queued", [{ type: "cut", links: linksOf(N1, ["n2" as ProcessId]) }], 16],
+  ["B has crashed, but its key is still queued", [{ type: "crash", process: "c2" as ProcessId }], 1],
   ["n1 no longer leads", [{ type: "crash", process: "n1" as ProcessId }], 1],
   [
     "A’s unlock went to n1, which has no quorum",

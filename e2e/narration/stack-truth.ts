@@ -54,6 +54,14 @@ export class Truth {
   readonly slowDisks = new Set<string>();
   /** The member that each client sent its latest call to. */
   readonly called = new Map<string, string>();
+  /** The clients that have had a transaction applied that changed nothing. */
+  readonly failedTransactions = new Set<string | undefined>();
+  /** When each client last gave up, whom it had asked last, and whether its own deadline had passed. */
+  readonly gaveUpAt = new Map<string, number>();
+  readonly askedBeforeGivingUp = new Map<string, string | undefined>();
+  readonly wasLate = new Set<string>();
+  readonly #deadlines = new Map<string, number>();
+  readonly #expired = new Set<string>();
   readonly #askers = new Map<string, string | undefined>();
   readonly #cuts = new Set<string>();
   readonly #run: Run;
@@ -63,7 +71,20 @@ export class Truth {
     run.listener = (traced) => this.#add(traced);
   }
 
-  #add({ event, process }: TraceEvent): void {
+  hasExpired(who: string): boolean {
+    return [...this.#expired].some((lease) => this.leaseOwners.get(lease) === who);
+  }
+
+  #add({ event, process, at }: TraceEvent): void {
+    const who = clientName(String(process));
+    if (event.type === "etcd-lease-expired") this.#expired.add(event.lease);
+    if (event.type === "own-deadline" && event.endsIn !== null) this.#deadlines.set(who, at + event.endsIn);
+    if (event.type === "program-state" && event.state === "acquiring") this.#deadlines.delete(who);
+    if (event.type === "program-state" && event.state === "gave-up") {
+      this.gaveUpAt.set(who, at);
+      this.askedBeforeGivingUp.set(who, this.called.get(who));
+      this.wasLate[(this.#deadlines.get(who) ?? Infinity) <= at ? "add" : "delete"](who);
+    }
     if (event.type === "etcd-received") this.#askers.set(event.call, clientName(event.client));
     if (event.type === "etcd-proposed") this.#askers.set(event.key, this.#askers.get(event.call));
     if (event.type === "lock-identity") this.leaseOwners.set(event.identity ?? "", clientName(String(process)));
@@ -76,6 +97,7 @@ export class Truth {
     }
     if (event.type !== "etcd-applied" || this.applied.has(event.key)) return;
     this.applied.set(event.key, event);
+    if (event.changes.length === 0 && event.granted === null) this.failedTransactions.add(this.#askers.get(event.key));
     if (event.granted !== null) this.leaseOwners.set(event.granted.lease, this.#askers.get(event.key));
   }
 

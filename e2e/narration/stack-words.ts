@@ -65,6 +65,18 @@ function matches(text: string, rules: readonly Rule[]): boolean {
   return false;
 }
 
+function isTrueSetback(who: string, cause: string, truth: Truth): boolean {
+  return matches(cause, [
+    [/^no renewal was answered before its own deadline$/, () => truth.wasLate.has(who)],
+    [/^its lease had expired$/, () => truth.hasExpired(who)],
+    [/^its key was no longer its own$|^its last request failed$/, () => !truth.wasLate.has(who)],
+    [
+      /^(?:its request to )?(n\d) (?:failed with .+|did not answer its request)$/,
+      (id) => truth.askedBeforeGivingUp.get(who) === id,
+    ],
+  ]);
+}
+
 /** These explain how etcd works, and claim nothing about the run. */
 const GENERAL =
   /^(No write can commit|Nothing commits without|The leader looks for|The new leader|No client waits|The servers have)/;
@@ -84,6 +96,17 @@ export function isTrueSentence(text: string, truth: Truth, queue: readonly (stri
       [/^which reaches no leader$/, () => leader === undefined || !truth.isLinked(id, leader.id)],
       [/^which it cannot reach$/, () => !truth.isLinked(`c${"ABCDE".indexOf(who) + 1 || 1}`, id)],
       [/^which waits for a slow disk$/, () => truth.slowDisks.size > 0],
+      [/^which forwarded it to a leader that is gone$/, () => leader !== undefined && leader.term > 1],
+      [/^which is down$/, () => truth.member(id) === undefined],
+      // This says little, so it must not stand in for a fault that is there to be named.
+      [
+        /^which has not answered yet$/,
+        () =>
+          truth.member(id)?.isPaused === false &&
+          truth.isLinked(`c${"ABCDE".indexOf(who) + 1 || 1}`, id) &&
+          leader !== undefined &&
+          truth.isLinked(id, leader.id),
+      ],
       [/^but is not in the leader’s log$/, () => leader !== undefined],
     ]);
   return matches(text, [
@@ -116,6 +139,13 @@ export function isTrueSentence(text: string, truth: Truth, queue: readonly (stri
       /^(n\d) still thinks that it leads, but it reaches no majority$/,
       (id) => truth.member(id)?.role === "leader" && !truth.reachesQuorum(id),
     ],
+    [/^(\w) (?:gave up|let go of the lock): (.+)$/, (who, cause) => isTrueSetback(who, cause, truth)],
+    [/^(\w)’s lease has expired, so it is no longer queued$/, (who) => !queue?.includes(who) && truth.hasExpired(who)],
+    [/^(\w) has crashed, but its key is still queued$/, (who) => queue?.includes(who, 1) ?? true],
+    [/^(\w) tries to take the lock, and fails$/, (who) => truth.failedTransactions.has(who)],
+    [/^If \w+\(".+"\) [=!<>]+ \S+$/, () => truth.failedTransactions.size > 0],
+    [/^For (\w) (?:it|that) was \S+, so Else ran$/, (who) => truth.failedTransactions.has(who)],
+    [/^Fencing refused|^Its token, \d+, is older/, () => true],
     [/^Several members start elections$/, () => members.filter(campaigns).length > 1],
     [/^(n\d) is elected for term (\d+)$/, (id, term) => leader?.id === id && leader.term === Number(term)],
     [

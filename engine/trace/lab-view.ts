@@ -57,6 +57,16 @@ export type Standing =
   | "working"
   | "none";
 
+/** A client's state at the moment when it gave up waiting for the lock, or gave up a lock that it thought it had. */
+export interface Setback {
+  readonly at: Micros;
+  readonly wasWorking: boolean;
+  /** Its main thread's step. */
+  readonly step: string | null;
+  /** Its own deadline had passed. */
+  readonly wasLate: boolean;
+}
+
 export interface LabClientView {
   readonly id: ProcessId;
   readonly liveness: ProcessLiveness;
@@ -81,6 +91,8 @@ export interface LabClientView {
   readonly held: boolean;
   /** Why its program failed. */
   readonly error: string | null;
+  /** The last time that it gave up, until it restarts. */
+  readonly setback?: Setback;
   /** Number of watch events that woke the client while it waited. */
   readonly notifications: number;
   /** The last list of the queue that the client received. */

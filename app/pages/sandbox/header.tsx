@@ -12,7 +12,7 @@ import { subjectOf, writtenStory } from "../../playback/store/selectors.ts";
 import { leaderKind, leaderOrPrimary } from "../../shared/view/facts.ts";
 import { usePlaybackValue } from "../../playback/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { CLUSTER_MESSAGES } from "../../views/cluster/messages.ts";
+import { ACTION_MESSAGES } from "../../views/cluster/action-messages.ts";
 import { Header } from "../../views/header/header.tsx";
 import { HEADER_MESSAGES } from "../../views/header/messages.ts";
 import type { Section } from "../../views/header/site-header.tsx";
@@ -120,7 +120,7 @@ function RunItems({
 }) {
   const messages = useMessages(FRAME_MESSAGES);
   const header = useMessages(HEADER_MESSAGES);
-  const clusterMessages = useMessages(CLUSTER_MESSAGES);
+  const actionMessages = useMessages(ACTION_MESSAGES);
   const { diagram } = useMessages(WHY_MESSAGES);
   const [player, session, askWhy] = [usePlayer(), useSession(), useAskWhy()];
   const drawer = usePanelState((state) => state.drawer);
@@ -146,7 +146,7 @@ function RunItems({
       </button>
       {kind === "none" ? null : (
         <button type="button" disabled={!hasLeader} aria-keyshortcuts="L" onClick={() => crashLeader(player)}>
-          {clusterMessages.crash[kind]}
+          {actionMessages.crash[kind]}
         </button>
       )}
       <button type="button" onClick={() => void runAgain(player)}>

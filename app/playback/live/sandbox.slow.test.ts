@@ -6,13 +6,8 @@ import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { defaultLab } from "../../../engine/verify/search/default-search.ts";
-import {
-  fenceBefore,
-  pauseBeforeWrite,
-  resumeAfterRead,
-  type StaleWriteStep,
-  staleWriteStep,
-} from "../../views/lock/stale-write.ts";
+import { fenceBefore, pauseBeforeWrite, resumeAfterRead } from "../../views/lock/guided-offer.ts";
+import { type StaleWriteStep, staleWriteStep } from "../../views/lock/stale-write.ts";
 import { leaseFill } from "../../views/stage/timeline/bands.ts";
 import { currentStep } from "../../views/stage/stack/chain.ts";
 import { chainOf } from "../../views/stage/stack/chains.ts";

@@ -9,7 +9,7 @@ import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } fr
 import { useWhyEntry } from "../why-button/why-button.tsx";
 import { offersFor, targetIn } from "../stage/faults.ts";
 import { faultEntries } from "./fault-entries.ts";
-import { CLUSTER_MESSAGES } from "./messages.ts";
+import { ACTION_MESSAGES } from "./action-messages.ts";
 import { TOOL_MESSAGES } from "./tool-messages.ts";
 
 interface Props {
@@ -29,7 +29,7 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
   const lang = useLang();
   const text = useText();
   const messages = useMessages(TOOL_MESSAGES);
-  const clusterMessages = useMessages(CLUSTER_MESSAGES);
+  const actionMessages = useMessages(ACTION_MESSAGES);
   const player = usePlayer();
   const whyEntry = useWhyEntry(id);
   const target = targetIn(
@@ -126,7 +126,7 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
   return (
     <MenuAt
       {...menu}
-      label={clusterMessages.menuLabel(id)}
+      label={actionMessages.menuLabel(id)}
       title={id}
       entries={[...entries, ...own, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-member="${id}"]`)}

@@ -13,6 +13,7 @@ import { memberModel, type MemberModel } from "../stage/cluster/model.ts";
 import { clickOn, faultLabel } from "../stage/faults.ts";
 import { useStoryStrings } from "../stage/words/messages.ts";
 import { interactionOf } from "./interaction.ts";
+import { ACTION_MESSAGES } from "./action-messages.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 import { loadMenu } from "./open-menu.tsx";
 
@@ -58,7 +59,7 @@ export const Member = memo(function Member({ id, caught = false, swallowsClick, 
       style={place}
       title={panic ?? (place.width === undefined ? member.label : undefined)}
       data-caught={caught ? "" : undefined}
-      aria-description={messages.memberHint(faultLabel(name, lang))}
+      aria-description={ACTION_MESSAGES[lang].memberHint(faultLabel(name, lang))}
       aria-haspopup="menu"
       aria-busy={isBusy}
       onClick={() => swallowsClick?.() === true || void player.dispatch(command)}

@@ -7,7 +7,7 @@ import { offersFor, targetIn } from "../stage/faults.ts";
 import { useWhyEntry } from "../why-button/why-button.tsx";
 import { faultEntries } from "./fault-entries.ts";
 import { MemberMenu } from "./member-menu.tsx";
-import { CLUSTER_MESSAGES } from "./messages.ts";
+import { ACTION_MESSAGES } from "./action-messages.ts";
 
 export default function ProcessMenu(props: ComponentProps<typeof MemberMenu>) {
   const isClient = useView(({ clientIds }) => clientIds.includes(props.id));
@@ -33,7 +33,7 @@ function ClientMenu({ id, more = [], ...menu }: Props) {
     <MenuAt
       title={clientName(id)}
       {...menu}
-      label={CLUSTER_MESSAGES[lang].menuLabel(clientName(id))}
+      label={ACTION_MESSAGES[lang].menuLabel(clientName(id))}
       entries={[...entries, ...more, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-client="${id}"]`)}
     />

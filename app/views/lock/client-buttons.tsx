@@ -8,7 +8,7 @@ import { memberIds } from "../../shared/view/facts.ts";
 import { isWaiting } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
-import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import { ACTION_MESSAGES } from "../cluster/action-messages.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
 import { type ClientRow, statusText } from "../stage/lock/card-model.ts";
 import { buttonOn, faultLabel, linksIn } from "../stage/faults.ts";
@@ -50,7 +50,7 @@ interface MenuProps {
 
 export function MenuButton({ row, isNamed, children }: MenuProps) {
   const language = useLanguage();
-  const { menuLabel } = useMessages(CLUSTER_MESSAGES);
+  const { menuLabel } = useMessages(ACTION_MESSAGES);
   const [at, setAt] = useState<{ readonly x: number; readonly y: number; readonly byKey: boolean } | null>(null);
   const { id } = row.client;
   const name = clientName(id);

@@ -1,6 +1,6 @@
 /** The stage's last row: the next thing worth trying, and the state of the invariant. Its height never changes. */
 import { type ReactNode, use } from "react";
-import { clientName, type LabView, lockNamed, type ProcessId, type ResourceView } from "../../../engine/index.ts";
+import { type LabView, lockNamed, type ResourceView } from "../../../engine/index.ts";
 import { LAB_CASES, type LabConfig } from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { Language } from "../../i18n/language.ts";
@@ -10,9 +10,10 @@ import { usePlayer } from "../../playback/live/use.ts";
 import { verdictOf } from "../../shared/view/lock-facts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { HasDrawers, ShowPanel } from "../../shared/ui/show-panel.ts";
-import { LOCK_MESSAGES, type LockMessages } from "../stage/lock/messages.ts";
+import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import css from "./stage.module.css";
-import { fenceBefore, pauseBeforeWrite, resumeAfterRead, type StaleWriteStep, staleWriteStep } from "./stale-write.ts";
+import { guidedOffer, type Offer } from "./guided-offer.ts";
+import { staleWriteStep } from "./stale-write.ts";
 
 /** A story in which two holders both write to the resource, and the same story with fencing. */
 const LOST_UPDATE_STORY = "pause-open-write";
@@ -29,12 +30,6 @@ interface Props extends Offers {
   readonly lab: LabView;
   readonly config: LabConfig;
   readonly resource: ResourceView | null;
-}
-
-interface Offer {
-  readonly label?: string;
-  readonly act?: () => Promise<unknown>;
-  readonly why?: string | undefined;
 }
 
 export function NextStep({ lab, config, resource, action, isPrimary = true }: Props) {
@@ -78,50 +73,6 @@ function Invariant({ resource: { counter, lostUpdates } }: { readonly resource: 
       <span data-short>{messages.staleWrites(lostUpdates)}</span>
     </button>
   );
-}
-
-function guidedOffer(
-  step: StaleWriteStep,
-  resource: ResourceView,
-  messages: LockMessages,
-  player: LivePlayback,
-): Offer {
-  const name = clientName("write" in step ? step.write.client : step.client);
-  const offer = (label: string, act: () => Promise<unknown>, why: string): Offer => ({ label, act, why });
-  const resume = async (client: ProcessId): Promise<void> => {
-    await player.dispatch({ type: "resume", process: client });
-    player.play();
-  };
-  switch (step.is) {
-    case "pause":
-      return offer(messages.pauseBeforeWrite(name), () => pauseBeforeWrite(player, step.client), messages.causesStale);
-    case "wait":
-      return { why: messages.waitForOther(name) };
-    case "resume":
-      return offer(messages.resume(name), () => resume(step.client), messages.resumeNow(name, clientName(step.other)));
-    case "refused":
-      return { why: messages.refused(name, step.write.token ?? "", step.write.greatest ?? "") };
-    case "outdated":
-      return { why: messages.counter.outdated(name, clientName(step.other)) };
-    case "gap":
-      return offer(
-        messages.counter.tryEarlier(name),
-        () => resumeAfterRead(player, resource, step.read, step.write.client, "writes"),
-        messages.counter.whyEarlier(name, clientName(step.read.client)),
-      );
-    case "unseen":
-      return offer(
-        messages.counter.fenceReads,
-        () => resumeAfterRead(player, resource, step.read, step.client, "reads"),
-        messages.counter.unseen(name),
-      );
-    case "stale": {
-      const why = (resource.counter ? messages.counter : messages).overwrote(name);
-      if (step.write.token === null) return { why: resource.counter ? why : messages.noToken(name) };
-      if (resource.fenced) return { why: why };
-      return offer(messages.addFencing, () => fenceBefore(player, resource, step.write), why);
-    }
-  }
 }
 
 /** At the end of a run, the case that follows from it: the failure that it lacked, or the fix for the one that it had. */

@@ -1,10 +1,9 @@
 /** Describes the entries of the log grid in sentences. */
-import { halvesOf, type MemberView, newestConf, type ProcessId, type SimulationView } from "../../../engine/index.ts";
+import type { MemberView, ProcessId, SimulationView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
-import { cellAt, counts, entryLabel } from "../../shared/view/entries.ts";
-import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import { cellAt } from "../../shared/view/entries.ts";
 import { isCutShort } from "../stage/log/rows.ts";
-import { RAFT_MESSAGES } from "./messages.ts";
+import { ENTRY_MESSAGES } from "./entry-messages.ts";
 
 type Logs = Pick<SimulationView, "members" | "logs">;
 
@@ -16,7 +15,7 @@ export function cellState(member: Pick<MemberView, "applied" | "commit" | "durab
 
 /** Describes one member's entry in full. */
 export function describeEntry({ lang, text }: Language, view: Logs, id: ProcessId, index: number): string {
-  const messages = RAFT_MESSAGES[lang];
+  const messages = ENTRY_MESSAGES[lang];
   const [member, log] = [view.members.get(id), view.logs.get(id)];
   const cell = cellAt(log, index);
   if (log !== undefined && index < log.firstIndex)
@@ -24,28 +23,4 @@ export function describeEntry({ lang, text }: Language, view: Logs, id: ProcessI
   if (member === undefined || cell === undefined) return messages.logNone(id, index);
   const what = text(`log.kind.${cell.kind}`, { label: cell.label });
   return messages.logEntry(id, index, what, cell.term, messages.logState[cellState(member, index)]);
-}
-
-/** Describes the first entry at these indexes that no member knows to be committed. Null if there is none. */
-export function describeUncommitted({ lang }: Language, view: Logs, indexes: readonly number[]): string | null {
-  const messages = RAFT_MESSAGES[lang];
-  const ids = [...view.members.keys()];
-  // Only voters count towards a commit.
-  const voters = new Set(halvesOf(newestConf(view.members.values())).flat());
-  for (const index of indexes) {
-    // The entries inside a snapshot are unknown here.
-    if (ids.some((id) => index < (view.logs.get(id)?.firstIndex ?? 1))) continue;
-    const copies = ids.flatMap((id) => {
-      const cell = cellAt(view.logs.get(id), index);
-      return cell === undefined ? [] : { id, cell, isCommitted: counts(view, id, index) };
-    });
-    const open = copies.find(({ isCommitted }) => !isCommitted)?.cell;
-    if (open === undefined) continue;
-    return (copies.some(({ isCommitted }) => isCommitted) ? messages.logLost : messages.logOpen)(
-      entryLabel(open, CLUSTER_MESSAGES[lang].noOp),
-      copies.filter(({ id, cell }) => cell.term === open.term && voters.has(id)).length,
-      voters.size,
-    );
-  }
-  return null;
 }

@@ -4,7 +4,15 @@ import { useLang, useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 import css from "./raft.module.css";
-import { explainIgnoredElection, explainVotes, latestElection, resultText, slotsOf, type Traffic } from "./tally.ts";
+import {
+  explainIgnoredElection,
+  explainVotes,
+  isInVain,
+  latestElection,
+  resultText,
+  slotsOf,
+  type Traffic,
+} from "./tally.ts";
 
 const SIGNS = { self: "✓", granted: "✓", "in-flight": "…", denied: "✕", ignored: "", "no-reply": "" } as const;
 /** With more voters than this, the slots are too narrow for captions. */
@@ -30,6 +38,7 @@ export function TallyCard({
   const isNews = ({ outcome, to, votes }: Candidacy): boolean =>
     (outcome === "won" && to === now) || Object.values(votes).some(({ at }) => at === now);
   const shown = rivals.find(({ id }) => id === chosen) ?? rivals.find(isNews) ?? rivals[0];
+  const hopeless = candidacies.findLast((one) => one.outcome === "open" && isInVain(one, candidacies));
   return (
     <section className={css["tally"]} aria-label={messages.votes} data-outcome={shown?.outcome}>
       {shown === undefined ? (
@@ -50,6 +59,7 @@ export function TallyCard({
           )}
         </>
       )}
+      {hopeless && <p>{messages.inVain(hopeless.candidate)}</p>}
       {rivals.length < 2 ? null : (
         <div className={css["rivals"]}>
           {messages.rivals}

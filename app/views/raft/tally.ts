@@ -22,13 +22,21 @@ export interface Traffic {
   readonly members: ReadonlyMap<ProcessId, Pick<MemberView, "fsyncs">>;
 }
 
+/** A member that is cut off asks for pre-votes for a term that somebody has won without it. */
+export const isInVain = ({ pre, term }: Candidacy, all: readonly Candidacy[]): boolean =>
+  pre && all.some((other) => !other.pre && other.outcome === "won" && other.term >= term);
+
 /** The latest candidacy of each candidate in the latest election, with the most relevant first. */
 export function latestElection(all: readonly Candidacy[]): readonly Candidacy[] {
   // A member can time out just after another has started a higher term. That election, not the later one, decides.
   const isOvertaken = ({ term, from }: Candidacy): boolean =>
     all.some((other) => other.term > term && other.outcome === "won" && !other.pre && (other.to ?? from) >= from);
-  const last = all.findLast((one) => !isOvertaken(one));
-  const rivals = all.filter(({ term }) => term === last?.term);
+  const last = all.findLast((one) => !isOvertaken(one) && !isInVain(one, all));
+  // A pre-vote makes nobody a candidate.
+  const inTerm = all.filter(({ term }) => term === last?.term);
+  const rivals = inTerm.filter(
+    (one) => !one.pre || (one === last && !isInVain(one, all)) || inTerm.every(({ pre }) => pre),
+  );
   const latest = new Map(rivals.map((one) => [one.candidate, one]));
   const rank = ({ outcome, pre }: Candidacy): number => (outcome === "open" ? 2 : outcome === "won" && !pre ? 1 : 0);
   return [...latest.values()].toSorted((a, b) => rank(b) - rank(a) || a.id - b.id);

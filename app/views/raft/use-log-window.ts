@@ -7,7 +7,7 @@ import type { Mirror } from "../../shared/view/mirror.ts";
 import type { Range } from "../../shared/ui/field.tsx";
 import { commandFor, targetIn } from "../stage/faults.ts";
 import type { LogCursor } from "../stage/log/model.ts";
-import { RAFT_MESSAGES } from "./messages.ts";
+import { ENTRY_MESSAGES } from "./entry-messages.ts";
 
 const FAR = Number.POSITIVE_INFINITY;
 const MOVES: Readonly<Record<string, readonly [rows: number, indexes: number]>> = {
@@ -48,7 +48,7 @@ export function useLogWindow(
   onChoose: (entry: LogCursor, byTouch: boolean) => void,
   wanted = FAR,
 ): LogWindow {
-  const messages = useMessages(RAFT_MESSAGES);
+  const messages = useMessages(ENTRY_MESSAGES);
   const player = usePlayer();
   const [cursor, setCursor] = useState<LogCursor | null>(null);
   const [upTo, setUpTo] = useState(FAR);

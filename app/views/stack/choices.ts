@@ -7,10 +7,12 @@ import { isInSlowMotion } from "../../playback/live/picture.ts";
 import { isStepping, shownView } from "../../playback/store/selectors.ts";
 import { confPlaceOf, leaderId, livenessOf } from "../../shared/view/facts.ts";
 import type { Followed } from "../../shared/link/stack-focus.ts";
-import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import { ACTION_MESSAGES } from "../cluster/action-messages.ts";
 import type { StepNote } from "../debugger/step-note.ts";
+import { isAtWrite } from "../lock/stale-write.ts";
 import { commandFor, leaderCrash, targetIn } from "../stage/faults.ts";
 import type { Chain } from "../stage/stack/chain.ts";
+import { changedNothing } from "../stage/stack/comparison.ts";
 import { STACK_MESSAGES } from "../stage/stack/messages.ts";
 import { defaultMember, type MemberStore } from "../stage/stack/member-store.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
@@ -29,16 +31,17 @@ export function crashOffer(view: Mirror): Offer {
 
 export function pauseOffer({ lab }: Mirror): Offer {
   if (lab === null) return null;
-  const paused = lab.clients.find(({ liveness }) => liveness === "paused");
+  // A client that is paused just before its write is resumed by the offer that has paused it.
+  const paused = lab.clients.find((client) => client.liveness === "paused" && !isAtWrite(client, lab));
   const holder = lab.clients.find(({ id }) => id === lab.queue[0]?.client);
-  return commandFor(paused ?? holder, "resume", "pause");
+  return commandFor(paused, "resume") ?? commandFor(holder, "pause");
 }
 
 /** Any cut link, even in one direction, makes the partition button offer its repair. */
 export const canHeal = ({ cuts }: Mirror): boolean => cuts.size > 0;
 
 export const crashLabel = (offer: Offer, lang: Lang): string =>
-  offer?.type === "restart" ? CONTROL_MESSAGES[lang].restart(offer.process) : CLUSTER_MESSAGES[lang].crash.leader;
+  offer?.type === "restart" ? CONTROL_MESSAGES[lang].restart(offer.process) : ACTION_MESSAGES[lang].crash.leader;
 
 export function pauseLabel(offer: Offer, lang: Lang): string {
   const { resume, pauseHolder } = CONTROL_MESSAGES[lang];
@@ -63,8 +66,10 @@ export function stepText(state: RunState, note: StepNote | null, lang: Lang): st
 }
 
 /** A write that Auto gives no time, or that plays at normal speed, is over before its steps could be read. */
-export function isFleeting({ kind, legs: [first] }: Chain, state: RunState): boolean {
+export function isFleeting({ kind, entry, legs: [first] }: Chain, state: RunState): boolean {
   if (!state.playing || kind === "election" || isInSlowMotion(state)) return false;
+  // A client that polls fails again and again.
+  if (changedNothing(entry)) return true;
   return shownView(state).at - (first?.start ?? 0) < FLEETING;
 }
 

@@ -1,7 +1,8 @@
 /** Tracks one lab client's view (threads, variables, liveness) from its trace events. */
+import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { LabClientView, ThreadView } from "../../trace/lab-view.ts";
+import type { LabClientView, Setback, ThreadView } from "../../trace/lab-view.ts";
 import type { LabEvent } from "../events.ts";
 import { isBlocked } from "../threads.ts";
 
@@ -27,6 +28,7 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
       else upsert(now.variables, { name: event.name, value: event.value });
       return true;
     case "program-state":
+      if (event.state === "gave-up") now.setback = setbackOf(now, at);
       now.state = event.state;
       return true;
     case "program-failed":
@@ -53,6 +55,7 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
     case "booted":
       Object.assign(now, newClient(id, now.program), { notifications: now.notifications });
       delete now.listed;
+      delete now.setback;
       return true;
     case "paused":
     case "resumed":
@@ -61,6 +64,15 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
     default:
       return false;
   }
+}
+
+function setbackOf({ state, threads, deadline }: LabClientView, at: Micros): Setback {
+  return {
+    at,
+    wasWorking: state === "working",
+    step: threads.find(({ name }) => name === "main")?.step ?? null,
+    wasLate: deadline !== null && deadline <= at,
+  };
 }
 
 /** A thread also emits its step when it blocks, and when it is held back or released. Neither is a move. */

@@ -3,6 +3,8 @@ import type { PartId } from "../../trace/part.ts";
 
 export {
   comparisonText,
+  fieldOf,
+  fieldText,
   KEYS_SEARCHED,
   KEYS_SHOWN,
   ENTRY_STAGES,

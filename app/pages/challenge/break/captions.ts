@@ -2,8 +2,7 @@
 import { type Micros, nameIn, type Note } from "../../../../engine/index.ts";
 import type { RecordedFlight, Replay } from "../../../../engine/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { flightName } from "../../../views/cluster/flight-labels.ts";
-import { CLUSTER_MESSAGES } from "../../../views/cluster/messages.ts";
+import { FLIGHT_MESSAGES, flightName } from "../../../views/cluster/flight-labels.ts";
 import { noteText } from "../../../views/stage/headline/note-text.ts";
 import { BOARD_MESSAGES } from "./messages.ts";
 
@@ -21,7 +20,7 @@ export function captionAt({ protocol, account }: Replay, at: Micros, language: L
     const kind = flightName(language, flight);
     const alike = among.filter((one) => one.from === flight.from && flightName(language, one) === kind);
     const receivers = new Set(alike.map(({ to }) => nameIn(account, to)));
-    return CLUSTER_MESSAGES[language.lang].flightTitle(
+    return FLIGHT_MESSAGES[language.lang].flightTitle(
       kind,
       nameIn(account, flight.from),
       language.list([...receivers]),

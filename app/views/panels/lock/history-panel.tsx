@@ -16,7 +16,7 @@ export default function HistoryPanel() {
   return (
     <div className={css["panel"]}>
       <StoryDescription />
-      <PastOverlaps overlaps={lab.overlaps} />
+      <PastOverlaps overlaps={lab.overlaps} lab={lab.lab} />
       {lab.resource === null ? null : <Writes resource={lab.resource} />}
       <Totals lab={lab} />
     </div>
@@ -37,7 +37,7 @@ function StoryDescription() {
 }
 
 /** The last finished overlap for each cause, because a story is often viewed from its end. */
-const PastOverlaps = memo(function PastOverlaps({ overlaps }: Pick<LabView, "overlaps">) {
+const PastOverlaps = memo(function PastOverlaps({ overlaps, lab }: Pick<LabView, "overlaps" | "lab">) {
   const { seconds, find } = useLanguage();
   const messages = useMessages(LAB_MESSAGES);
   const byReason = new Map(overlaps.map((overlap) => [overlap.why, overlap]));
@@ -45,7 +45,7 @@ const PastOverlaps = memo(function PastOverlaps({ overlaps }: Pick<LabView, "ove
     last.to === null ? null : (
       <p key={last.why} className={css["past"]}>
         {messages.pastOverlap(clientName(last.first), clientName(last.second), seconds(last.to - last.from, 1))}{" "}
-        <small>{find(`lock.why.${last.why}`) ?? ""}</small>
+        <small>{find(`lock.why.${last.why}.${lab}`) ?? find(`lock.why.${last.why}`) ?? ""}</small>
       </p>
     ),
   );

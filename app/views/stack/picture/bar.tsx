@@ -16,8 +16,10 @@ import { CodeButton } from "./code-choice.tsx";
 import { StepBackButton, StepThroughButton } from "../stepping.tsx";
 import { placeTools, type Tool } from "./bar-tools.ts";
 import css from "./bar.module.css";
+import { hasGuide } from "./guide.ts";
 import { CODE_BESIDE_FROM, type Measures } from "./measures.ts";
 
+const GuideButton = lazyPanel(() => import("./guide-button.tsx"));
 const Bands = lazyPanel(() => import("./bands.tsx"));
 
 /** What the page around the picture adds to the bar, or leaves out. */
@@ -47,11 +49,19 @@ export const Bar = memo(function Bar(props: Props) {
   const started = useStarted() && !isStarting;
   const first = useView(firstFault);
   const isLock = useView(({ lab }) => lab !== null && hasLock(lab));
-  const { row, menu } = placeTools({ width, isStepping: steps, hasLock: isLock, first, isEmbed });
+  const { row, menu } = placeTools({
+    width,
+    isStepping: steps,
+    hasLock: isLock,
+    first,
+    isEmbed,
+    hasGuide: useRunState(hasGuide),
+  });
   const tools: Record<Tool, ReactNode> = {
     crash: <CrashButton key="crash" />,
     pause: <PauseButton key="pause" />,
     partition: <PartitionButton key="partition" />,
+    guide: <GuideButton key="guide" />,
     stepBack: <StepBackButton key="back" />,
     stepThrough: <StepThroughButton key="step" />,
     code: <CodeButton key="code" byDefault={steps && width >= CODE_BESIDE_FROM} />,

@@ -1,11 +1,20 @@
 /** The headline of the client, key, lease or entry that the user follows. */
-import { clientName, ENTRY_STAGES, type EntryView, type EtcdView, watchCovers } from "../../../../engine/index.ts";
+import {
+  clientName,
+  ENTRY_STAGES,
+  type EntryView,
+  type EtcdView,
+  SECOND,
+  watchCovers,
+} from "../../../../engine/index.ts";
+import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { cellAt } from "../../../shared/view/entries.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { logRows } from "../../stage/log/rows.ts";
 import type { StepState } from "../../stage/stack/chain.ts";
-import { entryText, keyName } from "../../stage/stack/entry-text.ts";
+import { comparisonSentence, failedComparisonOf } from "../../stage/stack/comparison.ts";
+import { entryText, isApplied, keyName } from "../../stage/stack/entry-text.ts";
 import { leaseText } from "../../stage/stack/key-model.ts";
 import { stageLabels } from "../../stage/stack/log-model.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
@@ -43,7 +52,7 @@ export function followedText(view: Mirror, etcd: EtcdView, model: StackModel, la
   const key = model.keys.find((one) => one.lease?.id === id);
   const left = lease.endedAt === null ? leaseText(key?.lease ?? null, view.at, lang, false)[0] : messages.ended;
   const whose = lease.grantedTo === null ? aLease : leaseOf(clientName(lease.grantedTo));
-  return { title: messages.lease(whose, left), detail: [id, ...lease.keys].join(" · ") };
+  return { title: messages.lease(whose, left), detail: extensionOf(view, id, lang) ?? [id, ...lease.keys].join(" · ") };
 }
 
 function aboutKey(
@@ -69,7 +78,9 @@ function aboutKey(
   const origin = key.entry === undefined ? "" : ` ${messages.madeBy(key.entry)}`;
   return {
     title: messages.key(key.name, place) + origin,
-    detail: `${id} · ${watchers.length === 0 ? messages.unwatched : messages.watchedBy(list(watchers))}`,
+    detail:
+      extensionOf(view, key.lease?.id, lang) ??
+      `${id} · ${watchers.length === 0 ? messages.unwatched : messages.watchedBy(list(watchers))}`,
   };
 }
 
@@ -81,6 +92,8 @@ function aboutEntry(view: Mirror, entry: EntryView, language: Language): Followe
     entryText(entry, namingOf(view, lang))?.join(" ") ?? (cell?.label || PICTURE_MESSAGES[lang].verbs.noOp[0]);
   const title = LIVE_MESSAGES[lang].followed.entry(index, what ?? "");
   if (stage === "lost") return { title, detail: STACK_MESSAGES[lang].lost, entry };
+  const surprise = isApplied(entry) ? surpriseOf(view, entry, cell?.label ?? "", lang) : null;
+  if (surprise !== null) return { title, detail: surprise, entry };
   const { copies, voters } = replicationOf(view, logRows(view, language, index), entry);
   const labels = stageLabels(entry, copies, voters, lang);
   const reached = ENTRY_STAGES.indexOf(stage);
@@ -89,4 +102,21 @@ function aboutEntry(view: Mirror, entry: EntryView, language: Language): Followe
     text: labels[one],
   }));
   return { title, detail: "", stages, entry };
+}
+
+/** Null unless the lease has more than its TTL left. */
+function extensionOf({ etcd, at }: Mirror, id: string | null | undefined, lang: Lang): string | null {
+  const { by, expiresAt, ttl = 0 } = etcd?.leases.get(id ?? "") ?? {};
+  return by === "leader-change" && (expiresAt ?? 0) > at + ttl * SECOND ? LIVE_MESSAGES[lang].followed.extended : null;
+}
+
+/** An entry that is applied has no stages left, so its line explains it if it looks pointless. */
+function surpriseOf(view: Mirror, entry: EntryView, label: string, lang: Lang): string | null {
+  const messages = LIVE_MESSAGES[lang].followed;
+  if (entry.action === "other") return label.startsWith("publish") ? messages.publish : null;
+  if (entry.counts === undefined || entry.revision !== null) return null;
+  const comparison = failedComparisonOf(view, entry);
+  return [comparison && comparisonSentence(comparison, clientName(comparison.client), lang), messages.unchanged]
+    .filter(Boolean)
+    .join(" ");
 }

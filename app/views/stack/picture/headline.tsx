@@ -13,6 +13,7 @@ import { headlineOf } from "../../stage/headline/headline.ts";
 import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
 import { type Chain, currentStep } from "../../stage/stack/chain.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
+import type { Incident } from "../../stage/stack/picture/incident.ts";
 import { flag, rem } from "../../stage/stack/picture/style.ts";
 import { sized, widthOf } from "../../stage/stack/picture/text-fit.ts";
 import { Steps } from "../../stage/stack/steps.tsx";
@@ -37,6 +38,8 @@ export interface Aside {
 interface Props {
   readonly layers: LayerProps;
   readonly chain: Chain | null;
+  /** Its rows take the place of a chain's steps. */
+  readonly incident: Incident | null;
   readonly measures: Measures;
   readonly width: number;
   readonly aside: Aside | null;
@@ -57,14 +60,22 @@ function textOf(layers: LayerProps, chain: Chain | null, note: StepNote | null, 
   const title = /[.?。？]$/.test(bare) ? bare : bare + stop;
   const news = note?.kind === "done" ? stepNews(note.before, view, note.client, language.lang) : null;
   const steps = { ...(chain && { stages: model.steps }), ...(chain?.entry && { entry: chain.entry }) };
+  if (topic === "saved") return { title, detail };
   if (topic === "alarm") return { title, detail: news?.did ?? detail, isAlarm: true, ...(!news && steps) };
   const followed = followedText(view, etcd, model, language);
   if (followed !== null) return followed;
   const whole = isRunOn ? title + space + detail : title;
   const isAlarm = topic === "lock" && model.cards.some(({ card }) => card.isTrue === false);
   if (news === null) return { title: whole, isAlarm, detail: isRunOn ? "" : detail, ...steps };
-  const said = { title: news.did + LIVE_MESSAGES[language.lang].step.next, detail: news.election ?? whole };
-  return news.election === null ? { ...said, ...steps } : said;
+  const said = {
+    title: news.did + LIVE_MESSAGES[language.lang].step.next,
+    detail: news.remark ?? (chain && currentStep(chain)?.state === "failed" ? detail : whole),
+  };
+  return news.remark === null ? { ...said, ...steps } : said;
+}
+
+function stepsOf({ rows }: Incident): NonNullable<Text["stages"]> {
+  return rows.map(({ step, fate }) => ({ state: fate === "stale" ? "failed" : "done", text: step }));
 }
 
 /** A title may shrink to this part of its size for what stands at its right. */
@@ -76,7 +87,7 @@ function asideRow(room: number, title: number, line: number, { hasTallAside }: M
   return title * TITLE_SHARE_MIN <= room ? "title" : line <= room ? "line" : null;
 }
 
-export function PictureHeadline({ layers, chain, measures, width, aside: offered, canAct }: Props) {
+export function PictureHeadline({ layers, chain, incident, measures, width, aside: offered, canAct }: Props) {
   const language = useLanguage();
   const player = usePlayer();
   const lastNote = useStepNote();
@@ -87,7 +98,8 @@ export function PictureHeadline({ layers, chain, measures, width, aside: offered
   const suggestion = useSuggestion();
   useStopWhenOver();
   const { view, model } = layers;
-  const own = textOf(layers, chain, note, language);
+  const said = textOf(layers, chain, note, language);
+  const own = incident === null || model.followed !== null ? said : { ...said, stages: stepsOf(incident) };
   const { title, detail, stages, entry, isAlarm } =
     remark === undefined ? own : { ...own, detail: remark, stages: undefined };
   const { stopFollowing } = LIVE_MESSAGES[language.lang];

@@ -13,6 +13,7 @@ import { memberOptions } from "../choices.ts";
 import { damageText, protectedResource } from "../lock-settings-model.ts";
 import type { LayerProps } from "../use-layers.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
+import { chooseCard } from "./use-incident.ts";
 import css from "./view.module.css";
 
 const LockPicker = lazyPanel(async () => ({ default: (await import("../../lock/picker.tsx")).LockPicker }));
@@ -37,15 +38,23 @@ export function ClientsHead({ room }: { readonly room: number }) {
   const name = resource?.counter ? messages.counter(resource.counter.value) : messages.file;
   const damage = damageText(resource, lang);
   const refusals = resource !== null && resource.refused > 0 ? messages.refused(resource.refused) : null;
-  const state = damage ?? refusals ?? (resource && !isOwn ? messages.fencing[fencingOf(resource)] : "");
+  const state = resource && !isOwn ? messages.fencing[fencingOf(resource)] : "";
   const free = room - widthOf(lock, TYPE) - ARROW - 9;
   const nameWidth = widthOf(name, { ...TYPE, isBold: true }) + ARROW + 22;
   // Damage matters more than the lock's name, which is cut short for it.
-  const shownState = damage ?? fit([state, ""], TYPE, free - nameWidth - 6);
+  const shownState = damage ?? refusals ?? fit([state, ""], TYPE, free - nameWidth - 6);
   const chipWidth = resource === null ? 0 : nameWidth + widthOf(shownState, TYPE) + 6;
+  const write = resource?.writes.findLast(({ fate }) => fate !== "accepted");
   const chip = (
     <>
-      <b>{name}</b> <span>{shownState}</span>
+      <b>{name}</b>{" "}
+      {write ? (
+        <button type="button" title={messages.showCard} onClick={() => chooseCard(write, true)}>
+          {shownState}
+        </button>
+      ) : (
+        <span>{shownState}</span>
+      )}
     </>
   );
   return (

@@ -11,6 +11,8 @@ const EN = {
   fencing: { off: "no fencing", writes: "fenced", reads: "reads fenced" },
   refused: (count: number) => `${count} refused`,
   ownProgram: "your program",
+  showCard: "Show that write",
+  waiting: (who: string) => `${who} waits for another write…`,
   timeline: "Timeline and captions",
   showCode: "Show its code",
   codeAbout: "each letter is at its next line",
@@ -39,6 +41,10 @@ const EN = {
     unwatched: "Nobody watches it.",
     lease: (whose: string, left: string) => `${whose}: ${left}.`,
     ended: "ended",
+    extended:
+      "A new leader restarts each lease at its TTL plus one election timeout, so it has more than its TTL left.",
+    publish: "A member announces its name and client URLs whenever it starts. This changes no key.",
+    unchanged: "A request is logged before anybody knows its outcome, so one that changes nothing has an entry too.",
     entry: (index: number, what: string) => `Entry ${index}: ${what}.`,
   },
   step: {
@@ -75,6 +81,8 @@ export const LIVE_MESSAGES = defineMessages({
     fencing: { off: "无 fencing", writes: "有 fencing", reads: "读写 fencing" },
     refused: (count) => `拒绝 ${count} 次`,
     ownProgram: "你的程序",
+    showCard: "查看那次写入",
+    waiting: (who) => `${who} 在等别人写入…`,
     timeline: "时间线和说明",
     showCode: "查看它的代码",
     codeAbout: "字母标在各自的下一行",
@@ -103,6 +111,9 @@ export const LIVE_MESSAGES = defineMessages({
       unwatched: "没有人监听它。",
       lease: (whose, left) => `${whose}：${left}。`,
       ended: "已结束",
+      extended: "新领导者让每个租约从 TTL 加一个选举超时重新计时，所以剩余时间超过了 TTL。",
+      publish: "成员每次启动时都会公布自己的名字和客户端地址。这不改变任何键。",
+      unchanged: "请求在结果揭晓之前就写入日志，所以没有改变任何东西的请求也有条目。",
       entry: (index, what) => `条目 ${index}：${what}。`,
     },
     step: {

@@ -4,6 +4,7 @@ import { clientName, isDown, type MessageId, type ProcessId } from "../../../../
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { focusOn } from "../../../playback/live/stack.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
+import { readRunState } from "../../../playback/store/run-state.ts";
 import { Range } from "../../../shared/ui/field.tsx";
 import { MenuAt } from "../../../shared/ui/menu.tsx";
 import { PopoverAt } from "../../../shared/ui/popover.tsx";
@@ -12,6 +13,9 @@ import ProcessMenu from "../../cluster/process-menu.tsx";
 import type { Opening, PictureControls } from "../../stage/stack/picture/controls.ts";
 import { PICTURE_MESSAGES } from "../../stage/stack/picture/messages.ts";
 import type { Scene } from "../../stage/stack/picture/scene.ts";
+import { pauseBeforeWrite } from "../../lock/guided-offer.ts";
+import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
+import { guideStepIn } from "./guide.ts";
 import { showCode } from "./code-choice.tsx";
 import { LIVE_MESSAGES } from "./messages.ts";
 import css from "./popups.module.css";
@@ -71,8 +75,15 @@ export default function Popups({ opened: { what, opener, ...at }, scene, range, 
       <b>{messages.followed.client(client.name, client.card.text[0])}</b> <div>{client.description}</div>
     </div>
   );
+  const step = guideStepIn(readRunState(player.runId));
+  const canPause = step?.is === "pause" && step.client === what;
+  const pause = {
+    id: "before-write",
+    title: LOCK_MESSAGES[lang].pauseBeforeWrite(client.name),
+    onSelect: () => void pauseBeforeWrite(player, what),
+  };
   const code = { id: "code", title: messages.showCode, separated: true, onSelect: () => showCode(true) };
-  return <ProcessMenu id={what} {...place} onWrite={null} about={about} more={[code]} />;
+  return <ProcessMenu id={what} {...place} onWrite={null} about={about} more={canPause ? [pause, code] : [code]} />;
 }
 
 function MemberFacts({ scene: { view, members, language }, id }: { readonly scene: Scene; readonly id: ProcessId }) {

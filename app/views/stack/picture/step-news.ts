@@ -5,12 +5,13 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { clientRows, hasLock } from "../../stage/lock/card-model.ts";
 import { isApplied } from "../../stage/stack/entry-text.ts";
 import { nextRequestOf } from "../../stage/stack/next-request.ts";
+import { setbackOf } from "../../stage/waits/setbacks.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
 
 export interface StepNews {
   readonly did: string;
-  /** Set if the step took long enough for a new leader. */
-  readonly election: string | null;
+  /** Why the client gave up, and whether the step took long enough for a new leader. */
+  readonly remark: string | null;
 }
 
 export function stepNews(before: Mirror, after: Mirror, id: ProcessId, lang: Lang): StepNews | null {
@@ -18,7 +19,9 @@ export function stepNews(before: Mirror, after: Mirror, id: ProcessId, lang: Lan
   const did = outcomeOf([before, before.lab], [after, after.lab], id, lang);
   const won = after.candidacies.findLast(({ outcome, pre, to }) => outcome === "won" && !pre && (to ?? 0) > before.at);
   const election = won === undefined ? null : LIVE_MESSAGES[lang].step.elected(won.candidate, won.term);
-  return did === null ? null : { did, election };
+  const client = after.lab.clients.find((one) => one.id === id);
+  const reason = client?.setback && client.setback.at >= before.at ? setbackOf(after, client, lang)?.sentence : null;
+  return did === null ? null : { did, remark: [reason, election].filter(Boolean).join(" ") || null };
 }
 
 type Moment = readonly [Mirror, LabView];

@@ -15,7 +15,7 @@ import { readRunState } from "../../../playback/store/run-state.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { flightTitle } from "../../cluster/flight-labels.ts";
-import { CLUSTER_MESSAGES } from "../../cluster/messages.ts";
+import { ACTION_MESSAGES } from "../../cluster/action-messages.ts";
 import { useSelectedClient } from "../../debugger/selection.ts";
 import { describeEntry } from "../../raft/log-entries.ts";
 import { useLogWindow } from "../../raft/use-log-window.ts";
@@ -77,7 +77,7 @@ export function useControls(layers: LayerProps, lab: LabView, columns: number): 
       const fault = faultLabel(name, lang);
       return {
         label: messages.clickTo(fault, id),
-        description: CLUSTER_MESSAGES[lang].memberHint(fault),
+        description: ACTION_MESSAGES[lang].memberHint(fault),
         isBusy: isWaiting(command)(readRunState(player.runId)),
         run: run(command),
       };
@@ -91,7 +91,7 @@ export function useControls(layers: LayerProps, lab: LabView, columns: number): 
         run: run(commandFor(targetIn(view, a, [b]), "reconnect", "isolate")),
       };
     },
-    menuLabel: CLUSTER_MESSAGES[lang].menuLabel,
+    menuLabel: ACTION_MESSAGES[lang].menuLabel,
     open,
     onPoint: setPointed,
     flights: isPaused ? [...view.flights.values()].filter((flight) => isOnItsWay(flight, view)) : [],

@@ -7,6 +7,7 @@ import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { isStepping } from "../../../playback/store/selectors.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Icon } from "../../../shared/ui/icon.tsx";
+import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { layoutOf, type Room } from "../../stage/stack/picture/layout.ts";
 import { MotionContext } from "../../stage/stack/picture/motion.ts";
 import { Picture } from "../../stage/stack/picture/picture.tsx";
@@ -23,8 +24,11 @@ import { LIVE_MESSAGES } from "./messages.ts";
 import { footerHeight } from "./step-footer.tsx";
 import { useCause } from "./use-cause.ts";
 import { useControls } from "./use-controls.tsx";
+import { useIncident } from "./use-incident.ts";
 import { useMotion } from "./use-motion.ts";
 import css from "./view.module.css";
+
+const Overlay = lazyPanel(() => import("./overlay.tsx"));
 
 interface Props extends BarParts {
   /** Stands at the headline's right. */
@@ -70,12 +74,15 @@ function Layers(props: LayersProps) {
 }
 
 function Stack({ layers, lab, ...props }: LayersProps & { readonly layers: LayerProps; readonly lab: LabView }) {
-  const cause = useCause(layers);
+  const incident = useIncident();
+  const inRaft = useCause(layers);
+  // Raft has no part in a stale write.
+  const cause = incident === null ? inRaft : { chain: null, hops: [], isRaftCovered: true };
   const [measure, room] = useRoom();
   useEscape(layers.model.followed !== null);
   return (
     <div className={css["column"]}>
-      <PictureHeadline {...props} layers={layers} chain={cause.chain} />
+      <PictureHeadline {...props} layers={layers} chain={cause.chain} incident={incident} />
       <div className={css["room"]} inert={!props.canAct}>
         <div ref={measure} className={css["extent"]} />
         {room.width > 0 && <LivePicture {...{ layers, lab, cause }} room={inPixels(room)} />}
@@ -87,7 +94,7 @@ function Stack({ layers, lab, ...props }: LayersProps & { readonly layers: Layer
 interface PictureProps {
   readonly layers: LayerProps;
   readonly lab: LabView;
-  readonly cause: Pick<SceneOptions, "chain" | "hops">;
+  readonly cause: Pick<SceneOptions, "chain" | "hops" | "isRaftCovered">;
   readonly room: Room;
 }
 
@@ -105,7 +112,9 @@ function LivePicture({ layers, lab, cause, room }: PictureProps) {
   return (
     <div className={css["scroller"]} data-scrolls={flag(layout.height > room.height)}>
       <MotionContext value={useMotion()}>
-        <Picture scene={scene} controls={controls} />
+        <Picture scene={scene} controls={controls}>
+          <Overlay scene={scene} controls={controls} />
+        </Picture>
       </MotionContext>
       {popupIn(scene)}
     </div>

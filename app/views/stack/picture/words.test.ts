@@ -53,8 +53,8 @@ describe("what a step did", () => {
       const before = scripted.view;
       const client = `c${move.charCodeAt(0) - 64}` as ProcessId;
       await scripted.debug({ do: "step-request", client, local: localStepsOf(before.lab!), rewinds: false });
-      const { did, election } = stepNews(before, scripted.view, client, "en")!;
-      news.push([did, election].filter(Boolean).join(" "));
+      const { did, remark } = stepNews(before, scripted.view, client, "en")!;
+      news.push([did, remark].filter(Boolean).join(" "));
     }
     return news;
   }
@@ -81,7 +81,7 @@ describe("what a step did", () => {
 
   it("a step that waits for an election says so", async () => {
     const news = await newsOf("run", "A, crash n1, A, A");
-    expect(news[1]).toBe("A gives up.");
+    expect(news[1]).toMatch(/^A gives up\. A gave up: .*(failed|answer)/);
     expect(news[2]).toMatch(/On the way, n[23] was elected for term 2\.$/);
   });
 });

@@ -21,6 +21,7 @@ export function MemberButton({ member, timer = 0, timerRef, small, ...button }: 
       data-member={id}
       data-look={look}
       data-small={small}
+      data-term-number={term?.replace(/\D+/, "")}
       aria-label={label}
       {...button}
     >

@@ -27,7 +27,9 @@ const ofStore =
 const RULES: readonly Rule<AllFacts>[] = [
   // Something has been damaged.
   store.violation,
+  ofLock(lock.refusedWrite),
   ofLock(lock.damage),
+  ofLock(lock.setback),
   // Nothing can commit.
   store.startingCluster,
   slowDisk,
@@ -42,6 +44,7 @@ const RULES: readonly Rule<AllFacts>[] = [
   ofStore(store.newLeaderOfStore),
   ofLock(lock.expiredHolder),
   ofLock(lock.handover),
+  ofLock(lock.failedAttempt),
   ofStore(store.freshChange),
   // The state of things.
   ofLock(lock.lockState),

@@ -1,10 +1,13 @@
 /** The headline's rules for a run with lock clients. `headline.ts` gives their order. */
-import { clientName, type LabView } from "../../../../engine/index.ts";
+import { clientName, type LabView, type Micros, SECOND } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { RESULT_SHOWN } from "./election-news.ts";
 import { majorityText, stallNews } from "../waits/stalls.ts";
 import { lacksQuorum } from "../../../shared/view/facts.ts";
+import { queueNews, setbackNews } from "../waits/setbacks.ts";
 import { hasLock } from "../lock/card-model.ts";
+import { LOCK_MESSAGES } from "../lock/messages.ts";
+import { comparisonSentence, failedComparisonOf } from "../stack/comparison.ts";
 import { currentStep } from "../stack/chain.ts";
 import { holdersLease, pendingRevocation } from "../stack/revocation.ts";
 import { isDeletion } from "../stack/write-chain.ts";
@@ -21,6 +24,11 @@ const MESSAGES = defineMessages({
     handover: (who: string, next: string) => `${who} unlocks, and ${next} is next.`,
     twoLeaders: (id: string) => `Two leaders, and only ${id} can commit.`,
     deposed: (id: string) => `${id} still thinks that it leads, but it reaches no majority.`,
+    refused: (who: string) => `Fencing refused ${who}’s write.`,
+    older: (token: string, greatest: string) =>
+      `Its token, ${token}, is older than ${greatest}, which has already been seen.`,
+    fails: (who: string) => `${who} tries to take the lock, and fails.`,
+    blocks: (who: string) => `${who} has crashed, but its key is first, and blocks the lock`,
     unnoticed: "The leader looks for expired leases every 0.5 s, and then revokes them through the log.",
     revoking: (who: string, index: number) =>
       `The leader proposed its revocation as entry ${index}. ${who}’s key stays until the leader hears that a majority has it.`,
@@ -33,6 +41,10 @@ const MESSAGES = defineMessages({
     handover: (who, next) => `${who} 解锁，下一个是 ${next}。`,
     twoLeaders: (id) => `两个领导者，只有 ${id} 能提交。`,
     deposed: (id) => `${id} 仍以为自己是领导者，但它连不上多数派。`,
+    refused: (who) => `fencing 拒绝了 ${who} 的写入。`,
+    older: (token, greatest) => `它的 token 是 ${token}，比已经见过的 ${greatest} 更旧。`,
+    fails: (who) => `${who} 尝试拿锁，但失败了。`,
+    blocks: (who) => `${who} 已宕机，但它的键排在最前，占着锁`,
     unnoticed: "领导者每 0.5 秒检查一次到期的租约，再通过日志撤销它们。",
     revoking: (who, index) => `领导者已把撤销提议为条目 ${index}。领导者得知多数派已存下它之前，${who} 的键不会删除。`,
   },
@@ -46,6 +58,36 @@ export interface LockFacts extends Facts {
 export function lockFactsOf(facts: Facts): LockFacts | null {
   const { view, summary } = facts;
   return view.lab === null || summary === null ? null : { ...facts, lab: view.lab, summary };
+}
+
+/** A write that fencing has refused is news for this long. */
+const REFUSAL_SHOWN: Micros = 6 * SECOND;
+
+/** It outranks the two believers, because it says that they did no harm. */
+export function refusedWrite({ view, lab, language, summary }: LockFacts): Headline | null {
+  const messages = MESSAGES[language.lang];
+  const write = lab.resource?.writes.findLast(({ fate }) => fate !== "accepted");
+  if (write?.fate !== "refused" || view.at >= write.at + REFUSAL_SHOWN || summary.verdict.is === "over") return null;
+  const detail = messages.older(write.token ?? "", write.greatest ?? "");
+  return { title: messages.refused(clientName(write.client)), detail, topic: "saved" };
+}
+
+/** The reason why a client has just given up takes the place of any other detail. */
+export function setback({ view, language }: LockFacts, rest: () => Headline): Headline | null {
+  const reason = setbackNews(view, language.lang);
+  return reason === null ? null : { ...rest(), detail: reason, isRunOn: false };
+}
+
+export function failedAttempt({ view, lab, language, chain }: LockFacts, rest: () => Headline): Headline | null {
+  const comparison = failedComparisonOf(view, chain?.entry);
+  if (comparison === null) return null;
+  const who = clientName(comparison.client);
+  const detail = comparisonSentence(comparison, who, language.lang);
+  const wanted =
+    hasLock(lab) && lab.clients.some(({ id, standing }) => id === comparison.client && standing === "waiting");
+  return wanted
+    ? { title: MESSAGES[language.lang].fails(who), detail, topic: "lock" }
+    : { ...rest(), detail, isRunOn: false };
 }
 
 /** Damage stays in the headline. Below it stands the servers' news, or else its cause. */
@@ -106,8 +148,14 @@ export function handover({ lab, language, summary, chain }: LockFacts, rest: () 
 }
 
 export function lockState(facts: LockFacts): Headline {
-  const { language, summary } = facts;
-  const [title, detail] = lockHeadline(language, summary);
+  const { language, summary, lab } = facts;
+  const [usual, detail] = lockHeadline(language, summary);
+  const { verdict } = summary;
+  const { hold } = holdOf(lab);
+  // A waiter that has crashed never learns that its turn has come.
+  const neverHadIt = lab.believed.every(({ client, to }) => client !== hold?.client || (to ?? Infinity) <= hold.from);
+  const title =
+    verdict.is === "dead" && hold && neverHadIt ? MESSAGES[language.lang].blocks(clientName(verdict.id)) : usual;
   const stall = stallText(facts);
   const isRunOn = stall === null && summary.verdict.is === "holder" && summary.waiters.length > 0;
   return { title, detail: stall ?? detail, topic: "lock", isRunOn };
@@ -120,5 +168,6 @@ function holdOf(lab: LabView) {
 
 function stallText({ view, language }: Facts): string | null {
   if (view.etcd === null) return null;
-  return (majorityText(view, language) + (stallNews(view, language) ?? "")).trim() || null;
+  const sentences = [majorityText(view, language).trim(), stallNews(view, language), queueNews(view, language.lang)];
+  return sentences.filter(Boolean).join(LOCK_MESSAGES[language.lang].space) || null;
 }

@@ -42,7 +42,7 @@ function verdictText({ lang, find }: Language, { verdict, lab }: LockSummary): s
 function detailText({ find, seconds, lang }: Language, summary: LockSummary): string {
   const messages = LOCK_MESSAGES[lang];
   const { verdict, waiters, areQueued, overlap, lab, lost, refused } = summary;
-  if (verdict.is === "overlap") return find(`lock.why.${verdict.why}`) ?? "";
+  if (verdict.is === "overlap") return find(`lock.why.${verdict.why}.${lab}`) ?? find(`lock.why.${verdict.why}`) ?? "";
   if (verdict.is === "stale-holder") return verdict.isGranted ? messages.grantedToOther : messages.revokedByServers;
   // A program that uses no lock has no waiters.
   if (verdict.is === "free" && find(`lock.none.${lab}`) !== null) return "";

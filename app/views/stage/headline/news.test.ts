@@ -173,7 +173,8 @@ it.each<[Facts, string | undefined]>([
   [{ request: {}, watch: {} }, "request"],
   [{ request: {}, view: { etcd: null } }, undefined],
   [{ request: {}, view: { clients: new Map() } }, undefined],
-  [{ request: {}, n2: CRASHED }, undefined],
+  [{ request: { sentAt: 9 * SECOND }, n2: CRASHED }, undefined],
+  [{ request: {}, n2: CRASHED }, "request"],
   [{ request: { isCancelled: true } }, undefined],
   [{ request: { outcome: "done" }, watch: {} }, "watch"],
   [{ watch: { state: "cancelled" } }, undefined],
@@ -232,7 +233,10 @@ const lab = (holder: string | null, standing = "none") => ({
 const asking = (method: string, facts: Facts): Facts => ({ request: { method }, view: lab(null), ...facts });
 
 it.each<[Facts, string]>([
-  [asking("KV/Put", {}), "asks n2 |  | "],
+  [{ request: { sentAt: 8 * SECOND }, view: lab(null) }, "asks n2 |  | "],
+  [asking("KV/Put", {}), "asks n2 | n2 has not answered. | A’s put went to n2, which has not answered yet."],
+  [asking("Lock/Lock", {}), "asks n2 |  | "],
+  [asking("KV/Put", { n2: CRASHED }), "asks n2 | n2 is down. | A’s put went to n2, which is down."],
   [asking("KV/Put", { n2: PAUSED }), "asks n2 | n2 is paused. | A’s put went to n2, which is paused."],
   [
     asking("KV/Range", { apart: "c1-n2" }),
@@ -245,14 +249,14 @@ it.each<[Facts, string]>([
   ],
   [
     { ...staged("lost"), view: lab(null) },
-    "asks n2 | The leader never got it. | A’s request went to n2, but is not in the leader’s log.",
+    "asks n2 | It is not in the log. | A’s request went to n2, but is not in the leader’s log.",
   ],
   [{ request: { sentAt: 9_901 * MS }, n2: PAUSED, view: lab(null) }, "asks n2 |  | "],
   [
     { request: { sentAt: 9_900 * MS }, disks: { n2: 200 }, etcd: { console: { id: A } } },
     "asks n2 | n2 waits for a slow disk. | etcdctl’s request went to n2, which waits for a slow disk.",
   ],
-  [{ watch: {}, n2: PAUSED, view: lab("c2") }, "watch on n2 | n2 is paused. | "],
+  [{ watch: {}, n2: PAUSED, view: lab("c2") }, "watch on n2 | n2 is paused. | A’s watch is on n2, which is paused."],
   [{ watch: {}, n2: PAUSED, view: lab("c1") }, "watch on n2 | n2 is paused. | A’s watch is on n2, which is paused."],
   [
     { watch: {}, n2: PAUSED, etcd: { console: { id: A } } },

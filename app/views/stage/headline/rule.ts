@@ -7,8 +7,8 @@ import type { LockSummary } from "./summary.ts";
 export interface Headline {
   readonly title: string;
   readonly detail: string;
-  /** `lock`: it only says who holds the lock. `alarm`: the lock has failed. */
-  readonly topic?: "lock" | "alarm";
+  /** `lock`: it only says who holds the lock. `alarm`: the lock has failed. `saved`: fencing has caught that. */
+  readonly topic?: "lock" | "alarm" | "saved";
   /** The title is so short that the detail continues it, in the same type. */
   readonly isRunOn?: boolean;
 }

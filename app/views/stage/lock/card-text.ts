@@ -28,8 +28,9 @@ export function cardOf(strings: CardStrings, client: CardClient, account: Accoun
 function textOf(strings: CardStrings, client: CardClient, account: Account, at: Micros): CardText {
   const { says, lab } = strings;
   const { id, state, place, lease, standing, watches = "all" } = client;
-  const stillHeld =
-    place === 0 ? lab.stillHas((lease && lease.endsAt > at && Math.max(1, secondsLeft(lease, at))) || null) : "";
+  const left = (lease && lease.endsAt > at && Math.max(1, secondsLeft(lease, at))) || null;
+  // An entry in a registry has a lease, but no holder.
+  const stillHeld = place === 0 && (left !== null || account.subject !== "listing") ? lab.stillHas(left) : "";
   if (isDown(client.liveness)) return [lab.crashed, stillHeld];
   if (state === "not-started") return [says.nothing, ""];
   if (client.isObserver) return observerText(strings, client, account, at);

@@ -5,6 +5,7 @@ import type { Language } from "../../../i18n/language.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { accountFor } from "../../../shared/view/facts.ts";
 import { waitOf } from "../waits/waits.ts";
+import { lapseOf, setbackOf } from "../waits/setbacks.ts";
 import { waitText } from "../waits/stalls.ts";
 import { doingText } from "./next-request.ts";
 import { cardModel, clientRows, statusText } from "../lock/card-model.ts";
@@ -34,16 +35,22 @@ export function clientModels(view: Mirror, lab: LabView, context: Context): Clie
     const { where = "", stall } = wait === null ? {} : waitText(view, wait, language);
     const warning = revocation && holds ? STACK_MESSAGES[lang].onlyUntil(revocation.index) : undefined;
     const news = believes ? warning : stall;
+    const reason = setbackOf(view, client, lang) ?? lapseOf(view, client, lang);
+    const trouble = [
+      ...(believes ? [] : (reason?.short ?? [])),
+      ...(stall === undefined ? [] : [stall.replace(/[.。]$/, "")]),
+    ];
     const isCutOff = isIsolated(id, view.memberIds, view.cuts);
     const fault = isDown(liveness) ? "crashed" : liveness === "paused" ? "paused" : isCutOff ? "partitioned" : null;
     return {
       id,
       label: STORY_MESSAGES[lang].program(clientName(id)),
-      card: { ...card, text: [card.text[0], news ?? card.text[1]] },
+      card: { ...card, text: [card.text[0], news ?? (believes ? undefined : reason?.sentence) ?? card.text[1]] },
       tile: { id, state: tileStateOf(client), description: statusText(language, row) },
       where: fault === null ? where : LOCK_MESSAGES[lang][fault],
       isFaulty: fault !== null,
       isTruthNews: news !== undefined || card.isTrue === false || standing === "abandoned" || state === "failed",
+      trouble,
       doing: lineFor(client, lab, context),
     };
   });

@@ -13,6 +13,8 @@ export interface ClientModel {
   readonly isFaulty: boolean;
   /** The truth is more than the key shows, so even a compact card has it. */
   readonly isTruthNews: boolean;
+  /** Why it gets no further, or has given up, in several lengths. Only a live run has it. */
+  readonly trouble?: readonly string[];
   /** What its program does. */
   readonly doing: string;
   readonly highlighted?: "" | undefined;

@@ -4,6 +4,7 @@ import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { type Chain, type ChainStep, ofKind } from "./chain.ts";
+import { changedNothing, failedComparisonOf } from "./comparison.ts";
 import { isApplied } from "./entry-text.ts";
 import { namingOf } from "./naming.ts";
 import { rivalsIn } from "./split-vote.ts";
@@ -23,6 +24,7 @@ const MESSAGES = defineMessages({
     granted: (who: string) => `${who} gets a lease`,
     leaseEnds: "the lease ends",
     unchanged: "nothing changes",
+    isFalse: "the comparison is false, so nothing changes",
     joins: (who: string) => `${who}’s key joins the queue`,
     deleted: (who: string | null) => `${who === null ? "the" : `${who}’s`} key is deleted`,
     written: "the key is written",
@@ -60,6 +62,7 @@ const MESSAGES = defineMessages({
     granted: (who) => `${who} 获得租约`,
     leaseEnds: "租约结束",
     unchanged: "没有任何改变",
+    isFalse: "比较不成立，所以没有改变",
     joins: (who) => `${who} 的键加入队列`,
     deleted: (who) => (who === null ? "键被删除" : `${who} 的键被删除`),
     written: "键被写入",
@@ -109,6 +112,8 @@ function writeText({ name, state }: ChainStep, chain: Chain, view: Mirror, langu
   const { nameOf } = namingOf(view, language.lang);
   const [first] = chain.legs;
   if (first === undefined) return "";
+  if (state === "failed" && name === "changes" && changedNothing(chain.entry))
+    return failedComparisonOf(view, chain.entry) === null ? messages.unchanged : messages.isFalse;
   if (state === "failed") return name === "asks" ? messages.askFailed(nameOf(first.from)) : messages.lost;
   const isStuck = state === "stuck";
   const owner = ownerOf(chain, view);

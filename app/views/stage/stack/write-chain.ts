@@ -12,6 +12,7 @@ import {
   type StepState,
   stepsOf,
 } from "./chain.ts";
+import { changedNothing } from "./comparison.ts";
 import { isApplied } from "./entry-text.ts";
 
 export function writeChain(view: Mirror, legs: readonly Leg[]): Chain {
@@ -23,7 +24,7 @@ export function writeChain(view: Mirror, legs: readonly Leg[]): Chain {
     ["asks", entry !== undefined],
     ["copies", isCommitted(entry) || someArrived(ofKind(legs, "copy"))],
     ["commits", isCommitted(entry)],
-    ["changes", entry !== undefined && isApplied(entry)],
+    ["changes", entry !== undefined && isApplied(entry) && !changedNothing(entry)],
     ["wakes", someArrived(wakingLegs(legs))],
   ];
   const applies = ([name]: (typeof progress)[number]): boolean =>
@@ -43,7 +44,7 @@ export function wakingLegs(legs: readonly Leg[]): Leg[] {
 }
 
 function stateOf(name: StepName, view: Mirror, legs: readonly Leg[], entry: EntryView | undefined): StepState {
-  if (entry?.stage === "lost") return "failed";
+  if (entry?.stage === "lost" || changedNothing(entry)) return "failed";
   const messages: Partial<Record<StepName, Leg[]>> = {
     asks: ofKind(legs, "ask", "forward").slice(-1),
     copies: ofKind(legs, "copy"),

@@ -15,18 +15,24 @@ const MESSAGES = defineMessages({
     causes: {
       unreachable: "which it cannot reach",
       paused: "which is paused",
+      down: "which is down",
       noQuorum: "which has no quorum",
       slowDisk: "which waits for a slow disk",
       noLeader: "which reaches no leader",
       dropped: "but is not in the leader’s log",
+      misdirected: "which forwarded it to a leader that is gone",
+      overdue: "which has not answered yet",
     },
     shortCauses: {
       unreachable: (id: string) => `It cannot reach ${id}.`,
       paused: (id: string) => `${id} is paused.`,
+      down: (id: string) => `${id} is down.`,
       noQuorum: (id: string) => `${id} has no quorum.`,
       slowDisk: (id: string) => `${id} waits for a slow disk.`,
       noLeader: (id: string) => `${id} reaches no leader.`,
-      dropped: () => "The leader never got it.",
+      dropped: () => "It is not in the log.",
+      misdirected: () => "Sent to the old leader.",
+      overdue: (id: string) => `${id} has not answered.`,
     },
     asks: (id: string) => `asks ${id}`,
     watchesOn: (id: string) => `watch on ${id}`,
@@ -42,18 +48,24 @@ const MESSAGES = defineMessages({
     causes: {
       unreachable: "但两者之间不通",
       paused: "而该成员已停顿",
+      down: "而该成员已宕机",
       noQuorum: "而该成员联系不到多数派",
       slowDisk: "而该成员在等待慢磁盘",
       noLeader: "而该成员联系不到领导者",
       dropped: "但它不在领导者的日志里",
+      misdirected: "而该成员把它转发给了已经下台的领导者",
+      overdue: "而该成员还没有答复",
     },
     shortCauses: {
       unreachable: (id) => `联系不到 ${id}。`,
       paused: (id) => `${id} 已停顿。`,
+      down: (id) => `${id} 已宕机。`,
       noQuorum: (id) => `${id} 没有多数派。`,
       slowDisk: (id) => `${id} 在等待慢磁盘。`,
       noLeader: (id) => `${id} 联系不到领导者。`,
-      dropped: () => "领导者没有收到请求。",
+      dropped: () => "请求不在日志里。",
+      misdirected: () => "发给了旧领导者。",
+      overdue: (id) => `${id} 还没有答复。`,
     },
     asks: (id) => `请求 ${id}`,
     watchesOn: (id) => `在 ${id} 监听`,
@@ -86,6 +98,7 @@ export function stallNews(view: Mirror, { lang }: Language): string | null {
   const { lab, etcd } = view;
   const holder = lab?.queue[0]?.client;
   const terminals = etcd === null ? [] : terminalsOf(etcd).map(({ id }) => id);
+  let ofWaiter: string | null = null;
   for (const id of new Set([...terminals, holder, ...(lab?.clients.map((client) => client.id) ?? [])])) {
     const wait = id ? waitOf(view, id) : null;
     const cause = wait && causeOf(view, wait);
@@ -93,9 +106,11 @@ export function stallNews(view: Mirror, { lang }: Language): string | null {
     const who = nameIn(accountFor(view), wait.client);
     if (wait.request !== null)
       return messages.sent(who, messages.requests[kindOf(view, wait)], wait.member, messages.causes[cause]);
-    if (lab === null || id === holder) return messages.watches(who, wait.member, messages.causes[cause]);
+    const sentence = messages.watches(who, wait.member, messages.causes[cause]);
+    if (lab === null || id === holder) return sentence;
+    ofWaiter ??= sentence;
   }
-  return null;
+  return ofWaiter;
 }
 
 function kindOf({ lab }: Mirror, { client, request }: Wait): keyof typeof MESSAGES.en.requests {

@@ -1,6 +1,7 @@
 export const EN = {
   "lab.system.kube-lease": "Kubernetes: election by a Lease",
   "lock.name.kube-lease": "Kubernetes Lease",
+  "lock.why.overwritten.kube-lease": "A candidate saw no renewal for the lease’s duration, and took over.",
   "lock.hint.kube-lease": "leader election",
   "lab.system.kube-lease.about":
     "client-go’s leader election. The lease lasts LeaseDuration, and candidates retry every RetryPeriod. Each server is an API server with its etcd member.",

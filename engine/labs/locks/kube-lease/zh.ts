@@ -3,6 +3,7 @@ import type { EN } from "./en.ts";
 export const ZH: typeof EN = {
   "lab.system.kube-lease": "Kubernetes：用 Lease 选主",
   "lock.name.kube-lease": "Kubernetes Lease 选主",
+  "lock.why.overwritten.kube-lease": "一个候选者在整个租期内没有看到续约，于是接管了它。",
   "lock.hint.kube-lease": "候选者轮询",
   "lab.system.kube-lease.about":
     "client-go 的选主。租约时长即 LeaseDuration，重试间隔即 RetryPeriod。每台服务器上有一个 API server 和一个 etcd 成员。",

@@ -7,7 +7,14 @@ import type { Compare, RequestOp, TxnResponse } from "../core/api/messages.ts";
 import type { RequestOf } from "../core/api/methods.ts";
 import { spanText } from "../core/mvcc/span.ts";
 import { keyText, shortText } from "../key-text.ts";
-import { type Comparison, type DecidingComparison, type KeyChange, type TxnView, VALUE_SHOWN } from "../view.ts";
+import {
+  fieldOf,
+  type Comparison,
+  type DecidingComparison,
+  type KeyChange,
+  type TxnView,
+  VALUE_SHOWN,
+} from "../view.ts";
 
 /** A key at one revision. Null if it did not exist, and undefined if that part of its history is gone. */
 export type KeyAt = (key: string, revision: number) => KeyChange | null | undefined;
@@ -74,11 +81,6 @@ function hasWritten({ responses }: TxnResponse): boolean {
       (responseDeleteRange?.deleted ?? 0) > 0 ||
       (responseTxn ? hasWritten(responseTxn) : false),
   );
-}
-
-function fieldOf({ createRevision, revision, version, lease, value }: KeyChange, field: Comparison["field"]): string {
-  const fields = { create_revision: createRevision, mod_revision: revision, version, lease: lease ?? 0, value };
-  return String(fields[field]);
 }
 
 /** Undefined if the display texts do not decide it. A missing key's numbers are 0, and it has no value to compare. */

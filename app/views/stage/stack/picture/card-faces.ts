@@ -45,8 +45,10 @@ export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientMode
     const hasPadlock = hasLock(lab) && isTrue !== undefined;
     const isIdle = client.state === "not-started" && !isDown(client.liveness);
     const stamp = (): CardFace["stamp"] => {
-      if (hasPadlock) return isAnybodyWrong ? { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) } : null;
-      return isTrue === false ? { isTrue, wordings: [truth, messages.no] } : null;
+      if (hasPadlock && isAnybodyWrong) return { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) };
+      if (isTrue === false) return { isTrue, wordings: [truth, messages.no] };
+      const { trouble = [] } = model;
+      return trouble.length === 0 ? null : { isTrue: false, wordings: [...trouble, messages.stuck] };
     };
     return {
       ...model,

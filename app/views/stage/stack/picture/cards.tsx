@@ -146,11 +146,13 @@ function Padlock() {
 }
 
 /** Joins the cards of the clients that all claim the lock. */
-function Bracket({ scene: { cards, layout, language } }: PictureProps) {
+function Bracket({ scene: { cards, layout, language, isRaftCovered } }: PictureProps) {
+  if (isRaftCovered) return null;
   const believers = cards.flatMap(({ hasPadlock }, place) => (hasPadlock ? boxAt(layout.cards, place) : []));
   const [first] = believers;
   const last = believers.at(-1);
-  if (first === undefined || last === undefined || first === last || cards.every(({ stamp }) => !stamp)) return null;
+  if (first === undefined || last === undefined || first === last || cards.every(({ card }) => card.isTrue !== false))
+    return null;
   const top = first.y + first.height;
   const y = top + Math.min(48, layout.gutter - 10);
   const middle = (centreOf(first).x + centreOf(last).x) / 2;

@@ -1,8 +1,7 @@
 /** The whole stack as one picture: the clients, the members with their logs, and one member's store. */
-import { use } from "react";
+import { type ReactNode, use } from "react";
 import { Cards } from "./cards.tsx";
 import type { PictureProps } from "./controls.ts";
-import { Flights } from "./flights.tsx";
 import { Breaks, Links } from "./links.tsx";
 import { Logs } from "./logs.tsx";
 import { Lanes, Members } from "./members.tsx";
@@ -11,11 +10,11 @@ import { MotionContext } from "./motion.ts";
 import css from "./picture.module.css";
 import { Store } from "./store.tsx";
 import { flag, sizeStyle } from "./style.ts";
-import { Tokens } from "./tokens.tsx";
 import { TrailLines, TrailNumbers } from "./trail.tsx";
 import { trailOf } from "./trail-model.ts";
 
-export function Picture(props: PictureProps) {
+/** @param children what lies over the picture, such as its tokens */
+export function Picture({ children, ...props }: PictureProps & { readonly children?: ReactNode }) {
   const { scene } = props;
   const { layout, isRaftFaded, language } = scene;
   const trail = trailOf(scene);
@@ -32,7 +31,8 @@ export function Picture(props: PictureProps) {
         className={css["raft"]}
         aria-label={PICTURE_MESSAGES[language.lang].raft}
         data-panel="log"
-        data-faded={flag(isRaftFaded)}
+        data-faded={flag(isRaftFaded || scene.isRaftCovered)}
+        inert={scene.isRaftCovered}
       >
         <Lanes scene={scene} />
         <Links {...props} />
@@ -43,8 +43,7 @@ export function Picture(props: PictureProps) {
       </section>
       <Store {...props} />
       <TrailNumbers trail={trail} />
-      <Flights {...props} />
-      <Tokens scene={scene} />
+      {children}
     </div>
   );
 }

@@ -22,6 +22,8 @@ export interface SceneOptions {
   /** The index in the log's first column. Default: the log ends in the last column. */
   readonly first?: number;
   readonly pointed?: ProcessId | null;
+  /** The counter's card lies over the lanes. */
+  readonly isRaftCovered?: boolean;
 }
 
 export interface Scene {
@@ -44,6 +46,7 @@ export interface Scene {
   readonly keys: readonly KeyFace[];
   /** Two believers are no fault of Raft's, so it steps back when they appear. */
   readonly isRaftFaded: boolean;
+  readonly isRaftCovered: boolean;
 }
 
 const FADE_LASTS: Micros = 2 * SECOND;
@@ -56,7 +59,7 @@ export function countsOf({ memberIds }: Mirror, lab: LabView): Counts {
 export function sceneOf(
   { view, model, layout, language }: Pick<Scene, "view" | "model" | "layout" | "language">,
   lab: LabView,
-  { chain, hops, first: wanted, pointed = null }: SceneOptions,
+  { chain, hops, first: wanted, pointed = null, isRaftCovered = false }: SceneOptions,
 ): Scene {
   const first = firstOf(view, layout.log.columns, hops, wanted);
   const members = memberFaces(view, chain, language.lang);
@@ -81,6 +84,7 @@ export function sceneOf(
     tiles: clients.filter((client) => !cards.includes(client)),
     store,
     keys: shownKeys(store.keys, layout.keys.length, model.marks.key),
+    isRaftCovered,
     isRaftFaded: view.at < (overlap?.from ?? -Infinity) + FADE_LASTS && chain === null && view.cuts.size === 0,
   };
 }

@@ -4,6 +4,8 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { hasLock, NAMED_MAX } from "../../lock/card-model.ts";
+import { type FailedComparison, failedComparisonOf } from "../comparison.ts";
+import { isApplied } from "../entry-text.ts";
 import { type KeyModel, type LeaseModel, leaseText } from "../key-model.ts";
 import { STACK_MESSAGES } from "../messages.ts";
 import type { StackModel } from "../stack-model.ts";
@@ -31,6 +33,8 @@ export interface StoreFace {
   readonly about: Wordings;
   /** Stands in the place of the queue that a lock with one key does not have. */
   readonly watchers: string;
+  /** Takes that place for a while, if the log ends with a transaction that failed. */
+  readonly comparison: FailedComparison | null;
 }
 
 export function storeFace(view: Mirror, lab: LabView, { keys }: StackModel, language: Language): StoreFace {
@@ -42,8 +46,16 @@ export function storeFace(view: Mirror, lab: LabView, { keys }: StackModel, lang
     keys: keys.map((key) => keyFace(key, view.at, lang)),
     holder: lab.goal === "lead" ? messages.leader : messages.holder,
     about: { queue: messages.queueAbout, single: messages.singleAbout, plain: [""] }[form],
+    comparison: form === "single" ? recentComparison(view) : null,
     watchers: form === "single" ? watchersOf(view, keys[0]?.id ?? lab.lock, language) : "",
   };
+}
+
+const COMPARISON_STAYS: Micros = 2 * SECOND;
+
+function recentComparison(view: Mirror): FailedComparison | null {
+  const found = failedComparisonOf(view, [...(view.etcd?.entries.values() ?? [])].findLast(isApplied));
+  return found !== null && view.at < found.request.sentAt + COMPARISON_STAYS ? found : null;
 }
 
 /** A user's program shows its form only by the keys that it has written. */

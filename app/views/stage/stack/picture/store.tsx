@@ -1,10 +1,10 @@
 /** One member's store. The keys slide towards a fixed bay, and the key in the bay holds the lock. */
 import type { AnimationEventHandler } from "react";
-import type { Micros } from "../../../../../engine/index.ts";
+import { clientName, type Micros } from "../../../../../engine/index.ts";
 import { levelOf } from "../key-model.ts";
 import { STACK_MESSAGES } from "../messages.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
-import { pathData } from "./geometry.ts";
+import { type Box, pathData } from "./geometry.ts";
 import { Glyph } from "./glyph.tsx";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import { type Flourish, useClocked, useFlourish, useLeaving } from "./motion.ts";
@@ -52,7 +52,8 @@ export function Store(props: PictureProps) {
           (hasQueue || place === 0) &&
           place >= keys.length + Math.sign(hidden) && <i key={box.x} className={css["empty"]} style={boxStyle(box)} />,
       )}
-      {!hasQueue && (
+      {!hasQueue && store.comparison && <Comparison scene={scene} box={{ ...rest, width: layout.width - rest.x }} />}
+      {!hasQueue && !store.comparison && (
         <p className={css["empty"]} style={boxStyle({ ...rest, width: layout.width - rest.x })}>
           {store.watchers}
         </p>
@@ -155,6 +156,25 @@ function Head({ scene, controls }: PictureProps) {
         </span>
       </div>
     </>
+  );
+}
+
+function Comparison({ scene: { store, language }, box }: { readonly scene: Scene; readonly box: Box }) {
+  if (store.comparison === null) return null;
+  const { client, request, text, actual } = store.comparison;
+  const messages = PICTURE_MESSAGES[language.lang];
+  const condition = messages.condition(text);
+  const skipped = messages.skipped(request.txn?.success.join(", ") ?? "");
+  return (
+    <div className={css["comparison"]} style={boxStyle(box)} data-comparison="">
+      <p>
+        <b>{messages.transactionOf(clientName(client))}</b> <em>{messages.actual(actual)}</em>
+      </p>
+      <code title={condition} style={{ fontSize: rem(sized(condition, { size: 15 }, (box.width - 24) * 0.85)) }}>
+        {condition}
+      </code>
+      {box.height >= 88 && <span title={skipped}>{skipped}</span>}
+    </div>
   );
 }
 

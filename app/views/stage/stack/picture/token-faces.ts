@@ -65,6 +65,7 @@ function wordsOf(scene: Scene, hop: Hop): Words {
   const willBeHeard = ({ stop, to }: Hop): boolean => !stop && "id" in to && livenessOf(to.id)(view) === "running";
   const isFirst =
     hops.find((other) => other.chain === hop.chain && other.kind === kind && willBeHeard(other))?.id === hop.id;
+  const isFirstInQueue = "id" in hop.to && view.lab?.queue[0]?.client === hop.to.id;
   const said = (text: string): string => (isFirst ? text : "");
   switch (kind) {
     case "pre-vote-request":
@@ -80,7 +81,7 @@ function wordsOf(scene: Scene, hop: Hop): Words {
     case "read":
       return { look: "cause", glyph: null, text: said(store.form === "queue" ? messages.whoIsFirst : messages.read) };
     case "answer":
-      return { look: "cause", glyph: "key", text: "" };
+      return { look: "cause", glyph: "key", text: store.form === "queue" && isFirstInQueue ? messages.youAre : "" };
     case "unblock":
       return { look: "cause", glyph: null, text: said(messages.unblock) };
     case "notify":
