@@ -4,8 +4,8 @@ import { currentLeader, leader, member } from "./cluster.ts";
 import { expect, openSandboxed, test } from "./harness.ts";
 
 const SUBJECTS = [
-  ["etcd", "Key-value store"],
-  ["locks", "Lock queue"],
+  ["etcd", "Key-value store", "Raft log"],
+  ["locks", "Lock queue", "Raft"],
 ] as const;
 
 /** Members run in the coordinator until their workers have started, so a worker may exist and still be idle. */
@@ -17,13 +17,13 @@ async function membersRunInWorkers(page: Page): Promise<void> {
   await Promise.any(page.workers().map(firstStep));
 }
 
-for (const [sandbox, subject] of SUBJECTS) {
+for (const [sandbox, subject, raft] of SUBJECTS) {
   test(`${sandbox}: the whole stack has the log, and a crash terminates the member's worker`, {
     tag: sandbox === "etcd" ? [] : ["@long"],
   }, async ({ page, browser }) => {
     await page.goto(`?sandbox=${sandbox}`);
     await page.getByRole("button", { name: "Whole stack" }).click();
-    await expect(page.getByRole("region", { name: "Raft log" })).toBeVisible();
+    await expect(page.getByRole("region", { name: raft, exact: true }).locator(":visible").first()).toBeVisible();
     const cdp = await browser.newBrowserCDPSession();
     const processes = async () =>
       (await cdp.send("Target.getTargets")).targetInfos.filter(({ title }) => title === "process").length;
@@ -41,7 +41,7 @@ for (const [sandbox, subject] of SUBJECTS) {
     const frame = await openSandboxed(page, `?sandbox=${sandbox}&autoplay=1`, 760);
     await expect(frame.getByRole("region", { name: subject, exact: true })).toBeVisible();
     await frame.getByRole("button", { name: "Whole stack" }).click();
-    await expect(frame.getByRole("region", { name: "Raft log" })).toBeVisible();
+    await expect(frame.getByRole("region", { name: raft, exact: true }).locator(":visible").first()).toBeVisible();
     await frame.getByRole("button", { name: "More controls" }).click();
     await frame.getByRole("button", { name: "Whole stack" }).click();
     await expect(frame.getByRole("region", { name: subject, exact: true })).toBeVisible();

@@ -61,25 +61,29 @@ test("under reduced motion it opens paused, the engine changes no pixel, and a v
 }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const arrive = await openWithoutEngine(page);
-  const parts = page.locator("[data-picture]");
+  const whole = page.locator("[data-picture]");
+  // Chromium smooths a corner differently when it repaints only a part of it. A new layer is painted whole.
   const picture = async () => {
-    const shots = [];
-    for (const part of await parts.all()) shots.push((await part.screenshot()).toString("base64"));
-    return shots;
+    await whole.evaluate(({ style }) => style.setProperty("will-change", "opacity"));
+    const shot = await whole.screenshot();
+    await whole.evaluate(({ style }) => style.removeProperty("will-change"));
+    return shot;
   };
+  await expect(whole.locator("[data-flight]").first()).toBeAttached();
   const before = await picture();
-  expect(before).toHaveLength(1);
   arrive();
   await expect(page.getByText("Starting…")).toBeHidden();
   await expect(page.getByRole("slider")).toBeVisible();
-  expect((await picture()).map((shot, i) => shot === before[i])).not.toContain(false);
+  expect((await picture()).equals(before)).toBe(true);
   const sizes = [
     { width: 1366, height: 700 },
     { width: 1024, height: 650 },
     { width: 360, height: 740 },
   ];
   await atEachSize(page, sizes, async () => {
-    await expectSeen(button(page, "Step through it").or(page.locator("[data-member], [data-entry]")), "the home page");
+    await expectSeen(button(page, "Step through it").or(page.locator("[data-term], [data-entry]")), "the home page");
+    // On a phone, a member's term stands on the edge of its disc.
+    await expectSeen(page.locator("[data-member]").getByText(/^n\d$/), "the members");
     await expect(button(page, "Crash the leader")).toHaveAttribute("title", "Does the holder keep the lock?");
     await expectCleanLayout(page, "the home page");
     const isNarrow = page.viewportSize()!.width < 896;

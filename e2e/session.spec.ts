@@ -33,9 +33,9 @@ test("a run survives reload, other sandboxes, Back and Forward, until Reset", as
 
   await section(page, "Locks").click();
   await button(page, "Whole stack").click();
-  await expect(page.locator("[data-panel=log]")).toBeVisible();
+  await expect(page.locator("[data-panel=log] [data-member=n1]")).toBeVisible();
   await page.goBack();
-  await expect(page.locator("[data-panel=log]")).toBeHidden();
+  await expect(page.locator("[data-panel=log] [data-member=n1]")).toBeHidden();
   await expect(page.locator("[data-panel=lock]")).toBeVisible();
   await page.goBack();
   await expectKept();

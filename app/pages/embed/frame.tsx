@@ -96,6 +96,9 @@ interface ViewportProps {
   readonly children: ReactNode;
 }
 
+/** The width and the language for which any viewport last asked for a height. */
+let lastFrame = "";
+
 /** Scales the stage down if the frame is too small, and reports the height that it needs to the host page. */
 export function StageViewport({ grows = false, isStack = false, inert: isInert, height, children }: ViewportProps) {
   const [measureRoom, room] = useSize();
@@ -113,8 +116,13 @@ export function StageViewport({ grows = false, isStack = false, inert: isInert, 
     const roomHeight = roomElement.current?.clientHeight ?? room.height;
     // If the text alone overflows the frame, the result is too small, and is corrected after the host has resized it.
     if (roomHeight > 0) measuredFor.current = layout;
-    const wantedHeight = innerHeight - roomHeight + stage.height;
-    if (Math.abs(wantedHeight - (useFrame.getState().wantedHeight ?? 0)) > 1) useFrame.setState({ wantedHeight });
+    const needed = innerHeight - roomHeight + stage.height;
+    const asked = useFrame.getState().wantedHeight ?? 0;
+    // A lock's picture replaces the viewport of its poster, and must not shrink the frame under the reader's pointer.
+    const frame = `${innerWidth} ${lang}`;
+    const wantedHeight = started && lastFrame === frame ? Math.max(asked, needed) : needed;
+    lastFrame = frame;
+    if (Math.abs(wantedHeight - asked) > 1) useFrame.setState({ wantedHeight });
   }, [room, stage, started, lang]);
   const scale =
     room === null || stage === null ? 1 : Math.min(1, room.height / stage.height, room.width / stage.width) || 1;

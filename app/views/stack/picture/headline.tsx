@@ -80,11 +80,14 @@ function stepsOf({ rows }: Incident): NonNullable<Text["stages"]> {
 
 /** A title may shrink to this part of its size for what stands at its right. */
 const TITLE_SHARE_MIN = 0.8;
+/** With this much room, the usual titles fit, and a longer one keeps its size. */
+const TITLE_ROOM_AMPLE = 640;
 
 /** The row beside which the aside has room, if any. */
 function asideRow(room: number, title: number, line: number, { hasTallAside }: Measures): "title" | "line" | null {
-  if (hasTallAside) return Math.max(title, line) <= room ? "title" : null;
-  return title * TITLE_SHARE_MIN <= room ? "title" : line <= room ? "line" : null;
+  const least = title * (room < TITLE_ROOM_AMPLE || !hasTallAside ? TITLE_SHARE_MIN : 1);
+  if (hasTallAside) return Math.max(least, line) <= room ? "title" : null;
+  return least <= room ? "title" : line <= room ? "line" : null;
 }
 
 export function PictureHeadline({ layers, chain, incident, measures, width, aside: offered, canAct }: Props) {

@@ -5,7 +5,7 @@ import { centreOf, pathData } from "./geometry.ts";
 import type { Incident } from "./incident.ts";
 import css from "./incident.module.css";
 import { PICTURE_MESSAGES } from "./messages.ts";
-import { boxAt, laneAt } from "./routes.ts";
+import { boxAt, hasRoomBesideLogs, laneAt } from "./routes.ts";
 import type { Scene } from "./scene.ts";
 import { Arrowhead, Sheet } from "./sheet.tsx";
 import { boxStyle, flag } from "./style.ts";
@@ -23,7 +23,7 @@ export function IncidentCard({ scene: { layout, language, view, cards }, inciden
   const { file, counter } = LOCK_MESSAGES[language.lang];
   const title = view.lab?.resource?.counter ? counter.file : file;
   const { y } = laneAt(layout, 0).box;
-  const width = layout.isSide ? Math.max(620, layout.log.x - 24) : layout.width;
+  const width = hasRoomBesideLogs(layout) ? layout.log.x - 24 : layout.width;
   const box = { x: 0, y, width, height: layout.heads.raft.y + layout.heads.raft.height - y };
   const place = cards.findIndex(({ id }) => id === write.client);
   const writer = boxAt(layout.cards, place < 0 ? cards.length : place);

@@ -59,7 +59,8 @@ it("no two boxes overlap, none is outside, and each is large enough to use", () 
 
 it("the picture is higher than its room only at its least height", () => {
   for (const { name, room, layout } of layouts(300)) {
-    const isLeast = layout.cards[0]!.height - layout.footer === 72 && [28, 54, 60].includes(layout.stair.y);
+    const pitches = layout.footer > 0 ? [28, 48] : [28, 54, 60];
+    const isLeast = layout.cards[0]!.height - layout.footer === 72 && pitches.includes(layout.stair.y);
     expect(layout.height <= room.height + 1 || isLeast, name).toBe(true);
   }
 });

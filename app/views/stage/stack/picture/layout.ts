@@ -174,7 +174,9 @@ function downOf({ width, height }: Room, { members, footer = 0 }: Counts) {
   const cardHeight = mix(CARD_HEIGHT.least, CARD_HEIGHT.most, ease);
   const gutter = mix(GUTTER.least, GUTTER.most, ease);
   const rest = free - rows * (cardHeight + gutter);
-  const pitchMin = isSide || members > 5 ? 28 : members > 3 ? 54 : 60;
+  // The buttons for stepping take their room from the lanes, so that an embed keeps its height.
+  const stackedMin = footer > 0 ? 48 : members > 3 ? 54 : 60;
+  const pitchMin = isSide || members > 5 ? 28 : stackedMin;
   const gapShare = Math.max(pitchMin, rest / members) >= 50 ? 0.14 : 0.1;
   const pitch = clamp(rest / (members - gapShare), pitchMin, PITCH.most);
   return { cardHeight, gutter, pitch, laneHeight: pitch * (1 - gapShare), under };

@@ -63,6 +63,8 @@ export function useClocked<Target extends Element>(
     const animation = target.current.animate(null, { duration: DURATION_MS, fill: "both", id: "clocked" });
     const follow = (shown: number | null): void => {
       const { jumpTo, rate } = steer(shown, { from, to }, motion.clock());
+      // Chromium may rewind a finished animation whose rate is set.
+      if (jumpTo === undefined && shown !== null && shown >= 1) return;
       const playbackRate = rate * DURATION_MS;
       if (Math.abs(playbackRate - animation.playbackRate) > RATE_CHANGE_MIN * playbackRate)
         animation.playbackRate = playbackRate;

@@ -9,6 +9,7 @@ import { PICTURE_MESSAGES } from "./messages.ts";
 import { MotionContext } from "./motion.ts";
 import css from "./picture.module.css";
 import { Store } from "./store.tsx";
+import { hasRoomBesideLogs } from "./routes.ts";
 import { flag, sizeStyle } from "./style.ts";
 import { TrailLines, TrailNumbers } from "./trail.tsx";
 import { trailOf } from "./trail-model.ts";
@@ -32,6 +33,7 @@ export function Picture({ children, ...props }: PictureProps & { readonly childr
         aria-label={PICTURE_MESSAGES[language.lang].raft}
         data-panel="log"
         data-faded={flag(isRaftFaded || scene.isRaftCovered)}
+        data-keeps-logs={flag(hasRoomBesideLogs(layout))}
         inert={scene.isRaftCovered}
       >
         <Lanes scene={scene} />

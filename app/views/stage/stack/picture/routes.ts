@@ -109,3 +109,6 @@ export function tallyOf(layout: Layout, lane: number, voters: number): Box[] {
     height: size,
   }));
 }
+
+/** Whether the counter's card can cover the members alone. Otherwise it covers their logs too. */
+export const hasRoomBesideLogs = ({ isSide, log }: Layout): boolean => isSide && log.x >= 600;
