@@ -13,6 +13,8 @@ import css from "./bar.module.css";
 
 /** A name is shown only up to the playhead, which is noted in steps of this many pixels. */
 const NAME_STEP = 12;
+/** A run may go on for hours. So bands that are narrower than this share one element. */
+const SLIVER_BELOW = 16;
 
 export default function Bands() {
   return <Scrubber className={css["bands"]}>{(plot) => <Rows {...plot} />}</Scrubber>;
@@ -26,14 +28,27 @@ const Rows = memo(function Rows({ x, span }: Plot) {
   const playhead = useRunState(({ view }) => Math.floor(x(view.at) / NAME_STEP) * NAME_STEP);
   const rows = useMemo(() => bandsOf(accountFor(run), end, lang), [run, end, lang]);
   return rows.map((bands, row) => {
-    // A long run has many bands on one pixel.
-    const drawn = new Map(bands.map((band) => [`${band.look} ${Math.round(x(band.from))}`, band]));
+    const boxes = bands.map((band) => ({
+      ...band,
+      left: x(band.from),
+      width: Math.max(2, x(band.to) - x(band.from) - 1),
+    }));
+    const slivers = new Map<string, Set<string>>();
+    for (const { look, left, width } of boxes.filter((box) => box.width < SLIVER_BELOW)) {
+      const outline = `M${Math.round(left)} 0h${Math.round(width)}v99H${Math.round(left)}z`;
+      slivers.set(look, (slivers.get(look) ?? new Set<string>()).add(outline));
+    }
     return (
       <div key={row === 0 ? "holder" : "leader"} className={css["row"]} aria-hidden>
-        {[...drawn].map(([key, { from, to, look, wordings }]) => (
-          <span key={key} data-band={look} style={{ left: x(from), width: Math.max(2, x(to) - x(from) - 1) }}>
-            {fit([...wordings, ""], { size: 13 }, (Math.min(x(to), playhead) - x(from)) / scale - 8)}
-          </span>
+        {boxes
+          .filter(({ width }) => width >= SLIVER_BELOW)
+          .map(({ from, to, look, wordings, left, width }) => (
+            <span key={`${look} ${from} ${wordings[0] ?? ""}`} data-band={look} style={{ left, width }}>
+              {fit([...wordings, ""], { size: 13 }, (Math.min(x(to), playhead) - x(from)) / scale - 8)}
+            </span>
+          ))}
+        {[...slivers].map(([look, all]) => (
+          <span key={look} data-band={look} style={{ left: 0, right: 0, clipPath: `path("${[...all].join("")}")` }} />
         ))}
       </div>
     );
