@@ -4,7 +4,7 @@ import { currentLeader, leader, member } from "./cluster.ts";
 import { expect, openSandboxed, test } from "./harness.ts";
 
 const SUBJECTS = [
-  ["etcd", "Key-value store", "Raft log"],
+  ["etcd", "Key-value store", "Raft"],
   ["locks", "Lock queue", "Raft"],
 ] as const;
 

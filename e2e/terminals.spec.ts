@@ -3,8 +3,12 @@ import { readFileSync } from "node:fs";
 import type { FrameLocator, Page } from "@playwright/test";
 import { shareLink } from "./cluster.ts";
 import { expect, test } from "./embed/host.ts";
+import { expectSeen } from "./layout/seen.ts";
 
 test.use({ viewport: { width: 1366, height: 768 } });
+
+/** At Auto, each command takes some seconds to travel. */
+const SLOWED = { timeout: 30_000 };
 
 const button = (root: Page | FrameLocator, name: string) => root.getByRole("button", { name, exact: true });
 const screen = (root: Page | FrameLocator, name: string) => root.getByRole("log", { name, exact: true });
@@ -27,16 +31,20 @@ for (const [view, tag] of [
     await paste(page, "lock m\nlock m");
     await expect(page.getByRole("heading", { name: "t1 holds the lock m." })).toBeVisible();
     await expect(screen(page, "t2")).toContainText("Continued here, because t1 is busy.");
-    await button(page, "New terminal").click();
-    await expect(button(page, "t3")).toHaveAttribute("aria-pressed", "true");
+    const isPicture = view !== "";
+    await button(page, isPicture ? "+ Terminal" : "New terminal").click();
+    await expect(screen(page, "t3")).toBeAttached();
+    await expect(page.locator("#console-line")).toBeFocused();
     await page.keyboard.type("lock m\n");
-    await expect(page.getByRole("group", { name: "the lock m" })).toContainText(/t1’s key holder.*t2’s key.*t3’s key/);
+    await expect(page.locator("[data-panel=keys]")).toContainText(
+      /the lock m.*t1: holder.*t2: 2nd.*t3: 3rd|t1’s key holder.*t2’s key.*t3’s key/,
+    );
     await button(page, "t1").click();
-    await page.keyboard.press("Control+c");
+    await page.locator("#console-line").press("Control+c");
     await expect(page.getByRole("heading", { name: "t2 holds the lock m." })).toBeVisible();
     await button(page, "Pause").click();
     await button(page, "t2").click();
-    await button(page, "Faults of t2").click();
+    await button(page, isPicture ? "Menu of t2" : "Faults of t2").click();
     await page.getByRole("menuitem", { name: "Crash" }).click();
     await expect(page.getByRole("heading", { name: "t2’s key still blocks the lock m." })).toBeVisible();
     await button(page, "Play").click();
@@ -55,11 +63,11 @@ test("a tutorial's Run buttons drive the cluster beside it, and the reader can t
   const frame = page.frameLocator("iframe");
   await expect(button(page, "Run")).toHaveCount(4);
   for (const run of await button(page, "Run").all()) await run.click();
-  await expect(frame.getByRole("group", { name: "the lock printer" })).toContainText(/t2’s key holder.*t3’s key/);
-  await button(frame, "New terminal").click();
-  await expect(button(frame, "t4")).toHaveAttribute("aria-pressed", "true");
+  await expect(frame.locator("[data-panel=keys]")).toContainText(/the lock printer.*t2: holder.*t3: 2nd/, SLOWED);
+  await button(frame, "+ Terminal").click();
+  await expect(frame.locator("[data-terminal=t4] input")).toBeFocused();
   await page.keyboard.type("put colour '<b>green</b>'\n");
-  await expect(screen(frame, "t4")).toContainText("OK");
+  await expect(screen(frame, "t4")).toContainText("OK", SLOWED);
   await button(frame, "t1").click();
   await expect(screen(frame, "t1")).toContainText(/visitor here.*OK.*PUTcolourblue.*<b>green<\/b>/);
   const refusals = await page
@@ -92,4 +100,57 @@ test("the menu of endpoints follows the typed variable, and a link keeps it", as
   await page.goto(await shareLink(page));
   await page.reload();
   await expect(menu).toHaveValue("n3:2379");
+});
+
+test("two clicks from the home page put a key and show its path, and two more fire a watch", async ({ page }) => {
+  await page.goto("/");
+  await page.getByRole("link", { name: "etcd", exact: true }).click();
+  await expect(page.getByRole("heading", { name: "Write a key, and watch it travel." })).toBeVisible();
+  await expect(page.locator("[data-row=key]")).toHaveCount(6);
+  await button(page, "Run").click();
+  await expect(page.locator("[data-token][data-kind=copy]").first()).toBeAttached(SLOWED);
+  await expect(page.locator("[data-key=greeting][data-changed]")).toContainText("hello", SLOWED);
+  await expect(page.locator("[data-step-number]")).toHaveText(["1", "2", "3", "4"]);
+  await button(page, "+ watch greeting").click();
+  await expect(page.locator("[data-key=greeting]")).toHaveAccessibleName(/watched by t2/, SLOWED);
+  await button(page, "Run").click();
+  await expect(page.getByRole("list", { name: "Steps" })).toContainText("t2’s watch fires", SLOWED);
+  await expect(screen(page, "t2")).toContainText("PUTgreetingagain", SLOWED);
+});
+
+test("without a leader, a put says why it waits", { tag: "@long" }, async ({ page }) => {
+  await page.goto("/?sandbox=etcd&stack");
+  await expect(page.locator("[data-row=key]")).toHaveCount(6);
+  await button(page, "Crash the leader").click();
+  await button(page, "Run").click();
+  await expect(page.locator("[data-stalled] input")).toHaveAttribute("placeholder", /leader/, SLOWED);
+  await expect(page.getByRole("list", { name: "Steps" })).toContainText("asks for votes");
+});
+
+test("a thousand keys scroll, and a long value can be read whole", { tag: "@long" }, async ({ page }) => {
+  const long = "0123456789".repeat(30);
+  const puts = Array.from({ length: 1_000 }, (_, i) => `put k${String(i).padStart(3, "0")} ${i === 0 ? long : i}`);
+  await page.goto("/?sandbox=etcd&stack&services=0");
+  await paste(page, puts.join("\n"));
+  await expect(page.locator("[data-key=k999]")).toHaveAttribute("aria-setsize", "1000", SLOWED);
+  await page.locator("[data-key=k999]").hover();
+  await page.mouse.wheel(0, -30_000);
+  await button(page, "Read k000 whole").click();
+  await expect(page.getByRole("dialog")).toContainText(long);
+  await page.keyboard.press("Escape");
+  await button(page, "Find a key").click();
+  await page.keyboard.type("k42");
+  await expect(page.locator("[data-row=key]").first()).toHaveAttribute("aria-setsize", "10");
+});
+
+test("an embed that takes commands shows the prompt, the output, the key and the log at once", async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 700 });
+  await page.goto("/player.html#start=now&sandbox=etcd&terminal=1&services=0&speed=10");
+  await paste(page, ["a", "b", "c", "d", "e", "z"].map((key) => `put ${key} 1`).join("\n"));
+  await expect(page.locator("[data-key=z]")).toBeAttached();
+  await expect(button(page, "Stop")).toHaveCount(0);
+  await expectSeen(page.locator("#console-line, [data-latest], [data-key=z], [data-member]"), "700 px");
+  await page.setViewportSize({ width: 688, height: 600 });
+  await expect(page.locator("[data-scrolls]")).toBeVisible();
+  await expectSeen(page.locator("#console-line"), "600 px");
 });

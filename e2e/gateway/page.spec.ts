@@ -100,6 +100,7 @@ test("the Embed dialog keeps its masking ticked, and its snippet has no values",
   await new TestGrpcClient(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
   await chooseInMenu(page, "Embed");
   const dialog = page.getByRole("dialog");
+  await dialog.getByRole("radio", { name: "from the start to this moment" }).check();
   await dialog.getByRole("radio", { name: "the code" }).check();
   const body = async () =>
     bodyOf(`#s=${/ s="([^"]+)"/.exec(await dialog.getByLabel("Code to paste").inputValue())?.[1]}`);

@@ -7,6 +7,7 @@ import type { GatewayCoordinator } from "../../../engine/worker/gateway-coordina
 import { type Environment, LivePlayer } from "../../playback/live/live-player.ts";
 import type { RunInfo } from "../../playback/playback.ts";
 import { readRunState, runsStore } from "../../playback/store/run-state.ts";
+import type { Speed } from "../../shared/speed.ts";
 import { gatewayStore } from "../../views/external/gateway-status.ts";
 
 const BUSY_FRAME_MS = 500;
@@ -35,6 +36,11 @@ export class GatewayPlayer extends LivePlayer {
     return { ...super.info(), ...(this.hasPrograms && { externalClients: "connected" }) };
   }
 
+  /** Real clients have deadlines on the wall clock, so their run is never slowed to show a cause. */
+  override setSpeed(speed: Speed): void {
+    super.setSpeed(speed === "auto" && this.#isAttached ? 1 : speed);
+  }
+
   override async restart(requested: RunSpec, commands: readonly Recorded[] = []): Promise<boolean> {
     const { seed, config } = requested;
     if (config.system !== "etcd" || config.lab !== undefined || commands.length > 0)
@@ -53,6 +59,7 @@ export class GatewayPlayer extends LivePlayer {
         async (coordinator, key) => isShown() && (await (coordinator as GatewayCoordinator).attach(key, url, notify)),
       );
     this.#appliedSpeed = 0;
+    this.setSpeed(readRunState(this.runId).speed);
     this.#pace();
     return true;
   }

@@ -51,7 +51,6 @@ export default function EtcdPage() {
         </>
       }
       subject={<StoreCard>{hasExternalClients ? <ExternalClientList /> : null}</StoreCard>}
-      stackTop={<ConsolePanel />}
       panels={panels}
     />
   );

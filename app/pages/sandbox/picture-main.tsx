@@ -1,4 +1,4 @@
-/** The sandbox's page for the whole stack of a lock on etcd. */
+/** The sandbox's page for the whole stack on etcd. */
 import { type ReactNode, useMemo } from "react";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { useRunState, useView } from "../../playback/live/use.ts";
@@ -54,7 +54,7 @@ export default function PictureMain({ isInviting, tools, show }: Props) {
   return (
     <main className={css["picture"]} data-sandbox="picture">
       <div className={css["banner"]}>{hasDisabledRules ? <DisabledRulesBanner /> : null}</div>
-      <PictureView aside={isInviting ? aside : null} branches={BRANCHES} more={more} />
+      <PictureView typing="invited" aside={isInviting ? aside : null} branches={BRANCHES} more={more} />
       <div className={css["emergency"]}>{needsRecovery ? <Problems onTab={show} /> : null}</div>
       {isStarting ? null : <Announcer />}
     </main>

@@ -294,7 +294,7 @@ describe("the user", () => {
   it.each([
     ["labs", "open", "?story=lease&stack", ["story"]],
     ["labs", "opening", "?sandbox=locks", ["story", "saved"]],
-    ["etcd", "open", "?sandbox=etcd", ["story", "new"]],
+    ["etcd", "open", "?sandbox=etcd&stack", ["story", "new"]],
   ] as const)("switches to %s from a lock that is %s, and arrives at %s", async (kind, status, after, opened) => {
     const session = await start("?story=lease&stack");
     change({ status });

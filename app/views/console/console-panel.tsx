@@ -3,35 +3,34 @@
  * emulator, so that it works with screen readers, text selection and phones.
  */
 import { useState } from "react";
-import { type ConsoleView, type ProcessId, SPARE_TERMINALS, terminalName } from "../../../engine/index.ts";
+import { type ProcessId, terminalName } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
-import { memberIds } from "../../shared/view/facts.ts";
+import { useRunState } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { Select } from "../../shared/ui/select.tsx";
 import ClientMenu, { type MenuTarget } from "../store/client-menu.tsx";
 import { RequestScenes } from "../panels/scenes/request-scenes.tsx";
 import css from "../panels/etcd/console.module.css";
 import { EXAMPLE_COMMANDS } from "../panels/etcd/example-commands.ts";
 import { ETCD_MESSAGES } from "../panels/etcd/messages.ts";
-import { Prompt } from "./prompt.tsx";
+import { Endpoint, useOpenTerminal, useRecent } from "./controls.tsx";
+import { Prompt, PROMPT_ID, usePromptMemory } from "./prompt.tsx";
 import { Screens, useTerminals } from "./screens.tsx";
-import { endpointChoice, NO_CHOICE, recentTerminals } from "./terminals.ts";
-import { type ConsoleControls, useConsole } from "../panels/etcd/use-console.ts";
+import { useConsole } from "../panels/etcd/use-console.ts";
 
 export default function ConsolePanel() {
   const messages = useMessages(ETCD_MESSAGES);
   const all = useTerminals();
   const [recent, choose] = useRecent(all);
   const console = useConsole(recent[0]);
+  const memory = usePromptMemory();
   if (console === null) return null;
   const { id, lines, busy } = console.view;
   const isAlone = all.length === 1;
   const isUnused = isAlone && lines.length === 0;
   const switchTo = (other: ProcessId): void => {
     choose(other);
-    document.getElementById("console-line")?.focus();
+    document.getElementById(PROMPT_ID)?.focus();
   };
   return (
     <section className={css["console"]} aria-label="etcdctl" data-panel="console" tabIndex={-1}>
@@ -62,16 +61,9 @@ export default function ConsolePanel() {
         <RequestScenes />
       </details>
       <PausedNotice />
-      <Prompt console={console} name={isAlone ? "" : terminalName(id)} />
+      <Prompt console={console} memory={memory} name={isAlone ? "" : terminalName(id)} />
     </section>
   );
-}
-
-function useRecent(all: readonly ConsoleView[]): [recent: ProcessId[], choose: (id: ProcessId) => void] {
-  const [chosen, setChosen] = useState(NO_CHOICE);
-  const { choice, recent } = recentTerminals(all, chosen);
-  if (choice !== chosen) setChosen(choice);
-  return [recent, (id) => setChosen({ ...choice, ids: [id, ...recent] })];
 }
 
 interface NewTerminalProps {
@@ -81,15 +73,10 @@ interface NewTerminalProps {
 
 function NewTerminal({ isSpelledOut, onOpened }: NewTerminalProps) {
   const messages = useMessages(ETCD_MESSAGES);
-  const player = usePlayer();
-  const client = useView(({ etcd }) => SPARE_TERMINALS.find((id) => !etcd?.terminals?.has(id)));
-  if (client === undefined) return isSpelledOut && <small>{messages.terminalsFull}</small>;
-  const open = async (): Promise<void> => {
-    if ((await player.dispatch({ type: "console", client, input: { do: "type", text: "" } })) === null)
-      onOpened(client);
-  };
+  const open = useOpenTerminal(onOpened);
+  if (open === null) return isSpelledOut && <small>{messages.terminalsFull}</small>;
   return (
-    <Button aria-label={messages.terminalNew} title={messages.terminalNew} onClick={() => void open()}>
+    <Button aria-label={messages.terminalNew} title={messages.terminalNew} onClick={() => open()}>
       {isSpelledOut ? messages.terminalNew : "+"}
     </Button>
   );
@@ -113,20 +100,6 @@ function FaultMenu({ client }: { readonly client: ProcessId }) {
       </Button>
       {target && <ClientMenu target={target} onClose={() => setTarget(null)} />}
     </>
-  );
-}
-
-/** Selects the member to talk to, by setting the console's variable for etcdctl's endpoints. */
-function Endpoint({ console }: { readonly console: ConsoleControls }) {
-  const messages = useMessages(ETCD_MESSAGES);
-  const members = useView(memberIds);
-  return (
-    <Select
-      bare
-      label={messages.consoleEndpoint}
-      {...endpointChoice(console.view, members, messages.consoleEndpointAll)}
-      onChange={(endpoints) => console.line(`ETCDCTL_ENDPOINTS=${endpoints}`)}
-    />
   );
 }
 

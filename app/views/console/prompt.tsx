@@ -1,7 +1,7 @@
 /** The console's input line, with history and completion. Each terminal keeps its own draft. */
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { completions, EMPTY_HISTORY, entered, type ShellHistory, shownLine, walked } from "../../../engine/console.ts";
-import { CONSOLE_TEXT_MAX } from "../../../engine/index.ts";
+import { CONSOLE_TEXT_MAX, type ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { isFastSpeed, type Speed } from "../../shared/speed.ts";
@@ -12,34 +12,59 @@ import type { ConsoleControls } from "../panels/etcd/use-console.ts";
 
 /** The number of pasted lines that are kept in the history. */
 const PASTED_KEPT = 50;
-/** With this many lines queued, the run switches to maximum speed. */
-const QUEUED_FOR_MAX_SPEED = 20;
+/** With this many lines queued, the run switches to maximum speed. Auto waits longer, to show a block's last write. */
+const QUEUED_FOR_MAX_SPEED = { usual: 20, auto: 150 };
+
+/** A prompt goes when its terminal loses its place, so the drafts and the history are kept outside it. */
+export interface PromptMemory {
+  readonly drafts: Readonly<Record<string, string>>;
+  readonly setDraft: (terminal: ProcessId, text: string) => void;
+  readonly history: ShellHistory;
+  readonly setHistory: (history: ShellHistory) => void;
+}
+
+export function usePromptMemory(): PromptMemory {
+  const [drafts, setDrafts] = useState<PromptMemory["drafts"]>({});
+  const [history, setHistory] = useState(EMPTY_HISTORY);
+  const setDraft: PromptMemory["setDraft"] = (id, text) => setDrafts((before) => ({ ...before, [id]: text }));
+  return { drafts, setDraft, history, setHistory };
+}
+
+export const PROMPT_ID = "console-line";
 
 interface Props {
   readonly console: ConsoleControls;
-  /** The terminal's name, if there are several. */
-  readonly name: string;
+  readonly memory: PromptMemory;
+  /** The terminal's name, if several share this prompt. */
+  readonly name?: string;
+  /** Tells this prompt from the page's main one. */
+  readonly otherName?: string | undefined;
+  /** Is typed already, until the user changes it. */
+  readonly offered?: string;
+  /** What the running command does. */
+  readonly status?: string;
 }
 
-export function Prompt({ console, name }: Props) {
+export function Prompt({ console, memory, name = "", otherName, offered = "", status = "" }: Props) {
   const messages = useMessages(ETCD_MESSAGES);
   const { id, busy, waiting, isOpen } = console.view;
   const release = useRunState(({ spec }) => spec.config.etcd?.release);
   useFullSpeed(waiting);
-  const [drafts, setDrafts] = useState<Readonly<Record<string, string>>>({});
-  const typed = drafts[id] ?? "";
-  const [history, setHistory] = useState<ShellHistory>(EMPTY_HISTORY);
+  const { drafts, setDraft, history, setHistory } = memory;
+  const typed = drafts[id] ?? offered;
+  const isUntouched = drafts[id] === undefined;
+  const inputId = otherName === undefined ? PROMPT_ID : `${PROMPT_ID}-${id}`;
   /** The completions, or the reason that a line was rejected. */
   const [hints, setHints] = useState<readonly string[]>([]);
 
   const change = (to: string): void => {
-    setDrafts({ ...drafts, [id]: to });
+    setDraft(id, to);
     setHints([]);
   };
   const enter = (line: string, send = console.line): void => {
     if (line.length > CONSOLE_TEXT_MAX) return setHints([messages.consoleTooLong(CONSOLE_TEXT_MAX)]);
     send(line);
-    setHistory((before) => line.split("\n").slice(-PASTED_KEPT).reduce(entered, before));
+    setHistory(line.split("\n").slice(-PASTED_KEPT).reduce(entered, history));
     change("");
   };
   const recall = (by: -1 | 1): void => {
@@ -81,15 +106,16 @@ export function Prompt({ console, name }: Props) {
     // Trailing empty lines are kept, because they end a transaction.
     const { selectionStart, selectionEnd } = event.currentTarget;
     const [before, after] = [typed.slice(0, selectionStart ?? undefined), typed.slice(selectionEnd ?? typed.length)];
-    enter(before + text.replace(/\r?\n$/, "") + after, console.paste);
+    const block = text.replace(/\r?\n$/, "");
+    enter(isUntouched ? block : before + block + after, console.paste);
   };
 
   return (
     <>
       {/* This is no form, because an embed's sandboxed frame cannot submit one. */}
-      <div className={css["prompt"]}>
-        <label htmlFor="console-line" className="sr-only">
-          {busy ? messages.consoleInput : messages.consoleLine}
+      <div className={css["prompt"]} data-busy={busy ? "" : undefined}>
+        <label htmlFor={inputId} className="sr-only">
+          {busy ? messages.consoleInput : messages.consoleLine} {otherName}
         </label>
         <span aria-hidden="true">
           {name}
@@ -97,15 +123,16 @@ export function Prompt({ console, name }: Props) {
         </span>
         <input
           type="text"
-          id="console-line"
+          id={inputId}
           value={typed}
-          placeholder={busy ? messages.consoleBusy : messages.consolePlaceholder}
+          placeholder={busy ? status || messages.consoleBusy : messages.consolePlaceholder}
           autoComplete="off"
           autoCapitalize="off"
           autoCorrect="off"
           spellCheck={false}
           enterKeyHint="send"
           onChange={(event) => change(event.target.value)}
+          onFocus={({ target }) => isUntouched && target.select()}
           onKeyDown={onKeyDown}
           onPaste={onPaste}
         />
@@ -114,7 +141,7 @@ export function Prompt({ console, name }: Props) {
             {messages.consoleInterrupt}
           </Button>
         ) : typed === "" ? null : (
-          <Button look="quiet" onClick={() => enter(typed)}>
+          <Button look="solid" onClick={() => enter(typed)}>
             {messages.consoleEnter}
           </Button>
         )}
@@ -139,7 +166,11 @@ function useFullSpeed(waiting: number): void {
   const speed = useRunState((state) => state.speed);
   const before = useRef<Speed | null>(null);
   useEffect(() => {
-    if (waiting >= QUEUED_FOR_MAX_SPEED && before.current === null && !isFastSpeed(speed)) {
+    if (
+      waiting >= QUEUED_FOR_MAX_SPEED[speed === "auto" ? "auto" : "usual"] &&
+      before.current === null &&
+      !isFastSpeed(speed)
+    ) {
       before.current = speed;
       player.setSpeed("max");
     } else if (waiting === 0 && before.current !== null) {

@@ -7,7 +7,7 @@ import { Transcript } from "../stage/console/transcript.tsx";
 import { faultOf } from "../stage/store/clients.ts";
 import { STORE_MESSAGES } from "../store/messages.ts";
 import css from "../panels/etcd/console.module.css";
-import { lineText } from "../panels/etcd/shell-messages.ts";
+import { wordedLine } from "../panels/etcd/shell-messages.ts";
 
 export const useTerminals = (): readonly ConsoleView[] =>
   useView(useShallow(({ etcd }) => (etcd === null ? [] : terminalsOf(etcd))));
@@ -39,12 +39,7 @@ const Screen = memo(function Screen({ terminal, isNamed, label, isInteractive }:
   const lang = useLang();
   const fault = useView((view) => faultOf(view, terminal.id));
   const name = terminalName(terminal.id);
-  const lines = terminal.lines.map((line) => ({
-    ...line,
-    text: lineText(line, lang),
-    // The console's other notices are about mistakes, and look like errors.
-    stream: line.said?.rule === "handed-over" ? "input" : line.stream,
-  }));
+  const lines = terminal.lines.map((line) => wordedLine(line, lang));
   return (
     <div>
       {isNamed && <b aria-hidden>{name}</b>}

@@ -29,7 +29,7 @@ export function ExternalClientList() {
   );
 }
 
-function ConnectHint() {
+export function ConnectHint() {
   const strings = useExternalStrings();
   const ports = useRunState(({ spec }) => spec.config.etcd?.outside?.ports) ?? [];
   const endpoints = ports.map((port) => `127.0.0.1:${port}`);

@@ -3,6 +3,7 @@ import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { leaderId } from "../../shared/view/facts.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { Headline } from "../sandbox/parts.tsx";
 import { headlineOf } from "../stage/headline/headline.ts";
@@ -11,10 +12,28 @@ import css from "./external.module.css";
 import { useGateway } from "./gateway-status.ts";
 import { type ExternalStrings, useExternalStrings } from "./messages.ts";
 
+interface ExternalNews {
+  readonly title: string;
+  readonly tone: "notice" | "danger" | undefined;
+  /** Empty unless the run's record is full. */
+  readonly warning: string;
+}
+
 export function ExternalHeadline() {
-  const strings = useExternalStrings();
   const language = useLanguage();
   const view = useThrottledView();
+  const { title, tone, warning } = useExternalNews(view);
+  return (
+    <div className={css["headline"]} data-tone={tone}>
+      <Headline title={<span role="status">{title}</span>}>{headlineOf(view, language).title}</Headline>
+      <p role="status">{warning}</p>
+    </div>
+  );
+}
+
+export function useExternalNews(view: Mirror): ExternalNews {
+  const strings = useExternalStrings();
+  const language = useLanguage();
   const gateway = useGateway();
   const recordEndsAt = useRunState((state) => state.recordEndsAt);
   const externalClients = externalClientsOf(view);
@@ -26,12 +45,12 @@ export function ExternalHeadline() {
     : externalClients.length === 0
       ? nobody
       : headlineFor(strings, language.list, externalClients, leaderId(view) !== null);
-  return (
-    <div className={css["headline"]} data-tone={isClosed ? "notice" : hasLostLock ? "danger" : undefined}>
-      <Headline title={<span role="status">{title}</span>}>{headlineOf(view, language).title}</Headline>
-      <p role="status">{recordEndsAt === undefined ? null : strings.recordFull(language.seconds(recordEndsAt, 1))}</p>
-    </div>
-  );
+  const tone = isClosed ? "notice" : hasLostLock ? "danger" : undefined;
+  return {
+    title,
+    tone,
+    warning: recordEndsAt === undefined ? "" : strings.recordFull(language.seconds(recordEndsAt, 1)),
+  };
 }
 
 function headlineFor(

@@ -9,7 +9,7 @@ import type { HeaderWord } from "./messages.ts";
 const SECTIONS = {
   learn: "stories/",
   raft: "?sandbox=raft",
-  etcd: "?sandbox=etcd",
+  etcd: "?sandbox=etcd&stack",
   labs: "?sandbox=locks",
   docs: "docs/",
 };

@@ -7,7 +7,7 @@ import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { verdictOf } from "../../shared/view/lock-facts.ts";
 import { politenessOf } from "../../playback/store/selectors.ts";
 import { Headline } from "../sandbox/parts.tsx";
-import { headlineOf } from "../stage/headline/headline.ts";
+import { lockHeadline } from "../stage/headline/lock-headline.ts";
 import type { Headline as HeadlineModel } from "../stage/headline/rule.ts";
 import css from "./headline.module.css";
 import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
@@ -22,7 +22,7 @@ export function LockHeadline() {
   const view = useThrottledView();
   useStopWhenOver();
   if (summary === null || view.lab === null) return null;
-  return <AnnouncedHeadline {...headlineOf(view, language, { summary })} />;
+  return <AnnouncedHeadline {...lockHeadline(view, language, { summary })} />;
 }
 
 /** Pauses the run when no client will request the lock again. */

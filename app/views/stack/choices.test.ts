@@ -18,7 +18,7 @@ import {
   stepText,
 } from "./choices.ts";
 import { damageText, protectedResource } from "./lock-settings-model.ts";
-import { entryAt, isAtLastStage, replicationOf, withVotes } from "./log-facts.ts";
+import { entryAt, isAtLastStage, replicationOf } from "./log-facts.ts";
 
 const B = "c2" as ProcessId;
 const N1 = "n1" as ProcessId;
@@ -136,15 +136,6 @@ describe("the log layer", () => {
     const found = (id: ProcessId, index: number) => entryAt(view, { id, index })?.id;
     expect([found(N1, 4), found(N2, 4), found(N1, 5)]).toEqual(["2/4", "1/4", undefined]);
     expect(entryAt({ ...view, etcd: null }, { id: N1, index: 4 })).toBeUndefined();
-  });
-
-  it("counts only the votes that a candidate was granted", () => {
-    const ballots = { n1: "granted", n2: "denied", n3: "granted" } as never;
-    const view = etcdMirror({}, { members: byId(memberView(N1, { ballots }), memberView(N2)) });
-    expect(withVotes(view).members).toMatchObject([
-      { id: N1, votes: 2 },
-      { id: N2, votes: 0 },
-    ]);
   });
 
   it.each<[EntryView["stage"], boolean, boolean]>([

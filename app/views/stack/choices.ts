@@ -1,5 +1,5 @@
 /** Decides what the whole stack's buttons offer, and what its headers say. */
-import { clientName, type Command, type EtcdView, isDown, type Micros, MS } from "../../../engine/index.ts";
+import { clientName, type Command, isDown, type Micros, MS } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import type { RunState } from "../../playback/store/run-state.ts";
@@ -14,7 +14,7 @@ import { commandFor, leaderCrash, targetIn } from "../stage/faults.ts";
 import type { Chain } from "../stage/stack/chain.ts";
 import { changedNothing } from "../stage/stack/comparison.ts";
 import { STACK_MESSAGES } from "../stage/stack/messages.ts";
-import { defaultMember, type MemberStore } from "../stage/stack/member-store.ts";
+import { defaultMember } from "../stage/stack/member-store.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
 
 /** A chain that is older than this has ended and lingers, or is slow by itself. */
@@ -85,22 +85,6 @@ export function memberOptions(view: Mirror, lang: Lang): { value: string; text: 
     { value: "", text: (usual === leaderId(view) ? messages.onLeader : messages.onNewest)(usual ?? "") },
     ...view.memberIds.map((value) => ({ value, text: messages.on(value) })),
   ];
-}
-
-export function storeStatus(
-  view: Mirror,
-  newest: EtcdView,
-  { member, etcd }: MemberStore,
-  lang: Lang,
-): { readonly text: string; readonly isBehind: boolean } {
-  const messages = STACK_MESSAGES[lang];
-  const behind = newest.revision - etcd.revision;
-  const parts = [
-    messages.revision(etcd.revision),
-    behind > 0 && messages.behind(behind),
-    member !== undefined && isDown(livenessOf(member)(view)) && messages.down,
-  ];
-  return { text: parts.filter(Boolean).join(" · "), isBehind: behind > 0 };
 }
 
 export type BarFault = "crash" | "pause" | "partition";

@@ -1,24 +1,14 @@
-/** Reads from a live run's view what its log layer shows besides the cells. */
-import { type ClusterState, entryId, type EntryView, halvesOf, type ProcessId } from "../../../engine/index.ts";
+/** Reads from a live run's view what its logs show besides the cells. */
+import { entryId, type EntryView, halvesOf, type ProcessId } from "../../../engine/index.ts";
 import { cellAt } from "../../shared/view/entries.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
-import { clusterOf, confOf } from "../../shared/view/facts.ts";
+import { confOf } from "../../shared/view/facts.ts";
 import type { LogCursor, LogRow } from "../stage/log/model.ts";
 import { copiesOf } from "../stage/stack/log-model.ts";
 
 /** Members may have different entries at one index, so the cell's term decides. */
 export const entryAt = ({ etcd, logs }: Mirror, { id, index }: LogCursor): EntryView | undefined =>
   etcd?.entries.get(entryId({ index, term: cellAt(logs.get(id), index)?.term ?? 0 }));
-
-/** The ring leaves a candidate's count to the tally, which the compact layout does not have. */
-export function withVotes(view: Mirror): ClusterState {
-  const cluster = clusterOf(view);
-  const members = cluster.members.map((member) => {
-    const ballots = Object.values(view.members.get(member.id)?.ballots ?? {});
-    return { ...member, votes: ballots.filter((ballot) => ballot === "granted").length };
-  });
-  return { ...cluster, members };
-}
 
 /** Whether the entry has no further stage to step to. */
 export const isAtLastStage = ({ stage, isWatched }: EntryView): boolean =>

@@ -3,7 +3,6 @@ import { defineMessages } from "../../i18n/messages.ts";
 /** The words of the live stack's controls. */
 export const CONTROL_MESSAGES = defineMessages({
   en: {
-    hint: "Click a member to crash it. Select a client, key or entry to follow it through the layers.",
     introduction: "A simulated etcd cluster runs in your browser.",
     tour: "Take the tour",
     questions: {
@@ -29,7 +28,6 @@ export const CONTROL_MESSAGES = defineMessages({
     stuck: (who: string) => `${who} cannot move, even if everyone runs for five minutes.`,
   },
   zh: {
-    hint: "点击成员可让它宕机。选择客户端、键或条目，可在各层中跟踪它。",
     introduction: "一个模拟的 etcd 集群正在你的浏览器里运行。",
     tour: "观看导览",
     questions: { crash: "持有者还能保住锁吗？", pause: "它的租约到期会怎样？", partition: "哪一边能继续工作？" },

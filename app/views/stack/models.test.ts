@@ -1,12 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import {
-  type EtcdView,
-  type Flight,
-  KEYS_SHOWN,
-  type LabClientView,
-  type ProcessId,
-  SECOND,
-} from "../../../engine/index.ts";
+import { type EtcdView, KEYS_SHOWN, type LabClientView, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import {
@@ -20,10 +13,9 @@ import {
   memberView,
 } from "../../playback/store/testing.ts";
 import type { Followed } from "../../shared/link/stack-focus.ts";
-import { crashOffer, pauseOffer, storeStatus } from "./choices.ts";
+import { crashOffer, pauseOffer } from "./choices.ts";
 import { clientModels } from "../stage/stack/card-models.ts";
 import { marksOf } from "../stage/stack/marks.ts";
-import { flightWords } from "./flight-words.ts";
 import { keyCardsOn } from "../stage/stack/stack-model.ts";
 import { defaultMember, storeOn } from "../stage/stack/member-store.ts";
 
@@ -173,16 +165,6 @@ describe("the buttons and the store's header", () => {
     const labs = [null, { ...LAB, clients: [labClientView("c1")], queue: [] }];
     expect(labs.map((lab) => pauseOffer({ ...VIEW, lab }))).toEqual([null, null]);
   });
-
-  it.each([
-    [N1, 4, "revision 4", false],
-    [undefined, 4, "revision 4", false],
-    [N1, 3, "revision 3 · 1 behind", true],
-    [N2, 2, "revision 2 · 2 behind · as of its crash", true],
-  ])("the header for %s at revision %i", (member, revision, text, isBehind) => {
-    const store = { member, etcd: { ...VIEW.etcd!, revision }, isIncomplete: false };
-    expect(storeStatus(CRASHED, VIEW.etcd!, store, "en")).toEqual({ text, isBehind });
-  });
 });
 
 const OBJECT = { ...STORE, keys: byId(keyView("/registry/job", {})) };
@@ -196,41 +178,6 @@ it.each<[string, Mirror, number, object]>([
   ["an outdated Lease object", etcdMirror(OBJECT, { lab: LAB }), 3, { rank: "" }],
 ])("the key's card with %s", (_, view, revision, card) => {
   expect(keyCardsOn(view, { ...view.etcd!, revision }, "en")).toMatchObject([card]);
-});
-
-const append = (prevIndex: number, entryCount: number) => ({
-  kind: "append",
-  figures: { prevIndex },
-  entryTerms: [1],
-  entryCount,
-});
-const request = (id: string, client: ProcessId, label: string, lease: string) =>
-  ({ id, client, label, target: { key: "job/new", lease } }) as never;
-const ASKED = etcdMirror(
-  {
-    ...STORE,
-    requests: byId(
-      request("1", A, "put job/n…", "a"),
-      request("2", B, "put job/n…", "b"),
-      request("3", A, "other", "b"),
-    ),
-  },
-  { lab: LAB },
-);
-
-it.each<[string, object, Mirror, string]>([
-  ["entry 2", append(1, 1), VIEW, "put A’s key"],
-  ["entries 3–5", append(2, 3), VIEW, "grant B’s lease +2"],
-  ["no-op", append(5, 1), VIEW, "no-op"],
-  ["grant 10 s", {}, VIEW, "grant A’s lease"],
-  ["grant 10 s", {}, { ...VIEW, lab: null }, "grant c1’s lease"],
-  ["grant 10 s", {}, { ...VIEW, etcd: null }, "grant 10 s"],
-  ["revoke b", {}, VIEW, "revoke B’s lease"],
-  ["watch job/a@12", {}, VIEW, "watch A’s key"],
-  ["get job/none /x/y", {}, VIEW, "get none /x/y"],
-  ["put job/n…", {}, ASKED, "put A’s key"],
-])("the message %j gets the log's words (%#)", (label, flight, view, words) => {
-  expect(flightWords(label, { from: A, ...flight } as Flight, view, "en")).toBe(words);
 });
 
 describe("a client's card", () => {

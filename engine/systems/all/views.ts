@@ -5,6 +5,7 @@ export {
   comparisonText,
   fieldOf,
   fieldText,
+  KEYS_LISTED,
   KEYS_SEARCHED,
   KEYS_SHOWN,
   ENTRY_STAGES,

@@ -144,7 +144,8 @@ export function setupFor(
   return { action: "append", file: "conf.py", content };
 }
 
-function iframeHeight({ control, challenge }: EmbedAttributes): number {
+function iframeHeight({ control, challenge, terminal }: EmbedAttributes): number {
+  if (terminal !== undefined) return 700;
   return (control ?? challenge) === undefined ? 600 : 680;
 }
 

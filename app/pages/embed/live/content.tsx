@@ -13,7 +13,7 @@ import { describeViolation } from "../../../views/panels/violation.ts";
 import { STORY_MESSAGES } from "../../../views/stage/words/messages.ts";
 import { engine } from "../engine.ts";
 import { MESSAGES } from "../messages.ts";
-import type { EmbedOptions } from "../options.ts";
+import { type EmbedOptions, stackOf } from "../options.ts";
 import { RequestError, type EmbedContent, type ContentStatus } from "../content.ts";
 import { hostCommands, pauseFor, reportAction, useFrame } from "../state.ts";
 import { consoleCommand, isReplaced, marksOf, playsAfter } from "./model.ts";
@@ -127,8 +127,10 @@ class LiveContent implements EmbedContent {
   }
 
   async #open(): Promise<void> {
-    const { link = "", at, autoplay: _, ...parameters } = useFrame.getState().options;
-    await openParameters(this.playback, parameters, link, false);
+    const { options } = useFrame.getState();
+    const { link = "", at, autoplay: _, ...parameters } = options;
+    const stack = stackOf(options);
+    await openParameters(this.playback, { ...parameters, ...(stack !== undefined && { stack }) }, link, false);
     patchRunState(this.playback.runId, { wasPaused: false });
     if (at !== undefined) await this.seek(at);
   }

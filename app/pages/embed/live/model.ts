@@ -7,7 +7,7 @@ import type { RunState } from "../../../playback/store/run-state.ts";
 import { hasConsequences, isStepping, showsLayers } from "../../../playback/store/selectors.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
 import type { PauseReason } from "../content.ts";
-import { canType, type EmbedOptions, wantsStack } from "../options.ts";
+import { canType, type EmbedOptions, stackOf, wantsStack } from "../options.ts";
 
 /** The times count from the run's origin. */
 export function marksOf(outcome: CaseOutcome | null): ReadonlyMap<Mark, Micros> {
@@ -55,6 +55,7 @@ export function terminalsPanelOf(
 /** The query or fragment that opens the embedded run on the site. */
 export function fullPagePath(options: EmbedOptions): string {
   const named = ["story", "sandbox", "stack", "seed", "members", "timing", "services"] as const;
-  const query = named.flatMap((name) => (name in options ? `${name}=${options[name]}` : [])).join("&");
+  const values = { ...options, stack: stackOf(options) };
+  const query = named.flatMap((name) => (values[name] === undefined ? [] : `${name}=${values[name]}`)).join("&");
   return options.link?.replace(/^[^#]*#?/, "#") ?? `?${query || "sandbox"}`;
 }

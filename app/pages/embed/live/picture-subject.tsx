@@ -1,4 +1,4 @@
-/** The whole stack of a lock in an embed. The picture's own bar takes the place of the embed's. */
+/** The whole stack in an embed. The picture's own bar takes the place of the embed's. */
 import { showStack } from "../../../playback/live/stack.ts";
 import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
 import { HasDrawers } from "../../../shared/ui/show-panel.ts";
@@ -8,6 +8,7 @@ import { heightFor } from "../../../views/stack/picture/measures.ts";
 import PictureView from "../../../views/stack/picture/view.tsx";
 import { widthOf } from "../../../views/stage/stack/picture/text-fit.ts";
 import { FullPageLink, PlayButton, StageViewport, useTitle } from "../frame.tsx";
+import { canType } from "../options.ts";
 import { useFrame, useShows } from "../state.ts";
 import { fullPagePath } from "./model.ts";
 import css from "./running.module.css";
@@ -18,6 +19,7 @@ export default function PictureSubject({ hasTransport }: { readonly hasTransport
   const title = useTitle();
   const playing = useRunState((state) => state.playing);
   const members = useView(({ memberIds }) => memberIds.length);
+  const hasTerminals = useView(({ lab }) => lab === null);
   const [measure, size] = useSize();
   const { act = "all" } = options;
   const canAct = act === "all";
@@ -37,11 +39,12 @@ export default function PictureSubject({ hasTransport }: { readonly hasTransport
     </>
   );
   return (
-    <StageViewport grows isStack inert={false} height={heightFor(size?.width ?? innerWidth, members)}>
+    <StageViewport grows isStack inert={false} height={heightFor(size?.width ?? innerWidth, members, hasTerminals)}>
       <HasDrawers value={false}>
         <div ref={measure} className={css["picture"]}>
           <PictureView
             isEmbed
+            typing={canType(options) ? "allowed" : "none"}
             {...{ canAct, more }}
             aside={useShows("title") ? aside : null}
             hasTimeline={useShows("timeline") && act !== "none"}

@@ -1,7 +1,7 @@
 /** A live run in an embed: the headline and the subject of its sandbox, without the controls beside them. */
 import { showStack } from "../../../playback/live/stack.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
-import { showsLayers, showsStack, subjectOf } from "../../../playback/store/selectors.ts";
+import { showsStack, subjectOf } from "../../../playback/store/selectors.ts";
 import { HasDrawers } from "../../../shared/ui/show-panel.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { OpenMenu } from "../../../views/cluster/open-menu.tsx";
@@ -12,18 +12,15 @@ import css from "./running.module.css";
 
 const StoreSubject = lazyPanel(() => import("./store-subject.tsx"));
 const LockSubject = lazyPanel(() => import("./lock-subject.tsx"));
-const StackSubject = lazyPanel(() => import("./stack-subject.tsx"));
 
 export default function Running() {
   const player = usePlayer();
-  const hasLayers = useRunState(showsLayers);
-  const viewSwitch = <ViewSwitch onChange={(isStack) => showStack(player, isStack)} />;
   return (
     <>
       <HasDrawers value={false}>
         <div className={css["running"]}>
-          {!hasLayers && viewSwitch}
-          {hasLayers ? <StackSubject viewSwitch={viewSwitch} /> : <Subject />}
+          <ViewSwitch onChange={(isStack) => showStack(player, isStack)} />
+          <Subject />
         </div>
       </HasDrawers>
       <OpenMenu />

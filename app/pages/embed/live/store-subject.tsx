@@ -32,7 +32,7 @@ export default function StoreSubject() {
   );
 }
 
-export function useTerminalsPanel(): ReactNode {
+function useTerminalsPanel(): ReactNode {
   const lang = useLang();
   const terminals = useTerminals();
   const panel = useFrame(({ options }) => terminalsPanelOf(options, terminals));

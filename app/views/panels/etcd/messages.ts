@@ -40,7 +40,7 @@ export const ETCD_MESSAGES = defineMessages({
     terminalNew: "New terminal",
     terminalsFull: "4 at most",
     terminalFaults: (name: string) => `Faults of ${name}`,
-    consoleEnter: "Enter",
+    consoleEnter: "Run",
     consoleInterrupt: "Stop",
     consoleEndpoint: "Endpoint",
     consoleEndpointAll: "all endpoints",

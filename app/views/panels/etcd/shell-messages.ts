@@ -90,3 +90,8 @@ const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   "no-terminal": "{most} 个终端都在忙或已停止，剩余的行没有执行。请先停止一条命令，再重新输入。",
   "no-tls": "{address}：这里的成员只使用普通 http，没有证书。",
 };
+
+export function wordedLine(line: ConsoleLine, lang: Lang): ConsoleLine {
+  // The console's other notices are about mistakes, and look like errors.
+  return { ...line, text: lineText(line, lang), stream: line.said?.rule === "handed-over" ? "input" : line.stream };
+}

@@ -1,4 +1,4 @@
-/** The two bands of the picture's bar: who holds the lock, and who leads. */
+/** The two bands of the picture's bar: who holds the lock or how many leases there are, and who leads. */
 import { type Account, clientName, type Micros, type SpanKind } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
@@ -37,9 +37,25 @@ export function bandsOf({ spans, holds, subject }: Account, end: Micros, lang: L
     leads.every((one) => from < one.from || from >= one.to),
   );
   return [
-    withStale(held, of("stale-holder", "stale")),
+    [...withStale(held, of("stale-holder", "stale")), ...leaseBands(holds, end, lang)],
     [...campaigns, ...withStale(leads, of("stale-leader", "stale"))],
   ];
+}
+
+function leaseBands(holds: Account["holds"], end: Micros, lang: Lang): Band[] {
+  const leases = holds.filter(({ isLease }) => isLease);
+  const changes = leases.flatMap(({ from, to }) => [
+    { at: from, by: 1 },
+    { at: to ?? end, by: -1 },
+  ]);
+  let count = 0;
+  return changes
+    .sort((a, b) => a.at - b.at)
+    .flatMap(({ at, by }, i): Band | [] => {
+      count += by;
+      const to = changes[i + 1]?.at ?? at;
+      return count > 0 && to > at ? { from: at, to, look: "holds", wordings: [LIVE_MESSAGES[lang].leases(count)] } : [];
+    });
 }
 
 function withStale(real: readonly Band[], stale: readonly Band[]): Band[] {

@@ -7,6 +7,8 @@ export interface ToolNeeds {
   readonly width: number;
   readonly isStepping: boolean;
   readonly hasLock: boolean;
+  /** The clients are terminals, which have no program to show or step through. */
+  readonly hasTerminals?: boolean;
   /** The fault whose button offers a repair, or else the crash. */
   readonly first: BarFault;
   readonly isEmbed: boolean;
@@ -20,15 +22,19 @@ export function placeTools({
   width,
   isStepping,
   hasLock,
+  hasTerminals,
   first,
   isEmbed,
   hasGuide,
 }: ToolNeeds): Record<"row" | "menu", Tool[]> {
   const faults: Tool[] = hasLock ? ["crash", "pause", "partition"] : ["crash", "partition"];
+  const places = isEmbed && width < 800 && width >= 520 ? 1 : 2;
+  if (hasTerminals && places === 1) return { row: [first], menu: faults.filter((one) => one !== first) };
+  if (hasTerminals) return { row: faults, menu: [] };
   const usual: Tool[] = isStepping ? [...faults, "stepBack", "stepThrough", "code"] : [...faults, "stepThrough"];
   const isWide = width >= ALL_FROM[isStepping ? "stepping" : "playing"];
   const urgent: Tool[] = [...(isStepping ? (["stepBack"] as const) : []), first, "crash", "stepThrough"];
-  const kept = [...new Set(urgent)].slice(0, isEmbed && width < 800 && width >= 520 ? 1 : 2);
+  const kept = [...new Set(urgent)].slice(0, places);
   const plain = isWide ? usual : usual.filter((one) => kept.includes(one));
   // The offer is long, so it takes the place of all but the first button and the pause.
   const beside = usual.filter((one) => one === first || (isWide && one !== "stepThrough" && one !== "partition"));

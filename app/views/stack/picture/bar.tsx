@@ -53,6 +53,7 @@ export const Bar = memo(function Bar(props: Props) {
     width,
     isStepping: steps,
     hasLock: isLock,
+    hasTerminals: useView(({ lab }) => lab === null),
     first,
     isEmbed,
     hasGuide: useRunState(hasGuide),

@@ -10,12 +10,13 @@ import {
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { cellAt } from "../../../shared/view/entries.ts";
+import { leaderId } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { logRows } from "../../stage/log/rows.ts";
 import type { StepState } from "../../stage/stack/chain.ts";
 import { comparisonSentence, failedComparisonOf } from "../../stage/stack/comparison.ts";
 import { entryText, isApplied, keyName } from "../../stage/stack/entry-text.ts";
-import { leaseText } from "../../stage/stack/key-model.ts";
+import { leaseModel, leaseText } from "../../stage/stack/key-model.ts";
 import { stageLabels } from "../../stage/stack/log-model.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
 import { namingOf } from "../../stage/stack/naming.ts";
@@ -49,9 +50,9 @@ export function followedText(view: Mirror, etcd: EtcdView, model: StackModel, la
   const lease = kind === "lease" ? etcd.leases.get(id) : undefined;
   if (lease === undefined) return null;
   const { aLease, leaseOf } = STACK_MESSAGES[lang];
-  const key = model.keys.find((one) => one.lease?.id === id);
-  const left = lease.endedAt === null ? leaseText(key?.lease ?? null, view.at, lang, false)[0] : messages.ended;
-  const whose = lease.grantedTo === null ? aLease : leaseOf(clientName(lease.grantedTo));
+  const stored = leaseModel(id, model.store.etcd.leases.get(id), leaderId(view) !== null);
+  const left = lease.endedAt === null ? leaseText(stored, view.at, lang, false)[0] : messages.ended;
+  const whose = lease.grantedTo === null ? aLease : leaseOf(namingOf(view, lang).nameOf(lease.grantedTo));
   return { title: messages.lease(whose, left), detail: extensionOf(view, id, lang) ?? [id, ...lease.keys].join(" · ") };
 }
 
@@ -73,7 +74,7 @@ function aboutKey(
   const watches = [...etcd.watches.values()].filter(
     ({ state, target }) => state !== "cancelled" && watchCovers(target, id),
   );
-  const watchers = [...new Set(watches.map(({ client }) => clientName(client)))];
+  const watchers = [...new Set(watches.map(({ client }) => namingOf(view, lang).nameOf(client)))];
   const place = [key.value ?? key.rank, stack.revision(key.revision)].filter(Boolean).join(", ");
   const origin = key.entry === undefined ? "" : ` ${messages.madeBy(key.entry)}`;
   return {
@@ -116,7 +117,10 @@ function surpriseOf(view: Mirror, entry: EntryView, label: string, lang: Lang): 
   if (entry.action === "other") return label.startsWith("publish") ? messages.publish : null;
   if (entry.counts === undefined || entry.revision !== null) return null;
   const comparison = failedComparisonOf(view, entry);
-  return [comparison && comparisonSentence(comparison, clientName(comparison.client), lang), messages.unchanged]
+  return [
+    comparison && comparisonSentence(comparison, namingOf(view, lang).nameOf(comparison.client), lang),
+    messages.unchanged,
+  ]
     .filter(Boolean)
     .join(" ");
 }

@@ -9,7 +9,7 @@ import { isMoving, politenessOf } from "../../../playback/store/selectors.ts";
 import { cellAt } from "../../../shared/view/entries.ts";
 import { type StepNote, useStepNote } from "../../debugger/step-note.ts";
 import { useStopWhenOver } from "../../lock/headline.tsx";
-import { headlineOf } from "../../stage/headline/headline.ts";
+import type { Headline } from "../../stage/headline/rule.ts";
 import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
 import { type Chain, currentStep } from "../../stage/stack/chain.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
@@ -35,11 +35,13 @@ export interface Aside {
   readonly content: ReactNode;
 }
 
-interface Props {
+export interface HeadlineProps {
   readonly layers: LayerProps;
   readonly chain: Chain | null;
   /** Its rows take the place of a chain's steps. */
   readonly incident: Incident | null;
+  /** What the rules say about this moment. */
+  readonly headline: Headline;
   readonly measures: Measures;
   readonly width: number;
   readonly aside: Aside | null;
@@ -53,10 +55,10 @@ interface Text extends FollowedText {
 const TITLE_MIN = 15;
 
 /** An alarm comes first, then what the user follows, then what the last step did, and then the state of things. */
-function textOf(layers: LayerProps, chain: Chain | null, note: StepNote | null, language: Language): Text {
+function textOf({ layers, chain, headline }: HeadlineProps, note: StepNote | null, language: Language): Text {
   const { view, etcd, model } = layers;
   const { stop, space } = LOCK_MESSAGES[language.lang];
-  const { title: bare, detail, topic, isRunOn } = headlineOf(view, language, { chain });
+  const { title: bare, detail, topic, isRunOn } = headline;
   const title = /[.?。？]$/.test(bare) ? bare : bare + stop;
   const news = note?.kind === "done" ? stepNews(note.before, view, note.client, language.lang) : null;
   const steps = { ...(chain && { stages: model.steps }), ...(chain?.entry && { entry: chain.entry }) };
@@ -90,7 +92,8 @@ function asideRow(room: number, title: number, line: number, { hasTallAside }: M
   return least <= room ? "title" : line <= room ? "line" : null;
 }
 
-export function PictureHeadline({ layers, chain, incident, measures, width, aside: offered, canAct }: Props) {
+export function PictureHeadline(props: HeadlineProps) {
+  const { layers, chain, incident, measures, width, aside: offered, canAct } = props;
   const language = useLanguage();
   const player = usePlayer();
   const lastNote = useStepNote();
@@ -101,7 +104,7 @@ export function PictureHeadline({ layers, chain, incident, measures, width, asid
   const suggestion = useSuggestion();
   useStopWhenOver();
   const { view, model } = layers;
-  const said = textOf(layers, chain, note, language);
+  const said = textOf(props, note, language);
   const own = incident === null || model.followed !== null ? said : { ...said, stages: stepsOf(incident) };
   const { title, detail, stages, entry, isAlarm } =
     remark === undefined ? own : { ...own, detail: remark, stages: undefined };

@@ -31,6 +31,7 @@ export const CODE_WIDTH = 340;
 /** Under the picture, for the rim of the bay. */
 export const CLEARANCE = 5;
 const COMFORTABLE = 440;
+const WITH_TERMINALS = 700;
 
 export function measuresFor({ width, height }: Room): Measures {
   if (width < PHONE_BELOW) return MEASURES.phone;
@@ -39,9 +40,11 @@ export function measuresFor({ width, height }: Room): Measures {
 }
 
 /** The least height at which a picture of this width does not scroll, with its headline and its bar. */
-export function heightFor(width: number, members: number): number {
+export function heightFor(width: number, members: number, hasTerminals = false): number {
   const { margin, head, bar } = measuresFor({ width, height: 0 });
-  const least = layoutOf({ width: width - 2 * margin, height: 0 }, { members, clients: 3, keys: 3 });
+  const counts = { members, clients: 3, keys: 3, ...(hasTerminals && { terminals: "usual" as const }) };
+  const least = layoutOf({ width: width - 2 * margin, height: 0 }, counts);
   // Side by side, the least lanes are far lower than comfortable ones.
-  return head + bar + CLEARANCE + (least.isSide ? Math.max(least.height, COMFORTABLE) : least.height);
+  const height = head + bar + CLEARANCE + (least.isSide ? Math.max(least.height, COMFORTABLE) : least.height);
+  return hasTerminals ? Math.max(height, WITH_TERMINALS) : height;
 }

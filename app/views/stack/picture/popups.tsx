@@ -1,6 +1,6 @@
 /** What a click in the live picture opens: a member's panel, a client's menu, a list, or the log's slider. */
 import type { ComponentProps } from "react";
-import { clientName, isDown, type MessageId, type ProcessId } from "../../../../engine/index.ts";
+import { isDown, type MessageId, type ProcessId } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { focusOn } from "../../../playback/live/stack.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
@@ -10,6 +10,7 @@ import { MenuAt } from "../../../shared/ui/menu.tsx";
 import { PopoverAt } from "../../../shared/ui/popover.tsx";
 import FlightPopover from "../../cluster/flight-popover.tsx";
 import ProcessMenu from "../../cluster/process-menu.tsx";
+import { namingOf } from "../../stage/stack/naming.ts";
 import type { Opening, PictureControls } from "../../stage/stack/picture/controls.ts";
 import { PICTURE_MESSAGES } from "../../stage/stack/picture/messages.ts";
 import type { Scene } from "../../stage/stack/picture/scene.ts";
@@ -92,8 +93,9 @@ function MemberFacts({ scene: { view, members, language }, id }: { readonly scen
   if (member === undefined) return id;
   const { leader, term, votedFor, lastIndex, commit, liveness, role, panic } = member;
   const revision = view.etcd?.members.get(id)?.revision;
+  const { nameOf } = namingOf(view, language.lang);
   const connections = [...(view.etcd?.connections.values() ?? [])];
-  const served = connections.flatMap((one) => (one.member === id ? clientName(one.id) : [])).sort();
+  const served = connections.flatMap((one) => (one.member === id ? nameOf(one.id) : [])).sort();
   const follows = role === "follower" && liveness === "running" && leader !== null;
   const facts = [
     [panel.votedFor, votedFor],

@@ -1,13 +1,6 @@
 /** Connects the picture's clicks to a live run. */
 import { type ReactNode, useState } from "react";
-import {
-  clientName,
-  type Command,
-  type Flight,
-  type LabView,
-  linkKey,
-  type ProcessId,
-} from "../../../../engine/index.ts";
+import { type Command, type Flight, linkKey, type ProcessId } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { isMoving, isStepping, isWaiting } from "../../../playback/store/selectors.ts";
@@ -21,6 +14,7 @@ import { describeEntry } from "../../raft/log-entries.ts";
 import { useLogWindow } from "../../raft/use-log-window.ts";
 import { clickOn, commandFor, faultLabel, targetIn } from "../../stage/faults.ts";
 import type { LogCursor } from "../../stage/log/model.ts";
+import { namingOf } from "../../stage/stack/naming.ts";
 import type { Opening, PictureControls } from "../../stage/stack/picture/controls.ts";
 import type { Scene } from "../../stage/stack/picture/scene.ts";
 import { entryAt } from "../log-facts.ts";
@@ -44,8 +38,9 @@ interface Controls {
   readonly popupIn: (scene: Scene) => ReactNode;
 }
 
-export function useControls(layers: LayerProps, lab: LabView, columns: number): Controls {
+export function useControls(layers: LayerProps, columns: number): Controls {
   const { view, etcd, model, following } = layers;
+  const { lab } = view;
   const language = useLanguage();
   const { lang } = language;
   const messages = LIVE_MESSAGES[lang];
@@ -64,9 +59,9 @@ export function useControls(layers: LayerProps, lab: LabView, columns: number): 
   const { first, cursor, gridProps, range } = useLogWindow(view, columns, follow, marked?.index);
   const { onPointerUp: _, ...logProps } = gridProps;
   const run = (command: Command | null) => (): void => void (command && player.dispatch(command));
-  const nameOf = (id: ProcessId): string => (view.memberIds.includes(id) ? id : clientName(id));
+  const nameOf = (id: ProcessId): string => (view.memberIds.includes(id) ? id : namingOf(view, lang).nameOf(id));
   const open = (what: Opened["what"], at: Opening): void => {
-    const client = lab.clients.find(({ id }) => id === what);
+    const client = lab?.clients.find(({ id }) => id === what);
     if (client !== undefined) useSelectedClient.setState(client.id, true);
     setOpened({ what, ...at, opener: document.activeElement instanceof HTMLElement ? document.activeElement : null });
   };
@@ -106,9 +101,10 @@ export function useControls(layers: LayerProps, lab: LabView, columns: number): 
           ? ""
           : [describeEntry(language, view, cursor.id, cursor.index), ...(entryAt(view, cursor)?.keys ?? [])].join(" "),
     },
-    footerOf: steps
-      ? (id) => <StepFooter id={id} lab={lab} doing={model.cards.find((card) => card.id === id)?.doing ?? ""} />
-      : null,
+    footerOf:
+      steps && lab
+        ? (id) => <StepFooter id={id} lab={lab} doing={model.cards.find((card) => card.id === id)?.doing ?? ""} />
+        : null,
     clientsHead: (room) => <ClientsHead room={room} />,
     storeHead: (text) => <StoreHead {...{ view, model, text }} />,
   };

@@ -15,3 +15,6 @@ export interface TranscriptModel {
   /** Shown before each command. Default: "$ " */
   readonly prompt?: string;
 }
+
+/** The lines of a table scroll sideways instead of wrapping. */
+export const isTableLine = (text: string): boolean => /^[+|┌├│└]/.test(text);

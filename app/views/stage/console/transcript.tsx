@@ -1,10 +1,7 @@
 /** The commands and output of a terminal. The newest lines stay in view. */
 import { memo, useLayoutEffect, useRef } from "react";
-import type { TranscriptModel } from "./model.ts";
+import { isTableLine, type TranscriptModel } from "./model.ts";
 import css from "./transcript.module.css";
-
-/** The lines of a table scroll sideways instead of wrapping. */
-const TABLE_LINE = /^[+|┌├│└]/;
 
 interface Props {
   readonly model: TranscriptModel;
@@ -42,11 +39,7 @@ type LineProps = Omit<TranscriptModel["lines"][number], "n"> & { readonly prompt
 
 const Line = memo(function Line({ stream, text, prompt, isLatest }: LineProps) {
   return (
-    <div
-      data-stream={stream}
-      data-table={TABLE_LINE.test(text) ? "" : undefined}
-      data-latest={isLatest ? "" : undefined}
-    >
+    <div data-stream={stream} data-table={isTableLine(text) ? "" : undefined} data-latest={isLatest ? "" : undefined}>
       {stream === "typed" ? <span aria-hidden>{prompt}</span> : null}
       {text.replace(/\n$/, "")}
     </div>

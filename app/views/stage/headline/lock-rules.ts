@@ -1,4 +1,4 @@
-/** The headline's rules for a run with lock clients. `headline.ts` gives their order. */
+/** The headline's rules for a run with lock clients. `lock-headline.ts` gives their order. */
 import { clientName, type LabView, type Micros, SECOND } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { RESULT_SHOWN } from "./election-news.ts";

@@ -4,6 +4,15 @@ export const STORE_NEWS = defineMessages({
   en: {
     starting: "The cluster is electing its first leader.",
     stalled: "etcdctl is waiting.",
+    sends: (who: string, what: string, member: string) => `${who} sends “${what}” to ${member}.`,
+    answered: (who: string, what: string, member: string) => `${member} has answered ${who}’s “${what}”.`,
+    lost: (who: string, what: string) => `${who}’s “${what}” reached no log.`,
+    inVain: (who: string, what: string) => `${who}’s “${what}” had no effect.`,
+    ways: {
+      write: "A write takes effect once a majority has it in the log.",
+      linearizable: "A read is not in the log. The leader first checks that it still leads.",
+      local: "The member answers from what it has, which may be out of date.",
+    },
     addRefused: "etcd refuses to add a member.",
     removeFirst: (ids: string) =>
       `Remove ${ids} first, with “member remove”. A dead member still counts towards the quorum.`,
@@ -29,6 +38,15 @@ export const STORE_NEWS = defineMessages({
   zh: {
     starting: "集群正在选举第一个领导者。",
     stalled: "etcdctl 正在等待。",
+    sends: (who, what, member) => `${who} 把“${what}”发给 ${member}。`,
+    answered: (who, what, member) => `${member} 已答复 ${who} 的“${what}”。`,
+    lost: (who, what) => `${who} 的“${what}”没有进入日志。`,
+    inVain: (who, what) => `${who} 的“${what}”没有生效。`,
+    ways: {
+      write: "写入进入多数派的日志后才生效。",
+      linearizable: "读取不进入日志。领导者会先确认自己仍是领导者。",
+      local: "成员用自己现有的数据答复，结果可能是旧的。",
+    },
     addRefused: "etcd 拒绝添加成员。",
     removeFirst: (ids) => `请先用“member remove”移除 ${ids}。宕机的成员仍会计入多数派的基数。`,
     unsettled: "成员之间必须已经连通 5 秒。",

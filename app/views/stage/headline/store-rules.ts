@@ -1,7 +1,8 @@
-/** The headline's rules for a store without lock clients. `headline.ts` gives their order. */
+/** The headline's rules for a store without lock clients. `store-headline.ts` gives their order. */
 import {
   etcdClientName,
   type EtcdView,
+  inputOf,
   isDown,
   isTerminal,
   type Micros,
@@ -19,6 +20,8 @@ import { noteText } from "./note-text.ts";
 import { STATUS_MESSAGES } from "./status-messages.ts";
 import { faultOf } from "../store/clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "../store/leases.ts";
+import { currentStep } from "../stack/chain.ts";
+import { requestOf } from "../stack/write-chain.ts";
 import { queueNews } from "../stack/queues.ts";
 import type { Facts, Headline } from "./rule.ts";
 import { STORE_NEWS } from "./store-messages.ts";
@@ -27,6 +30,7 @@ import { STORE_NEWS } from "./store-messages.ts";
 const FRESH: Micros = 3 * SECOND;
 const HINT_SHOWN: Micros = 20 * SECOND;
 const QUOTED_MAX = 24;
+const REQUEST_QUOTED_MAX = 40;
 const WATCHERS_NAMED = 3;
 
 interface Change extends Headline {
@@ -63,6 +67,23 @@ export function startingCluster({ view, language }: Facts): Headline | null {
 export function stalledTerminal({ view, language }: StoreFacts): Headline | null {
   const stall = stallNews(view, language);
   return stall === null ? null : { title: STORE_NEWS[language.lang].stalled, detail: stall };
+}
+
+/** The store has news of a write only once that has changed a key, and it never has news of a read. */
+export function typedCommand({ view, etcd, language, chain }: StoreFacts): Headline | null {
+  const messages = STORE_NEWS[language.lang];
+  const request = chain && inputOf(chain.legs) !== undefined ? requestOf(view, chain.legs) : undefined;
+  if (chain === null || request === undefined) return null;
+  const step = currentStep(chain);
+  if (chain.kind === "write" && chain.entry?.action !== "grant" && (step === undefined || step.name === "wakes"))
+    return null;
+  const who = etcdClientName(etcd, request.client);
+  const what = shorten(request.label, REQUEST_QUOTED_MAX);
+  const isLinearizable = chain.steps.some(({ name }) => name === "confirms");
+  const detail = messages.ways[chain.kind === "write" ? "write" : isLinearizable ? "linearizable" : "local"];
+  if (step?.state === "failed" && step.name === "asks") return { title: messages.lost(who, what), detail };
+  if (step?.state === "failed") return { title: messages.inVain(who, what), detail: request.error ?? detail };
+  return { title: (step === undefined ? messages.answered : messages.sends)(who, what, request.member), detail };
 }
 
 /** An election's result gives way to a notable change that follows it. */

@@ -9,6 +9,11 @@ export type StepName =
   | "commits"
   | "changes"
   | "wakes"
+  /** A read. */
+  | "reads"
+  | "consults"
+  | "confirms"
+  | "answers"
   /** An election. */
   | "silence"
   | "timer"
@@ -30,7 +35,7 @@ export interface ChainStep {
 export interface Chain {
   /** The id of its first leg, or 0 for an election without a candidate. */
   readonly id: number;
-  readonly kind: "write" | "expiry" | "election" | "catch-up";
+  readonly kind: "write" | "expiry" | "read" | "election" | "catch-up";
   readonly steps: readonly ChainStep[];
   readonly legs: readonly Leg[];
   readonly entry: EntryView | undefined;

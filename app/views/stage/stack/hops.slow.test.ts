@@ -77,7 +77,12 @@ function faultsFor(view: Mirror, { pick, below }: ReturnType<typeof randomFrom>)
   ]);
 }
 
-function isSupported(leg: Leg, trace: readonly TraceEvent[], entries: Map<string, string | null>): boolean {
+function isSupported(
+  leg: Leg,
+  { cause }: Leg,
+  trace: readonly TraceEvent[],
+  entries: Map<string, string | null>,
+): boolean {
   const request = entries.get(leg.entry ?? "");
   const released = new Set(
     trace.flatMap(({ event }) => (event.type === "released" && event.arrivesAt === leg.end ? event.message : [])),
@@ -87,7 +92,11 @@ function isSupported(leg: Leg, trace: readonly TraceEvent[], entries: Map<string
       return !trace.some((one) => one.event.type === "etcd-applied" && one.event.key === request);
     if (process !== leg.from) return false;
     if (isBeat(leg) && at !== leg.start) return false;
-    if (leg.kind === "apply") return event.type === "etcd-applied" && event.key === request && event.changes.length > 0;
+    const isAboutLease =
+      cause?.is === "expiry" || (cause?.is === "write" && ["grant", "revoke"].includes(cause.action));
+    const isTypedLease = isAboutLease && ("input" in cause || "isTyped" in cause);
+    if (leg.kind === "apply")
+      return event.type === "etcd-applied" && event.key === request && (event.changes.length > 0 || isTypedLease);
     if (leg.kind === "propose")
       return event.type === "entries-shown" && event.entries.some((one) => entryId(one) === leg.entry);
     if (event.type !== "sent" || event.to !== leg.to) return false;
@@ -108,6 +117,12 @@ function isSupported(leg: Leg, trace: readonly TraceEvent[], entries: Map<string
       }
       case "forward":
         return message?.type === "ForwardProposal";
+      case "index-request":
+      case "index":
+        return message?.type === (leg.kind === "index" ? "ReadIndexReply" : "ReadIndex");
+      case "check":
+      case "confirmation":
+        return message?.type === (leg.kind === "check" ? "Heartbeat" : "HeartbeatReply") && message.context !== null;
       case "copy":
         if (message?.type === "InstallSnapshot") return entryId(message.snapshot.last) === leg.entry;
         return message?.type === "AppendEntries" && message.entries.some((one) => entryId(one) === leg.entry);
@@ -160,6 +175,17 @@ function hasHappened(step: StepName, { legs, entry }: Chain, trace: TraceEvent[]
         const isWaking = kind === "notify" || kind === "unblock";
         return isWaking && sent.some((one) => one.to === to && one.segment !== null && delivered.has(one.message));
       });
+    case "reads":
+    case "answers": {
+      const [from, to] = step === "reads" ? [subject, legs[0]!.to] : [legs[0]!.to, subject];
+      return sent.some((one) => one.from === from && one.to === to && delivered.has(one.message));
+    }
+    case "consults":
+      return has("ReadIndex", { from: legs[0]!.to }, true);
+    case "confirms":
+      return sent.some(
+        ({ body, message }) => Object(body).type === "HeartbeatReply" && Object(body).context && delivered.has(message),
+      );
     case "silence":
       return has("RequestVote", { from: subject }, false);
     case "timer":
@@ -185,7 +211,7 @@ it.each(Object.keys(RUNS))(
       run.listener = (one) =>
         void (
           /^(sent|released|entries-shown|etcd-applied|commit-advanced|delivered|buffered)$/.test(one.event.type) &&
-          !JSON.stringify((one.event as { body?: Message }).body?.type ?? "").includes("Heartbeat") &&
+          Object(Object(one.event).body).context !== null &&
           trace.push({ ...one })
         );
       await run.advance(5 * SECOND);
@@ -267,7 +293,7 @@ it.each(Object.keys(RUNS))(
         count("legs");
         if (leg.kind === "discard") count("discards");
         if (leg.stop !== undefined || leg.takenAt !== undefined) count(`legs ${leg.stop?.why ?? "taken late"}`);
-        expect(isSupported(leg, trace, entries), JSON.stringify({ seed, leg })).toBe(true);
+        expect(isSupported(leg, seen.get(leg.chain)!, trace, entries), JSON.stringify({ seed, leg })).toBe(true);
       }
       for (const [step, chain, at] of claims.values()) {
         count("steps");

@@ -106,7 +106,7 @@ export function keyModels(facts: KeyFacts, naming: Naming): KeyModel[] {
     });
 }
 
-function leaseModel(id: string, lease: StackRows["leases"] | undefined, hasLeader: boolean): LeaseModel {
+export function leaseModel(id: string, lease: StackRows["leases"] | undefined, hasLeader: boolean): LeaseModel {
   if (lease?.state === "expiring") return { id, countdown: null, status: "revoking" };
   const status = hasLeader ? "elsewhere" : "uncounted";
   if (lease === undefined || lease.expiresAt === null) return { id, countdown: null, status };

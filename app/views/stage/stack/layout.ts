@@ -5,16 +5,10 @@ export interface Room {
   readonly height: number;
 }
 
-const WIDE = { width: 70, heightAroundRows: 24.5 };
 const ROWS_BELOW = 34;
 const CARD = 10.75;
 /** A log row with two lines of text, and one with a single line. */
 const ROW = { tall: 2.25, thin: 1.375 };
-
-/** Whether the ring and the three layers fit side by side. */
-export function fitsWide({ width, height }: Room, members: number): boolean {
-  return width >= WIDE.width && height >= WIDE.heightAroundRows + members * ROW.thin;
-}
 
 /** On a phone, the clients are rows. */
 export const isNarrow = (width: number): boolean => width < ROWS_BELOW;

@@ -43,7 +43,7 @@ export interface StackModel {
   /** Empty in a run without lock clients. */
   readonly cards: readonly ClientModel[];
   readonly store: MemberStore;
-  /** The lock's keys in that store. Empty in a run without lock clients. */
+  /** The lock's keys in that store. A run without lock clients may have thousands, so there only the followed ones. */
   readonly keys: readonly KeyModel[];
   readonly followed: Followed | null;
   /** What belongs to the followed item. */
@@ -71,13 +71,17 @@ export function stackModel(view: Mirror, language: Language, options: StackOptio
   return {
     cards: lab === null ? [] : clientModels(view, lab, { language, isStepping, source }),
     store,
-    keys: lab === null ? [] : keyCardsOn(view, store.etcd, language.lang),
+    keys: keyCardsOn(view, lab === null ? withKeys(store.etcd, marks.key) : store.etcd, language.lang),
     followed,
     marks,
     chain,
     steps: chain === null ? [] : stepModels(chain, view, language),
     logIn,
   };
+}
+
+function withKeys(store: EtcdView, ids: ReadonlySet<string>): EtcdView {
+  return { ...store, keys: new Map([...store.keys].filter(([id]) => ids.has(id))) };
 }
 
 /** @param store one member's store */

@@ -35,6 +35,15 @@ const MESSAGES = defineMessages({
     fires: (names: string, count: number) => (count === 1 ? `${names}’s watch fires` : `${count} watches fire`),
     clients: (count: number) => `${count} clients`,
     wakesStuck: (names: string | null) => `${names ?? "the watcher"} has not heard of it`,
+    reads: (who: string, member: string) => `${who} asks ${member}`,
+    consults: (member: string) => `${member} asks the leader`,
+    consultsStuck: (member: string) => `${member} reaches no leader`,
+    confirms: "a majority confirms the leader",
+    confirmsStuck: "no majority confirms the leader",
+    answers: (member: string) => `${member} answers`,
+    answersAlone: (member: string) => `${member} answers alone, and asks no leader`,
+    answerStuck: "no answer arrives",
+    answerFailed: "the read fails",
     silence: "heartbeats stop",
     unanswered: (id: string) => `${id} loses its quorum`,
     timer: (id: string | null) => `${id === null ? "a" : `${id}’s`} timer runs out`,
@@ -73,6 +82,15 @@ const MESSAGES = defineMessages({
     fires: (names, count) => (count === 1 ? `${names} 的监听被触发` : `${count} 个监听被触发`),
     clients: (count) => `${count} 个客户端`,
     wakesStuck: (names) => (names === null ? "监听者还没有收到通知" : `${names} 还没有收到通知`),
+    reads: (who, member) => `${who} 询问 ${member}`,
+    consults: (member) => `${member} 询问领导者`,
+    consultsStuck: (member) => `${member} 联系不到领导者`,
+    confirms: "多数派确认领导者",
+    confirmsStuck: "没有多数派确认领导者",
+    answers: (member) => `${member} 答复`,
+    answersAlone: (member) => `${member} 独自答复，不问领导者`,
+    answerStuck: "没有收到答复",
+    answerFailed: "读取失败",
     silence: "心跳停止",
     unanswered: (id) => `${id} 失去多数派`,
     timer: (id) => (id === null ? "某个计时器到期" : `${id} 的计时器到期`),
@@ -97,7 +115,8 @@ export interface StepModel extends ChainStep {
 }
 
 export function stepModels(chain: Chain, view: Mirror, language: Language): StepModel[] {
-  const textOf = chain.kind === "election" || chain.kind === "catch-up" ? raftText : writeText;
+  const texts = { write: writeText, expiry: writeText, read: readText, election: raftText, "catch-up": raftText };
+  const textOf = texts[chain.kind];
   return chain.steps.map((step) => ({ ...step, text: textOf(step, chain, view, language) }));
 }
 
@@ -130,6 +149,23 @@ function writeText({ name, state }: ChainStep, chain: Chain, view: Mirror, langu
     default:
       return wakingText(isStuck, chain, view, language);
   }
+}
+
+function readText(
+  { name, state }: ChainStep,
+  { legs: [first], steps }: Chain,
+  view: Mirror,
+  { lang }: Language,
+): string {
+  const messages = MESSAGES[lang];
+  if (first === undefined) return "";
+  const who = namingOf(view, lang).nameOf(first.from);
+  const isInVain = state === "stuck" || state === "failed";
+  if (name === "reads") return isInVain ? messages.askStuck(who) : messages.reads(who, first.to);
+  if (name === "consults") return (isInVain ? messages.consultsStuck : messages.consults)(first.to);
+  if (name === "confirms") return isInVain ? messages.confirmsStuck : messages.confirms;
+  if (isInVain) return state === "stuck" ? messages.answerStuck : messages.answerFailed;
+  return (steps.some((step) => step.name === "confirms") ? messages.answers : messages.answersAlone)(first.to);
 }
 
 function changeText({ legs, entry }: Chain, view: Mirror, owner: string | null, { lang }: Language): string {

@@ -1,4 +1,4 @@
-/** Runs of the home page's lab for tests, written as lines such as `at 2`, `pause A` and `until copies`. */
+/** Runs of the home page's lab or of the etcd sandbox for tests, written as lines such as `at 2`, `pause A` and `until copies`. */
 import {
   assert,
   type Command,
@@ -13,6 +13,7 @@ import type { DebugRequest } from "../../../../engine/scenario/debug-request.ts"
 import { Run } from "../../../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
 import { storyNamed } from "../../../playback/live/stories.ts";
+import { specOf } from "../../../playback/live/open-url.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../shared/view/mirror.ts";
 import { linksOf } from "../faults.ts";
 import { currentStep } from "./chain.ts";
@@ -33,6 +34,10 @@ function labWith(settings: string[]): LabConfig {
 
 function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunConfig): Command[] {
   const ids = names.map(idOf);
+  if (verb === "type") {
+    const text = names.join(" ").replaceAll(" ↵ ", "\n");
+    return [{ type: "console", client: view.etcd!.console!.id, input: { do: "submit", text } }];
+  }
   if (verb === "heal") return [{ type: "heal" }];
   if (verb === "slow") {
     const latency = Number(names[2]) * MS;
@@ -65,11 +70,14 @@ export class ScriptedRun {
   view = EMPTY_MIRROR;
   readonly #origin: number;
 
-  /** @param settings such as `run servers=5 program=etcd-txn-watch` */
+  /** @param settings such as `run servers=5 program=etcd-txn-watch`, or `run etcd services=off` */
   constructor(settings: string) {
     const lab = labWith(settings.split(" "));
-    this.#origin = lab.warmUp;
-    this.spec = { seed: 1, config: labRunConfig(lab) };
+    const isSandbox = settings.startsWith("run etcd");
+    this.#origin = isSandbox ? 0 : lab.warmUp;
+    this.spec = isSandbox
+      ? specOf({ sandbox: "etcd", services: !settings.includes("services=off") }, 7)
+      : { seed: 1, config: labRunConfig(lab) };
     this.run = new Run(this.spec, [], undefined, ALL_SYSTEMS);
   }
 

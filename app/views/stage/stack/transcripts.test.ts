@@ -11,6 +11,7 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { headlineOf } from "../headline/headline.ts";
 import { leaseText } from "./key-model.ts";
 import { stackModel } from "./stack-model.ts";
+import { keyListOf, rowFace } from "./terminals/rows.ts";
 import { ScriptedRun } from "./testing.ts";
 
 await Promise.all([loadLang("en"), loadLang("zh-CN")]);
@@ -20,7 +21,11 @@ const MARKS = { done: "✓", now: "▶", stuck: "■", failed: "✗", "to-come":
 
 function describe(view: Mirror, lang: "en" | "zh-CN"): string[] {
   const language = languageOf(lang);
-  const { cards, keys, chain, steps, logIn } = stackModel(view, language)!;
+  const model = stackModel(view, language)!;
+  const { cards, keys, chain, steps, logIn } = model;
+  const source = { view, model, language, chain };
+  const list = keyListOf(source);
+  const rows = list.rows.map((row) => `${list.changed.has(row.id) ? "→" : "-"} ${rowFace(row, list, source).label}`);
   const { title, detail } = headlineOf(view, language, { chain });
   const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
   const log = logIn({ first: last - 1, columns: 2, hasRevisions: false });
@@ -30,10 +35,12 @@ function describe(view: Mirror, lang: "en" | "zh-CN"): string[] {
     ...cards
       .slice(0, 3)
       .map(({ id, card, where }) => `${clientName(id)}: ${[...card.text, where && `(${where})`].join(" ")}`),
-    `keys: ${keys
-      .slice(0, 3)
-      .map(({ name, rank, lease }) => `${name}, ${rank}, ${leaseText(lease, view.at, lang, true)[0]}`)
-      .join("; ")}`,
+    ...(view.lab === null ? rows : []),
+    view.lab &&
+      `keys: ${keys
+        .slice(0, 3)
+        .map(({ name, rank, lease }) => `${name}, ${rank}, ${leaseText(lease, view.at, lang, true)[0]}`)
+        .join("; ")}`,
     ...log.rows.map(({ id, status, entries, firstIndex, commit }) => {
       const cells = entries.flatMap(({ label, kind }, i) => {
         const index = firstIndex + i;
@@ -41,7 +48,7 @@ function describe(view: Mirror, lang: "en" | "zh-CN"): string[] {
       });
       return `${id} ${status}: ${cells.join(", ").replaceAll("\n", " ")}`;
     }),
-  ].map((line) => `    ${line.replaceAll(/\s+/g, " ").trim()}`);
+  ].flatMap((line) => (line ? `    ${line.replaceAll(/\s+/g, " ").trim()}` : []));
 }
 
 async function transcribe(text: string): Promise<string> {

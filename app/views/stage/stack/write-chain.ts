@@ -55,12 +55,13 @@ function stateOf(name: StepName, view: Mirror, legs: readonly Leg[], entry: Entr
   if (!isStopped && !isQuiet(legs, view)) return "now";
   if (name !== "asks") return "stuck";
   const why = tried[0]?.stop?.why;
-  const isAwaited = why === undefined ? requestOf(view, legs)?.outcome === "pending" : why !== "lost";
+  const { outcome, isCancelled = false } = requestOf(view, legs) ?? {};
+  const isAwaited = why === undefined ? outcome === "pending" && !isCancelled : why !== "lost";
   return isAwaited ? "stuck" : "failed";
 }
 
 export function requestOf({ etcd }: Mirror, [first]: readonly Leg[]): RequestView | undefined {
-  return first?.cause?.is === "write" ? etcd?.requests.get(first.cause.call) : undefined;
+  return first?.cause !== undefined && "call" in first.cause ? etcd?.requests.get(first.cause.call) : undefined;
 }
 
 /** The lease that a chain revokes. */

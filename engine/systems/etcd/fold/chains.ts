@@ -1,4 +1,4 @@
-/** Joins messages and events into chains: a write or an expiry up to the clients that it wakes, and a campaign. */
+/** Joins messages and events into chains: a write or an expiry up to the clients that it wakes, a read, and a campaign. */
 import type { Micros } from "../../../base/units.ts";
 import type { Message } from "../../../raft/types.ts";
 import { decodeEnvelope, requestKey } from "../../../replica/envelope.ts";
@@ -15,8 +15,10 @@ import { keyText } from "../key-text.ts";
 import { entryId, isBlockingCall } from "../view.ts";
 import type { EntryTracker } from "./entries.ts";
 import type { KeyTracker } from "./keys.ts";
+import type { LeaseTracker } from "./leases.ts";
 import { type LegsState, LegTracker, NO_LEGS, type Sending } from "./legs.ts";
 import { CHAINS_KEPT, type OpenChain, OpenChains } from "./open-chains.ts";
+import { addReadLegs, isLinearizable, isRead } from "./read-legs.ts";
 import { addRaftLegs, campaignOf } from "./raft-legs.ts";
 import type { RequestTracker } from "./requests.ts";
 
@@ -30,14 +32,17 @@ export interface ChainsState {
   readonly chains: readonly OpenChain[];
   readonly woken: readonly (readonly [ProcessId, Waking])[];
   readonly expired: readonly string[];
+  readonly inputs: number;
 }
 
-export const NO_CHAINS: ChainsState = { legs: NO_LEGS, chains: [], woken: [], expired: [] };
+export const NO_CHAINS: ChainsState = { legs: NO_LEGS, chains: [], woken: [], expired: [], inputs: 0 };
 
 interface Store {
   readonly keys: KeyTracker;
   readonly requests: RequestTracker;
   readonly entries: EntryTracker;
+  readonly leases: LeaseTracker;
+  readonly isTerminal: (id: ProcessId) => boolean;
 }
 
 type Action = Extract<Cause, { is: "write" }>["action"];
@@ -66,19 +71,28 @@ export class ChainTracker {
   readonly #woken: Map<ProcessId, Waking>;
   /** The leases whose revocations the leader is about to propose. */
   #expired: readonly string[];
+  /** The number of lines and blocks that the user has given to the terminals. */
+  #inputs: number;
   /** A member sends its watch events just before it reports the entry as applied, in the same round. */
   #earlyEvents: readonly (readonly [Sending, revision: number])[] = [];
 
-  constructor({ legs, chains, woken, expired }: ChainsState, store: Store) {
+  constructor({ legs, chains, woken, expired, inputs }: ChainsState, store: Store) {
     this.legs = new LegTracker(legs);
     this.#store = store;
     this.#chains = new OpenChains(chains, this.legs);
     this.#woken = new Map(woken);
     this.#expired = expired;
+    this.#inputs = inputs;
   }
 
   state(): ChainsState {
-    return { legs: this.legs.state(), chains: this.#chains.all, woken: [...this.#woken], expired: this.#expired };
+    return {
+      legs: this.legs.state(),
+      chains: this.#chains.all,
+      woken: [...this.#woken],
+      expired: this.#expired,
+      inputs: this.#inputs,
+    };
   }
 
   /** It gets each event after the trackers that it reads. */
@@ -86,6 +100,9 @@ export class ChainTracker {
     const { event, at } = traced;
     const process = traced.process as ProcessId;
     switch (event.type) {
+      case "command":
+        if (event.command.type === "console") this.#inputs += 1;
+        return;
       case "sent":
         return this.#onSend({ at, from: process, sent: event });
       case "delivered":
@@ -117,12 +134,13 @@ export class ChainTracker {
     if (segment === null) return this.#onRaftMessage(sending, body as Message);
     if (segment.part !== "data") return;
     const frame = segment.data as ClientFrame | ServerFrame;
-    if (frame.type === "call") this.#onCall(sending, callId(segment.connection, frame.call), frame.method);
+    if (frame.type === "call") this.#onCall(sending, callId(segment.connection, frame.call), frame);
     else if (frame.type === "answer") this.#onAnswer(sending, callId(segment.connection, frame.call), frame.body);
     else if (frame.type === "message" && "events" in frame.body) this.#onEvents(sending, frame.body as WatchResponse);
   }
 
   #onRaftMessage(sending: Sending, message: Message): void {
+    addReadLegs(this.#chains, sending, message, this.#store.requests.kept);
     if (message.type !== "ForwardProposal") return addRaftLegs(this.#chains, sending, message);
     for (const { type, data } of message.entries.slice(0, CHAINS_KEPT)) {
       if (type !== "normal" || data.length === 0) continue;
@@ -131,21 +149,26 @@ export class ChainTracker {
     }
   }
 
-  #onCall(sending: Sending, call: CallId, method: string): void {
+  #onCall(sending: Sending, call: CallId, { method, body }: ClientFrame & { type: "call" }): void {
     const { at, from } = sending;
     const woken = this.#woken.get(from);
     this.#woken.delete(from);
     const target = this.#store.requests.kept.get(call)?.target;
     const action = ACTIONS[method] ?? target?.action;
+    const isTyped = this.#store.isTerminal(from);
+    const input = this.#inputs;
     if (action !== undefined) {
-      const isRejoin = action === "put" && target?.lease !== null && this.#hasJustReleased(from, at);
-      const cause: Cause = { is: "write", action, call, ...(isRejoin && { isRejoin }) };
+      const isRejoin = !isTyped && action === "put" && target?.lease !== null && this.#hasJustReleased(from, at);
+      const cause: Cause = { is: "write", action, call, ...(isRejoin && { isRejoin }), ...(isTyped && { input }) };
       return this.#chains.send("ask", sending, this.#chains.open({ cause, startedAt: at, subject: from }));
     }
     const chain = woken && at - woken.at <= WOKEN_FOR && this.#chains.all.find(({ id }) => id === woken.chain);
-    if (!chain || !method.startsWith("KV/")) return;
-    this.#chains.amend(chain, { reads: [...(chain.reads ?? []), call] });
-    this.#chains.send("read", sending, chain);
+    if (chain && method.startsWith("KV/")) {
+      this.#chains.send("read", sending, this.#chains.amend(chain, { reads: [...(chain.reads ?? []), call] }));
+    } else if (isTyped && isRead(method)) {
+      const cause = { is: "read", call, input, isLinearizable: isLinearizable(method, body) } as const;
+      this.#chains.send("read", sending, this.#chains.open({ cause, startedAt: at, subject: from, reads: [call] }));
+    }
   }
 
   #hasJustReleased(client: ProcessId, at: Micros): boolean {
@@ -159,9 +182,12 @@ export class ChainTracker {
     const reader = this.#chains.all.findLast(({ reads }) => reads?.includes(call));
     if (reader !== undefined) return this.#chains.send("answer", sending, reader);
     const request = this.#store.requests.kept.get(call);
-    if (request === undefined || !isBlockingCall(request)) return;
-    const chain = this.#lastDeletionBefore(keyText(body.leader?.key ?? body.key ?? ""));
-    if (chain !== undefined) this.#chains.send("unblock", sending, chain);
+    if (request === undefined) return;
+    const key = keyText(body.leader?.key ?? body.key ?? "");
+    const deletion = isBlockingCall(request) ? this.#lastDeletionBefore(key) : undefined;
+    if (deletion !== undefined) return this.#chains.send("unblock", sending, deletion);
+    const own = this.#chains.all.findLast((chain) => callOf(chain) === call && isTypedChain(chain));
+    if (own !== undefined) this.#chains.send("answer", sending, own);
   }
 
   /** The chain that deleted the last key ahead of this one in its queue. There is none if the key never had to wait. */
@@ -214,7 +240,9 @@ export class ChainTracker {
     const lease = this.#expired.find((one) => label === `revoke ${one}`);
     if (!isKnown && lease !== undefined && request.startsWith(`${member}/`)) {
       this.#expired = this.#expired.filter((other) => other !== lease);
-      const cause = { is: "expiry", lease } as const;
+      const owner = this.#store.leases.kept.get(lease)?.grantedTo ?? null;
+      const isTyped = owner !== null && this.#store.isTerminal(owner);
+      const cause = { is: "expiry", lease, ...(isTyped && { isTyped }) } as const;
       const chain = this.#chains.open({ cause, startedAt: at, subject: member, request, ...pending });
       this.#chains.beat("propose", at, member, chain);
     } else {
@@ -256,6 +284,8 @@ export class ChainTracker {
     const { key, index, revision, changes } = event;
     const chain = this.#chains.all.findLast(({ request }) => request === key);
     if (chain?.entry?.index !== index || chain.pendingAt === undefined) return;
+    if (changes.length === 0 && isTypedChain(chain) && isAboutLease(chain))
+      this.#chains.beat("apply", at, member, chain);
     if (changes.length === 0) return void this.#chains.amend(chain, { pendingAt: undefined });
     const deleted = changes.slice(0, CHAINS_KEPT).flatMap(({ kv, tombstone }) => (tombstone ? keyText(kv.key) : []));
     this.#chains.amend(chain, { pendingAt: undefined, applied: { at, revision, deleted } });
@@ -266,3 +296,8 @@ export class ChainTracker {
 }
 
 const callOf = ({ cause }: OpenChain): CallId | undefined => (cause.is === "write" ? cause.call : undefined);
+
+const isTypedChain = ({ cause }: OpenChain): boolean => "input" in cause || "isTyped" in cause;
+
+const isAboutLease = ({ cause }: OpenChain): boolean =>
+  cause.is !== "write" || cause.action === "grant" || cause.action === "revoke";

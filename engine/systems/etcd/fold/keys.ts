@@ -6,7 +6,16 @@ import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { leaseHex, NO_LEASE } from "../core/api/ids.ts";
 import type { MvccChange } from "../core/mvcc/history.ts";
 import { keyText, shortText } from "../key-text.ts";
-import { CHANGES_SHOWN, type KeyChange, KEYS_SEARCHED, KEYS_SHOWN, type KeyView, VALUE_SHOWN } from "../view.ts";
+import {
+  CHANGES_SHOWN,
+  type KeyChange,
+  KEYS_LISTED,
+  KEYS_SEARCHED,
+  KEYS_SHOWN,
+  VALUE_KEPT,
+  type KeyView,
+  VALUE_SHOWN,
+} from "../view.ts";
 
 export interface KeysState {
   readonly applied: number;
@@ -87,7 +96,9 @@ export class KeyTracker {
     const shown = changeView(change, at, client);
     const changes = [...(before?.changes ?? []), shown];
     const cut = (before?.cut ?? false) || changes.length > CHANGES_SHOWN;
-    this.kept.putLast({ id, changes: changes.slice(-CHANGES_SHOWN), cut });
+    const text = shortText(change.kv.value, VALUE_KEPT);
+    const whole = !change.tombstone && text !== shown.value && { whole: { revision: shown.revision, text } };
+    this.kept.putLast({ id, changes: changes.slice(-CHANGES_SHOWN), cut, ...whole });
     this.kept.limit(KEYS_SHOWN, (key) => this.#evict(key));
     return shown;
   }
@@ -105,7 +116,10 @@ export class KeyTracker {
   search(query: string): KeyView[] {
     const exact = this.#evicted.get(query);
     const others = [...this.#evicted.values()].filter((key) => key !== exact && key.id.includes(query));
-    return [...(exact === undefined ? [] : [exact]), ...others.reverse()].slice(0, KEYS_SHOWN);
+    return [...(exact === undefined ? [] : [exact]), ...others.reverse()].slice(
+      0,
+      query === "" ? KEYS_LISTED : KEYS_SHOWN,
+    );
   }
 
   #evict(key: KeyView): void {

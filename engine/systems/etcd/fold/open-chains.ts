@@ -24,8 +24,10 @@ export interface OpenChain {
   readonly unacknowledged?: readonly string[];
   /** The revision that the entry made, and the keys that it deleted. */
   readonly applied?: { readonly at: Micros; readonly revision: number; readonly deleted: readonly string[] };
-  /** The reads of the clients that it woke. */
+  /** Its own read, or those of the clients that it woke. */
   readonly reads?: readonly CallId[];
+  /** The id of the ReadIndex round that a read waits for. */
+  readonly round?: string;
 }
 
 export const CHAINS_KEPT = 12;

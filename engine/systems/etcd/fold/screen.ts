@@ -74,6 +74,7 @@ export class ConsoleScreen {
 
   #onTyped(command: Command): void {
     if (command.type !== "console" || command.client !== this.#view.id) return;
+    if (!this.#view.busy) this.#set({ inputFrom: (this.#view.lines.at(-1)?.n ?? -1) + 1 });
     const text = echo(command.input);
     if (text !== null) this.#write(this.#view.busy ? "input" : "typed", `${text}\n`);
   }

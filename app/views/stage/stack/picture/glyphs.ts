@@ -20,6 +20,8 @@ export const GLYPHS = {
   more: { line: "M-7.3 0h.6M-.3 0h.6M6.7 0h.6" },
   gap: { line: "M-5.5 5.5-1-5.5M1 5.5 5.5-5.5" },
   scissors: { line: "M-3 3.5 5-8.5M3 3.5-5-8.5M-2 6a2.8 2.8 0 1 0 0 .1M7.6 6a2.8 2.8 0 1 0 0 .1" },
+  eye: { line: "M-9.5 0Q0-11 9.5 0 0 11-9.5 0M2.4 0a2.4 2.4 0 1 0 0 .1" },
+  search: { line: "M4-2a6 6 0 1 0 0 .1M2.4 2.4 8 8" },
   disk: { line: "M-8-5H8V5H-8ZM3.5 0h.5" },
 } as const satisfies Record<string, GlyphShape>;
 

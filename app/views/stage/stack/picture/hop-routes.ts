@@ -18,7 +18,7 @@ const reversed = (route: HopRoute): HopRoute => ({ ...route, path: route.path.to
 
 /** The route from a client to a member, or between two members. Null if either is not in the picture. */
 export function routeBetween(scene: Scene, from: ProcessId, to: ProcessId): Route | null {
-  const { layout, cards, tiles, wires } = scene;
+  const { layout, places, wires } = scene;
   const start = laneOf(scene, from);
   const end = laneOf(scene, to);
   if (end < 0) {
@@ -29,8 +29,8 @@ export function routeBetween(scene: Scene, from: ProcessId, to: ProcessId): Rout
   if (start >= 0) return linkOf(layout, start, end);
   const wire = wires.find(({ id }) => id === `${from} ${to}`);
   if (wire !== undefined) return { ...wire, path: wire.from === from ? wire.path : wire.path.toReversed() };
-  const place = [...cards, ...tiles].findIndex(({ id }) => id === from);
-  return place < 0 ? null : wireOf(layout, place, end);
+  const place = places.get(from);
+  return place === undefined ? null : wireOf(layout, place, end);
 }
 
 export function routeOf(scene: Scene, hop: Hop): HopRoute | null {
@@ -83,7 +83,7 @@ function toStore(scene: Scene, hop: Hop, member: ProcessId, index: number): Path
 
 /** A key that is not in the store, or no longer, has the place that its age gives it. */
 function placeOfKey({ view, keys, store }: Scene, hop: Hop): number {
-  if (store.form === "single") return 0;
+  if (store.form === "single" || view.lab === null) return 0;
   const legs = [...(view.etcd?.legs.values() ?? [])].filter(({ chain }) => chain === hop.chain);
   const entry = view.etcd?.entries.get(legs[0]?.entry ?? "");
   const [key = ""] = keysOf(view, legs, entry);

@@ -16,10 +16,11 @@ function* layouts(count: number) {
       keys: clients,
       footer: [0, 44, 60][i % 3]!,
       hasLongNames: i % 5 === 0,
+      ...(i % 15 === 0 && { terminals: i % 2 === 0 ? ("usual" as const) : ("tall" as const) }),
     };
     // A window of 320 px leaves this much between its margins.
     const room = { width: rng.between(296, i % 4 === 0 ? 2560 : 1200), height: rng.between(200, 1400) };
-    yield { name: JSON.stringify({ room, counts }), room, layout: layoutOf(room, counts) };
+    yield { name: JSON.stringify({ room, counts }), room, layout: layoutOf(room, counts), counts };
   }
 }
 
@@ -58,9 +59,10 @@ it("no two boxes overlap, none is outside, and each is large enough to use", () 
 });
 
 it("the picture is higher than its room only at its least height", () => {
-  for (const { name, room, layout } of layouts(300)) {
+  for (const { name, room, layout, counts } of layouts(300)) {
     const pitches = layout.footer > 0 ? [28, 48] : [28, 54, 60];
-    const isLeast = layout.cards[0]!.height - layout.footer === 72 && pitches.includes(layout.stair.y);
+    const isLeast =
+      layout.cards[0]!.height - layout.footer === (counts.terminals ? 182 : 72) && pitches.includes(layout.stair.y);
     expect(layout.height <= room.height + 1 || isLeast, name).toBe(true);
   }
 });
@@ -70,7 +72,7 @@ it("every line joins its two ends, and goes through no third disc or cell", () =
     const { lanes, radius, cards, log } = layout;
     const column = log.columns - 1;
     for (const [a, from] of lanes.entries()) {
-      const wire = wireOf(layout, a % cards.length, a).path;
+      const wire = wireOf(layout, cards[a % cards.length]!, a).path;
       expect([isIn(wire[0]!, cards[a % cards.length]!), endOf(wire)], name).toEqual([true, from.disc]);
       const others = lanes.filter((lane) => lane !== from);
       const applied = applyOf(layout, a, column, 0);

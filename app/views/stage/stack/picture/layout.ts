@@ -18,6 +18,8 @@ export interface Counts {
   readonly footer?: number;
   /** The entries name keys, which are longer than a client's letter. */
   readonly hasLongNames?: boolean;
+  /** Terminals take the cards' places, and a list takes those of the keys. `tall`: they get all that the lanes can spare. */
+  readonly terminals?: "usual" | "tall";
 }
 
 /** Where a member's term stands: on its disc's edge, in a coin beside it, or in a badge with a row for a note. */
@@ -40,7 +42,7 @@ export interface Layout extends Room {
   readonly heads: Readonly<Record<"clients" | "store" | "raft", Box>>;
   readonly cards: readonly Box[];
   readonly footer: number;
-  /** The first is the holder's bay. */
+  /** The first is the holder's bay. Beside terminals, the only one is the list's. */
   readonly keys: readonly Box[];
   readonly keyGap: number;
   /** The space between a row of cards and the lanes. */
@@ -71,6 +73,11 @@ const GUTTER = { least: 40, most: 68 };
 /** A lane and the gap under it. Lanes get lower than `usual` only once the cards and gutters are at their least. */
 const PITCH = { usual: 54, most: 108 };
 
+/** A terminal is this much higher than a card. */
+const TERMINAL_EXTRA = 110;
+const TWO_TERMINALS_FROM = 520;
+export const TERMINAL_GAP = 16;
+
 const times = <Item>(count: number, make: (i: number) => Item): Item[] =>
   Array.from({ length: count }, (_, i) => make(i));
 
@@ -81,8 +88,8 @@ export function layoutOf(room: Room, counts: Counts): Layout {
   const isSide = width >= SIDE_FROM;
   const isPhone = width < PHONE_BELOW;
   const across = acrossOf(width, counts);
-  const { cardHeight, gutter, pitch, laneHeight, under } = downOf(room, counts);
-  const laneTop = HEAD + cardHeight + footer + gutter;
+  const { topHeight, storeHeight, gutter, pitch, laneHeight, under } = downOf(room, counts);
+  const laneTop = HEAD + topHeight + gutter;
   const laneEnd = laneTop + pitch * (members - 1) + laneHeight;
   const keyY = isSide ? HEAD : laneEnd + under + gutter;
 
@@ -117,7 +124,7 @@ export function layoutOf(room: Room, counts: Counts): Layout {
 
   return {
     width,
-    height: Math.ceil((isSide ? laneEnd + under : keyY + cardHeight) - 0.01),
+    height: Math.ceil((isSide ? laneEnd + under : keyY + storeHeight) - 0.01),
     isSide,
     isPhone,
     heads: {
@@ -125,9 +132,9 @@ export function layoutOf(room: Room, counts: Counts): Layout {
       store: { x: across.storeX, y: keyY - 31, width: width - across.storeX, height: 26 },
       raft: { x: 0, y: laneEnd + 2, width, height: 20 },
     },
-    cards: across.cards.map((x) => ({ x, y: HEAD, width: across.cardWidth, height: cardHeight + footer })),
+    cards: across.cards.map((card) => ({ ...card, y: HEAD, height: topHeight })),
     footer,
-    keys: across.keys.map((key) => ({ ...key, y: keyY, height: cardHeight })),
+    keys: across.keys.map((key) => ({ ...key, y: keyY, height: storeHeight })),
     keyGap: across.keyGap,
     gutter,
     lanes,
@@ -139,7 +146,7 @@ export function layoutOf(room: Room, counts: Counts): Layout {
   };
 }
 
-function acrossOf(width: number, { clients, keys }: Counts) {
+function acrossOf(width: number, { clients, keys, terminals }: Counts) {
   const isSide = width >= SIDE_FROM;
   const isMany = clients > 3;
   const lockWidth = isSide ? width * (isMany ? 0.54 : 0.456) : width;
@@ -153,33 +160,44 @@ function acrossOf(width: number, { clients, keys }: Counts) {
   const bayWidth = Math.max((storeWidth + keyGap) / slots - keyGap, slots > 3 ? 150 : 0);
   const keyPitch = (storeWidth - bayWidth) / (slots - 1);
   const queue = times(slots - 1, (i) => ({ x: storeX + bayWidth + keyGap + i * keyPitch, width: keyPitch - keyGap }));
+  const screens = lockWidth >= TWO_TERMINALS_FROM ? 2 : 1;
+  const row = (count: number, gap: number) =>
+    times(count, (i) => ({ x: (i * (lockWidth + gap)) / count, width: (lockWidth + gap) / count - gap }));
   return {
     lockWidth,
     storeX,
     cardWidth,
-    cards: times(places, (i) => i * (cardWidth + cardGap)),
-    keys: [{ x: storeX, width: bayWidth }, ...queue],
+    cards: terminals ? row(screens, TERMINAL_GAP) : row(places, cardGap),
+    keys: terminals ? [{ x: storeX, width: storeWidth }] : [{ x: storeX, width: bayWidth }, ...queue],
     keyGap,
   };
 }
 
-function downOf({ width, height }: Room, { members, footer = 0 }: Counts) {
+function downOf({ width, height }: Room, { members, footer = 0, terminals }: Counts) {
   const isSide = width >= SIDE_FROM;
   const rows = isSide ? 1 : 2;
   const under = isSide ? 22 : 14;
-  const free = height - HEAD - under - footer;
+  const offered = height - HEAD - under - (terminals ? TERMINAL_EXTRA : footer);
   const least = rows * (CARD_HEIGHT.least + GUTTER.least) + members * PITCH.usual;
   const most = rows * (CARD_HEIGHT.most + GUTTER.most) + members * PITCH.most;
+  // The buttons for stepping take their room from the lanes, so that an embed keeps its height.
+  const stackedMin = footer > 0 ? 48 : members > 3 ? 54 : 60;
+  const pitchMin = isSide || members > 5 ? 28 : stackedMin;
+  // Terminals and the list can use any height, so they take what the lanes do not need.
+  const kept =
+    terminals === "tall" ? least + members * Math.max(0, pitchMin + 3 - PITCH.usual) : (least + 3 * most) / 4;
+  const surplus = terminals ? Math.max(0, offered - kept) : 0;
+  const free = offered - surplus;
   const ease = clamp((free - least) / (most - least), 0, 1);
   const cardHeight = mix(CARD_HEIGHT.least, CARD_HEIGHT.most, ease);
   const gutter = mix(GUTTER.least, GUTTER.most, ease);
   const rest = free - rows * (cardHeight + gutter);
-  // The buttons for stepping take their room from the lanes, so that an embed keeps its height.
-  const stackedMin = footer > 0 ? 48 : members > 3 ? 54 : 60;
-  const pitchMin = isSide || members > 5 ? 28 : stackedMin;
   const gapShare = Math.max(pitchMin, rest / members) >= 50 ? 0.14 : 0.1;
   const pitch = clamp(rest / (members - gapShare), pitchMin, PITCH.most);
-  return { cardHeight, gutter, pitch, laneHeight: pitch * (1 - gapShare), under };
+  const ofList = isSide || terminals === "tall" ? 0 : surplus / 2;
+  const topHeight = cardHeight + (terminals ? TERMINAL_EXTRA + surplus - ofList : footer);
+  const storeHeight = terminals && isSide ? topHeight : cardHeight + ofList;
+  return { topHeight, storeHeight, gutter, pitch, laneHeight: pitch * (1 - gapShare), under };
 }
 
 function slotKindOf(width: number, members: number, laneHeight: number): SlotKind {

@@ -2,6 +2,7 @@
 import { isDown, linkKey, type ProcessId } from "../../../../../engine/index.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import type { Hop } from "../hops.ts";
+import type { Box } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
 import { type MemberFace, MISSED_HEARTBEAT } from "./member-faces.ts";
 import { linkOf, type Route, wireOf } from "./routes.ts";
@@ -81,10 +82,11 @@ function directed(view: Mirror, sender: MemberFace, receiver: MemberFace): Ends 
   return { from: receiver.id, to: sender.id, look: "votes", hasTick: vote.counted };
 }
 
-/** @param cards the clients that have a card, in their places */
-export function wireFaces(view: Mirror, cards: readonly ProcessId[], layout: Layout): LinkFace[] {
+/** @param places of the clients that have a card or a terminal */
+export function wireFaces(view: Mirror, places: ReadonlyMap<ProcessId, Box>, layout: Layout): LinkFace[] {
+  const cards = [...places.keys()];
   const memberOf = (client: ProcessId): ProcessId | undefined => view.etcd?.connections.get(client)?.member;
-  return cards.flatMap((client, place): LinkFace | [] => {
+  return [...places].flatMap(([client, place]): LinkFace | [] => {
     const member = memberOf(client);
     const lane = view.memberIds.findIndex((id) => id === member);
     if (member === undefined || lane < 0) return [];

@@ -135,14 +135,21 @@ function Cell({ scene, controls, log, lane, cell, onLeft }: CellProps) {
   const { hasTwoLines } = layout.log;
   const isLarge = box.height >= 58;
   const hasTag = namesTerm && layout.laneHeight >= TERM_TAG_FROM;
-  const prefix = namesTerm && !hasTag ? messages.shortTerm(term) : "";
+  // Beside terminals, "t1" is a terminal's name.
+  const shortTerm = scene.view.lab === null ? messages.term(term) : messages.shortTerm(term);
+  const termName = namesTerm && !hasTag ? shortTerm : "";
+  const fitsAbove = widthOf(`${termName}: ${cell.verb.at(-1)}`, { size: 13 }) <= box.width - 3;
+  const isTermAbove = hasTwoLines && scene.view.lab === null && fitsAbove;
+  const prefix = isTermAbove ? "" : termName;
   const nameType = { size: name.length > 2 ? 15 : isLarge ? 22 : hasTwoLines ? 17 : 14, isBold: true };
   const prefixWidth = prefix === "" ? 0 : widthOf(prefix, { size: 13 }) + 3;
   const nameWidth = widthOf(name, nameType) + prefixWidth;
   const verbRoom = hasTwoLines ? box.width - 3 : box.width - nameWidth - 26;
   // The two kinds of lease entry are worded alike, so the longer one decides.
   const hasLongVerb = widthOf(messages.verbs.revoke[0] ?? "", { size: 13 }) <= verbRoom;
-  const verb = fit(glyph === "lease" && !hasLongVerb ? cell.verb.slice(-1) : cell.verb, { size: 13 }, verbRoom);
+  const verbs = glyph === "lease" && !hasLongVerb ? cell.verb.slice(-1) : cell.verb;
+  const withTerm = isTermAbove && termName !== "" ? verbs.map((one) => `${termName}: ${one}`) : [];
+  const verb = fit([...withTerm, ...verbs], { size: 13 }, verbRoom);
   const verbSize = sized(messages.verbs.revoke[hasLongVerb ? 0 : 1] ?? "", { size: isLarge ? 15 : 13 }, verbRoom - 4);
   const nameRoom = box.width - 6 - (hasTwoLines ? 0 : widthOf(verb, { size: 13 }) + 8);
   const hasGlyph = glyph !== null && nameWidth + nameType.size + 2 <= nameRoom;

@@ -14,8 +14,15 @@ import { flag, sizeStyle } from "./style.ts";
 import { TrailLines, TrailNumbers } from "./trail.tsx";
 import { trailOf } from "./trail-model.ts";
 
-/** @param children what lies over the picture, such as its tokens */
-export function Picture({ children, ...props }: PictureProps & { readonly children?: ReactNode }) {
+export interface PictureParts {
+  /** Take the places of a lock's cards and of its queue. */
+  readonly clients?: ReactNode;
+  readonly store?: ReactNode;
+  /** What lies over the picture, such as its tokens. */
+  readonly children?: ReactNode;
+}
+
+export function Picture({ clients, store, children, ...props }: PictureProps & PictureParts) {
   const { scene } = props;
   const { layout, isRaftFaded, language } = scene;
   const trail = trailOf(scene);
@@ -27,13 +34,13 @@ export function Picture({ children, ...props }: PictureProps & { readonly childr
       data-moving={flag(use(MotionContext) !== null)}
       data-phone={flag(layout.isPhone)}
     >
-      <Cards {...props} />
+      {clients ?? <Cards {...props} />}
       <section
         className={css["raft"]}
         aria-label={PICTURE_MESSAGES[language.lang].raft}
         data-panel="log"
         data-faded={flag(isRaftFaded || scene.isRaftCovered)}
-        data-keeps-logs={flag(hasRoomBesideLogs(layout))}
+        data-keeps-logs={flag(clients === undefined ? hasRoomBesideLogs(layout) : layout.isSide)}
         inert={scene.isRaftCovered}
       >
         <Lanes scene={scene} />
@@ -43,7 +50,7 @@ export function Picture({ children, ...props }: PictureProps & { readonly childr
         <Logs {...props} />
         <Breaks {...props} />
       </section>
-      <Store {...props} />
+      {store ?? <Store {...props} />}
       <TrailNumbers trail={trail} />
       {children}
     </div>

@@ -1,4 +1,4 @@
-/** The lines between the layout's boxes. Members are given by their lanes, and clients and keys by their places. */
+/** The lines between the layout's boxes. Members are given by their lanes, and keys by their places. */
 import { present } from "../../../../../engine/index.ts";
 import { along, type Box, centreOf, clamp, type Path, type Point, rounded, upright } from "./geometry.ts";
 import type { LaneLayout, Layout } from "./layout.ts";
@@ -37,13 +37,23 @@ export function linkOf(layout: Layout, from: number, to: number): Route {
  * A wire leaves its card as near to its member as it can, and bends only in the gutter.
  * @param nudge keeps apart the wires of one member
  */
-export function wireOf(layout: Layout, place: number, lane: number, nudge = 0): Route {
-  const card = boxAt(layout.cards, place);
+export function wireOf(layout: Layout, card: Box, lane: number, nudge = 0): Route {
   const { disc } = laneAt(layout, lane);
   const x = disc.x + nudge;
-  const start = { x: clamp(x, card.x + 24, card.x + card.width - 24), y: card.y + card.height };
-  const path = [...upright(start, { x, y: laneAt(layout, 0).box.y - 2 }), { x, y: disc.y }];
-  return { path, breakAt: along(path, Math.max(layout.gutter, Math.abs(x - start.x)) / 2) };
+  const top = laneAt(layout, 0).box.y;
+  const isChip = card.y + card.height <= boxAt(layout.cards, 0).y;
+  const above = isChip ? aroundTerminals(layout, card) : [];
+  const start = above.at(-1) ?? { x: clamp(x, card.x + 24, card.x + card.width - 24), y: card.y + card.height };
+  const path = [...upright(start, { x, y: top - 2 }), { x, y: disc.y }];
+  return { path: [...above, ...path], breakAt: along(path, Math.max(layout.gutter, Math.abs(x - start.x)) / 2) };
+}
+
+/** A wire that ran under a terminal would seem to be that terminal's. */
+function aroundTerminals({ cards, heads }: Layout, chip: Box): Path {
+  const { y, height } = boxAt(cards, 0);
+  const start = centreOf(chip);
+  const x = heads.clients.width + 7;
+  return rounded([start, { x: start.x, y: y - 3 }, { x, y: y - 3 }, { x, y: y + height }], 8);
 }
 
 /** A line beside a column of cells. The further it goes, the further out it runs, so that each has its own. */

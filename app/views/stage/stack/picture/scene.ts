@@ -9,9 +9,11 @@ import type { Hop } from "../hops.ts";
 import type { StackModel } from "../stack-model.ts";
 import { type CardFace, cardFaces } from "./card-faces.ts";
 import { type LogFace, logFaces } from "./cell-faces.ts";
+import type { Box } from "./geometry.ts";
 import type { Counts, Layout } from "./layout.ts";
 import { type LinkFace, linkFaces, wireFaces } from "./link-faces.ts";
 import { type MemberFace, memberFaces } from "./member-faces.ts";
+import { boxAt } from "./routes.ts";
 import { type KeyFace, type StoreFace, storeFace } from "./store-face.ts";
 
 export interface SceneOptions {
@@ -22,7 +24,9 @@ export interface SceneOptions {
   /** The index in the log's first column. Default: the log ends in the last column. */
   readonly first?: number;
   readonly pointed?: ProcessId | null;
-  /** The counter's card lies over the lanes. */
+  /** The log keeps a column free. */
+  readonly expectsEntry?: boolean;
+  /** The counter's card, or an enlarged terminal, lies over the lanes. */
   readonly isRaftCovered?: boolean;
 }
 
@@ -38,6 +42,8 @@ export interface Scene {
   readonly logs: readonly LogFace[];
   readonly links: readonly LinkFace[];
   readonly wires: readonly LinkFace[];
+  /** Where each client's messages start. */
+  readonly places: ReadonlyMap<ProcessId, Box>;
   /** In their places. The other clients have tiles, in the last place. */
   readonly cards: readonly CardFace[];
   readonly tiles: readonly CardFace[];
@@ -56,45 +62,59 @@ export function countsOf({ memberIds }: Mirror, lab: LabView): Counts {
   return { members: Math.max(1, memberIds.length), clients, keys: clients, hasLongNames: !hasLock(lab) };
 }
 
-export function sceneOf(
-  { view, model, layout, language }: Pick<Scene, "view" | "model" | "layout" | "language">,
-  lab: LabView,
-  { chain, hops, first: wanted, pointed = null, isRaftCovered = false }: SceneOptions,
-): Scene {
-  const first = firstOf(view, layout.log.columns, hops, wanted);
-  const members = memberFaces(view, chain, language.lang);
+export type Moment = Pick<Scene, "view" | "model" | "layout" | "language">;
+
+export function sceneOf(moment: Moment, lab: LabView, options: SceneOptions): Scene {
+  const { view, model, layout, language } = moment;
   const clients = cardFaces(view, lab, model.cards, language.lang);
   const cards = withCards(clients, layout.cards.length, model.marks.client);
+  const tiles = clients.filter((client) => !cards.includes(client));
+  const places = [...cards, ...tiles].map(({ id }, place) => [id, boxAt(layout.cards, place)] as const);
   const store = storeFace(view, lab, model, language);
   const overlap = lab.overlaps.findLast(({ to }) => to === null);
-  const ids = cards.map(({ id }) => id);
   return {
-    view,
-    model,
-    layout,
-    language,
+    ...raftSceneOf(moment, options),
+    places: new Map(places),
+    wires: wireFaces(view, new Map(places.slice(0, cards.length)), layout),
+    cards,
+    tiles,
+    store,
+    keys: shownKeys(store.keys, layout.keys.length, model.marks.key),
+    isRaftFaded: view.at < (overlap?.from ?? -Infinity) + FADE_LASTS && options.chain === null && view.cuts.size === 0,
+  };
+}
+
+/** The members and their logs, without any client or key. */
+export function raftSceneOf(moment: Moment, options: SceneOptions): Scene {
+  const { view, layout, language } = moment;
+  const { chain, hops, pointed = null, isRaftCovered = false } = options;
+  const first = firstOf(view, layout.log.columns, options);
+  const members = memberFaces(view, chain, language.lang);
+  return {
+    ...moment,
     chain,
     hops,
     first,
     members,
     logs: logFaces(view, first, layout.log.columns, language),
     links: linkFaces(view, members, hops, layout, pointed),
-    wires: wireFaces(view, ids, layout),
-    cards,
-    tiles: clients.filter((client) => !cards.includes(client)),
-    store,
-    keys: shownKeys(store.keys, layout.keys.length, model.marks.key),
+    places: new Map(),
+    wires: [],
+    cards: [],
+    tiles: [],
+    store: { form: "plain", keys: [], holder: [], about: [], watchers: "", comparison: null },
+    keys: [],
     isRaftCovered,
-    isRaftFaded: view.at < (overlap?.from ?? -Infinity) + FADE_LASTS && chain === null && view.cuts.size === 0,
+    isRaftFaded: false,
   };
 }
 
 /** A window at the log's end makes room for an entry that is on its way there. */
-function firstOf({ members }: Mirror, columns: number, hops: readonly Hop[], wanted: number | undefined): number {
+function firstOf({ members }: Mirror, columns: number, { hops, first: wanted, expectsEntry }: SceneOptions): number {
   const last = Math.max(0, ...Array.from(members.values(), ({ lastIndex }) => lastIndex));
   if (wanted !== undefined && wanted + columns <= last) return wanted;
   const coming = hops.map(({ to }) => (to.is === "cell" ? to.index : 0));
-  return Math.max(columns, last, ...coming) - columns + 1;
+  return Math.max(columns, expectsEntry ? last + 1 : last, ...coming) - columns + 1;
 }
 
 /** A followed key takes the last place before the count, if it is further back. */

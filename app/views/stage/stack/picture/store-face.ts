@@ -13,14 +13,18 @@ import type { TimeSpan } from "./member-faces.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
 
-export interface KeyFace extends KeyModel {
+export interface LeaseFace {
+  readonly lease: LeaseModel | null;
+  readonly left: Wordings;
+  /** The time over which its bar drains. Null while nobody counts it down. */
+  readonly draining: TimeSpan | null;
+}
+
+export interface KeyFace extends KeyModel, LeaseFace {
   /** Its owner's letter. Empty for a key that is nobody's. */
   readonly letter: string;
   /** Empty for a key that is called after its owner. */
   readonly ownName: string;
-  readonly left: Wordings;
-  /** The time over which its lease's bar drains. Null while nobody counts it down. */
-  readonly draining: TimeSpan | null;
   /** The accessible name. */
   readonly label: string;
 }
@@ -65,11 +69,10 @@ function formOf({ etcd }: Mirror, lab: LabView): StoreFace["form"] {
   return isSingle ? "single" : "queue";
 }
 
-function keyFace(key: KeyModel, at: Micros, lang: Lang): KeyFace {
+export function keyFace(key: KeyModel, at: Micros, lang: Lang): KeyFace {
   const stack = STACK_MESSAGES[lang];
   const { name, owner, rank, value, revision, entry, lease } = key;
   const letter = owner === null || (value !== null && lease === null) ? "" : clientName(owner);
-  const { expiresAt = null, span = null } = lease?.countdown ?? {};
   const facts = [
     value ?? rank,
     stack.revision(revision),
@@ -80,10 +83,15 @@ function keyFace(key: KeyModel, at: Micros, lang: Lang): KeyFace {
     ...key,
     letter,
     ownName: name === stack.keyOf(letter) ? "" : name,
-    left: leftOf(lease, at, lang),
-    draining: expiresAt === null || span === null ? null : { from: expiresAt - span, to: expiresAt },
+    ...leaseFace(lease, at, lang),
     label: `${name}: ${facts.filter(Boolean).join(", ")}`,
   };
+}
+
+export function leaseFace(lease: LeaseModel | null, at: Micros, lang: Lang): LeaseFace {
+  const { expiresAt = null, span = null } = lease?.countdown ?? {};
+  const draining = expiresAt === null || span === null ? null : { from: expiresAt - span, to: expiresAt };
+  return { lease, left: leftOf(lease, at, lang), draining };
 }
 
 function leftOf(lease: LeaseModel | null, at: Micros, lang: Lang): Wordings {

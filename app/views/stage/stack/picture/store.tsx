@@ -1,13 +1,13 @@
 /** One member's store. The keys slide towards a fixed bay, and the key in the bay holds the lock. */
 import type { AnimationEventHandler } from "react";
-import { clientName, type Micros } from "../../../../../engine/index.ts";
-import { levelOf } from "../key-model.ts";
+import { clientName } from "../../../../../engine/index.ts";
 import { STACK_MESSAGES } from "../messages.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
 import { type Box, pathData } from "./geometry.ts";
 import { Glyph } from "./glyph.tsx";
+import { LeaseBar } from "./lease-bar.tsx";
 import { PICTURE_MESSAGES } from "./messages.ts";
-import { type Flourish, useClocked, useFlourish, useLeaving } from "./motion.ts";
+import { type Flourish, useFlourish, useLeaving } from "./motion.ts";
 import shared from "./picture.module.css";
 import { applyOf, boxAt } from "./routes.ts";
 import type { Scene } from "./scene.ts";
@@ -17,9 +17,6 @@ import css from "./store.module.css";
 import { boxStyle, flag, pointStyle, rem, slidingStyle } from "./style.ts";
 import { fit, sized, widthOf } from "./text-fit.ts";
 
-/** A lease with less than this part left is drawn as a warning. */
-const LOW_LEVEL = 0.45;
-
 const GROW: Flourish = {
   keyframes: [
     { transform: "scale(0.4)", opacity: 0 },
@@ -28,7 +25,6 @@ const GROW: Flourish = {
   options: { duration: 400, easing: "ease-out" },
   isEntrance: true,
 };
-const DRAIN: readonly Keyframe[] = [{ transform: "translateX(0)" }, { transform: "translateX(-100%)" }];
 
 /** A key that leaves is drawn as it was when the queue last changed, and its lease of that time is out of date. */
 const NO_LEASE = { lease: null, left: [""], draining: null };
@@ -264,16 +260,5 @@ function Key({ scene: { layout, language, model, view }, controls, face, place, 
         )}
       </div>
     </li>
-  );
-}
-
-function LeaseBar({ face: { lease, draining }, at }: { readonly face: KeyFace; readonly at: Micros }) {
-  const fill = useClocked<HTMLElement>(draining, DRAIN);
-  const level = levelOf(lease, at);
-  const state = lease === null ? "none" : level === 0 ? "expired" : draining === null ? "untimed" : "timed";
-  return (
-    <i className={css["bar"]} data-lease={state} data-low={flag(level < LOW_LEVEL)}>
-      <i ref={fill} style={{ transform: `translateX(${((level - 1) * 100).toFixed(1)}%)` }} />
-    </i>
   );
 }

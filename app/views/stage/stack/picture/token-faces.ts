@@ -76,11 +76,17 @@ function wordsOf(scene: Scene, hop: Hop): Words {
       return { look: "vote", glyph: kind === "vote" ? "tick" : null, text: said(messages[kind]) };
     case "refusal":
       return { look: "refusal", glyph: "cross", text: said(messages.refusal) };
+    case "index-request":
+    case "index":
+    case "check":
+      return { look: "cause", glyph: null, text: said(messages[kind]) };
+    case "confirmation":
     case "ack":
       return { look: "cause", glyph: "tick", text: "" };
     case "read":
       return { look: "cause", glyph: null, text: said(store.form === "queue" ? messages.whoIsFirst : messages.read) };
     case "answer":
+      if (view.lab === null) return { look: "cause", glyph: null, text: messages.answer };
       return { look: "cause", glyph: "key", text: store.form === "queue" && isFirstInQueue ? messages.youAre : "" };
     case "unblock":
       return { look: "cause", glyph: null, text: said(messages.unblock) };

@@ -1,4 +1,4 @@
-/** The numbered trail of a write or an expiry. With it, a still explains as much as the motion. */
+/** The numbered trail of a write, a read or an expiry. With it, a still explains as much as the motion. */
 import { entryId, type LegKind } from "../../../../../engine/index.ts";
 import { currentStep, ofKind, type StepName } from "../chain.ts";
 import { type Hop, hopOf } from "../hops.ts";
@@ -37,6 +37,10 @@ const LEGS: Partial<Record<StepName, readonly LegKind[]>> = {
   copies: ["copy"],
   changes: ["apply"],
   wakes: ["notify", "unblock"],
+  reads: ["read"],
+  consults: ["index-request"],
+  confirms: ["check"],
+  answers: ["answer"],
 };
 
 export function trailOf(scene: Scene): Trail | null {
@@ -87,7 +91,7 @@ function arrowsOf({ layout }: Scene, { kind, from, to }: Hop, path: Path): numbe
   if (kind === "copy") return [length - (beforeEnd.x === end.x ? cell.height : cell.width) / 2 - 2];
   if (to.is === "store") return [length - 1];
   if (from.is === "store") return [length * 0.3];
-  if (to.is === "client") return [start.x - x + 22, length - 3];
+  if (to.is === "client") return from.is === "member" ? [length - 3] : [start.x - x + 22, length - 3];
   return to.is === "cell" ? [length - (end.x - x) - 10] : [length - layout.radius - 4];
 }
 
@@ -102,7 +106,10 @@ function numberAt(scene: Scene, name: StepName, lines: readonly TrailLine[]): Po
     });
     if (lane < 0) return null;
     const { x, y, width, height } = countOf(layout, lane, logs[lane]?.filled ?? 0);
-    return { x: x + width / 2, y: layout.isPhone ? y + height / 2 : y + (height >= 84 ? 12 : -3) };
+    return {
+      x: x + width / 2,
+      y: layout.isPhone ? y + height / 2 : y + (height >= 84 ? 12 : layout.log.hasTwoLines ? -3 : -12),
+    };
   }
   if (line === undefined) return null;
   const { path } = line;
@@ -111,9 +118,20 @@ function numberAt(scene: Scene, name: StepName, lines: readonly TrailLine[]): Po
   if (name === "copies" && line.arrows.length === 0) return endOf(path);
   if (name === "copies" && start !== undefined) {
     const down = Math.sign((path.at(-1)?.y ?? 0) - start.y);
+    // A cell of one line has words in its corner too, so the number stands beside the next lane's.
+    const isLast = start.y > laneAt(layout, layout.lanes.length - 1).box.y;
+    const beside = { x: start.x + layout.log.pitch / 2 + 16, y: start.y + layout.stair.y * (isLast ? -2 : 1) };
+    if (!layout.log.hasTwoLines) return beside;
     // The arrow is short, so its number stands at the cells' corner.
     return { x: start.x - layout.log.pitch / 2, y: start.y + (down * layout.stair.y) / 2 };
   }
+  // A read's two numbers share one wire.
+  if (name === "reads" || name === "answers") {
+    const { x, y } = inGutter(scene, name === "reads" ? path : path.toReversed());
+    return { x: x + (name === "reads" ? -15 : 15), y };
+  }
+  if (name === "consults") return along(path, length * 0.35);
+  if (name === "confirms") return along(path, length * 0.4);
   if (name === "wakes") return inGutter(scene, path.toReversed());
   if (name === "asks" && chain?.kind === "write") return inGutter(scene, path);
   // The rest run between the log and the store.
@@ -126,6 +144,7 @@ function numberAt(scene: Scene, name: StepName, lines: readonly TrailLine[]): Po
 
 /** @param path one that starts at a card */
 function inGutter({ layout }: Scene, path: Path): Point {
-  const open = path.filter(({ y }) => y < laneAt(layout, 0).box.y);
+  const top = laneAt(layout, 0).box.y;
+  const open = path.filter(({ y }) => y < top && y >= top - layout.gutter - 1);
   return along(open, lengthOf(open) * 0.55);
 }

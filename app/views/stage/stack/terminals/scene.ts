@@ -1,0 +1,204 @@
+/** One moment of a run without lock clients: terminals in the cards' places, and chips for the other clients. */
+import {
+  type ConsoleView,
+  etcdClientName,
+  type EtcdView,
+  isTerminal,
+  type ProcessId,
+  terminalsOf,
+} from "../../../../../engine/index.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import type { Language } from "../../../../i18n/language.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { isTableLine } from "../../console/model.ts";
+import { faultOf, isSimulatedClient } from "../../store/clients.ts";
+import { waitText } from "../../waits/stalls.ts";
+import { waitOf } from "../../waits/waits.ts";
+import type { Box } from "../picture/geometry.ts";
+import { type Counts, type Layout, layoutOf, type Room, TERMINAL_GAP } from "../picture/layout.ts";
+import { wireFaces } from "../picture/link-faces.ts";
+import { boxAt } from "../picture/routes.ts";
+import { type Moment, raftSceneOf, type Scene, type SceneOptions } from "../picture/scene.ts";
+import { widthOf } from "../picture/text-fit.ts";
+import { TERMINAL_MESSAGES } from "./messages.ts";
+
+export interface ChipFace {
+  readonly id: ProcessId;
+  readonly name: string;
+  readonly kind: "terminal" | "service" | "program";
+  /** Empty if it has none. */
+  readonly fault: string;
+  readonly box: Box;
+}
+
+export interface TerminalFace extends Omit<ChipFace, "kind"> {
+  readonly terminal: ConsoleView;
+  /** What its running command does, or why that gets no further. */
+  readonly status: string;
+  readonly isStalled: boolean;
+}
+
+export interface TerminalScene extends Scene {
+  readonly terminals: readonly TerminalFace[];
+  readonly chips: readonly ChipFace[];
+  /** The chips that have no room. They share the box of their count. */
+  readonly hiddenChips: readonly ChipFace[];
+  /** The place that no terminal takes. */
+  readonly vacancy: Box | null;
+}
+
+export interface TerminalOptions extends SceneOptions {
+  /** The latest first. Default: by their last commands. */
+  readonly recent?: readonly ProcessId[];
+  readonly enlarged?: ProcessId | null;
+  /** The page has something to show in a free place. */
+  readonly wantsVacancy?: boolean;
+  /** The width of the heading, at the left of the chips. */
+  readonly headWidth?: number;
+  /** Real clients. Default: all that the run has had. */
+  readonly programs?: readonly ProcessId[];
+}
+
+export const LINE_HEIGHT = 18;
+/** A terminal's header and its prompt. */
+export const TERMINAL_FRAME = { head: 36, foot: 44 };
+const CHIP = { height: 24, padding: 18, gap: 4, most: 110 };
+/** Of two terminals, one with a wide table takes this part of the column. */
+const WIDE_SHARE = 0.62;
+
+export const byLastCommand = (etcd: EtcdView): ProcessId[] =>
+  terminalsOf(etcd)
+    .sort((a, b) => (b.lastCommand ?? 0) - (a.lastCommand ?? 0))
+    .map(({ id }) => id);
+
+const latestLines = ({ lines, inputFrom = 0 }: ConsoleView): ConsoleView["lines"] =>
+  lines.filter(({ n }) => n >= inputFrom);
+
+const hasTable = (terminal: ConsoleView): boolean => latestLines(terminal).some(({ text }) => isTableLine(text));
+
+export const terminalCounts = (members: number): Counts => ({
+  members: Math.max(1, members),
+  clients: 3,
+  keys: 3,
+  hasLongNames: true,
+  terminals: "usual",
+});
+
+/** The terminals grow while the latest one has a pasted block or a table that does not fit. */
+export function terminalLayout(room: Room, { memberIds }: Mirror, latest: ConsoleView | undefined): Layout {
+  const counts = terminalCounts(memberIds.length);
+  const usual = layoutOf(room, counts);
+  if (latest === undefined) return usual;
+  const lines = latestLines(latest);
+  const isBlock = lines.filter(({ stream }) => stream === "typed").length > 1 || hasTable(latest);
+  const space = boxAt(usual.cards, 0).height - TERMINAL_FRAME.head - TERMINAL_FRAME.foot;
+  return isBlock && lines.length * LINE_HEIGHT > space ? layoutOf(room, { ...counts, terminals: "tall" }) : usual;
+}
+
+export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: TerminalOptions): TerminalScene {
+  const { view, layout, language } = moment;
+  const { recent = byLastCommand(etcd), enlarged = null, wantsVacancy = false } = options;
+  const all = terminalsOf(etcd);
+  const large = all.find(({ id }) => id === enlarged);
+  const shown = large ? [large] : all.filter(({ id }) => recent.slice(0, layout.cards.length).includes(id));
+  const boxes = large ? [enlargedBox(layout)] : boxesOf(layout, shown, recent[0], wantsVacancy);
+  const terminals = shown.map((terminal, i) => terminalFace(view, etcd, terminal, boxAt(boxes, i), language));
+  const others = [
+    ...all.filter((one) => !shown.includes(one)).map(({ id }) => id),
+    ...(options.programs ?? etcd.programs?.keys() ?? []),
+    // The gateway's run has no services, only idle processes that wait to stand for a real client.
+    ...[...view.clients.keys()].filter((id) => etcd.programs === undefined && isSimulatedClient(etcd, id)),
+  ];
+  const chips = chipsOf(view, etcd, others, layout.heads.clients, options.headWidth ?? 64, language.lang);
+  const placesOf = (faces: readonly Pick<ChipFace, "id" | "box">[]) => new Map(faces.map(({ id, box }) => [id, box]));
+  return {
+    ...raftSceneOf(moment, large ? { ...options, chain: null, hops: [], isRaftCovered: true } : options),
+    ...chips,
+    terminals,
+    vacancy: boxes[shown.length] ?? null,
+    places: placesOf([...terminals, ...chips.chips, ...chips.hiddenChips]),
+    wires: large ? [] : wireFaces(view, placesOf(terminals), layout),
+  };
+}
+
+function enlargedBox({ cards, heads, isSide, height }: Layout): Box {
+  const { y } = boxAt(cards, 0);
+  const bottom = isSide ? height : heads.store.y - 6;
+  return { x: 0, y, width: isSide ? heads.store.x - TERMINAL_GAP : heads.clients.width, height: bottom - y };
+}
+
+function boxesOf(
+  layout: Layout,
+  shown: readonly ConsoleView[],
+  latest: string | undefined,
+  wantsVacancy: boolean,
+): Box[] {
+  const column = { ...boxAt(layout.cards, 0), width: layout.heads.clients.width };
+  const wide = shown.findIndex((one) => one.id === latest && hasTable(one));
+  if (shown.length === 0 || (shown.length === 1 && (wide === 0 || !wantsVacancy))) return [column];
+  if (wide < 0 || layout.cards.length === 1) return [...layout.cards];
+  const width = (column.width - TERMINAL_GAP) * (wide === 0 ? WIDE_SHARE : 1 - WIDE_SHARE);
+  return [
+    { ...column, width },
+    { ...column, x: width + TERMINAL_GAP, width: column.width - width - TERMINAL_GAP },
+  ];
+}
+
+function faultText(view: Mirror, id: ProcessId, lang: Lang): string {
+  const fault = faultOf(view, id);
+  return fault === null ? "" : TERMINAL_MESSAGES[lang].faults[fault];
+}
+
+function terminalFace(view: Mirror, etcd: EtcdView, terminal: ConsoleView, box: Box, language: Language): TerminalFace {
+  const { id, busy } = terminal;
+  const messages = TERMINAL_MESSAGES[language.lang];
+  const wait = busy ? waitOf(view, id) : null;
+  const stall = wait === null ? undefined : waitText(view, wait, language).stall;
+  const claim = [...(etcd.claims?.values() ?? [])].findLast(({ client, goneAt }) => client === id && goneAt === null);
+  const isWatching = [...etcd.watches.values()].some(({ client, state }) => client === id && state !== "cancelled");
+  const standing = (): string => {
+    if (claim === undefined || claim.isOrphan) return isWatching ? messages.watching : "";
+    return claim.state === "holds" ? (claim.isCampaign ? messages.leading : messages.holding) : messages.queued;
+  };
+  return {
+    id,
+    name: etcdClientName(etcd, id),
+    fault: faultText(view, id, language.lang),
+    box,
+    terminal,
+    status: stall ?? (busy ? standing() : ""),
+    isStalled: stall !== undefined,
+  };
+}
+
+/** The chips end at the heading's right. */
+function chipsOf(
+  view: Mirror,
+  etcd: EtcdView,
+  ids: readonly ProcessId[],
+  head: Box,
+  headWidth: number,
+  lang: Lang,
+): Pick<TerminalScene, "chips" | "hiddenChips"> {
+  const widthFor = (text: string): number =>
+    Math.min(CHIP.most, widthOf(text, { size: 13, isBold: true }) + CHIP.padding);
+  const spanOf = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + widthFor(text) + CHIP.gap, 0);
+  const names = ids.map((id) => etcdClientName(etcd, id));
+  const textsFor = (count: number): string[] =>
+    count === ids.length ? names : [...names.slice(0, count), `+${ids.length - count}`];
+  let count = Math.min(ids.length, Math.floor(head.width / CHIP.padding));
+  while (count > 0 && spanOf(textsFor(count)) > head.width - headWidth) count -= 1;
+  const texts = textsFor(count);
+  const faces = ids.map((id, i): ChipFace => {
+    const place = Math.min(i, count);
+    const x = head.width + CHIP.gap - spanOf(texts.slice(place));
+    return {
+      id,
+      name: etcdClientName(etcd, id),
+      kind: isTerminal(etcd, id) ? "terminal" : isSimulatedClient(etcd, id) ? "service" : "program",
+      fault: faultText(view, id, lang),
+      box: { x, y: head.y, width: widthFor(texts[place] ?? ""), height: CHIP.height },
+    };
+  });
+  return { chips: faces.slice(0, count), hiddenChips: faces.slice(count) };
+}
