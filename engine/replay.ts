@@ -7,7 +7,7 @@ export * from "./story/lab-replay.ts";
 export type { ForkComparison } from "./story/compare-branches.ts";
 export * from "./story/time-scale.ts";
 export * from "./story/story-data.ts";
-export * from "./story/stack-replay.ts";
+export * from "./story/views-replay.ts";
 export * from "./story/turn.ts";
 export type * from "./story/protocol-replay.ts";
 export type * from "./story/store-replay.ts";

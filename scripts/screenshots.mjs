@@ -1,12 +1,11 @@
 /** `npm run screenshots`: regenerates the images in docs/images, and the PNG files in public/. */
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { chromium, expect } from "@playwright/test";
-import { Resvg } from "@resvg/resvg-js";
 import { UserError } from "../bin/errors.mjs";
 import { folderSite, listen, siteHandler } from "../bin/server.mjs";
 import { ensureChromium } from "./lib/browsers.mjs";
-import { readText, ROOT } from "./lib/files.mjs";
+import { readText, ROOT, write } from "./lib/files.mjs";
 import { parseFlags } from "./lib/flags.mjs";
 import { log } from "./lib/log.mjs";
 import { main as picture } from "./picture.mjs";
@@ -21,8 +20,6 @@ const USAGE = `Usage: npm run screenshots -- [NAME…] [--site FOLDER]
 
 const IMAGES = join(ROOT, "docs/images");
 const PUBLIC = new Set(["preview", "apple-touch-icon"]);
-const ANIMATION = "leader-crash";
-const RECORDING = "whole-stack";
 const VIEWPORT = { width: 1_200, height: 720 };
 /** Progress messages, such as "Loading…", end with an ellipsis. */
 const IN_PROGRESS = /…$/;
@@ -34,11 +31,6 @@ const IN_PROGRESS = /…$/;
  * @type {Record<string, (page: Page) => Promise<void>>}
  */
 const SCREENSHOTS = {
-  async [RECORDING](page) {
-    await page.setViewportSize({ width: 1_366, height: 768 });
-    await page.goto("/");
-    await page.locator("[data-key]").nth(2).waitFor();
-  },
   async preview(page) {
     await page.setViewportSize({ width: 1_200, height: 630 });
     await page.goto("/?story=pause-open-write&autoplay=0");
@@ -109,29 +101,32 @@ const SCREENSHOTS = {
   },
 };
 
+/** @type {Record<string, (path: string) => Promise<void>>} */
+const ANIMATIONS = {
+  "leader-crash": (path) => picture(["crash-the-leader", path, "--from=scene:1", "--to=scene:5", "--seconds=12"]),
+  async "whole-stack"(path) {
+    /** @type {typeof import("./build/readme-run.ts")} */
+    const { runFile, TIMES } = await importSource("scripts/build/readme-run.ts");
+    const source = join(ROOT, ".tmp/whole-stack.lockstep.json");
+    write(source, await runFile());
+    await picture([source, path, `--from=${TIMES.from}`, `--to=${TIMES.to}`, "--seconds=18", "--width=1040"]);
+  },
+};
+
 /** @param {string[]} args */
 export async function main(args) {
   const { values, positionals } = parseFlags(
     { args, allowPositionals: true, options: { site: { type: "string" } } },
     USAGE,
   );
-  const all = [...Object.keys(SCREENSHOTS), ANIMATION];
+  const all = [...Object.keys(SCREENSHOTS), ...Object.keys(ANIMATIONS)];
   const unknown = positionals.find((name) => !all.includes(name));
   if (unknown !== undefined) throw new UserError(`There is no image "${unknown}". Choose from: ${all.join(", ")}.`);
   const names = positionals.length === 0 ? all : positionals;
   const screenshots = Object.entries(SCREENSHOTS).filter(([name]) => names.includes(name));
   if (screenshots.length > 0) await capture(resolve(ROOT, values.site ?? "dist"), screenshots);
-  if (names.includes(ANIMATION))
-    await picture([
-      "crash-the-leader",
-      join(IMAGES, `${ANIMATION}.gif`),
-      "--from",
-      "scene:1",
-      "--to",
-      "scene:5",
-      "--seconds",
-      "12",
-    ]);
+  for (const [name, draw] of Object.entries(ANIMATIONS))
+    if (names.includes(name)) await draw(join(IMAGES, `${name}.gif`));
 }
 
 /**
@@ -156,9 +151,8 @@ async function capture(site, screenshots) {
         timeout: 60_000,
       });
       await page.mouse.move(0, 0);
-      const path = `${PUBLIC.has(name) ? "public" : "docs/images"}/${name}.${name === RECORDING ? "gif" : "png"}`;
-      if (name === RECORDING) writeFileSync(join(ROOT, path), await recordLeaderCrash(page));
-      else await page.screenshot({ path: join(ROOT, path), animations: "disabled" });
+      const path = `${PUBLIC.has(name) ? "public" : "docs/images"}/${name}.png`;
+      await page.screenshot({ path: join(ROOT, path), animations: "disabled" });
       await page.close();
       log(path);
     }
@@ -166,30 +160,6 @@ async function capture(site, screenshots) {
     await browser.close();
     server.close().closeAllConnections();
   }
-}
-
-/**
- * Crashes the leader, and records the page until its successor has committed an entry. The GIF plays about twice as fast.
- *
- * @param {Page} page
- */
-async function recordLeaderCrash(page) {
-  const { width, height } = page.viewportSize() ?? VIEWPORT;
-  const committed = page.locator("[data-entry][data-term='2'][data-committed]");
-  /** @type {string[]} */
-  const frames = [];
-  for (let isOver = false; !isOver; ) {
-    if (frames.length === 8) await page.keyboard.press("l");
-    if (frames.length > 600) throw new UserError("No new leader committed an entry during the recording.");
-    isOver = (await committed.count()) > 1;
-    const [png] = await Promise.all([page.screenshot(), page.waitForTimeout(200)]);
-    const image = `<image href="data:image/png;base64,${png.toString("base64")}"/>`;
-    frames.push(`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}">${image}</svg>`);
-  }
-  /** @type {typeof import("../app/features/export/gif.ts")} */
-  const { gifOf } = await importSource("app/features/export/gif.ts");
-  const options = { font: { loadSystemFonts: false } };
-  return await gifOf(frames, (svg) => ({ width, height, data: new Resvg(svg, options).render().pixels }));
 }
 
 /**

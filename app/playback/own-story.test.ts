@@ -45,7 +45,7 @@ describe("a story", () => {
   ])("of an etcd run with %j can point at the log", async (story) => {
     const { bundle } = await open({ spec: SPECS.etcd, story });
     expect(bundle?.story.script.scenes).toMatchObject([{ show: "stack", moment: { highlight: "logs" } }]);
-    expect(bundle?.replay.stack).toBeDefined();
+    expect(bundle?.replay.hasStack).toBe(true);
   });
 
   it.each([

@@ -8,9 +8,15 @@ import { scratchFolder } from "../installed.ts";
 import { addSuggested, button, download, setTime } from "./editor.ts";
 
 async function expectLayers(root: Page | FrameLocator): Promise<void> {
-  await expect(root.getByText("“I have the lock.”")).toBeVisible();
-  await expect(root.getByText("holder", { exact: true })).toBeVisible();
-  await expect(root.locator("tr[data-row]")).toContainText([/C’s key/, /C’s key/, /C’s key/]);
+  await expect(root.getByText(/^I have (the lock|it)\.$/)).toBeVisible();
+  await expect(root.locator("[data-key]")).toHaveCount(3);
+  await expect(root.locator("[data-picture] [data-member]")).toHaveCount(3);
+}
+
+async function expectVotesToTravel(root: Page | FrameLocator): Promise<void> {
+  const request = root.locator("[data-kind=vote-request]").first();
+  await expect(request).toBeAttached({ timeout: 60_000 });
+  await expect(root.locator("[data-kind=vote]").first()).toBeAttached({ timeout: 60_000 });
 }
 
 test("a captioned crash has the same layers in images, an offline file and reveal.js", async ({
@@ -35,7 +41,7 @@ test("a captioned crash has the same layers in images, an offline file and revea
   await page.goto(await page.locator("input[readonly]").inputValue());
   await button(page, "Share").click();
   const [image] = await Promise.all([page.waitForEvent("download"), button(page, "SVG").first().click()]);
-  expect(readFileSync(await image.path(), "utf8")).toMatch(/I have the lock.*holder.*C’s lease/s);
+  expect(readFileSync(await image.path(), "utf8")).toMatch(/I have the lock.*data-key="A".*data-log="n3"/s);
   await page.getByLabel("plays for").fill("0.2");
   expect(readFileSync(await download(page, /^GIF/, folder), "latin1")).toMatch(/^GIF89a/);
   const config = { codec: "avc1.640028", width: 1920, height: 1080 };
@@ -48,6 +54,7 @@ test("a captioned crash has the same layers in images, an offline file and revea
   await button(page, "WebM").click();
   await expect(page.getByRole("dialog")).toContainText("Use GIF instead");
 
+  await page.emulateMedia({ reducedMotion: "no-preference" });
   const reveal = `${hosts.site}examples/deck/reveal/reveal`;
   await page.goto(
     hosts.page(`<link rel="stylesheet" href="${reveal}.css">
@@ -56,13 +63,16 @@ test("a captioned crash has the same layers in images, an offline file and revea
       <script>Reveal.initialize({ transition: "none" })</script>`),
   );
   await expect(page.locator("section:has(.fragment)")).toHaveCount(1);
-  for (const heading of ["We lose the leader.", "Another takes over."]) {
-    await expect(page.frameLocator("iframe").getByRole("heading", { level: 1 })).toHaveText(heading);
-    await expectLayers(page.frameLocator("iframe"));
-    await page.keyboard.press("PageDown");
-  }
+  const slide = page.frameLocator("iframe");
+  await expect(slide.getByRole("heading", { level: 1 })).toHaveText("We lose the leader.");
+  await expectLayers(slide);
+  await page.keyboard.press("PageDown");
+  await expectVotesToTravel(slide);
+  await expect(slide.getByRole("heading", { level: 1 })).toHaveText("Another takes over.");
 
   await context.setOffline(true);
   await page.goto(pathToFileURL(html).href);
   await expectLayers(page);
+  await button(page, /^Play/).click();
+  await expectVotesToTravel(page);
 });

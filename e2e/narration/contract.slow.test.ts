@@ -121,7 +121,7 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
   const outcome = spec.config.lab && (outcomeOf(asCase, record) as CaseOutcome).account;
   const catalogue = outcome && lanesOf((tampering.catalogue ?? same)(outcome), end, "en");
   // The stack has a contract of its own, so this is the image that the story's other scenes would get.
-  const { stack: _stack, ...drawn } = withAccount(tampering.image);
+  const { hasStack: _hasStack, views: _views, ...drawn } = withAccount(tampering.image);
   const clip = plainClip(["", ""], drawn, { from: 0, to: end }, STILL_SECONDS);
   const lanes = programLanes(replay, "en");
   const isCrowd = clients.length > Math.min(LANES_MAX, CARDS_MAX);

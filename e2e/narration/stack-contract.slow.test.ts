@@ -18,12 +18,8 @@ import { keyCardsOn, stackModel } from "../../app/views/stage/stack/stack-model.
 import { namingOf } from "../../app/views/stage/stack/naming.ts";
 import { storeOn } from "../../app/views/stage/stack/member-store.ts";
 import { entryText } from "../../app/views/stage/stack/entry-text.ts";
-import type { KeyModel } from "../../app/views/stage/stack/key-model.ts";
-import { logInWords } from "../../app/views/stage/stack/log-model.ts";
-import { type LogModel, rowLayout } from "../../app/views/stage/log/model.ts";
-import { logRows } from "../../app/views/stage/log/rows.ts";
-import { STORY_MESSAGES } from "../../app/views/stage/words/messages.ts";
-import { stackAt } from "../../app/views/story/stage/stack/model.ts";
+import { describeStack } from "../../app/views/stage/stack/testing.ts";
+import { viewAt } from "../../app/shared/view/replayed.ts";
 import { type Rng, rngFor } from "../../engine/base/rng.ts";
 import {
   clientName,
@@ -332,30 +328,8 @@ it.each(["etcd-fair", "etcd-txn", "optimistic", "kube-lease"])(
       { origin: 0, start: 4, end: 29, show: "stack" },
     );
     const replay = recordReplay(ALL_SYSTEMS, plot);
-    const layout = { columns: 4, isThin: false, nameWidth: 0, hasRevisions: true };
-    const cells = (log: LogModel) => [log.footer, log.rows.map((row) => [row.fields, rowLayout(log, row).entries])];
-    const card = ({ name, rank, value, revision, entry, lease }: KeyModel) => [
-      name,
-      rank,
-      value,
-      revision,
-      entry,
-      lease?.id,
-    ];
     expect(views.length).toBeGreaterThan(10);
-    for (const view of views) {
-      const { log, keys, progress } = stackAt(replay, view.at, STORY_MESSAGES.en, layout);
-      const { entries, members } = view.etcd!;
-      const rows = logRows(view, languageOf("en"), log.first, () => {});
-      const live = logInWords(
-        { first: log.first, rows, entries, revisionOf: (one) => members.get(one)?.revision },
-        layout,
-        namingOf(view, "en"),
-      );
-      expect(cells(log)).toEqual(cells(live));
-      expect(keys.map(card)).toEqual(keyCardsOn(view, view.etcd!, "en").map(card));
-      expect(progress.entry).toEqual([...entries.values()].at(-1));
-    }
+    for (const view of views) expect(describeStack(viewAt(replay, view.at), "en")).toEqual(describeStack(view, "en"));
   },
 );
 

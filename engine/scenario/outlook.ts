@@ -2,28 +2,12 @@
 import type { Micros } from "../base/units.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { PartFold } from "../systems/contract/fold.ts";
-import type { Leg } from "../trace/leg.ts";
+import { ALARMS, type Leg, type Outlook } from "../trace/leg.ts";
 import type { RunExecution } from "./execution.ts";
 import { NO_LIMIT } from "./position.ts";
 
 /** The fold keeps only the latest chains, so the look-ahead reads their legs this often. */
 const READ_EVERY: Micros = 50_000;
-
-/** The notes that matter as much as a leg, although nothing travels through the stack for them. */
-const ALARMS: ReadonlySet<string> = new Set([
-  "lock-overlap",
-  "update-lost",
-  "counter-stale",
-  "counter-refused",
-  "resource-refuses",
-]);
-
-export interface Outlook {
-  /** The legs that the view has now, and those that will begin, each as it is in the end. */
-  readonly legs: readonly Leg[];
-  /** The times at which two clients begin to claim the lock, and at which a write is stale or refused. */
-  readonly alarms: readonly Micros[];
-}
 
 /** @param lookahead a disposable copy of the run, which this function advances */
 export function outlookOf(lookahead: RunExecution, commands: readonly Recorded[], until: Micros): Outlook {

@@ -7,7 +7,10 @@ import type { StoryScene, StoryScript, UserTurn } from "./story-data.ts";
 /** A scene with its time span resolved and its placeholders filled in. */
 export interface ShownScene
   extends TimeSpan,
-    Pick<StoryScene, "title" | "text" | "claims" | "show" | "hides" | "caption" | "note" | "moment"> {
+    Pick<
+      StoryScene,
+      "title" | "text" | "claims" | "show" | "hides" | "showsEveryWrite" | "caption" | "note" | "moment"
+    > {
   /** Its index in the script, or null for an aside. */
   readonly index: number | null;
   /** The time of the still frame that is shown when the user steps from scene to scene. */
@@ -32,7 +35,7 @@ export interface Chapter extends TimeSpan, Headings {
   /** The index of the chapter's first scene in the script. */
   readonly first: number;
   readonly scenes: readonly ShownScene[];
-  readonly slowed: readonly (TimeSpan & { readonly seconds: number })[];
+  readonly slowed: readonly (TimeSpan & { readonly seconds: number; readonly isHop?: true })[];
   /** The indexes of the scenes that are not shown: they follow an unsolved turn, or their claims do not hold. */
   readonly missed: readonly number[];
   readonly waits: boolean;

@@ -12,13 +12,13 @@ import { hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
 import type { Localized, SceneTime, StoryScene, StoryScript, UserTurn } from "./story-data.ts";
 import { targetOf } from "./turn.ts";
 import { type Chapter, chapterOf, type EvaluatedTurn, type ShownScene } from "./chapter-data.ts";
-import { busySpans } from "./stack-replay.ts";
+import { hopSpans } from "./views-replay.ts";
 
 export * from "./chapter-data.ts";
 
 interface PlacedScene
   extends Aside,
-    Pick<StoryScene, "caption" | "note" | "still" | "moment" | "hides">,
+    Pick<StoryScene, "caption" | "note" | "still" | "moment" | "hides" | "showsEveryWrite">,
     Pick<ShownScene, "index" | "turn"> {
   /** When its `eventually` claims have all come true. */
   readonly trueAt?: Micros;
@@ -30,7 +30,6 @@ interface PlacedScene
 const TAIL_SECONDS = 1.5;
 /** The limit per user action. Later events are part of the run's ordinary course. */
 const CONSEQUENCES_MAX = 4;
-const SLOW_ENTRIES = { max: 3, seconds: 2.5 };
 
 export function layOut(script: StoryScript, index: number, replay: Replay): Chapter {
   const sceneIndexes = chapterOf(script, index);
@@ -61,7 +60,7 @@ export function layOut(script: StoryScript, index: number, replay: Replay): Chap
     scenes,
     slowed: [
       ...all.flatMap((scene) => slowMotionSpans(scene, replay)),
-      ...scenes.flatMap((scene) => slowEntries(scene, replay)),
+      ...scenes.flatMap((scene) => slowHops(scene, replay)),
     ],
     missed,
     waits,
@@ -185,7 +184,22 @@ function withStatusAsides(scene: PlacedScene, to: Micros, replay: Replay): Place
 }
 
 function toShownScene(
-  { hides, at, title, text, claims, show, index, turn, caption, note, still, moment, trueAt = at }: PlacedScene,
+  {
+    hides,
+    showsEveryWrite,
+    at,
+    title,
+    text,
+    claims,
+    show,
+    index,
+    turn,
+    caption,
+    note,
+    still,
+    moment,
+    trueAt = at,
+  }: PlacedScene,
   to: Micros,
   replay: Replay,
 ): ShownScene {
@@ -211,6 +225,7 @@ function toShownScene(
     index,
     ...(moment && { moment }),
     ...(hides && { hides }),
+    ...(showsEveryWrite && { showsEveryWrite }),
     ...(caption !== undefined && { caption: both(caption) }),
     ...(note !== undefined && { note: both(note) }),
     ...(turn !== undefined && { turn: { ...turn, hint: both(turn.hint) } }),
@@ -234,12 +249,8 @@ function keepingStack(scenes: readonly PlacedScene[]): PlacedScene[] {
   });
 }
 
-/** A scene's last few entries play slowly, so that their stages can be read. */
-function slowEntries(scene: ShownScene, { stack }: Replay): Chapter["slowed"] {
-  if (scene.show !== "stack" || stack === undefined) return [];
-  return busySpans(stack, scene)
-    .slice(-SLOW_ENTRIES.max)
-    .map((span) => ({ ...span, seconds: SLOW_ENTRIES.seconds }));
+function slowHops(scene: ShownScene, { views }: Replay): Chapter["slowed"] {
+  return scene.show === "stack" && views !== undefined ? hopSpans(views, scene, scene.showsEveryWrite) : [];
 }
 
 function instantOf(moment: SceneTime, replay: Replay, from: Micros): Micros | null {

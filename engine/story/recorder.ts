@@ -19,7 +19,6 @@ import { ServersRecorder } from "./recorders/servers.ts";
 import { StoreRecorder } from "./recorders/store.ts";
 import { appendIfChanged, type TrackWriter } from "./recorders/track-writer.ts";
 import { type ClusterSample, LOG_COLUMNS_MAX, type Replay, type ReplayMessage, type TimeSpan } from "./replay.ts";
-import type { StackRecorder } from "./recorders/stack.ts";
 
 /** In a user's own run, a message names this many of its entries. */
 const CARRIED_MAX = 3;
@@ -34,7 +33,6 @@ export class ReplayRecorder {
   readonly #servers: ServersRecorder;
   readonly #programs: ProgramsRecorder;
   readonly #store: StoreRecorder;
-  readonly #stack: StackRecorder | undefined;
   readonly #messages = new Map<MessageId, ReplayMessage>();
   readonly #cluster: TrackWriter<ClusterSample> = [];
   readonly #refusals: Replay["refusals"][number][] = [];
@@ -47,8 +45,7 @@ export class ReplayRecorder {
    * @param own for a user's own run, the span to record on the story's clock. Earlier events are recorded at its start.
    *   Such a run can be of any length and has no claims to check, so only what the stage can show is recorded.
    */
-  constructor(startsAt: Micros, own?: TimeSpan, isDetailed = false, stack?: StackRecorder) {
-    this.#stack = stack;
+  constructor(startsAt: Micros, own?: TimeSpan, isDetailed = false) {
     this.#own = own;
     this.#startsAt = startsAt;
     this.#servers = new ServersRecorder(
@@ -65,7 +62,6 @@ export class ReplayRecorder {
     const at = Math.max(this.#own?.from ?? 0, traced.at - this.#startsAt);
     this.#store.add(traced, at, state);
     this.#programs.add(traced);
-    this.#stack?.add(traced);
   }
 
   sample(frame: ViewSample, { logs }: State): void {
@@ -73,8 +69,7 @@ export class ReplayRecorder {
     const lab = frame.parts?.lab?.fields as LabView | undefined;
     this.#now = frame.at - this.#startsAt;
     this.#file = lab?.resource?.id;
-    const shownLogs = isCrowded(lab) && this.#stack === undefined ? undefined : logs;
-    this.#stack?.sample(frame);
+    const shownLogs = isCrowded(lab) ? undefined : logs;
     this.#servers.sample(this.#now, members, shownLogs);
     for (const flight of flights) if (this.#isShown(flight, lab)) this.#recordMessage(flight, shownLogs);
     for (const { what, at, process: by, figures } of notes)
@@ -92,7 +87,6 @@ export class ReplayRecorder {
       servers: this.#servers.replay(),
       ...this.#programs.replay(),
       ...this.#store.replay(),
-      ...(this.#stack && { stack: this.#stack.replay() }),
       messages: [...this.#messages.values()],
       cluster: this.#cluster,
       refusals: this.#refusals,

@@ -3,6 +3,7 @@
  * moments are slowed down, waits are fast-forwarded, and each scene lasts long enough to read its text.
  */
 import { type Micros, SECOND } from "../base/units.ts";
+import { BEAT } from "../trace/leg.ts";
 import type { Chapter, ShownScene } from "./chapter.ts";
 import type { TimeSpan } from "./replay.ts";
 
@@ -70,14 +71,22 @@ function segmentsOf(
     const slow = slowed.find((one) => one.from <= from && from < one.to);
     if (atBaseSpeed.includes(from)) return { from, to, baseSeconds, lasts: baseSeconds, kind: "base" };
     if (slow === undefined) return { from, to, baseSeconds, lasts: Math.min(baseSeconds, WAIT_SECONDS), kind: "wait" };
-    return { from, to, baseSeconds, lasts: (slow.seconds * (to - from)) / (slow.to - slow.from), kind: "slow" };
+    return {
+      from,
+      to,
+      baseSeconds,
+      lasts: (slow.seconds * (to - from)) / (slow.to - slow.from),
+      kind: slow.isHop ? "hop" : "slow",
+    };
   });
   const needs = scene.turn?.doneBy === null && !scene.turn.isWrong ? TURN_SECONDS : readingSeconds(scene);
   const shortfall = Math.max(0, needs - pieces.reduce((sum, { lasts }) => sum + lasts, 0));
-  const padded = pieces.findLast(({ kind }) => kind !== "base");
+  // A hop keeps its pace, so the reading time goes to a wait.
+  const padded =
+    pieces.findLast(({ kind }) => kind !== "base" && kind !== "hop") ?? pieces.findLast(({ kind }) => kind === "hop");
   return pieces.map((piece) => {
     const lasts = piece.lasts + (piece === padded ? shortfall : 0);
-    const isSlow = piece.kind === "slow" && lasts > piece.baseSeconds;
+    const isSlow = piece.kind === "hop" || (piece.kind === "slow" && lasts > piece.baseSeconds);
     return {
       from: piece.from,
       to: piece.to,
@@ -101,6 +110,15 @@ export function instantAt(timeScale: TimeScale, playbackTime: number): Micros {
   return from + Math.floor(clampedRatio(playbackTime - starts, lasts) * (to - from));
 }
 
+/** The same with its fraction, which tells how far a beat has come. */
+export function clockAt(timeScale: TimeScale, playbackTime: number): number {
+  const { from, to, starts, lasts } = segmentAt(timeScale, playbackTime);
+  return from + clampedRatio(playbackTime - starts, lasts) * (to - from);
+}
+
+/** From this part of a beat on, its effect is shown. */
+export const BEAT_OVER = 0.99;
+
 /** The playback time, in seconds, at which a story time is shown. */
 export function playbackTimeAt(timeScale: TimeScale, at: Micros): number {
   const { from, to, starts, lasts } = (timeScale.findLast((segment) => segment.from <= at) ??
@@ -108,9 +126,15 @@ export function playbackTimeAt(timeScale: TimeScale, at: Micros): number {
   return starts + clampedRatio(at - from, to - from) * lasts;
 }
 
-/** The playback time of a simulated time. It aims at the middle of the microsecond, so rounding cannot miss it. */
+/**
+ * The playback time of a simulated time. It aims at the middle of the microsecond, so rounding cannot miss it. If that
+ * microsecond is a beat, it aims at the beat's end.
+ */
 export function exactlyAt(timeScale: TimeScale, at: Micros): number {
-  return playbackTimeAt(timeScale, at + 0.5);
+  const isBeat = timeScale.some(
+    ({ from, to, speedChange }) => from === at && to === at + BEAT && speedChange === "slow",
+  );
+  return playbackTimeAt(timeScale, at + (isBeat ? (1 + BEAT_OVER) / 2 : 0.5));
 }
 
 /** The ratio, clamped to the range 0 to 1. */

@@ -61,7 +61,7 @@ describe("a run without captions", () => {
     ["raft", { stack: true }, false],
   ])("on %s with the view %j has the stack: %s", async (system, view, hasStack) => {
     const { clip } = await found(await linkTo(system === "etcd" ? { spec: ETCD.spec } : {}, { view }));
-    expect(clip.replay.stack !== undefined).toBe(hasStack);
+    expect(clip.replay.hasStack === true).toBe(hasStack);
   });
 
   it.each([

@@ -1,5 +1,14 @@
 /** Renders one frame of a source as SVG or PNG, or a time range as GIF, WebM or MP4. */
-import { framesOf, imageAt, secondsOf, STILL_SECONDS, VIDEO_FRAMES_A_SECOND } from "../../features/export/clip.ts";
+import { SECOND } from "../../../engine/index.ts";
+import { HOPS_SPAN_MAX } from "../../../engine/replay.ts";
+import {
+  framesOf,
+  imageAt,
+  lacksHops,
+  secondsOf,
+  STILL_SECONDS,
+  VIDEO_FRAMES_A_SECOND,
+} from "../../features/export/clip.ts";
 import { GIF_FRAMES_A_SECOND, gifOf } from "../../features/export/gif.ts";
 import type { ImageRequest } from "./arguments.ts";
 import { createRasterizer } from "./rasterizer.ts";
@@ -30,6 +39,10 @@ export async function renderImage(
     if (kind === ".png") return (await createRasterizer(assets, fonts, [svg])).png(svg, width);
     return svg.replace(/width="(\d+)" height="(\d+)"/, (_, w, h) => `width="${width}" height="${(width * h) / w}"`);
   }
+  if (lacksHops(clip))
+    process.stderr.write(
+      `The run has more than ${HOPS_SPAN_MAX / SECOND} s or too many events, so its messages are not seen to travel. Choose less with --from and --to.\n`,
+    );
   const perSecond = kind === ".gif" ? GIF_FRAMES_A_SECOND : VIDEO_FRAMES_A_SECOND;
   const frames = framesOf(clip, span, request, perSecond * (seconds ?? secondsOf(clip, span))).map((frame) => frame());
   if (video !== null && encodeVideo !== undefined) return await encodeVideo({ kind: video, frames, perSecond, width });

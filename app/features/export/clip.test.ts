@@ -46,39 +46,40 @@ const textsAt = (clip: Clip, seconds: number, frame = WIDE): string =>
 const dashedAt = (clip: Clip, seconds: number): number =>
   imageAt(clip, inMicros(seconds), LIGHT).split('stroke-dasharray="3 2"').length - 1;
 
+const withoutStack = ({ hasStack: _hasStack, views: _views, ...replay }: Replay): Replay => replay;
+
 function withScene(replay: Replay, fields: Partial<ShownScene>): Clip {
   const scene = { ...membersClip().scenes[0]!, from: 0, to: replay.endsAt, stillTime: 0, ...fields };
   return { ...stillOf(replay), scenes: [scene] };
 }
 
 describe("a clip without scenes", () => {
-  /** Each segment's start in milliseconds of the run, and its start and duration in seconds of playback. */
-  function paceOf(changes: number[] | null, to = 2_000) {
-    const stack = changes && { entries: [["1", changes.map((ms) => [ms * MS, null])]], members: [] };
-    const replay = { stack: stack ?? undefined } as unknown as Replay;
-    const { timeScale } = plainClip(["", ""], replay, { from: SECOND, to: to * MS });
-    return timeScale.map(({ from, starts, lasts }) => `${from / MS}: ${starts.toFixed(1)} + ${lasts.toFixed(1)}`);
-  }
+  const paceOf = (replay: Replay, from: number, to: number) =>
+    plainClip(["", ""], replay, { from: inMicros(from), to: inMicros(to) }, 10).timeScale;
+  const secondsOf = (segments: Clip["timeScale"]) => segments.reduce((sum, { lasts }) => sum + lasts, 0);
+
+  it("gives most of its seconds to the writes that travel", () => {
+    const pace = paceOf(lock, 0, 4.4);
+    expect(secondsOf(pace)).toBeCloseTo(10);
+    expect(secondsOf(pace.filter(({ speedChange }) => speedChange === "slow"))).toBeGreaterThan(5);
+  });
 
   it.each([
-    ["no stack", null, ["1000: 0.0 + 10.0"]],
-    ["an idle stack", [], ["1000: 0.0 + 10.0"]],
-    ["one entry", [1_203], ["1000: 0.0 + 1.0", "1200: 1.0 + 5.0", "1206: 6.0 + 4.0"]],
-    ["an entry at each end", [1_003, 1_997], ["1000: 0.0 + 2.5", "1006: 2.5 + 5.0", "1994: 7.5 + 2.5"]],
-  ])("with %s lasts 10 s, of which entries get half", (_, changes, pace) => expect(paceOf(changes)).toEqual(pace));
-
-  it("of one instant has one segment", () => expect(paceOf([], 1_000)).toEqual(["1000: 0.0 + 10.0"]));
+    ["without the stack", () => paceOf(withoutStack(lock), 0, 4.4)],
+    ["in which nothing is written", () => paceOf(lock, 1, 2)],
+    ["of one instant", () => paceOf(lock, 1, 1)],
+  ])("%s has one pace", (_, pace) => expect(pace()).toMatchObject([{ starts: 0, lasts: 10 }]));
 });
 
 describe("an image", () => {
   it.each([
-    ["a run with the stack", () => stillOf(lock), "|Raft log|"],
-    ["a scene with the stack", () => withScene(lock, { show: "stack" }), "|Raft log|"],
+    ["a run with the stack", () => stillOf(lock), "|Clients|"],
+    ["a scene with the stack", () => withScene(lock, { show: "stack" }), "|Clients|"],
     ["a scene with the clients", () => withScene(lock, { show: "lock" }), undefined],
-    ["a run without the stack", () => stillOf({ ...lock, stack: undefined } as never), undefined],
+    ["a run without the stack", () => stillOf(withoutStack(lock)), undefined],
     ["a story that opens its members", membersClip, "|MVCC store|"],
   ])("of %s has its own picture", (_, clip, mark) => {
-    expect(/\|(?:Raft log|MVCC store)\|/.exec(textsAt(clip(), 0.1))?.[0]).toBe(mark);
+    expect(/\|(?:Clients|MVCC store)\|/.exec(textsAt(clip(), 0.1))?.[0]).toBe(mark);
   });
 
   it("has a key's numbers if the story is about them", () => {
@@ -89,67 +90,34 @@ describe("an image", () => {
 
 describe("the whole stack", () => {
   it.each([
-    [0.8, "wide", "|T|n1|leader|n2|term 1|n3|term 1|Lock|A|now: do the work|“I have the lock.”|Yes.|B|"],
-    [0.8, "wide", "|Store|A’s key|holder|revision 2 · from entry 3|lease: 2.3 s left|C’s key|2nd|"],
-    [0.8, "wide", "|B’s key|3rd|revision 4 · from entry 7|lease: 2.7 s left|Raft log|3|4|5|6|7|n1|"],
-    [0.8, "wide", "|n1|leader · term 1|3 of 3 votes|put|A’s key|grant|C’s lease|"],
-    [0.8, "wide", "|n3|follower · term 1|voted n1|put|A’s key|"],
-    [0.8, "wide", "|Entry 7: proposed → stored on 3 of 3 → committed → applied|"],
-    [0.05, "wide", "|term 1|no-op|"],
-    [4.6, "wide", "|A|paused|“I have the lock.”|No. It expired 1 s ago.|"],
-    [4.6, "wide", "|lease: not timed|"],
-    [4.6, "wide", "→ applied → watchers told|"],
-    [0.8, "narrow", "|T|A|“I have|the lock.”|Yes.|B|"],
-    [0.8, "narrow", "|Watches A.|A’s key|holder|revision 2|lease: 2.3 s left|"],
-    [0.8, "narrow", "|Raft log|6|7|n1|"],
-    [4.6, "narrow", "|Entry 8: applied → watchers told|"],
+    [0.8, "wide", "|n1|term 1|leader|n2|term 1|follower|"],
+    [0.8, "wide", "|A|token 2|I have the lock.|"],
+    [0.8, "wide", "|put|A|lease|C|put|C|lease|B|put|B|Raft|"],
+    [0.8, "wide", "|A|rev 2|lease|2.3 s|"],
+    [0.05, "wide", "|no-op|"],
+    [4.6, "wide", "|A|token 2|paused|I have the lock.|No. It expired"],
+    [4.6, "wide", "|no leader|"],
+    [0.8, "narrow", "|A|token 2|I have the lock.|"],
   ] as const)("at %s s, %s, says %s", (seconds, frame, expected) => {
     expect(textsAt(stillOf(lock), seconds, FRAMES[frame])).toContain(expected);
   });
 
-  it("counts the clients and keys that do not fit, and has no ring and fewer columns for seven members", () => {
-    const texts = textsAt(stillOf(lockReplay([0.1, 0.2, 0.3, 0.4], 0.8, 7)), 0.8);
-    expect(texts).toMatch(
-      /^\|T\|Lock\|A\|.*\|B\|.*\|\+ 2 more\|Store\|A’s key\|.*\|B’s key\|.*\|\+ 2 more\|Raft log\|/,
-    );
-    expect(texts).toMatch(/\|Raft log\|6\|7\|8\|9\|n1\|.*\|put D’s key\|/);
+  it("counts the clients and keys that do not fit, and has all seven members", () => {
+    const starts = Array.from({ length: 9 }, (_, i) => (i + 1) / 20);
+    const texts = textsAt(stillOf(lockReplay(starts, 0.8, 7)), 0.8).replaceAll("|", " ");
+    expect(texts).toMatch(/n7 .* 6 more clients .* 6 more keys/);
   });
 
-  it("has the console and the plain keys in a run without a lock", () => {
-    expect(textsAt(stillOf(put), 0.12)).toContain(
-      "|$ etcdctl put shop/open yes|OK|shop/open = yes|revision 2|Raft log|",
-    );
+  it("has the terminal, the plain keys and the put's steps in a run without a lock", () => {
+    expect(textsAt(stillOf(put), 0.12)).toMatch(/\|etcdctl asks\|.*put shop\/open yes\|OK\|.*\|shop\/open\|yes\|/);
   });
 
   it.each([
-    [0.057, "proposed"],
-    [0.06, "proposed → stored on 1 of 3"],
-    [0.1, "proposed → stored on 2 of 3 → committed → applied"],
-  ])("at %s s lists the stages %s", (seconds, stages) => {
-    expect(textsAt(stillOf(put), seconds)).toContain(`|Entry 2: ${stages}|`);
-  });
-
-  it.each([
-    [0.05, 0],
-    [0.06, 1],
-  ])("at %s s has %i dashed entries, which are not committed", (seconds, count) => {
-    expect(dashedAt(stillOf(put), seconds)).toBe(count);
-  });
-
-  it("says that an entry is lost, and nothing without an entry", () => {
-    const textsWith = (entries: unknown) =>
-      textsAt(stillOf({ ...put, stack: { ...put.stack, entries } } as never), 0.1);
-    const [id, track] = put.stack!.entries.find(([, [first]]) => first?.[1]?.index === 2)!;
-    expect(textsWith([[id, [[0, { ...track[0]![1], stage: "lost" }]]]])).toContain("|Entry 2: lost: a newer leader’s");
-    expect(textsWith([])).not.toContain("|Entry");
-  });
-
-  it.each([
-    ["lock", ["Store", "Raft log"]],
-    ["keys", ["Lock", "Raft log"]],
+    ["lock", ["Raft", "n1’s store"]],
+    ["keys", ["Raft", "Clients"]],
   ] as const)("without the layer %s has %j", (hidden, layers) => {
     const texts = textsAt(withScene(lock, { show: "stack", hides: [hidden] }), 0.8);
-    expect(texts.match(/(?<=\|)(?:Lock|Store|Raft log)(?=\|)/g)).toEqual(layers);
+    expect(texts.match(/(?<=\|)(?:Clients|n1’s store|Raft)(?=\|)/g)).toEqual(layers);
   });
 
   it.each(["A", "n2", "lock", "keys", "logs"])("outlines %s if the caption points at it", (highlight) => {
@@ -210,7 +178,7 @@ describe("a poster", () => {
       "a case with an opening",
       "verdict",
       () => caseOf({ opening: { replay: lock, at: 800 * MS } }),
-      /^\|Title\|.*\|Raft log\|.*\|0\.800 s · Lockstep\|$/,
+      /^\|Title\|.*\|Clients\|.*\|0\.800 s · Lockstep\|$/,
     ],
   ] as const)("of %s shows its %s", (_, moment, subject, expected) => {
     expect(textsOf(drawMoment(subject(), moment, { ...LIGHT, frame: WIDE }))).toMatch(expected);

@@ -4,10 +4,15 @@ import { clusterAt, type Replay } from "../../../engine/replay.ts";
 import { languageOf } from "../../i18n/language.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { headline } from "../../views/stage/headline/cluster-status.ts";
+import { viewAt } from "../../shared/view/replayed.ts";
+import { headlineOf } from "../../views/stage/headline/headline.ts";
+import { stated } from "../../views/stage/headline/stated.ts";
+import type { Scene } from "../../views/stage/stack/picture/scene.ts";
 import { describeStatus, headlineDetails, partitionText } from "../../views/cluster/labels.ts";
 
 /** The language's dictionary must have been loaded. */
 export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: string; detail: string } {
+  if (replay.views !== undefined) return stated(headlineOf(viewAt(replay, at), languageOf(lang)), lang);
   const head = headline(clusterAt(replay, at));
   // An entry stays committed when the only server that knew of it restarts.
   const commit = replay.servers
@@ -18,4 +23,8 @@ export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: str
     title: partitionText(language, head) ?? describeStatus(language, head.status),
     detail: headlineDetails(language, { ...head, commit }),
   };
+}
+
+export function stackHeadline({ view, language, chain }: Scene): { title: string; detail: string } {
+  return stated(headlineOf(view, language, { chain }), language.lang);
 }

@@ -54,6 +54,7 @@ export const MESSAGES = defineMessages({
     working: "Working…",
     saved: (name: string) => `Saved as ${name}.`,
     failed: (detail: string) => `Could not save: ${detail}`,
+    noHops: (seconds: number) => `Over more than ${seconds} s, messages are not seen to travel.`,
     badSpan: (from: number, to: number, lasts: number) =>
       `Choose a range between ${from} s and ${to} s that plays for at most ${lasts} s.`,
     tooLong: "this run exceeds the limits of a run file.",
@@ -106,6 +107,7 @@ export const MESSAGES = defineMessages({
     working: "正在生成…",
     saved: (name) => `已保存为 ${name}。`,
     failed: (detail) => `无法保存：${detail}`,
+    noHops: (seconds) => `超过 ${seconds} 秒的范围不会显示消息的传递过程。`,
     badSpan: (from, to, lasts) => `请在 ${from} 秒到 ${to} 秒之间选择一段，播放时长最多 ${lasts} 秒。`,
     tooLong: "这次运行超出了文件的上限。",
     noVideo: "这个浏览器在这里无法生成视频，可以改用 GIF。",

@@ -1,3 +1,4 @@
+import { HOPS_SPAN_MAX } from "../../../engine/replay.ts";
 import { type ReactNode, useState } from "react";
 import { MS, RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
 import { useLang } from "../../i18n/store.ts";
@@ -120,6 +121,11 @@ function AnimationRow({ info, strings, onSave, onWrong }: AnimationRowProps) {
   const usual = Math.max(1, Math.ceil(info.narration === undefined ? PLAIN_SECONDS : secondsOf(info.narration, span)));
   const seconds = Number(typed.lasts || usual);
   const fits = first <= from && span.from < span.to && to <= last && seconds > 0 && seconds <= SECONDS_MAX;
+  const isStack = info.narration
+    ? info.narration.scenes.some(({ show }) => show === "stack")
+    : info.proposed !== undefined;
+  // A story has been recorded as a whole.
+  const recorded = info.narration ? info.span : span;
   const save = (as: AnimationRequest["as"]): void =>
     fits ? onSave({ ...span, as, seconds }) : onWrong(strings.badSpan(first, last, SECONDS_MAX));
   return (
@@ -140,6 +146,7 @@ function AnimationRow({ info, strings, onSave, onWrong }: AnimationRowProps) {
           />
         ))}
       </div>
+      {isStack && recorded.to - recorded.from > HOPS_SPAN_MAX && <p>{strings.noHops(HOPS_SPAN_MAX / SECOND)}</p>}
     </Row>
   );
 }

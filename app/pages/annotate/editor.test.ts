@@ -156,9 +156,9 @@ describe("the editor's replay", () => {
     const { editor, pending } = await openWithSlowEngine();
     editor.change(0, { show: "stack" });
     editor.change(1, { show: "stack" });
-    expect([pending.length, replayOf(editor).stack]).toEqual([1, undefined]);
+    expect([pending.length, replayOf(editor).hasStack]).toEqual([1, undefined]);
     pending[0]?.();
-    await until(() => replayOf(editor).stack);
+    await until(() => replayOf(editor).hasStack);
     expect(editor.state.playback.state.chapter.scenes.map(({ show }) => show)).toEqual(["stack", "stack"]);
     expect(stackViews).toBeDefined();
   });

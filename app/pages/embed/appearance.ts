@@ -4,6 +4,7 @@ import type { EmbedOptions } from "./options.ts";
 
 export function applyAppearance({ theme = "auto", lang, size }: EmbedOptions): void {
   document.documentElement.dataset["view"] = size === "talk" ? "talk" : "frame";
+  document.documentElement.toggleAttribute("data-own-window", window.parent === window);
   setTheme(theme);
   setLang(lang);
 }

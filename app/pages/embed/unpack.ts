@@ -3,10 +3,11 @@
  * and is unpacked on demand, so ten posters in an article do not parse ten engines. The Content-Security-Policy lists
  * each block's hash.
  */
+import { inflateSync } from "fflate";
 import type { Answer } from "../../sdk/protocol.ts";
 import { blockPath, loadedPlayerFile, loadPlayerFile } from "../../shared/player/files.ts";
 import { type ChunkTable, MAIN, type Packed } from "../../shared/player/manifest.ts";
-import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
+import { bytesOf, inlineBlock } from "../../shared/player/packed.ts";
 import { blockFromHost, HANDSHAKE_MS, waitForHost } from "./host-blocks.ts";
 
 /** `scripts/vite/player.mjs` compiles chunks against this interface. */
@@ -14,6 +15,7 @@ interface Runtime {
   /** @returns null if this copy of the player omits the chunk */
   optional(path: string): object | null;
   load?(path: string): Promise<void>;
+  addStyle?(css: string): void;
   workerProgram?(path: string): Promise<string>;
 }
 type Definition = (require: (path: string) => object, module: object, exports: object, runtime: Runtime) => void;
@@ -85,7 +87,8 @@ function define(name: string): void {
   const block = blockNamed(name);
   if (block === undefined) throw new Error(`${blockPath(name, version)} could not be loaded.`);
   const script: HTMLScriptElement & { chunks?: Definitions } = document.createElement("script");
-  script.text = unpackText(block);
+  // This script is in every page, and fflate is a third of the size of pako, which links need.
+  script.text = new TextDecoder().decode(inflateSync(bytesOf(block.base64), { out: new Uint8Array(block.bytes) }));
   document.head.append(script);
   script.remove();
   if (script.chunks === undefined) throw new Error(`The browser did not run the block ${name}.`);
@@ -101,6 +104,12 @@ async function workerProgram(path: string): Promise<string> {
   return `(${String(run)})({${entries.join()}},"${path}",{})`;
 }
 
+/** The policy allows no second style element, so a chunk's rules join the page's sheet, as one rule. */
+function addStyle(css: string): void {
+  const sheet = document.head.querySelector("style")?.sheet;
+  sheet?.insertRule(`@media all{${css}}`, sheet.cssRules.length);
+}
+
 // The translations are in the main block, so this script has its own.
 function showFailure(message: string): void {
   document.getElementById("root")?.replaceChildren(message);
@@ -109,7 +118,7 @@ function showFailure(message: string): void {
 function start(): void {
   try {
     define(MAIN);
-    run(definitions, pathOf(MAIN), { load, workerProgram });
+    run(definitions, pathOf(MAIN), { load, addStyle, workerProgram });
   } catch (error) {
     showFailure(`Lockstep could not start. Lockstep 无法启动。${String(error)}`);
     throw error;

@@ -1,13 +1,5 @@
 /** A course is a list of speeds, each up to a simulated time. The playback clock runs along it. */
-import type { Micros } from "../../../engine/index.ts";
-
-export interface SpeedSegment {
-  readonly to: Micros;
-  readonly speed: number;
-  readonly speedChange: "slowed" | "rushed" | null;
-  /** It lasts one microsecond, during which the view stays at the instant before its end. */
-  readonly isBeat?: boolean;
-}
+import type { SpeedSegment } from "../../../engine/index.ts";
 
 export type Course = readonly SpeedSegment[];
 

@@ -1076,7 +1076,12 @@ describe("the whole stack", () => {
     patchRunState(player.runId, { actionTimes: [50 * SECOND] });
     expect(player.info()).toMatchObject({ span, proposed });
     await player.replay(span);
-    expect(recordExcerpt).toHaveBeenCalledWith(expect.anything(), { ...span, origin: 10 * SECOND, hasStack: isStack });
+    expect(recordExcerpt).toHaveBeenCalledWith(expect.anything(), {
+      ...span,
+      origin: 10 * SECOND,
+      hasStack: isStack,
+      hasViews: true,
+    });
   });
 
   it.each([

@@ -359,10 +359,7 @@ describe("the endless queue in the whole stack", () => {
     ]);
     await player.seek(0);
     await player.seek(paused.at);
-    expect(stackModel(shownView(state()), languageOf("en"))).toEqual({
-      ...stackModel(paused, languageOf("en")),
-      logIn: expect.any(Function),
-    });
+    expect(stackModel(shownView(state()), languageOf("en"))).toEqual(stackModel(paused, languageOf("en")));
   });
 
   it.each([0.5, 1.3, 2.9, 7.2, 8.6, 14])("shows an election for 4 to 8 s, after a crash at %d s", async (second) => {

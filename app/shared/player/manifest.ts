@@ -36,6 +36,7 @@ export interface Manifest {
   readonly template: string;
   /** The page's Content-Security-Policy, with placeholders for its script and style sources. */
   readonly policy: string;
+  /** The rules of the main block. Every other chunk has its own. */
   readonly style: string;
   readonly loader: { readonly code: string; readonly hash: string };
   readonly chunks: Readonly<Record<string, Chunk>>;

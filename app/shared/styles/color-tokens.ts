@@ -21,6 +21,7 @@ export const COLOR_TOKENS = [
   "keeping-wash",
   "danger",
   "danger-wash",
+  "cause",
   "accent",
   "accent-wash",
 ] as const;

@@ -17,7 +17,7 @@ import {
   pauseLabel,
   stepText,
 } from "./choices.ts";
-import { damageText, protectedResource } from "./lock-settings-model.ts";
+import { protectedResource, resourceFace } from "../stage/stack/picture/resource.ts";
 import { entryAt, isAtLastStage, replicationOf } from "./log-facts.ts";
 
 const B = "c2" as ProcessId;
@@ -112,12 +112,11 @@ describe("the lock's settings", () => {
     expect(labs.map((lab) => protectedResource(etcdMirror({}, { lab })))).toEqual([file, null, null]);
   });
 
-  it.each<[string | null, ResourceView | null]>([
+  it.each<[string | null, ResourceView]>([
     ["2 stale writes", file],
     ["2 lost", { ...file, counter: {} as never }],
     [null, { ...file, lostUpdates: 0 }],
-    [null, null],
-  ])("warn of %s (%#)", (text, resource) => expect(damageText(resource, "en")).toBe(text));
+  ])("warn of %s (%#)", (text, resource) => expect(resourceFace(resource, "en").news).toBe(text));
 });
 
 describe("the log layer", () => {

@@ -1,24 +1,18 @@
 /** Decides what the whole stack's buttons offer, and what its headers say. */
-import { clientName, type Command, isDown, type Micros, MS } from "../../../engine/index.ts";
+import { clientName, type Command, isDown } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import type { RunState } from "../../playback/store/run-state.ts";
-import { isInSlowMotion } from "../../playback/live/picture.ts";
-import { isStepping, shownView } from "../../playback/store/selectors.ts";
+import { isStepping } from "../../playback/store/selectors.ts";
 import { confPlaceOf, leaderId, livenessOf } from "../../shared/view/facts.ts";
 import type { Followed } from "../../shared/link/stack-focus.ts";
 import { ACTION_MESSAGES } from "../cluster/action-messages.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import { isAtWrite } from "../lock/stale-write.ts";
 import { commandFor, leaderCrash, targetIn } from "../stage/faults.ts";
-import type { Chain } from "../stage/stack/chain.ts";
-import { changedNothing } from "../stage/stack/comparison.ts";
 import { STACK_MESSAGES } from "../stage/stack/messages.ts";
 import { defaultMember } from "../stage/stack/member-store.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
-
-/** A chain that is older than this has ended and lingers, or is slow by itself. */
-const FLEETING: Micros = 50 * MS;
 
 /** A fault, or else the repair of an earlier one. Null while there is nobody to apply it to. */
 export type Offer = Command | null;
@@ -63,14 +57,6 @@ export function stepText(state: RunState, note: StepNote | null, lang: Lang): st
   if (note?.event === n && (note.kind === "interrupted" || note.kind === "stuck"))
     return messages[note.kind](clientName(note.client));
   return at <= (lab?.startsAt ?? 0) ? messages.choose : undefined;
-}
-
-/** A write that Auto gives no time, or that plays at normal speed, is over before its steps could be read. */
-export function isFleeting({ kind, entry, legs: [first] }: Chain, state: RunState): boolean {
-  if (!state.playing || kind === "election" || isInSlowMotion(state)) return false;
-  // A client that polls fails again and again.
-  if (changedNothing(entry)) return true;
-  return shownView(state).at - (first?.start ?? 0) < FLEETING;
 }
 
 /** A click on the followed item stops following it. */

@@ -203,25 +203,22 @@ describe("a client's card", () => {
     })[0]!;
   }
 
-  it.each<[string, Parameters<typeof cardOf>, string, boolean, boolean]>([
-    ["holds the lock", [HOLDER], "", false, false],
-    ["is paused", [{ liveness: "paused" }], "paused", true, false],
-    ["has crashed", [{ liveness: "crashed" }], "crashed", true, false],
-    ["is cut off", [{}, {}, cuts("n1", "n2", "n3")], "partitioned", true, false],
-    ["waits for a member", [{}, asking], "asks n2", false, false],
-    ["is a stale holder", [{ standing: "stale-holder" }], "", false, true],
-    ["has left its key", [{ standing: "abandoned" }], "", false, true],
-    ["has failed", [{ state: "failed" }], "", false, true],
-  ])("if it %s", (_, args, where, isFaulty, isTruthNews) => {
-    expect(cardOf(...args)).toMatchObject({ label: "Client B", tile: { id: B }, where, isFaulty, isTruthNews });
+  it.each<[string, Parameters<typeof cardOf>, string]>([
+    ["holds the lock", [HOLDER], ""],
+    ["is paused", [{ liveness: "paused" }], "paused"],
+    ["has crashed", [{ liveness: "crashed" }], "crashed"],
+    ["is cut off", [{}, {}, cuts("n1", "n2", "n3")], "partitioned"],
+    ["waits for a member", [{}, asking], "asks n2"],
+  ])("if it %s", (_, args, where) => {
+    expect(cardOf(...args)).toMatchObject({ label: "Client B", tile: { id: B }, where });
   });
 
-  it.each<[Parameters<typeof cardOf>, string, boolean]>([
-    [[HOLDER, revoking], "Only until entry 7 commits.", true],
-    [[{}, asking, cuts("n2")], "It cannot reach n2.", true],
-    [[HOLDER, asking, cuts("n2")], "Yes.", false],
-  ])("has news in place of the truth (%#)", (args, truth, isTruthNews) => {
-    expect(cardOf(...args)).toMatchObject({ card: { text: [expect.stringMatching(/^“/), truth] }, isTruthNews });
+  it.each<[Parameters<typeof cardOf>, string]>([
+    [[HOLDER, revoking], "Only until entry 7 commits."],
+    [[{}, asking, cuts("n2")], "It cannot reach n2."],
+    [[HOLDER, asking, cuts("n2")], "Yes."],
+  ])("has news in place of the truth (%#)", (args, truth) => {
+    expect(cardOf(...args)).toMatchObject({ card: { text: [expect.stringMatching(/^“/), truth] } });
   });
 
   it("warns of a revocation only the real holder, and not a stale one", () => {

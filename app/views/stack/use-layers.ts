@@ -7,7 +7,7 @@ import type { Mirror } from "../../shared/view/mirror.ts";
 import { shownView } from "../../playback/store/selectors.ts";
 import type { StackFocus } from "../../shared/link/stack-focus.ts";
 import { memoized } from "../../shared/memoized.ts";
-import type { Following } from "../stage/stack/follow.tsx";
+import type { Following } from "../stage/stack/follow.ts";
 import { type StackModel, stackModel } from "../stage/stack/stack-model.ts";
 import { followedAfter } from "./choices.ts";
 

@@ -14,7 +14,8 @@ export let memberViews: typeof import("./stage/members/story-members.tsx") | und
 export async function loadViewsFor({ spec, hasStack, script }: Story): Promise<void> {
   if (spec.config.lab?.source) codeViews = await import("./code/story-code.tsx");
   if (script?.staging?.opensMembers) memberViews = await import("./stage/members/story-members.tsx");
-  else if (hasStack) stackViews = await import("./stage/stack/story-stack.tsx");
+  else if (hasStack && spec.config.lab) stackViews = await import("./stage/stack/story-stack.tsx");
+  else if (hasStack) stackViews = await import("./stage/stack/story-terminals.tsx");
 }
 
 /** Undefined unless the story's clients run a user's program. */

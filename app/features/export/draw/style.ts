@@ -21,7 +21,7 @@ export interface DrawStyle extends Readonly<Record<ColorToken, string>> {
   readonly strings: StoryStrings;
   /** Picks this language's text, without line breaks. */
   readonly of: (both: Localized) => string;
-  readonly term: (term: number) => string;
+  readonly term: (term: number, shade?: "color" | "wash" | "ink") => string;
 }
 
 /** The fill for a false belief, such as a client that wrongly thinks it holds the lock. */
@@ -34,7 +34,8 @@ export function drawStyleOf({ lang, theme }: Appearance): DrawStyle {
     lang,
     strings: STORY_MESSAGES[lang],
     of: (text) => oneLine(localize(text, lang)),
-    term: (term) => rgbOf(tokenValue("term-color").replaceAll("var(--term-hue)", String(termHue(term))), theme),
+    term: (term, shade = "color") =>
+      rgbOf(tokenValue(`term-${shade}`).replaceAll("var(--term-hue)", String(termHue(term))), theme),
   };
 }
 

@@ -10,7 +10,7 @@ import { cellAt } from "../../../shared/view/entries.ts";
 import { type StepNote, useStepNote } from "../../debugger/step-note.ts";
 import { useStopWhenOver } from "../../lock/headline.tsx";
 import type { Headline } from "../../stage/headline/rule.ts";
-import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
+import { stated } from "../../stage/headline/stated.ts";
 import { type Chain, currentStep } from "../../stage/stack/chain.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
 import type { Incident } from "../../stage/stack/picture/incident.ts";
@@ -57,21 +57,19 @@ const TITLE_MIN = 15;
 /** An alarm comes first, then what the user follows, then what the last step did, and then the state of things. */
 function textOf({ layers, chain, headline }: HeadlineProps, note: StepNote | null, language: Language): Text {
   const { view, etcd, model } = layers;
-  const { stop, space } = LOCK_MESSAGES[language.lang];
-  const { title: bare, detail, topic, isRunOn } = headline;
-  const title = /[.?。？]$/.test(bare) ? bare : bare + stop;
+  const { topic } = headline;
+  const { title, detail } = stated(headline, language.lang);
   const news = note?.kind === "done" ? stepNews(note.before, view, note.client, language.lang) : null;
   const steps = { ...(chain && { stages: model.steps }), ...(chain?.entry && { entry: chain.entry }) };
   if (topic === "saved") return { title, detail };
   if (topic === "alarm") return { title, detail: news?.did ?? detail, isAlarm: true, ...(!news && steps) };
   const followed = followedText(view, etcd, model, language);
   if (followed !== null) return followed;
-  const whole = isRunOn ? title + space + detail : title;
   const isAlarm = topic === "lock" && model.cards.some(({ card }) => card.isTrue === false);
-  if (news === null) return { title: whole, isAlarm, detail: isRunOn ? "" : detail, ...steps };
+  if (news === null) return { title, isAlarm, detail, ...steps };
   const said = {
     title: news.did + LIVE_MESSAGES[language.lang].step.next,
-    detail: news.remark ?? (chain && currentStep(chain)?.state === "failed" ? detail : whole),
+    detail: news.remark ?? (chain && currentStep(chain)?.state === "failed" ? headline.detail : title),
   };
   return news.remark === null ? { ...said, ...steps } : said;
 }

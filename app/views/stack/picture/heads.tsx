@@ -1,5 +1,4 @@
 /** The menus in the headings of the live picture: the lock, what it protects, and the member whose store is shown. */
-import { fencingOf } from "../../../../engine/lock-labs.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { focusOn } from "../../../playback/live/stack.ts";
 import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
@@ -7,10 +6,10 @@ import { Masked, Select } from "../../../shared/ui/select.tsx";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
 import { PICTURE_MESSAGES } from "../../stage/stack/picture/messages.ts";
+import { protectedResource, resourceFace } from "../../stage/stack/picture/resource.ts";
 import { flag } from "../../stage/stack/picture/style.ts";
 import { fit, widthOf } from "../../stage/stack/picture/text-fit.ts";
 import { memberOptions } from "../choices.ts";
-import { damageText, protectedResource } from "../lock-settings-model.ts";
 import type { LayerProps } from "../use-layers.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
 import { chooseCard } from "./use-incident.ts";
@@ -35,14 +34,12 @@ export function ClientsHead({ room }: { readonly room: number }) {
   const lock = isOwn
     ? messages.ownProgram
     : (find(`lock.name.${lab?.system}`) ?? find(`lab.system.${lab?.system}`) ?? "");
-  const name = resource?.counter ? messages.counter(resource.counter.value) : messages.file;
-  const damage = damageText(resource, lang);
-  const refusals = resource !== null && resource.refused > 0 ? messages.refused(resource.refused) : null;
-  const state = resource && !isOwn ? messages.fencing[fencingOf(resource)] : "";
+  const { name = "", news = null, isDamaged, fencing = "" } = resource === null ? {} : resourceFace(resource, lang);
+  const state = isOwn ? "" : fencing;
   const free = room - widthOf(lock, TYPE) - ARROW - 9;
   const nameWidth = widthOf(name, { ...TYPE, isBold: true }) + ARROW + 22;
   // Damage matters more than the lock's name, which is cut short for it.
-  const shownState = damage ?? refusals ?? fit([state, ""], TYPE, free - nameWidth - 6);
+  const shownState = news ?? fit([state, ""], TYPE, free - nameWidth - 6);
   const chipWidth = resource === null ? 0 : nameWidth + widthOf(shownState, TYPE) + 6;
   const write = resource?.writes.findLast(({ fate }) => fate !== "accepted");
   const chip = (
@@ -70,7 +67,7 @@ export function ClientsHead({ room }: { readonly room: number }) {
       </div>
       <span>{fit([PICTURE_MESSAGES[lang].anyServer, ""], TYPE, free - chipWidth - 9)}</span>
       {resource && (
-        <div className={css["chip"]} data-damaged={flag(damage !== null)}>
+        <div className={css["chip"]} data-damaged={flag(isDamaged)}>
           {isOwn ? (
             chip
           ) : (

@@ -2,12 +2,12 @@
 import { isInSlowMotion } from "../../../playback/live/picture.ts";
 import { useRunState } from "../../../playback/live/use.ts";
 import type { RunState } from "../../../playback/store/run-state.ts";
-import { isMoving, isStepping } from "../../../playback/store/selectors.ts";
+import { isMoving, isStepping, shownView } from "../../../playback/store/selectors.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import { type StepNote, useStepNote } from "../../debugger/step-note.ts";
 import { type Chain, currentStep, lastMove } from "../../stage/stack/chain.ts";
-import { type Hop, hopsOf } from "../../stage/stack/hops.ts";
-import { isFleeting } from "../choices.ts";
+import { isFleeting } from "../../stage/stack/chains.ts";
+import { type Hop, shownHops } from "../../stage/stack/hops.ts";
 import type { LayerProps } from "../use-layers.ts";
 
 export const usePrefersStill = (): boolean => useMedia("(prefers-reduced-motion: reduce)");
@@ -20,7 +20,8 @@ export function noteIn(state: RunState, note: StepNote | null): StepNote | null 
 
 /** While the user steps, a chain that is over belongs to the last step only if it ended during that step. */
 function isShown(chain: Chain, state: RunState, note: StepNote | null): boolean {
-  if (!isStepping(state) || state.playing) return !isFleeting(chain, state);
+  if (state.playing) return isInSlowMotion(state) || !isFleeting(chain, shownView(state).at);
+  if (!isStepping(state)) return true;
   return currentStep(chain) !== undefined || lastMove(chain.legs) > (noteIn(state, note)?.before.at ?? Infinity);
 }
 
@@ -28,11 +29,7 @@ export function useCause({ view, model }: LayerProps): { readonly chain: Chain |
   const note = useStepNote();
   const prefersStill = usePrefersStill();
   const hasChain = useRunState((state) => model.chain !== null && isShown(model.chain, state, note));
-  // At normal speed a message crosses within a frame, so only its trail can be seen.
   const travels = useRunState((state) => !isMoving(state) || (!prefersStill && isInSlowMotion(state)));
   const chain = hasChain ? model.chain : null;
-  const hops = hopsOf(view).filter(({ stop, chain: id }) =>
-    stop !== undefined && stop.at <= view.at ? id === chain?.id : travels,
-  );
-  return { chain, hops };
+  return { chain, hops: shownHops(view, chain?.id, travels) };
 }

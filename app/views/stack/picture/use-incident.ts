@@ -1,11 +1,9 @@
 import { create } from "zustand";
-import { type Micros, type ResourceWrite, SECOND } from "../../../../engine/index.ts";
+import type { ResourceWrite } from "../../../../engine/index.ts";
 import { useLang } from "../../../i18n/store.ts";
 import { useView } from "../../../playback/live/use.ts";
-import { type Incident, incidentOf } from "../../stage/stack/picture/incident.ts";
-import { protectedResource } from "../lock-settings-model.ts";
-
-const CARD_STAYS: Micros = 4 * SECOND;
+import { type Incident, incidentOf, isFresh } from "../../stage/stack/picture/incident.ts";
+import { protectedResource } from "../../stage/stack/picture/resource.ts";
 
 /** The write whose card the user has opened or closed. Another branch may have another write at the same event. */
 const useChoice = create<{ readonly write: ResourceWrite; readonly isOpen: boolean } | null>(() => null);
@@ -18,8 +16,8 @@ export function useIncident(): Incident | null {
   const resource = useView(protectedResource);
   const choice = useChoice();
   const incident = resource && incidentOf(resource, lang);
-  const isFresh = useView(({ at }) => at < (incident?.write.at ?? -Infinity) + CARD_STAYS);
+  const isNew = useView(({ at }) => isFresh(incident, at));
   const isChosen =
     choice !== null && choice.write.at === incident?.write.at && choice.write.fate === incident.write.fate;
-  return (isChosen ? choice.isOpen : isFresh) ? incident : null;
+  return (isChosen ? choice.isOpen : isNew) ? incident : null;
 }

@@ -29,7 +29,7 @@ export function clientModels(view: Mirror, lab: LabView, context: Context): Clie
   const revocation = pendingRevocation(view);
   return clientRows(lab).map((row) => {
     const { client, holds } = row;
-    const { id, believes, liveness, standing, state } = client;
+    const { id, believes, liveness } = client;
     const card = cardModel(language, lab, accountFor(view), row, null);
     const wait = waitOf(view, id);
     const { where = "", stall } = wait === null ? {} : waitText(view, wait, language);
@@ -48,8 +48,6 @@ export function clientModels(view: Mirror, lab: LabView, context: Context): Clie
       card: { ...card, text: [card.text[0], news ?? (believes ? undefined : reason?.sentence) ?? card.text[1]] },
       tile: { id, state: tileStateOf(client), description: statusText(language, row) },
       where: fault === null ? where : LOCK_MESSAGES[lang][fault],
-      isFaulty: fault !== null,
-      isTruthNews: news !== undefined || card.isTrue === false || standing === "abandoned" || state === "failed",
       trouble,
       doing: lineFor(client, lab, context),
     };

@@ -1,6 +1,5 @@
 import type { ProcessId } from "../../../../engine/index.ts";
 import type { CardModel, TileModel } from "../lock/model.ts";
-import type { KeyModel } from "./key-model.ts";
 
 export interface ClientModel {
   readonly id: ProcessId;
@@ -10,14 +9,10 @@ export interface ClientModel {
   readonly tile: TileModel;
   /** Its fault, or else the member that it waits for. */
   readonly where: string;
-  readonly isFaulty: boolean;
-  /** The truth is more than the key shows, so even a compact card has it. */
-  readonly isTruthNews: boolean;
-  /** Why it gets no further, or has given up, in several lengths. Only a live run has it. */
-  readonly trouble?: readonly string[];
+  /** Why it gets no further, or has given up, in several lengths. */
+  readonly trouble: readonly string[];
   /** What its program does. */
   readonly doing: string;
-  readonly highlighted?: "" | undefined;
 }
 
 /** Where the clients outnumber the places, the last place has tiles, and the followed client and the holders keep cards. */
@@ -31,7 +26,3 @@ export function withCards<Client extends ClientModel>(
   const chosen = clients.toSorted((a, b) => weight(b) - weight(a)).slice(0, room - 1);
   return clients.filter((client) => chosen.includes(client));
 }
-
-/** A plain value belongs to nobody, whoever wrote it last. */
-export const isKeyOf = (id: ProcessId, { owner, value, lease }: KeyModel): boolean =>
-  owner === id && (value === null || lease !== null);

@@ -16,7 +16,7 @@ import { outlookOf } from "../../../../engine/scenario/outlook.ts";
 import { Run } from "../../../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
 import type { TraceEvent } from "../../../../engine/sim/events.ts";
-import { paceLegs } from "../../../playback/live/leg-pace.ts";
+import { paceLegs } from "../../../../engine/trace/leg-pace.ts";
 import { storyNamed } from "../../../playback/live/stories.ts";
 import { SUBJECT_SPECS } from "../../../playback/live/subjects.ts";
 import { duringBeat } from "../../../shared/view/beat.ts";

@@ -2,13 +2,14 @@
 import {
   type EntryView,
   type EtcdView,
+  type KeyChange,
+  type LeaseView,
   type Micros,
   ownerOfKey,
   type ProcessId,
   type QueuePlace,
   SECOND,
 } from "../../../../engine/index.ts";
-import type { StackRows } from "../../../../engine/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { leaseLevel } from "../../../shared/draw/lanes.ts";
 import { keyName, type Naming } from "./entry-text.ts";
@@ -56,11 +57,11 @@ export interface KeyModel {
 
 /** One member's store. */
 export interface KeyFacts {
-  readonly keys: readonly StackRows["keys"][];
-  readonly leases: ReadonlyMap<string, StackRows["leases"]>;
+  readonly keys: readonly (KeyChange & { readonly id: string })[];
+  readonly leases: EtcdView["leases"];
   readonly entries: readonly EntryView[];
   /** The lock's queue in the newest store. Null if the keys are not a lock's. */
-  readonly queue: readonly StackRows["places"][] | null;
+  readonly queue: readonly Pick<QueuePlace, "client" | "order" | "watches" | "expiresAt" | "span">[] | null;
   readonly isBehind: boolean;
   readonly hasLeader: boolean;
 }
@@ -106,7 +107,7 @@ export function keyModels(facts: KeyFacts, naming: Naming): KeyModel[] {
     });
 }
 
-export function leaseModel(id: string, lease: StackRows["leases"] | undefined, hasLeader: boolean): LeaseModel {
+export function leaseModel(id: string, lease: LeaseView | undefined, hasLeader: boolean): LeaseModel {
   if (lease?.state === "expiring") return { id, countdown: null, status: "revoking" };
   const status = hasLeader ? "elsewhere" : "uncounted";
   if (lease === undefined || lease.expiresAt === null) return { id, countdown: null, status };

@@ -1,7 +1,7 @@
 /** Finds what belongs to the followed client, key, lease or entry in each layer. */
 import { type EntryView, type EtcdView, ownerOfKey } from "../../../../engine/index.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
-import type { Marks } from "./follow.tsx";
+import type { Marks } from "./follow.ts";
 
 type Related = Pick<EntryView, "owner" | "lease" | "keys">;
 

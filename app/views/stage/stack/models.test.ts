@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type ClusterState, type EntryView, type ProcessId, SECOND } from "../../../../engine/index.ts";
-import { clusterOf } from "../../../shared/view/facts.ts";
+import { type EntryView, type ProcessId, SECOND } from "../../../../engine/index.ts";
 import {
   byId,
   entryView,
@@ -10,9 +9,8 @@ import {
   labView,
   leaseView,
 } from "../../../playback/store/testing.ts";
-import { MEMBERS_EN } from "../cluster/strings.ts";
 import type { LogRow } from "../log/model.ts";
-import { type ClientModel, isKeyOf, withCards } from "./client-model.ts";
+import { type ClientModel, withCards } from "./client-model.ts";
 import { entryText, keyName, type Naming } from "./entry-text.ts";
 import {
   type KeyFacts,
@@ -23,7 +21,7 @@ import {
   levelOf,
   storeFacts,
 } from "./key-model.ts";
-import { copiesOf, headModels, logInWords, stageLabels } from "./log-model.ts";
+import { copiesOf, stageLabels } from "./log-model.ts";
 import { doingText, localStepsOf } from "./next-request.ts";
 
 const [A, B] = ["A", "B"] as [ProcessId, ProcessId];
@@ -69,32 +67,6 @@ describe("the log", () => {
     ({ id, role, firstIndex, entries: terms.map((term) => ({ term, label: "own label" })) }) as unknown as LogRow;
   const ROWS = [row("n1", 1, [1, 1, 1, 1, 1]), row("n2", 2, [1, 2], "down"), row("n3", 4, [1])];
 
-  it("rewords the visible entries, and shows the revisions of those that are applied", () => {
-    const entries = byId(
-      ...[1, 2, 5].map((index) => entryView(index, { keys: ["y"], revision: index + 10, stage: "told" })),
-      entryView(3, { action: "other" }),
-      entryView(4, { keys: ["y"], revision: 14, stage: "committed" }),
-    );
-    const facts = { first: 2, rows: ROWS, entries, revisionOf: (id: string) => (id === "n3" ? undefined : 12) };
-    const layout = { columns: 3, isThin: false, nameWidth: 0, hasRevisions: true };
-    const { rows, ...rest } = logInWords({ ...facts, marked: new Set(["1/2"]) }, layout, NAMING);
-    expect(
-      rows.map((one) => [
-        one.fields[0]?.text,
-        ...one.entries.map(({ label, isMarked }) => label + (isMarked ? "!" : "")),
-      ]),
-    ).toEqual([
-      ["12", "own label", "put\ny!", "own\nlabel", "put\ny", "own label"],
-      ["–", "put\ny!", "own label"],
-      ["–", "put\ny"],
-    ]);
-    expect(rest).toEqual({ first: 2, columns: 3, fields: ["store at"], footer: ["revision", "12", "", ""] });
-    expect(logInWords(facts, { ...layout, hasRevisions: false }, NAMING)).toMatchObject({
-      fields: [],
-      rows: ROWS.map(() => ({ fields: [] })),
-    });
-  });
-
   it.each<[number, EntryView["stage"], number, number]>([
     [2, "stored", 2, 2],
     [2, "stored", 1, 0],
@@ -110,32 +82,6 @@ describe("the log", () => {
     [{ stage: "stored" }, "watchers told"],
   ])("the last stage of %j is %s", (entry, told) => {
     expect(stageLabels(entryView(1, entry), 2, 3, "en")).toMatchObject({ stored: "stored on 2 of 3", told });
-  });
-
-  const apart = (id: string) => new Set(["n1", "n2", "n3"].flatMap((other) => [`${id}>${other}`, `${other}>${id}`]));
-
-  it.each<[string, object[], Partial<ClusterState>, string[]]>([
-    ["a leader", [{}, {}, { term: 0 }], {}, ["2 of 3 votes", "voted n1", "voted n1"]],
-    [
-      "a candidate",
-      [{}, {}, { role: "pre-candidate", votedFor: "n3", votes: 1 }],
-      {},
-      ["2 of 3 votes", "voted n1", "1 of 3 votes"],
-    ],
-    ["a leader without followers", [], { leader: null }, ["lost quorum!", "voted n1", "voted n1"]],
-    ["a partition", [], { cuts: apart("n3") }, ["side 1 · 3 of 3 votes", "side 1 · voted n1", "side 2 · no quorum!"]],
-    [
-      "a crash behind a partition",
-      [{}, {}, { liveness: "crashed" }],
-      { cuts: apart("n3") },
-      ["side 1 · 3 of 3 votes", "side 1 · voted n1", "side 2!"],
-    ],
-  ])("the members' heads, with %s", (_, changes, given, remarks) => {
-    const cluster = clusterOf(etcdMirror());
-    const members = cluster.members.map((member, i) => ({ ...member, votedFor: cluster.leader, ...changes[i] }));
-    const heads = headModels({ ...cluster, members, ...given }, MEMBERS_EN, "en");
-    expect(heads.map(({ remark, lacksQuorum }) => remark + (lacksQuorum ? "!" : ""))).toEqual(remarks);
-    expect(heads[0]?.state).toBe("leader · term 1");
   });
 });
 
@@ -222,13 +168,6 @@ describe("the keys' cards", () => {
       ["not timed", null],
     ]);
   });
-
-  it.each([
-    [{ owner: A, value: null, lease: null }, true],
-    [{ owner: A, value: "v", lease: {} }, true],
-    [{ owner: A, value: "v", lease: null }, false],
-    [{ owner: B, value: null, lease: {} }, false],
-  ])("%j belongs to A: %s", (key, expected) => expect(isKeyOf(A, key as KeyModel)).toBe(expected));
 });
 
 describe("the clients' cards", () => {

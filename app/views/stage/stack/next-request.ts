@@ -1,6 +1,5 @@
 /** Names a lock client's next request or wait in plain words. It needs no listing, so the first picture can have it. */
-import { isDown, type LabView, type ProcessId } from "../../../../engine/index.ts";
-import type { StackRows } from "../../../../engine/replay.ts";
+import { isDown, type LabClientView, type LabView, type ProcessId } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { STACK_MESSAGES } from "./messages.ts";
@@ -56,7 +55,7 @@ const MESSAGES = defineMessages({
   },
 });
 
-type Program = StackRows["clients"];
+type Program = LabClientView;
 type Phrases = Readonly<Record<string, keyof typeof MESSAGES.en>>;
 
 /** The steps of the programs on etcd that send a request or wait, by label. */

@@ -1,4 +1,4 @@
-/** The whole stack at one moment, as plain data: what the clients believe, the keys that decide it, and the log. */
+/** The whole stack at one moment, as plain data: what the clients believe, the keys that decide it, and the cause. */
 import type { EtcdView, ProcessId } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
@@ -6,15 +6,12 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
 import { leaderId } from "../../../shared/view/facts.ts";
 import { hasLock } from "../lock/card-model.ts";
-import { logRows } from "../log/rows.ts";
-import type { LogModel } from "../log/model.ts";
 import type { Chain } from "./chain.ts";
 import { chainOf } from "./chains.ts";
 import { clientModels } from "./card-models.ts";
 import type { ClientModel } from "./client-model.ts";
-import type { Marks } from "./follow.tsx";
+import type { Marks } from "./follow.ts";
 import { type KeyModel, keyModels, storeFacts } from "./key-model.ts";
-import { logInWords } from "./log-model.ts";
 import { marksOf } from "./marks.ts";
 import { defaultMember, type MemberStore, storeOn } from "./member-store.ts";
 import { namingOf } from "./naming.ts";
@@ -26,17 +23,10 @@ export interface StackOptions {
   readonly member?: ProcessId | undefined;
   readonly followed?: Followed | undefined;
   readonly isStepping?: boolean | undefined;
+  /** No write is routine. Default: while stepping. */
+  readonly showsEveryWrite?: boolean | undefined;
   /** The text of a user's program. */
   readonly source?: string | undefined;
-}
-
-/** The part of the log that has room. */
-export interface LogWindow {
-  readonly first: number;
-  readonly columns: number;
-  readonly hasRevisions: boolean;
-  /** Gives the row of a crashed member a button. */
-  readonly restart?: (id: ProcessId) => void;
 }
 
 export interface StackModel {
@@ -51,23 +41,16 @@ export interface StackModel {
   /** The cause that is being explained, and its steps in words. */
   readonly chain: Chain | null;
   readonly steps: readonly StepModel[];
-  readonly logIn: (window: LogWindow) => LogModel;
 }
 
 /** It has no headline, because a story has its caption there. Null in a run without etcd. */
 export function stackModel(view: Mirror, language: Language, options: StackOptions = {}): StackModel | null {
   const { etcd, lab, memberIds } = view;
   if (etcd === null) return null;
-  const { member, followed = null, isStepping = false, source } = options;
+  const { member, followed = null, isStepping = false, showsEveryWrite = isStepping, source } = options;
   const store = storeOn(view, etcd, memberIds.find((id) => id === member) ?? defaultMember(view));
   const marks = marksOf(etcd, followed);
-  const chain = chainOf(view, isStepping);
-  const logIn = ({ first, restart, ...layout }: LogWindow): LogModel => {
-    const rows = logRows(view, language, first, restart);
-    const revisionOf = (id: ProcessId): number | undefined => etcd.members.get(id)?.revision;
-    const facts = { first, rows, entries: etcd.entries, revisionOf, marked: marks.entry };
-    return logInWords(facts, layout, namingOf(view, language.lang));
-  };
+  const chain = chainOf(view, showsEveryWrite);
   return {
     cards: lab === null ? [] : clientModels(view, lab, { language, isStepping, source }),
     store,
@@ -76,7 +59,6 @@ export function stackModel(view: Mirror, language: Language, options: StackOptio
     marks,
     chain,
     steps: chain === null ? [] : stepModels(chain, view, language),
-    logIn,
   };
 }
 

@@ -1,6 +1,9 @@
 /** Runs of the home page's lab or of the etcd sandbox for tests, written as lines such as `at 2`, `pause A` and `until copies`. */
+import { readdirSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import {
   assert,
+  clientName,
   type Command,
   MS,
   type ProcessId,
@@ -13,11 +16,19 @@ import type { DebugRequest } from "../../../../engine/scenario/debug-request.ts"
 import { Run } from "../../../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
 import { storyNamed } from "../../../playback/live/stories.ts";
+import type { Lang } from "../../../i18n/lang.ts";
+import { languageOf } from "../../../i18n/language.ts";
 import { specOf } from "../../../playback/live/open-url.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../shared/view/mirror.ts";
 import { linksOf } from "../faults.ts";
+import { headlineOf } from "../headline/headline.ts";
 import { currentStep } from "./chain.ts";
 import { chainOf } from "./chains.ts";
+import { leaseText } from "./key-model.ts";
+import { logFaces } from "./picture/cell-faces.ts";
+import { memberFaces } from "./picture/member-faces.ts";
+import { stackModel } from "./stack-model.ts";
+import { keyListOf, rowFace } from "./terminals/rows.ts";
 
 const HOME = storyNamed("lock-queue")!.spec.config.lab!;
 
@@ -68,13 +79,13 @@ export class ScriptedRun {
   readonly spec: RunSpec;
   readonly run: Run;
   view = EMPTY_MIRROR;
-  readonly #origin: number;
+  readonly origin: number;
 
   /** @param settings such as `run servers=5 program=etcd-txn-watch`, or `run etcd services=off` */
   constructor(settings: string) {
     const lab = labWith(settings.split(" "));
     const isSandbox = settings.startsWith("run etcd");
-    this.#origin = isSandbox ? 0 : lab.warmUp;
+    this.origin = isSandbox ? 0 : lab.warmUp;
     this.spec = isSandbox
       ? specOf({ sandbox: "etcd", services: !settings.includes("services=off") }, 7)
       : { seed: 1, config: labRunConfig(lab) };
@@ -91,7 +102,7 @@ export class ScriptedRun {
 
   async do(line: string): Promise<void> {
     const [verb = "", ...args] = line.split(" ");
-    if (verb === "at") return await this.advance(this.#origin + Math.round(Number(args[0]) * SECOND));
+    if (verb === "at") return await this.advance(this.origin + Math.round(Number(args[0]) * SECOND));
     if (verb === "until") {
       const limit = this.view.at + 2 * SECOND;
       const isReached = (chain = chainOf(this.view)) =>
@@ -116,4 +127,56 @@ export class ScriptedRun {
     while (this.run.position.at < to);
     this.view = applyDelta(this.view, this.run.keyframe());
   }
+}
+
+const FOLDER = fileURLToPath(new URL("transcripts/", import.meta.url));
+const MARKS = { done: "✓", now: "▶", stuck: "■", failed: "✗", "to-come": "○" };
+
+export const TRANSCRIPTS = readdirSync(FOLDER).map((name) => {
+  const path = FOLDER + name;
+  return { name, path, text: readFileSync(path, "utf8") };
+});
+
+/** What the whole stack says: its headline, steps, cards, keys, and the end of each log. */
+export function describeStack(view: Mirror, lang: Lang): string[] {
+  const language = languageOf(lang);
+  const model = stackModel(view, language)!;
+  const { cards, keys, chain, steps } = model;
+  const source = { view, model, language, chain };
+  const list = keyListOf(source);
+  const rows = list.rows.map((row) => `${list.changed.has(row.id) ? "→" : "-"} ${rowFace(row, list, source).label}`);
+  const { title, detail } = headlineOf(view, language, { chain });
+  const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
+  const members = memberFaces(view, chain, lang);
+  const queue = keys
+    .slice(0, 3)
+    .map(({ name, rank, lease }) => `${name}, ${rank}, ${leaseText(lease, view.at, lang, true)[0]}`);
+  return [
+    `${title} | ${detail}`,
+    ...steps.map(({ state, text }, i) => `${MARKS[state]} ${i + 1} ${text}`),
+    ...cards
+      .slice(0, 3)
+      .map(({ id, card, where }) => `${clientName(id)}: ${[...card.text, where && `(${where})`].join(" ")}`),
+    ...(view.lab === null ? rows : [`keys: ${queue.join("; ")}`]),
+    ...logFaces(view, last - 1, 2, language).map(({ id, cells }, i) => {
+      const words = cells.map(({ index, isCommitted, verb, name }) =>
+        `${index}${isCommitted ? "" : "?"} ${verb[0]} ${name}`.trim(),
+      );
+      return `${id} ${members[i]?.role}: ${words.join(", ")}`;
+    }),
+  ].map((line) => line.replaceAll(/\s+/g, " ").trim());
+}
+
+/** @param show gives the lines that stand under a `show` */
+export async function playTranscript(text: string, show: (run: ScriptedRun, lang: Lang) => string[]): Promise<string> {
+  const lines = text.split("\n").filter((line) => !line.startsWith(" "));
+  const scripted = new ScriptedRun(lines.find((line) => line.startsWith("run"))!);
+  const output: string[] = [];
+  for (const line of lines) {
+    output.push(line);
+    const [verb = "", lang] = line.split(" ");
+    if (verb === "show") output.push(...show(scripted, lang === "zh" ? "zh-CN" : "en").map((one) => `    ${one}`));
+    else if (!["", "#", "run"].includes(verb)) await scripted.do(line);
+  }
+  return output.join("\n");
 }

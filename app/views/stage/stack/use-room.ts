@@ -1,6 +1,6 @@
 import { type RefCallback, useMemo } from "react";
 import { useSize } from "../../../shared/ui/use-size.ts";
-import type { Room } from "./layout.ts";
+import type { Room } from "./picture/layout.ts";
 
 /** An element's size in rem. It is zero until it is known. */
 export function useRoom(): readonly [RefCallback<HTMLElement>, Room] {

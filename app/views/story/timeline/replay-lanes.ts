@@ -1,5 +1,5 @@
 /** Chooses the lanes of any replay, for the room that a story, a slide or an image has. */
-import type { Replay, ShownScene } from "../../../../engine/replay.ts";
+import { type Replay, revisionTracks, type ShownScene } from "../../../../engine/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
 import { clusterLane, type TimelineLane } from "../../stage/timeline/lanes.ts";
@@ -45,7 +45,7 @@ function withKeys(lanes: TimelineLane[], replay: Replay, lang: Lang, isOwn: bool
     ({ of }) => of === "cluster" || account.spans.some(({ process, kind }) => process === of && kind !== "cut"),
   );
   // Only a built-in story opens its members, whose stores the lanes must agree with.
-  const revisions = isOwn ? undefined : replay.stack?.revisions;
+  const revisions = replay.hasStack && replay.views && !isOwn ? revisionTracks(replay.views) : undefined;
   return [...storeLanes(replay, store, CLUSTER_MESSAGES[lang], revisions), ...others];
 }
 

@@ -4,7 +4,6 @@ import {
   type Replay,
   type ServerReplay,
   spansOf,
-  type StackReplay,
   type StoreReplay,
   type Track,
   valueAt,
@@ -26,14 +25,14 @@ export function storeLanes(
   replay: Replay,
   store: StoreReplay,
   strings: typeof CLUSTER_EN,
-  revisions: StackReplay["revisions"] = [],
+  revisions?: ReadonlyMap<string, Track<number>>,
 ): TimelineLane[] {
   const { changes, delivered } = store;
   if (isSinglePut(store))
     return replay.servers.map(({ id, samples }) => {
       const way = store.way.filter(({ process }) => process === id);
       const bands = putBands(way, replay.endsAt, strings);
-      const track = new Map(revisions).get(id);
+      const track = revisions?.get(id);
       return { of: id, name: id, main: true, bands: track ? withOutages(bands, samples, track) : bands };
     });
   const shown = new Set(
@@ -99,7 +98,7 @@ function putBands(way: StoreReplay["way"], endsAt: Micros, strings: typeof CLUST
 function withOutages(
   [onDisk, inStore]: PutBands,
   samples: ServerReplay["samples"],
-  revisions: Track<number | null>,
+  revisions: Track<number>,
 ): LaneBand[] {
   const changes = [...samples, ...revisions].flatMap(([at]) => (at > inStore.from ? at : []));
   const track = [inStore.from, ...changes].toSorted((a, b) => a - b).map((at) => [at, null] as const);

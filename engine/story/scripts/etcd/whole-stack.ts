@@ -29,6 +29,7 @@ export const WHOLE_STACK: ScriptedStory = {
     topic: ["Tour: lock, store and Raft", "导览：锁、存储与 Raft"],
     poster: 2.8,
     speed: 1,
+    staging: { skipsPoster: true },
     scenes: [
       {
         when: 0,
@@ -51,7 +52,7 @@ export const WHOLE_STACK: ScriptedStory = {
         claims: [holds(A)],
         still: 1.5,
         show: "stack",
-        hides: ["lock"],
+        showsEveryWrite: true,
       },
       {
         when: 2,
@@ -85,7 +86,6 @@ export const WHOLE_STACK: ScriptedStory = {
         ],
         claims: [always(LEADERLESS), always(QUORUM), { is: "asks" }],
         show: "stack",
-        pace: [{ from: { is: "asks" }, to: HAS_LEADER, seconds: 5 }],
       },
       {
         when: HAS_LEADER,

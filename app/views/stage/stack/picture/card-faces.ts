@@ -47,7 +47,7 @@ export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientMode
     const stamp = (): CardFace["stamp"] => {
       if (hasPadlock && isAnybodyWrong) return { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) };
       if (isTrue === false) return { isTrue, wordings: [truth, messages.no] };
-      const { trouble = [] } = model;
+      const { trouble } = model;
       return trouble.length === 0 ? null : { isTrue: false, wordings: [...trouble, messages.stuck] };
     };
     return {

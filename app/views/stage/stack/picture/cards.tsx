@@ -9,6 +9,7 @@ import { Glyph } from "./glyph.tsx";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import { type Flourish, useFlourish } from "./motion.ts";
 import shared from "./picture.module.css";
+import { protectedResource, resourceFace } from "./resource.ts";
 import { boxAt } from "./routes.ts";
 import { Sheet } from "./sheet.tsx";
 import { boxStyle, flag, pointStyle, rem } from "./style.ts";
@@ -26,14 +27,13 @@ const APPEAR: Flourish = {
 export function Cards(props: PictureProps) {
   const { scene, controls } = props;
   const { layout, language, cards, tiles } = scene;
-  const { clients, anyServer } = PICTURE_MESSAGES[language.lang];
+  const { clients } = PICTURE_MESSAGES[language.lang];
   const head = layout.heads.clients;
   const room = head.width - widthOf(clients, { size: 15, isBold: true }) - 9;
   return (
     <section className={css["clients"]} aria-label={clients} data-panel="lock">
       <div className={shared["head"]} style={boxStyle(head)}>
-        <b>{clients}</b>{" "}
-        {controls ? controls.clientsHead(room) : <span>{fit([anyServer, ""], { size: 14 }, room)}</span>}
+        <b>{clients}</b> {controls ? controls.clientsHead(room) : <PlainHead scene={scene} room={room} />}
       </div>
       <Bracket {...props} />
       {cards.map((card, place) => (
@@ -41,6 +41,22 @@ export function Cards(props: PictureProps) {
       ))}
       {tiles.length > 0 && <Tiles {...props} box={boxAt(layout.cards, cards.length)} />}
     </section>
+  );
+}
+
+function PlainHead({ scene: { view, language }, room }: PictureProps & { readonly room: number }) {
+  const resource = protectedResource(view);
+  const { name = "", news, fencing, isDamaged } = resource === null ? {} : resourceFace(resource, language.lang);
+  const chipWidth = widthOf(`${name} ${news ?? fencing}`, { size: 14, isBold: true }) + 20;
+  return (
+    <>
+      <span>{fit([PICTURE_MESSAGES[language.lang].anyServer, ""], { size: 14 }, room - chipWidth)}</span>{" "}
+      {resource && (
+        <span className={css["resource"]} data-damaged={flag(isDamaged)}>
+          <b>{name}</b> {news ?? fencing}
+        </span>
+      )}
+    </>
   );
 }
 

@@ -2,7 +2,7 @@
 import type { ComponentProps, ReactNode } from "react";
 import type { Flight, ProcessId } from "../../../../../engine/index.ts";
 import type { LogCursor } from "../../log/model.ts";
-import type { Following } from "../follow.tsx";
+import type { Following } from "../follow.ts";
 import type { Point } from "./geometry.ts";
 import type { LinkFace } from "./link-faces.ts";
 import type { Scene } from "./scene.ts";
@@ -10,6 +10,8 @@ import type { Scene } from "./scene.ts";
 export interface PictureProps {
   readonly scene: Scene;
   readonly controls?: PictureControls | undefined;
+  /** A story has no other control than this. */
+  readonly memberAction?: PictureControls["memberAction"];
 }
 
 export interface Action {

@@ -5,7 +5,7 @@ import { centreOf, pathData } from "./geometry.ts";
 import type { Incident } from "./incident.ts";
 import css from "./incident.module.css";
 import { PICTURE_MESSAGES } from "./messages.ts";
-import { boxAt, hasRoomBesideLogs, laneAt } from "./routes.ts";
+import { boxAt, incidentBox } from "./routes.ts";
 import type { Scene } from "./scene.ts";
 import { Arrowhead, Sheet } from "./sheet.tsx";
 import { boxStyle, flag } from "./style.ts";
@@ -22,9 +22,8 @@ export function IncidentCard({ scene: { layout, language, view, cards }, inciden
   const messages = PICTURE_MESSAGES[language.lang];
   const { file, counter } = LOCK_MESSAGES[language.lang];
   const title = view.lab?.resource?.counter ? counter.file : file;
-  const { y } = laneAt(layout, 0).box;
-  const width = hasRoomBesideLogs(layout) ? layout.log.x - 24 : layout.width;
-  const box = { x: 0, y, width, height: layout.heads.raft.y + layout.heads.raft.height - y };
+  const box = incidentBox(layout);
+  const { y, width } = box;
   const place = cards.findIndex(({ id }) => id === write.client);
   const writer = boxAt(layout.cards, place < 0 ? cards.length : place);
   const x = Math.min(centreOf(writer).x, width - 20);
@@ -46,7 +45,7 @@ export function IncidentCard({ scene: { layout, language, view, cards }, inciden
         className={css["card"]}
         style={boxStyle(box)}
         aria-label={title}
-        data-wide={flag(width >= 600)}
+        data-wide={flag(width >= 560)}
         data-incident={write.fate}
       >
         <header>

@@ -1,5 +1,5 @@
 /** A write that lost an update, or that fencing refused, with the reads and writes that led to it. */
-import { clientName, type ResourceView, type ResourceWrite } from "../../../../../engine/index.ts";
+import { clientName, type Micros, type ResourceView, type ResourceWrite, SECOND } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 
@@ -45,6 +45,12 @@ export interface Incident {
   readonly value: string;
   readonly verdict: string;
 }
+
+const CARD_STAYS: Micros = 4 * SECOND;
+
+/** Whether its card is open by itself. */
+export const isFresh = (incident: Incident | null, at: Micros): boolean =>
+  incident !== null && at < incident.write.at + CARD_STAYS;
 
 /** The latest one that the view still has. */
 export function incidentOf({ writes, counter }: ResourceView, lang: Lang): Incident | null {

@@ -20,6 +20,7 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type MemberLook, memberModel } from "../../cluster/model.ts";
 import { STORY_MESSAGES } from "../../words/messages.ts";
 import { type Chain, currentStep, isCommitted } from "../chain.ts";
+import type { GlyphName } from "./glyphs.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
 
@@ -55,6 +56,14 @@ export interface Count {
   readonly what: Wordings;
   readonly tone: Tone;
 }
+
+/** At the disc's corner. */
+export const SIGNS: Partial<Record<MemberFace["look"], GlyphName>> = {
+  leader: "crown",
+  isolated: "crown",
+  down: "cross",
+  paused: "pause",
+};
 
 export const MISSED_HEARTBEAT: Micros = 200 * MS;
 const RESULT_STAYS: Micros = SECOND;

@@ -7,8 +7,7 @@ import { STORY_MESSAGES } from "../../words/messages.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
 import { clamp } from "./geometry.ts";
 import { Glyph } from "./glyph.tsx";
-import type { GlyphName } from "./glyphs.ts";
-import type { MemberFace, TimeSpan } from "./member-faces.ts";
+import { type MemberFace, SIGNS, type TimeSpan } from "./member-faces.ts";
 import css from "./members.module.css";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import { type Flourish, useClocked, useFlourish } from "./motion.ts";
@@ -42,13 +41,6 @@ const ROLL: Flourish = {
 };
 const DRAIN: readonly Keyframe[] = [{ strokeDashoffset: 0 }, { strokeDashoffset: 1 }];
 
-const SIGNS: Partial<Record<MemberFace["look"], GlyphName>> = {
-  leader: "crown",
-  isolated: "crown",
-  down: "cross",
-  paused: "pause",
-};
-
 export function Lanes({ scene: { members, layout } }: PictureProps) {
   return members.map(({ id, look, isAlone }, lane) => (
     <div
@@ -76,14 +68,14 @@ interface MemberProps extends PictureProps {
   readonly lane: number;
 }
 
-function Disc({ scene, controls, member, lane }: MemberProps) {
+function Disc({ scene, controls, memberAction = controls?.memberAction, member, lane }: MemberProps) {
   const { layout, view } = scene;
   const { id, look, role, label, draining } = member;
   const { radius } = layout;
   const { x, y } = laneAt(layout, lane).disc;
   const ripple = useFlourish<HTMLElement>(look, RIPPLE);
   const longPress = useLongPress((element) => controls?.open(id, openingOf({ currentTarget: element, detail: 1 })));
-  const action = controls?.memberAction(id);
+  const action = memberAction?.(id);
   const sign = SIGNS[look] ?? (view.slow.disks.some((disk) => disk.id === id) ? "disk" : undefined);
   const hasRole = hasRoleOnDisc(scene);
   const open = (event: MouseEvent | KeyboardEvent): void => {
@@ -106,12 +98,12 @@ function Disc({ scene, controls, member, lane }: MemberProps) {
       disabled={action === undefined}
       aria-label={label}
       aria-description={action?.description}
-      aria-haspopup="menu"
+      aria-haspopup={controls && "menu"}
       aria-busy={action?.isBusy}
       {...longPress.handlers}
       onClick={() => longPress.hasFired() || action?.run()}
-      onContextMenu={open}
-      onKeyDown={(event) => isMenuKey(event) && open(event)}
+      onContextMenu={controls && open}
+      onKeyDown={(event) => controls && isMenuKey(event) && open(event)}
       onPointerEnter={() => controls?.onPoint(id)}
       onPointerLeave={() => controls?.onPoint(null)}
       onFocus={() => controls?.onPoint(id)}

@@ -3,6 +3,11 @@ import { defineMessages } from "../../../../i18n/messages.ts";
 const EN = {
   clients: "Clients",
   anyServer: "any server will do",
+  counter: (value: number) => `counter ${value}`,
+  file: "file",
+  fencing: { off: "no fencing", writes: "fenced", reads: "reads fenced" },
+  refused: (count: number) => `${count} refused`,
+  lost: (count: number) => `${count} lost`,
   storeOf: (member: string) => `${member}’s store`,
   everyServer: "every server has one",
   raft: "Raft",
@@ -107,6 +112,11 @@ export const PICTURE_MESSAGES = defineMessages({
   zh: {
     clients: "客户端",
     anyServer: "连哪台服务器都行",
+    counter: (value) => `计数器 ${value}`,
+    file: "文件",
+    fencing: { off: "无 fencing", writes: "有 fencing", reads: "读写 fencing" },
+    refused: (count) => `拒绝 ${count} 次`,
+    lost: (count) => `丢失 ${count} 次`,
     storeOf: (member) => `${member} 的存储`,
     everyServer: "每台服务器各有一份",
     raft: "Raft",

@@ -121,4 +121,10 @@ export function tallyOf(layout: Layout, lane: number, voters: number): Box[] {
 }
 
 /** Whether the counter's card can cover the members alone. Otherwise it covers their logs too. */
-export const hasRoomBesideLogs = ({ isSide, log }: Layout): boolean => isSide && log.x >= 600;
+export const hasRoomBesideLogs = ({ isSide, log }: Layout): boolean => isSide && log.x >= 584;
+
+export function incidentBox(layout: Layout): Box {
+  const { y } = laneAt(layout, 0).box;
+  const width = hasRoomBesideLogs(layout) ? layout.log.x - 24 : layout.width;
+  return { x: 0, y, width, height: layout.heads.raft.y + layout.heads.raft.height - y };
+}

@@ -23,6 +23,8 @@ export interface SceneOptions {
   readonly hops: readonly Hop[];
   /** The index in the log's first column. Default: the log ends in the last column. */
   readonly first?: number;
+  /** The time with its fraction, which places the tokens of a beat. Default: the view's. */
+  readonly clock?: number;
   readonly pointed?: ProcessId | null;
   /** The log keeps a column free. */
   readonly expectsEntry?: boolean;
@@ -37,6 +39,7 @@ export interface Scene {
   readonly language: Language;
   readonly chain: Chain | null;
   readonly hops: readonly Hop[];
+  readonly clock: number;
   readonly first: number;
   readonly members: readonly MemberFace[];
   readonly logs: readonly LogFace[];
@@ -94,6 +97,7 @@ export function raftSceneOf(moment: Moment, options: SceneOptions): Scene {
     ...moment,
     chain,
     hops,
+    clock: options.clock ?? view.at,
     first,
     members,
     logs: logFaces(view, first, layout.log.columns, language),

@@ -1,5 +1,12 @@
 /** What the store's row shows: a queue that ends in the holder's bay, a bay alone, or plain keys. */
-import { clientName, type LabView, type Micros, SECOND, watchCovers } from "../../../../../engine/index.ts";
+import {
+  clientName,
+  type LabView,
+  type Micros,
+  type ProcessId,
+  SECOND,
+  watchCovers,
+} from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
@@ -69,10 +76,15 @@ function formOf({ etcd }: Mirror, lab: LabView): StoreFace["form"] {
   return isSingle ? "single" : "queue";
 }
 
-export function keyFace(key: KeyModel, at: Micros, lang: Lang): KeyFace {
+export function keyFace(
+  key: KeyModel,
+  at: Micros,
+  lang: Lang,
+  nameOf: (id: ProcessId) => string = clientName,
+): KeyFace {
   const stack = STACK_MESSAGES[lang];
   const { name, owner, rank, value, revision, entry, lease } = key;
-  const letter = owner === null || (value !== null && lease === null) ? "" : clientName(owner);
+  const letter = owner === null || (value !== null && lease === null) ? "" : nameOf(owner);
   const facts = [
     value ?? rank,
     stack.revision(revision),

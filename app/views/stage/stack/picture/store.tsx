@@ -5,26 +5,17 @@ import { STACK_MESSAGES } from "../messages.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
 import { type Box, pathData } from "./geometry.ts";
 import { Glyph } from "./glyph.tsx";
-import { LeaseBar } from "./lease-bar.tsx";
+import { KeyCard } from "./key-card.tsx";
 import { PICTURE_MESSAGES } from "./messages.ts";
-import { type Flourish, useFlourish, useLeaving } from "./motion.ts";
+import { useLeaving } from "./motion.ts";
 import shared from "./picture.module.css";
 import { applyOf, boxAt } from "./routes.ts";
 import type { Scene } from "./scene.ts";
 import { Sheet } from "./sheet.tsx";
 import type { KeyFace } from "./store-face.ts";
 import css from "./store.module.css";
-import { boxStyle, flag, pointStyle, rem, slidingStyle } from "./style.ts";
+import { boxStyle, flag, pointStyle, rem } from "./style.ts";
 import { fit, sized, widthOf } from "./text-fit.ts";
-
-const GROW: Flourish = {
-  keyframes: [
-    { transform: "scale(0.4)", opacity: 0 },
-    { transform: "none", opacity: 1 },
-  ],
-  options: { duration: 400, easing: "ease-out" },
-  isEntrance: true,
-};
 
 /** A key that leaves is drawn as it was when the queue last changed, and its lease of that time is out of date. */
 const NO_LEASE = { lease: null, left: [""], draining: null };
@@ -194,71 +185,18 @@ function Origins({ scene: { keys, model, layout, first, view } }: { readonly sce
 interface KeyProps extends PictureProps {
   readonly face: KeyFace;
   readonly place: number;
-  /** Set for a key that has been deleted. */
   readonly onLeft?: AnimationEventHandler;
 }
 
 function Key({ scene: { layout, language, model, view }, controls, face, place, onLeft }: KeyProps) {
-  const { id, name, letter, ownName, value, revision, holds, lease, label } = face;
-  const messages = PICTURE_MESSAGES[language.lang];
-  const stack = STACK_MESSAGES[language.lang];
-  const box = boxAt(layout.keys, place);
-  const body = useFlourish<HTMLDivElement>(null, { ...GROW, isEntrance: onLeft === undefined });
-  const isFull = box.width >= 170 && box.height >= 88;
-  const inner = box.width - (isFull ? 30 : 18);
-  const size = isFull ? 15 : 13;
-  const letterType = { size: isFull ? 26 : 20, isBold: true };
-  const nameWidth = letterType.size + 6 + widthOf(letter, letterType) + widthOf(ownName, { size: 14 });
-  const revisions = [stack.revision(revision), messages.shortRevision(revision), ""];
-  const leftType = { size: isFull ? 18 : 14, isBold: true };
-  const left = fit(face.left, { size: 13 }, inner);
-  const isTimed = face.draining !== null;
-  const leftWidth = widthOf(left, isTimed ? leftType : { size });
-  const hasValue = value !== null && lease === null;
   return (
-    <li
-      className={css["key"]}
-      style={slidingStyle(box)}
-      aria-label={label}
-      aria-hidden={onLeft && true}
-      data-key={letter || name}
-      data-full={flag(isFull)}
-      data-holds={flag(holds)}
-      data-marked={flag(model.marks.key.has(id))}
-      data-leaving={flag(onLeft !== undefined)}
-      onAnimationEnd={onLeft}
-    >
-      <div ref={body}>
-        <p>
-          <button
-            type="button"
-            style={{ fontSize: rem(letterType.size) }}
-            title={value === null ? id : `${id} = ${value}`}
-            disabled={controls === undefined || onLeft !== undefined}
-            aria-label={controls && stack.follow(name)}
-            aria-pressed={controls && model.marks.key.has(id)}
-            onClick={() => controls?.following.toggle("key", id)}
-          >
-            <Glyph name="key" /> {ownName && <small title={id}>{ownName}</small>} {letter}
-          </button>{" "}
-          <span>{fit(revisions, { size }, inner - nameWidth - 6)}</span>
-        </p>
-        {hasValue ? (
-          <samp title={value}>{value}</samp>
-        ) : (
-          <>
-            <p>
-              {lease !== null && leftWidth + widthOf(stack.lease, { size }) + (isFull ? 26 : 6) <= inner && (
-                <span className={css["label"]}>
-                  {isFull && <Glyph name="lease" />} {stack.lease}
-                </span>
-              )}{" "}
-              {isTimed ? <b style={{ fontSize: rem(leftType.size) }}>{left}</b> : <span>{left}</span>}
-            </p>
-            <LeaseBar face={face} at={view.at} />
-          </>
-        )}
-      </div>
-    </li>
+    <KeyCard
+      {...{ face, onLeft }}
+      box={boxAt(layout.keys, place)}
+      at={view.at}
+      lang={language.lang}
+      isMarked={model.marks.key.has(face.id)}
+      onFollow={controls && (() => controls.following.toggle("key", face.id))}
+    />
   );
 }

@@ -34,6 +34,11 @@ const BEFORE_BREAK = 22;
 
 const eased = (part: number): number => (1 - Math.cos(Math.PI * clamp(part, 0, 1))) / 2;
 
+/** Where a token is at a time. */
+export function placeOf({ span, pointAt }: TokenFace, at: number): Point {
+  return pointAt(span === null ? 1 : clamp((at - span.from) / (span.to - span.from), 0, 1));
+}
+
 export function tokenFaces(scene: Scene): TokenFace[] {
   return scene.hops.flatMap((hop): TokenFace | [] => {
     const route = routeOf(scene, hop);

@@ -1,7 +1,7 @@
 /** The tokens that travel. Each is one element with one animation of its transform. */
 import { use } from "react";
 import type { Micros } from "../../../../../engine/index.ts";
-import { along, clamp, lengthOf } from "./geometry.ts";
+import { along, clamp, lengthOf, type Point } from "./geometry.ts";
 import { Glyph } from "./glyph.tsx";
 import type { Layout } from "./layout.ts";
 import type { LinkFace } from "./link-faces.ts";
@@ -9,7 +9,7 @@ import { MotionContext, useClocked, useFlourish } from "./motion.ts";
 import type { Scene } from "./scene.ts";
 import { flag, translation } from "./style.ts";
 import { widthOf } from "./text-fit.ts";
-import { type TokenFace, tokenFaces } from "./token-faces.ts";
+import { placeOf, type TokenFace, tokenFaces } from "./token-faces.ts";
 import css from "./tokens.module.css";
 
 const FRAMES = 24;
@@ -29,7 +29,7 @@ export function Tokens({ scene }: { readonly scene: Scene }) {
       {isMoving &&
         wires.map((wire) => wire.look === "wire" && <Renewal key={wire.id} wire={wire} at={renewalsOf(wire.from)} />)}
       {tokenFaces(scene).map((token) => (
-        <Token key={token.id} token={token} at={view.at} layout={layout} />
+        <Token key={token.id} token={token} at={scene.clock} layout={layout} />
       ))}
     </div>
   );
@@ -40,15 +40,17 @@ function Token({ token, at, layout }: { readonly token: TokenFace; readonly at: 
   const isSmall = layout.radius < 34;
   // The page has little margin on a phone, and a token must not leave it.
   const half = widthOf(text, { size: isSmall ? 13 : 15, isBold: true }) / 2 + 12;
-  const placeAt = (part: number): string => {
-    const { x, y } = pointAt(part);
-    return translation({ x: clamp(x, half, layout.width - half), y });
-  };
-  const keyframes = span && Array.from({ length: FRAMES + 1 }, (_, i) => ({ transform: placeAt(i / FRAMES) }));
+  const moveTo = ({ x, y }: Point): string => translation({ x: clamp(x, half, layout.width - half), y });
+  const keyframes = span && Array.from({ length: FRAMES + 1 }, (_, i) => ({ transform: moveTo(pointAt(i / FRAMES)) }));
   const element = useClocked<HTMLDivElement>(span, keyframes ?? []);
-  const part = span === null ? 1 : clamp((at - span.from) / (span.to - span.from), 0, 1);
   return (
-    <div ref={element} className={css["token"]} style={{ transform: placeAt(part) }} data-token={id} data-kind={kind}>
+    <div
+      ref={element}
+      className={css["token"]}
+      style={{ transform: moveTo(placeOf(token, at)) }}
+      data-token={id}
+      data-kind={kind}
+    >
       <p data-look={look} data-small={flag(isSmall)} data-bare={flag(text === "")}>
         {glyph && <Glyph name={glyph} />} {text}
       </p>

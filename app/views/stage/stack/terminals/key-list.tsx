@@ -12,7 +12,16 @@ import { boxStyle, flag, rem } from "../picture/style.ts";
 import { fit } from "../picture/text-fit.ts";
 import css from "./key-list.module.css";
 import { TERMINAL_MESSAGES } from "./messages.ts";
-import { type Columns, columnsOf, type KeyList, ROW_HEIGHT, ROW_INSET, type RowFace, rowFace } from "./rows.ts";
+import {
+  type Columns,
+  columnsOf,
+  type KeyList,
+  ROW_HEIGHT,
+  ROW_INSET,
+  type RowFace,
+  rowFace,
+  rowGlyph,
+} from "./rows.ts";
 
 /** This many rows beyond each edge have elements, so that the keyboard can reach them. */
 const OVERSCAN = 4;
@@ -136,7 +145,7 @@ function Line({ scene, controls, list, onWhole, face, place, columns }: LineProp
       data-changed={flag(list.changed.has(id))}
       data-marked={flag(isMarked)}
     >
-      <Glyph name={is === "lease" ? "lease" : is === "watch" ? "eye" : is === "queue" ? "lock" : "key"} />
+      <Glyph name={rowGlyph(face)} />
       {isTitle ? (
         <span>{name}</span>
       ) : (

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../../../../engine/index.ts";
 import { outlookOf } from "../../../../../engine/scenario/outlook.ts";
-import { paceLegs } from "../../../../playback/live/leg-pace.ts";
+import { paceLegs } from "../../../../../engine/trace/leg-pace.ts";
 import { ScriptedRun } from "../testing.ts";
 
 /** The seconds of playback at Auto until the last leg of a typed text has arrived, and the number of beats. */

@@ -5,6 +5,7 @@ import { currentStep } from "../chain.ts";
 import { isApplied } from "../entry-text.ts";
 import { leaseModel, leaseText } from "../key-model.ts";
 import { STACK_MESSAGES } from "../messages.ts";
+import type { GlyphName } from "../picture/glyphs.ts";
 import type { Scene } from "../picture/scene.ts";
 import { type LeaseFace, leaseFace } from "../picture/store-face.ts";
 import { queueCards, queueName, queuesOf } from "../queues.ts";
@@ -186,3 +187,6 @@ export function columnsOf(width: number): Columns {
   const rest = width - ROW_INSET.left - ROW_INSET.right - revision - lease - watchers;
   return { key: rest * 0.56, value: rest * 0.44, revision, lease, watchers };
 }
+
+export const rowGlyph = ({ is }: Row): GlyphName =>
+  is === "lease" ? "lease" : is === "watch" ? "eye" : is === "queue" ? "lock" : "key";

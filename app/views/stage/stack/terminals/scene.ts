@@ -55,6 +55,8 @@ export interface TerminalOptions extends SceneOptions {
   readonly wantsVacancy?: boolean;
   /** The width of the heading, at the left of the chips. */
   readonly headWidth?: number;
+  /** Measures the chips' names. Default: in the page's font. */
+  readonly measure?: typeof widthOf;
   /** Real clients. Default: all that the run has had. */
   readonly programs?: readonly ProcessId[];
 }
@@ -109,7 +111,7 @@ export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: Termina
     // The gateway's run has no services, only idle processes that wait to stand for a real client.
     ...[...view.clients.keys()].filter((id) => etcd.programs === undefined && isSimulatedClient(etcd, id)),
   ];
-  const chips = chipsOf(view, etcd, others, layout.heads.clients, options.headWidth ?? 64, language.lang);
+  const chips = chipsOf(view, etcd, others, layout.heads.clients, options, language.lang);
   const placesOf = (faces: readonly Pick<ChipFace, "id" | "box">[]) => new Map(faces.map(({ id, box }) => [id, box]));
   return {
     ...raftSceneOf(moment, large ? { ...options, chain: null, hops: [], isRaftCovered: true } : options),
@@ -177,11 +179,11 @@ function chipsOf(
   etcd: EtcdView,
   ids: readonly ProcessId[],
   head: Box,
-  headWidth: number,
+  { headWidth = 64, measure = widthOf }: TerminalOptions,
   lang: Lang,
 ): Pick<TerminalScene, "chips" | "hiddenChips"> {
   const widthFor = (text: string): number =>
-    Math.min(CHIP.most, widthOf(text, { size: 13, isBold: true }) + CHIP.padding);
+    Math.min(CHIP.most, measure(text, { size: 13, isBold: true }) + CHIP.padding);
   const spanOf = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + widthFor(text) + CHIP.gap, 0);
   const names = ids.map((id) => etcdClientName(etcd, id));
   const textsFor = (count: number): string[] =>

@@ -56,27 +56,16 @@ it.each([
   [2, ["old"]],
   [3, ["new"]],
 ])("a member at revision %i has the value that the key had then", (revision, values) => {
-  const keys = [
-    [
-      "k",
-      [
-        [10, { revision: 2, value: "old" }],
-        [20, { revision: 3, value: "new" }],
-      ],
-    ],
+  const changes = [
+    { type: "put", revision: 2, value: "old" },
+    { type: "put", revision: 3, value: "new" },
   ];
-  const revisions = [
-    [
-      "n1",
-      [
-        [10, 2],
-        [20, 3],
-      ],
-    ],
-    ["n2", [[30, revision]]],
-  ];
-  const stack = { ...replay.stack, keys, revisions } as never;
-  const facts = replayFacts(serversAt(replay, 30)[1]!, { ...replay, stack }, 30);
+  const tables = { keys: { changed: [{ id: "k", changes }] }, members: { changed: [{ id: "n2", revision }] } };
+  const [first] = replay.views!.deltas;
+  const { fields, tables: own } = first!.parts!.etcd!;
+  const deltas = [{ ...first, parts: { etcd: { fields, tables: { ...own, ...tables } } } }];
+  const views = { ...replay.views, deltas } as never;
+  const facts = replayFacts(serversAt(replay, 30)[1]!, { ...replay, views }, 30);
   expect(facts.keys?.map(({ value }) => value)).toEqual(values);
 });
 

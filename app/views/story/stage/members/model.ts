@@ -1,24 +1,26 @@
 /** Reads the inside of each member from a replay, for the stage and for exported images. */
-import { type Micros, present } from "../../../../../engine/index.ts";
+import { type EtcdView, type Micros, present } from "../../../../../engine/index.ts";
 import {
   entryAt,
   logOf,
+  memberTracks,
   type Replay,
-  rowsAt,
+  revisionTracks,
   serversAt,
   type ServerSnapshot,
-  type StackReplay,
   storeAt,
+  type ViewsReplay,
 } from "../../../../../engine/replay.ts";
+import { viewAt } from "../../../../shared/view/replayed.ts";
 import type { MemberFacts, StoredKey } from "../../../stage/member/model.ts";
 
-const stackOf = ({ stack }: Replay): StackReplay => present(stack, "a replay with the stack");
+const viewsOf = ({ views }: Replay): ViewsReplay => present(views, "a replay with views");
 
 export function replayFacts(server: ServerSnapshot, replay: Replay, at: Micros): MemberFacts {
   const { id, liveness, commit } = server;
-  const stack = stackOf(replay);
+  const { members, etcd } = viewAt(replay, at);
   const { first, cells } = logOf(server, replay, at);
-  const revision = rowsAt(stack.revisions, at).get(id) ?? 1;
+  const { revision = 1, isStarting = false } = etcd?.members.get(id) ?? {};
   const steps = storeAt(replay, "way", at).filter(({ process }) => process === id);
   const isOpen =
     steps.some(({ stage }) => stage === "received") &&
@@ -30,28 +32,30 @@ export function replayFacts(server: ServerSnapshot, replay: Replay, at: Micros):
     liveness,
     commit,
     at,
-    durable: rowsAt(stack.members, at).get(id)?.durable ?? 0,
+    durable: members.get(id)?.durable ?? 0,
     log: { firstIndex: first, cells },
-    isStarting: rowsAt(stack.starting, at).has(id),
+    isStarting,
     waiting: isOpen && !hasGivenUp ? 1 : 0,
-    steps: [...steps, ...applications(stack, server, at)],
+    steps: [...steps, ...applications(replay, server, at)],
     revision,
-    keys: keysAt(stack, revision),
+    keys: keysAt(etcd, revision),
   };
 }
 
 /** A request's steps omit the entries that a member applies again after a restart. */
-function applications({ revisions }: StackReplay, { id }: ServerSnapshot, until: Micros): MemberFacts["steps"] {
-  const track = new Map(revisions).get(id) ?? [];
+function applications(replay: Replay, { id }: ServerSnapshot, until: Micros): MemberFacts["steps"] {
+  const track = revisionTracks(viewsOf(replay)).get(id) ?? [];
   return track.flatMap(([at, revision], i) =>
-    at <= until && (revision ?? 0) > (track[i - 1]?.[1] ?? Infinity) ? { stage: "applied" as const, at } : [],
+    at <= until && revision > (track[i - 1]?.[1] ?? Infinity) ? { stage: "applied" as const, at } : [],
   );
 }
 
-/** The replay has one keyspace, the newest. A member's store is that keyspace when it first had the member's revision. */
-function keysAt({ keys, revisions }: StackReplay, revision: number): StoredKey[] {
-  const times = revisions.flatMap(([, track]) => track.flatMap(([at, own]) => ((own ?? 0) >= revision ? at : [])));
-  return [...rowsAt(keys, Math.min(...times)).values()].filter((key) => key.revision <= revision);
+/** The view has one keyspace, the newest. A member's store is each key's last change up to the member's revision. */
+function keysAt(etcd: EtcdView | null, revision: number): StoredKey[] {
+  return [...(etcd?.keys.values() ?? [])].flatMap(({ id, changes }) => {
+    const last = changes.findLast((change) => change.revision <= revision);
+    return last?.type === "put" ? { ...last, id } : [];
+  });
 }
 
 /** The members from left to right. The first leads as a story begins, so it stands between its followers. */
@@ -63,11 +67,17 @@ export function rowOf(replay: Replay, at: Micros): ServerSnapshot[] {
 
 /** The member that changed last, which a narrow frame opens. At first, it is the one that the client calls. */
 export function busiestAt(replay: Replay, at: Micros): ServerSnapshot | undefined {
-  const stack = stackOf(replay);
+  const views = viewsOf(replay);
+  const changes = [
+    revisionTracks(views),
+    memberTracks(views, ({ members = [] }) =>
+      members.map(({ id, durable, votedFor }) => [id, `${durable} ${votedFor}`]),
+    ),
+  ];
   const way = replay.store?.way ?? [];
   const changedAt = ({ id, place }: ServerSnapshot): Micros => {
     const { samples, log } = present(replay.servers[place], id);
-    const rows = [...stack.members, ...stack.revisions].flatMap(([member, track]) => (member === id ? [track] : []));
+    const rows = changes.map((tracks) => tracks.get(id) ?? [[0, null] as const]);
     return Math.max(
       way[0]?.process === id ? 1 : 0,
       ...[samples, log, ...rows].map((track) => entryAt<unknown>(track, at)[0]),

@@ -1,97 +1,115 @@
-/** A scene that shows the whole stack: the ring beside three layers where there is room, and otherwise the compact layout. */
-import type { ReactNode } from "react";
-import { clientName } from "../../../../../engine/index.ts";
-import { serversAt } from "../../../../../engine/replay.ts";
-import { useReplayFrame, useReplayState } from "../../../../playback/replay/use.ts";
-import { ClientCards } from "../../../stage/stack/client-cards.tsx";
-import { KeyCards } from "../../../stage/stack/key-cards.tsx";
-import { cardsIn, isNarrow, logLayout } from "../../../stage/stack/layout.ts";
-import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
-import { StackLog, StageList } from "../../../stage/stack/stack-log.tsx";
+/** A scene that shows the whole stack. It is the live page's picture, drawn from the replay's views. */
+import { type ReactNode, useMemo } from "react";
+import { clockAt, segmentAt, targetOf } from "../../../../../engine/replay.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import { languageOf } from "../../../../i18n/language.ts";
+import { captionTime, type ReplayState } from "../../../../playback/replay/state.ts";
+import { useReplayPlayback, useReplayState } from "../../../../playback/replay/use.ts";
+import { useMedia } from "../../../../shared/ui/use-media.ts";
+import { deltasUpTo } from "../../../../shared/view/replayed.ts";
+import { clickOn, targetIn } from "../../../stage/faults.ts";
+import type { PictureControls } from "../../../stage/stack/picture/controls.ts";
+import { IncidentCard } from "../../../stage/stack/picture/incident-card.tsx";
+import { layoutOf, type Room } from "../../../stage/stack/picture/layout.ts";
+import { type Motion, MotionContext } from "../../../stage/stack/picture/motion.ts";
+import { Picture } from "../../../stage/stack/picture/picture.tsx";
+import { boxStyle, rem } from "../../../stage/stack/picture/style.ts";
+import { Tokens } from "../../../stage/stack/picture/tokens.tsx";
+import { highlightBox, isInBeat, replayedScene } from "../../../stage/stack/replayed-scene.ts";
+import { terminalCounts, type TerminalScene } from "../../../stage/stack/terminals/scene.ts";
 import { useRoom } from "../../../stage/stack/use-room.ts";
 import { useStoryStrings } from "../../../stage/words/messages.ts";
-import { Console, Store } from "../cluster/cluster-data.tsx";
-import { showsConsole } from "../cluster/models.ts";
-import { Server, Servers } from "../servers.tsx";
-import { useHighlight } from "../use-highlight.ts";
-import { stackAt } from "./model.ts";
+import { highlightAt } from "../highlight.ts";
 import css from "./story-stack.module.css";
 
-/** In rem. */
-const WIDE = { width: 54, height: 22, ring: 15 };
-const STORE_ROWS = 3;
+/** Texts such as a lease's seconds change this often. Web Animations draw the frames in between. */
+const DRAWN_A_SECOND = 5;
 
-export function StoryStack() {
-  const strings = useStoryStrings();
-  const messages = STACK_MESSAGES[strings.lang];
-  const { replay, at } = useReplayFrame();
-  const hides = useReplayState(({ chapter, scene }) => chapter.scenes[scene]?.hides);
-  const hasConsole = useReplayState(({ chapter }) => showsConsole(replay, chapter.scenes));
-  const highlighted = useHighlight();
+const isMoving = ({ playing, pending, posterAge }: ReplayState): boolean =>
+  playing && pending === null && posterAge === null;
+
+/** Changes whenever React must draw the picture again. */
+function occasionOf(state: ReplayState, isAnimated: boolean): string {
+  const { replay, timeScale, playbackTime, at, scene, pending } = state;
+  if (!isAnimated || !isMoving(state)) return `${playbackTime} ${state.playing} ${pending?.length}`;
+  const { starts, speedChange } = segmentAt(timeScale, playbackTime);
+  const deltas = speedChange === "slow" && replay.views ? deltasUpTo(replay.views, at) : 0;
+  return [scene, starts, deltas, isInBeat(state), Math.floor(playbackTime * DRAWN_A_SECOND)].join();
+}
+
+export interface Layers {
+  readonly clients: ReactNode;
+  readonly store: ReactNode;
+}
+
+interface Props {
+  readonly terminalLayers?: (scene: TerminalScene, lang: Lang) => Layers;
+}
+
+export function StoryStack(props: Props) {
   const [measure, { width, height }] = useRoom();
-  const [measureLog, logRoom] = useRoom();
-  const members = replay.servers.length;
-  const hasLock = replay.lab !== undefined;
-  const isWide = hasLock && members <= 3 && width >= WIDE.width && height >= WIDE.height;
-  const layout = logLayout(logRoom, { members, hasHeads: !isWide, hasLongNames: !hasLock });
-  const { clients, keys, log, heads, progress } = stackAt(replay, at, strings, layout);
-  const room = cardsIn(width - (isWide ? WIDE.ring : 0), clients.length);
-  const layer = (name: "lock" | "keys" | "logs", label: string, content: ReactNode) => (
-    <section
-      className={css["layer"]}
-      aria-label={label}
-      data-layer={name}
-      data-hidden={hides?.some((one) => one === name) ? "" : undefined}
-      data-highlighted={highlighted(name) ?? (name === "keys" && !isWide ? highlighted("lock") : undefined)}
-    >
-      {content}
-    </section>
-  );
-  const cards = (
-    <ClientCards
-      {...{ keys, at, room }}
-      clients={clients.map((client) => ({ ...client, highlighted: highlighted(clientName(client.id)) }))}
-      layout={isWide ? "wide" : isNarrow(width) ? "rows" : "compact"}
-    />
-  );
+  const members = useReplayState(({ replay }) => replay.servers.length);
+  const hasLock = useReplayState(({ replay }) => replay.lab !== undefined);
+  const counts = hasLock ? { members, clients: 3, keys: 3 } : terminalCounts(members);
+  const least = layoutOf({ width: width * 16, height: 0 }, counts).height;
   return (
-    <div ref={measure} className={css["stack"]} data-wide={isWide ? "" : undefined}>
-      {isWide && (
-        <div className={css["ring"]}>
-          <Servers open />
-        </div>
-      )}
-      <div className={css["layers"]}>
-        {isWide && layer("lock", messages.lock, cards)}
-        {hasLock ? (
-          layer(
-            "keys",
-            isWide ? messages.store : messages.lock,
-            isWide ? <KeyCards keys={keys} at={at} columns={room} /> : cards,
-          )
-        ) : (
-          <div className={css["store"]}>
-            {hasConsole && <Console />}
-            <Store rows={STORE_ROWS} />
-          </div>
-        )}
-        {layer(
-          "logs",
-          messages.log,
-          <>
-            <StackLog
-              model={log}
-              layout={layout}
-              box={{ ref: measureLog }}
-              heads={isWide ? undefined : heads}
-              renderCircle={(id) =>
-                serversAt(replay, at).map((server) => server.id === id && <Server key={id} server={server} small />)
-              }
-            />
-            {!isNarrow(width) && <StageList {...progress} />}
-          </>,
-        )}
-      </div>
+    <div className={css["stack"]} style={{ "--least": rem(least) }} data-story-stack="">
+      <div ref={measure} className={css["extent"]} />
+      {width > 0 && <StoryPicture {...props} room={{ width: width * 16, height: height * 16 }} />}
+    </div>
+  );
+}
+
+function useReplayMotion(): Motion {
+  const player = useReplayPlayback();
+  return useMemo(() => {
+    const clock: Motion["clock"] = () => {
+      const { timeScale, playbackTime, replay } = player.state;
+      const { from, to, lasts } = segmentAt(timeScale, playbackTime);
+      const at = (replay.views?.origin ?? 0) + clockAt(timeScale, playbackTime);
+      return { at, rate: (player.rate * (to - from)) / lasts / 1_000 };
+    };
+    return { clock, subscribe: (listener) => player.subscribe(listener) };
+  }, [player]);
+}
+
+function StoryPicture({ room, terminalLayers }: Props & { readonly room: Room }) {
+  const strings = useStoryStrings();
+  const player = useReplayPlayback();
+  const motion = useReplayMotion();
+  const hasHops = useReplayState(({ replay }) => replay.views?.hasHops === true);
+  const isAnimated = !useMedia("(prefers-reduced-motion: reduce)") && hasHops;
+  useReplayState(({ replay }) => replay);
+  useReplayState((state) => occasionOf(state, isAnimated));
+  const { state } = player;
+  const shown = state.chapter.scenes[state.scene];
+  const moment = { ...state, scene: shown, playing: isMoving(state) };
+  const { scene, incident } = replayedScene(moment, room, languageOf(strings.lang));
+  const { layout, view } = scene;
+  const hides = (layer: "lock" | "keys") => (shown?.hides?.includes(layer) ? false : undefined);
+  const pointed = highlightBox(scene, highlightAt(shown, captionTime(state)));
+  const memberAction: PictureControls["memberAction"] = (id) => {
+    const target = targetIn(view, id);
+    const label = (target.liveness === "running" ? strings.crash : strings.bringBack)(id);
+    const { pending, at } = state;
+    return {
+      label,
+      description: label,
+      isBusy: pending !== "chapter" && pending?.some((one) => one.at > at && targetOf(one.command) === id) === true,
+      run: () => void player.dispatch(clickOn(target).command),
+    };
+  };
+  const layers =
+    "terminals" in scene ? terminalLayers?.(scene, strings.lang) : { clients: hides("lock"), store: hides("keys") };
+  return (
+    // A slide cannot grow, so there a picture that needs more than its room is scaled down.
+    <div className={css["fitted"]} style={{ scale: Math.min(1, room.height / layout.height) }}>
+      <MotionContext value={isAnimated && moment.playing ? motion : null}>
+        <Picture {...{ scene, memberAction }} {...layers}>
+          {incident ? <IncidentCard {...{ scene, incident }} /> : <Tokens scene={scene} />}
+          {pointed && <i className={css["pointed"]} style={boxStyle(pointed)} data-highlighted="" />}
+        </Picture>
+      </MotionContext>
     </div>
   );
 }

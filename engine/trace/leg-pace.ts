@@ -1,17 +1,14 @@
-/** Gives each decisive leg its seconds. It is a pure function, so that stories and clips can use it too. */
-import {
-  BEAT,
-  byChain,
-  inputOf,
-  isBeat,
-  type Leg,
-  type LegKind,
-  type Micros,
-  type Outlook,
-  SECOND,
-  standsForInput,
-} from "../../../engine/index.ts";
-import type { SpeedSegment } from "./course.ts";
+/** Gives each decisive leg its seconds. Live runs, stories and exported animations all take their pace from it. */
+import { type Micros, SECOND } from "../base/units.ts";
+import { BEAT, byChain, inputOf, isBeat, type Leg, type LegKind, type Outlook, standsForInput } from "./leg.ts";
+
+export interface SpeedSegment {
+  readonly to: Micros;
+  readonly speed: number;
+  readonly speedChange: "slowed" | "rushed" | null;
+  /** It lasts one microsecond, during which the view stays at the instant before its end. */
+  readonly isBeat?: boolean;
+}
 
 const SECONDS: Readonly<Record<LegKind, number>> = {
   ask: 0.9,

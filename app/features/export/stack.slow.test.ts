@@ -1,0 +1,119 @@
+/** At each moment of the stack's transcripts, the page, a story and an exported image say the same. */
+import { expect, it } from "vitest";
+import { type Micros, SECOND } from "../../../engine/index.ts";
+import { hopSpans, layOut, timeScaleOf } from "../../../engine/replay.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { recordedPlot } from "../../../engine/story/annotation.ts";
+import { replayOf } from "../../../engine/story/excerpt.ts";
+import { ownStory } from "../../../engine/story/own-story.ts";
+import { recordReplay } from "../../../engine/story/record-replay.ts";
+import { languageOf, loadLang } from "../../i18n/language.ts";
+import { viewAt } from "../../shared/view/replayed.ts";
+import { headlineOf } from "../../views/stage/headline/headline.ts";
+import { stated } from "../../views/stage/headline/stated.ts";
+import { hopsOf } from "../../views/stage/stack/hops.ts";
+import { cardFaces } from "../../views/stage/stack/picture/card-faces.ts";
+import { logFaces } from "../../views/stage/stack/picture/cell-faces.ts";
+import { memberFaces } from "../../views/stage/stack/picture/member-faces.ts";
+import { stackModel } from "../../views/stage/stack/stack-model.ts";
+import { describeStack, playTranscript, ScriptedRun, TRANSCRIPTS } from "../../views/stage/stack/testing.ts";
+import { framesOf, imageAt, lacksHops, plainClip, STILL_SECONDS } from "./clip.ts";
+import { NARROW } from "./draw/frame.ts";
+
+await Promise.all([loadLang("en"), loadLang("zh-CN")]);
+
+const LIGHT = { lang: "en", theme: "light" } as const;
+
+const wordsIn = (svg: string) =>
+  svg
+    .replaceAll(/<[^>]*>/g, " ")
+    .replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
+    .replaceAll(/\s+/g, " ");
+
+/** The words from a part's own group up to the next such group. */
+const partOf = (svg: string, kind: string, name: string) =>
+  wordsIn(
+    svg
+      .split(`<g data-${kind}=`)
+      .find((part) => part.startsWith(`"${name}"`))
+      ?.replace(/^[^>]*>/, "") ?? "",
+  );
+
+function clipOf({ spec, run, view, origin }: ScriptedRun, hasStack = true, seconds = STILL_SECONDS, from: Micros = 0) {
+  const span = { from, to: view.at - origin };
+  const replay = replayOf(ALL_SYSTEMS, { spec, commands: run.commands }, { ...span, origin, hasStack, hasViews: true });
+  return { clip: plainClip(["Run", "运行"], replay, span, seconds), span };
+}
+
+function storyOf({ spec, run, view, origin }: ScriptedRun) {
+  const annotation = { origin: origin / SECOND, start: 0, end: (view.at - origin) / SECOND, show: "stack" } as const;
+  const plot = recordedPlot({ spec, commands: run.commands }, annotation);
+  const replay = recordReplay(ALL_SYSTEMS, plot);
+  return { replay, story: ownStory(plot, annotation, replay) };
+}
+
+it.each(TRANSCRIPTS)("$name", async ({ text }) => {
+  await playTranscript(text, (scripted, lang) => {
+    const { view, origin } = scripted;
+    const at = view.at - origin;
+    const language = languageOf(lang);
+    const page = describeStack(view, lang);
+    const { clip } = clipOf(scripted);
+    for (const replay of [storyOf(scripted).replay, clip.replay]) {
+      const replayed = viewAt(replay, at);
+      expect(describeStack(replayed, lang)).toEqual(page);
+      expect(hopsOf(replayed)).toEqual(hopsOf(view));
+      expect(memberFaces(replayed, null, lang)).toEqual(memberFaces(view, null, lang));
+    }
+
+    const svg = imageAt(clip, at, { lang, theme: "light" });
+    const { chain, cards, keys } = stackModel(view, language)!;
+    const { title, detail } = stated(headlineOf(view, language, { chain }), lang);
+    expect(wordsIn(svg)).toContain(title.replaceAll(/\s/g, " "));
+    expect(wordsIn(svg)).toContain(detail.slice(0, 40).replaceAll(/\s/g, " "));
+    for (const { name, says, token } of view.lab && cards.length <= 3 ? cardFaces(view, view.lab, cards, lang) : []) {
+      expect(partOf(svg, "card", name)).toContain(says[0]);
+      expect(partOf(svg, "card", name)).toContain(token ?? "");
+    }
+    // A narrow card has no room for its revision.
+    for (const { revision } of cards.length <= 3 ? keys : []) expect(wordsIn(svg)).toContain(`rev ${revision}`);
+    expect(view.lab === null || svg.includes("data-key=")).toBe(view.lab === null || keys.length > 0);
+    const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
+    for (const { id, cells } of logFaces(view, last, 1, language))
+      for (const { verb, name } of cells)
+        expect(partOf(svg, "log", id)).toMatch(new RegExp(`(${verb.join("|")}) ${name}`));
+    expect(imageAt(clip, at, { lang, theme: "dark" }, NARROW).match(/data-member=/g)).toHaveLength(view.members.size);
+    return page;
+  });
+});
+
+it("an image of the lock's own view has the lock's headline", async () => {
+  const { clip, span } = clipOf(await ScriptedRun.of("run; at 2; pause A; at 9.2"), false);
+  expect(wordsIn(imageAt(clip, span.to, LIGHT))).toContain("both think they hold the lock");
+});
+
+it("an animation's frames show a vote on its way, and a beat's token too", async () => {
+  const { clip, span } = clipOf(await ScriptedRun.of("run; at 2; crash n1; at 12"), true, 20, 2 * SECOND);
+  const frames = framesOf(clip, span, LIGHT, 200).map((frame) => frame());
+  for (const kind of ["vote-request", "vote", "apply"]) {
+    const places = frames.flatMap(
+      (svg) => new RegExp(`data-token="${kind}"><rect (x="[^"]*" y="[^"]*")`).exec(svg)?.[1] ?? [],
+    );
+    expect(new Set(places).size, kind).toBeGreaterThan(4);
+  }
+});
+
+it("a user's story gives the election Auto's time", async () => {
+  const { replay, story } = storyOf(await ScriptedRun.of("run; at 2; crash n1; at 5"));
+  const slow = timeScaleOf(layOut(story.script, 0, replay), 1).filter(
+    ({ from, speedChange }) => from > 2 * SECOND && speedChange === "slow",
+  );
+  expect(slow.reduce((sum, { lasts }) => sum + lasts, 0)).toBeGreaterThan(4);
+});
+
+it("a span over two minutes has no hops, and its last moment still has its trail", async () => {
+  const { clip, span } = clipOf(await ScriptedRun.of("run etcd services=off; at 125; type put a 1; at 125.5"));
+  expect([lacksHops(clip), hopSpans(clip.replay.views!, span)]).toEqual([true, []]);
+  expect(imageAt(clip, span.to, LIGHT)).toContain("data-trail");
+  expect(wordsIn(imageAt(clip, 60 * SECOND, LIGHT))).toContain("The store has no keys.");
+});

@@ -1,0 +1,32 @@
+/** What the lock protects, as the chip beside the clients' heading says it. */
+import type { ResourceView } from "../../../../../engine/index.ts";
+import { fencingOf } from "../../../../../engine/lock-labs.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { hasLock } from "../../lock/card-model.ts";
+import { LOCK_MESSAGES } from "../../lock/messages.ts";
+import { PICTURE_MESSAGES } from "./messages.ts";
+
+export const protectedResource = ({ lab }: Mirror): ResourceView | null =>
+  lab !== null && hasLock(lab) ? lab.resource : null;
+
+export interface ResourceFace {
+  readonly name: string;
+  /** The damage, or else the refusals. Null if there are none. */
+  readonly news: string | null;
+  readonly isDamaged: boolean;
+  readonly fencing: string;
+}
+
+export function resourceFace(resource: ResourceView, lang: Lang): ResourceFace {
+  const messages = PICTURE_MESSAGES[lang];
+  const { counter, lostUpdates, refused } = resource;
+  // A counter loses updates, and a file takes stale writes.
+  const damage = (counter ? messages.lost : LOCK_MESSAGES[lang].staleWrites)(lostUpdates);
+  return {
+    name: counter ? messages.counter(counter.value) : messages.file,
+    news: lostUpdates > 0 ? damage : refused > 0 ? messages.refused(refused) : null,
+    isDamaged: lostUpdates > 0,
+    fencing: messages.fencing[fencingOf(resource)],
+  };
+}

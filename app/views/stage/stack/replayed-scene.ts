@@ -1,0 +1,103 @@
+/** The whole stack at one moment of a replay. A story's stage and an exported image both draw the result. */
+import { BEAT, clientName, present, terminalsOf } from "../../../../engine/index.ts";
+import {
+  BEAT_OVER,
+  clockAt,
+  type Replay,
+  segmentAt,
+  type ShownScene,
+  type TimeScale,
+} from "../../../../engine/replay.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { viewAt } from "../../../shared/view/replayed.ts";
+import { isFleeting } from "./chains.ts";
+import { shownHops } from "./hops.ts";
+import type { Box } from "./picture/geometry.ts";
+import { type Incident, incidentOf, isFresh } from "./picture/incident.ts";
+import { layoutOf, type Room } from "./picture/layout.ts";
+import { protectedResource } from "./picture/resource.ts";
+import { boxAt, laneAt } from "./picture/routes.ts";
+import { countsOf, type Scene, sceneOf } from "./picture/scene.ts";
+import { stackModel } from "./stack-model.ts";
+import {
+  byLastCommand,
+  terminalLayout,
+  type TerminalOptions,
+  type TerminalScene,
+  terminalSceneOf,
+} from "./terminals/scene.ts";
+
+export interface ReplayMoment {
+  readonly replay: Replay;
+  readonly timeScale: TimeScale;
+  readonly playbackTime: number;
+  readonly at: number;
+  readonly playing: boolean;
+  readonly scene: Pick<ShownScene, "hides" | "showsEveryWrite"> | undefined;
+}
+
+export interface ReplayedScene {
+  readonly scene: Scene | TerminalScene;
+  /** Its card lies over the lanes. */
+  readonly incident: Incident | null;
+}
+
+/** A stop is at either end of a beat, and shows the instant itself. */
+export function isInBeat({ timeScale, playbackTime, at, playing }: Omit<ReplayMoment, "scene">): boolean {
+  const { from, to, speedChange } = segmentAt(timeScale, playbackTime);
+  const part = clockAt(timeScale, playbackTime) - from;
+  return at === from && to === from + BEAT && speedChange === "slow" && part < BEAT_OVER && (playing || part > 0);
+}
+
+export function replayedScene(
+  moment: ReplayMoment,
+  room: Room,
+  language: Language,
+  options: Pick<TerminalOptions, "measure"> = {},
+): ReplayedScene {
+  const { replay, timeScale, playbackTime, at, playing } = moment;
+  const { hides = [], showsEveryWrite } = moment.scene ?? {};
+  const view = viewAt(replay, at, isInBeat(moment));
+  const { lab, etcd } = view;
+  const model = present(stackModel(view, language, { showsEveryWrite }), "a run on etcd");
+  const resource = protectedResource(view);
+  const latest = resource && incidentOf(resource, language.lang);
+  const incident = isFresh(latest, view.at) ? latest : null;
+  const travels = !playing || segmentAt(timeScale, playbackTime).speedChange === "slow";
+  const isShown = model.chain !== null && incident === null && (travels || !isFleeting(model.chain, view.at));
+  const chain = isShown ? model.chain : null;
+  const clock = view.at + (playing || view.isInBeat ? clockAt(timeScale, playbackTime) % 1 : 0);
+  const hops = incident === null ? shownHops(view, chain?.id, travels) : [];
+  const cause = { chain, hops, clock, isRaftCovered: incident !== null };
+  if (lab === null) {
+    const store = present(etcd ?? undefined, "a store");
+    const [last] = byLastCommand(store);
+    const layout = terminalLayout(
+      room,
+      view,
+      terminalsOf(store).find(({ id }) => id === last),
+    );
+    return { scene: terminalSceneOf({ view, model, layout, language }, store, { ...cause, ...options }), incident };
+  }
+  const scene = sceneOf({ view, model, layout: layoutOf(room, countsOf(view, lab)), language }, lab, cause);
+  return { scene: hides.includes("lock") ? { ...scene, wires: [], places: new Map() } : scene, incident };
+}
+
+/** The box of the part that a caption points at. The names are those of `highlightsOf`. */
+export function highlightBox({ layout, view, places }: Scene, name: string | undefined): Box | null {
+  const around = (first: Box, last: Box): Box => ({
+    ...first,
+    width: last.x + last.width - first.x,
+    height: last.y + last.height - first.y,
+  });
+  const row = (boxes: readonly Box[]): Box => around(boxAt(boxes, 0), boxAt(boxes, Infinity));
+  if (name === "lock" || name === "console") return row(layout.cards);
+  if (name === "keys") return row(layout.keys);
+  if (name === "logs")
+    return around(boxAt(laneAt(layout, 0).cells, 0), boxAt(laneAt(layout, layout.lanes.length - 1).cells, Infinity));
+  const lane = view.memberIds.findIndex((id) => id === name);
+  if (lane < 0) return [...places].find(([id]) => clientName(id) === name)?.[1] ?? null;
+  const { disc } = laneAt(layout, lane);
+  const { radius } = layout;
+  return { x: disc.x - radius, y: disc.y - radius, width: 2 * radius, height: 2 * radius };
+}

@@ -1,0 +1,17 @@
+/** The whole stack of a run without a lock. A story with a lock does not load these parts. */
+import type { Lang } from "../../../../i18n/lang.ts";
+import { wordedLine } from "../../../panels/etcd/shell-messages.ts";
+import { StoreList } from "../../../stage/stack/terminals/key-list.tsx";
+import { keyListOf } from "../../../stage/stack/terminals/rows.ts";
+import type { TerminalScene } from "../../../stage/stack/terminals/scene.ts";
+import { Terminals } from "../../../stage/stack/terminals/terminals.tsx";
+import { type Layers, StoryStack as Stack } from "./story-stack.tsx";
+
+const terminalLayers = (scene: TerminalScene, lang: Lang): Layers => ({
+  clients: <Terminals scene={scene} worded={(line) => wordedLine(line, lang)} />,
+  store: <StoreList scene={scene} list={keyListOf(scene)} />,
+});
+
+export function StoryStack() {
+  return <Stack terminalLayers={terminalLayers} />;
+}
