@@ -55,8 +55,23 @@ for (const [view, tag] of [
     await expect(screen(page, "t3")).toContainText(/lock m.*m\//);
     await button(page, "Share").click();
     const [image] = await Promise.all([page.waitForEvent("download"), button(page, "SVG").first().click()]);
-    expect(readFileSync(await image.path(), "utf8")).toMatch(/t2\| m\/.*t3\| m\//s);
+    expect(readFileSync(await image.path(), "utf8")).toMatch(/t3 holds the lock m.*data-member="n3".*>m\//s);
   });
+
+test("a fifth command waits, and one click stops the oldest and runs it", async ({ page }) => {
+  await page.goto("/?sandbox=etcd&stack&services=0&speed=1");
+  const prompt = page.locator("#console-line");
+  for (const key of "abcd") {
+    await prompt.fill(`watch ${key}`);
+    await prompt.press("Enter");
+    await expect(page.getByRole("log").filter({ hasText: `watch ${key}` })).toBeVisible();
+  }
+  await prompt.fill("put d $(echo one two | cut -d' ' -f2)");
+  await prompt.press("Enter");
+  await expect(page.getByText("All 4 terminals are busy")).toBeVisible();
+  await button(page, "Stop t1’s command, and run them").click();
+  await expect(page.getByRole("log").filter({ hasText: /PUT\s*d\s*two/ })).toBeVisible();
+});
 
 test("a tutorial's Run buttons drive the cluster beside it, and the reader can type", async ({ page, hosts }) => {
   await page.goto(`${hosts.site}examples/tutorial/index.html`);

@@ -14,8 +14,6 @@ export const enFirst = {
   "entry.none": "index 0 (empty)",
   "entry.place": "term {term}, index {index}",
 
-  "lock.standing.holder": "holds the lock",
-
   "transport.step.event": "event",
   "transport.step.message": "message",
   "transport.step.role": "role change",

@@ -41,7 +41,7 @@ test("a captioned crash has the same layers in images, an offline file and revea
   await page.goto(await page.locator("input[readonly]").inputValue());
   await button(page, "Share").click();
   const [image] = await Promise.all([page.waitForEvent("download"), button(page, "SVG").first().click()]);
-  expect(readFileSync(await image.path(), "utf8")).toMatch(/I have the lock.*data-key="A".*data-log="n3"/s);
+  expect(readFileSync(await image.path(), "utf8")).toMatch(/data-log="n3".*I have the lock.*data-key="A"/s);
   await page.getByLabel("plays for").fill("0.2");
   expect(readFileSync(await download(page, /^GIF/, folder), "latin1")).toMatch(/^GIF89a/);
   const config = { codec: "avc1.640028", width: 1920, height: 1080 };

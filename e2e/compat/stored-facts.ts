@@ -19,7 +19,7 @@ function pageWords(): string {
     if (node.ariaHidden === "true") return "";
     return [node.ariaLabel, node.ariaDescription, ...Array.from(node.childNodes, spoken)].join(" ");
   };
-  const picture = document.querySelector("[data-sandbox=picture]");
+  const picture = document.querySelector("[data-sandbox=picture], [data-story-stack]");
   return `${document.body.innerText} ${picture ? spoken(picture).replaceAll(/[:,]/g, "") : ""}`.replaceAll(/\s+/g, " ");
 }
 

@@ -206,8 +206,15 @@ export class Checks {
     member.up = true;
     member.term = event.term;
     member.confFrom = { index: snapshot.index, applied: false };
+    const isFounder = cluster.confs.length === 0 && cluster.members.size === 1;
+    const ofLog = onRecoveredLog(cluster, member, snapshot, entries);
+    // `--force-new-cluster` declares the founder's log to be the history.
+    for (let index = cluster.commit + 1; index <= (isFounder ? commit : 0); index += 1) {
+      const link = member.log.at(index);
+      if (link !== undefined) cluster.committed.push(link);
+    }
     return (
-      onRecoveredLog(cluster, member, snapshot, entries) ??
+      ofLog ??
       onRecoveredDisk(member, event, member.log) ??
       onRecoveredCommit(cluster, member, commit, snapshot.index) ??
       onMachineRestored(cluster, member, snapshot.index, summary)

@@ -35,6 +35,17 @@ it("without a recognised lock, the report and the page say whose lease expired, 
   expect(narrated.map((one) => `${one?.title[0]} ${one?.text?.[0]}`)).toEqual(expect.arrayContaining(sentences));
 });
 
+it("reports a candidate that waited and won, although its response has an old revision", async () => {
+  const test = await headless();
+  for (const n of [1, 2]) {
+    await test.ask(n, "Lease/LeaseGrant", { id: lease(n), ttl: 60 });
+    await test.ask(n, "Election/Campaign", { name: "job", lease: lease(n), value: "v" });
+  }
+  await test.ask(1, "Lease/LeaseRevoke", { id: lease(1) });
+  await test.pass(1_000);
+  expect(events(test)).toEqual(["A acquired job", "A released job", "B acquired job"]);
+});
+
 describe("how a lock ends", () => {
   const ENDINGS: Record<string, readonly [(test: Test) => Promise<unknown>, string, note: string]> = {
     "its holder unlocks it": [(t) => t.ask(1, "Lock/Unlock", { key: "job/1" }), "A released job", "released"],

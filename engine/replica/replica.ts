@@ -12,6 +12,7 @@ import { present } from "../base/assert.ts";
 import { type Rng, rngFromState } from "../base/rng.ts";
 import { flatten } from "../base/spliced-bytes.ts";
 import type { Micros } from "../base/units.ts";
+import { makeAlone } from "./alone.ts";
 import { decodeConfChange, leavesNoVoter, withoutSteps } from "../raft/conf-change.ts";
 import { NO_CONF } from "../raft/configuration.ts";
 import { ZERO } from "../raft/log.ts";
@@ -254,12 +255,15 @@ export class Replica implements Process {
 
   // ── start ──
 
-  #boot({ incarnation, files, settings, refounded, flags }: ProcessInput & { type: "boot" }): void {
+  #boot({ incarnation, files, settings, refounded, isAlone, flags }: ProcessInput & { type: "boot" }): void {
     if (flags !== undefined) this.#service.configure?.(flags);
     this.#proposals.incarnation = incarnation;
     this.#settings = settings;
-    const recovered = this.#wal.recover(files, (last) => hasWholeSnapshot(files, last));
-    const stored = readSnapshot(files, recovered.snapshot);
+    const found = this.#wal.recover(files, (last) => hasWholeSnapshot(files, last));
+    const stored = readSnapshot(files, found.snapshot);
+    const initial = stored?.conf ?? { ...NO_CONF, voters: this.#config.voters };
+    const recovered = isAlone ? makeAlone(this.#id, found, initial, this.#wal) : found;
+    if (isAlone) this.#sync();
     this.#snapshot = stored?.last ?? null;
     this.#removeSnapshotsExcept(recovered.snapshot, files);
     if (stored !== null) this.#service.restore(stored.data);

@@ -54,6 +54,7 @@ export interface DiskState {
   readonly files: readonly (readonly [string, FileState])[];
   readonly undo: readonly UndoRecord[];
   readonly barriers: readonly number[];
+  readonly atCrash?: DiskState["files"];
 }
 
 const BUFFER_MIN = 1_024;
@@ -71,8 +72,12 @@ export class Disk {
   /** For each pending sync, the number of `#undo` records that it makes durable. */
   readonly #barriers: number[] = [];
 
+  /** The files as the process last saw them, before its latest crash. */
+  #atCrash: DiskState["files"] | undefined;
+
   constructor(state: DiskState | null = null) {
     if (state === null) return;
+    this.#atCrash = state.atCrash;
     for (const [name, file] of state.files) this.#put(name, file);
     this.#undo.push(...state.undo);
     this.#barriers.push(...state.barriers);
@@ -136,7 +141,8 @@ export class Disk {
 
   /** Discards unsynced changes. Uses `rng` only if torn writes are on and there is an unsynced append. */
   crash(torn: boolean, rng: Rng): void {
-    const atCrash = new Map(this.state().files);
+    this.#atCrash = this.state().files;
+    const atCrash = new Map(this.#atCrash);
     for (const { file, before } of this.#undo.toReversed()) {
       if (before === null) this.#delete(file);
       else this.#put(file, before);
@@ -153,6 +159,7 @@ export class Disk {
   }
 
   wipe(): void {
+    this.#atCrash = undefined;
     this.#files.clear();
     this.#newest = undefined;
     this.#forgetUndo();
@@ -162,6 +169,7 @@ export class Disk {
   flip(name: string, offset: number, bit: number): void {
     const file = this.#files.get(name);
     assert(file !== undefined && offset < file.now.length, "flip: the offset is outside the file");
+    this.#atCrash = undefined;
     const bytes = contents(file.now);
     bytes[offset] = (bytes[offset] ?? 0) ^ (1 << bit);
     const { length } = bytes;
@@ -172,6 +180,13 @@ export class Disk {
     return Array.from(this.#files.values(), ({ name, now }) => ({ name, bytes: contents(now) })).sort((a, b) =>
       a.name < b.name ? -1 : 1,
     );
+  }
+
+  /** The files of a crashed process, as if only the process had died and its machine had kept the write cache. */
+  readWithCache(): DiskFile[] {
+    return this.#atCrash === undefined
+      ? this.read()
+      : new Disk({ files: this.#atCrash, undo: [], barriers: [] }).read();
   }
 
   #put(name: string, now: FileState): void {
@@ -194,6 +209,7 @@ export class Disk {
       files: Array.from(this.#files.values(), ({ name, now }) => [name, now] as const),
       undo: [...this.#undo],
       barriers: [...this.#barriers],
+      ...(this.#atCrash && { atCrash: this.#atCrash }),
     };
   }
 }

@@ -12,6 +12,8 @@ export interface Launch {
   readonly machine: ProcessId;
   /** Settings for the member's service, which hold until the next launch. */
   readonly flags?: LaunchFlags;
+  /** The member founds a cluster of its own from its disk, like `etcd --force-new-cluster`. */
+  readonly isAlone?: true;
   /** Files that replace the contents of the disk. */
   readonly image: {
     /** Equal for the images that make up one cluster. */
@@ -21,12 +23,14 @@ export interface Launch {
 }
 
 /** The result, delivered to the requester as a message. */
-export type LaunchResult = "started" | "founded" | "already-running";
+export type LaunchResult = "started" | "founded" | "already-running" | "forced" | "no-data";
 
 /** A cluster that was bootstrapped from images, and the machines that have received theirs. */
 export interface Founding {
   readonly cluster: string;
   readonly machines: readonly ProcessId[];
+  /** The incarnation of its only machine that must remove the other members from its log. */
+  readonly forcedAt?: number;
 }
 
 /** Whether the launch starts a new cluster. Reusing an image on a machine rolls the cluster back, which counts too. */

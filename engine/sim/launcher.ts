@@ -31,6 +31,14 @@ export class Launcher {
     this.#requests.push({ cause, execute });
   }
 
+  broadcast(by: SimProcess, to: readonly ProcessId[], message: unknown): void {
+    const { core } = this.#sim;
+    const { cause } = core;
+    const receivers = to.map((id) => core.processOf(id)).filter((proc) => isUp(proc) || proc.state === "booting");
+    for (const proc of receivers)
+      this.#requests.push({ cause, execute: () => this.#deliver(proc, by.spec.id, message, cause) });
+  }
+
   launchAll(): void {
     if (this.#requests.length === 0) return;
     for (const { execute, cause } of this.#requests.splice(0)) {
@@ -47,6 +55,7 @@ export class Launcher {
     const { machine, image } = launch;
     const { core, machines } = this.#sim;
     const proc = core.processOf(machine);
+    if (launch.isAlone) return this.#launchAlone(proc, launch);
     const isFirst = startsNewCluster(launch, this.founding);
     if (isFirst) this.#endCluster(machine);
     else if (isUp(proc) || proc.state === "booting") return "already-running";
@@ -59,6 +68,17 @@ export class Launcher {
     if (proc.state === "absent") machines.spawn(proc);
     else machines.restart(proc);
     return isFirst ? "founded" : "started";
+  }
+
+  #launchAlone(proc: SimProcess, { machine, flags }: Launch): LaunchResult {
+    if (isUp(proc) || proc.state === "booting") return "already-running";
+    // etcd also trusts its database's index, which is not simulated. The cached commit index stands in for it.
+    const files = proc.disk.readWithCache();
+    if (files.length === 0) return "no-data";
+    const cluster = `${machine}/${proc.incarnation}`;
+    this.#launch({ machine, image: { cluster, files }, ...(flags && { flags }) });
+    this.founding = { cluster, machines: [machine], forcedAt: proc.incarnation };
+    return "forced";
   }
 
   #endCluster(machine: ProcessId): void {

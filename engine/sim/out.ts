@@ -31,7 +31,7 @@ export function outOf(self: () => SimProcess, { core, traffic, machines }: SimCo
     transmit: (connection, data) => traffic.connections.transmit(connection, self(), data),
     close: (connection) => traffic.connections.close(connection, self()),
     probe: (connection) => traffic.connections.probe(connection, self()),
-    forward: (to, message) => launcher.forward(self(), to, message),
+    forward: (to, message, mode) => launcher[mode === "each" ? "broadcast" : "forward"](self(), to, message),
     launch: (launch) => launcher.request(self(), launch),
     emit: core.isTracing ? (event) => void core.emit(self(), event) : null,
   };

@@ -38,6 +38,8 @@ export type ProcessInput =
       readonly settings: RaftSettings;
       /** The run's original cluster was replaced, so a member with an empty disk must not bootstrap into it. */
       readonly refounded?: true;
+      /** The member must make itself the only one. */
+      readonly isAlone?: true;
       readonly flags?: LaunchFlags;
     }
   | { readonly type: "message"; readonly from: ProcessId; readonly message: unknown }
@@ -107,8 +109,9 @@ export interface Out {
   /**
    * Gives a message to the first of these clients that is not stopped, and starts it if it is absent. This stands for
    * the user's own hands, so it happens after this round and bypasses the network.
+   * @param mode `each`: every client that exists and has not crashed gets the message
    */
-  forward?(to: readonly ProcessId[], message: unknown): void;
+  forward?(to: readonly ProcessId[], message: unknown, mode?: "each"): void;
   /** Emits a trace event. Null when there is no listener, so that `emit?.(…)` skips building the event. */
   readonly emit: ((event: AnyEvent) => void) | null;
 }
@@ -126,7 +129,7 @@ export type ProcessEffect =
   | readonly ["close", ConnectionId]
   | readonly ["probe", ConnectionId]
   | readonly ["launch", Launch]
-  | readonly ["forward", readonly ProcessId[], unknown]
+  | readonly ["forward", readonly ProcessId[], unknown, "each"?]
   | readonly ["emit", AnyEvent];
 
 export interface Process {
@@ -215,8 +218,8 @@ export class EffectList implements Out {
   probe(connection: ConnectionId): void {
     this.effects.push(["probe", connection]);
   }
-  forward(to: readonly ProcessId[], message: unknown): void {
-    this.effects.push(["forward", to, message]);
+  forward(to: readonly ProcessId[], message: unknown, mode?: "each"): void {
+    this.effects.push(mode ? ["forward", to, message, mode] : ["forward", to, message]);
   }
   launch(launch: Launch): void {
     this.effects.push(["launch", launch]);
@@ -247,7 +250,7 @@ export function applyEffect(effect: ProcessEffect, out: Out): void {
     case "probe":
       return out.probe?.(effect[1]);
     case "forward":
-      return out.forward?.(effect[1], effect[2]);
+      return out.forward?.(effect[1], effect[2], effect[3]);
     case "launch":
       return out.launch?.(effect[1]);
     case "emit":

@@ -359,7 +359,7 @@ export class Simulator {
     }
   }
 
-  #bootInput({ incarnation, disk, flags }: SimProcess): ProcessInput {
+  #bootInput({ id, incarnation, disk, flags }: SimProcess): ProcessInput {
     const boot = {
       type: "boot",
       incarnation,
@@ -367,7 +367,9 @@ export class Simulator {
       settings: this.#core.settings,
       ...(flags && { flags }),
     } as const;
-    return this.#launcher.founding === null ? boot : { ...boot, refounded: true };
+    const { founding } = this.#launcher;
+    const isAlone = founding?.machines[0] === id && founding.forcedAt === incarnation;
+    return founding === null ? boot : { ...boot, refounded: true, ...(isAlone && { isAlone }) };
   }
 
   #onArrival(proc: SimProcess, input: ProcessInput, event: Pending): void {

@@ -39,6 +39,8 @@ export interface EmbedContent {
   close(): void;
   /** Only a live run has it. Rejects if the run has no console. */
   commandToRun?(text: string, terminal: number | undefined): Promise<Command>;
+  /** Whether these lines cannot run until a command is stopped. */
+  lacksTerminalFor?(text: string): boolean;
 }
 
 /** Each command reruns a story's whole simulation. */

@@ -75,9 +75,15 @@ async function execute(request: ValidRequest, show: EmbedContent): Promise<unkno
       return await playback[request.back === true ? "stepBack" : "step"](request.kind ?? "event");
     case "do":
       return await dispatch(show, request.command);
-    case "run":
-      await dispatch(show, await show.commandToRun?.(request.text, request.terminal));
-      return show.play();
+    case "run": {
+      const command = await show.commandToRun?.(request.text, request.terminal);
+      const mustWait = show.lacksTerminalFor?.(request.text) === true;
+      await dispatch(show, command);
+      show.play();
+      // The lines wait in the frame, which offers the reader to stop a command.
+      if (mustWait) throw new RequestError({ rule: "no-terminal" });
+      return;
+    }
     case "link": {
       const [{ linkFragment }] = await Promise.all([import("../../playback/link.ts"), show.load()]);
       const { bundle, isEdited } = playback.info();

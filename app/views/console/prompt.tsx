@@ -1,14 +1,15 @@
 /** The console's input line, with history and completion. Each terminal keeps its own draft. */
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { completions, EMPTY_HISTORY, entered, type ShellHistory, shownLine, walked } from "../../../engine/console.ts";
-import { CONSOLE_TEXT_MAX, type ProcessId } from "../../../engine/index.ts";
+import { CONSOLE_TEXT_MAX, type ProcessId, terminalName, terminalsOf } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { usePlayer, useRunState } from "../../playback/live/use.ts";
+import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
 import { isFastSpeed, type Speed } from "../../shared/speed.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import css from "../panels/etcd/console.module.css";
 import { ETCD_MESSAGES } from "../panels/etcd/messages.ts";
 import type { ConsoleControls } from "../panels/etcd/use-console.ts";
+import { longestBlocked } from "./terminals.ts";
 
 /** The number of pasted lines that are kept in the history. */
 const PASTED_KEPT = 50;
@@ -61,7 +62,12 @@ export function Prompt({ console, memory, name = "", otherName, offered = "", st
     setDraft(id, to);
     setHints([]);
   };
-  const enter = (line: string, send = console.line): void => {
+  /** A line that was pasted and then entered comes from an article, like a block. */
+  const pasted = useRef("");
+  const enter = (
+    line: string,
+    send = line !== "" && line.trim() === pasted.current ? console.paste : console.line,
+  ): void => {
     if (line.length > CONSOLE_TEXT_MAX) return setHints([messages.consoleTooLong(CONSOLE_TEXT_MAX)]);
     send(line);
     setHistory(line.split("\n").slice(-PASTED_KEPT).reduce(entered, history));
@@ -101,6 +107,7 @@ export function Prompt({ console, memory, name = "", otherName, offered = "", st
   /** A multi-line paste runs at once. A single line can be edited first. */
   const onPaste = (event: ClipboardEvent<HTMLInputElement>): void => {
     const text = event.clipboardData.getData("text");
+    pasted.current = text.trim();
     if (!/[\r\n]/.test(text.trimEnd())) return;
     event.preventDefault();
     // Trailing empty lines are kept, because they end a transaction.
@@ -151,12 +158,30 @@ export function Prompt({ console, memory, name = "", otherName, offered = "", st
           {messages.consoleWaiting(waiting)}
         </p>
       )}
+      {console.view.isParked && <StopOldest />}
       {hints.length === 0 ? null : (
         <p className={css["hints"]} role="status">
           {hints.join("  ")}
         </p>
       )}
     </>
+  );
+}
+
+/** Lines wait because every terminal is busy. They run by themselves once a command has ended. */
+function StopOldest() {
+  const { consoleStopOldest } = useMessages(ETCD_MESSAGES);
+  const player = usePlayer();
+  const client = useView(({ etcd }) => etcd && longestBlocked(terminalsOf(etcd)));
+  if (!client) return null;
+  const stop = (): void => {
+    void player.dispatch({ type: "console", client, input: { do: "interrupt" } });
+    player.play();
+  };
+  return (
+    <p className={css["hints"]}>
+      <Button onClick={stop}>{consoleStopOldest(terminalName(client))}</Button>
+    </p>
   );
 }
 

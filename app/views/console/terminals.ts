@@ -38,3 +38,9 @@ export function endpointChoice(
   const options = [...new Set([all, ...each, value])].map((one) => ({ value: one, text: one === all ? allText : one }));
   return { value, options };
 }
+
+/** The terminal whose command has been waiting longest to be stopped. */
+export function longestBlocked(all: readonly ConsoleView[]): ProcessId | undefined {
+  const blocked = all.filter(({ blocksSince }) => blocksSince !== undefined);
+  return blocked.toSorted((a, b) => (a.blocksSince ?? 0) - (b.blocksSince ?? 0))[0]?.id;
+}

@@ -210,8 +210,8 @@ describe("a restore", () => {
     ["etcd --name infra1", "No machine here is infra1"],
     ["etcd --name", "etcd --name n2 starts"],
     ["etcd --name n2 --auto-compaction-retention=1m", "--auto-compaction-retention cannot"],
-    ["etcd --force-new-cluster", "Save a snapshot"],
-    [`${restoreLine(NEWEST, { ...FROM, machine: "host1" })}; etcd --data-dir new`, "http://host1:2380"],
+    ["etcd --force-new-cluster", "Name the stopped member"],
+    [`${restoreLine(NEWEST, { ...FROM, machine: "n12" })}; etcd --data-dir new`, "http://n12:2380"],
     [`${restoreLine(NEWEST, FROM)}; echo damaged file > new/member/snap/db; etcd --data-dir new`, "invalid database"],
   ])("that cannot start says why, and leaves the cluster alone: %s", async (line, why) => {
     const operator = new Operator(1);

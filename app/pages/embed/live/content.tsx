@@ -16,7 +16,7 @@ import { MESSAGES } from "../messages.ts";
 import { type EmbedOptions, stackOf } from "../options.ts";
 import { RequestError, type EmbedContent, type ContentStatus } from "../content.ts";
 import { hostCommands, pauseFor, reportAction, useFrame } from "../state.ts";
-import { consoleCommand, isReplaced, marksOf, playsAfter } from "./model.ts";
+import { consoleCommand, lacksTerminalFor, isReplaced, marksOf, playsAfter } from "./model.ts";
 import { type EmbedRun, embedRunOf, describeRun } from "./run.ts";
 import { LiveView } from "./view.tsx";
 
@@ -119,6 +119,10 @@ class LiveContent implements EmbedContent {
     // A run that opens paused has not booted its terminal yet.
     if (this.playback.position().event === 0) await this.playback.runTo(1);
     return consoleCommand(readRunState(this.playback.runId).view, first, typed, terminal);
+  }
+
+  lacksTerminalFor(text: string): boolean {
+    return lacksTerminalFor(readRunState(this.playback.runId).view, text);
   }
 
   close(): void {

@@ -1,5 +1,5 @@
 /** The decisions of a live embed that need neither an engine nor a document. */
-import { type Command, type Micros, type ProcessId, SPARE_TERMINALS } from "../../../../engine/index.ts";
+import { type Command, type Micros, type ProcessId, SPARE_TERMINALS, terminalsOf } from "../../../../engine/index.ts";
 import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { submission } from "../../../playback/live/submit.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
@@ -41,6 +41,18 @@ export function consoleCommand(view: Mirror, first: ProcessId, typed: string, te
   const text = typed.replace(/\r?\n$/, "");
   if (terminal === undefined) return submission(view, first, text);
   return { type: "console", client: SPARE_TERMINALS[terminal - 2] ?? first, input: { do: "paste", text } };
+}
+
+/** A `^C` frees a terminal, and a watch that is running already needs none. */
+export function lacksTerminalFor({ etcd, clients }: Mirror, text: string): boolean {
+  const all = etcd === null ? [] : terminalsOf(etcd);
+  const unfree = all.filter(
+    ({ id, blocksSince }) => blocksSince !== undefined || clients.get(id)?.liveness !== "running",
+  );
+  const running = unfree.map(({ lines }) => lines.findLast(({ stream }) => stream === "typed")?.text.trim());
+  const line = text.trim().replace(/^\$ /, "");
+  const needsNone = line.startsWith("^C") || (/\bwatch\b/.test(line) && running.includes(line));
+  return unfree.length > SPARE_TERMINALS.length && !needsNone;
 }
 
 /** The console if the reader may type, or else its output if there is any. */

@@ -35,6 +35,7 @@ export const ETCD_MESSAGES = defineMessages({
     consolePlaceholder: "put key value",
     consoleTooLong: (max: number) => `The input is too long: the limit is ${max} characters.`,
     consoleBusy: "running; Ctrl-C stops it",
+    consoleStopOldest: (terminal: string) => `Stop ${terminal}’s command, and run them`,
     consoleWaiting: (count: number) =>
       count === 1 ? "1 line is queued. Stop discards it." : `${count} lines are queued. Stop discards them.`,
     terminalNew: "New terminal",
@@ -112,6 +113,7 @@ export const ETCD_MESSAGES = defineMessages({
     consolePlaceholder: "put 键 值",
     consoleTooLong: (max) => `太长了：控制台一次最多接收 ${max} 个字符。`,
     consoleBusy: "正在运行；按 Ctrl-C 停止",
+    consoleStopOldest: (terminal) => `停止 ${terminal} 的命令，并执行这些行`,
     consoleWaiting: (count) => `还有 ${count} 行等待执行。按“停止”会放弃它们。`,
     terminalNew: "新建终端",
     terminalsFull: "最多 4 个",

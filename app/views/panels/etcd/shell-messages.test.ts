@@ -27,12 +27,6 @@ it("a flag that is not simulated does not send the user to a setting that does n
   ]);
 });
 
-it("--force-new-cluster does not ask for a snapshot of a stopped member", async () => {
-  const [en, zh] = await answerTo("etcd --name=n1 --force-new-cluster");
-  expect(en).toMatch(/not simulated\. Start the stopped members again, or restore a snapshot if you have saved one/);
-  expect(zh).toMatch(/不模拟.*重新启动已停止的成员；如果保存过快照/);
-});
-
 it("a larger quota, which the console advises, starts the member", async () => {
   expect(await answerTo("etcd --name=n1 --quota-backend-bytes=100000000")).toEqual([
     "n1 is starting.",

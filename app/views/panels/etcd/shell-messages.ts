@@ -3,7 +3,7 @@
  * rewords it here where it is unclear.
  */
 import type { ShellRule } from "../../../../engine/console.ts";
-import type { ConsoleLine } from "../../../../engine/index.ts";
+import { type ConsoleLine, isAdvice } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 
 export function lineText({ text, said }: ConsoleLine, lang: Lang): string {
@@ -21,13 +21,13 @@ const SHELL_EN: Readonly<Partial<Record<ShellRule, string>>> = {
   "server-force":
     "--force-new-cluster is not simulated. Start the stopped members again, or restore a snapshot if you have saved one. Without either, this cluster cannot be recovered here.",
   background: "Background jobs (&) are not supported. Leave it out: a pasted block goes on in another terminal.",
-  substitution: "Command substitution ({sign}) is not supported. Run the inner command and copy its output.",
+  substitution: "The console does not support {sign} here. Write the value itself.",
   parentheses: "{sign} is a special character in a shell. Put the word that contains it in quotes.",
   compound: "{sign}: loops, conditionals and functions are not supported. Paste the individual commands.",
   sign: "Syntax error near {sign}: a command or an argument is missing, or the console does not support this form.",
   unset: "${name} is not set. Set it with {name}=….",
   "not-found":
-    "{name}: command not found. Available: etcdctl (the prefix is optional), etcd, echo, printf, cat, mkdir, sleep, env and export.",
+    "{name}: command not found. Available: etcdctl (the prefix is optional), etcd, echo, printf, cat, mkdir, sleep, env, export and filters such as grep.",
   "no-etcdutl": "etcd {release} has no etcdutl. Use etcdctl instead.",
   later: "etcdctl {release} does not support this. Version {newest} does.",
   "api-2": "{name} is a command of etcd's v2 API. The console uses v3: put, get --prefix, del, endpoint health.",
@@ -60,13 +60,13 @@ const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   "server-force":
     "这里不模拟 --force-new-cluster。请重新启动已停止的成员；如果保存过快照，也可以从快照恢复。两者都做不到时，这个集群在这里无法恢复。",
   background: "不支持后台任务（&）。请去掉它：粘贴的多行命令会在另一个终端里继续。",
-  substitution: "{sign} 会把另一条命令的输出放进这一行，控制台做不到。请手动复制。",
+  substitution: "控制台在这里不支持 {sign}。请直接写出它的值。",
   parentheses: "{sign} 在 shell 里有特殊含义：请给含有它的词加上引号。",
   compound: "{sign}：控制台没有循环、条件和函数。请直接粘贴命令本身。",
   sign: "{sign} 的位置缺少命令或参数，或者控制台不支持这种写法。",
   unset: "${name} 在这里没有值。可以用 {name}=… 给它赋值。",
   "not-found":
-    "找不到 {name}。控制台里有 etcdctl（它的命令可以直接输入），以及 etcd、echo、printf、cat、mkdir、sleep、env 和 export。",
+    "找不到 {name}。控制台里有 etcdctl（它的命令可以直接输入），以及 etcd、echo、printf、cat、mkdir、sleep、env、export 和 grep 等过滤器。",
   moved: "etcdctl {release} 不处理文件，请改用 etcdutl {command} …",
   "no-etcdutl": "etcd {release} 没有 etcdutl，请改用 etcdctl。",
   later: "这里是 etcdctl {release}，还不支持这种用法；{newest} 支持。",
@@ -88,10 +88,25 @@ const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   "lease-unknown": "租约 {pasted} 不是在这个控制台创建的。最近创建的租约是 {granted}。",
   "handed-over": "{terminal} 正忙，所以在这里继续。",
   "no-terminal": "{most} 个终端都在忙或已停止，剩余的行没有执行。请先停止一条命令，再重新输入。",
+  "server-forced": "{machine} 正在单独启动，并丢弃它不知道已提交的条目。其他成员及其磁盘已被移走。",
+  "server-no-data": "{machine} 没有可用来启动的数据。",
+  "server-force-whom": "请指明要单独启动的那个已停止的成员，例如：etcd --name=n1 --force-new-cluster",
+  lacking: "这里没有 {name}，已跳过这条命令。",
+  instead: "这里没有 {name}，已跳过这条命令。可以改用：{command}",
+  unprompted: "这一行没有提示符，被当作输出略过了：{line}",
+  unsupported: "控制台不支持 {what}。",
+  nested: "{sign} 最多嵌套 8 层。",
+  "too-deep": "{what} 最多嵌套 {most} 层。",
+  "too-much-work": "这条命令需要的步骤超过了控制台的上限。",
+  "unset-empty": "${name} 没有值，按空字符串处理。",
+  "address-given": "{address} 在这里是 {member}。",
+  certificates: "已忽略证书：这里的成员只使用普通 HTTP。",
+  "moved-line": "在 {release} 中，这由 etcdutl 完成。请改用：{command}",
+  "watch-running": "这个 watch 已经在这里运行。",
+  parked: "{most} 个终端都在忙或已停止。有命令结束后，剩余的行就会执行。",
   "no-tls": "{address}：这里的成员只使用普通 http，没有证书。",
 };
 
 export function wordedLine(line: ConsoleLine, lang: Lang): ConsoleLine {
-  // The console's other notices are about mistakes, and look like errors.
-  return { ...line, text: lineText(line, lang), stream: line.said?.rule === "handed-over" ? "input" : line.stream };
+  return { ...line, text: lineText(line, lang), stream: isAdvice(line) ? "input" : line.stream };
 }

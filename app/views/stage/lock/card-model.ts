@@ -82,15 +82,15 @@ function rivalsText(own: LockMessages, lab: LabView, place: number | null, { id,
 }
 
 /** A few words on a row's part in the lock, for its accessible name. */
-export function statusText({ lang, text }: Language, { client, place, holds, watches }: LockRow): string {
+export function statusText({ lang }: Language, { client, place, holds, watches }: LockRow): string {
   const messages = LOCK_MESSAGES[lang];
-  if (place?.remark !== undefined) return text(`lock.remark.${place.remark}`);
-  if (client === null) return text(holds ? "lock.standing.holder" : "lock.state.waiting");
+  if (place?.remark !== undefined) return messages.remarks[place.remark];
+  if (client === null) return holds ? messages.standings.holder : messages.states.waiting;
   const { liveness, standing, state } = client;
   if (isDown(liveness)) return messages.crashed;
   if (standing === "holder" || standing === "stale-holder" || standing === "other-lock" || standing === "unaware")
-    return text(`lock.standing.${standing}`);
-  return state === "waiting" && watches ? messages.cardWaitsFor(clientName(watches)) : text(`lock.state.${state}`);
+    return messages.standings[standing];
+  return state === "waiting" && watches ? messages.cardWaitsFor(clientName(watches)) : messages.states[state];
 }
 
 const isObserver = (program: string): boolean =>

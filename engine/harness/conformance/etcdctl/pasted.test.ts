@@ -44,6 +44,13 @@ describe.each(RELEASES)("pasted at etcdctl %s", (release) => {
     expect(await pasted(release, text)).toMatchObject({ keys: ["yes"], told: "" });
   });
 
+  it("the paste goes on after a command that the tool refuses", async () => {
+    expect(await pasted(release, "etcdctl ls /\nput b 1")).toMatchObject({
+      keys: ["b"],
+      told: expect.stringContaining("API 2"),
+    });
+  });
+
   it("a script sleeps at its sleep commands", async () => {
     expect(await pasted(release, "etcdctl put a 1\nsleep 2.5 0.1m\netcdctl put b 1")).toEqual({
       keys: ["a", "b"],
@@ -54,7 +61,6 @@ describe.each(RELEASES)("pasted at etcdctl %s", (release) => {
 
   it.each([
     ["set a 1", "API 2"],
-    ["etcdctl ls /", "API 2"],
     ["sleep soon", "number of seconds"],
   ])("%s is refused with its cause", async (line, cause) => {
     expect(await pasted(release, `${line}\nput b 1`)).toMatchObject({ keys: [], told: expect.stringContaining(cause) });
@@ -62,8 +68,8 @@ describe.each(RELEASES)("pasted at etcdctl %s", (release) => {
 });
 
 it.each([
-  ["3.7.4", "etcdctl snapshot restore a.db --data-dir d", "Type etcdutl snapshot restore"],
-  ["3.7.4", "snapshot status a.db", "Type etcdutl snapshot status"],
+  ["3.7.4", "etcdctl snapshot restore a.db --data-dir d", "Use: etcdutl snapshot restore a.db --data-dir d"],
+  ["3.7.4", "snapshot status a.db", "Use: etcdutl snapshot status a.db"],
   ["3.4.23", "etcdutl snapshot status a.db", "has no etcdutl"],
   ["3.4.23", "downgrade cancel", "does not know that yet"],
 ] as const)("%s gives a hint for a command from the other release: %s", async (release, line, hint) => {

@@ -14,7 +14,8 @@ import type { ProcessSpec } from "../../../sim/process.ts";
 import { Simulator } from "../../../sim/simulator.ts";
 import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import type { Bytes } from "../../../systems/etcd/core/api/bytes.ts";
-import { Console, type ConsoleConfig, type ConsoleEvent } from "../../../systems/etcd/core/ctl/console.ts";
+import { Console } from "../../../systems/etcd/core/ctl/console.ts";
+import type { ConsoleConfig, ConsoleEvent } from "../../../systems/etcd/core/ctl/console-types.ts";
 import type { Tool } from "../../../systems/etcd/core/ctl/tree/index.ts";
 import { type Printed, type SessionEnvironment, type SessionHead, SPARE } from "./environment.ts";
 

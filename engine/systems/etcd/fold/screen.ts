@@ -46,14 +46,21 @@ export class ConsoleScreen {
         return this.#read(event.by, event.text);
       case "console-waits":
         return this.#set({ waiting: event.lines, isOpen: event.isOpen });
+      case "console-blocks":
+        return this.#set({ blocksSince: id });
+      case "console-parked":
+        return this.#set({ isParked: event.isParked });
       case "console-output":
+        // These answer a command that did not run, and must be in sight.
+        if (/^(?:parked|no-terminal|watch-running)$/.test(event.said?.rule ?? "")) this.#set({ lastCommand: id });
         return this.#write(event.stream, toText(event.text), event.said);
       case "console-exit":
-        return this.#set({ busy: false, code: event.code });
+        return this.#set({ busy: false, code: event.code, blocksSince: undefined });
       case "console-backups":
         return this.#set({ backups: event.backups, folders: event.folders });
       case "crashed":
       case "panicked":
+        this.#set({ blocksSince: undefined, isParked: undefined });
         return this.#set({ busy: false, waiting: 0, isOpen: false, backups: [], folders: [], endpoints: undefined });
       default:
     }

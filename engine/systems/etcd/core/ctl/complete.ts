@@ -1,7 +1,7 @@
 /** Tab completion, recognition of subcommands typed without `etcdctl`, and hints for commands from another release. */
 import { type EtcdRelease, NEWEST } from "../releases.ts";
 import { expandWords } from "../shell/expand.ts";
-import { readCommand } from "../shell/grammar.ts";
+import { quoteWord, readCommand } from "../shell/grammar.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
 import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
 import { toolRulesOf } from "./rules.ts";
@@ -24,8 +24,16 @@ export function toolFor(word: string, loosely: boolean, release: EtcdRelease): s
     : toolFor(word, false, NEWEST);
 }
 
-/** A hint for a command written for another release, where the real tool would only print its usage. */
-export function releaseHint(tool: string, args: readonly string[], release: EtcdRelease): ConsoleMessage | null {
+/**
+ * A hint for a command written for another release, where the real tool would only print its usage.
+ * @param givesLine the hint has the whole command for this release
+ */
+export function releaseHint(
+  tool: string,
+  args: readonly string[],
+  release: EtcdRelease,
+  givesLine: boolean,
+): ConsoleMessage | null {
   const rules = toolRulesOf(release);
   if (tool === "etcdutl") return rules.etcdutl ? null : { rule: "no-etcdutl", figures: { release } };
   const [verb = "", operand = ""] = tool === "etcdctl" ? args.filter((word) => !word.startsWith("-")) : [tool, ...args];
@@ -39,10 +47,22 @@ export function releaseHint(tool: string, args: readonly string[], release: Etcd
     [...line.matchAll(/\bsnapshot (?:restore|status)\b|\bdefrag/g)].find(
       ({ 0: name, index }) => name !== "defrag" || index < dataDirAt,
     ) ?? [];
-  if (rules.filesLeftToEtcdutl && command !== undefined) return { rule: "moved", figures: { release, command } };
+  if (rules.filesLeftToEtcdutl && command !== undefined)
+    return givesLine
+      ? { rule: "moved-line", figures: { release, command: etcdutlLine(args) } }
+      : { rule: "moved", figures: { release, command } };
   return resolve(etcdctlOf(NEWEST), args).type === "run"
     ? { rule: "later", figures: { release, newest: NEWEST } }
     : null;
+}
+
+/** The same command for etcdutl, which calls no member and so has no flags for that. */
+function etcdutlLine(args: readonly string[]): string {
+  const isClientFlag = (arg = ""): boolean =>
+    /^--(?:endpoints|cacert|cert|key|user|password|[a-z]+-timeout|insecure-[a-z-]+)(?:=|$)/.test(arg);
+  const takesNext = (arg = ""): boolean => isClientFlag(arg) && !/=|insecure/.test(arg);
+  const kept = args.filter((arg, i) => !isClientFlag(arg) && !takesNext(args[i - 1]));
+  return ["etcdutl", ...kept.map(quoteWord)].join(" ");
 }
 
 /** Sorted completions for the last word: tools, commands or flags. */

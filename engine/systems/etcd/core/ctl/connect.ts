@@ -87,6 +87,7 @@ export function checkCertificates(ctl: Ctl): void {
   const [cert, key, cacert] = [ctl.text("cert"), ctl.text("key"), ctl.text("cacert")];
   if ((cert === "") !== (key === ""))
     ctl.fail(EXIT.badArgs, `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`);
+  if (ctl.article !== null && cert + cacert !== "") return ctl.article.onCertificates();
   for (const path of [cert, key, cacert])
     if (path !== "" && ctl.files.read(path) === null) ctl.fail(EXIT.badArgs, `open ${path}: no such file or directory`);
 }

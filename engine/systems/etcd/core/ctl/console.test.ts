@@ -8,7 +8,8 @@ import { etcdError } from "../api/errors.ts";
 import { KeyValue, Member, MemberAddResponse, PutResponse, RangeResponse, ResponseHeader } from "../api/messages.ts";
 import type { ClientFrame, ServerFrame } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import { Console, type ConsoleConfig, type ConsoleEvent } from "./console.ts";
+import { Console } from "./console.ts";
+import type { ConsoleConfig, ConsoleEvent } from "./console-types.ts";
 
 const id = (name: string) => name as ProcessId;
 const header = create(ResponseHeader, { clusterId: "7", memberId: "8" as never, revision: 3, raftTerm: 2 });
@@ -139,21 +140,22 @@ describe("a console", () => {
 
   it("fails after the command timeout when nothing is listening, and names the address", () => {
     const fixture = new ConsoleFixture();
-    fixture.line("get k --endpoints=nobody:1 --command-timeout=3s");
+    fixture.line("get k --endpoints=n12:1 --command-timeout=3s");
     fixture.pass(2 * SECOND);
     expect(fixture.code).toBeNull();
     fixture.pass(2 * SECOND);
-    const hint = "No machine here has the address nobody:1. The members have n1:2379.\n";
+    const hint = "No machine here has the address n12:1. The members have n1:2379.\n";
     expect([fixture.stderr, fixture.code]).toEqual([`${hint}Error: context deadline exceeded\n`, 1]);
   });
 
-  it("TLS endpoints do not connect, and an address without a scheme follows --insecure-transport", () => {
-    const reached = ["https://n1:2379", "n1:2379", "http://n1:2379"].map((endpoint) => {
+  it("an endpoint that asks for TLS is reached without it, with a notice", () => {
+    const notices = ["https://n1:2379", "n1:2379", "http://n1:2379"].map((endpoint) => {
       const fixture = new ConsoleFixture();
       fixture.line(`get k --insecure-transport=false --endpoints=${endpoint}`);
-      return fixture.opened.includes("n1");
+      expect(fixture.opened).toContain("n1");
+      return fixture.stderr.startsWith("Certificates are ignored");
     });
-    expect(reached).toEqual([false, false, true]);
+    expect(notices).toEqual([true, true, false]);
   });
 
   it("Ctrl-C ends a command that has no signal handler, and the next command can be typed", () => {

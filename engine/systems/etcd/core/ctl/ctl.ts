@@ -17,6 +17,7 @@ import type { EtcdRelease } from "../releases.ts";
 import type { Files } from "../shell/files.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
 import { findLookalikeInLine, plainSpaces } from "../shell/pasted-characters.ts";
+import { needsShell } from "../shell/shell.ts";
 import type { Stdin } from "../shell/stdin.ts";
 import type { FlagValues } from "./cobra/flags.ts";
 import type { Format, Printable } from "./format/printable.ts";
@@ -49,7 +50,9 @@ export type CtlOutcome =
   | ClientOutcome
   | ConcurrencyOutcome
   /** Standard input has more data, or has reached EOF. */
-  | { readonly type: "input" };
+  | { readonly type: "input" }
+  /** The program that the command has spawned has ended. */
+  | { readonly type: "program-exit"; readonly code: number };
 
 /** A command's implementation: a state machine over the plain data `S`. */
 export interface CtlCommand<S = unknown> {
@@ -69,6 +72,8 @@ export interface CtlCommand<S = unknown> {
   readonly isReading?: (state: S | null) => boolean;
   /** Whether it runs until it is stopped, and has got so far that a command in another terminal cannot overtake it. */
   readonly isBlocking?: (ctl: Ctl, state: S) => boolean;
+  /** Whether it waits for a lock under which it will run a program. */
+  readonly isQueued?: (ctl: Ctl, state: S) => boolean;
   /** Overrides the handling of Ctrl-C. Returning null exits at once. */
   readonly interrupt?: (ctl: Ctl, state: S) => S | null;
 }
@@ -81,6 +86,10 @@ export interface CtlEnvironment {
   readonly release: EtcdRelease;
   /** Shows a hint to the user. Null if the command was not typed at the shell. */
   readonly say: ((message: ConsoleMessage) => void) | null;
+  /** Set if the command may come from an article, whose certificates and folders do not exist here. */
+  readonly article: { readonly onCertificates: () => void } | null;
+  /** Starts a program that takes time. Null if there can be none. */
+  readonly spawn: ((args: readonly string[], env: Readonly<Record<string, string>>) => void) | null;
   readonly sleep: (span: Micros) => void;
   readonly isAsleep: () => boolean;
   /** The unparsed arguments, including flags. */
@@ -171,6 +180,18 @@ export class Ctl {
 
   get isAsleep(): boolean {
     return this.#environment.isAsleep();
+  }
+
+  /** @returns whether the program has started. The command then receives a `program-exit` outcome. */
+  spawn(args: readonly string[], env: Readonly<Record<string, string>>): boolean {
+    const { spawn } = this.#environment;
+    if (spawn === null || !needsShell(args[0] ?? "")) return false;
+    spawn(args, env);
+    return true;
+  }
+
+  get article(): CtlEnvironment["article"] {
+    return this.#environment.article;
   }
 
   // ── command line ──

@@ -42,7 +42,7 @@ import { type Tool, treeOf } from "./tree/index.ts";
 /** The services that an invocation needs from its process. */
 export interface CtlHost
   extends Pick<Env, "engine">,
-    Pick<CtlEnvironment, "files" | "env" | "release" | "resolve" | "write" | "say"> {
+    Pick<CtlEnvironment, "files" | "env" | "release" | "resolve" | "write" | "say" | "article" | "spawn"> {
   readonly id: ProcessId;
   readonly rng: Rng;
   readonly out: Out;
@@ -153,6 +153,16 @@ export class CtlInvocation {
     return this.#command?.isBlocking?.(this.#ctl, this.#phase.state) === true;
   }
 
+  get isQueued(): boolean {
+    if (this.#ctl === null || this.#phase.at !== "program" || this.#code !== null) return false;
+    return this.#command?.isQueued?.(this.#ctl, this.#phase.state) === true;
+  }
+
+  /** The command's full name, such as `lease grant`. */
+  get name(): string {
+    return pathText(this.#path.slice(1));
+  }
+
   /** The times at which the invocation must be woken. */
   timers(): readonly Micros[] {
     if (this.#code !== null) return [];
@@ -182,13 +192,19 @@ export class CtlInvocation {
     this.#guard(stamp, () => {
       if (this.#phase.at === "check") this.#check(stamp);
       else if (this.#phase.at === "password") this.#password(this.#phase.name, stamp);
-      else if (this.#phase.at === "program") {
-        // The client's clock advances only with its inputs, so wake it first.
-        if (this.#client !== null) this.#deliver(this.#client.on({ type: "wake" }, stamp), stamp);
-        this.#deliverToCommand({ type: "input" });
-        this.#settle(stamp);
-      }
+      else if (this.#phase.at === "program") this.#notify({ type: "input" }, stamp);
     });
+  }
+
+  onProgramExit(code: number, stamp: Stamp): void {
+    this.#guard(stamp, () => this.#notify({ type: "program-exit", code }, stamp));
+  }
+
+  #notify(outcome: CtlOutcome, stamp: Stamp): void {
+    // The client's clock advances only with its inputs, so wake it first.
+    if (this.#client !== null) this.#deliver(this.#client.on({ type: "wake" }, stamp), stamp);
+    this.#deliverToCommand(outcome);
+    this.#settle(stamp);
   }
 
   interrupt(stamp: Stamp): void {

@@ -1,5 +1,5 @@
 /** Shell variable expansion, word splitting, and removal of wrappers such as `sudo` and `docker exec`. */
-import type { SimpleCommand, Word } from "./grammar.ts";
+import type { SimpleCommand, Word, WordPart } from "./grammar.ts";
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -15,12 +15,13 @@ type ValueOf = (name: string) => string | null;
 
 /** Expands a word to a single string, without word splitting. */
 export function textOf(word: Word, valueOf: ValueOf): string {
-  return word
-    .map((part) => (part.type === "text" ? part.text : requireValue(part.name, part.otherwise, valueOf)))
-    .join("");
+  return word.map((part) => valueOfPart(part, valueOf)).join("");
 }
 
-function requireValue(name: string, otherwise: string | null, valueOf: ValueOf): string {
+/** A `$(…)` has no value until it has run. */
+function valueOfPart(part: WordPart, valueOf: ValueOf): string {
+  if (part.type !== "variable") return part.type === "text" ? part.text : "";
+  const { name, otherwise } = part;
   const value = valueOf(name) ?? otherwise;
   if (value === null) throw new UnsetVariable(name);
   return value;
@@ -36,7 +37,7 @@ export function expandWords({ words }: SimpleCommand, valueOf: ValueOf): readonl
         open = (open ?? "") + textOf([part], valueOf);
         continue;
       }
-      const [first = "", ...others] = requireValue(part.name, part.otherwise, valueOf).split(/\s+/);
+      const [first = "", ...others] = valueOfPart(part, valueOf).split(/\s+/);
       open = (open ?? "") + first;
       for (const other of others) {
         if (open !== "") split.push(open);

@@ -1,6 +1,6 @@
 /**
- * A parser for a subset of the POSIX shell: words, quotes, variables, lists, pipes, redirections and here-documents.
- * Loops, command substitution and background jobs are rejected with a specific message instead of being misinterpreted.
+ * A parser for a subset of the POSIX shell: words, quotes, variables, command substitution, lists, pipes, redirections
+ * and here-documents. Loops and conditions are rejected with a specific message instead of being misinterpreted.
  */
 import { isInvisible, isSpace } from "./pasted-characters.ts";
 
@@ -8,7 +8,8 @@ import { isInvisible, isSpace } from "./pasted-characters.ts";
 export type WordPart =
   | { readonly type: "text"; readonly text: string; readonly quoted: boolean }
   /** `otherwise` is the default in `${NAME:-otherwise}`. */
-  | { readonly type: "variable"; readonly name: string; readonly otherwise: string | null; readonly quoted: boolean };
+  | { readonly type: "variable"; readonly name: string; readonly otherwise: string | null; readonly quoted: boolean }
+  | { readonly type: "command"; readonly steps: readonly ShellPipeline[]; readonly quoted: boolean };
 export type Word = readonly WordPart[];
 
 export type Redirection =
@@ -24,6 +25,10 @@ export interface SimpleCommand {
   readonly assigned: readonly (readonly [name: string, value: Word])[];
   readonly words: readonly Word[];
   readonly redirections: readonly Redirection[];
+  /** The aliases from which the command was expanded. */
+  readonly aliased?: readonly string[];
+  /** A `$(…)` in it has run. */
+  readonly isSubstituted?: true;
 }
 
 /** Commands joined by pipes. */
@@ -31,12 +36,24 @@ export interface ShellPipeline {
   /** The operator that links this pipeline to the previous one. */
   readonly after: ";" | "&&" | "||";
   readonly pipe: readonly SimpleCommand[];
+  /** Its list ends in `&`. */
+  readonly isBackground?: true;
 }
+
+/** Limits nested `$(…)` and `sh -c`, because a variable can contain the line that expands it. */
+export const NESTED_MAX = 8;
 
 /** A line continuation between words: Windows' `^` or backtick, or a backslash whose newline was lost in copying. */
 const LINE_CONTINUATION = /^(?:[\^`] *\n(?=[ \t-])|\\[ \u00a0]+(?=--))/;
 
-export type UnsupportedSyntax = "background" | "substitution" | "parentheses" | "compound" | "sign" | "placeholder";
+export type UnsupportedSyntax =
+  | "background"
+  | "substitution"
+  | "parentheses"
+  | "compound"
+  | "sign"
+  | "placeholder"
+  | "nested";
 
 export type Read =
   | { readonly type: "steps"; readonly steps: readonly ShellPipeline[]; readonly length: number }
@@ -65,9 +82,12 @@ export const COMPOUND: ReadonlySet<string> = new Set(
   "for while until if case select function do done then else elif fi esac { } [[ !".split(" "),
 );
 
-/** Parses one command, which may span several lines. `text` must end with a newline. */
-export function readCommand(text: string): Read {
-  const reader = new Reader(text);
+/**
+ * Parses one command, which may span several lines. `text` must end with a newline.
+ * @param isEngine10 refuses `$(…)` and `&`
+ */
+export function readCommand(text: string, isEngine10 = false): Read {
+  const reader = new Reader(text, isEngine10);
   try {
     const steps = reader.command();
     return { type: "steps", steps, length: reader.at };
@@ -82,7 +102,7 @@ export function readCommand(text: string): Read {
 export function literal(word: Word): string | null {
   let text = "";
   for (const part of word) {
-    if (part.type === "variable") return null;
+    if (part.type !== "text") return null;
     text += part.text;
   }
   return text;
@@ -101,12 +121,20 @@ class Reader {
   /** Here-documents whose bodies begin after the current line. */
   #pendingHereDocuments: HereDocument[] = [];
 
-  constructor(text: string) {
+  readonly #isEngine10: boolean;
+  /** The number of substitutions around the text. */
+  readonly #depth: number;
+  /** The text ends at an unquoted `)`. */
+  #isInParentheses = false;
+
+  constructor(text: string, isEngine10: boolean, depth = 0) {
     this.#text = text;
+    this.#isEngine10 = isEngine10;
+    this.#depth = depth;
   }
 
   command(): readonly ShellPipeline[] {
-    const steps: ShellPipeline[] = [];
+    let steps: ShellPipeline[] = [];
     let after: ShellPipeline["after"] = ";";
     for (;;) {
       const pipe = this.#pipe();
@@ -120,7 +148,16 @@ class Reader {
       after = joint;
       if (joint !== ";") this.#skipToContinuation(joint);
     }
-    if (this.#text[this.at] === "&") throw new Refused("background", "&");
+    if (this.#text[this.at] === "&") {
+      if (this.#isEngine10) throw new Refused("background", "&");
+      if (steps.length === 0) throw new Refused("sign", "&");
+      const first = steps.findLastIndex((step) => step.after === ";");
+      steps = steps.map((step, i) => (i < first ? step : { ...step, isBackground: true }));
+      this.at += 1;
+      this.#skipBlanks();
+      if (this.#text[this.at] !== "\n") return steps;
+    }
+    if (this.#isInParentheses && this.#text[this.at] === ")") return steps;
     if (this.#text[this.at] === "\n") this.at += 1;
     // What is left, such as `<(` or `>&-`, would be read again as the next command, without end.
     else if (this.at < this.#text.length) throw new Refused("sign", this.#text.slice(this.at, this.at + 2));
@@ -237,7 +274,9 @@ class Reader {
         const body = this.#text.slice(from, start);
         this.at = Math.min(this.#text.length, end + 1);
         const text = keepsTabs ? body : body.replace(/^\t+/gm, "");
-        return isQuoted ? [{ type: "text", text, quoted: true }] : new Reader(text).#expandable(null);
+        return isQuoted
+          ? [{ type: "text", text, quoted: true }]
+          : new Reader(text, this.#isEngine10, this.#depth).#expandable(null);
       }
       start = end + 1;
     }
@@ -254,6 +293,7 @@ class Reader {
     for (; this.at < this.#text.length; this.at += 1) {
       const letter = this.#text[this.at] as string;
       if (letter === "\n" || isSpace(letter) || "|&;<>".includes(letter)) break;
+      if (letter === ")" && this.#isInParentheses) break;
       if (letter === "'") {
         flush();
         const end = this.#text.indexOf("'", this.at + 1);
@@ -277,8 +317,10 @@ class Reader {
       } else if (letter === "$") {
         flush();
         parts.push(this.#dollar(false));
-      } else if (letter === "`") throw new Refused("substitution", "`");
-      else if (letter === "(" || letter === ")") throw new Refused("parentheses", letter);
+      } else if (letter === "`") {
+        flush();
+        parts.push(this.#backticks(false));
+      } else if (letter === "(" || letter === ")") throw new Refused("parentheses", letter);
       else if (!isInvisible(letter)) bare += letter;
     }
     flush();
@@ -299,19 +341,48 @@ class Reader {
       if (letter === "\\" && next !== "" && (next === '"' ? end !== null : "\\$`\n".includes(next))) {
         this.at += 1;
         if (next !== "\n") text += next;
-      } else if (letter === "$") {
-        parts.push({ type: "text", text, quoted: true }, this.#dollar(true));
+      } else if (letter === "$" || letter === "`") {
+        parts.push({ type: "text", text, quoted: true }, letter === "$" ? this.#dollar(true) : this.#backticks(true));
         text = "";
-      } else if (letter === "`") throw new Refused("substitution", "`");
-      else text += letter;
+      } else text += letter;
     }
     if (end !== null && this.at >= this.#text.length) throw new Open(end);
     return [...parts, { type: "text", text, quoted: true }];
   }
 
+  #backticks(quoted: boolean): WordPart {
+    const end = this.#text.indexOf("`", this.at + 1);
+    // A lone backtick is more often a slip in copying than the start of several lines.
+    if (this.#isEngine10 || end < 0) throw new Refused("substitution", "`");
+    const { steps } = this.#substitution(`${this.#text.slice(this.at + 1, end)}\n)`, 0);
+    this.at = end;
+    return { type: "command", steps, quoted };
+  }
+
+  /** Parses the commands from `start` up to their closing parenthesis. */
+  #substitution(text: string, start: number): { readonly steps: readonly ShellPipeline[]; readonly end: number } {
+    if (this.#depth >= NESTED_MAX) throw new Refused("nested", "$(…)");
+    const inner = new Reader(text, false, this.#depth + 1);
+    inner.#isInParentheses = true;
+    inner.at = start;
+    const steps: ShellPipeline[] = [];
+    while (text[inner.at] !== ")") {
+      if (inner.at >= text.length) throw new Open("$(");
+      for (const step of inner.command()) steps.push(step);
+      inner.#pendingHereDocuments = [];
+    }
+    return { steps, end: inner.at };
+  }
+
   /** Parses a variable reference or a literal `$`, and stops on its last character. */
   #dollar(quoted: boolean): WordPart {
     const rest = this.#text.slice(this.at, this.at + 200);
+    if (!this.#isEngine10 && rest.startsWith("$((")) throw new Refused("substitution", "$((…))");
+    if (!this.#isEngine10 && rest.startsWith("$(")) {
+      const { steps, end } = this.#substitution(this.#text, this.at + 2);
+      this.at = end;
+      return { type: "command", steps, quoted };
+    }
     const braced = /^\$\{(\w+)(?::?-([^}"'$`]*))?\}/.exec(rest);
     const plain = /^\$([A-Za-z_]\w*|\?)/.exec(rest);
     if (braced === null && plain === null) {
@@ -332,4 +403,9 @@ function assignmentOf([first, ...others]: Word): readonly [string, Word] | null 
   if (found === null) return null;
   const value: WordPart = { type: "text", text: found[2] as string, quoted: true };
   return [found[1] as string, [value, ...others]];
+}
+
+/** Writes a text so that the shell reads it as one word. */
+export function quoteWord(text: string): string {
+  return /^[\w./:=,-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -16,6 +16,8 @@ export interface InputChunk {
   readonly isSkipReported?: true;
   /** It may go on in another terminal. */
   readonly isMovable?: boolean;
+  /** The user typed it, and so means it even if another terminal runs the same command. */
+  readonly isTyped?: boolean;
 }
 
 /**
@@ -33,11 +35,11 @@ export class InputBuffer {
     this.#entries = entries;
   }
 
-  add(text: string, isMovable = false): void {
+  add(text: string, kind: Pick<InputChunk, "isMovable" | "isTyped"> = {}): void {
     const last = this.#entries.at(-1);
     const plain = plainLines(text);
     if (last === undefined || last.text === "" || last.text.endsWith("\n"))
-      this.#entries = [...this.#entries, { text: plain, look: null, isMovable }];
+      this.#entries = [...this.#entries, { text: plain, look: null, ...kind }];
     else this.#entries = [...this.#entries.slice(0, -1), { ...last, text: last.text + plain }];
   }
 
@@ -62,6 +64,10 @@ export class InputBuffer {
     if (first !== undefined) this.#entries = [{ ...first, ...left }, ...others];
   }
 
+  replace(index: number, chunk: InputChunk): void {
+    this.#entries = this.#entries.with(index, chunk);
+  }
+
   /** Removes the first chunk and returns its unread text. */
   drop(): string {
     const left = this.first?.text ?? "";
@@ -73,12 +79,15 @@ export class InputBuffer {
     this.#entries = [];
   }
 
-  /** Takes the next line, or the text before a Ctrl-D, for a running command. Null if neither is available. */
-  take(): { readonly text: string; readonly ended: boolean } | null {
+  /**
+   * Takes the next line, or the text before a Ctrl-D, for a running command. Null if neither is available.
+   * @param stop matches a line that is no input
+   */
+  take(stop?: RegExp): { readonly text: string; readonly ended: boolean } | null {
     while (this.first?.text === "" && this.#entries.length > 1) this.drop();
     const text = this.first?.text ?? "";
     const at = text.search(LINE_END);
-    if (at < 0) return null;
+    if (at < 0 || stop?.test(text)) return null;
     const ended = text[at] === END;
     // etcd's manual also puts a prompt before each line that is typed into `watch -i`.
     const hasPrompt = this.first?.isMovable === true && this.first.look === "prompts" && text.startsWith("$ ");

@@ -24,8 +24,11 @@ export class LeaseIds {
   state: LeaseIdsState = { granted: [], aliases: [], foreign: null, hasFailed: false, isFresh: false };
 
   /** Called before a command runs. Returns the arguments to use, and a notice if an ID was replaced. */
-  start(args: readonly string[]): { readonly args: readonly string[]; readonly notice: ConsoleMessage | null } {
-    const at = positionOfId(args);
+  start(
+    args: readonly string[],
+    isEngine10: boolean,
+  ): { readonly args: readonly string[]; readonly notice: ConsoleMessage | null } {
+    const at = positionOfId(args, isEngine10);
     const id = args[at]?.replace("--lease=", "");
     const { granted, aliases } = this.state;
     const [, alias] = aliases.findLast(([pasted]) => pasted === id) ?? [];
@@ -73,8 +76,12 @@ export class LeaseIds {
 }
 
 /** The index of the lease ID among the arguments; -1 if there is none. */
-function positionOfId(args: readonly string[]): number {
-  const verb = args.findIndex((arg, i) => args[i - 1] === "lease" && /^(revoke|timetolive|keep-alive)$/.test(arg));
+function positionOfId(args: readonly string[], isEngine10: boolean): number {
+  // etcdctl accepts the beginning of a command's name.
+  const names = (name: string, arg = ""): boolean => (isEngine10 ? arg === name : arg !== "" && name.startsWith(arg));
+  const verb = args.findIndex(
+    (arg, i) => names("lease", args[i - 1]) && ["revoke", "timetolive", "keep-alive"].some((name) => names(name, arg)),
+  );
   const flagsEnd = args.indexOf("--");
   const isFlags = (i: number): boolean => flagsEnd < 0 || i <= flagsEnd;
   return args.findIndex(

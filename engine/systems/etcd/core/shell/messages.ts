@@ -38,6 +38,19 @@ export const CONSOLE_MESSAGES = {
   "handed-over": "Continued here, because {terminal} is busy.",
   "no-terminal":
     "All {most} terminals are busy or stopped, so the remaining lines did not run. Stop a command, and enter them again.",
+  lacking: "{name} is not available here, so this command was skipped.",
+  instead: "{name} is not available here, so this command was skipped. Use: {command}",
+  unprompted: "This line has no prompt, so it was skipped as output: {line}",
+  unsupported: "The console does not support {what}.",
+  nested: "{sign} can be nested 8 deep at most.",
+  "too-deep": "An {what} can be nested {most} deep at most.",
+  "too-much-work": "This command needs more steps than the console allows.",
+  "unset-empty": "${name} is not set, so it counts as empty.",
+  "address-given": "{address} is {member} here.",
+  certificates: "Certificates are ignored, because the members here speak plain HTTP.",
+  "moved-line": "In {release}, etcdutl does this. Use: {command}",
+  "watch-running": "This watch is already running here.",
+  parked: "All {most} terminals are busy or stopped. The remaining lines run once a command ends.",
   "no-tls": "{address}: the members here speak plain http, without certificates.",
 } as const;
 

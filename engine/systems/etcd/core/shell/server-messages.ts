@@ -12,6 +12,10 @@ export const SERVER_MESSAGES = {
   "server-damaged": "No member can start from {folder}: {why}.",
   "server-flag": "{flag} cannot be given here: the members are set up together, under Cluster, for a new run.",
   "server-quota": "--quota-backend-bytes takes a whole number of bytes, not {quota}.",
+  "server-forced":
+    "{machine} is starting alone, without the entries that it did not know to be committed. The other members and their disks were removed.",
+  "server-no-data": "{machine} has no data to start from.",
+  "server-force-whom": "Name the stopped member that is to start alone, as in: etcd --name=n1 --force-new-cluster",
   "server-force":
     "--force-new-cluster is not available here. Save a snapshot of the member that is left, restore it, and start from that folder.",
 } as const;

@@ -300,17 +300,14 @@ describe("a transaction runs as one command, however it is written", () => {
 
 describe("a line that cannot run is explained, and the rest of the paste is skipped", () => {
   it.each([
-    ["watch a &", "background"],
-    ["put a $(date)", "substitution"],
-    ["put a `date`", "substitution"],
+    ["put a $(date)", "not-found"],
+    ["put a $((1 + 1))", "substitution"],
+    ["put a `date", "substitution"],
     ['mod("k") > "0"', "parentheses"],
     ["for i in 1 2; do", "compound"],
     ["put <key> <value>", "placeholder"],
     ["| put a", "sign"],
     ["put a $nothing", "unset"],
-    ["curl localhost:2379", "not-found"],
-    ["get a | grep x", "not-found"],
-    ["kubectl get pods", "not-found"],
     ["put a < nowhere", "no-file"],
   ])("%j", (line, rule) => {
     const fixture = pasted(`${line}\nput b 2\nput c 3`);
@@ -321,7 +318,11 @@ describe("a line that cannot run is explained, and the rest of the paste is skip
   it("including a line that the tool itself cannot parse", () => {
     const fixture = pasted("txn --wrong\n\nput b 2");
     expect([fixture.read, fixture.said]).toEqual([["put b 2"], []]);
-    expect(pasted("get --wrong\nput b 2").ran).toEqual([["get", "--wrong"]]);
+    expect(pasted("watch -i --wrong\nput b 2").ran).toEqual([["watch", "-i", "--wrong"]]);
+  });
+
+  it("but not after a tool's error, if the next lines are not its input", () => {
+    expect(pasted("get --wrong\nput b 2").ran.at(-1)).toEqual(["put", "b", "2"]);
   });
 
   it("a comment-only line and an unclosed quote each get a hint", () => {
@@ -376,13 +377,13 @@ describe("input that asks for too much work", () => {
     expect(readCommand("put a b >& /dev/null\n")).toEqual(readCommand("put a b &> /dev/null\n"));
   });
 
-  it("no line of four signs is read in part", () => {
+  it("no line of four signs is read in part, except up to an &", () => {
     const signs = "<>&|;()$#\\'-2a ".split("");
     const pairs = signs.flatMap((first) => signs.map((second) => first + second));
     const lines = pairs.flatMap((first) => pairs.map((second) => `${first}${second}\n`));
     const isPartial = (line: string) => {
       const read = readCommand(line);
-      return read.type === "steps" && read.length < line.length;
+      return read.type === "steps" && read.length < line.length && read.steps.at(-1)?.isBackground !== true;
     };
     expect(lines.filter(isPartial)).toEqual([]);
   });

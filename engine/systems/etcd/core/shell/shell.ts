@@ -1,34 +1,52 @@
 /**
- * The console's shell: reads input line by line and runs one program at a time. It handles words, pipes and variables;
- * the console supplies the tools.
+ * The console's shell: reads input line by line and runs one program at a time. It handles words, pipes, variables and
+ * subshells; the console supplies the tools.
  *
- * If the shell or a tool rejects a line, the rest of the same paste is dropped, because it assumed that line would run.
+ * If the shell rejects a line, the rest of the same paste is dropped, because it assumed that line would run. After a
+ * tool's error the paste goes on, as in bash, unless its next lines were that tool's input.
  */
 import type { Micros } from "../../../../base/units.ts";
-import { type Bytes, fromText } from "../api/bytes.ts";
+import { type Env, predates } from "../../../../sim/process.ts";
+import { type Bytes, fromText, toText } from "../api/bytes.ts";
+import { CommandReader, type ReaderOutput } from "./command-reader.ts";
 import { textOf, UnsetVariable, stripWrappers, type Variables, expandWords, WRAPPERS } from "./expand.ts";
 import type { Files } from "./files.ts";
+import { Unsupported } from "./filters/filter.ts";
+import { isFilter, isLineFilter, runFilter } from "./filters/index.ts";
 import {
   COMPOUND,
   literal,
-  type Read,
+  NESTED_MAX,
   readCommand,
   type Redirection,
   type ShellPipeline,
   type SimpleCommand,
   type Word,
 } from "./grammar.ts";
-import { END, InputBuffer, type InputChunk, type PasteFormat } from "./input-buffer.ts";
+import { END, InputBuffer, type InputChunk } from "./input-buffer.ts";
+import {
+  type Job,
+  jobOf,
+  mayReadLines,
+  nextSubstitution,
+  pipeOf,
+  Refused,
+  substituted,
+  withAlias,
+  withCommands,
+} from "./job.ts";
+import { lackingNotice, startsWithLacking } from "./lacking.ts";
 import { LeaseIds, type LeaseIdsState } from "./lease-ids.ts";
-import type { ConsoleMessage, MessageParams, Rule } from "./messages.ts";
-import { findLookalike } from "./pasted-characters.ts";
+import type { ConsoleMessage } from "./messages.ts";
 import { isProgram, MADE_TEXT_MAX, runProgram, sleepSpan } from "./programs.ts";
 import { Stdin } from "./stdin.ts";
-import { commandAt, type CommandRecognizer, pasteFormatOf, stripFences } from "./transcript.ts";
+import { INTERRUPT, LEADS_INPUT } from "./transcript.ts";
 
 export const PASTED_LINES_MAX = 10_000;
-/** Limits nested `sh -c`, because a variable can contain the line that expands it. */
-const NESTED_MAX = 8;
+/** A step of a filter counts as this many characters of `MADE_TEXT_MAX`. */
+const STEP_COST = 16;
+/** A command that is started or skipped counts as this many, because `sh -c` and `$(…)` can multiply commands. */
+const COMMAND_COST = 1_000;
 
 /** The asynchronous programs that the console provides. */
 export interface Tools {
@@ -50,11 +68,8 @@ export interface Tools {
   readonly preset: (name: string) => string | null;
 }
 
-export interface ShellOutput {
+export interface ShellOutput extends ReaderOutput {
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
-  readonly say: (notice: ConsoleMessage) => void;
-  /** Echoes input: a complete command at the prompt, or a line read by a running or incomplete command. */
-  readonly echo: (to: "prompt" | "command", text: string) => void;
 }
 
 /** Pasted lines on their way to another terminal, with the variables and lease IDs that they may name. */
@@ -62,17 +77,7 @@ export interface MovedLines {
   readonly chunks: readonly InputChunk[];
   readonly variables: Variables;
   readonly leases: LeaseIdsState;
-}
-
-interface Job {
-  readonly steps: readonly ShellPipeline[];
-  /** The index of the running pipeline. */
-  readonly step: number;
-  /** The index of the running command in its pipeline. */
-  readonly stage: number;
-  /** The output of the previous command in the pipeline. */
-  readonly piped: Bytes | null;
-  readonly nested: number;
+  readonly aliases?: readonly (readonly [string, string])[];
 }
 
 interface Saved {
@@ -81,44 +86,66 @@ interface Saved {
   readonly variables: Variables;
   readonly job: Job | null;
   readonly printed: Bytes;
+  readonly captured: readonly Bytes[];
+  readonly aliases: readonly (readonly [string, string])[];
+  readonly isDetached: boolean;
   readonly isRunning: boolean;
   readonly isReading: boolean;
   readonly code: number;
   readonly leases: LeaseIdsState;
 }
 
-class Refused {
-  readonly notice: ConsoleMessage;
-  constructor(rule: Rule, figures: MessageParams = {}) {
-    this.notice = { rule, figures };
-  }
-}
-
 export class Shell {
   readonly #tools: Tools;
   readonly #screen: ShellOutput;
   readonly #files: Files;
-  readonly #reader: CommandRecognizer;
   readonly #leases = new LeaseIds();
-  #typed = new InputBuffer();
-  /** The lines of an incomplete command. */
-  #open = "";
+  readonly #input: CommandReader;
+  readonly #isEngine8: boolean;
+  /** Up to engine version 10, there are no substitutions, filters or aliases, and an unknown program ends a paste. */
+  readonly #isEngine10: boolean;
   #variables = new Map<string, string>();
+  #aliases = new Map<string, string>();
   /** The characters that variables and programs have produced in this call of `runQueued`. */
   #made = 0;
   #job: Job | null = null;
-  /** The running program's output, buffered for a pipe or a file. */
+  /** The running program's output, buffered for a pipe. */
   #printed: Bytes = "";
+  /** The output for each subshell's command, the innermost last. */
+  #captured: readonly Bytes[] = [];
   #isRunning = false;
   /** The running program waits for the keyboard. */
   #isReading = false;
+  /** The shell runs another program's command, which has no keyboard. */
+  #isDetached = false;
   #code = 0;
 
-  constructor(tools: Tools, screen: ShellOutput, files: Files, isEngine8 = false) {
-    this.#reader = { knows: this.#recognizer, isSubcommand: (word) => tools.toolFor(word, false) !== null, isEngine8 };
+  constructor(tools: Tools, screen: ShellOutput, files: Files, env: Pick<Env, "engine"> = {}) {
     this.#tools = tools;
     this.#screen = screen;
     this.#files = files;
+    this.#isEngine8 = predates(9, env);
+    this.#isEngine10 = predates(11, env);
+    const recognizer = {
+      knows: this.#recognizer,
+      isSubcommand: (word: string) => tools.toolFor(word, false) !== null,
+      isAlias: (word: string) => this.#aliases.has(word),
+      isEngine8: this.#isEngine8,
+      isEngine10: this.#isEngine10,
+    };
+    this.#input = new CommandReader(recognizer, screen, this.#leases);
+  }
+
+  /** The last command's exit code, or null while a command line runs. */
+  get code(): number | null {
+    return this.#job === null && !this.#isRunning ? this.#code : null;
+  }
+
+  /** The running command is followed by `&`. */
+  get isInBackground(): boolean {
+    for (let job = this.#job ?? undefined; job !== undefined; job = job.subshell?.outer)
+      if (job.steps[job.step]?.isBackground) return true;
+    return false;
   }
 
   get variables(): Variables {
@@ -127,16 +154,19 @@ export class Shell {
 
   /** The number of complete unread lines, and whether a command is incomplete. */
   get waiting(): { readonly lines: number; readonly isOpen: boolean } {
-    return { lines: this.#typed.lines, isOpen: this.#open !== "" };
+    return { lines: this.#input.typed.lines, isOpen: this.#input.open !== "" };
   }
 
   checkpoint(): unknown {
     const saved: Saved = {
-      typed: this.#typed.checkpoint(),
-      open: this.#open,
+      typed: this.#input.typed.checkpoint(),
+      open: this.#input.open,
       variables: this.variables,
       job: this.#job,
       printed: this.#printed,
+      captured: this.#captured,
+      aliases: [...this.#aliases],
+      isDetached: this.#isDetached,
       isRunning: this.#isRunning,
       isReading: this.#isReading,
       code: this.#code,
@@ -147,11 +177,14 @@ export class Shell {
 
   restore(checkpoint: unknown): void {
     const saved = checkpoint as Saved;
-    this.#typed = new InputBuffer(saved.typed);
-    this.#open = saved.open;
+    this.#input.typed = new InputBuffer(saved.typed);
+    this.#input.open = saved.open;
     this.#variables = new Map(Object.entries(saved.variables));
     this.#job = saved.job;
     this.#printed = saved.printed;
+    this.#captured = saved.captured;
+    this.#aliases = new Map(saved.aliases);
+    this.#isDetached = saved.isDetached;
     this.#isRunning = saved.isRunning;
     this.#isReading = saved.isReading;
     this.#code = saved.code;
@@ -160,52 +193,90 @@ export class Shell {
 
   // ── user input ──
 
-  enter(text: string, isMovable = false): void {
+  enter(text: string, kind: Pick<InputChunk, "isMovable" | "isTyped"> = {}): void {
     const lines = text.split("\n").length - 1;
     if (lines > PASTED_LINES_MAX) this.#screen.say({ rule: "too-many", figures: { lines, most: PASTED_LINES_MAX } });
-    else this.#typed.add(text, isMovable);
+    else this.#input.typed.add(text, kind);
   }
 
   /** Whether the next line would be input for a command, and not a command of its own. */
   get wantsInput(): boolean {
-    return this.#isReading || this.#open !== "";
+    return this.#isReading || this.#input.open !== "";
   }
 
   /** Removes the unread lines of pastes. Null if they hold no command, as with the output at a transcript's end. */
   takeMovable(): MovedLines | null {
-    const hasCommand = ({ text, look }: InputChunk): boolean =>
-      look === null ||
-      text.split("\n").some((line) => {
-        const start = commandAt(line, look, this.#reader);
-        return start !== null && line[start] !== "#";
-      });
-    const chunks = this.#typed.takeMovable().filter(hasCommand);
-    return chunks.length === 0 ? null : { chunks, variables: this.variables, leases: this.#leases.state };
+    const hasCommand = (chunk: InputChunk): boolean =>
+      (chunk.look === null && this.#isEngine10) || this.#input.commandsIn(chunk) > 0;
+    const chunks = this.#input.typed.takeMovable().filter(hasCommand);
+    if (chunks.length === 0) return null;
+    const aliases = this.#aliases.size > 0 && { aliases: [...this.#aliases] };
+    return { chunks, variables: this.variables, leases: this.#leases.state, ...aliases };
   }
 
-  receive({ chunks, variables, leases }: MovedLines): void {
+  /** What the unread text begins with: a `^C`, or the arguments of a pasted etcdctl command. */
+  upcoming(): { readonly args: readonly string[] | "interrupt"; readonly skip: () => void } | null {
+    const next = this.#input.upcoming();
+    if (next === null) return null;
+    const { steps, isTyped, skip } = next;
+    if (steps === "interrupt") return { args: steps, skip };
+    let job = jobOf(steps);
+    try {
+      for (let next: Job | null = job; next !== null; next = withAlias(job, this.#aliases)) job = next;
+    } catch {
+      return null;
+    }
+    const [simple] = pipeOf(job);
+    if (simple === undefined) return null;
+    const { name, args } = stripWrappers(
+      expandWords(simple, (one) => this.#lookUp(one) ?? (one ? "" : null)),
+      this.#tools.has,
+    );
+    const all = name === "etcdctl" ? args : [name, ...args];
+    // A typed watch is meant, even if it repeats another.
+    return isTyped && all.includes("watch") ? null : { args: all, skip };
+  }
+
+  /** Runs one command for another program, such as `etcdctl lock`. */
+  runDetached(args: readonly string[], variables: Variables): void {
+    const words = args.map((text): Word => [{ type: "text", text, quoted: true }]);
+    this.#variables = new Map(Object.entries(variables));
+    this.#isDetached = true;
+    this.#job = jobOf([{ after: ";", pipe: [{ assigned: [], words, redirections: [] }] }]);
+  }
+
+  receive({ chunks, variables, leases, aliases = [] }: MovedLines): void {
     // A paste that began elsewhere relies on what it set there. For a new one, this terminal's values are the latest.
     const hasBegun = chunks[0]?.look !== null;
     for (const [name, value] of Object.entries(variables))
       if (hasBegun || !this.#variables.has(name)) this.#variables.set(name, value);
+    for (const [name, text] of aliases) if (hasBegun || !this.#aliases.has(name)) this.#aliases.set(name, text);
     this.#leases.merge(leases, hasBegun);
-    for (const chunk of chunks) this.#typed.push(chunk);
+    for (const chunk of chunks) this.#input.typed.push(chunk);
   }
 
   /** Ctrl-D: end of input for the running program. The shell itself ignores it. */
   end(): void {
-    this.#typed.add(END);
+    this.#input.typed.add(END);
   }
 
   /** Ctrl-C: also discards the type-ahead buffer. */
   interrupt(): void {
-    this.#typed.clear();
-    this.#open = "";
-    if (this.#job !== null) this.#job = { ...this.#job, steps: this.#job.steps.slice(0, this.#job.step + 1) };
+    this.#input.typed.clear();
+    this.#input.open = "";
+    this.endAfterCommand();
+  }
+
+  /** The rest of the command line does not run. */
+  endAfterCommand(): void {
+    if (this.#job === null) return;
+    this.#leaveSubshells();
+    const { subshell: _, ...job } = this.#job;
+    this.#job = { ...job, steps: job.steps.slice(0, job.step + 1) };
   }
 
   keyboard = (): ReturnType<InputBuffer["take"]> => {
-    const taken = this.#typed.take();
+    const taken = this.#input.typed.take(this.#isEngine10 ? undefined : INTERRUPT);
     this.#isReading = taken === null;
     if (taken !== null && taken.text !== "") this.#screen.echo("command", taken.text);
     return taken;
@@ -213,15 +284,18 @@ export class Shell {
 
   // ── the running program ──
 
-  /** Runs queued commands until one blocks or none is left. */
-  runQueued(): void {
+  /**
+   * Runs queued commands until one blocks or none is left.
+   * @param mayRead is called before each command line is read
+   */
+  runQueued(mayRead: () => boolean = () => true): void {
     this.#made = 0;
     while (!this.#isRunning) {
       try {
         if (this.#job === null) {
-          const steps = this.#read();
+          const steps = mayRead() ? this.#input.read() : null;
           if (steps === null) return;
-          this.#job = { steps, step: 0, stage: 0, piped: null, nested: 0 };
+          this.#job = jobOf(steps);
         } else this.#runNextStep(this.#job);
       } catch (thrown) {
         const refused = thrown instanceof UnsetVariable ? new Refused("unset", { name: thrown.name }) : thrown;
@@ -234,15 +308,54 @@ export class Shell {
 
   /** Routes a tool's output to the screen, a pipe or a file. */
   print(stream: "stdout" | "stderr", text: Bytes): void {
-    const { pipe, stage, redirections } = this.#currentStage();
     // Engine version 8 does not track granted lease IDs, so it never replaces or suggests one.
-    if (!this.#reader.isEngine8) this.#leases.onOutput(text);
-    const own = redirections.findLast(
+    if (!this.#isEngine8) this.#leases.onOutput(text);
+    this.#route(this.#job, this.#captured.length, stream, text);
+  }
+
+  /** @param depth the number of subshells around the job */
+  #route(job: Job | null, depth: number, stream: "stdout" | "stderr", text: Bytes): void {
+    const pipe = pipeOf(job);
+    const stage = job?.stage ?? 0;
+    const own = pipe[stage]?.redirections.findLast(
       (of) => of.to === stream || of.to === "both" || (of.to === "stderr-as-stdout" && stream === "stderr"),
     );
-    if (own === undefined && (stream === "stderr" || stage === pipe.length - 1)) this.#screen.write(stream, text);
-    else if (own === undefined || own.to !== "stderr-as-stdout") this.#captureOutput(own, text);
-    else this.print("stdout", text);
+    const subshell = job?.subshell;
+    if (own?.to === "stderr-as-stdout") {
+      if (!this.#isEngine8) this.#leases.onOutput(text);
+      this.#route(job, depth, "stdout", text);
+    } else if (own !== undefined && "append" in own) this.#append(own, text);
+    else if (job !== null && stream === "stdout" && stage !== pipe.length - 1) {
+      const filtered = this.#streamed(job, text);
+      if (filtered !== null) this.#route({ ...job, stage: pipe.length - 1 }, depth, stream, filtered);
+      else if (depth === this.#captured.length) this.#printed += text;
+      else this.#capture(depth, text);
+    } else if (subshell === undefined) this.#screen.write(stream, text);
+    else if (subshell.is === "substitution" && stream === "stdout") this.#capture(depth - 1, text);
+    else this.#route(subshell.outer, depth - 1, stream, text);
+  }
+
+  #capture(depth: number, text: Bytes): void {
+    this.#captured = this.#captured.with(depth, this.#captured[depth] + text);
+  }
+
+  /** A command such as `watch` never ends, so its filters get each piece at once. Null if they must wait for the end. */
+  #streamed(job: Job, text: Bytes): Bytes | null {
+    if (this.#isEngine10 || !this.#isRunning) return null;
+    const [source = [], ...filters] = pipeOf(job)
+      .slice(job.stage)
+      .map((simple) => expandWords(simple, (name) => this.#lookUp(name) ?? (name ? "" : null)));
+    if (!source.some((word) => ENDLESS.test(word)) || !filters.every(isLineFilter)) return null;
+    let piped = text;
+    this.#made = 0;
+    try {
+      for (const filter of filters) piped = this.#filter(filter, piped).stdout;
+      return piped;
+    } catch (thrown) {
+      if (!(thrown instanceof Refused)) throw thrown;
+      this.#screen.say(thrown.notice);
+      return "";
+    }
   }
 
   /** Called when the running program exits. `wasWrong`: it rejected its arguments or input. */
@@ -253,7 +366,7 @@ export class Shell {
     const job = this.#job;
     const hint = this.#leases.end();
     if (hint !== null) this.#screen.say(hint);
-    if (wasWrong) return this.#discardPaste();
+    if (wasWrong && (this.#isEngine10 || mayReadLines(job))) return this.#discardPaste();
     if (job === null) return;
     const isLast = job.stage + 1 >= (job.steps[job.step]?.pipe.length ?? 0);
     this.#job = isLast
@@ -262,21 +375,7 @@ export class Shell {
     this.#printed = "";
   }
 
-  #currentStage(): {
-    readonly pipe: readonly SimpleCommand[];
-    readonly stage: number;
-    readonly redirections: readonly Redirection[];
-  } {
-    const { pipe = [] } = this.#job?.steps[this.#job.step] ?? {};
-    const stage = this.#job?.stage ?? 0;
-    return { pipe, stage, redirections: pipe[stage]?.redirections ?? [] };
-  }
-
-  #captureOutput(into: Redirection | undefined, text: Bytes): void {
-    if (into === undefined || !("append" in into)) {
-      this.#printed += text;
-      return;
-    }
+  #append(into: Extract<Redirection, { readonly append: boolean }>, text: Bytes): void {
     // A tool prints outside `runQueued`, where nothing would catch a refusal. This name was counted when it started.
     const name = textOf(into.name, this.#lookUp);
     if (name !== "/dev/null") this.#files.write(name, (this.#files.read(name) ?? "") + text);
@@ -285,15 +384,17 @@ export class Shell {
   /** Drops the rest of the paste. */
   #discardPaste(): void {
     this.#code ||= 1;
+    this.#leaveSubshells();
     this.#job = null;
     this.#printed = "";
-    this.#open = "";
-    const left = this.#typed.drop();
-    const lines = left.split("\n").filter((line) => line.trim() !== "").length;
-    if (lines > 0) this.#screen.say({ rule: lines === 1 ? "rest-one" : "rest", figures: { lines } });
+    this.#input.discard();
   }
 
-  // ── reading ──
+  #leaveSubshells(): void {
+    for (let subshell = this.#job?.subshell; subshell !== undefined; subshell = subshell.outer.subshell)
+      this.#variables = new Map(Object.entries(subshell.variables));
+    this.#captured = [];
+  }
 
   #recognizer = (word: string): boolean =>
     this.#tools.has(stripWrappers([word], this.#tools.has).name) ||
@@ -302,88 +403,8 @@ export class Shell {
     isProgram(word) ||
     word === "sleep" ||
     [BUILTINS, WRAPPERS, COMPOUND].some((words) => words.has(word)) ||
-    SHELLS.test(word);
-
-  /** Reads the next complete command; null if there is none. */
-  #read(): readonly ShellPipeline[] | null {
-    for (;;) {
-      const entry = this.#currentChunk();
-      if (entry === null) return null;
-      const { text, look } = entry;
-      if (this.#open !== "") {
-        const steps = this.#command(text, look);
-        if (steps !== null) return steps;
-        continue;
-      }
-      const line = text.slice(0, text.indexOf("\n") + 1);
-      const length = commandAt(line, look, this.#reader);
-      if (length === null) this.#leaveOut(entry, line);
-      else {
-        const steps = this.#command(stripContinuationPrompts(text.slice(length)), look);
-        if (steps !== null) return steps;
-      }
-    }
-  }
-
-  #leaveOut({ text, isSkipReported }: InputChunk, line: string): void {
-    this.#typed.keep({ text: text.slice(line.length) });
-    this.#leases.onSkippedLine(line);
-    if (isSkipReported === true || /^\s*(?:#|$)/.test(line)) return;
-    this.#typed.keep({ isSkipReported: true });
-    this.#screen.say({ rule: "output", figures: {} });
-  }
-
-  /** The input chunk that holds the next line. Its paste format is detected once. */
-  #currentChunk(): (InputChunk & { readonly look: PasteFormat }) | null {
-    for (;;) {
-      const entry = this.#typed.first;
-      if (entry === null) return null;
-      let { text } = entry;
-      while (text.startsWith(END)) text = text.slice(1);
-      if (text === "") {
-        this.#typed.drop();
-        continue;
-      }
-      if (!text.includes("\n")) return null;
-      if (entry.look !== null) return { ...entry, text, look: entry.look };
-      const plain = stripFences(text);
-      const looked = { text: plain, look: pasteFormatOf(plain, this.#reader) };
-      this.#typed.keep(looked);
-      return looked;
-    }
-  }
-
-  /** Parses one command from the start of `text`, continuing any incomplete command. */
-  #command(text: string, look: PasteFormat): readonly ShellPipeline[] | null {
-    const all = this.#open + text;
-    const read: Read = readCommand(all);
-    if (read.type === "refused") {
-      this.#echo(text.slice(0, text.indexOf("\n") + 1));
-      this.#typed.keep({ text: text.slice(text.indexOf("\n") + 1) });
-      throw new Refused(read.why, { sign: read.sign });
-    }
-    if (read.type === "open") {
-      this.#echo(text);
-      if (this.#open === "" && QUOTES.has(read.open)) this.#screen.say({ rule: "open", figures: { sign: read.open } });
-      this.#typed.keep({ text: "" });
-      this.#open = all;
-      return null;
-    }
-    const taken = text.slice(0, read.length - this.#open.length);
-    this.#echo(taken);
-    this.#open = "";
-    this.#typed.keep({ text: text.slice(taken.length) });
-    if (read.steps.length === 0) this.#leases.onSkippedLine(taken);
-    if (read.steps.length === 0 && look === "line" && taken.startsWith("#"))
-      this.#screen.say({ rule: "comment", figures: {} });
-    const hint = hintOf(read.steps);
-    if (hint !== null) this.#screen.say(hint);
-    return read.steps;
-  }
-
-  #echo(text: string): void {
-    this.#screen.echo(this.#open === "" ? "prompt" : "command", text);
-  }
+    SHELLS.test(word) ||
+    (!this.#isEngine10 && (isFilter(word) || ALIAS_BUILTINS.has(word) || this.#aliases.has(word)));
 
   // ── running ──
 
@@ -404,40 +425,103 @@ export class Shell {
     return textOf(word, this.#valueOf);
   }
 
+  #spend = (steps: number): void => {
+    if ((this.#made += steps * STEP_COST) > MADE_TEXT_MAX) throw new Refused("too-much-work");
+  };
+
+  /** As in bash, an unset variable in an assignment is empty. */
+  #valueOrEmpty = (name: string): string | null => {
+    const value = this.#valueOf(name);
+    if (value !== null || this.#isEngine10 || name === "") return value;
+    this.#screen.say({ rule: "unset-empty", figures: { name } });
+    return "";
+  };
+
+  #assignedValue(word: Word): string {
+    const hasDefault = (part: Word[number]): boolean => part.type === "variable" && part.otherwise !== null;
+    return word.map((part) => textOf([part], hasDefault(part) ? this.#valueOf : this.#valueOrEmpty)).join("");
+  }
+
   #runNextStep(job: Job): void {
     const step = job.steps[job.step];
-    if (step === undefined) {
-      this.#job = null;
-      return;
-    }
-    const isWanted = step.after === ";" || (step.after === "&&") === (this.#code === 0);
+    if (step === undefined) return this.#endJob(job);
+    if (job.subshell !== undefined && (this.#made += COMMAND_COST) > MADE_TEXT_MAX) throw new Refused("too-much-work");
+    // A substitution or an earlier stage has changed the exit code since the pipeline was chosen.
     const simple = step.pipe[job.stage];
-    if (!isWanted || simple === undefined) this.#job = { ...job, step: job.step + 1, stage: 0, piped: null };
+    const hasBegun = !this.#isEngine10 && (job.stage > 0 || simple?.isSubstituted === true);
+    const isWanted = hasBegun || step.after === ";" || (step.after === "&&") === (this.#code === 0);
+    if (!isWanted || simple === undefined) return this.#skipStep(job);
+    const aliased = withAlias(job, this.#aliases);
+    const inner = nextSubstitution(simple);
+    if (aliased !== null) this.#job = aliased;
+    else if (inner !== undefined) this.#enterSubshell(job, "substitution", inner, {});
     else this.#run(job, step, simple);
   }
 
+  #skipStep(job: Job): void {
+    this.#job = { ...job, step: job.step + 1, stage: 0, piped: null };
+  }
+
+  #enterSubshell(outer: Job, is: "substitution" | "command", steps: readonly ShellPipeline[], env: Variables): void {
+    if (outer.nested >= NESTED_MAX) throw new Refused("nested", { sign: is === "command" ? "sh -c" : "$(…)" });
+    const piped = is === "command" ? outer.piped : null;
+    this.#job = { ...jobOf(steps, outer.nested + 1), piped, subshell: { is, outer, variables: this.variables } };
+    this.#captured = [...this.#captured, ""];
+    this.#made += this.#variables.size * STEP_COST;
+    for (const [name, value] of Object.entries(env)) this.#variables.set(name, value);
+  }
+
+  #endJob({ subshell }: Job): void {
+    this.#job = subshell?.outer ?? null;
+    if (subshell === undefined) return;
+    const { is, outer, variables } = subshell;
+    const output = this.#captured.at(-1) ?? "";
+    const simple = pipeOf(outer)[outer.stage];
+    this.#captured = this.#captured.slice(0, -1);
+    this.#variables = new Map(Object.entries(variables));
+    this.#countText(output);
+    if (is === "command") {
+      this.#printed = output;
+      this.onExit(this.#code, false);
+    } else if (simple !== undefined) this.#job = withCommands(outer, substituted(simple, toText(output)));
+  }
+
+  #wordsOf(simple: SimpleCommand): readonly string[] {
+    const [first = [], ...others] = simple.words;
+    if (this.#isEngine10 || literal(first) !== "export") return expandWords(simple, this.#valueOf);
+    return ["export", ...others.map((word) => this.#assignedValue(word))];
+  }
+
   #run(job: Job, step: ShellPipeline, simple: SimpleCommand): void {
-    if (job.stage === 0) this.#checkPipe(step);
-    const assigned = Object.fromEntries(simple.assigned.map(([name, value]) => [name, this.#expandWord(value)]));
-    const words = expandWords(simple, this.#valueOf);
+    const lacking = job.stage === 0 ? this.#lackingIn(step) : null;
+    if (lacking !== null) return this.#skipLacking(job, lacking);
+    const assigned = Object.fromEntries(simple.assigned.map(([name, value]) => [name, this.#assignedValue(value)]));
+    const words = this.#wordsOf(simple);
     for (const into of simple.redirections)
       if ("append" in into && !into.append) this.#files.write(this.#expandWord(into.name), "");
     const stdin = this.#stdin(simple, job.piped);
     if (words.length === 0) {
       for (const [variable, value] of Object.entries(assigned)) this.#variables.set(variable, value);
-      return this.onExit(0, false);
+      return this.onExit(simple.isSubstituted ? this.#code : 0, false);
     }
     const { name, args, env } = stripWrappers(words, this.#tools.has);
     const all = (): Variables => ({ ...this.variables, ...assigned, ...env });
     const own = this.#tools.has(name) ? null : this.#tools.toolFor(name, true);
-    if (SHELLS.test(name) && args.includes("-c")) return this.#expandSubshell(job, args[args.indexOf("-c") + 1] ?? "");
+    if (SHELLS.test(name) && args.includes("-c"))
+      return this.#runShell(job, args[args.indexOf("-c") + 1] ?? "", { ...assigned, ...env });
     const hint = this.#tools.has(name) ? null : this.#tools.releaseHint(name, args);
     if (hint !== null) throw new Refused(hint.rule, hint.figures);
+    if (!this.#isEngine10 && ALIAS_BUILTINS.has(name)) return this.#alias(name, args);
+    if (!this.#isEngine10 && isFilter(name)) {
+      const { stdout, code } = this.#filter([name, ...args], stdin ?? "");
+      this.print("stdout", stdout);
+      return this.onExit(code, false);
+    }
     if (BUILTINS.has(name)) {
       this.#builtin(name, args);
       return this.onExit(0, false);
     }
-    if (name === "sleep") return this.#sleep(args);
+    if (name === "sleep" || (!this.#isEngine10 && name.endsWith("bin/sleep"))) return this.#sleep(args);
     if (isProgram(name)) {
       const { stdout, error } = runProgram([name, ...args], all, { stdin: stdin ?? "", files: this.#files });
       this.#countText(stdout);
@@ -449,7 +533,19 @@ export class Shell {
       const given = own === null ? args : [name, ...args];
       return this.#startTool(own ?? name, given, stdin, all());
     }
-    throw new Refused("not-found", { name });
+    this.#skipLacking(job, [name, ...args]);
+  }
+
+  #alias(name: string, args: readonly string[]): void {
+    const show = (alias: string): void =>
+      this.print("stdout", fromText(`alias ${alias}='${this.#aliases.get(alias)}'\n`));
+    for (const arg of name === "alias" && args.length === 0 ? [...this.#aliases.keys()].toSorted() : args) {
+      const [, alias, text = ""] = /^([\w.-]+)=(.*)$/s.exec(arg) ?? [];
+      if (name === "unalias") this.#aliases.delete(arg);
+      else if (alias !== undefined) this.#aliases.set(alias, text);
+      else if (this.#aliases.has(arg)) show(arg);
+    }
+    this.onExit(0, false);
   }
 
   #sleep(args: readonly string[]): void {
@@ -460,28 +556,61 @@ export class Shell {
   }
 
   #startTool(tool: string, typed: readonly string[], piped: Bytes | null, env: Variables): void {
-    const { args, notice } = this.#leases.start(typed);
+    const { args, notice } = this.#leases.start(typed, this.#isEngine10);
     if (notice !== null) this.#screen.say(notice);
     this.#isRunning = true;
-    const entry = this.#typed.first;
+    const entry = this.#input.typed.first;
     const shown = piped === null && entry !== null ? this.#tools.typedInto(args, entry.text) : null;
-    if (shown !== null && entry !== null) this.#typed.keep({ text: shown.typed + entry.text.slice(shown.length) });
+    if (shown !== null && entry !== null)
+      this.#input.typed.keep({ text: shown.typed + entry.text.slice(shown.length) });
     this.#tools.start(tool, args, piped === null ? Stdin.terminal(this.keyboard) : Stdin.pipe(piped), env);
     const hint = this.#tools.releaseHint(tool, args);
     if (hint !== null) this.#screen.say(hint);
   }
 
-  /** If any program of a pipeline is unknown, none of them runs. */
-  #checkPipe({ pipe }: ShellPipeline): void {
-    for (const { words } of pipe.slice(1)) {
-      const name = literal(words[0] ?? []);
-      if (name !== null && !this.#recognizer(name)) throw new Refused("not-found", { name });
+  /** If any program of a pipeline is unknown, none of them runs. A missing program's arguments need no values. */
+  #lackingIn({ pipe }: ShellPipeline): readonly string[] | null {
+    for (const [i, simple] of pipe.entries()) {
+      const name = literal(simple.words[0] ?? []);
+      const isKnown = name === null || this.#recognizer(name);
+      if (this.#isEngine10 && i > 0 && !isKnown) throw new Refused("not-found", { name });
+      if (this.#isEngine10 || isKnown || (i === 0 && !startsWithLacking(`${name} -`))) continue;
+      return expandWords(simple, (one) => this.#lookUp(one) ?? "");
     }
+    return null;
+  }
+
+  /** The paste goes on, unless later lines need the program's result, or may be its input or output. */
+  #skipLacking(job: Job, words: readonly string[]): void {
+    const [name = "", ...args] = words;
+    const look = this.#input.typed.first?.look;
+    const isProgramName =
+      startsWithLacking(`${name} -`) || WRAPPERS.has(name) || look === "prompts" || pipeOf(job).length > 1;
+    if (this.#isEngine10 || !isProgramName || LEADS_INPUT.test(words.join(" ")))
+      throw new Refused("not-found", { name });
+    const notice = lackingNotice(name, args);
+    if (job.subshell?.is === "substitution") throw new Refused(notice.rule, notice.figures);
+    this.#screen.say(notice);
+    this.#code = 0;
+    this.#skipStep(job);
+  }
+
+  #filter(words: readonly string[], stdin: Bytes): { readonly stdout: Bytes; readonly code: number } {
+    const result = runFilter(words, { stdin, files: this.#files }, this.#spend);
+    if (result instanceof Unsupported) {
+      const refused = new Refused("unsupported", { what: result.what });
+      if (this.#job?.subshell?.is === "substitution" || this.#isRunning) throw refused;
+      this.#screen.say(refused.notice);
+      return { stdout: "", code: 2 };
+    }
+    this.#countText(result.stdout);
+    if (result.error !== undefined) this.print("stderr", fromText(`${result.error}\n`));
+    return { stdout: result.stdout, code: result.code ?? 0 };
   }
 
   #stdin({ redirections }: SimpleCommand, piped: Bytes | null): Bytes | null {
     const from = redirections.findLast((of) => of.to === "stdin");
-    if (from?.to !== "stdin") return piped;
+    if (from?.to !== "stdin") return piped ?? (this.#isDetached ? "" : null);
     if (from.from === "text") return fromText(this.#expandWord(from.text));
     const name = this.#expandWord(from.name);
     const content = name === "/dev/null" ? "" : this.#files.read(name);
@@ -489,23 +618,18 @@ export class Shell {
     return content;
   }
 
-  /** Replaces `sh -c` with the commands in its argument. */
-  #expandSubshell(job: Job, text: string): void {
+  #runShell(job: Job, text: string, env: Variables): void {
     const steps: ShellPipeline[] = [];
     for (let left = `${text}\n`; left !== ""; ) {
-      const read = readCommand(left);
+      const read = readCommand(left, this.#isEngine10);
       if (read.type === "refused") throw new Refused(read.why, { sign: read.sign });
-      if (read.type === "open" || job.nested >= NESTED_MAX) throw new Refused("sign", { sign: "sh -c" });
+      if (read.type === "open" || (this.#isEngine10 && job.nested >= NESTED_MAX))
+        throw new Refused("sign", { sign: "sh -c" });
       for (const step of read.steps) steps.push(step);
       left = left.slice(read.length);
     }
-    this.#job = {
-      steps: [...steps, ...job.steps.slice(job.step + 1)],
-      step: 0,
-      stage: 0,
-      piped: null,
-      nested: job.nested + 1,
-    };
+    if (this.#isEngine10) this.#job = jobOf([...steps, ...job.steps.slice(job.step + 1)], job.nested + 1);
+    else this.#enterSubshell(job, "command", steps, env);
   }
 
   #builtin(name: string, args: readonly string[]): void {
@@ -519,24 +643,8 @@ export class Shell {
 
 const SHELLS = /^(?:\/(?:usr\/)?bin\/)?(?:ba|z|da)?sh$/;
 const BUILTINS = new Set(["export", "set", "unset", ":"]);
-const QUOTES = new Set(["'", '"']);
+const ALIAS_BUILTINS = new Set(["alias", "unalias"]);
+const ENDLESS = /^(?:watch|keep-alive|lock|elect)$/;
 
-/** Strips the `> ` continuation prompts from a pasted multi-line command. */
-function stripContinuationPrompts(text: string): string {
-  const end = text.indexOf("\n") + 1;
-  if (text[end] !== ">" || readCommand(text.slice(0, end)).type !== "open") return text;
-  const after = /^(?:>.*\n?)*/.exec(text.slice(end))?.[0] ?? "";
-  const plain = text.slice(0, end) + after.replace(/^> ?/gm, "") + text.slice(end + after.length);
-  return readCommand(plain).type === "steps" ? plain : text;
-}
-
-function hintOf(steps: readonly ShellPipeline[]): ConsoleMessage | null {
-  for (const { pipe } of steps)
-    for (const { words } of pipe)
-      for (const [i, word] of words.entries()) {
-        const bare = word.map((part) => (part.type === "text" && !part.quoted ? part.text : "")).join("");
-        const found = findLookalike(bare, i === 0);
-        if (found !== null) return { rule: "look", figures: { sign: found.sign, meant: found.meant } };
-      }
-  return null;
-}
+/** Whether another program, such as `etcdctl lock`, needs a shell of its own to run this one. */
+export const needsShell = (path: string): boolean => SHELLS.test(path) || /(?:^|\/)(?:sleep|etcd[cu]tl)$/.test(path);

@@ -3,7 +3,9 @@
  * output line by line.
  */
 import { WRAPPERS } from "./expand.ts";
+import { isFilter } from "./filters/index.ts";
 import type { PasteFormat } from "./input-buffer.ts";
+import { startsWithLacking } from "./lacking.ts";
 
 export interface CommandRecognizer {
   /** Whether a line's first word names a program that can run here. */
@@ -12,7 +14,13 @@ export interface CommandRecognizer {
   readonly isSubcommand: (word: string) => boolean;
   /** Engine version 8 recognizes fewer prompts and less output. */
   readonly isEngine8: boolean;
+  /** Up to engine version 10, a transcript's commands all need a prompt, and other programs count as output. */
+  readonly isEngine10: boolean;
+  readonly isAlias: (word: string) => boolean;
 }
+
+/** How a transcript shows Ctrl-C. The next prompt may follow on the same line. */
+export const INTERRUPT = /^[ \t]*\^C(?=[^\w]|\w[\w.-]*@|$)/;
 
 const PROMPTS = [
   // ➜  dir git:(main) ✗
@@ -44,6 +52,7 @@ const firstWord = (text: string): string => /^[^\s;|&<>]*/.exec(text)?.[0] ?? ""
 function isCommand(text: string, reader: CommandRecognizer): boolean {
   const bare = text.replace(/^(?:(?:sudo|env|export|set)\s+(?:-\w+\s+)*)?(?:[A-Za-z_]\w*=\S*\s*)*/, "");
   if (bare === "") return text !== "";
+  if (!reader.isEngine10 && startsWithLacking(bare)) return true;
   return reader.knows(firstWord(bare)) || (bare !== text && reader.knows(firstWord(text)));
 }
 
@@ -95,11 +104,18 @@ function firstPrefix(
     const found = sign.exec(rest)?.[0].length ?? 0;
     if (found === 0) continue;
     const after = rest.slice(found);
+    if (sign === ROOT[0]?.[0] && !reader.isEngine10 && isProse(after, reader)) continue;
     const inner = prefixOf(after, root);
     if (isCommand(after.slice(inner.length), reader))
       return { length: start + found + inner.length, isPrompt: isPrompt || inner.isPrompt };
   }
   return { length: start, isPrompt: false };
+}
+
+/** Tells "etcdctl talks to this member" from a command. */
+function isProse(text: string, { isSubcommand }: CommandRecognizer): boolean {
+  const [, word] = /^etcd[cu]tl\s+([^\s$-]\S*)\s+\S/.exec(text) ?? /^export\s+([^\s=]+)(?:\s|$)/.exec(text) ?? [];
+  return word !== undefined && !isSubcommand(word);
 }
 
 /** The second alternative steps over blank lines, which would otherwise be read again from each of their starts. */
@@ -122,9 +138,44 @@ function isWrapped(line: string): boolean {
   return WRAPPERS.has(firstWord(line.trimStart())) && /[\s/'"]etcd[cu]tl(\.exe)?\s/.test(line);
 }
 
+/** The tools' own output that begins like a command: versions, usage, and the variables that `member add` prints. */
+const TOOL_OUTPUT =
+  /^(?:etcd(?:[cu]tl)? [Vv]ersion:|etcd[cu]tl (?:- |.*\[(?:options|flags|command|global options)\])|ETCD_(?:NAME|INITIAL_\w+)=")/;
+const ASSIGNMENT = /^([A-Za-z_]\w*)=(?:\$\(.*|`.*|(?:"[^"]*"|'[^']*'|[^\s"'()<>|&;])*\s*(?:[;#].*\s*)?)\s*$/;
+
+/**
+ * Whether a line is a command even among lines of output.
+ * @param around text in which a variable may be used
+ */
+function isSureCommand(line: string, reader: CommandRecognizer, around: string): boolean {
+  if (TOOL_OUTPUT.test(line)) return false;
+  const [, name] = ASSIGNMENT.exec(line) ?? [];
+  // A value such as `mode=fast` looks like an assignment.
+  if (name !== undefined)
+    return name === name.toUpperCase() || new RegExp(`\\$\\{?${name}\\b`).test(around.slice(0, 20_000));
+  const isLacking = startsWithLacking(line.replace(/^sudo\s+/, "")) || /^(?:docker|kubectl)\s+[a-z-]/.test(line);
+  const isAliased = reader.isAlias(firstWord(line)) && /\s\S/.test(line);
+  return NAMED.test(line) || isWrapped(line) || /^(?:export|alias)\s+[\w-]+=/.test(line) || isLacking || isAliased;
+}
+
+/** Whether the text has a command without a `#`, which then begins comments. */
+function hasBareCommand(lines: readonly string[], reader: CommandRecognizer): boolean {
+  let isInOutput = false;
+  for (const line of lines.map((one) => one.trimStart())) {
+    if (line.startsWith("#")) isInOutput = /\s(?:txn|-i)\b|\\$/.test(line);
+    else if (!isInOutput && /[\s=]\S/.test(line) && isCommand(line, reader) && !isOutput(line, "plain", reader))
+      return true;
+    else isInOutput = true;
+  }
+  return false;
+}
+
 /** Detects output that resembles a command without its tool name, such as a lease message or a key named `lock`. */
-function isOutput(command: string, look: PasteFormat, { isSubcommand, isEngine8 }: CommandRecognizer): boolean {
+function isOutput(command: string, look: PasteFormat, reader: CommandRecognizer): boolean {
+  const { isSubcommand, isEngine8, isEngine10 } = reader;
   if (isEngine8 || look === "line") return false;
+  if (!isEngine10 && look === "names" && /^etcd.*\s/.test(command) && TOOL_OUTPUT.test(command)) return true;
+  if (!isEngine10 && look === "names" && isFilter(command.trim())) return true;
   return LEASE_OUTPUT.test(command) || (look === "names" && isSubcommand(command.trim()));
 }
 
@@ -134,11 +185,15 @@ export function pasteFormatOf(text: string, reader: CommandRecognizer): PasteFor
   if (lines.length < 2) return "line";
   if (lines.some((line) => linePrefix(line, reader, false).isPrompt)) return "prompts";
   if (lines.some((line) => NAMED.test(line) || (!reader.isEngine8 && isWrapped(line)))) return "names";
-  return lines.some((line) => linePrefix(line, reader, true).isPrompt) ? "root-prompts" : "plain";
+  const namesTool = (line: string): boolean =>
+    /^\s*(?:alias |\w+=).*etcd[cu]tl\b/.test(line) || reader.isAlias(firstWord(line));
+  if (!reader.isEngine10 && lines.some(namesTool)) return "names";
+  const hasRoot = lines.some((line) => linePrefix(line, reader, true).isPrompt);
+  return hasRoot && (reader.isEngine10 || !hasBareCommand(lines, reader)) ? "root-prompts" : "plain";
 }
 
 /** Lines after these are a command's input. If such a line were skipped, both txn branches would run as commands. */
-const LEADS_INPUT = /<<-?\s*['"\w]|\stxn(?:\s+-\S+)*\s*$|^\w+\(".*"\) |^success requests/;
+export const LEADS_INPUT = /<<-?\s*['"\w]|\stxn(?:\s+-\S+)*\s*$|^\w+\(".*"\) |^success requests/;
 
 /** Whether a pasted line is output or commentary. `command` is the line without its prefix. */
 function isLeftOut(command: string, look: PasteFormat, isPrompt: boolean, reader: CommandRecognizer): boolean {
@@ -147,9 +202,14 @@ function isLeftOut(command: string, look: PasteFormat, isPrompt: boolean, reader
   return look === "names" && !command.startsWith("#") && !LEADS_INPUT.test(command) && !isCommand(command, reader);
 }
 
-/** The offset of the command in a line; null if the line has none. */
-export function commandAt(line: string, look: PasteFormat, reader: CommandRecognizer): number | null {
+/**
+ * The offset of the command in a line; null if the line has none.
+ * @param rest the text from this line on
+ */
+export function commandAt(line: string, look: PasteFormat, reader: CommandRecognizer, rest: string): number | null {
   const { length, isPrompt } = linePrefix(line, reader, look === "line" || look === "root-prompts");
   const command = line.slice(length);
+  if (look === "prompts" && !reader.isEngine10 && !command.startsWith("#") && isSureCommand(command, reader, rest))
+    return length;
   return command.trim() === "" || isLeftOut(command, look, isPrompt, reader) ? null : length;
 }

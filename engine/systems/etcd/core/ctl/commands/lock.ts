@@ -12,16 +12,18 @@ import { runProgram } from "../../shell/programs.ts";
  *     lock      wait to acquire the lock
  *     look      read the session's key
  *     hold      hold the lock until Ctrl-C or the end of the session
+ *     run       hold the lock until the program ends
  *     release   delete the key, then exit with `code`
  */
 interface State {
-  readonly pc: "session" | "lock" | "look" | "hold" | "release";
+  readonly pc: "session" | "lock" | "look" | "hold" | "run" | "release";
   readonly session: number;
   /** The concurrency task of the `lock` or `release` step. */
   readonly task: number;
   readonly ticket: EtcdTicket | null;
   /** The error of the program that ran under the lock, if it failed. */
   readonly error: string | null;
+  readonly code?: number;
   /** The session ended before the lock key was printed. */
   readonly expired: boolean;
 }
@@ -48,7 +50,12 @@ export const lock = command<State>({
       case "locked":
         return ctl.words.length > 1 ? run(ctl, state, outcome) : readLockKey(ctl, state, outcome);
       case "unlocked":
-        return state.error === null ? ctl.exit() : ctl.fail(EXIT.error, state.error);
+        return state.error === null ? ctl.exit() : ctl.fail(state.code ?? EXIT.error, state.error);
+      case "program-exit": {
+        const { code } = outcome;
+        const failure = code !== 0 && { error: `exit status ${code}`, ...(ctl.rules.ownModule && { code }) };
+        return { ...state, ...failure, pc: "release", task: ctl.concurrency.unlock(state.task) };
+      }
       case "task-failed":
         return ctl.fail(EXIT.error, state.error ?? outcome.error);
       case "failed":
@@ -61,6 +68,7 @@ export const lock = command<State>({
   },
   isBlocking: (ctl, { pc, task }) =>
     ctl.words.length === 1 && (pc === "hold" || (pc === "lock" && ctl.concurrency.isQueued(task))),
+  isQueued: (ctl, { pc, task }) => ctl.words.length > 1 && pc === "lock" && ctl.concurrency.isQueued(task),
   interrupt: (ctl, state) => {
     switch (state.pc) {
       case "session":
@@ -72,6 +80,8 @@ export const lock = command<State>({
         return ctl.fail(EXIT.error, "context canceled");
       case "hold":
         return { ...state, pc: "release", task: ctl.concurrency.unlock(state.task) };
+      case "run":
+        return { ...state, pc: "release", error: "signal: interrupt", task: ctl.concurrency.unlock(state.task) };
       case "release":
         return state;
     }
@@ -86,6 +96,7 @@ function readLockKey(ctl: Ctl, state: State, { key }: AcquiredLock): State {
 
 function run(ctl: Ctl, state: State, { key, ownRevision, task }: AcquiredLock): State {
   const env = { ...ctl.env, ETCD_LOCK_KEY: key, ETCD_LOCK_REV: String(ownRevision) };
+  if (ctl.spawn(ctl.words.slice(1), env)) return { ...state, pc: "run", task };
   const ran = runProgram(ctl.words.slice(1), () => env);
   ctl.print(ran.stdout);
   return { ...state, pc: "release", error: ran.error, task: ctl.concurrency.unlock(task) };

@@ -22,6 +22,7 @@ export const restore = command<never>({
       release: ctl.release,
       name: ctl.text("name"),
       initialCluster: members,
+      placesForeignPeers: ctl.article !== null,
       token: ctl.text("initial-cluster-token"),
       bumpRevision: bump,
     });

@@ -21,7 +21,9 @@ export const save = command<SaveState>({
   check: (ctl) => {
     saveTo(ctl);
     const endpoints = ctl.list("endpoints");
-    if (endpoints.length !== 1)
+    // The console's default names every member, where etcdctl's own names one.
+    const isChosen = ctl.env["ETCDCTL_ENDPOINTS"] !== undefined || ctl.raw.some((arg) => arg.startsWith("--endpoints"));
+    if (endpoints.length !== 1 && (isChosen || ctl.article === null))
       ctl.fail(
         EXIT.interrupted,
         `snapshot must be requested to one selected node, not multiple [${endpoints.join(" ")}]`,
@@ -29,6 +31,8 @@ export const save = command<SaveState>({
   },
   start: (ctl) => {
     const part = `${saveTo(ctl)}.part`;
+    // The folder exists on the machine of the article's author.
+    if (ctl.article !== null && part.lastIndexOf("/") > 0) ctl.files.makeFolder(part.slice(0, part.lastIndexOf("/")));
     const problem = ctl.files.cannotCreate(part);
     if (problem !== null) ctl.fail(EXIT.interrupted, `could not open ${part} (${problem})`);
     const deadline = ctl.given("command-timeout") ? ctl.deadline() : null;

@@ -34,7 +34,14 @@ interface ActiveWatch {
   readonly program: readonly string[];
 }
 
+interface ProgramRun {
+  readonly program: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+}
+
 interface State {
+  /** The first is running. */
+  readonly programs?: readonly ProgramRun[];
   readonly watches: readonly ActiveWatch[];
   readonly isCreated?: true;
 }
@@ -56,17 +63,22 @@ export const watch = command<State>({
   isBlocking: (ctl, { isCreated }) => isCreated === true && !ctl.bool("interactive"),
   on: (ctl, state, outcome) => {
     if (outcome.type === "watch-created") return { ...state, isCreated: true };
+    const { programs = [] } = state;
+    if (outcome.type === "program-exit") {
+      if (outcome.code !== 0) failProgram(ctl, programs[0]?.program ?? [], `exit status ${outcome.code}`);
+      return { ...state, programs: runPrograms(ctl, programs.slice(1)) };
+    }
     if (outcome.type === "input") return ctl.bool("interactive") ? readLines(ctl, state) : state;
     if (outcome.type !== "watch-events" && outcome.type !== "watch-closed") return state;
     const watching = state.watches.find((one) => one.watch === outcome.watch);
     if (watching === undefined) return state;
     if (outcome.type === "watch-events") {
-      printEvents(ctl, watching, outcome.header, outcome.events);
-      return state;
+      const runs = printEvents(ctl, watching, outcome.header, outcome.events);
+      return { ...state, programs: programs.length > 0 ? [...programs, ...runs] : runPrograms(ctl, runs) };
     }
     onCanceled(ctl, outcome);
     if (!ctl.bool("interactive")) ctl.fail(EXIT.interrupted, "watch is canceled by the server");
-    return { watches: state.watches.filter((one) => one !== watching) };
+    return { ...state, watches: state.watches.filter((one) => one !== watching) };
   },
 });
 
@@ -140,7 +152,7 @@ function onLine(ctl: Ctl, state: State, line: Bytes): State {
   if (words.length < 2 && key === "") return no(` ${line} (command type or key is not provided)`);
   const watching = begin(ctl, parseInteractiveLine(ctl, words.slice(1)));
   if (typeof watching === "string") return no(` ${line} (${watching})`);
-  return { watches: [...state.watches, watching] };
+  return { ...state, watches: [...state.watches, watching] };
 }
 
 /** Parses an interactive line. It has its own flags, and those of the command line are ignored. */
@@ -164,28 +176,40 @@ function parseInteractiveLine(ctl: Ctl, line: readonly string[]): WatchArgs {
   };
 }
 
+/** @returns the runs of the watch's program, one for each event */
 function printEvents(
   ctl: Ctl,
   { program }: ActiveWatch,
   header: ResponseHeader | null,
   events: readonly Event[],
-): void {
+): ProgramRun[] {
   if (events.length === 0) ctl.print(`progress notify: ${header?.revision ?? 0}\n`);
   ctl.show({ type: "watch", response: create(WatchResponse, { header, events }) });
-  if (program.length === 0) return;
-  for (const { type, kv } of events) {
-    const ran = runProgram(program, () => ({
-      ...ctl.env,
+  return (program.length === 0 ? [] : events).map(({ type, kv }) => ({
+    program,
+    env: {
       ETCD_WATCH_REVISION: String(header?.revision ?? 0),
       ETCD_WATCH_EVENT_TYPE: quote(type),
       ETCD_WATCH_KEY: quoteBytes(kv?.key ?? ""),
       ETCD_WATCH_VALUE: quoteBytes(kv?.value ?? ""),
-    }));
+    },
+  }));
+}
+
+/** Runs programs in order until one takes time. @returns that one and those after it */
+function runPrograms(ctl: Ctl, runs: readonly ProgramRun[]): readonly ProgramRun[] {
+  for (const [i, { program, env }] of runs.entries()) {
+    if (ctl.spawn(program, { ...ctl.env, ...env })) return runs.slice(i);
+    const ran = runProgram(program, () => ({ ...ctl.env, ...env }));
     ctl.print(ran.stdout);
-    if (ran.error === null) continue;
-    ctl.printError(fromText(`command [${program.map(quote).join(" ")}] error (${ran.error})\n`));
-    ctl.exit(EXIT.error);
+    if (ran.error !== null) failProgram(ctl, program, ran.error);
   }
+  return [];
+}
+
+function failProgram(ctl: Ctl, program: readonly string[], error: string): never {
+  ctl.printError(fromText(`command [${program.map(quote).join(" ")}] error (${error})\n`));
+  return ctl.exit(EXIT.error);
 }
 
 interface Closed {

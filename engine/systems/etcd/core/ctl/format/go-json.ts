@@ -2,6 +2,7 @@
  * Formats a message as Go's encoding/json formats its gogo/protobuf struct: fields in number order, zero values
  * omitted, bytes in base64, and enums and 64-bit integers as numbers. (pkg.go.dev/encoding/json)
  */
+import { base64 } from "../../api/base64.ts";
 import type { Bytes } from "../../api/bytes.ts";
 import { type Descriptor, type ProtoField, protoName, zeroOf } from "../../api/proto.ts";
 
@@ -59,20 +60,4 @@ export function jsonString(text: string): string {
     (found) => `\\u${(found === "\\b" ? 8 : found === "\\f" ? 12 : found.charCodeAt(0)).toString(16).padStart(4, "0")}`,
   );
   return escaped;
-}
-
-const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-
-export function base64(bytes: Bytes): string {
-  let out = "";
-  for (let at = 0; at < bytes.length; at += 3) {
-    const left = bytes.length - at;
-    const a = bytes.charCodeAt(at);
-    const b = left > 1 ? bytes.charCodeAt(at + 1) : 0;
-    const c = left > 2 ? bytes.charCodeAt(at + 2) : 0;
-    out += (DIGITS[a >> 2] as string) + (DIGITS[((a & 3) << 4) | (b >> 4)] as string);
-    out += left > 1 ? (DIGITS[((b & 15) << 2) | (c >> 6)] as string) : "=";
-    out += left > 2 ? (DIGITS[c & 63] as string) : "=";
-  }
-  return out;
 }

@@ -5,7 +5,8 @@ import { unreachable } from "../../../../../base/assert.ts";
 import { fromText } from "../../api/bytes.ts";
 import * as m from "../../api/messages.ts";
 import { when } from "../rules.ts";
-import { base64, goJson, jsonString, members } from "./go-json.ts";
+import { base64 } from "../../api/base64.ts";
+import { goJson, jsonString, members } from "./go-json.ts";
 import { hexId } from "./ids.ts";
 import { type Printable, type Rendered, type Style, text } from "./printable.ts";
 

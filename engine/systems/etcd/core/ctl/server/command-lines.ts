@@ -1,5 +1,6 @@
 /** Command lines for backup, restore, rejoining and filling the quota. The UI's buttons type them into the console. */
 import type { EtcdRelease } from "../../releases.ts";
+import { quoteWord } from "../../shell/grammar.ts";
 import { toolRulesOf } from "../rules.ts";
 
 /** The revision bump that etcd's guide suggests: more than a busy cluster writes in a week. */
@@ -26,7 +27,7 @@ interface Restoring {
 export function restoreLine(release: EtcdRelease, { file, folder, machine, bump }: Restoring): string {
   const url = `http://${machine}:2380`;
   return [
-    `${toolRulesOf(release).etcdutl ? "etcdutl" : "etcdctl"} snapshot restore ${word(file)} --data-dir=${word(folder)}`,
+    `${toolRulesOf(release).etcdutl ? "etcdutl" : "etcdctl"} snapshot restore ${quoteWord(file)} --data-dir=${quoteWord(folder)}`,
     `--name=${machine} --initial-cluster=${machine}=${url} --initial-advertise-peer-urls=${url}`,
     ...(bump && restoresWithBump(release) ? [`--bump-revision=${BUMP} --mark-compacted`] : []),
   ].join(" ");
@@ -44,8 +45,4 @@ export function fillLine(quotaBytes: number): string {
   const doublings = Math.max(0, Math.floor(quotaBytes / 8 / start.length).toString(2).length - 1);
   const puts = Array.from({ length: 20 }, () => "put filler $V");
   return `V=${start}; ${"V=$V$V; ".repeat(doublings)}${puts.join(" && ")}`;
-}
-
-function word(text: string): string {
-  return /^[\w./-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -13,6 +13,7 @@ import { padToPages } from "../../member/maintenance.ts";
 import type { EtcdRelease } from "../../releases.ts";
 import type { Files } from "../../shell/files.ts";
 import type { EtcdState } from "../../state.ts";
+import { isForeign } from "../article.ts";
 import { stateOf } from "../snapshot-file.ts";
 
 const DATABASE = "/member/snap/db";
@@ -31,6 +32,8 @@ export interface Restore {
   readonly name: string;
   /** Entries of the form `name=url`. */
   readonly initialCluster: readonly string[];
+  /** A peer URL that names no machine here gets the first machine that is free. */
+  readonly placesForeignPeers?: boolean;
   readonly token: string;
   /** The amount added to the revision. All earlier revisions are marked as compacted. */
   readonly bumpRevision: number;
@@ -100,14 +103,22 @@ export function machineAt(url: string): string {
   return host === "localhost" || host === "127.0.0.1" ? "n1" : host;
 }
 
-function membersOf({ initialCluster, token }: Restore): readonly ClusterMember[] {
+function membersOf({ initialCluster, token, placesForeignPeers }: Restore): readonly ClusterMember[] {
   const urls = new Map<string, readonly string[]>();
   for (const member of initialCluster) {
     const at = member.indexOf("=");
     urls.set(member.slice(0, at), [...(urls.get(member.slice(0, at)) ?? []), member.slice(at + 1)]);
   }
-  return Array.from(urls, ([name, peerUrls]) => {
-    const node = machineAt(peerUrls[0] ?? "") as NodeId;
+  const named = Array.from(urls.values(), ([url = ""]) =>
+    machineAt(placesForeignPeers ? url.replace(/^https:/, "http:") : url),
+  );
+  const free = Array.from(urls, (_, i) => `n${i + 1}`).filter((machine) => !named.includes(machine));
+  return Array.from(urls, ([name, peerUrls], i) => {
+    const isPlaced =
+      placesForeignPeers === true &&
+      !/^n\d+$/.test(named[i] ?? "") &&
+      isForeign(peerUrls[0]?.replace(/^https?:\/\//, "") ?? "");
+    const node = (isPlaced ? free.shift() : named[i]) as NodeId;
     const clientUrls = [`http://${node}:2379`];
     return { id: memberIdOf(peerUrls, token), name, peerUrls, clientUrls, isLearner: false, node };
   });

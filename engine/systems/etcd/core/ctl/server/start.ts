@@ -34,6 +34,7 @@ export function isServer(word: string): boolean {
   return /(?:^|^\.\/|\bbin\/)etcd$/u.test(word);
 }
 
+const FORCE_FLAG = "force-new-cluster";
 const QUOTA_FLAG = "quota-backend-bytes";
 
 export function startOf(args: readonly string[], context: StartContext): Start {
@@ -44,8 +45,10 @@ export function startOf(args: readonly string[], context: StartContext): Start {
   if (flags.has("help") || flags.has("h")) return { said: { rule: "server-usage", figures: {} }, code: 0 };
   if (flags.has("version")) return { printed: `etcd Version: ${release}\n` };
   const given = (flag: string) => flags.get(flag) ?? env[`ETCD_${flag.toUpperCase().replaceAll("-", "_")}`];
-  if (given("force-new-cluster") !== undefined) return refused("server-force");
-  const other = [...flags.keys()].find((flag) => !ACCEPTED_FLAGS.test(flag) && !(takesQuota && flag === QUOTA_FLAG));
+  if (given(FORCE_FLAG) !== undefined && predates(11, context)) return refused("server-force");
+  const isAccepted = (flag: string): boolean =>
+    ACCEPTED_FLAGS.test(flag) || flag === FORCE_FLAG || (takesQuota && flag === QUOTA_FLAG);
+  const other = [...flags.keys()].find((flag) => !isAccepted(flag));
   if (other !== undefined) return refused("server-flag", { flag: `--${other}` });
   const quota = takesQuota ? given(QUOTA_FLAG) : undefined;
   if (quota !== undefined && !/^-?\d{1,15}$/.test(quota)) return refused("server-quota", { quota });
@@ -63,13 +66,17 @@ function startFrom(
   const folder = given("data-dir") ?? `${given("name") ?? "default"}.etcd`;
   const restored = readRestored(files, folder, release);
   if (typeof restored === "string") return refused("server-damaged", { folder, why: restored });
-  if (restored !== null) return fromFolder(restored, folder, machines);
+  const isAlone = /^(?:true|1|t)$/i.test(given(FORCE_FLAG) ?? "");
+  if (restored !== null && !(isAlone && restored.isHandedOver)) return fromFolder(restored, folder, machines);
 
-  const address = given("initial-advertise-peer-urls")?.split(",")[0] ?? given("name");
+  // A member's own folder is named after it by default.
+  const owner = isAlone ? (restored?.own.node ?? /\b(n\d)(?:\.etcd)?\/?$/.exec(folder)?.[1]) : undefined;
+  const address = owner ?? given("initial-advertise-peer-urls")?.split(",")[0] ?? given("name");
+  if (isAlone && !machines.some((id) => id === machineAt(address ?? ""))) return refused("server-force-whom");
   if (address === undefined) return refused(namesFolder ? "server-no-folder" : "server-usage", { folder });
   const machine = machines.find((id) => id === machineAt(address));
   if (machine === undefined) return refused("server-no-machine", { address });
-  return { launch: { machine, image: null }, folder: null };
+  return { launch: { machine, image: null, ...(isAlone && { isAlone }) }, folder: null };
 }
 
 function fromFolder(restored: DataDir, folder: string, machines: readonly string[]): Start {

@@ -56,7 +56,7 @@ export class Starter {
     const [first, ...asked] = this.state.asked;
     if (first === undefined) return;
     this.state = { ...this.state, asked };
-    const failed = launched === "already-running";
+    const failed = launched === "already-running" || launched === "no-data";
     if (!failed && first.folder !== null) handOver(files, first.folder);
     this.emitBackups(files);
     this.#terminal.say({ rule: `server-${launched}`, figures: { machine } });
