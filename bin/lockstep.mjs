@@ -29,6 +29,11 @@ Serves Lockstep's page on 127.0.0.1, and opens it in your browser. Each subcomma
 
 ${GATEWAY_HELP}`;
 
+// A reader such as `head` may close the pipe before the output ends.
+process.stdout.on("error", (/** @type {NodeJS.ErrnoException} */ error) => {
+  if (error.code !== "EPIPE") throw error;
+});
+
 // For `check`, exit code 1 means that the lock is violated.
 await main(process.argv.slice(2)).catch((error) => exitWith(error, process.argv[2] === "check" ? 2 : 1));
 

@@ -31,9 +31,12 @@ export async function readRunFile(path) {
     // A pipe or a device has no size to check first, and may never end.
     const bytes = Buffer.concat(await createReadStream(path, { end: BYTES_MAX, highWaterMark: 2 ** 20 }).toArray());
     if (bytes.length > BYTES_MAX) throw new Error("it is larger than 256 MiB");
-    text = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+    const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
+    text = new TextDecoder(encoding, { fatal: true }).decode(bytes, { stream: true });
   } catch (error) {
     const { code = "", message } = /** @type {NodeJS.ErrnoException} */ (error);
+    if (code === "ERR_ENCODING_INVALID_ENCODED_DATA")
+      throw new UserError(`${path} is neither UTF-8 nor UTF-16. If it is a run file, save the file as UTF-8.`);
     throw new UserError(`${path} ${REASONS[code] ?? `cannot be read (${message})`}. Give the path of a run file.`);
   }
   if (!/"lockstep"\s*:\s*"?\d/.test(text))

@@ -9,8 +9,13 @@ export type LinkProblem =
   /** `bytes` applies to both the compressed and the decompressed size. */
   | { readonly why: "too-large"; readonly of: "bytes" | "commands" | "events" | "seconds"; readonly limit: number }
   | { readonly why: "cut" }
-  /** It cannot be decompressed, or is not JSON. */
-  | { readonly why: "damaged"; readonly detail?: string; readonly mistake?: JsonError["mistake"] }
+  /** It cannot be decompressed or decoded, or is not JSON. */
+  | {
+      readonly why: "damaged";
+      readonly detail?: string;
+      readonly mistake?: JsonError["mistake"];
+      readonly isNotUnicode?: true;
+    }
   /** The value at `path`, such as `config.members`, is out of range. */
   | {
       readonly why: "not-valid";

@@ -10,6 +10,7 @@ const EN = {
   "too-large": "The {source} is too large: the limit is {}.",
   cut: "The {source} is truncated. Get a complete copy.",
   damaged: "The {source} is damaged.",
+  encoding: "The {source} is neither UTF-8 nor UTF-16. Save the file as UTF-8.",
   "not-valid": "The {source} has an invalid value at {}.",
   newer: "The {source} is from a newer release of Lockstep than this one.",
   "not-replayable": "The {source} could not be replayed: {}.",
@@ -31,6 +32,7 @@ const ZH: typeof EN = {
   "too-large": "{source}过大：最多 {}。",
   cut: "{source}不完整，请获取完整的副本。",
   damaged: "{source}已损坏。",
+  encoding: "{source}既不是 UTF-8 也不是 UTF-16。请把文件另存为 UTF-8。",
   "not-valid": "{source}在 {} 处无效。",
   newer: "{source}来自更新版本的 Lockstep。",
   "not-replayable": "{source}无法重放：{}。",
@@ -67,7 +69,7 @@ export function describeFileProblem(lang: Lang, problem: LinkProblem, source: "f
       return problem.path === undefined ? say("newer") : say("unknown", problem.path);
     case "damaged": {
       const { detail, mistake } = problem;
-      if (detail === undefined) return say("damaged");
+      if (detail === undefined) return say(problem.isNotUnicode ? "encoding" : "damaged");
       return say("syntax", mistake === undefined ? detail : `${detail}. ${localize(JSON_MISTAKES[mistake], lang)}`);
     }
     default:

@@ -17,8 +17,10 @@ export function withProbes(code: string, tree: Node): string {
     copied = at;
   };
   const fallbacks = new Set(allIn(tree).flatMap((node) => (node.type === "CatchClause" ? returnsIn(node) : [])));
+  const guards = new Set(allIn(tree).flatMap((node) => (node.type === "IfStatement" ? returnsIn(node) : [])));
+  const kindOf = (node: Node): string => (fallbacks.has(node) ? "atFallback" : guards.has(node) ? "atGuard" : "at");
   const probe = (node: Node, names: readonly string[]): string =>
-    `__probes.${fallbacks.has(node) ? "atFallback" : "at"}(__line=${lineOf(node)},"${[...new Set(names)].join(" ")}",__name=>eval(__name),__call${depth})`;
+    `__probes.${kindOf(node)}(__line=${lineOf(node)},"${[...new Set(names)].join(" ")}",__name=>eval(__name),__call${depth})`;
   const around = (node: Node, before: string, after: string, names: readonly string[], inset = 0): void => {
     insert(node.start + inset, before);
     visitValue(node, names);

@@ -109,3 +109,26 @@ it("knows a library's semaphore by its limit, whatever it is called", () => {
   expect(() => labOfText(program(10, "await slots.acquire()"))).toThrow(/is a semaphore/);
   expect(ownLab(ALL_SYSTEMS, program(1, "slots.tryAcquire()"))).toHaveProperty("lab");
 });
+
+it.each([
+  [
+    "one owner value for all calls",
+    wrapper(`const token = (globalThis.id ??= randomUUID()); if (!(${TAKE})) return;\n${GUARDED}`),
+    "deletes-other 5 same-owner",
+  ],
+  [
+    "a branch that skips the lock during an outage",
+    wrapper(
+      `if (redis.status === "reconnecting") return fn();\nconst token = randomUUID(); if (!(${TAKE})) return; ${GUARDED}`,
+    ),
+    "no-grant 4 skips-lock",
+  ],
+  [
+    "a waiter that goes on after two minutes",
+    `import { pool } from "./db"; export async function withLock(id, fn) { const session = await pool.connect(); let has;
+      for (let i = 0; i < 24 && !(has = (await session.query("SELECT pg_try_advisory_lock($1) AS ok", [id])).rows[0].ok); i++)
+        await new Promise((done) => setTimeout(done, 5000));
+      try { await fn(); } finally { if (has) await session.query("SELECT pg_advisory_unlock($1)", [id]); session.release(); } }`,
+    "no-grant 2",
+  ],
+])("finds %s", (_, module, expected) => expect(mistakesOf(module)).toBe(expected));

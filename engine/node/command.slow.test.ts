@@ -91,7 +91,7 @@ it.each([
   expect(alwaysPassesEndpoints(command)).toBe(isLeftOut);
 });
 
-it("a fault file may be UTF-16 without a byte order mark, or Windows-1252", () => {
+it("a text file may be UTF-16 without a byte order mark, and a module also Windows-1252", () => {
   const text = "when key “é” exists, heal";
   const files = [
     Buffer.from(text, "utf16le"),
@@ -99,6 +99,7 @@ it("a fault file may be UTF-16 without a byte order mark, or Windows-1252", () =
     Buffer.from("when key \x93\xe9\x94 exists, heal", "latin1"),
   ];
   expect(files.map((bytes) => readTextFile(file("encoded", bytes)))).toEqual([text, text, text]);
+  expect(() => readTextFile(file("encoded", files[2]!), "--faults", true)).toThrow("Save the file as UTF-8");
 });
 
 it("the library reports events under their standard names and their aliases", async () => {

@@ -13,8 +13,11 @@ const REASONS: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
 };
 
-/** @param flag the flag that named the file, for the error message */
-export function readTextFile(path: string, flag = "file"): string {
+/**
+ * @param flag the flag that named the file, for the error message
+ * @param needsUnicode a guess at another encoding could garble a key's name
+ */
+export function readTextFile(path: string, flag = "file", needsUnicode = false): string {
   let bytes: Buffer;
   try {
     bytes = readStart(path, BYTES_MAX + 1);
@@ -24,6 +27,7 @@ export function readTextFile(path: string, flag = "file"): string {
   if (bytes.length > BYTES_MAX) throw new UsageError(`${flag} ${path}: it is larger than ${BYTES_MAX / 2 ** 20} MiB.`);
   const encoding = encodingOf(bytes);
   if (encoding !== "windows-1252") return new TextDecoder(encoding).decode(bytes);
+  if (needsUnicode) throw new UsageError(`${flag} ${path}: it is neither UTF-8 nor UTF-16. Save the file as UTF-8.`);
   // Some Node releases decode Windows-1252 as Latin-1, which lacks the curly quotes.
   return bytes.toString("latin1").replace(/[\x91-\x94]/g, (byte) => "‘’“”".charAt(byte.charCodeAt(0) - 0x91));
 }

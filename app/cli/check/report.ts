@@ -119,7 +119,7 @@ export interface Report {
 
 export function reportOf(
   { file, driverFile }: Paths,
-  { source, searched, problem }: Checked,
+  { source, searched, problem, isTentative }: Checked,
   runFile: string | null,
   allowed: Report["allowed"],
   installed: Installed,
@@ -155,6 +155,11 @@ export function reportOf(
     return { fault, faultName, property, verdict, reason, runs: cell.runs, failures, text };
   });
   const { mistakes, limits, unchecked, longestWork, isComplete } = diagnosisOf(results);
+  const reported = mistakes.map((mistake) => {
+    const { title, message, remedy } = mistakeText(mistake, "en");
+    return { kind: mistake.kind, ...locate(source, mistake.line), message: `${title}. ${message}`, remedy };
+  });
+  if (isTentative) return { ...blank, verdict: "not-tested", mistakes: reported };
   const isViolated =
     card.some(({ verdict }) => verdict === "violated") || mistakes.some(({ kind }) => !allowed.includes(kind));
   const noRival = { message: "No run made two clients compete for the lock.", line: null };
@@ -162,10 +167,7 @@ export function reportOf(
     ...blank,
     verdict: !isComplete ? "not-tested" : isViolated ? "violated" : "no-violation",
     problem: stopped ?? (isComplete ? null : noRival),
-    mistakes: mistakes.map((mistake) => {
-      const { title, message, remedy } = mistakeText(mistake, "en");
-      return { kind: mistake.kind, ...locate(source, mistake.line), message: `${title}. ${message}`, remedy };
-    }),
+    mistakes: reported,
     limits: limits.map((limit) => ({ kind: limit.kind, line: null, ...limitText(limit, "en") })),
     unchecked,
     otherVersions: otherVersionsIn(text, runtime, installed),

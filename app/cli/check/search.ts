@@ -9,6 +9,7 @@ import { diagnosisOf } from "../../../engine/verify/search/diagnosis.ts";
 import { jobsToRepeat } from "../../../engine/verify/search/lab-stalls.ts";
 import type { LabTrialResult } from "../../../engine/verify/search/lab-types.ts";
 import type { OwnOptions } from "../../../engine/verify/search/own-lab.ts";
+import { HOW_TO_ANSWER } from "../../../engine/verify/search/own-questions.ts";
 import {
   failureIn,
   headlineCell,
@@ -45,6 +46,8 @@ export interface Checked {
   readonly searched?: Searched;
   /** Why the search did not start, or did not finish. */
   readonly problem?: Untested | undefined;
+  /** A question is open, so only the search's mistakes count. */
+  readonly isTentative?: boolean;
 }
 
 function refusalIn(runs: readonly LabTrialResult[]): Untested | undefined {
@@ -59,7 +62,13 @@ async function measure(program: string | LabConfig, thread: Thread, options: Own
   const own = await thread.call("lab", program, options);
   if ("lab" in own) return { source: present(own.lab.source, "a source").text, lab: own.lab };
   const { module, driver = own.draft } = splitSource(program);
-  return { source: joinSource({ module, driver }), problem: own };
+  const { tentative, ...problem } = own;
+  const untested = problem.untested.replace(HOW_TO_ANSWER, "Correct the driver, or confirm it as it is.");
+  return {
+    source: joinSource({ module, driver }),
+    problem: { ...problem, untested },
+    ...(tentative && { lab: tentative }),
+  };
 }
 
 function stalled(source: string, error: unknown): Checked {
@@ -111,7 +120,7 @@ async function search(
   const plan = present((await Promise.all(threads.map((thread) => thread.call("plan", lab))))[0], "a plan");
   const jobs: (LabTrialResult[] | undefined)[] = plan.jobs.map(() => undefined);
   let problem = refusalIn(plan.baselines);
-  if (problem !== undefined) return { source, problem };
+  if (problem !== undefined) return { source, problem: measured.problem ?? problem };
   const runAll = (due: number[], mayCut: boolean): Promise<void> =>
     share(threads, due, async (thread, job) => {
       if (problem !== undefined) return;
@@ -140,7 +149,9 @@ async function search(
   examples.sort((a, b) => Number(b.cell.row === "none") - Number(a.cell.row === "none") || sizeOf(a) - sizeOf(b));
   const [mistake] = diagnosisOf(results).mistakes;
   const recording = mistake ? await first.call("recording", mistake.run.trial) : examples[0]?.run.recording;
-  return { source, searched: { lab, results, examples, recording }, problem };
+  const searched = { lab, results, examples, recording };
+  if (measured.problem === undefined) return { source, searched, problem };
+  return { source, problem: measured.problem, ...(mistake && { searched, isTentative: true }) };
 }
 
 /** Gives the next task to whichever thread is free. */

@@ -14,7 +14,7 @@ it.each([
   },
   { kinds: ["no-grant"], cell: "held", failsOnCells: true, flags: [] },
 ])("the last line names --allow only if that makes the check pass: %o", ({ kinds, cell, failsOnCells, flags }) => {
-  const mistakes = kinds.map((kind) => ({ kind }));
+  const mistakes = kinds.map((kind) => ({ kind, line: null, message: "A title. A text.", remedy: "Mend it." }));
   const report = {
     verdict: "violated",
     lab: null,
@@ -23,7 +23,9 @@ it.each([
     mistakes,
     allowed: ["no-grant"],
   };
-  expect(reportText(report as never, "", failsOnCells).match(/(?<=--allow )[\w-]+/g) ?? []).toEqual(flags);
+  expect(
+    reportText({ ...report, driver: null } as never, "", failsOnCells).match(/(?<=--allow )[\w-]+/g) ?? [],
+  ).toEqual(flags);
 });
 
 const SOURCE = `lock();\r\n  unlock("\u001b");\r${"x".repeat(201)}`;
@@ -186,4 +188,13 @@ it.each<[object | null, Report["driver"], string]>([
 ])("a problem at %o is quoted without control characters", (place, driver, expected) => {
   const problem = place && { message: "Bad.", line: null, ...place };
   expect(problemText({ ...PASSED, driver, problem }, SOURCE)).toBe(expected);
+});
+
+it("a mistake with a title of its own keeps its whole first sentence", () => {
+  const message = "The lock is not released when the work throws. It takes no fault.";
+  const mistakes = [{ kind: "never-released", line: null, message, remedy: "Mend it." }];
+  const report = { verdict: "not-tested", lab: null, driver: null, runs: 0, card: [], mistakes, allowed: [] };
+  expect(reportText(report as never, "", true)).toContain(
+    "when the work throws (never-released)\n  It takes no fault.",
+  );
 });

@@ -96,7 +96,8 @@ function mistakeLines(
   source: string,
   { kind, message, remedy, ...located }: Report["mistakes"][number],
 ): string[] {
-  const { title } = DIAGNOSIS.mistakes[kind];
+  // A cause may have a title of its own, and the message begins with that.
+  const title = message.slice(0, message.indexOf(". "));
   const quote = quoteOf(report, source, located);
   return [
     `${DIAGNOSIS.mistake} ${uncapitalized(title)} (${kind}${report.allowed.includes(kind) ? ", allowed" : ""})`,
@@ -116,7 +117,10 @@ function howToAllow(mistakes: Report["mistakes"]): string {
 }
 
 function closingLine({ verdict, card, runs, mistakes, allowed }: Report, failsOnCells: boolean): string {
-  if (verdict === "not-tested") return "Not tested.";
+  if (verdict === "not-tested")
+    return mistakes.length > 0 && runs === 0
+      ? "No verdict until the question is answered. The answer does not affect what was found above."
+      : "Not tested.";
   const search = count(runs, "run");
   const open = mistakes.filter(({ kind }) => !allowed.includes(kind));
   const cells = card.filter((cell) => cell.verdict === "violated").length;
@@ -159,7 +163,12 @@ function notesOf({ card, cutRuns }: Report, lab: NonNullable<Report["lab"]>): st
 export function reportText(report: Report, source: string, failsOnCells: boolean): string {
   const { file, verdict, lab, mistakes, limits, unchecked, card, counterexamples, errors, runFile } = report;
   const summary = closingLine(report, failsOnCells);
-  if (lab === null) return paragraphs([guessLines(report), [summary]]);
+  if (lab === null)
+    return paragraphs([
+      guessLines(report),
+      ...mistakes.map((mistake) => mistakeLines(report, source, mistake)),
+      [summary],
+    ]);
   const counts = verdict === "not-tested" ? DIAGNOSIS.unfinished : DIAGNOSIS.counts(mistakes.length, limits.length);
   const { description = "", logs = [] } = counterexamples[0] ?? {};
   const parts = [

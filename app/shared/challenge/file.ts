@@ -6,7 +6,7 @@ import type { Challenge, Move, Repair } from "../../../engine/challenge.ts";
 import { integer } from "../../../engine/index.ts";
 import { type LinkResult, packLink, refuse, tooLarge, unpackLink } from "../link/link.ts";
 import { parseObject } from "../link/run-file.ts";
-import { textOf } from "../link/text-of.ts";
+import { unicodeTextOf } from "../link/text-of.ts";
 import { MovesSchema, readBreak } from "./break-file.ts";
 import { CHALLENGE_FORM, FieldError, read } from "./fields.ts";
 import { readFix, readRepair } from "./fix-file.ts";
@@ -56,7 +56,9 @@ export function parseChallenge(given: unknown): LinkResult<Challenge> {
 export async function readChallengeFile(file: Blob): Promise<LinkResult<NamedChallenge>> {
   // Indentation and UTF-16 make a file larger than its JSON.
   if (file.size > 10 * BYTES_MAX) return tooLarge(BYTES_MAX);
-  const json = parseObject(await textOf(file));
+  const text = await unicodeTextOf(file);
+  if (text === null) return refuse({ why: "damaged", isNotUnicode: true });
+  const json = parseObject(text);
   return json.ok ? named(json.value) : json;
 }
 

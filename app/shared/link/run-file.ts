@@ -2,7 +2,7 @@
 import { bodyOf, FILE_LIMITS, jsonErrorIn, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
 import { hasChallenge, hasStory } from "./fragment.ts";
 import { type LinkResult, refuse, parseRun, type SharedRun, tooLarge } from "./link.ts";
-import { textOf } from "./text-of.ts";
+import { textOf, unicodeTextOf } from "./text-of.ts";
 
 export function encodeFile(run: RunToShare): LinkResult<Blob> {
   const checked = parseRun(bodyOf(run), FILE_LIMITS);
@@ -16,8 +16,9 @@ const PARTS_MAX = 16 * FILE_LIMITS.commands;
 
 export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (file.size > FILE_LIMITS.bytes) return tooLarge(FILE_LIMITS.bytes);
-  const text = await textOf(file);
-  if (!/"lockstep"\s*:\s*"?\d/.test(text)) return refuse({ why: "not-a-link" });
+  const text = await unicodeTextOf(file);
+  if (!/"lockstep"\s*:\s*"?\d/.test(text ?? (await textOf(file)))) return refuse({ why: "not-a-link" });
+  if (text === null) return refuse({ why: "damaged", isNotUnicode: true });
   if (partsIn(text) > PARTS_MAX) return refuse({ why: "too-large", of: "commands", limit: FILE_LIMITS.commands });
   const json = parseObject(text);
   if (!json.ok) return json;

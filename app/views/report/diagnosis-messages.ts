@@ -57,6 +57,16 @@ const EN = {
       happens: ({ who }: Parts) => `${who}’s work throws an exception, and its lock stays taken.`,
       remedy: "Put the section in a try block, and release in its finally block.",
     },
+    "same-owner": {
+      title: "Two calls of one process have the same owner value",
+      happens: ({ who }: Parts) =>
+        `If one of ${who}’s calls outlasts its TTL, its release deletes the lock of a later call.`,
+      remedy: "Make a new random value in each call.",
+    },
+    "skips-lock": {
+      happens: ({ who }: Parts) => `${who} enters without having asked for the lock.`,
+      remedy: "Make the branch that skips the lock refuse the caller, or throw.",
+    },
     "never-asks": {
       remedy: "Ask the server on every call. That this process holds the lock does not mean that this call does.",
     },
@@ -187,6 +197,15 @@ const ZH: typeof EN = {
       title: "业务抛出异常时，锁不会被释放",
       happens: ({ who }) => `${who} 的业务抛出了异常，而它的锁仍被占着。`,
       remedy: "把临界区放进 try 块，在 finally 块里释放锁。",
+    },
+    "same-owner": {
+      title: "同一进程的两次调用使用相同的持有者标识",
+      happens: ({ who }) => `如果 ${who} 的某次调用超过了 TTL，它释放时会删掉后一次调用的锁。`,
+      remedy: "每次调用都生成新的随机值。",
+    },
+    "skips-lock": {
+      happens: ({ who }) => `${who} 没有申请锁就进入了。`,
+      remedy: "让跳过加锁的那个分支拒绝调用方，或者抛出异常。",
     },
     "never-asks": { remedy: "每次调用都要向服务器申请。本进程持有锁，并不等于这次调用持有锁。" },
   },

@@ -9,6 +9,9 @@ export type ServerRole = "leader" | "primary" | "server";
 type Offer = (subject: string) => readonly [title: string, about: string];
 type Cause = (system: string) => string;
 
+/** A transaction pooler breaks a sound session lock without any fault, which the row "None" would not explain. */
+const isPooled = (run: CardCell["example"]): boolean => run?.diagnosis?.limits.includes("transaction-pooler") === true;
+
 const count = (n: number, noun: string): string => `${n.toLocaleString("en")} ${noun}${n === 1 ? "" : "s"}`;
 
 const EN = {
@@ -111,10 +114,11 @@ const EN = {
     "not-tested": "Not tested",
     "does-not-apply": "Does not apply",
   },
-  detail: ({ verdict, reason, runs, failures, throws, hangs }: CardCell): string => {
+  detail: ({ verdict, reason, runs, failures, throws, hangs, example }: CardCell): string => {
     if (verdict === "known-bug") return "beyond the search";
     if (verdict === "held" && (hangs ?? throws)) return count(hangs ?? throws ?? 0, "run");
-    if (verdict === "violated") return `${failures} of ${count(runs, "run")}`;
+    if (verdict === "violated")
+      return `${failures} of ${count(runs, "run")}${isPooled(example) ? ", behind a pooler" : ""}`;
     if (verdict === "unavoidable") return "with a lease";
     if (reason !== undefined)
       return {
@@ -342,7 +346,8 @@ const ZH: typeof EN = {
     "not-tested": "未测试",
     "does-not-apply": "不适用",
   },
-  detail: ({ verdict, reason, runs, failures, throws, hangs }) => {
+  detail: ({ verdict, reason, runs, failures, throws, hangs, example }) => {
+    if (verdict === "violated" && isPooled(example)) return `${runs} 次中 ${failures} 次，经由连接池`;
     if (verdict === "known-bug") return "搜索触及不到";
     if (verdict === "held" && (hangs ?? throws)) return `${hangs ?? throws} 次`;
     if (verdict === "violated") return `${failures} / ${runs} 次`;

@@ -53,6 +53,8 @@ const TYPOS_MAX = 3;
 export function diagnose(rule: GrammarRule<unknown>, text: string, input: ParserInput): FaultProblem {
   const words = input.tokens.map(({ word }) => word ?? "_").join(" ");
   const [, unsupported] = UNSUPPORTED.find(([pattern]) => pattern.test(words)) ?? [];
+  if (/\d,\d+ ?(?:ms|s|sec|m|min|%)(?![a-z])/i.test(text))
+    return new FaultProblem(`Cannot read "${text}". Write a fraction with a point, as in 1.5s, and not with a comma.`);
   const suggestion = correctTypos(rule, text, TYPOS_MAX);
   if (suggestion !== null) return new FaultProblem(`Cannot read "${text}". Did you mean "${suggestion}"?`);
   if (unsupported !== undefined) return new FaultProblem(`Cannot inject "${text}". ${unsupported}.`);

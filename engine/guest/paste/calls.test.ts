@@ -16,10 +16,12 @@ function draft(source: string, hints = OBSERVED, isRedlock4 = false): Calls & { 
   return { ...callsOf(subject, isRedlock4), open: [...subject.open], guesses: [...subject.guesses] };
 }
 
+const CONNECTING = expect.stringContaining("await sleep(200);");
+
 describe("the call", () => {
   it("gives a wrapper the section", () => {
     expect(draft(WITH_LOCK)).toMatchObject({
-      starts: [],
+      starts: [CONNECTING],
       call: ["await subject.withLock(section);"],
       candidates: [{ isWrapper: true, isNamed: true, hasLockCommand: true }],
       open: [],
@@ -59,7 +61,7 @@ describe("the call", () => {
 
   it("is a placeholder without an entry", () => {
     expect(draft(ACQUIRE, { entry: null })).toMatchObject({
-      starts: [],
+      starts: [CONNECTING],
       call: [expect.stringMatching(/^\/\/ Take the lock/)],
       independent: [],
       open: [expect.stringContaining("No function seems to take a lock.")],
@@ -110,29 +112,15 @@ describe("an advisory lock", () => {
 describe("the start of a process", () => {
   it("calls an exported start function", () => {
     expect(draft(`${WITH_LOCK} export function init() {} export default init; function setup() {}`)).toMatchObject({
-      starts: ["await subject.init();"],
+      starts: ["await subject.init();", CONNECTING],
       guesses: ["A process first calls init()."],
     });
   });
 
   it.each(["export function init() {} init(); use = init;", "export const init = {};"])(
-    "does nothing for `%s`",
-    (rest) => expect(draft(WITH_LOCK + rest).starts).toEqual([]),
+    "only waits for the connection with `%s`",
+    (rest) => expect(draft(WITH_LOCK + rest).starts).toEqual([CONNECTING]),
   );
-
-  it.each([
-    'redis.status === "ready"',
-    "redis.status !== 'ready'",
-    "isConnected = true",
-    "new Redis({ enableOfflineQueue: false })",
-    "client.isReady",
-    "isRedisConnected()",
-  ])("waits for the connection if the module has `%s`", (rest) => {
-    expect(draft(WITH_LOCK + rest)).toMatchObject({
-      starts: ["await sleep(200);"],
-      guesses: ["The client has 200 ms to connect before the first call."],
-    });
-  });
 });
 
 describe("a question", () => {

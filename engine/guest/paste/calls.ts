@@ -12,21 +12,9 @@ import { needsTransaction } from "./postgres.ts";
 import { releaseOf } from "./release.ts";
 import { guess, mentions, type Subject, unknownText } from "./subject.ts";
 import { isFunction, nameOf } from "./uses.ts";
-import { CONNECTION_TEST } from "./values.ts";
 
-/** A module that matches one of these behaves differently until its client has connected. */
-const NEEDS_CONNECTION = [
-  // redis.status === "ready"
-  /[=!]= ["']ready["']/i,
-  // redis.on("ready", () => (connected = true))
-  /(connected|ready|available) = true/i,
-  // new Redis({ enableOfflineQueue: false })
-  /enableOfflineQueue: false/i,
-  // if (!client.isReady)
-  /\.isReady\b(?!\()/i,
-  // if (!isRedisConnected())
-  CONNECTION_TEST,
-];
+/** Without this wait, a call would come before its client has connected, and before it has noticed any outage. */
+const CONNECTING = "await sleep(200); // The client connects.";
 
 export interface Calls {
   /** The statements that prepare the module, once. */
@@ -106,7 +94,7 @@ function sequelOf(subject: Subject, entry: Entry, endsWithCommit: boolean): Sequ
 }
 
 function startsOf(subject: Subject, { node, paths }: Entry): string[] {
-  const { uses, source } = subject;
+  const { uses } = subject;
   // A start function that the module calls itself must not run twice.
   const isCalled = (f: Node): boolean =>
     uses.references(uses.title(f)).some((one) => uses.above(one)?.type === "CallExpression");
@@ -114,8 +102,7 @@ function startsOf(subject: Subject, { node, paths }: Entry): string[] {
   const starts = uses.nodes
     .filter((f) => isStart(f) && paths.to(f) && !isCalled(f))
     .map((f) => guess(subject, callOf(subject, paths, f), `A process first calls ${uses.title(f)}().`));
-  if (!NEEDS_CONNECTION.some((pattern) => pattern.test(source))) return starts;
-  return [...starts, guess(subject, "await sleep(200);", "The client has 200 ms to connect before the first call.")];
+  return [...starts, CONNECTING];
 }
 
 function noteUnclearWork(subject: Subject, entry: Entry): void {
@@ -184,5 +171,10 @@ export function callsOf(subject: Subject, isRedlock4: boolean): Calls {
   const { entry: index = 0 } = subject.hints;
   const entry = index === null ? undefined : entries[index];
   if (entry !== undefined) return { ...callsThrough(subject, entries, entry), candidates };
-  return { starts: [], call: instanceCallOf(subject, isRedlock4) ?? placeholder(subject), candidates, independent: [] };
+  return {
+    starts: [CONNECTING],
+    call: instanceCallOf(subject, isRedlock4) ?? placeholder(subject),
+    candidates,
+    independent: [],
+  };
 }

@@ -64,7 +64,12 @@ function draftOf(subject: Subject, marked: string | undefined): Draft {
   // A caller that passes a connection has its own, because a session may take its advisory lock again.
   const isPerCall = (name: string): boolean => name === "connection" && !mentions(setup, name);
   const declared = (perCall: boolean): string[] =>
-    clients.filter(([name]) => isPerCall(name) === perCall).map(([name, [, make]]) => `const ${name} = ${make};`);
+    clients
+      .filter(([name]) => isPerCall(name) === perCall)
+      .map(
+        ([name, [, make = ""]]) =>
+          `const ${name} = ${make.replace("()", () => `(${subject.clientOptions.get(name) ?? ""})`)};`,
+      );
   const lines = [
     ...declared(false),
     ...setup,
@@ -77,7 +82,7 @@ function draftOf(subject: Subject, marked: string | undefined): Draft {
     guesses.add("Upstash behaves like one Redis server behind ioredis. Its HTTP transport is not simulated.");
   else if (mentions(lines, "redis"))
     guesses.add(
-      `The application's Redis client is ${client === "redis" ? "node-redis" : client} with default options.`,
+      `The application's Redis client is ${client === "redis" ? "node-redis" : client} with ${subject.clientOptions.has("redis") ? "its retry and timeout" : "default"} options.`,
     );
   if (mentions(lines, "logger")) guesses.add("Loggers and metrics only log, and never throw.");
   if (seemsRedlock4) guesses.add("The module is written for redlock 4.");

@@ -122,7 +122,7 @@ const misfit = (library: string): string =>
 
 it.each([
   ["{ host, port }", []],
-  ["{ host, keyPrefix, commandTimeout }", [lacks("the option keyPrefix, the option commandTimeout")]],
+  ["{ host, keyPrefix, commandTimeout }", [lacks("the option keyPrefix")]],
 ])("compares the options %s with the defaults", (definition, questions) => {
   const [subject, imported] = importOf("db", definition);
   checkOptions(subject, imported);

@@ -2,7 +2,14 @@
 import { nodesIn } from "../tree.ts";
 import { addressFor } from "./constants.ts";
 import { forwardsLike } from "./forwarding.ts";
-import { behaviorOptionsIn, type ClientKind, clientKindOf, peculiaritiesOf } from "./imported-clients.ts";
+import {
+  type ClientKind,
+  clientKindOf,
+  type ClientOption,
+  givenText,
+  optionsIn,
+  peculiaritiesOf,
+} from "./imported-clients.ts";
 import { isFromEnvironment, literalOf, literalText } from "./literals.ts";
 import type { Origin } from "./origins.ts";
 import { fitsClient } from "./stores.ts";
@@ -41,8 +48,18 @@ export function askUnless(
   question: string,
   isConfirmed: (origin: Origin) => boolean,
 ): void {
-  if (origin !== undefined && !isConfirmed(origin))
-    subject.open.add(`Does ${name} ${question}? Its definition in your project does not confirm that.`);
+  if (origin === undefined || isConfirmed(origin)) return;
+  const ending = ` ${question}? Its definition in your project does not confirm that.`;
+  // One question names all that it is about.
+  const earlier = [...subject.open].find((one) => one.endsWith(ending));
+  const names = new Set(
+    earlier
+      ?.slice(0, -ending.length)
+      .replace(/^Does (each of )?/, "")
+      .split(", "),
+  ).add(name);
+  subject.open.delete(earlier ?? "");
+  subject.open.add(`Does ${names.size > 1 ? "each of " : ""}${[...names].join(", ")}${ending}`);
 }
 
 export const isUnique = (origin: Origin): boolean => UNIQUE.test(definitionOf(origin));
@@ -77,36 +94,51 @@ export function checkSetting(subject: Subject, imported: Imported, value: string
   else askUnless(subject, imported, `have the value ${value}`, isUnknowable);
 }
 
-function askAbout(subject: Subject, name: string, differences: readonly string[]): void {
+/** @returns the options that the driver's client gets, as the text of an object, or "" */
+function sortOut(
+  subject: Subject,
+  name: string,
+  options: readonly ClientOption[],
+  others: readonly string[] = [],
+): string {
+  const named = (kind: ClientOption["is"]): string[] => options.flatMap((one) => (one.is === kind ? one.name : []));
+  const differences = [...named("decisive").map((option) => `the option ${option}`), ...others];
   if (differences.length > 0)
     subject.open.add(
       `Your project gives ${name} ${differences.join(", ")}, and the driver does not. Does the lock behave the same without that?`,
     );
+  if (named("guessed").length > 0)
+    subject.guesses.add(`The lock does not depend on ${named("guessed").join(", ")} of ${name}.`);
+  return givenText(options);
 }
 
-export function checkOptions(subject: Subject, { name, origin }: Imported): void {
-  const options = behaviorOptionsIn(origin).map((option) => `the option ${option}`);
-  askAbout(subject, name, options);
-}
+export const checkOptions = (subject: Subject, { name, origin }: Imported): string =>
+  sortOut(subject, name, optionsIn(origin));
 
-export function checkClient(subject: Subject, imported: Imported, kind: ClientKind): void {
+/** @returns the options that the driver's client gets, as the text of an object, or "" */
+export function checkClient(subject: Subject, imported: Imported, kind: ClientKind): string {
   const { name, use, origin } = imported;
   const real = clientKindOf(origin);
-  if (real === undefined) return askUnless(subject, imported, `come straight from ${titleOf(kind)}`, () => false);
+  if (real === undefined) {
+    askUnless(subject, imported, `come straight from ${titleOf(kind)}`, () => false);
+    return "";
+  }
   if (real !== kind)
     subject.open.add(
       `Your project makes ${name} with ${titleOf(real)}, and the driver with ${titleOf(kind)}. Which is right?`,
     );
-  askAbout(subject, name, peculiaritiesOf(origin));
+  const { options, others } = peculiaritiesOf(origin);
+  const given = sortOut(subject, name, options, others);
   const isMisfit = use.parts.get("set")?.calls.some((call) => {
-    const options = nodesIn(call, "arguments")[2];
+    const third = nodesIn(call, "arguments")[2];
     const foreign = subject.client === "ioredis" ? "ObjectExpression" : "Literal";
-    return options?.type === foreign && !fitsClient(subject.client, "set", call);
+    return third?.type === foreign && !fitsClient(subject.client, "set", call);
   });
   if (real === subject.client && isMisfit)
     subject.open.add(
       `Your project makes ${name} with ${titleOf(real)}, whose set() does not take its options in the module's form. Is that the client that the lock uses?`,
     );
+  return real === kind ? given : "";
 }
 
 export function checkWrapper(subject: Subject, imported: Imported, standIn: string): void {

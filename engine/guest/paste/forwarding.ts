@@ -99,7 +99,8 @@ export function forwardsLike(origin: Origin, standInText: string, use: Use, clie
   if (omitted.some((one) => one.type === "AssignmentPattern")) return false;
   const real = forwardingOf(node, (one) => {
     const made = originOf(file, one);
-    return clientKindOf(made) === client && peculiaritiesOf(made).length === 0;
+    const { options, others } = peculiaritiesOf(made);
+    return clientKindOf(made) === client && others.length === 0 && options.every(({ is }) => is !== "decisive");
   });
   const written = nodeIn(nodeIn(translate(standInText, false).tree, "body"), "expression") as Node;
   const standIn = forwardingOf(nodeIn(written, "arguments") ?? written, (one) => one["name"] === "redis");

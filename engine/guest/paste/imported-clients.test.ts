@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import {
-  behaviorOptionsIn,
   clientKindOf,
   libraryOfFiles,
   libraryOfImportedClient,
+  optionsIn,
   peculiaritiesOf,
 } from "./imported-clients.ts";
 import { readModule } from "./module.ts";
@@ -48,15 +48,20 @@ it.each([
   ['require("config")', []],
   ['require("./absent")', []],
 ])("finds the options beyond an address and a login in %s", (expression, options) => {
-  expect(behaviorOptionsIn(originOf(expression))).toEqual(options);
+  expect(optionsIn(originOf(expression)).map(({ name }) => name)).toEqual(options);
 });
 
 it.each([
   ["new Redis()", "log();", []],
-  ["new Redis(url, { port, keyPrefix })", "", ["the option keyPrefix"]],
+  ["new Redis(url, { port, keyPrefix })", "", ["decisive keyPrefix"]],
   ["new Redis()", 'value.defineCommand("take", {});', ["commands of its own"]],
   ["new Redlock([a])", "", []],
-  ["new Redlock([a], { retryCount })", "", ["the option retryCount"]],
+  ["new Redlock([a], { retryCount })", "", ["guessed retryCount"]],
+  [
+    "new Redis({ maxRetriesPerRequest: 2 + 1, retryStrategy() {} })",
+    "",
+    ["given maxRetriesPerRequest", "guessed retryStrategy"],
+  ],
   ["new Redlock([a, b, c])", "", ["a list of servers"]],
   ["new Redlock([...clients])", "", ["a list of servers"]],
   ['new Redlock(require("./absent"))', "", ["a list of servers"]],
@@ -64,7 +69,8 @@ it.each([
   ['require("./absent")', "", []],
 ])("lists how %s %s differs from a default client", (expression, rest, differences) => {
   const imports = 'const Redis = require("ioredis"); const Redlock = require("redlock");';
-  expect(peculiaritiesOf(originOf(expression, imports + rest))).toEqual(differences);
+  const { options, others } = peculiaritiesOf(originOf(expression, imports + rest));
+  expect([...options.map(({ is, name }) => `${is} ${name}`), ...others]).toEqual(differences);
 });
 
 const FILES = {

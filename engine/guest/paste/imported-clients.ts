@@ -1,6 +1,7 @@
 /** Recognizes the clients that a project's files make. */
 import type { ImportedFiles } from "../../labs/own/draft.ts";
 import { nodeIn, nodesIn } from "../tree.ts";
+import { isFromEnvironment, literalOf, literalText } from "./literals.ts";
 import { requiredBy } from "./module.ts";
 import { memberOf, moduleAt, type Origin, originOf, resultOf, takenBy } from "./origins.ts";
 import { projectFile } from "./project-file.ts";
@@ -36,32 +37,64 @@ export function clientKindOf(origin: Origin | undefined): ClientKind | undefined
   return CLIENTS.find(([, pattern]) => pattern.test(path))?.[0];
 }
 
-/** The options in an object that change a client's behavior. */
-export function behaviorOptionsIn(origin: Origin | undefined): string[] {
+/** These change what a command means or where it goes, so a verdict without them may be about another lock. */
+const DECISIVE_OPTION =
+  /^(keyPrefix|sentinels|role|natMap|readOnly|readonly|scaleReads|stringNumbers|legacyMode|RESP|typeMapping|commandOptions|returnBuffers|return_buffers|prefix|scripts|modules|functions|clientSideCache|automaticDeserialization|responseEncoding|options|types|Client|onConnect|namespace)$/;
+/** A driver's client gets these if they are literals. */
+const TIMING_OPTION =
+  /^(maxRetriesPerRequest|(connect|command|socket)Timeout|(en|dis)ableOfflineQueue|autoResendUnfulfilledCommands|reconnectStrategy|max|min|(idle|connection)TimeoutMillis|(query|statement|lock|idle_in_transaction_session)_timeout|retry(Count|Delay|Jitter)|driftFactor|automaticExtensionThreshold)$/;
+
+export interface ClientOption {
+  readonly name: string;
+  readonly is: "decisive" | "given" | "guessed";
+  /** The option as a field of an object, with its literal value. */
+  readonly field: string;
+}
+
+/** The options in an object, apart from the address and the login. */
+export function optionsIn(origin: Origin | undefined): ClientOption[] {
   if (origin?.kind !== "written") return [];
   const { file, node } = origin;
-  return nodesIn(node, "properties").flatMap((one) => {
+  return nodesIn(node, "properties").flatMap((one): ClientOption | ClientOption[] => {
+    const name = nameOf(one);
     const spread = nodeIn(one, "argument");
-    if (spread !== undefined) return behaviorOptionsIn(originOf(file, spread));
-    if (nameOf(one) === "socket") return behaviorOptionsIn(memberOf(origin, "socket"));
-    return ADDRESS_OPTION.test(nameOf(one)) ? [] : nameOf(one);
+    if (spread !== undefined) return optionsIn(originOf(file, spread));
+    if (name === "socket") {
+      const inner = optionsIn(memberOf(origin, name));
+      const field = `socket: ${givenText(inner)}`;
+      return [
+        ...inner.filter(({ is }) => is !== "given"),
+        ...(givenText(inner) ? [{ name, is: "given", field } as const] : []),
+      ];
+    }
+    if (ADDRESS_OPTION.test(name)) return [];
+    const literal = literalOf(memberOf(origin, name));
+    const isGiven = TIMING_OPTION.test(name) && literal !== undefined && !isFromEnvironment(literal);
+    const is = DECISIVE_OPTION.test(name) || one["computed"] === true ? "decisive" : isGiven ? "given" : "guessed";
+    return { name, is, field: `${name}: ${literalText(literal?.value)}` };
   });
 }
 
+/** The text of an object with the options that a driver's client gets, or "" if there are none. */
+export function givenText(options: readonly ClientOption[]): string {
+  const fields = options.flatMap(({ is, field }) => (is === "given" ? field : []));
+  return fields.length > 0 ? `{ ${fields.join(", ")} }` : "";
+}
+
 /** How a client differs from one with default options on one server. */
-export function peculiaritiesOf(origin: Origin | undefined): string[] {
-  if (origin?.kind !== "package" || origin.call === undefined) return [];
+export function peculiaritiesOf(origin: Origin | undefined): { options: ClientOption[]; others: string[] } {
+  if (origin?.kind !== "package" || origin.call === undefined) return { options: [], others: [] };
   const { file, node } = origin.call;
   const args = nodesIn(node, "arguments").map((one) => originOf(file, one));
   const [first] = args;
   const servers = first?.kind === "written" ? nodesIn(first.node, "elements") : [];
   const isSingle = servers.length === 1 && servers[0]?.type !== "SpreadElement";
   const addsCommands = file.nodes.some((one) => nameOf(nodeIn(one, "callee")) === "defineCommand");
-  return [
-    ...args.flatMap(behaviorOptionsIn).map((option) => `the option ${option}`),
+  const others = [
     ...(origin.name === "redlock" && !isSingle ? ["a list of servers"] : []),
     ...(addsCommands ? ["commands of its own"] : []),
   ];
+  return { options: args.flatMap(optionsIn), others };
 }
 
 function clientsReachedBy(use: Use, origin: Origin | undefined): string[] {

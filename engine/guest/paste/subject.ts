@@ -26,6 +26,8 @@ export interface Subject {
   readonly unsettled: Set<string>;
   /** The expressions that construct the objects whose methods are called. */
   readonly instances: string[];
+  /** The project's options for each of the driver's clients, as an object's text. */
+  readonly clientOptions: Map<string, string>;
 }
 
 export function subjectOf(text: string, hints: Hints): Subject {
@@ -46,6 +48,7 @@ export function subjectOf(text: string, hints: Hints): Subject {
     invented: new Map(),
     unsettled: new Set(),
     instances: [],
+    clientOptions: new Map(),
   };
 }
 

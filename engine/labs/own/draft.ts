@@ -52,6 +52,10 @@ export interface Draft {
   readonly independent: readonly number[];
 }
 
+/** A mistake of the tested function stays one, whichever other function locks too, and whatever prefix its key has. */
+export const isBesideMistakes = (point: string): boolean =>
+  /may take a lock too\. |^Your project gives \S+ (the option keyPrefix|commands of its own), and/.test(point);
+
 /** A draft with such a comment gets no verdict. */
 export const openPointsIn = (driver: string): string[] =>
   Array.from(driver.matchAll(/^\s*\/\/ Open: (.*)$/gm), ([, point = ""]) => point);

@@ -3,7 +3,7 @@
  * small run whose arrivals are timed around one request of the holder. Probes are the first jobs of a search.
  */
 import { present } from "../../base/assert.ts";
-import { type Micros, SECOND } from "../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { clientIds, type LabClientSpec, type LabConfig, paramsOf, timeLimitsOf } from "../../labs/config.ts";
 import { hasTrials } from "../../labs/own/driver.ts";
 import { TRIALS } from "../../labs/program.ts";
@@ -21,9 +21,12 @@ import { refusalOf } from "./report-card.ts";
 /** A rival that is still retrying after this long is taken to retry for ever. */
 const PATIENCE: Micros = 60 * SECOND;
 
-const TRIAL_MISTAKES: Readonly<Record<(typeof TRIALS)[number], MistakeKind>> = {
-  "two-calls": "shared-in-process",
-  "work-throws": "never-released",
+/** A drafted client waits before its first call. A rival that starts this much later connects before an outage, and calls during it. */
+const HEAD_START: Micros = 100 * MS;
+
+const TRIAL_MISTAKES: Readonly<Record<(typeof TRIALS)[number], readonly MistakeKind[]>> = {
+  "two-calls": ["shared-in-process", "deletes-other"],
+  "work-throws": ["never-released"],
 };
 
 export interface Probe {
@@ -123,9 +126,10 @@ export class Probes {
       this.#specOf([this.#client(0, Math.min(0.8 * this.#ttl, PATIENCE)), this.#client(entry)]),
       ...(work > this.#ttl ? [this.#specOf([first, this.#client((this.#ttl + work) / 2)])] : []),
     ];
+    // One rival waits for the whole of a long hold. Another comes at its end, in case the first has given up.
     const { longHold } = rulesOf(this.#lab);
     if (longHold !== undefined && isRenewing(this.#lab, this.#model))
-      specs.push(this.#specOf([this.#client(0, longHold), this.#client(longHold - 2 * SECOND)]));
+      specs.push(this.#specOf([this.#client(0, longHold), this.#client(entry), this.#client(longHold - 2 * SECOND)]));
     this.baselines.push(...specs.map((spec) => this.#open(spec).run([])));
   }
 
@@ -134,7 +138,7 @@ export class Probes {
     const client = this.#client(0);
     for (const trial of TRIALS) {
       const run = this.#open(this.#specOf([{ ...client, params: { ...client.params, trial } }])).run([]);
-      if (refusalOf(run) !== undefined || run.diagnosis?.mistake?.kind === TRIAL_MISTAKES[trial])
+      if (refusalOf(run) !== undefined || TRIAL_MISTAKES[trial].some((kind) => kind === run.diagnosis?.mistake?.kind))
         this.baselines.push(run);
     }
   }
@@ -170,6 +174,7 @@ export class Probes {
       ...(visit.awaitsReply ? [this.#probe(site, [late], { kind: "lost-reply", request: visit.request ?? "" })] : []),
       ...(isToResource(visit) ? [] : [this.#probe(site, [late], { kind: "crash" })]),
       ...(isAcquiring ? [this.#probe(site, [time], outage)] : []),
+      ...(isAcquiring && time > 2 * HEAD_START ? [this.#probe(site, [HEAD_START], outage)] : []),
     ];
   }
 

@@ -1,6 +1,7 @@
 /** A finished run of a user's program, and the questions that its diagnosis asks about it. */
 import type { Micros } from "../../base/units.ts";
 import type { LabConfig } from "../../labs/config.ts";
+import { driverOffset } from "../../labs/own/driver.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Hold, LabView } from "../../trace/lab-view.ts";
 import type { SessionAction } from "./kinds/session/ledger.ts";
@@ -24,6 +25,8 @@ export interface KeyChange {
   readonly by?: Request | undefined;
   /** It leaves a key without an expiry. */
   readonly isEndless?: boolean;
+  /** At this time, the same client asked for the lock again with the value that this change wrote. */
+  readonly repeatedAt?: Micros | undefined;
 }
 
 export interface Ledger {
@@ -32,7 +35,7 @@ export interface Ledger {
   readonly sessions: readonly SessionAction[];
   /** The first call that entered a section beside another of its own process. */
   readonly secondSection: Request | undefined;
-  /** The catch blocks whose result led straight into a section. */
+  /** The catch blocks whose result led straight into a section. A negative line is that of a `return` under an `if`. */
   readonly fallbacks: readonly Request[];
 }
 
@@ -73,7 +76,25 @@ export const nextRequest = ({ requests }: Run, client: ProcessId | null, at: Mic
 
 /** The catch block that turned an error into this section. */
 export const fallbackBefore = ({ fallbacks }: Run, client: ProcessId | null, from: Micros): Request | undefined =>
-  fallbacks.find((one) => one.client === client && one.at === from);
+  fallbacks.find((one) => one.client === client && one.at === from && one.line > 0);
+
+/** The requests with which a library opens a connection, and so no attempt to take a lock. */
+const HANDSHAKE = /^(info|hello|client|ping|select|auth|connect|ready)$/i;
+/** A request that is not awaited leaves this soon after its section has begun. */
+const UNAWAITED: Micros = 100_000;
+
+/** The mistake of a client that entered a section without the lock. */
+export function ungrantedSection(run: Run, { client, from }: Hold): Mistake[] {
+  const isForLock = (one: Request): boolean => isToServer(one) && !HANDSHAKE.test(one.name);
+  const asked = run.requests.find((one) => one.client === client && one.at <= from + UNAWAITED && isForLock(one));
+  const cause = fallbackBefore(run, client, from) ?? lastRequest(run, client, from, isForLock) ?? asked;
+  if (cause !== undefined || client === null) return blame("no-grant", from, client, cause);
+  const guard = run.fallbacks.find((one) => one.client === client && one.at === from);
+  // Without an early return, the line is that of the request that it skipped, as a rival made it.
+  const line = guard === undefined ? (run.requests.find(isForLock)?.line ?? 0) : -guard.line;
+  const isInModule = line < driverOffset(run.lab.source?.text ?? "");
+  return [{ kind: "no-grant", at: from, client, line: isInModule ? line : 0, cause: "skips-lock" }];
+}
 
 export const lastWrite = ({ changes }: Run, client: ProcessId | null, at: Micros): Request | undefined =>
   changes.findLast((one) => one.by?.client === client && one.at <= at && one.what !== "deleted")?.by;

@@ -96,7 +96,7 @@ it.each<Row>([
   [
     "two mistakes",
     { believed: [section(A, 10, 40)], changes: [deletedAt(30)], stall: STALL },
-    mistake("no-grant", 10, 0),
+    { ...mistake("no-grant", 10, 0), cause: "skips-lock" },
   ],
   [
     "a mistake after the work has thrown",

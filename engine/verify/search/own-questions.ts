@@ -3,7 +3,7 @@ import { present } from "../../base/assert.ts";
 import { SECOND } from "../../base/units.ts";
 import { formatValue, type LabConfig, OWN_TIME_LIMITS } from "../../labs/config.ts";
 import { withParams } from "../../labs/form.ts";
-import { openPointsIn } from "../../labs/own/draft.ts";
+import { isBesideMistakes, openPointsIn } from "../../labs/own/draft.ts";
 import { joinSource, splitSource } from "../../labs/own/driver.ts";
 import { isHolderShown, type Untested } from "../../labs/own/source.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
@@ -13,7 +13,7 @@ import type { Drafted } from "./own-draft.ts";
 import { NEVER_ENTERS } from "./own-problems.ts";
 import { runAlone, shortestTtlIn } from "./own-runs.ts";
 
-const HOW_TO_ANSWER = "Correct the driver, or confirm it by deleting its first line.";
+export const HOW_TO_ANSWER = "Correct the driver, or confirm it by deleting its first line.";
 
 function ttlQuestion(registry: SystemRegistry, lab: LabConfig, drafted: () => Drafted | Untested): string | undefined {
   if (!rulesOf(lab).hasTtl) return undefined;
@@ -71,15 +71,24 @@ function refusalOf(driver: string, { untested, line }: Untested): Untested {
   return { untested: sentences.join(" "), line, draft: driver };
 }
 
+export interface Doubt extends Untested {
+  /** Present if a mistake in this lab would be one whatever the answer is. */
+  readonly tentative?: LabConfig;
+}
+
 /** @param measured the result for the module with this draft */
 export function doubtAbout(
   registry: SystemRegistry,
   driver: string,
   measured: { readonly lab: LabConfig } | Untested,
   drafted: () => Drafted | Untested,
-): Untested | undefined {
+): Doubt | undefined {
   if ("untested" in measured) return refusalOf(driver, measured);
-  const question =
-    openPointsIn(driver).join(" ") || questionAbout(registry, withSource(measured.lab, { isTerse: true }), drafted);
-  return question === undefined ? undefined : { untested: `${question} ${HOW_TO_ANSWER}`, line: 0, draft: driver };
+  const open = openPointsIn(driver);
+  const isBeside = open.every(isBesideMistakes);
+  const own = isBeside ? questionAbout(registry, withSource(measured.lab, { isTerse: true }), drafted) : undefined;
+  const question = open.join(" ") || own;
+  if (question === undefined) return undefined;
+  const tentative = isBeside && own === undefined && { tentative: measured.lab };
+  return { untested: `${question} ${HOW_TO_ANSWER}`, line: 0, draft: driver, ...tentative };
 }

@@ -8,6 +8,7 @@ import { NO_LEASE } from "../../../../systems/etcd/core/api/ids.ts";
 import { Ownership } from "../../../../systems/etcd/ownership.ts";
 import { textToBytes } from "../../../../systems/redis/core/bytes.ts";
 import type { KeyChange, Sent } from "../../own-facts.ts";
+import { argsOf, kindOf, requestIn } from "./renewal.ts";
 
 /** A command's event follows those of its changes, and has the same cause. A replica's changes have no request. */
 export function redisChanges(lab: LabConfig, events: readonly TraceEvent[], sent: Sent): KeyChange[] {
@@ -41,9 +42,22 @@ export function redisChanges(lab: LabConfig, events: readonly TraceEvent[], sent
     const what = before === undefined ? "created" : isSame ? "renewed" : "overwrote";
     if (by !== undefined && !isSame) writers.set(value, by.client);
     keys.set(place, { owner: isSame ? owner : (writers.get(value) ?? null), value, at });
-    changes.push({ at, place, what, owner, by, isEndless: expireAt === null });
+    const repeatedAt = changes.length === 0 ? repetitionOf(lab, events, at, value) : undefined;
+    changes.push({ at, place, what, owner, by, isEndless: expireAt === null, repeatedAt });
   }
   return changes;
+}
+
+/** When the request that wrote this value is first made again, with that value. */
+function repetitionOf(
+  lab: LabConfig,
+  events: readonly TraceEvent[],
+  writtenAt: Micros,
+  value: string,
+): Micros | undefined {
+  const requests = events.flatMap((traced) => requestIn(lab, traced)).filter((one) => argsOf(one).includes(value));
+  const first = requests.findLast(({ at }) => at <= writtenAt);
+  return first && requests.find((one) => one.at > writtenAt && kindOf(argsOf(one)) === kindOf(argsOf(first)))?.at;
 }
 
 export function etcdChanges({ lock, source }: LabConfig, events: readonly TraceEvent[], sent: Sent): KeyChange[] {

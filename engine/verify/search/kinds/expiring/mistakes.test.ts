@@ -89,7 +89,11 @@ it.each<Row>([
     { ...UNGRANTED, requests: [request(B, 10, 2), request(A, 11, 4, "write"), request(A, 12, 3), DEL] },
     NO_GRANT,
   ],
-  ["has no line without a request", { ...UNGRANTED, requests: [] }, mistake("no-grant", 10, 0)],
+  [
+    "has no line without a request",
+    { ...UNGRANTED, requests: [] },
+    { ...mistake("no-grant", 10, 0), cause: "skips-lock" },
+  ],
   ["is not excused by a rival's hold", { ...UNGRANTED, ...turn(40, 41), held: [hold(B, 9, 41)] }, NO_GRANT],
   ["is not excused by an earlier hold", { ...UNGRANTED, held: [hold(A, 1, 5)] }, NO_GRANT],
   ["is sound if a server granted the key", { ...UNGRANTED, changes: [CREATED, change("expired", 9, A)] }],

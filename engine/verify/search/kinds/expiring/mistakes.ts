@@ -8,7 +8,6 @@ import type { Mistake, MistakeKind } from "../../lab-types.ts";
 import {
   blame,
   endOf,
-  fallbackBefore,
   hasFinished,
   holdOf,
   isGrant,
@@ -19,11 +18,14 @@ import {
   nextRequest,
   type Run,
   sectionOf,
+  ungrantedSection,
   wasTold,
 } from "../../own-facts.ts";
 
 export const keyMistakes = (run: Run): Mistake[] =>
-  isHolderShown(run.lab.source) ? [...trespasses(run), ...badSections(run), ...leftovers(run)] : [];
+  isHolderShown(run.lab.source)
+    ? [...trespasses(run), ...badSections(run), ...leftovers(run), ...sharedOwner(run)]
+    : [];
 
 const TRESPASSES: Readonly<Partial<Record<KeyChange["what"], MistakeKind>>> = {
   deleted: "deletes-other",
@@ -49,15 +51,24 @@ function trespasses(run: Run): Mistake[] {
   });
 }
 
+/** The second call of the trial begins this soon after the first one's work. */
+const SECOND_CALL: Micros = 300_000;
+
+/** If two calls of a process have one owner value, a slow call's release deletes the key of a later call. */
+function sharedOwner({ lab, changes, injected }: Run): Mistake[] {
+  const [grant] = changes;
+  const release = changes.find(({ what, by }) => what === "deleted" && by !== undefined);
+  if (paramsOf(lab, 0).trial !== "two-calls" || injected.length > 0 || !grant || !release?.by) return [];
+  const { client, line } = release.by;
+  const isShared = (grant.repeatedAt ?? Infinity) < Math.min(release.at, grant.at + SECOND_CALL);
+  return isShared ? [{ kind: "deletes-other", at: release.at, client, other: client, line, cause: "same-owner" }] : [];
+}
+
 function badSections(run: Run): Mistake[] {
   return run.history.believed.flatMap((section) => {
     const { client, from } = section;
     const hold = holdOf(run, section);
-    if (hold === undefined) {
-      const cause =
-        fallbackBefore(run, client, from) ?? lastRequest(run, client, from) ?? nextRequest(run, client, from);
-      return wasTold(run, section) ? [] : blame("no-grant", from, client, cause);
-    }
+    if (hold === undefined) return wasTold(run, section) ? [] : ungrantedSection(run, section);
     if (endOf(hold) < endOf(section)) return hold.ending === "expired" ? outlasted(run, section, endOf(hold)) : [];
     if (run.injected.length > 0) return [];
     const left = endOf(section);

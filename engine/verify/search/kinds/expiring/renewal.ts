@@ -27,7 +27,7 @@ export function triesToRenew(renewalsAmong: RenewalsAmong, lab: LabConfig, run: 
   return [...expiriesIn(lab, run), ...renewalsAmong(requests, lab, run)].some(isDuringWork);
 }
 
-function requestIn(lab: LabConfig, { at, event }: TraceEvent): SentRequest[] {
+export function requestIn(lab: LabConfig, { at, event }: TraceEvent): SentRequest[] {
   const isRequest = event.type === "sent" && serverIds(lab).includes(event.to);
   return isRequest && event.segment?.part === "data" ? [{ at, data: event.segment.data }] : [];
 }
@@ -40,9 +40,10 @@ export const etcdRenewals: RenewalsAmong = (requests, lab, run) => {
   );
 };
 
+export const argsOf = ({ data }: SentRequest): readonly string[] => (data as Partial<ClientCommand>).args ?? [];
+
 /** A request like the one that took the lock is another call's attempt to take it. */
 export const redisRenewals: RenewalsAmong = (requests, lab, { history }) => {
-  const argsOf = ({ data }: SentRequest): readonly string[] => (data as Partial<ClientCommand>).args ?? [];
   const onLock = requests.filter((one) => argsOf(one).includes(lab.lock) && !POLLS.test(argsOf(one)[0] ?? ""));
   const grantedAt = history.held[0]?.from ?? -Infinity;
   const acquisition = onLock.findLast(({ at }) => at <= grantedAt);
@@ -50,7 +51,7 @@ export const redisRenewals: RenewalsAmong = (requests, lab, { history }) => {
 };
 
 /** A script is known by its hash, however it is sent. */
-function kindOf([name = "", first = "", ...rest]: readonly string[]): string {
+export function kindOf([name = "", first = "", ...rest]: readonly string[]): string {
   const command = name.toUpperCase();
   if (command === "EVAL") return sha1Hex(first);
   if (command === "EVALSHA") return first.toLowerCase();
