@@ -12,13 +12,13 @@ import { applyDelta, EMPTY_MIRROR, type Mirror } from "../shared/view/mirror.ts"
 import { accountFor, clusterOf } from "../shared/view/facts.ts";
 import { headline } from "./stage/headline/cluster-status.ts";
 import { lockHeadline } from "./stage/headline/lock-text.ts";
-import { fixFor } from "./lock/next-step.tsx";
+import { fixFor } from "./live/lock/next-step.tsx";
 import { lockSummarySelector } from "./stage/headline/summary.ts";
-import { latestNote } from "./panels/note-line.tsx";
+import { latestNote } from "./live/panels/note-line.tsx";
 import { noteLine } from "./stage/headline/note-text.ts";
-import { writeStage } from "./panels/write-results.tsx";
-import { describeUncommitted } from "./raft/uncommitted.ts";
-import { raftTitle } from "./raft/title.ts";
+import { writeStage } from "./live/panels/write-results.tsx";
+import { describeUncommitted } from "./live/raft/uncommitted.ts";
+import { raftTitle } from "./live/raft/title.ts";
 
 await loadLang("en");
 const EN = languageOf("en");

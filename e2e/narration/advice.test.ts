@@ -1,6 +1,6 @@
 /** The stories and the docs attach conditions to their advice. Each condition is run here, with and without it. */
 import { describe, expect, it } from "vitest";
-import { languagesFor, listingOf } from "../../app/views/panels/code/listings.ts";
+import { languagesFor, listingOf } from "../../app/views/live/panels/code/listings.ts";
 import { SECOND } from "../../engine/base/units.ts";
 import type { LabConfig } from "../../engine/labs/config.ts";
 import { redissonLab } from "../../engine/labs/locks/redisson/labs.ts";

@@ -18,7 +18,7 @@ import { lanesOf, type TimelineLane } from "../../app/views/stage/timeline/lanes
 import { STORY_MESSAGES } from "../../app/views/stage/words/messages.ts";
 import { cardAt } from "../../app/views/story/stage/card-text.ts";
 import { programLanes } from "../../app/views/story/timeline/program-lanes.ts";
-import { liveLanes } from "../../app/views/timeline/live-lanes.ts";
+import { liveLanes } from "../../app/views/live/timeline/live-lanes.ts";
 import {
   clientName,
   covers,

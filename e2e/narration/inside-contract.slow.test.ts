@@ -1,7 +1,7 @@
 /** An opened member, in a replay and in a live run, must show what the member has in its memory and on its disk. */
 import { expect, it } from "vitest";
 import { applyDelta, EMPTY_MIRROR } from "../../app/shared/view/mirror.ts";
-import { liveFacts } from "../../app/views/members/member-facts.ts";
+import { liveFacts } from "../../app/views/live/members/member-facts.ts";
 import { type InsideModel, insideModel, isSettled } from "../../app/views/stage/member/model.ts";
 import { busiestAt, replayFacts } from "../../app/views/story/stage/members/model.ts";
 import { inMicros, MS, present } from "../../engine/index.ts";

@@ -12,7 +12,7 @@ import { lockHeadline } from "../../app/views/stage/headline/lock-text.ts";
 import { headlineOf } from "../../app/views/stage/headline/headline.ts";
 import { chainOf } from "../../app/views/stage/stack/chains.ts";
 import { summaryOf } from "../../app/views/stage/headline/summary.ts";
-import { latestElection, resultText, slotsOf } from "../../app/views/raft/tally.ts";
+import { latestElection, resultText, slotsOf } from "../../app/views/live/raft/tally.ts";
 import { cardFaces } from "../../app/views/stage/stack/picture/card-faces.ts";
 import { keyCardsOn, stackModel } from "../../app/views/stage/stack/stack-model.ts";
 import { namingOf } from "../../app/views/stage/stack/naming.ts";

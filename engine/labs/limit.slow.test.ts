@@ -1,7 +1,7 @@
 /** Every lock program stops waiting at its `limit`, and leaves nothing behind. */
 import { describe, expect, it } from "vitest";
 import { enLabNotes } from "../../app/i18n/en-lab-notes.ts";
-import { listingOf } from "../../app/views/panels/code/listings.ts";
+import { listingOf } from "../../app/views/live/panels/code/listings.ts";
 import { SECOND } from "../base/units.ts";
 import { DECLARED } from "./catalog.ts";
 import { A, at, B, C, labOf, SERVERS, who } from "./stories/parts.ts";

@@ -91,17 +91,17 @@ export const AREAS = {
   },
   stack: {
     mutate: [
-      "app/views/stack/flight-words.ts",
+      "app/views/live/stack/flight-words.ts",
       ...filesIn("app/views/stage/stack", "card-models client-model entry-text key-model log-model"),
       ...filesIn("app/views/stage/stack", "marks member-store naming next-request"),
     ],
-    tests: ["app/views/stack/models.test.ts", "app/views/stage/stack/{models,transcripts}.test.ts"],
+    tests: ["app/views/live/stack/models.test.ts", "app/views/stage/stack/{models,transcripts}.test.ts"],
   },
   stepping: {
     mutate: [
-      ...filesIn("app/views/stack", "choices compact-tools lock-settings-model log-facts"),
-      ...filesIn("app/views/lock", "client-action fence-commands"),
-      "app/views/cluster/partition-form.ts",
+      ...filesIn("app/views/live/stack", "choices compact-tools lock-settings-model log-facts"),
+      ...filesIn("app/views/live/lock", "client-action fence-commands"),
+      "app/views/live/cluster/partition-form.ts",
       "engine/scenario/client-stepping.ts",
     ],
     tests: [
@@ -111,7 +111,7 @@ export const AREAS = {
   },
   store: {
     mutate: [
-      "app/views/members/member-facts.ts",
+      "app/views/live/members/member-facts.ts",
       "app/views/stage/member/model.ts",
       "app/views/stage/stack/queues.ts",
       "engine/systems/etcd/fold/comparisons.ts",
@@ -133,8 +133,8 @@ export const AREAS = {
     ],
   },
   terminals: {
-    mutate: ["app/views/console/terminals.ts", "engine/systems/etcd/core/ctl/handover.ts"],
-    tests: ["app/views/console/terminals.test.ts", "engine/systems/etcd/terminals.test.ts"],
+    mutate: ["app/views/live/console/terminals.ts", "engine/systems/etcd/core/ctl/handover.ts"],
+    tests: ["app/views/live/console/terminals.test.ts", "engine/systems/etcd/terminals.test.ts"],
   },
   search: {
     mutate: filesIn("app/pages/catalog/browser", "listing search spelling words"),

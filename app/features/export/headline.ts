@@ -8,7 +8,7 @@ import { viewAt } from "../../shared/view/replayed.ts";
 import { headlineOf } from "../../views/stage/headline/headline.ts";
 import { stated } from "../../views/stage/headline/stated.ts";
 import type { Scene } from "../../views/stage/stack/picture/scene.ts";
-import { describeStatus, headlineDetails, partitionText } from "../../views/cluster/labels.ts";
+import { describeStatus, headlineDetails, partitionText } from "../../views/live/cluster/labels.ts";
 
 /** The language's dictionary must have been loaded. */
 export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: string; detail: string } {

@@ -1,6 +1,6 @@
 /** The table of cases, at `cases/`, and the links to it on Learn. */
 import type { CaseOutcome, RunOutcome } from "../../../engine/outcomes.ts";
-import { LAB_MESSAGES } from "../../views/panels/lab/messages.ts";
+import { LAB_MESSAGES } from "../../views/live/panels/lab/messages.ts";
 import { axisFor } from "./axis.ts";
 import type { Page } from "./compare/compare-pages.tsx";
 import { toneOf } from "./entry.ts";

@@ -1,7 +1,7 @@
 /** The title, topic and description of a story (which has scenes) or a case (which has none). */
 import type { CaseOutcome, RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/outcomes.ts";
 import { lengthOf, timeScaleOf } from "../../../engine/replay.ts";
-import { programName, variantName } from "../../views/panels/lab/names.ts";
+import { programName, variantName } from "../../views/live/panels/lab/names.ts";
 import type { CatalogStrings } from "./messages.tsx";
 
 export const isStory = (outcome: RunOutcome): outcome is StoryOutcome => "script" in outcome;

@@ -1,7 +1,7 @@
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
-import { useExternalStrings } from "../../views/external/messages.ts";
-import css from "../../views/external/external.module.css";
+import { useExternalStrings } from "../../views/live/external/messages.ts";
+import css from "../../views/live/external/external.module.css";
 import { answer, useConfirmation } from "./confirmation.ts";
 
 export function ConfirmDialog() {

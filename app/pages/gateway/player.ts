@@ -8,7 +8,7 @@ import { type Environment, LivePlayer } from "../../playback/live/live-player.ts
 import type { RunInfo } from "../../playback/playback.ts";
 import { readRunState, runsStore } from "../../playback/store/run-state.ts";
 import type { Speed } from "../../shared/speed.ts";
-import { gatewayStore } from "../../views/external/gateway-status.ts";
+import { gatewayStore } from "../../views/live/external/gateway-status.ts";
 
 const BUSY_FRAME_MS = 500;
 

@@ -3,7 +3,7 @@ import { type RefObject, useEffect, useRef } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
+import { FRAME_MESSAGES } from "../../views/live/sandbox/messages.ts";
 import css from "./drawer.module.css";
 import { type Panel, setPanelOpen, toggleDrawer, usePanelState } from "./panel-state.ts";
 import { focusOnMount } from "../../shared/ui/focus.ts";

@@ -2,24 +2,24 @@
 import { useMessages } from "../../i18n/store.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { ExternalClientList } from "../../views/external/client-list.tsx";
-import { ExternalHeadline } from "../../views/external/headline.tsx";
-import { ExternalRequestsPanel } from "../../views/external/requests-panel.tsx";
-import { useExternalStrings } from "../../views/external/messages.ts";
-import { STORE_MESSAGES } from "../../views/store/messages.ts";
-import { StoreCard } from "../../views/store/store-card.tsx";
-import { StoreHeadline } from "../../views/store/store-headline.tsx";
-import { TryNext } from "../../views/store/try-next.tsx";
+import { ExternalClientList } from "../../views/live/external/client-list.tsx";
+import { ExternalHeadline } from "../../views/live/external/headline.tsx";
+import { ExternalRequestsPanel } from "../../views/live/external/requests-panel.tsx";
+import { useExternalStrings } from "../../views/live/external/messages.ts";
+import { STORE_MESSAGES } from "../../views/live/store/messages.ts";
+import { StoreCard } from "../../views/live/store/store-card.tsx";
+import { StoreHeadline } from "../../views/live/store/store-headline.tsx";
+import { TryNext } from "../../views/live/store/try-next.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel-state.ts";
 
-const ConsolePanel = lazyPanel(() => import("../../views/console/console-panel.tsx"));
-const HistoryPanel = lazyPanel(() => import("../../views/panels/etcd/history-panel.tsx"));
-const LeasesPanel = lazyPanel(() => import("../../views/panels/etcd/leases-panel.tsx"));
-const WatchesPanel = lazyPanel(() => import("../../views/panels/etcd/watches-panel.tsx"));
-const MembersPanel = lazyPanel(() => import("../../views/members/members-panel.tsx"));
-const StoragePanel = lazyPanel(() => import("../../views/panels/etcd/storage-panel.tsx"));
-const RequestsPanel = lazyPanel(() => import("../../views/panels/etcd/requests-panel.tsx"));
+const ConsolePanel = lazyPanel(() => import("../../views/live/console/console-panel.tsx"));
+const HistoryPanel = lazyPanel(() => import("../../views/live/panels/etcd/history-panel.tsx"));
+const LeasesPanel = lazyPanel(() => import("../../views/live/panels/etcd/leases-panel.tsx"));
+const WatchesPanel = lazyPanel(() => import("../../views/live/panels/etcd/watches-panel.tsx"));
+const MembersPanel = lazyPanel(() => import("../../views/live/members/members-panel.tsx"));
+const StoragePanel = lazyPanel(() => import("../../views/live/panels/etcd/storage-panel.tsx"));
+const RequestsPanel = lazyPanel(() => import("../../views/live/panels/etcd/requests-panel.tsx"));
 
 export default function EtcdPage() {
   const messages = useMessages(STORE_MESSAGES);

@@ -2,11 +2,11 @@ import type { ReactNode } from "react";
 import type { FlightKind } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { GlyphIcon } from "../../views/cluster/glyph-icon.tsx";
-import { MarkIcon } from "../../views/cluster/mark-icon.tsx";
+import { GlyphIcon } from "../../views/live/cluster/glyph-icon.tsx";
+import { MarkIcon } from "../../views/live/cluster/mark-icon.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";
-import { CLUSTER_MESSAGES } from "../../views/cluster/messages.ts";
+import { CLUSTER_MESSAGES } from "../../views/live/cluster/messages.ts";
 import { HELP_MESSAGES } from "./help-messages.ts";
 import css from "./help.module.css";
 

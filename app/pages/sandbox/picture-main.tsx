@@ -7,15 +7,15 @@ import { siteUrl, storyPath } from "../../shared/url/site.ts";
 import { mayNeedRecovery } from "../../shared/view/facts.ts";
 import { awaitsEngine } from "../../playback/store/selectors.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { CONTROL_MESSAGES } from "../../views/stack/messages.ts";
-import { LIVE_MESSAGES } from "../../views/stack/picture/messages.ts";
-import PictureView from "../../views/stack/picture/view.tsx";
+import { CONTROL_MESSAGES } from "../../views/live/stack/messages.ts";
+import { LIVE_MESSAGES } from "../../views/live/stack/picture/messages.ts";
+import PictureView from "../../views/live/stack/picture/view.tsx";
 import { widthOf } from "../../views/stage/stack/picture/text-fit.ts";
 import css from "./frame.module.css";
 
-const Problems = lazyPanel(() => import("../../views/cluster/panics.tsx"));
-const DisabledRulesBanner = lazyPanel(() => import("../../views/panels/disabled-rules-banner.tsx"));
-const Announcer = lazyPanel(() => import("../../views/panels/scenes/announcer.tsx"));
+const Problems = lazyPanel(() => import("../../views/live/cluster/panics.tsx"));
+const DisabledRulesBanner = lazyPanel(() => import("../../views/live/panels/disabled-rules-banner.tsx"));
+const Announcer = lazyPanel(() => import("../../views/live/panels/scenes/announcer.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 
 const BRANCHES = <Branches />;

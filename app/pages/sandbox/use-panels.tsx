@@ -5,23 +5,23 @@ import { showsLayers, subjectOf } from "../../playback/store/selectors.ts";
 import { runsRaft } from "../../shared/view/facts.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { InvariantStatus } from "../../views/panels/invariant-status.tsx";
+import { InvariantStatus } from "../../views/live/panels/invariant-status.tsx";
 import { READABLE_MS, throttle } from "../../shared/ui/throttle.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
-import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
-import { LIVE_MESSAGES } from "../../views/stack/picture/messages.ts";
+import { FRAME_MESSAGES } from "../../views/live/sandbox/messages.ts";
+import { LIVE_MESSAGES } from "../../views/live/stack/picture/messages.ts";
 import type { Panel } from "./panel-state.ts";
 import css from "./drawer.module.css";
 
-const ClusterPanel = lazyPanel(() => import("../../views/panels/cluster-panel.tsx"));
-const EventsPanel = lazyPanel(() => import("../../views/panels/events-panel.tsx"));
-const MessageList = lazyPanel(() => import("../../views/cluster/message-list.tsx"));
-const NetworkPanel = lazyPanel(() => import("../../views/panels/network-panel.tsx"));
-const RaftCode = lazyPanel(() => import("../../views/panels/raft/raft-code.tsx"));
-const RuleCases = lazyPanel(() => import("../../views/panels/rule-cases.tsx"));
-const InvariantsPanel = lazyPanel(() => import("../../views/panels/invariants-panel.tsx"));
+const ClusterPanel = lazyPanel(() => import("../../views/live/panels/cluster-panel.tsx"));
+const EventsPanel = lazyPanel(() => import("../../views/live/panels/events-panel.tsx"));
+const MessageList = lazyPanel(() => import("../../views/live/cluster/message-list.tsx"));
+const NetworkPanel = lazyPanel(() => import("../../views/live/panels/network-panel.tsx"));
+const RaftCode = lazyPanel(() => import("../../views/live/panels/raft/raft-code.tsx"));
+const RuleCases = lazyPanel(() => import("../../views/live/panels/rule-cases.tsx"));
+const InvariantsPanel = lazyPanel(() => import("../../views/live/panels/invariants-panel.tsx"));
 const TimelinePanel = lazyPanel(() => import("./timeline-panel.tsx"));
-const ScenesPanel = lazyPanel(() => import("../../views/panels/scenes/scenes-panel.tsx"));
+const ScenesPanel = lazyPanel(() => import("../../views/live/panels/scenes/scenes-panel.tsx"));
 
 /** These panels are hidden if the servers do not run Raft. */
 const OF_RAFT = new Set(["rules", "raft"]);

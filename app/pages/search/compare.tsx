@@ -6,7 +6,7 @@ import { DECLARED, declarationOf, type LabConfig, withProgram } from "../../../e
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { Select } from "../../shared/ui/select.tsx";
-import { programName } from "../../views/panels/lab/names.ts";
+import { programName } from "../../views/live/panels/lab/names.ts";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import { Progress } from "./progress.tsx";
 import css from "./report-card.module.css";

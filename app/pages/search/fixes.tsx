@@ -4,7 +4,7 @@ import { type FailureKind, type LabTrialRun, type PlacedCell, reportCardOf } fro
 import { declarationOf, type LabConfig } from "../../../engine/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { programName } from "../../views/panels/lab/names.ts";
+import { programName } from "../../views/live/panels/lab/names.ts";
 import { labOf } from "../../views/report/causes.ts";
 import { secondsText } from "../../views/report/describe.ts";
 import { FAIR_LOCK, type Fix, fixesFor, type Outlook, outlookOf, withOther } from "./fix-model.ts";

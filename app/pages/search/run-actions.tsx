@@ -12,7 +12,7 @@ import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { isLocal, siteUrl } from "../../shared/url/site.ts";
-import { useSelectedClient } from "../../views/debugger/selection.ts";
+import { useSelectedClient } from "../../views/live/debugger/selection.ts";
 import { goTo } from "../handoff/source.ts";
 import { labOf } from "../../views/report/causes.ts";
 import { fragmentAt, fragmentOf } from "./links.ts";

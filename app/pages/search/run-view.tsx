@@ -5,7 +5,7 @@ import { usePalette } from "../../shared/ui/palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { LaneRows } from "../../views/stage/timeline/lane-rows.tsx";
 import { lanesOf, withMarks } from "../../views/stage/timeline/lanes.ts";
-import { ticksFor } from "../../views/timeline/scale.ts";
+import { ticksFor } from "../../views/live/timeline/scale.ts";
 import { labOf } from "../../views/report/causes.ts";
 import { placeText, secondsText, shownUntil } from "../../views/report/describe.ts";
 import { faultTitle } from "../../views/report/lab-terms.ts";

@@ -16,7 +16,7 @@ import { recordedCells, withRecorded } from "../../../engine/outcomes.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { Select } from "../../shared/ui/select.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
-import { Headline } from "../../views/sandbox/parts.tsx";
+import { Headline } from "../../views/live/sandbox/parts.tsx";
 import { CompareWith, ComparedCards } from "./compare.tsx";
 import { Counterexample } from "./counterexample.tsx";
 import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";

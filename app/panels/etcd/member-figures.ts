@@ -1,2 +1,2 @@
 /** A documented path from an earlier release. Add metrics in the file that it re-exports. */
-export * from "../../views/panels/etcd/member-figures.ts";
+export * from "../../views/live/panels/etcd/member-figures.ts";

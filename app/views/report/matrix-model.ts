@@ -16,7 +16,7 @@ import {
   programOf,
   switchedOffIn,
 } from "../../../engine/lock-labs.ts";
-import { listingId, listingOf } from "../panels/code/listings.ts";
+import { listingId, listingOf } from "../live/panels/code/listings.ts";
 
 export interface Row {
   /** From 1. Null for a step that the listing does not show, whose text is then the step's name. */

@@ -1,4 +1,4 @@
-/** Tests the listing format on small files. The real listings are tested in app/views/panels/code. */
+/** Tests the listing format on small files. The real listings are tested in app/views/live/panels/code. */
 import { describe, expect, it } from "vitest";
 import { shownLines } from "./lines.ts";
 import { listingIn, variantsIn } from "./listings.ts";

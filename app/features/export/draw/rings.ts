@@ -2,8 +2,8 @@
 import { sideModels } from "../../../views/stage/cluster/model.ts";
 import { serversAt, clusterAt } from "../../../../engine/replay.ts";
 import { path, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
-import { layoutRing } from "../../../views/cluster/geometry.ts";
-import { layoutSplit } from "../../../views/cluster/split-layout.ts";
+import { layoutRing } from "../../../views/live/cluster/geometry.ts";
+import { layoutSplit } from "../../../views/live/cluster/split-layout.ts";
 import { BACKGROUND_SCALE, outlineOf, ringOrder, sideLabels } from "../../../views/story/stage/cluster/partition.ts";
 import { type Ring, ringAt, ringOf } from "../../../views/story/stage/ring.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";

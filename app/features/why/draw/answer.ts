@@ -2,7 +2,7 @@
 import { least, pairs, sum } from "d3-array";
 import { covers } from "../../../../engine/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
-import { LOST } from "../../../views/cluster/glyphs.ts";
+import { LOST } from "../../../views/live/cluster/glyphs.ts";
 import { drawPayload, drawGlyph, endpointsOf } from "./messages.ts";
 import { boxAt, disc, overlap, type Renderer, type XY, type CanvasTextStyle } from "./renderer.ts";
 import { pointOf, type DrawContext } from "./context.ts";

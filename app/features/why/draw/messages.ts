@@ -1,7 +1,7 @@
 /** Draws the diagram's messages. As they get denser, they lose their icons, and then merge into shaded columns. */
 import { cell, type ChartMessage, OPEN } from "../../../../engine/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
-import { GLYPHS, type GlyphStroke, LOST } from "../../../views/cluster/glyphs.ts";
+import { GLYPHS, type GlyphStroke, LOST } from "../../../views/live/cluster/glyphs.ts";
 import { type DrawContext, isFree, truncateText, clampedX } from "./context.ts";
 import { boxAt, type XY } from "./renderer.ts";
 

@@ -3,7 +3,7 @@ import { present } from "../../../../engine/index.ts";
 import { type CardRow, PROPERTIES, type Verdict } from "../../../../engine/fault-search.ts";
 import { declarationOf, type DeclaredProgram, LAB_SYSTEMS, usualProgramOf } from "../../../../engine/lock-labs.ts";
 import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/outcomes.ts";
-import { variantName } from "../../../views/panels/lab/names.ts";
+import { variantName } from "../../../views/live/panels/lab/names.ts";
 import { capitalized } from "../../../views/report/lab-terms.ts";
 import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
 import { Bilingual } from "../messages.tsx";

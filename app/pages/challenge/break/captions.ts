@@ -2,7 +2,7 @@
 import { type Micros, nameIn, type Note } from "../../../../engine/index.ts";
 import type { RecordedFlight, Replay } from "../../../../engine/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { FLIGHT_MESSAGES, flightName } from "../../../views/cluster/flight-labels.ts";
+import { FLIGHT_MESSAGES, flightName } from "../../../views/live/cluster/flight-labels.ts";
 import { noteText } from "../../../views/stage/headline/note-text.ts";
 import { BOARD_MESSAGES } from "./messages.ts";
 

@@ -16,7 +16,7 @@ import { useStoryStrings } from "../../../views/stage/words/messages.ts";
 import { formatInstant } from "../../../views/stage/words/strings.ts";
 import { Lanes } from "../../../views/story/timeline/lanes.tsx";
 import { Playhead, Slider } from "../../../views/story/timeline/playhead.tsx";
-import { ticksFor } from "../../../views/timeline/scale.ts";
+import { ticksFor } from "../../../views/live/timeline/scale.ts";
 import WhySuggestion from "../../../views/why-button/suggestion.tsx";
 import { AskWhyContext } from "../../../views/why-button/why-button.tsx";
 import { CourseSolutionContext } from "../course-solution.ts";

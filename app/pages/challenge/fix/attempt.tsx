@@ -8,7 +8,7 @@ import { localize } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
-import { localizeComment } from "../../../views/panels/code/comments.ts";
+import { localizeComment } from "../../../views/live/panels/code/comments.ts";
 import { pseudoCodeOf } from "../../../views/report/matrix-model.ts";
 import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
 import { Progress } from "../../search/progress.tsx";

@@ -3,9 +3,9 @@ import { useMessages } from "../../../i18n/store.ts";
 import { useView } from "../../../playback/live/use.ts";
 import { runsRaft } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
-import { Ring } from "../../../views/cluster/ring.tsx";
-import { RAFT_MESSAGES } from "../../../views/raft/messages.ts";
-import { RaftHeadline, RaftSubject } from "../../../views/raft/raft-view.tsx";
+import { Ring } from "../../../views/live/cluster/ring.tsx";
+import { RAFT_MESSAGES } from "../../../views/live/raft/messages.ts";
+import { RaftHeadline, RaftSubject } from "../../../views/live/raft/raft-view.tsx";
 import css from "./running.module.css";
 
 /** The ring beside the log. A narrow frame has room for one of them, and a button that switches. */

@@ -1,10 +1,12 @@
 import { useRunState } from "../../../playback/live/use.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
-import { LockHeadline } from "../../../views/lock/headline.tsx";
-import { LockStage } from "../../../views/lock/stage.tsx";
+import { LockHeadline } from "../../../views/live/lock/headline.tsx";
+import { LockStage } from "../../../views/live/lock/stage.tsx";
 import css from "./running.module.css";
 
-const LockPicker = lazyPanel(async () => ({ default: (await import("../../../views/lock/picker.tsx")).LockPicker }));
+const LockPicker = lazyPanel(async () => ({
+  default: (await import("../../../views/live/lock/picker.tsx")).LockPicker,
+}));
 
 export default function LockSubject() {
   // A reader who has left the whole stack through its picker needs the picker to return.

@@ -4,9 +4,9 @@ import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { showsStack, subjectOf } from "../../../playback/store/selectors.ts";
 import { HasDrawers } from "../../../shared/ui/show-panel.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
-import { OpenMenu } from "../../../views/cluster/open-menu.tsx";
-import { Notices } from "../../../views/panels/notices.tsx";
-import { ViewSwitch } from "../../../views/sandbox/view-switch.tsx";
+import { OpenMenu } from "../../../views/live/cluster/open-menu.tsx";
+import { Notices } from "../../../views/live/panels/notices.tsx";
+import { ViewSwitch } from "../../../views/live/sandbox/view-switch.tsx";
 import { ClusterSubject } from "./cluster-subject.tsx";
 import css from "./running.module.css";
 

@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 import { useLang } from "../../../i18n/store.ts";
 import { useView } from "../../../playback/live/use.ts";
-import { ExternalClientList } from "../../../views/external/client-list.tsx";
-import { externalClientsOf } from "../../../views/external/clients.ts";
-import { ExternalHeadline } from "../../../views/external/headline.tsx";
-import { Screens, useTerminals } from "../../../views/console/screens.tsx";
-import { StoreCard } from "../../../views/store/store-card.tsx";
-import { StoreHeadline } from "../../../views/store/store-headline.tsx";
+import { ExternalClientList } from "../../../views/live/external/client-list.tsx";
+import { externalClientsOf } from "../../../views/live/external/clients.ts";
+import { ExternalHeadline } from "../../../views/live/external/headline.tsx";
+import { Screens, useTerminals } from "../../../views/live/console/screens.tsx";
+import { StoreCard } from "../../../views/live/store/store-card.tsx";
+import { StoreHeadline } from "../../../views/live/store/store-headline.tsx";
 import { MESSAGES } from "../messages.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { canType } from "../options.ts";
@@ -14,7 +14,7 @@ import { useFrame } from "../state.ts";
 import { terminalsPanelOf } from "./model.ts";
 import css from "./running.module.css";
 
-const ConsolePanel = lazyPanel(() => import("../../../views/console/console-panel.tsx"));
+const ConsolePanel = lazyPanel(() => import("../../../views/live/console/console-panel.tsx"));
 
 export default function StoreSubject() {
   const hasExternalClients = useView((view) => externalClientsOf(view).length > 0);

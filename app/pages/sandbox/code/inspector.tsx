@@ -3,13 +3,13 @@ import { type ReactNode, useEffect } from "react";
 import { type LabClientView } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
-import { LINE_MESSAGES } from "../../../views/debugger/line-messages.ts";
-import { DEBUGGER_MESSAGES } from "../../../views/debugger/messages.ts";
-import { sentenceOf } from "../../../views/debugger/report.ts";
-import { followRun, restart, stepBack, useSession } from "../../../views/debugger/session.ts";
-import { pageOf, StepButtons } from "../../../views/debugger/step-buttons.tsx";
-import { useSourceText } from "../../../views/debugger/use-clients.ts";
-import { Variables } from "../../../views/debugger/variables.tsx";
+import { LINE_MESSAGES } from "../../../views/live/debugger/line-messages.ts";
+import { DEBUGGER_MESSAGES } from "../../../views/live/debugger/messages.ts";
+import { sentenceOf } from "../../../views/live/debugger/report.ts";
+import { followRun, restart, stepBack, useSession } from "../../../views/live/debugger/session.ts";
+import { pageOf, StepButtons } from "../../../views/live/debugger/step-buttons.tsx";
+import { useSourceText } from "../../../views/live/debugger/use-clients.ts";
+import { Variables } from "../../../views/live/debugger/variables.tsx";
 import css from "./code.module.css";
 
 interface Props {

@@ -2,7 +2,7 @@
 import { clientName, type LabClientView } from "../../../../engine/index.ts";
 import type { ClientTrouble, FoundMistake } from "../../../../engine/fault-search.ts";
 import type { Lang } from "../../../i18n/lang.ts";
-import type { Position } from "../../../views/debugger/position.ts";
+import type { Position } from "../../../views/live/debugger/position.ts";
 import { DIAGNOSIS_MESSAGES } from "../../../views/report/diagnosis-messages.ts";
 import { mistakeText } from "../../../views/report/diagnosis-text.ts";
 import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";

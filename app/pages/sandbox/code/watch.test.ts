@@ -21,13 +21,13 @@ import { LivePlayer } from "../../../playback/live/live-player.ts";
 import { verdictOf } from "../../../shared/view/lock-facts.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
 import { accountFor } from "../../../shared/view/facts.ts";
-import { stepBack, useSession } from "../../../views/debugger/session.ts";
-import { valueText } from "../../../views/debugger/value-text.ts";
+import { stepBack, useSession } from "../../../views/live/debugger/session.ts";
+import { valueText } from "../../../views/live/debugger/value-text.ts";
 import { cardModel, clientRows } from "../../../views/stage/lock/card-model.ts";
-import { clientFault } from "../../../views/lock/client-fault.ts";
-import { entryName } from "../../../views/lock/queue.tsx";
+import { clientFault } from "../../../views/live/lock/client-fault.ts";
+import { entryName } from "../../../views/live/lock/queue.tsx";
 import { lanesOf } from "../../../views/stage/timeline/lanes.ts";
-import { liveLanes } from "../../../views/timeline/live-lanes.ts";
+import { liveLanes } from "../../../views/live/timeline/live-lanes.ts";
 import { watchRun } from "./watch.ts";
 
 await loadLang("en");

@@ -4,7 +4,7 @@ import type { LabTrialRun } from "../../../../engine/fault-search.ts";
 import type { LivePlayback, PlannedSegment } from "../../../playback/live/controls.ts";
 import { verdictOf } from "../../../shared/view/lock-facts.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
-import { useSelectedClient } from "../../../views/debugger/selection.ts";
+import { useSelectedClient } from "../../../views/live/debugger/selection.ts";
 
 /** The longest playing time between two notable events, and of the whole run. */
 const WAIT_MAX: Micros = 3 * SECOND;

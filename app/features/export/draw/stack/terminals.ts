@@ -1,6 +1,6 @@
 /** The terminals, the chips and the list of keys, for exported images. */
 import { KEYS_SHOWN } from "../../../../../engine/index.ts";
-import { keyCount } from "../../../../views/panels/etcd/keyspace.ts";
+import { keyCount } from "../../../../views/live/panels/etcd/keyspace.ts";
 import { rect, type Shapes, stroke, tag } from "../../../../shared/draw/svg.ts";
 import { centreOf, clamp } from "../../../../views/stage/stack/picture/geometry.ts";
 import { PICTURE_MESSAGES } from "../../../../views/stage/stack/picture/messages.ts";
@@ -14,7 +14,7 @@ import {
   type TerminalFace,
   type TerminalScene,
 } from "../../../../views/stage/stack/terminals/scene.ts";
-import { wordedLine } from "../../../../views/panels/etcd/shell-messages.ts";
+import { wordedLine } from "../../../../views/live/panels/etcd/shell-messages.ts";
 import type { DrawStyle } from "../style.ts";
 import { text } from "../text.ts";
 import { drawHead, drawLeaseBar, drawStoreHead } from "./lock.ts";

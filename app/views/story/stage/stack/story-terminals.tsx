@@ -1,6 +1,6 @@
 /** The whole stack of a run without a lock. A story with a lock does not load these parts. */
 import type { Lang } from "../../../../i18n/lang.ts";
-import { wordedLine } from "../../../panels/etcd/shell-messages.ts";
+import { wordedLine } from "../../../live/panels/etcd/shell-messages.ts";
 import { StoreList } from "../../../stage/stack/terminals/key-list.tsx";
 import { keyListOf } from "../../../stage/stack/terminals/rows.ts";
 import type { TerminalScene } from "../../../stage/stack/terminals/scene.ts";

@@ -1,0 +1,37 @@
+import type { Flight, FlightKind, Micros } from "../../../../engine/index.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
+
+export const FLIGHT_MESSAGES = defineMessages({
+  en: {
+    flightEntries: (count: number) => (count === 1 ? "append 1 entry" : `append ${count} entries`),
+    flightTitle: (kind: string, from: string, to: string) => `${kind}, ${from} to ${to}`,
+    flightHeld: "held manually",
+    flightStalled: "stalled: its link is cut",
+  },
+  zh: {
+    flightEntries: (count) => `追加 ${count} 个条目`,
+    flightTitle: (kind, from, to) => `${kind}，${from} 到 ${to}`,
+    flightHeld: "被手动扣住",
+    flightStalled: "等待：链路被切断",
+  },
+});
+
+export function flightName({ lang, text }: Language, flight: Pick<Flight, "kind" | "entryCount">): string {
+  return flight.kind === "append" && flight.entryCount > 0
+    ? FLIGHT_MESSAGES[lang].flightEntries(flight.entryCount)
+    : text(`flight.${flight.kind}`);
+}
+
+export function flightTitle(language: Language, flight: Flight): string {
+  return FLIGHT_MESSAGES[language.lang].flightTitle(flightName(language, flight), flight.from, flight.to);
+}
+
+/** Messages on a connection are only stalled by a cut link, and continue when it heals. */
+const CONNECTED: ReadonlySet<FlightKind> = new Set<FlightKind>(["connect", "request", "response", "close"]);
+
+export function arrivalText({ lang, seconds }: Language, { kind, arrivesAt, heldAt }: Flight, origin: Micros): string {
+  const messages = FLIGHT_MESSAGES[lang];
+  if (heldAt !== null) return CONNECTED.has(kind) ? messages.flightStalled : messages.flightHeld;
+  return arrivesAt === null ? messages.flightStalled : seconds(arrivesAt - origin);
+}

@@ -1,0 +1,62 @@
+import { useState } from "react";
+import { nameIn, type ProcessId } from "../../../../engine/index.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
+import { useText } from "../../../i18n/use-text.ts";
+import { usePlayer, useView } from "../../../playback/live/use.ts";
+import { readRunState } from "../../../playback/store/run-state.ts";
+import { accountFor, leaderOrPrimary, memberIds } from "../../../shared/view/facts.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import { Dialog } from "../../../shared/ui/dialog.tsx";
+import { Select } from "../../../shared/ui/select.tsx";
+import { CLUSTER_MESSAGES } from "./messages.ts";
+import { clientsOf, groupsOf, initialSides, partitionCommands, sideOptions, sidesAfterMove } from "./partition-form.ts";
+import css from "./stage.module.css";
+
+/** Assigns members and clients to sides. It opens on the current partition, so that a second one builds on it. */
+export default function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
+  const text = useText();
+  const lang = useLang();
+  const messages = useMessages(CLUSTER_MESSAGES);
+  const player = usePlayer();
+  const members = useView(memberIds);
+  const leader = useView(leaderOrPrimary);
+  const [{ view }] = useState(() => readRunState(player.runId));
+  const clients = clientsOf(view);
+  const nameOf = (id: ProcessId): string => nameIn(accountFor(view), id);
+  const [sides, setSides] = useState(() => initialSides(view));
+  const form = { members, clients, sides };
+  const groups = groupsOf(sides);
+  return (
+    <Dialog title={messages.partitionHeading} close={messages.close} onClose={onClose}>
+      <p>{messages.partitionHelp}</p>
+      <form
+        className={css["sides"]}
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (groups === null) return;
+          for (const command of partitionCommands(form, groups, view.cuts)) void player.dispatch(command);
+          onClose();
+        }}
+      >
+        <ul>
+          {[...members, ...clients].map((id) => (
+            <li key={id}>
+              <Select
+                label={id === leader ? `${id} (${text("role.leader")})` : nameOf(id)}
+                value={String(sides.findIndex((side) => side.includes(id)))}
+                options={sideOptions(form, id, lang)}
+                onChange={(side) => setSides(sidesAfterMove(form, id, Number(side)))}
+              />
+            </li>
+          ))}
+        </ul>
+        <p role="status">
+          {groups ? messages.sides(groups.map((side) => side.map(nameOf).join(" "))) : messages.oneSide}
+        </p>
+        <Button type="submit" look="solid" disabled={groups === null}>
+          {messages.partitionApply}
+        </Button>
+      </form>
+    </Dialog>
+  );
+}

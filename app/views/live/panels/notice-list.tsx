@@ -1,0 +1,244 @@
+/** The contents of the notices over the stage. Loaded with the first notice. */
+import { type ReactNode, useEffect } from "react";
+import {
+  type Goal,
+  mainCommand,
+  processName,
+  SECOND,
+  type SkippedCommand,
+  type SkippedFault,
+} from "../../../../engine/index.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
+import { originOf, stepKey } from "../../../playback/store/selectors.ts";
+import { runsRaft } from "../../../shared/view/facts.ts";
+import type { RefusedCommand } from "../../../playback/store/run-state.ts";
+import type { LinkProblem, Problem } from "../../../shared/problem.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import { Icon } from "../../../shared/ui/icon.tsx";
+import { describeFileProblem, describeLimit } from "../../file-problem.ts";
+import { NOTICE_MESSAGES } from "./notice-messages.ts";
+import css from "./panels.module.css";
+import skippedCss from "./skipped-commands.module.css";
+import { SiteLink } from "./site-link.tsx";
+
+const SHOWN_MS = 8_000;
+/** The site's other pages cannot be linked from a local file or a frame. */
+const HAS_SITE = location.protocol.startsWith("http") && window.top === window;
+
+/** Shows a refused command, the progress of a link's loading, or a list of problems. */
+export default function NoticeList({ shown }: { readonly shown: RefusedCommand | Goal | readonly Problem[] }) {
+  if ("why" in shown) return <RefusalNotice key={shown.serial} refused={shown} />;
+  return "n" in shown ? <ReplayNotice goal={shown} /> : <ProblemNotices problems={shown} />;
+}
+
+/** Progress is measured in events, because they determine how long the replay takes. */
+function ReplayNotice({ goal }: { readonly goal: Goal }) {
+  const { seconds } = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
+  const origin = useRunState(originOf);
+  const player = usePlayer();
+  const n = useRunState((state) => state.headN);
+  const message = messages.replayTo(seconds(goal.at - origin, 0));
+  return (
+    <p className={css["notice"]} data-late="">
+      <span>{message}</span>
+      <progress aria-label={message} max={goal.n} value={n} />
+      <Button onClick={() => void player.stopLoading()}>{messages.replayCancel}</Button>
+    </p>
+  );
+}
+
+function RefusalNotice({ refused }: { readonly refused: RefusedCommand }) {
+  const language = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
+  const player = usePlayer();
+  const { why } = refused;
+  useEffect(() => {
+    const timer = window.setTimeout(() => player.dismissRefusal(), SHOWN_MS);
+    return () => window.clearTimeout(timer);
+  }, [player]);
+  return (
+    <Notice onClose={() => player.dismissRefusal()}>
+      {language.translateText("refusal", why.rule, { ...why })} {messages.refusalUnchanged}
+    </Notice>
+  );
+}
+
+function ProblemNotices({ problems }: { readonly problems: readonly Problem[] }) {
+  const language = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
+  const player = usePlayer();
+  const lacksQuorum = useRunState(({ view }) => runsRaft(view) && !view.status.hasQuorum);
+  return problems.map((problem) => {
+    if (problem.kind === "retold" || problem.kind === "left-out")
+      return (
+        <Notice key={problem.kind} onClose={() => player.dismissProblem(problem)}>
+          {problem.kind === "retold" ? (
+            <ReinterpretedNotice {...problem} />
+          ) : (
+            <SkippedFaultsNotice faults={problem.faults} />
+          )}
+        </Notice>
+      );
+    const message = describeProblem(language, problem);
+    return (
+      <Notice key={message} danger={problem.kind !== "partly-loaded"} onClose={() => player.dismissProblem(problem)}>
+        {message} {problem.kind === "nothing-to-step-to" && lacksQuorum ? messages.noQuorum : null}
+        {HAS_SITE && problem.kind === "parameter" && problem.nearest !== undefined ? (
+          <>
+            <SiteLink to={`?story=${problem.nearest}`}>{messages.nearest(problem.nearest)}</SiteLink>{" "}
+          </>
+        ) : null}
+        {HAS_SITE && problem.kind === "parameter" && ["story", "lang"].includes(problem.name) ? (
+          <SiteLink to="stories/">{messages.allStories}</SiteLink>
+        ) : null}
+      </Notice>
+    );
+  });
+}
+
+interface NoticeProps {
+  readonly danger?: boolean;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+function Notice({ danger = false, onClose, children }: NoticeProps) {
+  const messages = useMessages(NOTICE_MESSAGES);
+  return (
+    <div className={css["notice"]} data-danger={danger ? "" : undefined}>
+      <div>{children}</div>
+      <Button look="quiet" square aria-label={messages.dismiss} onClick={onClose}>
+        <Icon name="close" size={12} />
+      </Button>
+    </div>
+  );
+}
+
+function describeProblem(
+  { lang, text, number, seconds }: Language,
+  problem: Exclude<Problem, { kind: "retold" | "left-out" }>,
+): string {
+  const messages = NOTICE_MESSAGES[lang];
+  switch (problem.kind) {
+    case "engine-start":
+    case "engine-failed":
+      return messages[problem.kind](problem.detail);
+    case "saved-run":
+      return messages.savedRun[problem.why];
+    case "no-workers":
+      return messages.noWorkers;
+    case "nothing-to-step-to":
+      return messages.nothingToStepTo(text(`transport.step.${stepKey(problem.step)}`));
+    case "diverged":
+      return messages.diverged(problem.expected, problem.actual, problem.n);
+    case "partly-loaded":
+      return messages.partlyLoaded(seconds(problem.loaded, 1), seconds(problem.of, 1));
+    case "parameter":
+      if (problem.name === "story") return messages.noStory(problem.value);
+      if (problem.name === "lang") return messages.noLanguage(problem.value);
+      return messages.parameter(problem.name, problem.value);
+    case "link":
+      return (problem.kept ? messages.linkKept : messages.linkNewRun)(
+        problem.file ? describeFileProblem(lang, problem.link) : describeLinkProblem({ lang, number }, problem.link),
+      );
+    default:
+      return messages.unknown(JSON.stringify(problem));
+  }
+}
+
+function describeLinkProblem({ lang, number }: Pick<Language, "lang" | "number">, link: LinkProblem): string {
+  const messages = NOTICE_MESSAGES[lang];
+  switch (link.why) {
+    case "too-large":
+      return messages.linkTooLarge(describeLimit(lang, link));
+    case "not-valid":
+      return link.limit === undefined
+        ? messages.linkNotValid(link.path)
+        : messages.linkPastLimit(link.path, number(link.limit));
+    case "not-replayable":
+      return messages.linkNotReplayable(link.detail);
+    default:
+      return messages.link[link.why];
+  }
+}
+
+/** Says which faults of the story will not be injected, and why. */
+function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFault[] }) {
+  const language = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
+  const origin = useRunState(originOf);
+  const inLab = useView(({ lab }) => lab !== null);
+  const lines = new Set(
+    faults.map((skipped) => skippedFaultLine(language, { ...skipped, at: skipped.at - origin }, inLab)),
+  );
+  return (
+    <>
+      {messages.skipped}
+      <ul>
+        {Array.from(lines, (line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function skippedFaultLine(
+  { lang, text, translateText, seconds }: Language,
+  { at, fault, why }: SkippedFault,
+  inLab: boolean,
+): string {
+  const messages = NOTICE_MESSAGES[lang];
+  const { type, process: id = null } = mainCommand(fault.action);
+  const process = id !== null && inLab ? processName(id) : id;
+  const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
+  if (why.rule === "no-trigger" || why.rule === "no-message") return messages.skippedNoTrigger(command);
+  return messages.rerunLine(
+    seconds(at, at % SECOND === 0 ? 0 : 3),
+    command,
+    translateText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
+      ...why,
+      ...(process !== null && { process }),
+    }),
+  );
+}
+
+interface ReinterpretedProps {
+  readonly by: "older" | "newer";
+  readonly leftOut: readonly SkippedCommand[];
+}
+
+/** Warns that a link from another engine version may end differently, and lists the commands that were skipped. */
+function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
+  const language = useLanguage();
+  const messages = useMessages(NOTICE_MESSAGES);
+  const origin = useRunState(originOf);
+  return (
+    <>
+      {messages.rerun[by]}
+      {leftOut.length === 0 ? null : (
+        <details className={skippedCss["skipped"]}>
+          <summary>{messages.rerunSkipped(leftOut.length)}</summary>
+          {leftOut.map((skipped) => skippedCommandLine(language, { ...skipped, at: skipped.at - origin })).join("\n")}
+        </details>
+      )}
+    </>
+  );
+}
+
+function skippedCommandLine(
+  { lang, text, translateText, seconds }: Language,
+  { at, command, mark, why }: SkippedCommand,
+): string {
+  const messages = NOTICE_MESSAGES[lang];
+  const title = text(`command.${command.type}`);
+  return messages.rerunLine(
+    seconds(at),
+    mark === undefined ? title : `${title} (${mark.kind}, ${mark.from} → ${mark.to})`,
+    why === null ? messages.rerunNotFound : translateText("refusal", why.rule, { ...why }),
+  );
+}

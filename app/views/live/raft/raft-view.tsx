@@ -1,0 +1,78 @@
+/** The two columns of the Raft view. A lock that is not on etcd shows its servers with it. */
+import { requestProgress } from "../panels/scenes/request-progress.ts";
+import { useMemo } from "react";
+import { useMessages } from "../../../i18n/store.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import { useRunState, useView } from "../../../playback/live/use.ts";
+import { inPast, subjectOf } from "../../../playback/store/selectors.ts";
+import { runsRaft } from "../../../shared/view/facts.ts";
+import { useThrottled } from "../../../playback/live/use-throttled.ts";
+import { useMedia } from "../../../shared/ui/use-media.ts";
+import { lazyPanel } from "../../boundary/lazy-panel.tsx";
+import { headlineSelector } from "../../stage/headline/cluster-status.ts";
+import { headlineDetails } from "../cluster/labels.ts";
+import { Ring } from "../cluster/ring.tsx";
+import { Card, Headline } from "../sandbox/parts.tsx";
+import { LiveLog } from "./live-log.tsx";
+import { RAFT_MESSAGES } from "./messages.ts";
+import css from "./raft.module.css";
+import { raftTitle } from "./title.ts";
+import { VoteTally } from "./vote-tally.tsx";
+import { WriteButton } from "./write-button.tsx";
+
+const StageTools = lazyPanel(() => import("../cluster/stage-tools.tsx"));
+
+const Unstarted = lazyPanel(() => import("../cluster/recovery/unstarted.tsx"));
+
+export function RaftControls() {
+  const messages = useMessages(RAFT_MESSAGES);
+  const isRaft = useView(runsRaft);
+  const isTouch = useMedia("(pointer: coarse)");
+  return (
+    <>
+      <RaftHeadline />
+      <div className={css["ring"]}>
+        <Ring />
+      </div>
+      {isRaft ? <VoteTally /> : null}
+      <div className={css["tools"]}>
+        <StageTools />
+      </div>
+      <p className={css["hint"]}>{isRaft ? messages[isTouch ? "touchHint" : "hint"] : messages.serverHint}</p>
+    </>
+  );
+}
+
+export function RaftHeadline() {
+  const language = useLanguage();
+  const messages = useMessages(RAFT_MESSAGES);
+  const head = useView(useMemo(() => headlineSelector(), []));
+  const isPast = useRunState(inPast);
+  const title = useRunState((state) => raftTitle(language, state.view, head, requestProgress(language, state)));
+  const details = head.status.is === "starting" ? messages.opening : headlineDetails(language, head);
+  return (
+    <div className={css["headline"]}>
+      <Headline title={useThrottled(title)}>
+        {useThrottled(details)}
+        {isPast ? ` · ${messages.rewound}` : null}
+      </Headline>
+      {head.absent ? <Unstarted /> : null}
+    </div>
+  );
+}
+
+export function RaftSubject() {
+  const messages = useMessages(RAFT_MESSAGES);
+  const isRegister = useRunState(subjectOf) === "raft";
+  const isZooKeeper = useRunState(({ spec }) => spec.config.lab?.system === "zookeeper");
+  return (
+    <Card
+      title={messages.log}
+      subtitle={isZooKeeper && messages.notZab}
+      panel="log"
+      actions={isRegister ? <WriteButton /> : null}
+    >
+      <LiveLog />
+    </Card>
+  );
+}

@@ -1,0 +1,98 @@
+import { beforeAll, expect, it } from "vitest";
+import { type Command, DEFAULT_CONFIG, MS, present, type ProcessId } from "../../../../engine/index.ts";
+import { REGISTER_ONLY } from "../../../../engine/scenario/registry.ts";
+import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
+import { languageOf, loadLang } from "../../../i18n/language.ts";
+import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";
+import { linksOf } from "../../stage/faults.ts";
+import { liveLanes } from "../timeline/live-lanes.ts";
+import { logRows } from "../../stage/log/rows.ts";
+import { explainIgnoredElection, explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";
+
+const ids = (names: string) => names.split(" ") as ProcessId[];
+const [N1, N5, C1] = ids("n1 n5 c1") as [ProcessId, ProcessId, ProcessId];
+
+beforeAll(() => loadLang("en"));
+
+/** Runs commands, and advances to times in ms, after n5 has been elected. */
+async function play(...steps: readonly (Command | number)[]) {
+  const run = createCoordinator(REGISTER_ONLY, null);
+  let view = applyDelta(EMPTY_MIRROR, (await run.open("run", { seed: 7, config: DEFAULT_CONFIG }, [], null)).delta);
+  for (const step of [800, ...steps]) {
+    const update =
+      typeof step === "number"
+        ? await run.advance("run", step * MS, Number.POSITIVE_INFINITY)
+        : (await run.dispatch("run", step)).update;
+    view = applyDelta(view, update.delta);
+  }
+  const candidacy = present(latestElection(view.candidacies)[0], "a candidacy");
+  const states = slotsOf(candidacy, candidacy.halves.flat(), view).map(({ state }) => state);
+  return { view, candidacy, states, sentences: explainVotes(languageOf("en"), candidacy, view) };
+}
+
+it("the tally stays after the election", async () => {
+  const { candidacy, states } = await play();
+  expect(candidacy).toMatchObject({ candidate: N5, term: 1, outcome: "won" });
+  expect(states).toEqual(["self", "granted", "granted", "granted", "granted"]);
+});
+
+it("a member with a stale log that times out is denied, with the reason", async () => {
+  const { view, states, sentences } = await play(
+    { type: "settings", settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] } },
+    { type: "crash", process: N1 },
+    { type: "write", client: C1, member: N5, value: "x=1" },
+    1_000,
+    { type: "restart", process: N1 },
+    { type: "time-out", process: N1 },
+    1_080,
+  );
+  expect(states).toEqual(["self", "denied", "denied", "denied", "denied"]);
+  expect(sentences.join()).toMatch(
+    /voted no: the voter’s log \(term 1, index 2\) is more up to date than n1’s \(term 1, index 1\)/,
+  );
+  const kinds = liveLanes(view, view.at, languageOf("en"), true).map(({ bands }) => bands.map(({ kind }) => kind));
+  expect([kinds[0], kinds[2]]).toEqual([["accepted"], ["vote-granted", "vote-denied"]]);
+});
+
+it("a pre-vote that is ignored because of the leader's lease says so", async () => {
+  const settings = { preVote: true, checkQuorum: true, readOnly: "safe", broken: [] } as const;
+  const { candidacy, sentences } = await play({ type: "settings", settings }, { type: "time-out", process: N1 }, 850);
+  expect(candidacy).toMatchObject({ candidate: N1, term: 2, pre: true });
+  expect(sentences.join()).toContain("ignored the request: the leader, n5, was heard from");
+});
+
+it("an election that CheckQuorum made the voters ignore is still explained during the next one", async () => {
+  const settings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] } as const;
+  const steps = [
+    { type: "settings", settings },
+    { type: "time-out", process: N1 },
+  ] as const;
+  expect((await play(...steps, 830)).states).toEqual(["self", "ignored", "ignored", "ignored", "ignored"]);
+  const { view, candidacy } = await play(...steps, 1_500);
+  expect(explainIgnoredElection(languageOf("en"), candidacy, view.candidacies)).toMatch(/^Voters ignored n1 in term 2/);
+});
+
+it("the log's rows say why they differ from the leader's, and what a repair overwrote", async () => {
+  const rowOfN5 = async (...steps: readonly (Command | number)[]) =>
+    logRows((await play(...steps)).view, languageOf("en"), 1, () => {}).find(({ id }) => id === N5);
+  const links = linksOf(N5, ids("n1 n2 n3 n4"));
+  const isolate = [{ type: "write", client: C1, member: N5, value: "x=1" }, { type: "cut", links }, 2_000] as const;
+  expect(await rowOfN5(...isolate)).toMatchObject({
+    note: expect.stringMatching(/^conflicts with n[1-4]$/),
+    fields: [{ text: "0" }, { text: "2" }],
+  });
+  expect((await rowOfN5(...isolate, { type: "crash", process: N5 }, 2_001))?.action?.label).toBe("Restart");
+  expect((await rowOfN5(...isolate, { type: "mend", links }, 3_500))?.note).toMatch(/was x=1$/);
+});
+
+it("a leader that is told to time out says why it does not", async () => {
+  const { view } = await play({ type: "time-out", process: N5 }, 801);
+  expect(view.notes.find(({ what }) => what === "campaign-refused")?.figures).toEqual({ rule: "already-leader" });
+});
+
+it("a joint configuration needs a majority of both halves", async () => {
+  const { candidacy } = await play();
+  const votes = { n1: { at: 0, answer: "granted", counted: true, reason: null } } as const;
+  expect(votesMissing({ ...candidacy, votes, halves: [ids("n1 n2 n3"), ids("n1 n4 n5")] })).toBe(2);
+  expect(votesMissing({ ...candidacy, votes, halves: [ids("n1 n2 n3"), ids("n1 n2 n5")] })).toBe(1);
+});

@@ -1,0 +1,130 @@
+/** Derives the vote tally of a candidacy: the state of each voter's slot, and the reason for each denial. */
+import {
+  type Candidacy,
+  type Flight,
+  isDown,
+  majority,
+  type MemberState,
+  type MemberView,
+  type Note,
+  type ProcessId,
+} from "../../../../engine/index.ts";
+import type { Lang } from "../../../i18n/lang.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { RAFT_MESSAGES } from "./messages.ts";
+
+/** In display order, so that the granted votes fill the tally towards the majority line. */
+const STATES = ["self", "granted", "in-flight", "denied", "ignored", "no-reply"] as const;
+type SlotState = (typeof STATES)[number];
+
+export interface Traffic {
+  readonly flights: ReadonlyMap<Flight["id"], Pick<Flight, "kind" | "from" | "to" | "term" | "lost">>;
+  readonly members: ReadonlyMap<ProcessId, Pick<MemberView, "fsyncs">>;
+}
+
+/** A member that is cut off asks for pre-votes for a term that somebody has won without it. */
+export const isInVain = ({ pre, term }: Candidacy, all: readonly Candidacy[]): boolean =>
+  pre && all.some((other) => !other.pre && other.outcome === "won" && other.term >= term);
+
+/** The latest candidacy of each candidate in the latest election, with the most relevant first. */
+export function latestElection(all: readonly Candidacy[]): readonly Candidacy[] {
+  // A member can time out just after another has started a higher term. That election, not the later one, decides.
+  const isOvertaken = ({ term, from }: Candidacy): boolean =>
+    all.some((other) => other.term > term && other.outcome === "won" && !other.pre && (other.to ?? from) >= from);
+  const last = all.findLast((one) => !isOvertaken(one) && !isInVain(one, all));
+  // A pre-vote makes nobody a candidate.
+  const inTerm = all.filter(({ term }) => term === last?.term);
+  const rivals = inTerm.filter(
+    (one) => !one.pre || (one === last && !isInVain(one, all)) || inTerm.every(({ pre }) => pre),
+  );
+  const latest = new Map(rivals.map((one) => [one.candidate, one]));
+  const rank = ({ outcome, pre }: Candidacy): number => (outcome === "open" ? 2 : outcome === "won" && !pre ? 1 : 0);
+  return [...latest.values()].toSorted((a, b) => rank(b) - rank(a) || a.id - b.id);
+}
+
+function slotState({ candidate, outcome, votes, term }: Candidacy, id: ProcessId, view: Traffic): SlotState {
+  const vote = votes[id];
+  if (id === candidate) return vote?.counted === true || outcome !== "open" ? "self" : "in-flight";
+  if (vote?.answer === "denied" || vote?.answer === "ignored") return vote.answer;
+  if (vote?.counted === true) return "granted";
+  for (const flight of view.flights.values()) {
+    if (flight.lost !== null || flight.term !== term) continue;
+    const isRequest = flight.kind.endsWith("vote-request") && flight.from === candidate && flight.to === id;
+    const isReply = flight.kind === "vote-granted" && flight.from === id && flight.to === candidate;
+    if (isRequest || isReply) return "in-flight";
+  }
+  if (vote?.answer !== "granted") return "no-reply";
+  // A winner stops counting at the majority. Until then, a voter replies only once its vote is on disk.
+  if (outcome === "won") return "granted";
+  return outcome === "open" && (view.members.get(id)?.fsyncs ?? 0) > 0 ? "in-flight" : "no-reply";
+}
+
+export function slotsOf(candidacy: Candidacy, voters: readonly ProcessId[], view: Traffic) {
+  return voters
+    .map((id) => ({ id, state: slotState(candidacy, id, view) }))
+    .toSorted((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state));
+}
+
+/** @param now the candidate as it is now, if that is known. A tally stays on screen after its winner has gone. */
+export function resultText(
+  { outcome, pre, term, halves }: Candidacy,
+  half: number,
+  lang: Lang,
+  now?: MemberState,
+): string {
+  const messages = RAFT_MESSAGES[lang];
+  if (outcome === "open") return messages.toWin(majority(halves[half]?.length ?? 0));
+  if (outcome === "lost") return messages.lost;
+  const isGone = now !== undefined && (isDown(now.liveness) || now.role !== "leader" || now.term !== term);
+  return isGone && !pre ? messages.deposed : messages.won(pre);
+}
+
+/** The fewest further votes that would win. One vote can count in both halves of a joint configuration. */
+export function votesMissing({ halves, votes }: Candidacy): number {
+  const isCounted = (id: ProcessId): boolean => votes[id]?.counted === true && votes[id].answer === "granted";
+  const missing = halves.map((half) => Math.max(0, majority(half.length) - half.filter(isCounted).length));
+  const shared = halves[0]?.filter((id) => !isCounted(id) && halves[1]?.includes(id) === true).length ?? 0;
+  return Math.max(0, ...missing, missing.reduce((a, b) => a + b, 0) - shared);
+}
+
+/** A sentence for each vote that was denied, ignored or lost. Voters with the same reason share a sentence. */
+export function explainVotes(language: Language, candidacy: Candidacy, view: Traffic): readonly string[] {
+  const messages = RAFT_MESSAGES[language.lang];
+  const voters = [...new Set(candidacy.halves.flat())];
+  const groups = new Map<string, { ids: string[]; sentence: (ids: string) => string }>();
+  for (const { id, state } of slotsOf(candidacy, voters, view)) {
+    const vote = candidacy.votes[id];
+    if (vote === undefined || (state !== vote.answer && state !== "no-reply") || state === "granted") continue;
+    const reason = vote.reason === null ? "" : describeReason(language, candidacy.candidate, vote.reason);
+    const sentence = (ids: string) => messages[vote.answer === "granted" ? "uncounted" : vote.answer](ids, reason);
+    const key = sentence("");
+    groups.set(key, { ids: [...(groups.get(key)?.ids ?? []), id], sentence });
+  }
+  return Array.from(groups.values(), ({ ids, sentence }) => sentence(language.list(ids)));
+}
+
+/**
+ * Explains an election that the voters ignored just before this one. Its higher term deposes the leader, so the next
+ * election replaces its tally within one timeout, which is too soon to read it.
+ */
+export function explainIgnoredElection(language: Language, shown: Candidacy, all: readonly Candidacy[]): string | null {
+  const isIgnored = ({ votes }: Candidacy): boolean =>
+    Object.values(votes).some(({ reason }) => reason?.["rule"] === "leader-lease");
+  // Split votes may lie in between, but no successful election.
+  const before = all.findLast((one) => one.term < shown.term && !one.pre && (one.outcome === "won" || isIgnored(one)));
+  if (before === undefined || before.outcome === "won" || isIgnored(shown)) return null;
+  return RAFT_MESSAGES[language.lang].ignoredBefore(before.candidate, before.term);
+}
+
+function describeReason(language: Language, candidate: ProcessId, reason: Note["figures"]): string {
+  const { newerLog, lastEntry, alreadyVoted, leaderAlive } = RAFT_MESSAGES[language.lang];
+  const { rule, vote, leader } = reason;
+  if (rule === "one-vote-a-term" && typeof vote === "string") return alreadyVoted(vote);
+  if (rule === "leader-lease") return leaderAlive(String(leader));
+  if (rule !== "log-up-to-date") return language.translateText("rule", String(rule), reason);
+  const entry = (name: string): string => {
+    const [term = "", index = ""] = String(reason[name]).split("/");
+    return lastEntry(term, index);
+  };
+  return newerLog(candidate, entry("ours"), entry("theirs"));
+}

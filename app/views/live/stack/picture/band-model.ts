@@ -1,0 +1,72 @@
+/** The two bands of the picture's bar: who holds the lock or how many leases there are, and who leads. */
+import { type Account, clientName, type Micros, type SpanKind } from "../../../../../engine/index.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import { LIVE_MESSAGES } from "./messages.ts";
+
+export interface Band {
+  readonly from: Micros;
+  readonly to: Micros;
+  /** `rival`: a stale belief beside a true one, which splits the band in two. */
+  readonly look: "holds" | "leads" | "asks" | "stale" | "rival";
+  readonly wordings: readonly string[];
+}
+
+/** @param end the time at which open bands end */
+export function bandsOf({ spans, holds, subject }: Account, end: Micros, lang: Lang): readonly [Band[], Band[]] {
+  const messages = LIVE_MESSAGES[lang];
+  const of = (kind: SpanKind, look: Band["look"]): Band[] =>
+    spans.flatMap(({ kind: own, from, to, process }) =>
+      own === kind
+        ? { from, to: to ?? end, look, wordings: look === "leads" ? [messages.leads(process), process] : [] }
+        : [],
+    );
+  const held = holds.flatMap(({ client, from, to, isLease }): Band | [] => {
+    if (client === null || isLease) return [];
+    const name = clientName(client);
+    // Where no lock is used, several clients may be listed at once.
+    return {
+      from,
+      to: to ?? end,
+      look: "holds",
+      wordings: subject === "lock" || subject === "lead" ? [messages.holds(name), name] : [],
+    };
+  });
+  const leads = of("leader", "leads");
+  // A member that is cut off campaigns in vain while another leads.
+  const campaigns = of("candidate", "asks").filter(({ from }) =>
+    leads.every((one) => from < one.from || from >= one.to),
+  );
+  return [
+    [...withStale(held, of("stale-holder", "stale")), ...leaseBands(holds, end, lang)],
+    [...campaigns, ...withStale(leads, of("stale-leader", "stale"))],
+  ];
+}
+
+function leaseBands(holds: Account["holds"], end: Micros, lang: Lang): Band[] {
+  const leases = holds.filter(({ isLease }) => isLease);
+  const changes = leases.flatMap(({ from, to }) => [
+    { at: from, by: 1 },
+    { at: to ?? end, by: -1 },
+  ]);
+  let count = 0;
+  return changes
+    .sort((a, b) => a.at - b.at)
+    .flatMap(({ at, by }, i): Band | [] => {
+      count += by;
+      const to = changes[i + 1]?.at ?? at;
+      return count > 0 && to > at ? { from: at, to, look: "holds", wordings: [LIVE_MESSAGES[lang].leases(count)] } : [];
+    });
+}
+
+function withStale(real: readonly Band[], stale: readonly Band[]): Band[] {
+  const rivals = stale.flatMap((one) =>
+    real.flatMap((other): Band | [] => {
+      const from = Math.max(one.from, other.from);
+      const to = Math.min(one.to, other.to);
+      return from < to ? { from, to, look: "rival", wordings: [] } : [];
+    }),
+  );
+  // The red half would lie over a name.
+  const isSplit = ({ from, to }: Band): boolean => rivals.some((rival) => rival.from < to && from < rival.to);
+  return [...stale, ...real.map((band) => (isSplit(band) ? { ...band, wordings: [] } : band)), ...rivals];
+}

@@ -1,0 +1,56 @@
+/** The short timeline of the picture's bar. The full one is in the drawer. */
+import { memo, useMemo } from "react";
+import { useLang } from "../../../../i18n/store.ts";
+import { useThrottledView } from "../../../../playback/live/use-throttled.ts";
+import { useRunState } from "../../../../playback/live/use.ts";
+import { usePalette } from "../../../../shared/ui/palette.ts";
+import { accountFor } from "../../../../shared/view/facts.ts";
+import { fit } from "../../../stage/stack/picture/text-fit.ts";
+import { hasSameLanes } from "../../timeline/live-lanes.ts";
+import { type Plot, Scrubber, useOpenEnd } from "../../timeline/scrubber.tsx";
+import { bandsOf } from "./band-model.ts";
+import css from "./bar.module.css";
+
+/** A name is shown only up to the playhead, which is noted in steps of this many pixels. */
+const NAME_STEP = 12;
+/** A run may go on for hours. So bands that are narrower than this share one element. */
+const SLIVER_BELOW = 16;
+
+export default function Bands() {
+  return <Scrubber className={css["bands"]}>{(plot) => <Rows {...plot} />}</Scrubber>;
+}
+
+const Rows = memo(function Rows({ x, span }: Plot) {
+  const lang = useLang();
+  const { scale } = usePalette();
+  const run = useThrottledView("furthest", hasSameLanes);
+  const end = useOpenEnd(span);
+  const playhead = useRunState(({ view }) => Math.floor(x(view.at) / NAME_STEP) * NAME_STEP);
+  const rows = useMemo(() => bandsOf(accountFor(run), end, lang), [run, end, lang]);
+  return rows.map((bands, row) => {
+    const boxes = bands.map((band) => ({
+      ...band,
+      left: x(band.from),
+      width: Math.max(2, x(band.to) - x(band.from) - 1),
+    }));
+    const slivers = new Map<string, Set<string>>();
+    for (const { look, left, width } of boxes.filter((box) => box.width < SLIVER_BELOW)) {
+      const outline = `M${Math.round(left)} 0h${Math.round(width)}v99H${Math.round(left)}z`;
+      slivers.set(look, (slivers.get(look) ?? new Set<string>()).add(outline));
+    }
+    return (
+      <div key={row === 0 ? "holder" : "leader"} className={css["row"]} aria-hidden>
+        {boxes
+          .filter(({ width }) => width >= SLIVER_BELOW)
+          .map(({ from, to, look, wordings, left, width }) => (
+            <span key={`${look} ${from} ${wordings[0] ?? ""}`} data-band={look} style={{ left, width }}>
+              {fit([...wordings, ""], { size: 13 }, (Math.min(x(to), playhead) - x(from)) / scale - 8)}
+            </span>
+          ))}
+        {[...slivers].map(([look, all]) => (
+          <span key={look} data-band={look} style={{ left: 0, right: 0, clipPath: `path("${[...all].join("")}")` }} />
+        ))}
+      </div>
+    );
+  });
+});

@@ -1,0 +1,95 @@
+/** The bar under the picture: the faults, the playback controls, and a short timeline. */
+import { memo, type ReactNode } from "react";
+import { useMessages } from "../../../../i18n/store.ts";
+import { useRunState, useStarted, useView } from "../../../../playback/live/use.ts";
+import { awaitsEngine, isStepping } from "../../../../playback/store/selectors.ts";
+import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
+import { Notices } from "../../panels/notices.tsx";
+import { hasLock } from "../../../stage/lock/card-model.ts";
+import { flag, rem } from "../../../stage/stack/picture/style.ts";
+import { Transport } from "../../timeline/transport.tsx";
+import { firstFault } from "../choices.ts";
+import { CrashButton, PartitionButton, PauseButton } from "../fault-buttons.tsx";
+import { CONTROL_MESSAGES } from "../messages.ts";
+import { More } from "../more.tsx";
+import { CodeButton } from "./code-choice.tsx";
+import { StepBackButton, StepThroughButton } from "../stepping.tsx";
+import { placeTools, type Tool } from "./bar-tools.ts";
+import css from "./bar.module.css";
+import { hasGuide } from "./guide.ts";
+import { CODE_BESIDE_FROM, type Measures } from "./measures.ts";
+
+const GuideButton = lazyPanel(() => import("./guide-button.tsx"));
+const Bands = lazyPanel(() => import("./bands.tsx"));
+
+/** What the page around the picture adds to the bar, or leaves out. */
+export interface BarParts {
+  readonly isEmbed?: boolean;
+  readonly canAct?: boolean;
+  /** Takes the place of the playback controls. */
+  readonly transport?: ReactNode;
+  readonly hasTimeline?: boolean;
+  /** Stands at the timeline's end. */
+  readonly branches?: ReactNode;
+  /** Stands under "More controls". */
+  readonly more?: ReactNode;
+}
+
+interface Props extends BarParts {
+  readonly measures: Measures;
+  readonly width: number;
+}
+
+export const Bar = memo(function Bar(props: Props) {
+  const { measures, width, isEmbed = false, canAct = true, transport, hasTimeline = true, branches, more } = props;
+  const { faults } = useMessages(CONTROL_MESSAGES);
+  const steps = useRunState(isStepping);
+  // Parts that the first picture can do without must not delay the engine's download.
+  const isStarting = useRunState(awaitsEngine);
+  const started = useStarted() && !isStarting;
+  const first = useView(firstFault);
+  const isLock = useView(({ lab }) => lab !== null && hasLock(lab));
+  const { row, menu } = placeTools({
+    width,
+    isStepping: steps,
+    hasLock: isLock,
+    hasTerminals: useView(({ lab }) => lab === null),
+    first,
+    isEmbed,
+    hasGuide: useRunState(hasGuide),
+  });
+  const tools: Record<Tool, ReactNode> = {
+    crash: <CrashButton key="crash" />,
+    pause: <PauseButton key="pause" />,
+    partition: <PartitionButton key="partition" />,
+    guide: <GuideButton key="guide" />,
+    stepBack: <StepBackButton key="back" />,
+    stepThrough: <StepThroughButton key="step" />,
+    code: <CodeButton key="code" byDefault={steps && width >= CODE_BESIDE_FROM} />,
+  };
+  return (
+    <div
+      className={css["bar"]}
+      style={{ minHeight: canAct ? rem(measures.bar) : undefined }}
+      data-kind={measures.kind}
+      data-stepping={flag(steps)}
+      data-control=""
+    >
+      <Notices />
+      {(canAct || more) && (
+        <div className={css["tools"]} role="group" aria-label={faults}>
+          {canAct && row.map((tool) => tools[tool])}
+          <More>
+            {canAct && menu.map((tool) => tools[tool])}
+            {more}
+          </More>
+        </div>
+      )}
+      <div className={css["time"]}>
+        {transport ?? <Transport isStacked />}
+        {hasTimeline && started && <Bands />}
+        <div className={css["branches"]}>{started && branches}</div>
+      </div>
+    </div>
+  );
+});

@@ -1,0 +1,71 @@
+/** The headline above a live picture, and the room in which that picture scrolls. */
+import { type ReactNode, useEffect } from "react";
+import { focusOn } from "../../../../playback/live/stack.ts";
+import { usePlayer } from "../../../../playback/live/use.ts";
+import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
+import type { PictureProps } from "../../../stage/stack/picture/controls.ts";
+import type { Room } from "../../../stage/stack/picture/layout.ts";
+import { MotionContext } from "../../../stage/stack/picture/motion.ts";
+import { Picture, type PictureParts } from "../../../stage/stack/picture/picture.tsx";
+import { flag } from "../../../stage/stack/picture/style.ts";
+import { useRoom } from "../../../stage/stack/use-room.ts";
+import { type HeadlineProps, PictureHeadline } from "./headline.tsx";
+import { CLEARANCE } from "./measures.ts";
+import { useMotion } from "./use-motion.ts";
+import css from "./view.module.css";
+
+const Overlay = lazyPanel(() => import("./overlay.tsx"));
+
+export const inPixels = ({ width, height }: Room): Room => ({ width: width * 16, height: height * 16 });
+
+/** What the page decides about its column. */
+export type ColumnProps = Pick<HeadlineProps, "layers" | "measures" | "width" | "aside" | "canAct">;
+
+export function Column({ children, ...props }: HeadlineProps & { readonly children: (room: Room) => ReactNode }) {
+  const [measure, all] = useRoom();
+  const { width, height } = inPixels(all);
+  useEscape(props.layers.model.followed !== null);
+  return (
+    <div className={css["column"]}>
+      <PictureHeadline {...props} />
+      <div className={css["room"]} inert={!props.canAct}>
+        <div ref={measure} className={css["extent"]} />
+        {width > 0 && children({ width, height: height - CLEARANCE })}
+      </div>
+    </div>
+  );
+}
+
+interface MovingProps extends PictureProps, PictureParts {
+  readonly room: Room;
+  readonly popups: ReactNode;
+}
+
+export function MovingPicture({ room, popups, children, ...props }: MovingProps) {
+  const { scene, controls } = props;
+  return (
+    <div className={css["scroller"]} data-scrolls={flag(scene.layout.height > room.height + CLEARANCE)}>
+      <MotionContext value={useMotion()}>
+        <Picture {...props}>
+          {children}
+          <Overlay scene={scene} controls={controls} />
+        </Picture>
+      </MotionContext>
+      {popups}
+    </div>
+  );
+}
+
+/** `Escape` ends following, unless it closes a menu or a dialog. */
+function useEscape(isFollowing: boolean): void {
+  const player = usePlayer();
+  useEffect(() => {
+    const stop = ({ key, target }: KeyboardEvent): void => {
+      const isTaken =
+        target instanceof Element && target.closest("dialog, [role=dialog], [role=menu], [data-more], aside");
+      if (key === "Escape" && !isTaken) focusOn(player, { followed: undefined });
+    };
+    if (isFollowing) addEventListener("keydown", stop, true);
+    return () => removeEventListener("keydown", stop, true);
+  }, [isFollowing, player]);
+}

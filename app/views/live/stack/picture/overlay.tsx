@@ -1,0 +1,32 @@
+/** What lies over the live picture. The first picture needs none of it, so it loads afterwards. */
+import { useLang } from "../../../../i18n/store.ts";
+import { Button } from "../../../../shared/ui/button.tsx";
+import { Icon } from "../../../../shared/ui/icon.tsx";
+import { CLUSTER_MESSAGES } from "../../cluster/messages.ts";
+import type { PictureProps } from "../../../stage/stack/picture/controls.ts";
+import { Flights } from "../../../stage/stack/picture/flights.tsx";
+import { IncidentCard } from "../../../stage/stack/picture/incident-card.tsx";
+import { Tokens } from "../../../stage/stack/picture/tokens.tsx";
+import GuideButton from "./guide-button.tsx";
+import { chooseCard, useIncident } from "./use-incident.ts";
+
+export default function Overlay(props: PictureProps) {
+  const { close } = CLUSTER_MESSAGES[useLang()];
+  const incident = useIncident();
+  const { scene } = props;
+  if (incident === null)
+    return (
+      <>
+        <Flights {...props} />
+        <Tokens scene={scene} />
+      </>
+    );
+  return (
+    <IncidentCard scene={scene} incident={incident}>
+      <GuideButton isOnCard />
+      <Button look="quiet" square aria-label={close} onClick={() => chooseCard(incident.write, false)}>
+        <Icon name="close" />
+      </Button>
+    </IncidentCard>
+  );
+}

@@ -1,0 +1,119 @@
+/** What a click in the live picture opens: a member's panel, a client's menu, a list, or the log's slider. */
+import type { ComponentProps } from "react";
+import { isDown, type MessageId, type ProcessId } from "../../../../../engine/index.ts";
+import { useLanguage } from "../../../../i18n/use-text.ts";
+import { focusOn } from "../../../../playback/live/stack.ts";
+import { usePlayer } from "../../../../playback/live/use.ts";
+import { readRunState } from "../../../../playback/store/run-state.ts";
+import { Range } from "../../../../shared/ui/field.tsx";
+import { MenuAt } from "../../../../shared/ui/menu.tsx";
+import { PopoverAt } from "../../../../shared/ui/popover.tsx";
+import FlightPopover from "../../cluster/flight-popover.tsx";
+import ProcessMenu from "../../cluster/process-menu.tsx";
+import { namingOf } from "../../../stage/stack/naming.ts";
+import type { Opening, PictureControls } from "../../../stage/stack/picture/controls.ts";
+import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
+import type { Scene } from "../../../stage/stack/picture/scene.ts";
+import { pauseBeforeWrite } from "../../lock/guided-offer.ts";
+import { LOCK_MESSAGES } from "../../../stage/lock/messages.ts";
+import { guideStepIn } from "./guide.ts";
+import { showCode } from "./code-choice.tsx";
+import { LIVE_MESSAGES } from "./messages.ts";
+import css from "./popups.module.css";
+
+export interface Opened extends Opening {
+  readonly what: Parameters<PictureControls["open"]>[0] | MessageId;
+  readonly opener: HTMLElement | null;
+}
+
+interface Props {
+  readonly opened: Opened;
+  readonly scene: Scene;
+  readonly range: ComponentProps<typeof Range> | null;
+  readonly onClose: () => void;
+}
+
+export default function Popups({ opened: { what, opener, ...at }, scene, range, onClose }: Props) {
+  const { lang } = useLanguage();
+  const player = usePlayer();
+  const messages = LIVE_MESSAGES[lang];
+  const { store, cards, tiles } = scene;
+  const place = { ...at, onClose };
+  if (typeof what === "number") return <FlightPopover message={what} {...place} />;
+  if (what === "log")
+    return (
+      <PopoverAt label={PICTURE_MESSAGES[lang].older} {...place}>
+        {range && <Range {...range} />}
+      </PopoverAt>
+    );
+  if (what === "keys" || what === "clients") {
+    const kind = what === "keys" ? "key" : "client";
+    const title = what === "keys" ? messages.allKeys : messages.allClients;
+    const items =
+      what === "keys" ? store.keys : tiles.map(({ id, name, tile }) => ({ id, label: `${name}: ${tile.description}` }));
+    const entries = items.map(({ id, label }) => ({
+      id,
+      title: label,
+      onSelect: () => focusOn(player, { followed: { kind, id } }),
+    }));
+    return <MenuAt label={title} {...{ title, entries }} {...place} returnTo={opener} />;
+  }
+  const client = [...cards, ...tiles].find(({ id }) => id === what);
+  if (client === undefined) {
+    const viewStore = { id: "store", title: messages.viewStore, onSelect: () => focusOn(player, { member: what }) };
+    return (
+      <ProcessMenu
+        id={what}
+        {...place}
+        onWrite={null}
+        about={<MemberFacts scene={scene} id={what} />}
+        more={[viewStore]}
+      />
+    );
+  }
+  const about = (
+    <div className={css["about"]}>
+      <b>{messages.followed.client(client.name, client.card.text[0])}</b> <div>{client.description}</div>
+    </div>
+  );
+  const step = guideStepIn(readRunState(player.runId));
+  const canPause = step?.is === "pause" && step.client === what;
+  const pause = {
+    id: "before-write",
+    title: LOCK_MESSAGES[lang].pauseBeforeWrite(client.name),
+    onSelect: () => void pauseBeforeWrite(player, what),
+  };
+  const code = { id: "code", title: messages.showCode, separated: true, onSelect: () => showCode(true) };
+  return <ProcessMenu id={what} {...place} onWrite={null} about={about} more={canPause ? [pause, code] : [code]} />;
+}
+
+function MemberFacts({ scene: { view, members, language }, id }: { readonly scene: Scene; readonly id: ProcessId }) {
+  const { panel } = LIVE_MESSAGES[language.lang];
+  const member = view.members.get(id);
+  if (member === undefined) return id;
+  const { leader, term, votedFor, lastIndex, commit, liveness, role, panic } = member;
+  const revision = view.etcd?.members.get(id)?.revision;
+  const { nameOf } = namingOf(view, language.lang);
+  const connections = [...(view.etcd?.connections.values() ?? [])];
+  const served = connections.flatMap((one) => (one.member === id ? nameOf(one.id) : [])).sort();
+  const follows = role === "follower" && liveness === "running" && leader !== null;
+  const facts = [
+    [panel.votedFor, votedFor],
+    [panel.lastEntry, lastIndex],
+    [panel.committed, isDown(liveness) ? null : commit],
+    [panel.storeAt, revision && PICTURE_MESSAGES[language.lang].shortRevision(revision)],
+  ] as const;
+  return (
+    <div className={css["about"]}>
+      <b>{follows ? panel.follows(id, leader, term) : members.find((one) => one.id === id)?.label}</b>
+      <div className={css["facts"]}>
+        {facts.map(([name, value]) => (
+          <div key={name}>
+            {name} <b>{value ?? "–"}</b>{" "}
+          </div>
+        ))}
+      </div>
+      <div>{panic?.message ?? (served.length === 0 ? panel.servesNobody : panel.serves(language.list(served)))}</div>
+    </div>
+  );
+}

@@ -1,0 +1,114 @@
+/** Connects the picture's clicks to a live run. */
+import { type ReactNode, useState } from "react";
+import { type Command, type Flight, linkKey, type ProcessId } from "../../../../../engine/index.ts";
+import { useLanguage } from "../../../../i18n/use-text.ts";
+import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
+import { isMoving, isStepping, isWaiting } from "../../../../playback/store/selectors.ts";
+import { readRunState } from "../../../../playback/store/run-state.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
+import { flightTitle } from "../../cluster/flight-labels.ts";
+import { ACTION_MESSAGES } from "../../cluster/action-messages.ts";
+import { useSelectedClient } from "../../debugger/selection.ts";
+import { describeEntry } from "../../raft/log-entries.ts";
+import { useLogWindow } from "../../raft/use-log-window.ts";
+import { clickOn, commandFor, faultLabel, targetIn } from "../../../stage/faults.ts";
+import type { LogCursor } from "../../../stage/log/model.ts";
+import { namingOf } from "../../../stage/stack/naming.ts";
+import type { Opening, PictureControls } from "../../../stage/stack/picture/controls.ts";
+import type { Scene } from "../../../stage/stack/picture/scene.ts";
+import { entryAt } from "../log-facts.ts";
+import type { LayerProps } from "../use-layers.ts";
+import { ClientsHead, StoreHead } from "./heads.tsx";
+import { LIVE_MESSAGES } from "./messages.ts";
+import type { Opened } from "./popups.tsx";
+import { StepFooter } from "./step-footer.tsx";
+
+const Popups = lazyPanel(() => import("./popups.tsx"));
+
+/** A message that is stalled at a cut would only pile up there. The list of messages has those too. */
+const isOnItsWay = ({ lost, from, to }: Flight, { cuts }: Mirror): boolean =>
+  lost === null && !cuts.has(linkKey({ from, to }));
+
+interface Controls {
+  readonly controls: PictureControls;
+  /** The index in the log's first column. */
+  readonly first: number;
+  readonly pointed: ProcessId | null;
+  readonly popupIn: (scene: Scene) => ReactNode;
+}
+
+export function useControls(layers: LayerProps, columns: number): Controls {
+  const { view, etcd, model, following } = layers;
+  const { lab } = view;
+  const language = useLanguage();
+  const { lang } = language;
+  const messages = LIVE_MESSAGES[lang];
+  const player = usePlayer();
+  const steps = useRunState(isStepping);
+  const isPaused = useRunState((state) => !isMoving(state));
+  // A fault that waits for the engine is shown as busy.
+  useRunState(({ waiting }) => waiting);
+  const [opened, setOpened] = useState<Opened | null>(null);
+  const [pointed, setPointed] = useState<ProcessId | null>(null);
+  const marked = [...etcd.entries.values()].findLast(({ id }) => model.marks.entry.has(id));
+  const follow = (cursor: LogCursor): void => {
+    const entry = entryAt(view, cursor);
+    if (entry !== undefined) following.toggle("entry", entry.id);
+  };
+  const { first, cursor, gridProps, range } = useLogWindow(view, columns, follow, marked?.index);
+  const { onPointerUp: _, ...logProps } = gridProps;
+  const run = (command: Command | null) => (): void => void (command && player.dispatch(command));
+  const nameOf = (id: ProcessId): string => (view.memberIds.includes(id) ? id : namingOf(view, lang).nameOf(id));
+  const open = (what: Opened["what"], at: Opening): void => {
+    const client = lab?.clients.find(({ id }) => id === what);
+    if (client !== undefined) useSelectedClient.setState(client.id, true);
+    setOpened({ what, ...at, opener: document.activeElement instanceof HTMLElement ? document.activeElement : null });
+  };
+  const controls: PictureControls = {
+    following,
+    memberAction: (id) => {
+      const { name, command } = clickOn(targetIn(view, id));
+      const fault = faultLabel(name, lang);
+      return {
+        label: messages.clickTo(fault, id),
+        description: ACTION_MESSAGES[lang].memberHint(fault),
+        isBusy: isWaiting(command)(readRunState(player.runId)),
+        run: run(command),
+      };
+    },
+    linkAction: ({ id, from, to, look }) => {
+      const words = { cut: messages.reconnect, "one-way": messages.reconnectOneWay }[look as string] ?? messages.cut;
+      // A link's name does not change with the direction of its traffic.
+      const [a, b] = look === "one-way" || id.startsWith(`${from} `) ? [from, to] : [to, from];
+      return {
+        label: words(nameOf(a), nameOf(b)),
+        run: run(commandFor(targetIn(view, a, [b]), "reconnect", "isolate")),
+      };
+    },
+    menuLabel: ACTION_MESSAGES[lang].menuLabel,
+    open,
+    onPoint: setPointed,
+    flights: isPaused ? [...view.flights.values()].filter((flight) => isOnItsWay(flight, view)) : [],
+    flightLabel: (flight) => flightTitle(language, flight),
+    openFlight: ({ id }, at) => open(id, at),
+    linksLabel: messages.links,
+    log: {
+      props: logProps,
+      cursor,
+      about:
+        cursor === null
+          ? ""
+          : [describeEntry(language, view, cursor.id, cursor.index), ...(entryAt(view, cursor)?.keys ?? [])].join(" "),
+    },
+    footerOf:
+      steps && lab
+        ? (id) => <StepFooter id={id} lab={lab} doing={model.cards.find((card) => card.id === id)?.doing ?? ""} />
+        : null,
+    clientsHead: (room) => <ClientsHead room={room} />,
+    storeHead: (text) => <StoreHead {...{ view, model, text }} />,
+  };
+  const popupIn = (scene: Scene): ReactNode =>
+    opened && <Popups key={opened.what} {...{ opened, scene, range }} onClose={() => setOpened(null)} />;
+  return { controls, first, pointed, popupIn };
+}

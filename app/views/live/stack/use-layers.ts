@@ -1,0 +1,47 @@
+import type { EtcdView } from "../../../../engine/index.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import { focusOn } from "../../../playback/live/stack.ts";
+import { usePlayer, useRunState } from "../../../playback/live/use.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+import { shownView } from "../../../playback/store/selectors.ts";
+import type { StackFocus } from "../../../shared/link/stack-focus.ts";
+import { memoized } from "../../../shared/memoized.ts";
+import type { Following } from "../../stage/stack/follow.ts";
+import { type StackModel, stackModel } from "../../stage/stack/stack-model.ts";
+import { followedAfter } from "./choices.ts";
+
+/** The props of the layers that show etcd. */
+export interface LayerProps {
+  readonly view: Mirror;
+  readonly etcd: EtcdView;
+  readonly model: StackModel;
+  readonly following: Following;
+}
+
+const NO_FOCUS: StackFocus = {};
+
+/** The headline and the layers are far apart in the page, and share one model. A view belongs to one source. */
+const modelOf = memoized((view: Mirror) => {
+  let last: { language: Language; focus: StackFocus; model: StackModel | null } | undefined;
+  return (language: Language, focus: StackFocus, source: string | undefined): StackModel | null => {
+    if (last?.language !== language || last.focus !== focus)
+      last = { language, focus, model: stackModel(view, language, { ...focus, source }) };
+    return last.model;
+  };
+});
+
+/** Null in a run without etcd. */
+export function useLayers(): LayerProps | null {
+  const language = useLanguage();
+  const player = usePlayer();
+  const view = useRunState(shownView);
+  const focus = useRunState((state) => state.focus ?? NO_FOCUS);
+  const source = useRunState(({ spec }) => spec.config.lab?.source?.text);
+  const model = modelOf(view)(language, focus, source);
+  const { followed = null } = focus;
+  if (model === null || view.etcd === null) return null;
+  const toggle: Following["toggle"] = (kind, id) =>
+    focusOn(player, { followed: followedAfter(followed, { kind, id }) });
+  return { view, etcd: view.etcd, model, following: { followed, marks: model.marks, toggle } };
+}

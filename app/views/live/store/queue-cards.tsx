@@ -1,0 +1,61 @@
+import { etcdClientName, type EtcdView } from "../../../../engine/index.ts";
+import { useLang } from "../../../i18n/store.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+import { KeyCard } from "../../stage/stack/picture/key-card.tsx";
+import { PICTURE_MESSAGES } from "../../stage/stack/picture/messages.ts";
+import picture from "../../stage/stack/picture/picture.module.css";
+import { keyFace } from "../../stage/stack/picture/store-face.ts";
+import { pointStyle, rem } from "../../stage/stack/picture/style.ts";
+import { queueCards, queueName, queuesOf } from "../../stage/stack/queues.ts";
+import { useRoom } from "../../stage/stack/use-room.ts";
+import css from "./controls.module.css";
+
+const CARD = { least: 110, most: 180, height: 72, gap: 10 };
+/** Above each card stands its rank. */
+const RANK_HEIGHT = 18;
+
+/** The keys of each lock and election that a terminal has joined, in their order. */
+export default function QueueCards({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView }) {
+  const lang = useLang();
+  const [measure, room] = useRoom();
+  const space = room.width * 16 - 32;
+  const places = Math.max(2, Math.floor(space / (CARD.least + CARD.gap)));
+  return (
+    <div ref={measure} className={css["queues"]}>
+      {queuesOf(etcd).map((queue) => {
+        const keys = queueCards(queue, view, etcd, lang);
+        const shown = keys.slice(0, places);
+        const pitch = Math.min(CARD.most, space / Math.max(2, shown.length));
+        const boxAt = (place: number) => ({
+          x: place * pitch,
+          y: RANK_HEIGHT,
+          width: pitch - CARD.gap,
+          height: CARD.height,
+        });
+        return (
+          <div key={queue.lock} role="group" aria-label={queueName(queue, lang)}>
+            <code>{queue.lock}</code> {keys.length > places && PICTURE_MESSAGES[lang].moreKeys(keys.length - places)}
+            <div className={picture["picture"]} style={{ height: rem(RANK_HEIGHT + CARD.height + 4) }}>
+              {shown.map(({ id, rank, holds }, place) => (
+                <b key={id} style={pointStyle({ x: place * pitch + 8, y: 0 })} data-holds={holds}>
+                  {rank}
+                </b>
+              ))}
+              <ol>
+                {shown.map((key, place) => (
+                  <KeyCard
+                    key={key.id}
+                    face={keyFace(key, view.at, lang, (id) => etcdClientName(etcd, id))}
+                    box={boxAt(place)}
+                    at={view.at}
+                    lang={lang}
+                  />
+                ))}
+              </ol>
+            </div>
+          </div>
+        );
+      })}
+    </div>
+  );
+}
