@@ -1,6 +1,6 @@
 /** Learn's search, on the index that the built page has. */
 import type { Page } from "@playwright/test";
-import { KEYWORDS } from "../app/pages/catalog/browser/keywords.ts";
+import { KEYWORDS } from "../app/pages/learn/search/keywords.ts";
 import { expect, test } from "./harness.ts";
 import { HELD_OUT, type LabelledQuery, TUNING } from "./search-queries.ts";
 

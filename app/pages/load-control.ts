@@ -1,7 +1,7 @@
 /** Loads a slider with its views. */
 import { CONTROLS } from "virtual:stories/controls";
 import type { StoryBundle } from "../playback/playback.ts";
-import { loadControlViews } from "../views/control/lazy.ts";
+import { loadControlViews } from "../views/slider/lazy.ts";
 import { loadExtraViews } from "../views/story/extra.ts";
 
 export const CONTROL_NAMES: readonly string[] = [...CONTROLS.keys()];

@@ -6,7 +6,7 @@ import { confirmed, guessesIn, joinSource, splitSource } from "../labs/own/drive
 import type { Untested } from "../labs/own/source.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
-import { ownLab } from "../verify/search/own-lab.ts";
+import { ownLab } from "../verify/search/own/lab.ts";
 import { probedResultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText } from "./testing.ts";
 

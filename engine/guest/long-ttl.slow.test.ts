@@ -6,7 +6,7 @@ import { sample, shape } from "../harness/own-locks/samples.ts";
 import { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
-import { runTrial } from "../verify/search/lab-trial.ts";
+import { runTrial } from "../verify/search/lab/trial.ts";
 import { probedResultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText } from "./testing.ts";
 

@@ -6,7 +6,7 @@ import type { Untested } from "../labs/own/source.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { librariesIn } from "../systems/all/libraries.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
-import { ownLab } from "../verify/search/own-lab.ts";
+import { ownLab } from "../verify/search/own/lab.ts";
 import { probedResultsOf, resultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText } from "./testing.ts";
 

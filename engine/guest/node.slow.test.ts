@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { SECOND_SECTION } from "../labs/own/source.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
-import { ownLab } from "../verify/search/own-lab.ts";
-import { runAlone } from "../verify/search/own-runs.ts";
+import { ownLab } from "../verify/search/own/lab.ts";
+import { runAlone } from "../verify/search/own/runs.ts";
 import { NODE_MODULES } from "./compile.ts";
 import { effectsOf, labOfText, programOf } from "./testing.ts";
 

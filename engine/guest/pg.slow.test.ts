@@ -7,9 +7,9 @@ import { labRunConfig } from "../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
-import { LabExecution } from "../verify/search/lab-execution.ts";
+import { LabExecution } from "../verify/search/lab/execution.ts";
 import type { LabFault, LimitKind } from "../verify/search/lab-types.ts";
-import { ownLab } from "../verify/search/own-lab.ts";
+import { ownLab } from "../verify/search/own/lab.ts";
 import { resultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText, programOf } from "./testing.ts";
 

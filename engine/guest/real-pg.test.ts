@@ -13,8 +13,8 @@ import { sample } from "../harness/own-locks/samples.ts";
 import { edited } from "../harness/own-locks/variants.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
-import { LabExecution } from "../verify/search/lab-execution.ts";
-import { runAlone } from "../verify/search/own-runs.ts";
+import { LabExecution } from "../verify/search/lab/execution.ts";
+import { runAlone } from "../verify/search/own/runs.ts";
 import { labOfText } from "./testing.ts";
 
 const WORK_MS = 2_000;

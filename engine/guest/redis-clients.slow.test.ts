@@ -4,7 +4,7 @@ import { sample } from "../harness/own-locks/samples.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { librariesIn, versionsIn } from "../systems/all/libraries.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
-import { ownLab } from "../verify/search/own-lab.ts";
+import { ownLab } from "../verify/search/own/lab.ts";
 import { probedResultsOf, searchOf } from "../verify/search/testing.ts";
 import { compile } from "./compile.ts";
 import type { GuestEffect } from "./protocol.ts";

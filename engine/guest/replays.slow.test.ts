@@ -5,7 +5,7 @@ import { SECOND } from "../base/units.ts";
 import { sample } from "../harness/own-locks/samples.ts";
 import { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
-import { runTrial } from "../verify/search/lab-trial.ts";
+import { runTrial } from "../verify/search/lab/trial.ts";
 import { searchOf } from "../verify/search/testing.ts";
 import { labOfText, programOf } from "./testing.ts";
 

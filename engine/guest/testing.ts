@@ -3,7 +3,7 @@ import { guestAssets } from "../../scripts/build/guest-cache.mjs";
 import type { LabConfig } from "../labs/config.ts";
 import { installGuestEngine } from "../labs/own/source.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
-import { ownLab } from "../verify/search/own-lab.ts";
+import { ownLab } from "../verify/search/own/lab.ts";
 import { compile } from "./compile.ts";
 import { loadGuestEngine } from "./engine.ts";
 import type { GuestEffect, GuestInput } from "./protocol.ts";

@@ -4,7 +4,7 @@ import { pastedModule } from "../harness/own-locks/samples.ts";
 import { confirmed, joinSource, splitSource } from "../labs/own/driver.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
-import { ownLab } from "../verify/search/own-lab.ts";
+import { ownLab } from "../verify/search/own/lab.ts";
 import { probedResultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText, programOf } from "./testing.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { sample } from "../harness/own-locks/samples.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
-import { runTrial } from "../verify/search/lab-trial.ts";
+import { runTrial } from "../verify/search/lab/trial.ts";
 import { searchOf } from "../verify/search/testing.ts";
 import { compile } from "./compile.ts";
 import { labOfText, programOf, runtime, START } from "./testing.ts";

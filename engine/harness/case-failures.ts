@@ -10,8 +10,8 @@ import type { LabClientView } from "../trace/lab-view.ts";
 import { scenarioOf } from "../verify/lab-case.ts";
 import { run } from "../verify/run.ts";
 import type { FailingCase } from "../verify/search/failing-cases.ts";
-import { contendersOf, isRenewing, withOneTurn } from "../verify/search/lab-setups.ts";
-import { timingOf } from "../verify/search/lab-timing.ts";
+import { contendersOf, isRenewing, withOneTurn } from "../verify/search/lab/setups.ts";
+import { timingOf } from "../verify/search/lab/timing.ts";
 import { defaultLab } from "../verify/search/default-search.ts";
 
 type Row = FailingCase["row"];

@@ -1,9 +1,9 @@
 /** The worker API for "Find a failure". Only the site's worker bundle provides it. */
 import { present } from "../base/assert.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import { shrink } from "../verify/search/lab-counterexamples.ts";
-import { LabSearch } from "../verify/search/lab-search.ts";
-import { runTrial } from "../verify/search/lab-trial.ts";
+import { shrink } from "../verify/search/lab/counterexamples.ts";
+import { LabSearch } from "../verify/search/lab/search.ts";
+import { runTrial } from "../verify/search/lab/trial.ts";
 import type {
   LabFailure,
   LabPlan,
@@ -12,7 +12,7 @@ import type {
   LabTrialResult,
   LabTrialRun,
 } from "../verify/search/lab-types.ts";
-import { type OwnLab, ownLab } from "../verify/search/own-lab.ts";
+import { type OwnLab, ownLab } from "../verify/search/own/lab.ts";
 
 export interface Searching {
   /** Measures a user's program, and returns its lab. */

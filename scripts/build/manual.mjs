@@ -1,4 +1,4 @@
-/** `docs/` on the site, which `app/pages/catalog/manual` renders from the repository's Markdown. */
+/** `docs/` on the site, which `app/pages/learn/manual` renders from the repository's Markdown. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFiles, readText, ROOT, write } from "../lib/files.mjs";
@@ -8,8 +8,8 @@ import { fitForHosts } from "./hosting.mjs";
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildManual({ files }) {
-  /** @type {typeof import("../../app/pages/catalog/manual/pages.tsx")} */
-  const { manualOf } = await importSource("app/pages/catalog/manual/pages.tsx");
+  /** @type {typeof import("../../app/pages/learn/manual/pages.tsx")} */
+  const { manualOf } = await importSource("app/pages/learn/manual/pages.tsx");
   const docs = listFiles(join(ROOT, "docs")).map((name) => `docs/${name}`);
   const pages = [...docs.filter((path) => path.endsWith(".md")), "ARCHITECTURE.md", "CONTRIBUTING.md"];
   const sources = new Map(pages.map((path) => [path, readText(ROOT, path)]));

@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { framesOf, imageAt } from "../../app/features/export/clip.ts";
-import { postersOf, previewsOf } from "../../app/pages/catalog/posters.ts";
-import { tagsOf } from "../../app/pages/catalog/tags.tsx";
-import { CHINESE } from "../../app/pages/catalog/messages.tsx";
+import { postersOf, previewsOf } from "../../app/pages/learn/posters.ts";
+import { tagsOf } from "../../app/pages/learn/tags.tsx";
+import { CHINESE } from "../../app/pages/learn/messages.tsx";
 import { encodeLink } from "../../app/shared/link/link.ts";
 import { storyNamed } from "../../app/playback/live/stories.ts";
 import { present, SECOND } from "../../engine/index.ts";

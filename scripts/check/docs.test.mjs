@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { anchorOf, targetOf } from "../../app/pages/catalog/manual/paths.ts";
+import { anchorOf, targetOf } from "../../app/pages/learn/manual/paths.ts";
 import { ALL_STORIES } from "../../engine/story/catalog.ts";
 import { listFiles, ROOT } from "../lib/files.mjs";
 

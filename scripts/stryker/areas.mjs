@@ -18,11 +18,11 @@ export const AREAS = {
   },
   mistakes: {
     mutate: [
-      ...filesIn("engine/verify/search", "own-facts own-ledger own-limits own-mistakes own-problems"),
-      ...filesIn("engine/verify/search/kinds/expiring", "ledger limits measure mistakes renewal rules"),
-      ...filesIn("engine/verify/search/kinds/session", "diagnosis ledger measure rules"),
+      ...filesIn("engine/verify/search/own", "facts ledger limits mistakes problems"),
+      ...filesIn("engine/verify/search/own/kinds/expiring", "ledger limits measure mistakes renewal rules"),
+      ...filesIn("engine/verify/search/own/kinds/session", "diagnosis ledger measure rules"),
     ],
-    tests: ["engine/verify/search/own-!(*.slow).test.ts", "engine/verify/search/kinds/**/*.test.ts"],
+    tests: ["engine/verify/search/own/**/!(*.slow).test.ts"],
   },
   module: {
     mutate: [
@@ -137,8 +137,8 @@ export const AREAS = {
     tests: ["app/views/live/console/terminals.test.ts", "engine/systems/etcd/terminals.test.ts"],
   },
   search: {
-    mutate: filesIn("app/pages/catalog/browser", "listing search spelling words"),
-    tests: ["app/pages/catalog/browser/*.test.ts"],
+    mutate: filesIn("app/pages/learn/search", "listing search spelling words"),
+    tests: ["app/pages/learn/search/*.test.ts"],
   },
   pace: {
     mutate: ["app/playback/live/auto-speed.ts", "app/playback/live/course.ts"],

@@ -2,9 +2,9 @@
 import { SOURCE_MAX } from "../../../engine/labs/own/source.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { clientName } from "../../../engine/trace/names.ts";
-import { LabExecution } from "../../../engine/verify/search/lab-execution.ts";
+import { LabExecution } from "../../../engine/verify/search/lab/execution.ts";
 import type { LabTrial } from "../../../engine/verify/search/lab-types.ts";
-import { withSource } from "../../../engine/verify/search/own-blank-lab.ts";
+import { withSource } from "../../../engine/verify/search/own/blank-lab.ts";
 
 export interface Log {
   readonly at: number;

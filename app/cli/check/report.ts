@@ -15,7 +15,7 @@ import { isHolderShown, type LabSource } from "../../../engine/labs/own/source.t
 import { versionsIn } from "../../../engine/systems/all/libraries.ts";
 import { diagnosisOf } from "../../../engine/verify/search/diagnosis.ts";
 import type { FailureKind, LabTrialResult, LimitKind, MistakeKind } from "../../../engine/verify/search/lab-types.ts";
-import { rulesOf } from "../../../engine/verify/search/kinds/index.ts";
+import { rulesOf } from "../../../engine/verify/search/own/kinds/index.ts";
 import {
   type CardRow,
   failureIn,

@@ -6,10 +6,10 @@ import { joinSource, splitSource } from "../../../engine/labs/own/driver.ts";
 import { STALLED, type Untested } from "../../../engine/labs/own/source.ts";
 import type { RunToShare } from "../../../engine/scenario/run-file.ts";
 import { diagnosisOf } from "../../../engine/verify/search/diagnosis.ts";
-import { jobsToRepeat } from "../../../engine/verify/search/lab-stalls.ts";
+import { jobsToRepeat } from "../../../engine/verify/search/lab/stalls.ts";
 import type { LabTrialResult } from "../../../engine/verify/search/lab-types.ts";
-import type { OwnOptions } from "../../../engine/verify/search/own-lab.ts";
-import { HOW_TO_ANSWER } from "../../../engine/verify/search/own-questions.ts";
+import type { OwnOptions } from "../../../engine/verify/search/own/lab.ts";
+import { HOW_TO_ANSWER } from "../../../engine/verify/search/own/questions.ts";
 import {
   failureIn,
   headlineCell,

@@ -4,7 +4,7 @@ import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import { STORY_BLOCK } from "../../shared/player/manifest.ts";
 import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
-import { loadControlViews } from "../../views/control/lazy.ts";
+import { loadControlViews } from "../../views/slider/lazy.ts";
 import { loadViewsFor } from "../../views/story/lazy-views.ts";
 import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 

@@ -6,8 +6,8 @@ import { localize } from "../../i18n/messages.ts";
 import { judgePass, prepareRepair, problemIn } from "../challenge/fix/check.ts";
 import { CHALLENGE_MESSAGES } from "../challenge/messages.ts";
 import type { Pass } from "../../views/report/pass.ts";
-import { Search } from "../search/search.ts";
-import { endIdleWorkers } from "../search/worker.ts";
+import { Search } from "../failures/search.ts";
+import { endIdleWorkers } from "../failures/worker.ts";
 import { MARK_MESSAGES } from "./messages.ts";
 import type { Verdict } from "./verdict.ts";
 

@@ -8,7 +8,7 @@ import { type Answer, encodeChallenge, type NamedChallenge } from "../../shared/
 import { builtIn } from "../../shared/challenge/open.ts";
 import * as site from "../../shared/url/site.ts";
 import * as check from "../challenge/fix/check.ts";
-import * as pool from "../search/worker.ts";
+import * as pool from "../failures/worker.ts";
 import { Marking, type Row } from "./marking.ts";
 import { countsOf, identicalGroups, lineOf } from "./report.ts";
 

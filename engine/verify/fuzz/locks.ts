@@ -13,7 +13,7 @@ import { labRunConfig } from "../../scenario/labs.ts";
 import { pick } from "../../sim/commands/random-fault.ts";
 import { type Fault, mainCommand } from "../fault.ts";
 import type { Property, Scenario } from "../scenario.ts";
-import { RECOVERY } from "../search/lab-timing.ts";
+import { RECOVERY } from "../search/lab/timing.ts";
 import { drawGenerator, generatorContext, GENERATORS } from "./generators.ts";
 
 export const FUZZED_PROGRAMS: readonly DeclaredProgram[] = DECLARED.filter(

@@ -3,7 +3,7 @@
  * card and `lockstep check` all show this one.
  */
 import type { Micros } from "../../base/units.ts";
-import { jobsToRepeat } from "./lab-stalls.ts";
+import { jobsToRepeat } from "./lab/stalls.ts";
 import type { LabFailure, LabTrialResult, LimitKind, Mistake, MistakeKind } from "./lab-types.ts";
 import { refusalOf, type SearchResults } from "./report-card.ts";
 

@@ -3,7 +3,7 @@ import { present } from "../../base/assert.ts";
 import { declarationOf } from "../../labs/catalog.ts";
 import { clientIds, type LabConfig, releaseOf } from "../../labs/config.ts";
 import cases from "./failing-cases.json" with { type: "json" };
-import { contendersOf, isRenewing } from "./lab-setups.ts";
+import { contendersOf, isRenewing } from "./lab/setups.ts";
 import type { FailureKind, KnownBug } from "./lab-types.ts";
 
 export interface FailingCase {

@@ -4,8 +4,8 @@ import { labRunConfig } from "../../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { defaultLab, RECORDED_SEED } from "./default-search.ts";
-import { LabSearch } from "./lab-search.ts";
-import { jobsToRepeat } from "./lab-stalls.ts";
+import { LabSearch } from "./lab/search.ts";
+import { jobsToRepeat } from "./lab/stalls.ts";
 import type {
   FailureKind,
   LabFailure,

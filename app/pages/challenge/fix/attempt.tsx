@@ -11,7 +11,7 @@ import { Select } from "../../../shared/ui/select.tsx";
 import { localizeComment } from "../../../views/live/panels/code/comments.ts";
 import { pseudoCodeOf } from "../../../views/report/matrix-model.ts";
 import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
-import { Progress } from "../../search/progress.tsx";
+import { Progress } from "../../failures/progress.tsx";
 import css from "../challenge.module.css";
 import { isClaim, type Opened, type Origin } from "../claims.tsx";
 import { CHALLENGE_MESSAGES } from "../messages.ts";

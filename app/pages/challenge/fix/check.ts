@@ -2,9 +2,9 @@
 import { type FixChallenge, type Judgement, judgeRepair, type Repair } from "../../../../engine/challenge.ts";
 import type { Untested } from "../../../../engine/lock-labs.ts";
 import { labOfRepair } from "../../../shared/challenge/fix-file.ts";
-import { type Prepared, prepareProgram } from "../../search/program.ts";
+import { type Prepared, prepareProgram } from "../../failures/program.ts";
 import type { Pass } from "../../../views/report/pass.ts";
-import { refusalIn, specFor } from "../../search/search.ts";
+import { refusalIn, specFor } from "../../failures/search.ts";
 import { refuseDriver } from "./refuse-driver.ts";
 
 export async function prepareRepair({ subject }: FixChallenge, repair: Repair): Promise<Prepared> {

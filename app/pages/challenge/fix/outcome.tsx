@@ -6,12 +6,12 @@ import { messageOf } from "../../../playback/engine/engine.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { useAsync } from "../../../shared/ui/use-async.ts";
 import { goTo } from "../../handoff/source.ts";
-import { Counterexample } from "../../search/counterexample.tsx";
+import { Counterexample } from "../../failures/counterexample.tsx";
 import { runTitle } from "../../../views/report/headline.ts";
 import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
-import { RunView } from "../../search/run-view.tsx";
-import { storyOf } from "../../search/story.ts";
-import { repeatTrial } from "../../search/worker.ts";
+import { RunView } from "../../failures/run-view.tsx";
+import { storyOf } from "../../failures/story.ts";
+import { repeatTrial } from "../../failures/worker.ts";
 
 export function FailedRun({ example, property }: { readonly example: LabTrialResult; readonly property: FailureKind }) {
   const [messages, lang] = [useMessages(SEARCH_MESSAGES), useLang()];

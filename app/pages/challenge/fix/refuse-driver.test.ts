@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { labOfText } from "../../../../engine/guest/testing.ts";
 import { sample } from "../../../../engine/harness/own-locks/samples.ts";
 import { confirmed, joinSource } from "../../../../engine/lock-labs.ts";
-import { driverOf, type Prepared } from "../../search/program.ts";
-import { specFor } from "../../search/search.ts";
+import { driverOf, type Prepared } from "../../failures/program.ts";
+import { specFor } from "../../failures/search.ts";
 import { refuseDriver } from "./refuse-driver.ts";
 
 const MODULE = `import Redis from "ioredis";

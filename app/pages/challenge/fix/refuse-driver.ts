@@ -1,5 +1,5 @@
 /** A driver would do the player's part of a repair: testing the grant, doing the work and releasing the lock. */
-import { driverOf, type Prepared } from "../../search/program.ts";
+import { driverOf, type Prepared } from "../../failures/program.ts";
 
 export function refuseDriver(prepared: Prepared): Prepared {
   if (driverOf(prepared) === undefined) return prepared;

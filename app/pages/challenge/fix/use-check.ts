@@ -6,7 +6,7 @@ import { faultsToSearch, type FixChallenge, type Judgement, type Repair } from "
 import type { Untested } from "../../../../engine/lock-labs.ts";
 import { useAsync } from "../../../shared/ui/use-async.ts";
 import type { Pass } from "../../../views/report/pass.ts";
-import { type Findings, type LabSpec, Search, STARTING } from "../../search/search.ts";
+import { type Findings, type LabSpec, Search, STARTING } from "../../failures/search.ts";
 import { judgePass, prepareRepair, problemIn } from "./check.ts";
 
 export interface Check {

@@ -9,9 +9,9 @@ import { FIRST_LOCK_STORY, FIRST_SPEC } from "../../../playback/live/subjects.ts
 import { specOf } from "../../../playback/live/open-url.ts";
 import type { SharedRun } from "../../../shared/link/link.ts";
 import type { StoryStrings } from "../../../views/stage/words/strings.ts";
-import { EN } from "../../catalog/en.ts";
-import { describeEnding } from "../../catalog/entry.ts";
-import { ZH } from "../../catalog/zh.ts";
+import { EN } from "../../learn/en.ts";
+import { describeEnding } from "../../learn/entry.ts";
+import { ZH } from "../../learn/zh.ts";
 import { MESSAGES } from "../messages.ts";
 import type { EmbedOptions } from "../options.ts";
 

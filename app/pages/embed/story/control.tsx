@@ -3,7 +3,7 @@ import { present } from "../../../../engine/index.ts";
 import type { ControlPlayback } from "../../../playback/replay/controls.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { PlaybackContext } from "../../../playback/use.ts";
-import { controlViews } from "../../../views/control/lazy.ts";
+import { controlViews } from "../../../views/slider/lazy.ts";
 import { useStoryStrings } from "../../../views/stage/words/messages.ts";
 import { Stage } from "../../../views/story/stage/stage.tsx";
 import { RunLanes } from "../../talk/run-lanes.tsx";

@@ -11,8 +11,8 @@ import { closeDebugger, setOwnBreakpoints, useSession } from "../../../views/liv
 import { useClients, usePositionOf } from "../../../views/live/debugger/use-clients.ts";
 import { LockStage } from "../../../views/live/lock/stage.tsx";
 import { listingId } from "../../../views/live/panels/code/listings.ts";
-import { type LabSpec, refusalIn, STARTING, useSearch } from "../../search/search.ts";
-import { endIdleWorkers, repeatTrial } from "../../search/worker.ts";
+import { type LabSpec, refusalIn, STARTING, useSearch } from "../../failures/search.ts";
+import { endIdleWorkers, repeatTrial } from "../../failures/worker.ts";
 import { Frame } from "../frame.tsx";
 import type { Panel } from "../panel-state.ts";
 import css from "./code.module.css";

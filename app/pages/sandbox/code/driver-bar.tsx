@@ -1,7 +1,7 @@
 /** Above a module's editor: the choice of file, the driver's guesses, and the buttons that settle them. */
 import { confirmed, type Files, isDraft, joinSource, splitSource } from "../../../../engine/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
-import { Guesses } from "../../search/guesses.tsx";
+import { Guesses } from "../../failures/guesses.tsx";
 import css from "./code.module.css";
 import { CODE_MESSAGES } from "./messages.ts";
 import type { Program } from "./use-program.ts";

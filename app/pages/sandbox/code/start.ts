@@ -2,7 +2,7 @@
 import { present, type RunSpec } from "../../../../engine/index.ts";
 import { backingSystemOf, type LabConfig } from "../../../../engine/lock-labs.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
-import { prepareProgram } from "../../search/program.ts";
+import { prepareProgram } from "../../failures/program.ts";
 import { drafts } from "./drafts.ts";
 
 const FILES = import.meta.glob<string>("../../../../engine/labs/own/starting-points/*.txt", {

@@ -9,12 +9,12 @@ import {
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { DIAGNOSIS_MESSAGES } from "../../../views/report/diagnosis-messages.ts";
 import { diagnosisSummary } from "../../../views/report/diagnosis-text.ts";
-import { DiagnosisList } from "../../search/diagnosis.tsx";
+import { DiagnosisList } from "../../failures/diagnosis.tsx";
 import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
-import { SIGNS } from "../../search/report-card.tsx";
+import { SIGNS } from "../../failures/report-card.tsx";
 import type { Pass } from "../../../views/report/pass.ts";
-import { refusalIn, runsOf } from "../../search/search.ts";
-import { NoWorker } from "../../search/worker.ts";
+import { refusalIn, runsOf } from "../../failures/search.ts";
+import { NoWorker } from "../../failures/worker.ts";
 import css from "./code.module.css";
 import { summaryOf } from "./verdicts.ts";
 import { CODE_MESSAGES } from "./messages.ts";

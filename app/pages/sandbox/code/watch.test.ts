@@ -9,7 +9,7 @@ import type { LabTrialRun } from "../../../../engine/fault-search.ts";
 import { labRunConfig } from "../../../../engine/lock-labs.ts";
 import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
 import { notableEvents } from "../../../../engine/story/notable.ts";
-import { runTrial } from "../../../../engine/verify/search/lab-trial.ts";
+import { runTrial } from "../../../../engine/verify/search/lab/trial.ts";
 import type { LabFault } from "../../../../engine/verify/search/lab-types.ts";
 import { inPageCoordinator } from "../../../../engine/worker/in-page-systems.ts";
 import { factsOf } from "../../../features/branches/facts.ts";

@@ -17,7 +17,7 @@ import { spanText } from "../core/mvcc/span.ts";
 import { keyText } from "../key-text.ts";
 import { REQUESTS_SHOWN, type RequestStage, type RequestView } from "../view.ts";
 import { decidingComparison, type KeyAt, txnViewOf } from "./comparisons.ts";
-import type { RequestPhase } from "./scenes.ts";
+import type { RequestPhase } from "./request-notes.ts";
 
 /** A request whose log entry is being tracked. */
 interface TrackedRequest {

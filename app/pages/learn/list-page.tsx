@@ -1,0 +1,170 @@
+/** Learn, at `stories/`. `browser/results.ts` fills the search results with copies of its rows. */
+import { SECOND } from "../../../engine/index.ts";
+import { courseOf, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
+import { CaseLinks } from "./cases-page.tsx";
+import { compareEntries } from "./compare/compare-pages.tsx";
+import { challengeEntries, ContinueButton, Course } from "./course.tsx";
+import { DOORS, doorEntries } from "./landing/pages.tsx";
+import { headingOf, isCase, isStory } from "./entry.ts";
+import { listingEntries, lockEntries } from "./lock-entries.ts";
+import { Bilingual, CHINESE, ENGLISH } from "./messages.tsx";
+import { paperEntries } from "./paper-names.ts";
+import { questionEntries, Questions } from "./questions.tsx";
+import { pageOf, PageRow, Row } from "./rows.tsx";
+import { type Slider, sliderEntries, Sliders } from "./sliders.tsx";
+import { Axis, Legend } from "./thumbnail.tsx";
+
+/** Offered for a query that finds nothing. */
+const STARTING_POINTS = ["first-election", "one-put", "pause-open-write"];
+
+export function ListPage({
+  outcomes,
+  sliders,
+}: {
+  readonly outcomes: readonly RunOutcome[];
+  readonly sliders: readonly Slider[];
+}) {
+  const [stories, cases] = [inCourseOrder(outcomes.filter(isStory)), outcomes.filter(isCase)];
+  const pages = [
+    ...doorEntries(),
+    ...compareEntries(outcomes),
+    ...challengeEntries(courseOf(stories)),
+    ...questionEntries(),
+    ...sliderEntries(sliders),
+    ...paperEntries(),
+    ...lockEntries(),
+    ...listingEntries(),
+  ];
+  return (
+    <main className="list">
+      <h1>
+        <Bilingual render={({ lead }) => lead} />
+      </h1>
+      <Search />
+      <ResultCount stories={stories.length} cases={cases.length} />
+      <div className="starting-points">
+        <h2>
+          <Bilingual render={({ startingPoints }) => startingPoints} />
+        </h2>
+        <ul>
+          {stories
+            .filter(({ id }) => STARTING_POINTS.includes(id))
+            .map((story) => (
+              <li key={story.id}>
+                <a href={pageOf(story)}>
+                  <Bilingual render={(strings) => headingOf(story, strings)} />
+                </a>
+              </li>
+            ))}
+        </ul>
+      </div>
+      <div className="results">
+        <Legend of={outcomes} />
+        <Axis axis={SECOND} />
+        <ul className="rows" />
+      </div>
+      <div className="doors">
+        <ContinueButton steps={courseOf(stories)} />
+        <a className="door" href="../">
+          <b>
+            <Bilingual render={({ stack }) => stack[0]} />
+          </b>
+          <small>
+            <Bilingual render={({ stack }) => stack[1]} />
+          </small>
+        </a>
+        {DOORS.map((door) => (
+          <a key={door} className="door" href={`${door}/`} id={door === "is-my-lock-safe" ? "own-program" : undefined}>
+            <b>
+              <Bilingual render={({ doors }) => doors[door][0]} />
+            </b>
+            <small>
+              <Bilingual render={({ doors }) => doors[door][1]} />
+            </small>
+          </a>
+        ))}
+      </div>
+      <Course steps={courseOf(stories)} />
+      <ul hidden id="index">
+        {stories.map((story) => (
+          <Row key={story.id} outcome={story} axis={story.endsAt} />
+        ))}
+        {pages.map((page) => (
+          <PageRow key={page.id} page={page} />
+        ))}
+      </ul>
+      <template>
+        {(["manual", "term"] as const).map((kind) => (
+          <PageRow key={kind} page={{ id: kind, path: "docs/", kind, title: () => "", about: () => "" }} />
+        ))}
+      </template>
+      <Questions />
+      <Sliders sliders={sliders} />
+      <CaseLinks cases={cases} />
+      <p>
+        <a href="../LICENSES.txt">
+          <Bilingual render={({ view }) => view.licences} />
+        </a>
+      </p>
+    </main>
+  );
+}
+
+function Search() {
+  return (
+    <div className="search" role="search">
+      <label htmlFor="q" className="sr-only">
+        <Bilingual render={({ search }) => search} />
+      </label>
+      <input
+        id="q"
+        type="search"
+        autoComplete="off"
+        autoCapitalize="none"
+        spellCheck={false}
+        aria-keyshortcuts="/"
+        data-en={ENGLISH.examples}
+        data-zh-cn={CHINESE.examples}
+      />
+    </div>
+  );
+}
+
+function ResultCount({ stories, cases }: { readonly stories: number; readonly cases: number }) {
+  return (
+    <div className="tally">
+      <div role="status">
+        <h2>
+          <Bilingual render={({ found }) => found} />
+          <span data-count="all" />
+        </h2>
+        <p className="gaps" hidden>
+          <span data-gap="notCovered">
+            <Bilingual render={({ notCovered }) => notCovered(<b key="" />)} />
+          </span>
+          <span data-gap="unknown">
+            <Bilingual render={({ unknownWords }) => unknownWords(<b key="" />)} />
+          </span>
+          <span className="other-words">
+            <Bilingual render={({ otherWords }) => otherWords} />
+          </span>
+        </p>
+        <p className="no-hit">
+          <Bilingual render={({ noHit }) => noHit(stories, cases)} />
+        </p>
+      </div>
+      <fieldset>
+        <legend className="sr-only">
+          <Bilingual render={({ byEnding }) => byEnding} />
+        </legend>
+        {(["all", "wrong", "well"] as const).map((tone) => (
+          <label key={tone}>
+            <input type="radio" name="ending" value={tone} defaultChecked={tone === "all"} />
+            <Bilingual render={({ tones }) => tones[tone]} />
+            <b data-count={tone} />
+          </label>
+        ))}
+      </fieldset>
+    </div>
+  );
+}
