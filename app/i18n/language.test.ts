@@ -43,7 +43,7 @@ it("no source file has a Chinese word that the glossary rules out", () => {
     .flatMap((top) => readdirSync(top, { recursive: true, encoding: "utf8" }).map((name) => `${top}/${name}`))
     .filter((file) => /(?<!\.test)\.tsx?$|challenges.*\.json$/.test(file))
     // The search must know the words that readers type, and it never shows them.
-    .filter((file) => !/catalog.browser.(vocabulary|keywords)\.ts$/.test(file));
+    .filter((file) => !/learn.search.(vocabulary|keywords)\.ts$/.test(file));
   const pattern = new RegExp(avoided.join("|"), "gu");
   expect(
     files.flatMap((file) => (readFileSync(file, "utf8").match(pattern) ?? []).map((word) => `${file}: ${word}`)),

@@ -1,8 +1,7 @@
 /** Loads a slider with its views. */
 import { CONTROLS } from "virtual:stories/controls";
 import type { StoryBundle } from "../playback/playback.ts";
-import { loadControlViews } from "../views/slider/lazy.ts";
-import { loadExtraViews } from "../views/story/extra.ts";
+import { loadSliderViews } from "../views/slider/lazy.ts";
 
 export const CONTROL_NAMES: readonly string[] = [...CONTROLS.keys()];
 
@@ -10,6 +9,6 @@ export const CONTROL_NAMES: readonly string[] = [...CONTROLS.keys()];
 export async function loadControlBundle(name: string): Promise<StoryBundle | null> {
   const load = CONTROLS.get(name);
   if (load === undefined) return null;
-  const [bundle] = await Promise.all([load(), loadControlViews(), loadExtraViews()]);
+  const [bundle] = await Promise.all([load(), loadSliderViews()]);
   return bundle.default as StoryBundle;
 }

@@ -91,7 +91,6 @@ export const AREAS = {
   },
   stack: {
     mutate: [
-      "app/views/live/stack/flight-words.ts",
       ...filesIn("app/views/stage/stack", "card-models client-model entry-text key-model log-model"),
       ...filesIn("app/views/stage/stack", "marks member-store naming next-request"),
     ],
@@ -99,13 +98,13 @@ export const AREAS = {
   },
   stepping: {
     mutate: [
-      ...filesIn("app/views/live/stack", "choices compact-tools lock-settings-model log-facts"),
-      ...filesIn("app/views/live/lock", "client-action fence-commands"),
+      ...filesIn("app/views/live/stack", "choices log-facts"),
+      "app/views/live/lock/fence-commands.ts",
       "app/views/live/cluster/partition-form.ts",
       "engine/scenario/client-stepping.ts",
     ],
     tests: [
-      "app/views/{stack/choices,stack/models,lock/buttons,cluster/partition-form}.test.ts",
+      "app/views/live/{stack/choices,stack/models,lock/buttons,cluster/partition-form}.test.ts",
       "engine/scenario/client-stepping.test.ts",
     ],
   },
@@ -117,23 +116,17 @@ export const AREAS = {
       "engine/systems/etcd/fold/comparisons.ts",
     ],
     tests: [
-      "app/views/{members,stage/member}/*.test.ts",
+      "app/views/{live/members,stage/member}/*.test.ts",
       "app/views/stage/stack/queues.test.ts",
       "engine/systems/etcd/fold/comparisons.test.ts",
     ],
   },
   replays: {
-    mutate: [
-      ...filesIn("app/views/story/stage", "members/model stack/model"),
-      ...filesIn("engine/story", "recorders/stack stack-replay"),
-    ],
-    tests: [
-      "app/views/story/stage/{members,stack}/model.test.ts",
-      "engine/story/{recorders/stack,stack-replay}.test.ts",
-    ],
+    mutate: ["app/views/story/stage/members/model.ts"],
+    tests: ["app/views/story/stage/members/model.test.ts"],
   },
   terminals: {
-    mutate: ["app/views/live/console/terminals.ts", "engine/systems/etcd/core/ctl/handover.ts"],
+    mutate: ["app/views/live/console/terminals.ts", "engine/systems/etcd/core/ctl/terminal.ts"],
     tests: ["app/views/live/console/terminals.test.ts", "engine/systems/etcd/terminals.test.ts"],
   },
   search: {

@@ -11,7 +11,6 @@ import type { Compute } from "../../playback/playback.ts";
 import { ReplayPlayer } from "../../playback/replay/replay-player.ts";
 import { computeInPage } from "../../playback/testing.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
-import { stackViews } from "../../views/story/lazy-views.ts";
 import { rangeOf, withEdge, withoutCaption } from "./draft.ts";
 import { Editor, secondsAt } from "./editor.ts";
 
@@ -152,7 +151,7 @@ describe("the editor's replay", () => {
     expect(pending).toHaveLength(count);
   });
 
-  it("is recorded with the stack for the first caption that shows it, and the stack's views are loaded", async () => {
+  it("is recorded with the stack for the first caption that shows it", async () => {
     const { editor, pending } = await openWithSlowEngine();
     editor.change(0, { show: "stack" });
     editor.change(1, { show: "stack" });
@@ -160,7 +159,6 @@ describe("the editor's replay", () => {
     pending[0]?.();
     await until(() => replayOf(editor).hasStack);
     expect(editor.state.playback.state.chapter.scenes.map(({ show }) => show)).toEqual(["stack", "stack"]);
-    expect(stackViews).toBeDefined();
   });
 
   it("ignores an outdated recording, and is reused for later captions", async () => {

@@ -5,7 +5,7 @@ import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts"
 import "../../shared/ui/css.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
-import { codeViewsOf } from "../../views/story/lazy-views.ts";
+import { useCodeViews } from "../../views/story/lazy-views.ts";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { useTalkStrings } from "../talk/messages.ts";
@@ -21,7 +21,7 @@ export function Preview() {
   const scene = scenes[index];
   const isDue = useReplayState((state) => scene !== undefined && isCaptionDue(scene, captionTime(state)));
   const failure = useEditorState((state) => state.failure);
-  const code = codeViewsOf(useReplayPlayback().story);
+  const code = useCodeViews(useReplayPlayback().story);
   return (
     <section className={css["preview"]} aria-label={messages.preview}>
       <div className={css["bar"]}>

@@ -13,7 +13,6 @@ import type { Mark } from "../../sdk/protocol.ts";
 import { type NamedChallenge, readChallengeFile } from "../../shared/challenge/file.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
-import { loadExtraViews } from "../../views/story/extra.ts";
 import page from "../../views/story/page.module.css";
 import { BreakBoard } from "../challenge/break/board.tsx";
 import { useChallenge, useChallengeValue } from "../challenge/break/use.ts";
@@ -45,7 +44,7 @@ export async function challengeContent({ challenge: id, file, link = "", src }: 
   }
   const compute: Compute = (task) => task(engine.coordinator);
   const checked = typeof source === "string" ? challenge : await withoutFailingSolution(challenge, compute);
-  const [player] = await Promise.all([createChallengePlayback(checked, compute, reportAction), loadExtraViews()]);
+  const player = await createChallengePlayback(checked, compute, reportAction);
   return new ChallengeContent(player, named.value);
 }
 

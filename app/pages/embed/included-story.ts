@@ -4,9 +4,8 @@ import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import { STORY_BLOCK } from "../../shared/player/manifest.ts";
 import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
-import { loadControlViews } from "../../views/slider/lazy.ts";
+import { loadSliderViews } from "../../views/slider/lazy.ts";
 import { loadViewsFor } from "../../views/story/lazy-views.ts";
-import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 
 const block = inlineBlock(`./${STORY_BLOCK}`);
 /** The file has no replay if that would make it too large. */
@@ -20,9 +19,8 @@ export const INCLUDED_STORY = bundle && {
   load: async (): Promise<{ readonly default: StoryBundle }> => {
     const [replay] = await Promise.all([
       bundle.replay ?? computeOnWorker((engine) => engine.recordReplay(plotOf(bundle.story), [])),
-      loadExtraViews(),
       loadViewsFor(bundle.story),
-      bundle.story.script.control && loadControlViews(),
+      bundle.story.script.control && loadSliderViews(),
     ]);
     return { default: { ...bundle, replay, isSelfHosted: bundle.own !== undefined } };
   },

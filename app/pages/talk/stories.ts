@@ -6,7 +6,6 @@ import type { LinkProblem } from "../../shared/problem.ts";
 import type { Params } from "../../shared/url/location.ts";
 import { ownStory } from "../../shared/url/site.ts";
 import { loadViewsFor } from "../../views/story/lazy-views.ts";
-import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 
@@ -16,7 +15,7 @@ export type NoTalk = LinkProblem | { readonly unknown: readonly string[] };
 /** The stories that a talk's URL names: the run in its link, or stories, cases and sliders by id. */
 export async function storiesIn(given: Params): Promise<readonly StoryBundle[] | NoTalk> {
   if (isLink(location.hash)) {
-    const [{ openOwnStory }] = await Promise.all([import("../../playback/own-story.ts"), loadExtraViews()]);
+    const { openOwnStory } = await import("../../playback/own-story.ts");
     const opened = await openOwnStory(location.hash, computeOnWorker);
     if (!opened.ok) return opened.problem;
     await loadViewsFor(opened.value.story);
@@ -33,6 +32,6 @@ export async function storiesIn(given: Params): Promise<readonly StoryBundle[] |
 async function loadOther(id: string): Promise<StoryBundle | null> {
   const control = CONTROL_NAMES.find((name) => controlStoryId(name) === id);
   if (control !== undefined) return await loadControlBundle(control);
-  const [{ bundleOfCase }] = await Promise.all([import("../../views/case-story.ts"), loadExtraViews()]);
+  const { bundleOfCase } = await import("../../views/case-story.ts");
   return await bundleOfCase(id, computeOnWorker);
 }

@@ -7,7 +7,6 @@ import { currentTheme } from "../../shared/ui/theme.ts";
 import { queryParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { loadViewsFor } from "../../views/story/lazy-views.ts";
-import { loadExtraViews } from "../../views/story/stage/stage.tsx";
 import { startStory } from "../story/start.tsx";
 import { Byline, PresentOffer } from "./offers.tsx";
 import { Cancelled, NotOpened, Opening, type Progress } from "./opening.tsx";
@@ -26,7 +25,7 @@ export async function startOwn(
   const cancel = new AbortController();
   const waiting = renderRoot(root, <Opening progress={progress} onCancel={() => cancel.abort()} />);
   addEventListener("hashchange", reload);
-  const [run] = await Promise.all([source, loadExtraViews()]);
+  const run = await source;
   if (run?.ok === true) progress.setState({ of: withTimes(run.value).end });
   const onProgress = (at: number): void => progress.setState({ loaded: at / SECOND });
   const bundle = run?.ok === true ? await simulateStory(run.value, onProgress, cancel.signal) : run;

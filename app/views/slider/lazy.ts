@@ -1,6 +1,3 @@
-/** Undefined until `loadControlViews` has finished. */
-export let controlViews: typeof import("./index.ts") | undefined;
+import { loadOnce } from "../boundary/load-once.ts";
 
-export async function loadControlViews(): Promise<void> {
-  controlViews = await import("./index.ts");
-}
+export const loadSliderViews = loadOnce(() => import("./index.ts"));

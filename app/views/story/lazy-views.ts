@@ -1,22 +1,30 @@
-/** The views that only some stories need. */
+/**
+ * The large views that only some stories need. A page loads them before it renders, so that its first frame is
+ * complete. If it has not, the component that needs one waits for it.
+ */
+import { type ComponentType, use } from "react";
 import type { Story as WholeStory } from "../../../engine/replay.ts";
+import { loadOnce } from "../boundary/load-once.ts";
 
-type CodeViews = typeof import("./code/story-code.tsx");
 type Story = Pick<WholeStory, "spec" | "hasStack" | "script">;
 
-let codeViews: CodeViews | undefined;
-/** Undefined until a story with the whole stack has been loaded. */
-export let stackViews: typeof import("./stage/stack/story-stack.tsx") | undefined;
-/** Undefined until a story that opens its members has been loaded. */
-export let memberViews: typeof import("./stage/members/story-members.tsx") | undefined;
+const loadCode = loadOnce(() => import("./code/story-code.tsx"));
+const loadMembers = loadOnce(async () => (await import("./stage/members/story-members.tsx")).StoryMembers);
+const loadStack = loadOnce(async () => (await import("./stage/stack/story-stack.tsx")).StoryStack);
+const loadTerminals = loadOnce(async () => (await import("./stage/stack/story-terminals.tsx")).StoryStack);
 
-/** Call this before a story is rendered, so that its first frame is complete and has its final height. */
-export async function loadViewsFor({ spec, hasStack, script }: Story): Promise<void> {
-  if (spec.config.lab?.source) codeViews = await import("./code/story-code.tsx");
-  if (script?.staging?.opensMembers) memberViews = await import("./stage/members/story-members.tsx");
-  else if (hasStack && spec.config.lab) stackViews = await import("./stage/stack/story-stack.tsx");
-  else if (hasStack) stackViews = await import("./stage/stack/story-terminals.tsx");
+function loadLayers({ spec, script }: Story): Promise<ComponentType> {
+  if (script?.staging?.opensMembers) return loadMembers();
+  return spec.config.lab ? loadStack() : loadTerminals();
 }
 
+export async function loadViewsFor(story: Story): Promise<void> {
+  await Promise.all([story.spec.config.lab?.source && loadCode(), story.hasStack && loadLayers(story)]);
+}
+
+/** The stage of a story that shows the whole stack, or opens its members. */
+export const useLayers = (story: Story): ComponentType => use(loadLayers(story));
+
 /** Undefined unless the story's clients run a user's program. */
-export const codeViewsOf = ({ spec }: Story): CodeViews | undefined => spec.config.lab?.source && codeViews;
+export const useCodeViews = ({ spec }: Story): typeof import("./code/story-code.tsx") | undefined =>
+  spec.config.lab?.source && use(loadCode());

@@ -4,7 +4,6 @@ import { actionsOf, type BreakChallenge, type Move, movesOf } from "../../../../
 import { isEqual } from "../../../../engine/index.ts";
 import { computeOnWorker } from "../../../playback/engine/loader.ts";
 import { type ChallengePlayback, createChallengePlayback } from "../../../playback/replay/challenge-player.ts";
-import { loadExtraViews } from "../../../views/story/extra.ts";
 import { PlaybackProvider } from "../../playback-provider.tsx";
 import { isClaim } from "../claims.tsx";
 import type { AttemptProps } from "../page.tsx";
@@ -16,7 +15,7 @@ export async function breakAttempt(
   isOfCourse: boolean,
 ): Promise<ComponentType<AttemptProps>> {
   const checked = isOfCourse ? challenge : await withoutFailingSolution(challenge, computeOnWorker);
-  const [player] = await Promise.all([createChallengePlayback(checked, computeOnWorker), loadExtraViews()]);
+  const player = await createChallengePlayback(checked, computeOnWorker);
   return (props) => <Attempt player={player} {...props} />;
 }
 

@@ -1,9 +1,9 @@
 /** The embed of a slider: the picture, the slider and its sentence. */
-import { present } from "../../../../engine/index.ts";
+import { use } from "react";
 import type { ControlPlayback } from "../../../playback/replay/controls.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { PlaybackContext } from "../../../playback/use.ts";
-import { controlViews } from "../../../views/slider/lazy.ts";
+import { loadSliderViews } from "../../../views/slider/lazy.ts";
 import { useStoryStrings } from "../../../views/stage/words/messages.ts";
 import { Stage } from "../../../views/story/stage/stage.tsx";
 import { RunLanes } from "../../talk/run-lanes.tsx";
@@ -13,7 +13,7 @@ import { Card, FullPageLink, PlayButton, StageViewport } from "../frame.tsx";
 import { useFrame, useShows } from "../state.ts";
 
 export function ControlView({ player }: { readonly player: ControlPlayback }) {
-  const { ControlSlider, Experiment } = present(controlViews, "the slider's views");
+  const { ControlSlider, Experiment } = use(loadSliderViews());
   const [{ size, act }, timeline] = [useFrame(({ options }) => options), useShows("timeline")];
   const { downtimes } = player.control;
   if (size === "talk") return <Slide presentation={player} inert={act === "none"} />;

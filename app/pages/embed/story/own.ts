@@ -6,14 +6,13 @@ import { decodeLink, encodeLink, type LinkResult } from "../../../shared/link/li
 import { readFragment } from "../../../shared/link/fragment.ts";
 import { decodeFile } from "../../../shared/link/run-file.ts";
 import { loadViewsFor } from "../../../views/story/lazy-views.ts";
-import { loadExtraViews } from "../../../views/story/stage/stage.tsx";
 import { waitForQuiet } from "../engine-slot.ts";
 import { engine } from "../engine.ts";
 import type { StorySubject } from "./content.tsx";
 
 /** The reader has not asked for this engine, so it waits for those of the page's other embeds. */
 async function withEngine<T>(record: (compute: Compute) => Promise<T>): Promise<T> {
-  await Promise.all([waitForQuiet(), loadExtraViews()]);
+  await waitForQuiet();
   try {
     return await record((task) => task(engine.coordinator));
   } finally {

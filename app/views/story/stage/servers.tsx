@@ -7,7 +7,8 @@ import { useSize } from "../../../shared/ui/use-size.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
 import { useStoryStrings } from "../../stage/words/strings.ts";
 import { clickOn } from "../../stage/faults.ts";
-import { extra } from "../extra.ts";
+import { ringOrder } from "./cluster/partition.ts";
+import { Sides } from "./cluster/sides.tsx";
 import { Message } from "./message.tsx";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
@@ -22,7 +23,7 @@ export function Servers({ open }: { readonly open: boolean }) {
   const moment = useReplayFrame();
   const { replay, at } = moment;
   const [servers, cluster] = [serversAt(replay, at), clusterAt(replay, at)];
-  const ids = open && extra ? extra.ringOrder(cluster) : servers.map(({ id }) => id);
+  const ids = open ? ringOrder(cluster) : servers.map(({ id }) => id);
   const ring = size && ringOf(ids, size, open);
   const messages = visibleMessages(moment);
   return (
@@ -35,7 +36,7 @@ export function Servers({ open }: { readonly open: boolean }) {
     >
       {ring === null ? null : (
         <>
-          {open ? extra && <extra.Sides ring={ring} /> : null}
+          {open ? <Sides ring={ring} /> : null}
           <Links ring={ring} servers={servers} />
           {messages.map((sent) => (
             <Message key={replay.messages.indexOf(sent)} message={sent} ring={ring} />

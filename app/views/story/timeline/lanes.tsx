@@ -3,8 +3,7 @@ import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
-import { extra } from "../extra.ts";
-import { programLanes } from "./program-lanes.ts";
+import { timelineLanes } from "./replay-lanes.ts";
 import { LaneRows } from "../../stage/timeline/lane-rows.tsx";
 
 /** The whole chapter at a glance. */
@@ -17,7 +16,7 @@ export function Lanes() {
   const end = useReplayState((state) => (isAsking(state) ? state.at : Number.POSITIVE_INFINITY));
   const lanes = useMemo(
     () =>
-      (extra?.timelineLanes(replay, lang, scenes) ?? programLanes(replay, lang)).map((lane) => ({
+      timelineLanes(replay, lang, scenes).map((lane) => ({
         ...lane,
         bands: lane.bands.flatMap((band) => (band.from > end ? [] : { ...band, to: Math.min(band.to, end) })),
       })),

@@ -9,11 +9,14 @@ import {
   withCounterLines,
 } from "../../../../../engine/lock-labs.ts";
 
-export const LISTING_FILES: ListingFiles = import.meta.glob<string>("../../../../engine/labs/locks/*/listings/**/*", {
-  query: "?raw",
-  import: "default",
-  eager: true,
-});
+export const LISTING_FILES: ListingFiles = import.meta.glob<string>(
+  "../../../../../engine/labs/locks/*/listings/**/*",
+  {
+    query: "?raw",
+    import: "default",
+    eager: true,
+  },
+);
 
 const VARIANTS = variantsIn(LISTING_FILES);
 
