@@ -75,7 +75,7 @@ test("a write is lost step by step, a rewind clears the goals, and anyone can ve
   await button(page, "Step back").click();
   await expect(region(page, "Goal")).toContainText("2 of 3 reached");
   await page.getByRole("link", { name: "Back to the course" }).click();
-  await expect(page.locator("li[data-is=done]")).toContainText("Lose a committed write");
+  await expect(page.locator(".course li[data-is=done]")).toContainText("Lose a committed write");
 
   const teacher = await browser.newPage();
   await teacher.goto(link);
@@ -292,6 +292,7 @@ test("a link opens on its own revision, and each revision keeps the player's mov
 
 test("progress is exported and imported", async ({ page }) => {
   await page.goto("/stories/");
+  await page.locator(".progress summary").click();
   await page.locator(".progress input").setInputFiles(upload({ finished: "all" }));
   await expect(page.getByText("This is not a Lockstep progress file.")).toBeVisible();
   const progress = { progress: 1, finished: ["minority", "challenge=leaderless"] };

@@ -45,6 +45,14 @@ const TERMS = {
   clientv3: "listing/go",
   thunder: "thundering-herd",
   embed: "docs-and-talks",
+  基本概念: "docs/reference/glossary/",
+  "Etcd 的基本概念词": "docs/reference/glossary/",
+  重定向: "docs/reference/glossary/*",
+  Paxos: "docs/reference/glossary/*",
+  Peer: "docs/reference/glossary/*",
+  邀票: "first-election",
+  "what happens when etcd leader goes down": "crash-the-leader question/leader-crashes",
+  创建定时任务作为租约的心跳: "fair-lock lease",
 };
 
 async function openSearch(page: Page): Promise<void> {
@@ -87,8 +95,8 @@ test("a right page is among the first three results, and what the site lacks is 
   await page.getByRole("searchbox").fill("<img src=x onerror=alert(1)> watchdog");
   await expect(page.locator(".rows a").first()).toContainText(/watchdog/i);
   await expect(page.locator(".gaps")).toContainText("“onerror”");
-  await page.getByRole("searchbox").fill("paxos");
-  await expect(page.getByText("Lockstep does not cover “paxos”.")).toBeVisible();
+  await page.getByRole("searchbox").fill("epaxos");
+  await expect(page.getByText("Lockstep does not cover “epaxos”.")).toBeVisible();
   await expect(page.locator(".starting-points a:visible")).toHaveCount(3);
 });
 

@@ -7,7 +7,7 @@ const link = (page: Page, name: string | RegExp) => page.getByRole("main").getBy
 
 test("a finished story is ticked, and Next and Continue lead to the same step", async ({ page }) => {
   await page.goto("/stories/");
-  await expect(link(page, /^Start: Tour/)).toHaveAttribute("href", /whole-stack/);
+  await expect(link(page, /^Start the tour/)).toHaveAttribute("href", /whole-stack/);
   await link(page, /Leader election and roles/)
     .first()
     .click();
@@ -15,10 +15,29 @@ test("a finished story is ticked, and Next and Continue lead to the same step", 
   await expect(link(page, /Next: step 3 of/)).toHaveAttribute("href", /crash-the-leader/);
   await expect.poll(() => page.evaluate(() => localStorage.getItem("lockstep.progress"))).toContain("first-election");
   await section(page, "Learn").click();
-  await expect(link(page, /^Continue: Leader failover/)).toHaveAttribute("href", /crash-the-leader/);
+  await expect(link(page, /^Continue Leader failover/)).toHaveAttribute("href", /crash-the-leader/);
+  await expect(page.locator("summary", { hasText: /^1 of \d+ done/ })).toBeVisible();
+  await expect(link(page, /Leader election and roles/)).toHaveCount(0);
+  await link(page, /^All \d+ steps/)
+    .first()
+    .click();
   await expect(link(page, /Leader election and roles Done/)).toBeVisible();
   await expect(link(page, /You are here/)).toContainText("Leader failover");
-  await expect(page.getByRole("heading", { name: /^The course .* · 1 of \d+ done/ })).toBeVisible();
+});
+
+test("the first screen has at most 220 words, and each chapter opens all its steps", async ({ page }) => {
+  await page.setViewportSize({ width: 1_440, height: 800 });
+  await page.goto("/stories/");
+  const texts = await page.locator("header, h1, .continue, .chapters, .doors, .further").allInnerTexts();
+  expect(texts.join(" ").trim().split(/\s+/).length).toBeLessThanOrEqual(220);
+  let steps = 0;
+  for (const chapter of await link(page, /^All \d+ steps/).all()) {
+    await chapter.click();
+    await expect(page.locator(".chapters")).toBeHidden();
+    steps += await page.locator(".course li:visible").count();
+    await page.goBack();
+  }
+  await expect(page.locator(".continue")).toContainText(`Step 1 of ${steps}`);
 });
 
 test("without storage, Learn still works", async ({ page }) => {
@@ -33,7 +52,7 @@ test("without storage, Learn still works", async ({ page }) => {
   await page.locator('.rows a[href*="story/"]').first().click();
   await page.getByRole("slider").press("End");
   await section(page, "Learn").click();
-  await expect(link(page, /^Start: /)).toBeVisible();
+  await expect(link(page, /^Start the tour/)).toBeVisible();
 });
 
 test("a nightly job that must not run twice gets one recommendation, which a reload keeps", async ({ page }) => {

@@ -62,6 +62,7 @@ test("under a path prefix, language and theme carry over to a case and to a stor
     /\/a\/b\/\?story=old-leader-3\.4&lang=zh-CN&theme=dark$/,
   );
   await page.getByRole("banner").getByRole("link", { name: "学习" }).click();
+  await page.locator(".all-steps").first().click();
   await page.locator('.course a[href*="/figure-8"]').click();
   await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("多数派");
@@ -88,7 +89,7 @@ test.describe("without JavaScript", () => {
     await page.locator("#redlock summary").click();
     await expect(page.locator("#redlock .row .ending").first()).toBeVisible();
     await page.goto("/stories/");
-    await page.getByRole("link", { name: /^Start: Tour/ }).click();
+    await page.getByRole("link", { name: /^Start the tour/ }).click();
     await expect(page.locator("ol li")).toHaveCount(
       NARRATED_STORIES.find(({ id }) => id === "whole-stack")!.script.scenes.length,
     );

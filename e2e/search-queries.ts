@@ -29,7 +29,7 @@ export const TUNING: readonly LabelledQuery[] = [
   ["what ttl should i pick for my lock", "control-ttl"],
   ["grade my students' homework", "docs/guides/marking/*"],
   ["can a node with an outdated log win the election", "question/stale-candidate vote-refused"],
-  ["multi-paxos vs raft", ""],
+  ["multi-paxos vs raft", "docs/reference/glossary/*"],
   ["kafka consumer group rebalance", ""],
   ["how to set up TLS certificates for etcd", ""],
   ["watch 机制", "watch"],

@@ -37,7 +37,7 @@ for (const [name, counts] of Object.entries({
 test("a progress file completes its two steps", async ({ page }) => {
   await page.goto("/stories/");
   await page.locator(".progress input").setInputFiles(storedPath("progress.json"));
-  const done = page.locator("li[data-is=done]");
+  const done = page.locator(".course li[data-is=done]");
   await expect(done).toHaveCount(2);
   for (const id of ["leaderless", "check-then-set"])
     await expect(done.locator(`a[href*="challenge=${id}"]`).first()).toBeAttached();

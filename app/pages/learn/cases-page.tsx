@@ -32,7 +32,7 @@ export function casesPage(cases: readonly CaseOutcome[]): Page {
   return { path: "/cases/", root: "../", title, description: ENGLISH.casesAbout, main };
 }
 
-/** Released links such as `stories/#redlock` target these. `browser/start.ts` follows the one that is targeted. */
+/** Released links such as `stories/#redlock` target these. `search/start.ts` follows the one that is targeted. */
 export function CaseLinks({ cases }: { readonly cases: readonly CaseOutcome[] }) {
   return (
     <p className="cases ways">

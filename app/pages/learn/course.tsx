@@ -1,8 +1,9 @@
-/** The course on the page Learn. `browser/course.ts` adds the reader's progress. */
+/** The course on the page Learn. `search/course.ts` adds the reader's progress. */
 import { present } from "../../../engine/index.ts";
 import { CHAPTERS, type CourseStep, type StoryOutcome } from "../../../engine/outcomes.ts";
 import { pathOfStep } from "../../../engine/replay.ts";
 import { ChallengeMark } from "../../shared/ui/challenge-mark.tsx";
+import { CHAPTER_PICTURES, StackPicture } from "./chapter-pictures.tsx";
 import { headingOf } from "./entry.ts";
 import { Bilingual } from "./messages.tsx";
 import { type PageEntry, pageOf } from "./rows.tsx";
@@ -25,93 +26,60 @@ export const challengeEntries = (steps: Props["steps"]): PageEntry[] =>
         },
   );
 
+type Step = Props["steps"][number];
+type ChapterName = (typeof CHAPTERS)[number];
+
+/** A chapter's card lists this many steps. */
+const LISTED = 3;
+
+const linkTo = (step: Step): string => ("story" in step ? pageOf(step.story) : `../${pathOfStep(step.id)}`);
+const anchorOf = (name: ChapterName): string => `course-${name}`;
+
 /** It names the first step, until the script moves it on. */
-export function ContinueButton({ steps }: Props) {
+export function NextStep({ steps }: Props) {
   const first = present(steps[0], "a step");
   return (
-    <a className="door continue" href={linkTo(first)}>
-      <b>
+    <a className="continue" href={linkTo(first)}>
+      <span className="button">
         <span data-swap>
           <Bilingual render={({ start }) => start} />
         </span>
         <span data-swap hidden>
           <Bilingual render={({ resume }) => resume} />
         </span>
-        <span data-slot="title">
-          <Name step={first} />
-        </span>
-      </b>
+      </span>{" "}
+      <b data-slot="title">
+        <Name step={first} />
+      </b>{" "}
       <small>
         <Bilingual render={({ step }) => step(<span data-slot="number">1</span>, steps.length)} />
       </small>
+      <StackPicture />
     </a>
   );
 }
 
-export function Course({ steps }: Props) {
-  const stories = steps.filter((step) => "story" in step).length;
+export function Chapters({ steps }: Props) {
   return (
-    <section className="course" aria-labelledby="course">
-      <h2 id="course">
+    <section className="chapters" aria-labelledby="course">
+      <h2 id="course" className="sr-only">
         <Bilingual render={({ course }) => course} />
-        <small>
-          <Bilingual render={({ courseHas }) => courseHas(stories, steps.length - stories)} />
-          {" · "}
-          <Bilingual render={({ doneOf }) => doneOf(<span data-slot="done">0</span>, steps.length)} />
-        </small>
       </h2>
       {CHAPTERS.map((name) => (
-        <Chapter key={name} name={name} steps={steps} />
+        <ChapterCard key={name} name={name} steps={steps} />
       ))}
-      <p className="progress">
-        <button type="button" id="export-progress">
-          <Bilingual render={({ exportProgress }) => exportProgress} />
-        </button>
-        <button type="button" id="import-progress">
-          <Bilingual render={({ importProgress }) => importProgress} />
-        </button>
-        <input type="file" accept=".json" hidden />
-        <a href="../?challenge">
-          <Bilingual render={({ ownChallenge }) => ownChallenge} />
-        </a>
-        <span role="status">
-          {(["imported", "not-progress", "no-storage"] as const).map((result) => (
-            <span key={result} data-result={result} hidden>
-              <Bilingual render={({ progressResults }) => progressResults[result]} />
-            </span>
-          ))}
-        </span>
-      </p>
     </section>
   );
 }
 
-function Name({ step }: { readonly step: Props["steps"][number] }) {
-  if ("story" in step) return <Bilingual render={(strings) => headingOf(step.story, strings)} />;
-  return (
-    <>
-      <b>
-        <Bilingual render={({ kinds }) => kinds[step.kind]} />
-      </b>{" "}
-      <Bilingual render={({ of }) => of(step.title)} />
-    </>
-  );
-}
-
-const linkTo = (step: Props["steps"][number]): string =>
-  "story" in step ? pageOf(step.story) : `../${pathOfStep(step.id)}`;
-
-function Chapter({ name, steps: all }: Props & { readonly name: (typeof CHAPTERS)[number] }) {
+function ChapterCard({ name, steps: all }: Props & { readonly name: ChapterName }) {
   const steps = all.filter(({ chapter }) => chapter === name);
+  const listed = steps.filter((step) => step !== all[0]).slice(0, LISTED);
   return (
-    <div className="chapter">
+    <div className="chapter" data-chapter={name} data-listed={LISTED}>
+      {CHAPTER_PICTURES[name]}
       <h3>
-        <span>
-          <Bilingual render={({ chapters }) => chapters[name][0]} />
-        </span>
-        <small>
-          <span data-slot="done">0</span> / {steps.length}
-        </small>
+        <Bilingual render={({ chapters }) => chapters[name][0]} />
       </h3>
       <p className="term">
         <Bilingual render={({ chapters }) => chapters[name][1]} />
@@ -123,25 +91,130 @@ function Chapter({ name, steps: all }: Props & { readonly name: (typeof CHAPTERS
       </p>
       <ol>
         {steps.map((step) => (
-          <li key={step.id} data-step={step.id} data-kind={"story" in step ? undefined : step.kind}>
+          <li key={step.id} data-step={step.id} hidden={!listed.includes(step)}>
             <a href={linkTo(step)}>
-              <span className="number">{all.indexOf(step) + 1}</span>
-              {"story" in step ? <span className="mark play" /> : <ChallengeMark kind={step.kind} />}
-              <span className="name">
-                <Name step={step} />
-              </span>
-              <small className="here">
-                <Bilingual render={({ here }) => here} />
-              </small>
-              <span className="done ending" data-tone="well">
-                <span className="sr-only">
-                  <Bilingual render={({ done }) => done} />
-                </span>
-              </span>
+              <Title step={step} number={all.indexOf(step) + 1} />
+              {"story" in step ? null : <Kind kind={step.kind} />}
             </a>
           </li>
         ))}
       </ol>
+      <a className="all-steps" href={`#${anchorOf(name)}`}>
+        <Bilingual render={({ allSteps }) => allSteps(steps.length)} />
+      </a>
     </div>
+  );
+}
+
+/** With JavaScript, the URL's fragment chooses one of these grids, which then replaces the first screen. */
+export function Course({ steps }: Props) {
+  return (
+    <div className="course">
+      {CHAPTERS.map((name) => (
+        <section key={name} id={anchorOf(name)}>
+          <div className="tabs">
+            {CHAPTERS.map((other) => {
+              const title = <Bilingual render={({ chapters }) => chapters[other][0]} />;
+              return other === name ? (
+                <h2 key={other}>{title}</h2>
+              ) : (
+                <a key={other} href={`#${anchorOf(other)}`}>
+                  {title}
+                </a>
+              );
+            })}
+          </div>
+          <ol>{steps.map((step, i) => step.chapter === name && <Tile key={step.id} step={step} number={i + 1} />)}</ol>
+        </section>
+      ))}
+    </div>
+  );
+}
+
+function Tile({ step, number }: { readonly step: Step; readonly number: number }) {
+  const poster = (theme: string): string => `../story/${step.id}/poster.en.${theme}.svg`;
+  return (
+    <li data-step={step.id}>
+      <a href={linkTo(step)}>
+        {"story" in step ? (
+          <picture>
+            <source media="(prefers-color-scheme: dark)" srcSet={poster("dark")} />
+            <img src={poster("light")} alt="" loading="lazy" width={800} height={420} />
+          </picture>
+        ) : (
+          <Kind kind={step.kind} />
+        )}
+        <Title {...{ step, number }} />
+        <small className="here">
+          <Bilingual render={({ here }) => here} />
+        </small>
+      </a>
+    </li>
+  );
+}
+
+function Kind({ kind }: { readonly kind: Exclude<Step, { story: unknown }>["kind"] }) {
+  return (
+    <span className="kind">
+      <ChallengeMark kind={kind} />
+      <Bilingual render={({ kinds }) => kinds[kind]} />
+    </span>
+  );
+}
+
+function Title({ step, number }: { readonly step: Step; readonly number: number }) {
+  return (
+    <>
+      <span className="number">{number}</span>{" "}
+      <span className="name">
+        <Name step={step} />
+      </span>{" "}
+      <span className="done ending" data-tone="well">
+        <span className="sr-only">
+          <Bilingual render={({ done }) => done} />
+        </span>
+      </span>
+    </>
+  );
+}
+
+/** A title keeps its parenthesis only in the search. */
+function Name({ step }: { readonly step: Step }) {
+  return (
+    <Bilingual
+      render={(strings) =>
+        ("story" in step ? headingOf(step.story, strings) : strings.of(step.title)).replace(
+          /\s*[(（][^()（）]*[)）]$/,
+          "",
+        )
+      }
+    />
+  );
+}
+
+export function Progress({ steps }: Props) {
+  return (
+    <details className="progress">
+      <summary>
+        <Bilingual render={({ doneOf }) => doneOf(<span data-slot="done">0</span>, steps.length)} />
+      </summary>
+      <button type="button" id="export-progress">
+        <Bilingual render={({ exportProgress }) => exportProgress} />
+      </button>
+      <button type="button" id="import-progress">
+        <Bilingual render={({ importProgress }) => importProgress} />
+      </button>
+      <input type="file" accept=".json" hidden />
+      <a href="../?challenge">
+        <Bilingual render={({ ownChallenge }) => ownChallenge} />
+      </a>
+      <p role="status">
+        {(["imported", "not-progress", "no-storage"] as const).map((result) => (
+          <span key={result} data-result={result} hidden>
+            <Bilingual render={({ progressResults }) => progressResults[result]} />
+          </span>
+        ))}
+      </p>
+    </details>
   );
 }

@@ -56,13 +56,19 @@ const ENDINGS: EndingStrings = {
 export const EN = {
   about: "Simulated failure scenarios for Raft, etcd and distributed locks, each with a timeline of its run.",
   learn: "Learn",
-  lead: "See how Raft, etcd and distributed locks work, and how they fail.",
-  start: "Start:",
-  resume: "Continue:",
+  lead: "See how Raft, etcd and locks work, and how they fail.",
+  start: "Start the tour",
+  resume: "Continue",
   step: (number: ReactNode, of: number): ReactNode[] => ["Step ", number, ` of ${of}`],
   course: "The course",
   doneOf: (count: ReactNode, of: number): ReactNode[] => [count, ` of ${of} done`],
-  courseHas: (stories: number, challenges: number) => `${stories} stories and ${challenges} challenges`,
+  allSteps: (count: number) => `All ${count} steps`,
+  counted: {
+    questions: (count: number) => `${count} questions`,
+    sliders: (count: number) => `${count} sliders`,
+    cases: (count: number) => `${count} edge cases`,
+  },
+  whichSystem: "etcd, ZooKeeper or Redis?",
   exportProgress: "Export progress",
   importProgress: "Import progress",
   progressResults: {
@@ -85,7 +91,7 @@ export const EN = {
     "is-my-lock-safe": ["Is my lock safe?", "Test your lock against faults."],
     "docs-and-talks": ["Put this in my docs or talk", "Embed a run or make slides."],
   },
-  stack: ["See the whole stack", "A lock, etcd and Raft at once."],
+  stack: "See the whole stack",
   kinds: {
     guide: "A guide",
     comparison: "A comparison",

@@ -1,9 +1,9 @@
-/** Learn, at `stories/`. `browser/results.ts` fills the search results with copies of its rows. */
+/** Learn, at `stories/`. `search/results.ts` fills the search results with copies of its rows. */
 import { SECOND } from "../../../engine/index.ts";
 import { courseOf, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
 import { CaseLinks } from "./cases-page.tsx";
 import { compareEntries } from "./compare/compare-pages.tsx";
-import { challengeEntries, ContinueButton, Course } from "./course.tsx";
+import { challengeEntries, Chapters, Course, NextStep, Progress } from "./course.tsx";
 import { DOORS, doorEntries } from "./landing/pages.tsx";
 import { headingOf, isCase, isStory } from "./entry.ts";
 import { listingEntries, lockEntries } from "./lock-entries.ts";
@@ -25,10 +25,11 @@ export function ListPage({
   readonly sliders: readonly Slider[];
 }) {
   const [stories, cases] = [inCourseOrder(outcomes.filter(isStory)), outcomes.filter(isCase)];
+  const steps = courseOf(stories);
   const pages = [
     ...doorEntries(),
     ...compareEntries(outcomes),
-    ...challengeEntries(courseOf(stories)),
+    ...challengeEntries(steps),
     ...questionEntries(),
     ...sliderEntries(sliders),
     ...paperEntries(),
@@ -63,28 +64,34 @@ export function ListPage({
         <Axis axis={SECOND} />
         <ul className="rows" />
       </div>
+      <NextStep steps={steps} />
+      <Chapters steps={steps} />
       <div className="doors">
-        <ContinueButton steps={courseOf(stories)} />
-        <a className="door" href="../">
-          <b>
-            <Bilingual render={({ stack }) => stack[0]} />
-          </b>
-          <small>
-            <Bilingual render={({ stack }) => stack[1]} />
-          </small>
-        </a>
         {DOORS.map((door) => (
           <a key={door} className="door" href={`${door}/`} id={door === "is-my-lock-safe" ? "own-program" : undefined}>
-            <b>
-              <Bilingual render={({ doors }) => doors[door][0]} />
-            </b>
-            <small>
-              <Bilingual render={({ doors }) => doors[door][1]} />
-            </small>
+            <Bilingual render={({ doors }) => doors[door][0]} />
           </a>
         ))}
+        <a className="door" href="../">
+          <Bilingual render={({ stack }) => stack} />
+        </a>
       </div>
-      <Course steps={courseOf(stories)} />
+      <div className="further">
+        <a href="#questions">
+          <Bilingual render={({ counted }) => counted.questions(questionEntries().length)} />
+        </a>
+        <a href="#sliders">
+          <Bilingual render={({ counted }) => counted.sliders(sliders.length)} />
+        </a>
+        <a href="../cases/">
+          <Bilingual render={({ counted }) => counted.cases(cases.length)} />
+        </a>
+        <a href="../compare/">
+          <Bilingual render={({ whichSystem }) => whichSystem} />
+        </a>
+        <Progress steps={steps} />
+      </div>
+      <Course steps={steps} />
       <ul hidden id="index">
         {stories.map((story) => (
           <Row key={story.id} outcome={story} axis={story.endsAt} />

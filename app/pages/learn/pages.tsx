@@ -1,4 +1,4 @@
-/** The catalogue's files, for `scripts/build/catalogue.mjs`. Only `browser/` of this folder runs in a browser. */
+/** The catalogue's files, for `scripts/build/catalogue.mjs`. Only `search/` of this folder runs in a browser. */
 import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
 import type { RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";

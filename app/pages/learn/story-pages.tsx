@@ -67,7 +67,7 @@ export function ScenesPage({ story }: { readonly story: StoryOutcome }) {
   );
 }
 
-/** `browser/start.ts` adapts it to the URL at which it is served. */
+/** `search/start.ts` adapts it to the URL at which it is served. */
 export function MissingPage({ root, ids }: { readonly root: string | undefined; readonly ids: readonly string[] }) {
   return (
     <main className="single missing" data-root={root} data-ids={ids.join(" ")}>

@@ -32,7 +32,7 @@ export function comparePages(outcomes: readonly RunOutcome[]): Page[] {
     {
       path: "/compare/",
       root: "../",
-      title: nameOf("all"),
+      title: ({ whichSystem }) => whichSystem,
       description: ENGLISH.compare.about,
       main: <Overview all={all} />,
     },

@@ -1,4 +1,4 @@
-/** "Put this in my docs or talk". `browser/snippet.ts` writes the code, which depends on where the site is served. */
+/** "Put this in my docs or talk". `search/snippet.ts` writes the code, which depends on where the site is served. */
 import { inCourseOrder, type StoryOutcome } from "../../../../engine/outcomes.ts";
 import { headingOf } from "../entry.ts";
 import { CHINESE, ENGLISH } from "../messages.tsx";

@@ -1,6 +1,7 @@
 /** Shows the reader's progress in the course. */
 import { currentStep, finishedSteps, importProgress, progressFile } from "../../../shared/progress.ts";
 import { saveFile } from "../../../shared/ui/save-file.ts";
+import { currentTheme } from "../../../shared/ui/theme.ts";
 import { all, one } from "./document.ts";
 
 const stepIds = (): string[] => all(".course li").map(({ dataset }) => dataset["step"] ?? "");
@@ -27,8 +28,14 @@ export function showProgress(): void {
     const id = step.dataset["step"] ?? "";
     step.dataset["is"] = finished.includes(id) ? "done" : id === current ? "here" : "ahead";
   }
-  for (const count of all("[data-slot=done]"))
-    count.textContent = String(all("li[data-is=done]", count.closest(".chapter, .course") ?? document).length);
+  for (const count of all("[data-slot=done]")) count.textContent = String(all(".course li[data-is=done]").length);
+  for (const card of all(".chapter")) {
+    const steps = all("li", card);
+    const count = Number(card.dataset["listed"]);
+    const ahead = steps.filter(({ dataset }) => dataset["is"] === "ahead").slice(0, count);
+    const listed = ahead.length > 0 ? ahead : steps.slice(-count);
+    for (const step of steps) step.hidden = !listed.includes(step);
+  }
 
   const place = Math.max(0, course.indexOf(current ?? ""));
   const [button, row] = [one(".continue") as HTMLAnchorElement, rows[place]];
@@ -37,4 +44,14 @@ export function showProgress(): void {
   for (const number of all("[data-slot=number]")) number.textContent = String(place + 1);
   for (const [i, word] of all("[data-swap]", button).entries())
     word.hidden = (i === 1) !== (hasBegun && current !== undefined);
+}
+
+/** The page's markup has the English posters, in the system's theme. */
+export function showPosters(): void {
+  const { lang } = document.documentElement;
+  const media = { auto: "(prefers-color-scheme: dark)", dark: "all", light: "not all" }[currentTheme()];
+  const translated = (url: string): string => url.replace(/poster\.[\w-]+\./, `poster.${lang}.`);
+  for (const source of all<HTMLSourceElement>(".course source"))
+    Object.assign(source, { media, srcset: translated(source.srcset) });
+  for (const image of all<HTMLImageElement>(".course img")) image.src = translated(image.src);
 }

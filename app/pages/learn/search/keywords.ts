@@ -6,7 +6,8 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   "whole-stack": "etcd lock, lock on raft, getting started, beginner, 入门",
   "first-election": `raft, raft consensus, raft leader election, follower, follower state, candidate, follower role, candidate role, states, term, heartbeat,
     election timeout, requestvote, become leader, one vote per term, 状态转换`,
-  "crash-the-leader": "raft leader crash, new leader election, failover, heartbeat timeout, high availability",
+  "crash-the-leader":
+    "raft leader crash, etcd leader crash, new leader election, failover, heartbeat timeout, high availability",
   "log-replication": `raft log replication, appendentries, entry committed, commit index, apply, replicated state machine,
     consensus, quorum write, raft consistency`,
   "log-repair": `log conflict, conflicting entries, follower behind, overwrite entries, snapshot, log compaction,
@@ -24,7 +25,7 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   "add-a-member":
     "add member, remove member, replace member, new member cluster, joint consensus, promote learner, 联合共识",
   "one-put": `etcd, etcd architecture, inside an etcd member, api server, grpc, raft, wal, snapshot, mvcc store, boltdb, bbolt,
-    backend, fsync, persistence, write request, write path, etcd storage, 写流程`,
+    backend, http server, flowchart, redirect to leader, fsync, persistence, write request, write path, etcd storage, 写流程`,
   "member-restart": "restart data loss, crash recovery, wal replay, fsync, persistence, durability, 重启, 宕机恢复",
   revisions: `revision, create_revision, mod_revision, version, key version, mvcc, etcd data model, key history,
     read old revision, compaction, tombstone, transaction, 数据模型`,
@@ -32,12 +33,14 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
     "etcd watch, watch events, watch prefix, watch from revision, missed events, configuration update, 配置中心, 推送",
   "lease-and-leader": "etcd lease, lease ttl, leader change, lease renewal, lease checkpoint",
   lease:
-    "etcd lease, lease expiry, ttl, lease renewal, automatic renewal, grant, revoke, holder crash, automatic release, deadlock",
+    "etcd lease, lease expiry, ttl, lease renewal, lease heartbeat, automatic renewal, grant, revoke, holder crash, automatic release, deadlock",
   "failure-detection": "heartbeat, health check, liveness, monitoring, 健康检查, 故障检测, 监控",
   "service-discovery": "service registration, register, 上下线",
   "job-election": "client leader election, etcd election, campaign, singleton, cron job, active standby, 主备",
-  "transaction-lock": "etcd lock, etcd distributed lock, etcd transaction, cas, if then else, create_revision, atomic",
-  "fair-lock": "etcd lock, etcd distributed lock, queue, key prefix, starvation, lock contention, 饥饿",
+  "transaction-lock":
+    "etcd lock, etcd distributed lock, etcd transaction, cas, if then else, create_revision, atomic, lock flowchart",
+  "fair-lock":
+    "etcd lock, etcd distributed lock, queue, key prefix, lease heartbeat, starvation, lock contention, 饥饿",
   "pause-open-write": `distributed lock, gc pause, client pause, two holders, mutual exclusion, stale holder, lock expires,
     kleppmann, ddia, lost update, race`,
   "fencing-token": "fencing, sequencer, monotonic token, stale write, stale holder, kleppmann, ddia, 单调递增",
@@ -56,7 +59,8 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   "redisson-replica": "redis failover, lock lost, sentinel, replica, asynchronous replication, replication lag",
   "redisson-watchdog": "automatic renewal, lock renewal, rlock, trylock, reentrant lock, lockwatchdogtimeout",
 
-  "question/leader-crashes": "raft leader failure, leader crash cluster recovers, leader unreachable",
+  "question/leader-crashes":
+    "raft leader failure, etcd leader crash, leader crash cluster recovers, leader unreachable",
   "question/unacknowledged-write": `write timeout, request timeout, write applied, write succeeded, go through, no response,
     uncommitted write, leader crash before commit, retry write, 未提交, 生效, 成功`,
   "question/no-op": "noop after election",
@@ -139,12 +143,12 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   "docs/reference/etcdctl/": "etcdctl commands, 命令",
   "docs/reference/controls/": "keyboard shortcuts, 快捷键",
   "docs/reference/controls/#the-sandbox": "leader transfer",
-  "docs/reference/glossary/": "glossary, definitions, translations, 翻译",
+  "docs/reference/glossary/": "glossary, etcd glossary, raft glossary, definitions, translations, 翻译",
 };
 
 /** The story that leads if a query is only one of these broad subjects, which many pages mention. */
 export const INTRODUCTIONS: Readonly<Record<string, readonly string[]>> = {
-  "first-election": ["raft", "consensus", "raft consensus", "election", "leader election"],
+  "first-election": ["vote", "raft", "consensus", "raft consensus", "election", "leader election"],
   "one-put": ["etcd"],
   "pause-open-write": ["lock", "distributed lock"],
   lease: ["lease"],

@@ -39,8 +39,8 @@ it.each([
 });
 
 it("names the subjects that are not covered, and the words that no entry has", () => {
-  expect(search("how does Paxos lock a banana 香蕉")).toMatchObject({
-    notCovered: ["paxos"],
+  expect(search("how does EPaxos lock a banana 香蕉")).toMatchObject({
+    notCovered: ["epaxos"],
     unknown: ["banana", "香蕉"],
   });
 });

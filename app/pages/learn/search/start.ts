@@ -8,7 +8,7 @@ import { redirectToRepairedUrl } from "../../../shared/url/repair.ts";
 import { LANG_PARAMETER } from "../../../shared/url/site.ts";
 import { all, one, queryValue } from "./document.ts";
 import { initChooser } from "./chooser.ts";
-import { initProgressFiles, showProgress } from "./course.ts";
+import { initProgressFiles, showPosters, showProgress } from "./course.ts";
 import { initSnippet } from "./snippet.ts";
 import { addSaveButtons } from "./save-buttons.ts";
 
@@ -67,6 +67,7 @@ function showLanguage(): void {
   document.documentElement.lang = lang;
   document.title = one("title").getAttribute(`data-${lang}`) ?? document.title;
   for (const field of all<HTMLInputElement>("#q")) field.placeholder = field.getAttribute(`data-${lang}`) ?? "";
+  showPosters();
 }
 
 /** Applies the URL's language, and copies its language and theme into every link. */
@@ -94,6 +95,7 @@ function initThemeSwitch(): void {
     button.addEventListener("click", () => {
       chooseTheme(asTheme(button.value) ?? "auto");
       show();
+      showPosters();
       for (const link of siteLinks()) link.href = withQuery(link.href, { theme: "" });
       propagateAppearance();
     });

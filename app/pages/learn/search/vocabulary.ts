@@ -20,7 +20,7 @@ cluster, 集群
 role, 角色, 身份
 election, elect, reelect, reelection, 选举, 当选, 竞选, 选出
 leader election, leaderelection, master election, 选主
-vote, voter, ballot, 投票, 选票, 拉票
+vote, voter, ballot, 投票, 选票, 拉票, 邀票
 split vote, tie, tied, draw, 平票, 瓜分, 分票, 平局
 prevote, pre vote, 预投票, 预选举, 预选
 term, epoch, 任期
@@ -181,7 +181,9 @@ grade, 批改, 评分, 判分, 打分
 homework, assignment, 作业
 student, 学生
 challenge, exercise, quiz, 挑战, 练习, 习题
-glossary, terminology, 术语表, 术语, 词汇表, 名词解释
+redirect, redirection, 重定向
+flowchart, flow chart, 流程图
+glossary, terminology, basic concepts, core concepts, 术语表, 术语, 词汇表, 名词解释, 基本概念词, 基本概念, 核心概念
 redlock, red lock, 红锁
 setnx, set nx
 kubernetes, k8s, kube
@@ -193,7 +195,7 @@ typescript, javascript, nodejs, node js, js, ts
 
 /** Neighbouring subjects that no page teaches, although one may mention them. */
 export const NOT_COVERED = groupsOf(`
-paxos, multi paxos, epaxos, zab, viewstamped replication, gossip, crdt, vector clock, lamport clock, multi raft
+epaxos, viewstamped replication, gossip, crdt, vector clock, lamport clock, multi raft
 byzantine, pbft, bft, blockchain, proof of work, 拜占庭, 区块链, 向量时钟, 逻辑时钟
 two phase commit, three phase commit, 2pc, 3pc, saga, tcc, distributed transaction, 两阶段提交, 二阶段提交, 三阶段提交, 分布式事务
 cap, cap theorem, cap 定理, cap 理论, base 理论, eventual consistency, 最终一致性

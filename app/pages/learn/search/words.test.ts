@@ -26,7 +26,7 @@ it.each([
 it.each([
   ["why is the master late", ["master synonym leader", "late plain late"]],
   ["more than half of the plums", ["more than half synonym quorum", "plums plain plum"]],
-  ["multi paxos", ["multi paxos not-covered multi paxo"]],
+  ["vector clocks", ["vector clocks not-covered vector clock"]],
   ["leader plum", ["leader synonym leader", "plum plain plum"]],
   ["为什么香蕉的心跳", ["香蕉 plain 香蕉", "心跳 synonym heartbeat"]],
   ["香蕉和苹果", ["香蕉 plain 香蕉", "苹果 plain 苹果"]],

@@ -77,8 +77,8 @@ export const MEMBER_RESTART: ScriptedStory = {
         when: all({ is: "runs", who: N2 }, { is: "runs", who: N3 }),
         title: ["Both restart and read their WAL.", "两者重启，读取各自的 WAL。"],
         text: [
-          "n3 recovers the entry, and n2 does not. The commit index was not fsynced, so n3 waits for the leader before it applies the put again.",
-          "n3 恢复了这个条目，n2 没有。提交索引没有 fsync，所以 n3 要等领导者告知，才会再次应用这次 put。",
+          "n3 recovers the entry, and n2 does not. etcd writes its store to disk in batches, and the crash came before the next, so n3’s key is gone. It applies the put again once the leader says that it is committed.",
+          "n3 恢复了这个条目，n2 没有。etcd 分批把存储写入磁盘，宕机发生在下一批之前，所以 n3 的键不见了。等领导者告知已提交，它才会再次应用这次 put。",
         ],
         claims: [
           all(

@@ -29,9 +29,9 @@ export const TRANSACTION_LOCK: ScriptedStory = {
     staging: {
       detail: "transaction",
       lines: [
-        { text: ["get a lease", "申请租约"], steps: ["grant"] },
+        { text: ["get a lease, renew", "申请租约并续约"], steps: ["grant"] },
         { text: ["create, or retry", "创建，不成就重试"], steps: ["txn"] },
-        { text: ["work, release", "执行业务，释放"], steps: ["work"] },
+        { text: ["work, revoke", "执行业务，撤销租约"], steps: ["work"] },
       ],
     },
     scenes: [
@@ -39,8 +39,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
         when: atStep(A, "grant"),
         title: ["The lock is a single key.", "锁就是一个键。"],
         text: [
-          "Whoever creates it has the lock. If A and B first checked and then wrote, both could find it missing, and both would write.",
-          "谁创建了它，锁就归谁。如果 A 和 B 先查再写，就可能都发现键不存在，于是都去写。",
+          "Whoever creates it has the lock. Each client first gets a lease, and keeps renewing it. If A and B then checked and wrote in two steps, both could find the key missing.",
+          "谁创建了它，锁就归谁。每个客户端先申请租约，并不断续约。如果 A 和 B 接着先查再写，就可能都发现键不存在。",
         ],
         claims: [all(atStep(A, "grant"), atStep(B, "grant")), always({ is: "free" })],
         show: "lock",
@@ -61,8 +61,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
         when: holds(A),
         title: ["Only one can win.", "赢家只有一个。"],
         text: [
-          "etcd runs transactions one after the other. A’s creates the key. B’s comes a moment later, and finds it there.",
-          "etcd 逐个执行事务。A 的事务创建了键；B 的晚了一瞬，发现键已经存在。",
+          "etcd runs transactions one after the other. A’s takes the then branch, and creates the key. B’s finds it there, so its else branch only reads it.",
+          "etcd 逐个执行事务。A 的事务走 then 分支，创建了键；B 的发现键已存在，于是走 else 分支，只读取它。",
         ],
         claims: [all(believes(A), waits(B), { is: "knows", who: B, name: "holder", value: A }), never(believes(B))],
         show: "lock",
@@ -72,8 +72,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
         when: 1,
         title: ["B has to keep trying.", "B 只能不断重试。"],
         text: [
-          "It sleeps for 2 seconds and asks again. Nothing in etcd says that B is waiting.",
-          "它休眠 2 秒，再问一次。etcd 里没有任何记录表明 B 在等。",
+          "It sleeps for 2 seconds and asks again. Nothing in etcd says that B is waiting. Meanwhile A works, and its renewals keep the key alive.",
+          "它休眠 2 秒，再问一次。etcd 里没有任何记录表明 B 在等。与此同时，A 一边工作一边续约，键因此一直存在。",
         ],
         claims: [
           all({ is: "repeats", who: B, word: "txn", seconds: 2 }, waits(B)),
