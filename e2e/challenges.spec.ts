@@ -54,6 +54,7 @@ test("a write is lost step by step, a rewind clears the goals, and anyone can ve
 }) => {
   await page.setViewportSize({ width: 1366, height: 700 });
   await page.goto("/stories/");
+  await page.locator(".all-steps").first().click();
   await page.getByRole("link", { name: "Lose a committed write" }).click();
   await expect(button(page, "Start again")).toBeInViewport({ ratio: 1 });
   await expect(button(page, /^Reconnect Nothing is isolated/)).toBeDisabled();
@@ -299,7 +300,7 @@ test("progress is exported and imported", async ({ page }) => {
   await page
     .locator(".progress input")
     .setInputFiles(upload({ ...progress, finished: [...progress.finished, "gone", 7] }));
-  await expect(page.locator("li[data-is=done]")).toHaveCount(2);
+  await expect(page.locator(".course li[data-is=done]")).toHaveCount(2);
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Export progress").click()]);
   expect(JSON.parse(readFileSync(await download.path(), "utf8"))).toEqual(progress);
 });

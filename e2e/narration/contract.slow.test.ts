@@ -121,7 +121,8 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
   const outcome = spec.config.lab && (outcomeOf(asCase, record) as CaseOutcome).account;
   const catalogue = outcome && lanesOf((tampering.catalogue ?? same)(outcome), end, "en");
   // The stack has a contract of its own, so this is the image that the story's other scenes would get.
-  const { hasStack: _hasStack, views: _views, ...drawn } = withAccount(tampering.image);
+  const { hasStack: _hasStack, views: _views, ...unstacked } = replay;
+  const drawn = { ...unstacked, account: withAccount(tampering.image).account };
   const clip = plainClip(["", ""], drawn, { from: 0, to: end }, STILL_SECONDS);
   const lanes = programLanes(replay, "en");
   const isCrowd = clients.length > Math.min(LANES_MAX, CARDS_MAX);
@@ -180,7 +181,7 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
     const image = textOf(imageAt(clip, at, { lang: "en", theme: "light" }));
     const inImage = (text: string): void => compare("image", image.includes(squeezed(text)) ? text : null, text);
     const { lab } = view;
-    if (lab === null) inImage(Object.values(headlineAt(replay, at, "en")).join(""));
+    if (lab === null) inImage(Object.values(headlineAt(unstacked, at, "en")).join(""));
     if (lab === null || isCrowd) continue;
     for (const program of programsAt(replay, at)) {
       const { id } = program;

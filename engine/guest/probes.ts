@@ -18,7 +18,7 @@ export function withProbes(code: string, tree: Node): string {
   };
   const fallbacks = new Set(allIn(tree).flatMap((node) => (node.type === "CatchClause" ? returnsIn(node) : [])));
   const guards = new Set(allIn(tree).flatMap((node) => (node.type === "IfStatement" ? returnsIn(node) : [])));
-  const kindOf = (node: Node): string => (fallbacks.has(node) ? "atFallback" : guards.has(node) ? "atGuard" : "at");
+  const kindOf = (node: Node): string => (fallbacks.has(node) ? "atFallback" : guards.has(node) ? "if" : "at");
   const probe = (node: Node, names: readonly string[]): string =>
     `__probes.${kindOf(node)}(__line=${lineOf(node)},"${[...new Set(names)].join(" ")}",__name=>eval(__name),__call${depth})`;
   const around = (node: Node, before: string, after: string, names: readonly string[], inset = 0): void => {
