@@ -12,7 +12,7 @@ test("a finished story is ticked, and Next and Continue lead to the same step", 
     .first()
     .click();
   await page.getByRole("slider").press("End");
-  await expect(link(page, /Next: step 3 of/)).toHaveAttribute("href", /crash-the-leader/);
+  await expect(link(page, /^Next: .* Step 3 of/)).toHaveAttribute("href", /crash-the-leader/);
   await expect.poll(() => page.evaluate(() => localStorage.getItem("lockstep.progress"))).toContain("first-election");
   await section(page, "Learn").click();
   await expect(link(page, /^Continue Leader failover/)).toHaveAttribute("href", /crash-the-leader/);

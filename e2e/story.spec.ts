@@ -107,7 +107,7 @@ test("an unavailable language is reported, and a chosen one carries over to the 
   await button(page, "中文").click();
   await expect(page.getByText("“锁在我手里。”")).toHaveCount(2);
   await page.getByRole("link", { name: "etcd" }).click();
-  await expect(page.getByText("接下来试试")).toBeVisible();
+  await expect(button(page, "+ 终端")).toBeVisible();
 });
 
 for (const [width, height, query] of [

@@ -94,6 +94,8 @@ export function diagnosisOf({ plan, jobs, pairs = [] }: SearchResults): Diagnosi
 /** In order of importance. A probe is a small run that was arranged for the mistake, and so explains it best. */
 const COSTS: readonly ((mistake: FoundMistake) => number)[] = [
   ({ kind }) => Number(kind === "unexplained"),
+  // If the same line also deletes the lock of another process, new owner values alone would not fix it.
+  ({ cause }) => Number(cause === "same-owner"),
   ({ run }) => run.trial.faults.length,
   ({ kind }) => MISTAKE_KINDS.indexOf(kind),
   ({ run }) => Number(run.trial.setup !== "probe"),

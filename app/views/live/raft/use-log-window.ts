@@ -40,7 +40,7 @@ interface LogWindow {
 /**
  * @param shown the number of indexes in the window
  * @param onChoose called for a click or Enter on an entry
- * @param wanted an index that the window moves to whenever it changes
+ * @param wanted an index that the window moves to at first, and whenever it changes
  */
 export function useLogWindow(
   view: Mirror,
@@ -52,7 +52,7 @@ export function useLogWindow(
   const player = usePlayer();
   const [cursor, setCursor] = useState<LogCursor | null>(null);
   const [upTo, setUpTo] = useState(FAR);
-  const [lastWanted, setLastWanted] = useState(wanted);
+  const [lastWanted, setLastWanted] = useState(FAR);
   const ids = view.memberIds;
   const last = Math.max(0, ...ids.map((id) => view.members.get(id)?.lastIndex ?? 0));
   const end = Math.max(shown, Math.min(last, upTo));
