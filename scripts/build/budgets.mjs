@@ -104,9 +104,6 @@ export function embedBlocks(site) {
   function lazyBlocksOf(id) {
     const parts = [`story:${id}`, ...(isSlider(id) ? ["control"] : [])];
     const loaded = new Set(Object.keys(chunks).filter((name) => parts.includes(chunks[name]?.part ?? "")));
-    const replay = readText(site, `replays/${id}.js`);
-    if (/opensMembers\W+true/.test(replay)) loaded.add("story-members");
-    else if (/hasStack\W+true/.test(replay)) loaded.add(/"lab":\{/.test(replay) ? "story-stack" : "story-terminals");
     for (const name of loaded) for (const imported of chunks[name]?.imports ?? []) loaded.add(imported);
     return [...new Set([...loaded].map((name) => pathOf(chunks[name]?.block)))].filter((path) => path !== main);
   }
