@@ -1,5 +1,5 @@
 /** Draws a lock run for exported images: each client's belief, the actual holder, and the file's contents. */
-import { clientName } from "../../../../engine/index.ts";
+import { clientName, isDown } from "../../../../engine/index.ts";
 import {
   CARDS_MAX,
   hasFile,
@@ -9,16 +9,17 @@ import {
   rowAt,
   wakeUpsAt,
 } from "../../../../engine/replay.ts";
-import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import { cellOf, type Rect, rect, type Shapes } from "../../../shared/draw/svg.ts";
 import { isClaimTrue } from "../../../views/stage/lock/card-text.ts";
 import { cardText, holderNames } from "../../../views/story/stage/card-text.ts";
 import { stringsFor } from "../../../views/stage/words/prizes.ts";
 import { fileAt, leaseFraction } from "../../../views/story/stage/file-state.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
+import { type CardDrawing, drawCardFrame, drawCardOrRow } from "./client-card.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
 import { drawServerRow } from "./server-row.ts";
-import { type DrawStyle, HATCHING } from "./style.ts";
-import { text, twoLines } from "./text.ts";
+import type { DrawStyle } from "./style.ts";
+import { text } from "./text.ts";
 
 const FACTS_HEIGHT = 44;
 /** Below this width the cards are stacked. */
@@ -49,8 +50,9 @@ export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect, ha
   };
   return [
     programs.map((program, i) => [
-      background(style, program, moment, cell(i)),
-      (isCrowd ? tile : card)(style, program, moment, cell(i)),
+      isCrowd
+        ? drawTile(style, drawingOf(style, program, moment), program.state === "done", cell(i))
+        : drawCardOrRow(style, drawingOf(style, program, moment), cell(i)),
       drawHighlight(
         style,
         moment,
@@ -68,62 +70,27 @@ export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect, ha
   ];
 }
 
-function background(style: DrawStyle, program: ProgramSnapshot, { at }: ReplayFrame, box: Rect): Shapes {
-  const isTrue = isClaimTrue(program);
-  const isWrong = isTrue === false;
-  const height = box.height * leaseFraction(program, at);
-  const round = Math.min(12, box.height / 5);
-  const edge = isWrong ? style.danger : isTrue ? style.keeping : style["line-strong"];
-  const level = { ...box, y: box.y + box.height - height, height };
-  return [
-    rect(box, round, isWrong ? HATCHING : style.raised),
-    height > 0 && rect(level, round, style["keeping-wash"]),
-    height > round &&
-      height < box.height - round &&
-      rect({ ...level, height: height - round }, 0, style["keeping-wash"]),
-    rect(box, round, "none", stroke(edge, isTrue === undefined ? 1.4 : 2.2, isWrong && "7 5")),
-  ];
+function drawingOf({ strings }: DrawStyle, program: ProgramSnapshot, { replay, at }: ReplayFrame): CardDrawing {
+  const { id, liveness } = program;
+  const [says, verdict] = cardText(strings, program, replay, at);
+  const isCutOff = holdsAt({ is: "unreachable", who: id }, replay, at);
+  return {
+    name: clientName(id),
+    label: strings.program(clientName(id)),
+    fault: liveness === "paused" ? [strings.roles.paused] : isCutOff ? [strings.split] : null,
+    says: [says],
+    verdict,
+    isTrue: isClaimTrue(program),
+    isDown: isDown(liveness),
+    level: leaseFraction(program, at),
+  };
 }
 
-function tile(style: DrawStyle, { id, state }: ProgramSnapshot, _: ReplayFrame, { x, y, width, height }: Rect): Shapes {
-  const type = { size: 14, bold: state !== "done", fill: state === "done" ? style.mark : style.ink, room: width - 4 };
-  return text(clientName(id), x + width / 2, y + height / 2, { ...type, anchor: "middle" });
-}
-
-function card(
-  style: DrawStyle,
-  program: ProgramSnapshot,
-  { replay, at }: ReplayFrame,
-  { x, y, width, height }: Rect,
-): Shapes {
-  const [{ id, liveness }, isTrue] = [program, isClaimTrue(program)];
-  const [says, verdict] = cardText(style.strings, program, replay, at);
-  const tone = isTrue === undefined ? style["ink-2"] : isTrue ? style.keeping : style.danger;
-  const badge = (left: number, middle: number, side: number): Shapes => [
-    rect({ x: left, y: middle - side / 2, width: side, height: side }, 8, style.raised, stroke(style["ink-2"])),
-    text(clientName(id), left + side / 2, middle, { size: side * 0.55, bold: true, fill: style.ink, anchor: "middle" }),
-  ];
-  if (height < 125) {
-    const type = { bold: true, room: width - 62, size: Math.min(21, height * 0.38) };
-    return [
-      badge(x + 10, y + height / 2, Math.min(32, height - 8)),
-      text(says, x + 52, y + height / 2 - (verdict === "" ? 0 : type.size * 0.5), { ...type, fill: style.ink }),
-      text(verdict, x + 52, y + height / 2 + type.size * 0.7, { ...type, size: type.size * 0.68, fill: tone }),
-    ];
-  }
-  const fault =
-    liveness === "paused"
-      ? style.strings.roles.paused
-      : holdsAt({ is: "unreachable", who: id }, replay, at)
-        ? style.strings.split
-        : "";
-  const type = { bold: true, room: width - 32, fill: style.ink };
+function drawTile(style: DrawStyle, card: CardDrawing, isDone: boolean, box: Rect): Shapes {
+  const type = { size: 14, bold: !isDone, fill: isDone ? style.mark : style.ink, room: box.width - 4 };
   return [
-    badge(x + 16, y + 32, 36),
-    text(style.strings.program(clientName(id)), x + 62, y + (fault === "" ? 32 : 24), { ...type, size: 15 }),
-    text(fault, x + 62, y + 42, { size: 14, fill: style["ink-2"] }),
-    text(says, x + 16, y + height * 0.57, { ...type, size: Math.min(29, width / 10) }),
-    twoLines(verdict, x + 16, y + height * 0.82, { ...type, size: Math.min(18, 6 + width / 28), fill: tone }),
+    drawCardFrame(style, card, box),
+    text(card.name, box.x + box.width / 2, box.y + box.height / 2, { ...type, anchor: "middle" }),
   ];
 }
 

@@ -4,6 +4,8 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { Button } from "../../../shared/ui/button.tsx";
+import { ClientCard } from "../../stage/lock/client-card.tsx";
+import type { CardModel } from "../../stage/lock/model.ts";
 import { LANE_MESSAGES } from "../../stage/timeline/messages.ts";
 import { useInheritedFault } from "./gateway-status.ts";
 import { type ExternalClient, languageOf } from "./clients.ts";
@@ -39,30 +41,34 @@ export function Card({ externalClient, view }: Props) {
     dropped: claim?.lock,
     waits: claim?.lock,
   };
+  const card: CardModel = {
+    text:
+      claim === undefined
+        ? [strings.requests(asked.at(-1)?.n ?? 0), [asked.at(-1)?.method, asked.at(-1)?.about].join(" ")]
+        : [strings.card[claim.status], detail[claim.status] ?? ""],
+    isTrue: claim === undefined || claim.status === "waits" ? undefined : claim.status === "holds",
+    isDown: claim === undefined && connections === 0,
+  };
+  const level = card.isTrue ? Math.min(1, left === null ? 1 : left / (ttl * SECOND)) : 0;
+  const connection = isInherited ? strings.inherited : `${externalClient.member} · ${strings.open(waiting + streams)}`;
+  const position = (
+    <>
+      <b title={name}>{name}</b>
+      <small>{connections === 0 ? strings.left : connection}</small>
+    </>
+  );
   return (
-    <div role="group" aria-label={name} className={css["client"]}>
-      <div
-        className={css["card"]}
-        data-standing={claim?.status ?? (connections === 0 ? "left" : "there")}
-        style={{ "--level": Math.min(1, left === null ? 1 : left / (ttl * SECOND)) }}
-      >
-        <span className={css["badge"]}>{languageOf(externalClient) ?? <ExternalIcon />}</span>
-        <b title={name}>{name}</b>
-        <small>
-          {connections === 0
-            ? strings.left
-            : isInherited
-              ? strings.inherited
-              : `${externalClient.member} · ${strings.open(waiting + streams)}`}
-        </small>
-        <strong>{claim === undefined ? strings.requests(asked.at(-1)?.n ?? 0) : strings.card[claim.status]}</strong>
-        <span className={css["detail"]}>
-          {claim === undefined ? [asked.at(-1)?.method, asked.at(-1)?.about].join(" ") : detail[claim.status]}
-        </span>
-        {inLine > 0 ? <span className={css["detail"]}>{strings.inLine(inLine)}</span> : null}
-      </div>
+    <ClientCard
+      card={card}
+      label={name}
+      className={css["card"]}
+      level={{ style: { "--level": level } }}
+      badge={languageOf(externalClient) ?? <ExternalIcon />}
+      position={position}
+    >
+      {inLine > 0 ? <p>{strings.inLine(inLine)}</p> : null}
       <Faults externalClient={externalClient} view={view} />
-    </div>
+    </ClientCard>
   );
 }
 

@@ -11,9 +11,10 @@ import { protectedResource, resourceFace } from "../../../../views/stage/stack/p
 import { boxAt, incidentBox } from "../../../../views/stage/stack/picture/routes.ts";
 import type { Scene } from "../../../../views/stage/stack/picture/scene.ts";
 import type { KeyFace, LeaseFace } from "../../../../views/stage/stack/picture/store-face.ts";
-import { type DrawStyle, HATCHING } from "../style.ts";
+import { drawCard } from "../client-card.ts";
+import type { DrawStyle } from "../style.ts";
 import { text, twoLines, widthOf } from "../text.ts";
-import { fitting, glyph, pill, pillWidth } from "./parts.ts";
+import { fitting, glyph, pill, pillWidth } from "../parts.ts";
 
 const INSET = 10;
 
@@ -39,7 +40,9 @@ export function drawClients(style: DrawStyle, { layout, cards, tiles, view }: Sc
   const remark = name === undefined ? "" : `${name} · ${news ?? fencing}`;
   return [
     drawHead(style, layout.heads.clients, messages.clients, remark, isDamaged ? style.danger : style["ink-2"]),
-    cards.map((card, place) => tag("g", { "data-card": card.name }, drawCard(style, card, boxAt(layout.cards, place)))),
+    cards.map((card, place) =>
+      tag("g", { "data-card": card.name }, drawClient(style, card, boxAt(layout.cards, place))),
+    ),
     tiles.length > 0 && drawCount(style, boxAt(layout.cards, cards.length), messages.moreClients(tiles.length)),
   ];
 }
@@ -52,47 +55,16 @@ function drawCount(style: DrawStyle, box: Box, words: string): Shapes {
   ];
 }
 
-function drawCard(style: DrawStyle, { name, says, hasPadlock, token, fault, stamp, card }: CardFace, box: Box): Shapes {
-  const isWrong = card.isTrue === false;
-  const hue = isWrong ? style.danger : style.keeping;
-  const isMarked = hasPadlock || isWrong;
-  const badge = { x: box.x + INSET, y: box.y + 7, width: 30, height: 30 };
-  const middle = centreOf(badge);
-  const factsX = badge.x + badge.width + (hasPadlock ? 24 : 7);
-  const room = box.x + box.width - factsX - 4;
-  const facts = [token, fault && fitting(fault, 13, room, true)].filter((one) => one !== null);
-  const edge = card.isDown
-    ? stroke(style.danger, 2, "2 4")
-    : isMarked
-      ? stroke(hue, 2.5, isWrong && "7 5")
-      : stroke(style.line, 1.5);
+function drawClient(style: DrawStyle, face: CardFace, box: Box): Shapes {
+  const { name, says, hasPadlock, token, fault, stamp, card } = face;
+  const isTrue = card.isTrue === false ? false : hasPadlock || undefined;
   const bottom = box.y + box.height;
-  const sayY = (badge.y + badge.height + bottom) / 2 - (stamp ? 4 : 0);
   return [
-    rect(box, 12, isWrong ? HATCHING : isMarked ? style["keeping-wash"] : style.raised, edge),
-    rect(badge, 8, isMarked ? hue : style.sunk),
-    text(name, middle.x, middle.y, {
-      size: 18,
-      bold: true,
-      anchor: "middle",
-      fill: isMarked ? style.raised : style.ink,
-      room: 26,
-    }),
-    hasPadlock && glyph("lock", { x: factsX - 12, y: middle.y }, 17, hue),
-    facts.map((fact, i) =>
-      text(fact, factsX, middle.y + 15 * (i - (facts.length - 1) / 2), {
-        size: 13,
-        bold: true,
-        fill: fact === token ? hue : style.danger,
-        room,
-      }),
+    drawCard(
+      style,
+      { name, says, hasPadlock, label: token, fault, isTrue, isDown: card.isDown, level: isTrue ? 1 : 0 },
+      box,
     ),
-    text(fitting(says, 11, box.width - 2 * INSET, hasPadlock), box.x + INSET, sayY, {
-      size: 15,
-      bold: hasPadlock,
-      fill: style.ink,
-      room: box.width - 2 * INSET,
-    }),
     stamp &&
       pill(
         fitting(stamp.wordings, 12, box.width - 24, true),

@@ -7,9 +7,10 @@ import { type MemberFace, SIGNS } from "../../../../views/stage/stack/picture/me
 import { PICTURE_MESSAGES } from "../../../../views/stage/stack/picture/messages.ts";
 import { boxAt, countOf, laneAt, tallyOf } from "../../../../views/stage/stack/picture/routes.ts";
 import type { Scene } from "../../../../views/stage/stack/picture/scene.ts";
+import { drawLog, type EntryDrawing } from "../log.ts";
 import { type DrawStyle, HATCHING } from "../style.ts";
-import { text, widthOf } from "../text.ts";
-import { fitting, glyph, pill, pillWidth } from "./parts.ts";
+import { text } from "../text.ts";
+import { fitting, glyph, pill, pillWidth } from "../parts.ts";
 
 export function drawLanes(style: DrawStyle, { members, layout }: Scene): Shapes {
   const washes: Partial<Record<MemberFace["look"], string>> = {
@@ -118,7 +119,7 @@ export function drawLogs(style: DrawStyle, scene: Scene): Shapes {
   const quiet = { size: 13, fill: style["ink-3"] };
   const indexes = Array.from({ length: isSide ? Math.max(...logs.map(({ filled }) => filled)) : 0 }, (_, i) => i);
   return [
-    logs.map((one, lane) => tag("g", { "data-log": one.id }, drawLog(style, scene, one, lane))),
+    logs.map((one, lane) => tag("g", { "data-log": one.id }, drawMemberLog(style, scene, one, lane))),
     text(messages.raft, 0, footY, { size: 15, bold: true, fill: style.ink }),
     text(fitting(messages.raftAbout, 13, log.x - 56), 44, footY, quiet),
     indexes.map((i) => text(String(first + i), log.x + (i + 0.5) * log.pitch, footY, { ...quiet, anchor: "middle" })),
@@ -126,7 +127,7 @@ export function drawLogs(style: DrawStyle, scene: Scene): Shapes {
   ];
 }
 
-function drawLog(
+function drawMemberLog(
   style: DrawStyle,
   scene: Scene,
   { cells, barAt, snapshot, note, filled }: LogFace,
@@ -143,11 +144,15 @@ function drawLog(
   const tone = { plain: style.ink, asking: style.asking, danger: style.danger }[count?.tone ?? "plain"];
   const remark = snapshot > 0 ? fitting(PICTURE_MESSAGES[style.lang].snapshot, 13, snapshot * pitch) : (note ?? "");
   return [
-    text(remark, start.x + 4, y, { size: 13, fill: style["ink-3"], room: (snapshot || columns) * pitch - 8 }),
     tag(
       "g",
       { opacity: look === "down" && 0.5 },
-      cells.map((cell) => drawCell(style, scene, cell, boxAt(boxes, cell.index - first), look)),
+      drawLog(style, {
+        isSolid: false,
+        remark: { words: remark, box: { ...start, width: (snapshot || columns) * pitch } },
+        entries: cells.map((cell) => entryOf(style, scene, cell, boxAt(boxes, cell.index - first), look)),
+      }),
+      cells.map(({ index, term, namesTerm }) => namesTerm && drawTermName(style, term, boxAt(boxes, index - first))),
     ),
     barAt !== null &&
       rect(
@@ -173,38 +178,34 @@ function drawLog(
   ];
 }
 
-function drawCell(
+function drawTermName(style: DrawStyle, term: number, { x, y }: Box): Shapes {
+  return text(PICTURE_MESSAGES[style.lang].term(term), x + 5, y, {
+    size: 10,
+    bold: true,
+    fill: style.term(term, "ink"),
+  });
+}
+
+function entryOf(
   style: DrawStyle,
   { layout, chain }: Scene,
   cell: CellFace,
   box: Box,
   look: MemberFace["look"] | undefined,
-): Shapes {
-  const { id, term, namesTerm, isCommitted, name } = cell;
-  const { x, y } = centreOf(box);
+): EntryDrawing {
+  const { id, term, isCommitted, name } = cell;
   const { hasTwoLines } = layout.log;
-  const ink = style.term(term, "ink");
   const isCause = chain?.entry?.id === id;
   const state = chain && currentStep(chain)?.state;
   const isStuck = !isCommitted && (look === "isolated" || (isCause && (state === "stuck" || state === "failed")));
-  const edge = isStuck ? style.danger : isCause ? style.cause : isCommitted ? undefined : ink;
   const verb = fitting(cell.verb, 13, hasTwoLines ? box.width - 6 : box.width / 2);
-  const type = { size: hasTwoLines ? 16 : 13, bold: true, fill: ink, anchor: "middle", room: box.width - 24 } as const;
-  const words = hasTwoLines ? name : `${verb} ${name}`.trim();
-  const width = Math.min(type.room, widthOf(words, type));
-  const nameY = hasTwoLines ? y + box.height / 5 : y;
-  const sign = hasTwoLines ? cell.glyph : null;
-  const termName = PICTURE_MESSAGES[style.lang].term(term);
-  return [
-    rect(
-      box,
-      8,
-      isCommitted ? style.term(term, "wash") : style.raised,
-      edge ? stroke(edge, isCause ? 2.5 : 1.5, !isCommitted && "5 4") : {},
-    ),
-    hasTwoLines && text(verb, x, y - box.height / 5, { size: 13, fill: ink, anchor: "middle", room: box.width - 6 }),
-    sign && glyph(sign, { x: x - (width && width / 2 + 2), y: nameY }, 15, ink),
-    text(words, x + (sign ? 9 : 0), nameY, type),
-    namesTerm && text(termName, box.x + 5, box.y, { size: 10, bold: true, fill: ink }),
-  ];
+  return {
+    box,
+    term,
+    isCommitted,
+    outline: isStuck ? style.danger : isCause ? style.cause : null,
+    ...(hasTwoLines
+      ? { heading: verb, label: name, sign: cell.glyph }
+      : { heading: null, label: `${verb} ${name}`.trim() }),
+  };
 }

@@ -18,7 +18,7 @@ import { wordedLine } from "../../../../views/live/panels/etcd/shell-messages.ts
 import type { DrawStyle } from "../style.ts";
 import { text } from "../text.ts";
 import { drawHead, drawLeaseBar, drawStoreHead } from "./lock.ts";
-import { fitting, glyph, pill, pillWidth } from "./parts.ts";
+import { fitting, glyph, pill, pillWidth } from "../parts.ts";
 
 /** An image cannot scroll, so its rows are lower than the page's. */
 const ROW = 21;

@@ -7,7 +7,7 @@ import { placeOf, tokenFaces } from "../../../../views/stage/stack/picture/token
 import type { Trail } from "../../../../views/stage/stack/picture/trail-model.ts";
 import type { DrawStyle } from "../style.ts";
 import { text } from "../text.ts";
-import { arrowhead, glyph, line, pill, pillWidth } from "./parts.ts";
+import { arrowhead, glyph, line, pill, pillWidth } from "../parts.ts";
 
 export function drawLinks(style: DrawStyle, { links, wires, layout }: Scene): Shapes {
   const pens: Record<LinkFace["look"], readonly [color: string, width: number, dashes?: string]> = {

@@ -1,9 +1,9 @@
-/** The small shapes that the stack's parts share. */
-import { path, rect, type Shapes, stroke, tag } from "../../../../shared/draw/svg.ts";
-import { along, headingAt, type Path, pathData, type Point } from "../../../../views/stage/stack/picture/geometry.ts";
-import { GLYPHS, type GlyphName, type GlyphShape } from "../../../../views/stage/stack/picture/glyphs.ts";
-import type { Wordings } from "../../../../views/stage/stack/picture/text-fit.ts";
-import { text, widthOf } from "../text.ts";
+/** The small shapes that the parts of an image share. */
+import { path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import { along, headingAt, type Path, pathData, type Point } from "../../../views/stage/stack/picture/geometry.ts";
+import { GLYPHS, type GlyphName, type GlyphShape } from "../../../views/stage/stack/picture/glyphs.ts";
+import type { Wordings } from "../../../views/stage/stack/picture/text-fit.ts";
+import { text, widthOf } from "./text.ts";
 
 const ROUND = { "stroke-linecap": "round", "stroke-linejoin": "round" };
 

@@ -1,13 +1,14 @@
 /** Draws the servers' Raft logs and the latest client call, for exported images. */
 import { sum } from "d3-array";
 import { callsAt, isStale } from "../../../../engine/replay.ts";
-import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import { cellOf, type Rect, rect, type Shapes } from "../../../shared/draw/svg.ts";
 import { LOG_MESSAGES } from "../../../views/stage/log/messages.ts";
 import { type LogModel, type LogRow, rowLayout } from "../../../views/stage/log/model.ts";
 import { answerOf } from "../../../views/story/stage/cluster/call-text.ts";
 import { CLUSTER_MESSAGES } from "../../../views/story/stage/cluster/messages.ts";
 import { logModel } from "../../../views/story/stage/cluster/models.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
+import { drawLog } from "./log.ts";
 import type { DrawStyle } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 
@@ -45,7 +46,7 @@ export function drawLogs(style: DrawStyle, moment: StageFrame, box: Rect): Shape
     model.fields.map((heading, i) =>
       text(heading, endOf(columns[model.columns + i]), box.y + 6, { ...small, anchor: "end" }),
     ),
-    model.rows.map((row, i) => drawLog(style, model, row, columns, cellOf(rows, i, 1, length, length > 5 ? 2 : 4))),
+    model.rows.map((row, i) => drawRow(style, model, row, columns, cellOf(rows, i, 1, length, length > 5 ? 2 : 4))),
     drawHighlight(style, moment, "logs", { ...box, height: rows.height + LINE_PX }, 4, 5),
     call &&
       text(
@@ -82,40 +83,33 @@ function columnsOf(model: LogModel, box: Rect): Column[] {
   }));
 }
 
-/** Entries that the server does not know to be committed are dashed. */
-function drawLog(style: DrawStyle, model: LogModel, row: LogRow, columns: readonly Column[], box: Rect): Shapes {
+function drawRow(style: DrawStyle, model: LogModel, row: LogRow, columns: readonly Column[], box: Rect): Shapes {
   const messages = LOG_MESSAGES[style.lang];
   const y = box.y + box.height / 2;
   const type = { size: Math.min(15, box.height * 0.8), fill: style.ink, bold: true };
-  const remark = { size: Math.min(11, type.size), fill: style["ink-2"] };
   const { before, entries } = rowLayout(model, row);
   const left = box.x + nameWidthIn(model);
   const snapshot = { ...box, x: left, width: (columns[before]?.x ?? left) - left - GAP };
+  const hasTwoLines = box.height > 26 && !model.showsOnlyTerms;
   return [
     text(row.id, box.x, y, type),
-    model.showsOnlyTerms && text(row.status, left - GAP, y, { ...remark, anchor: "end" }),
-    before > 0 && [
-      rect(snapshot, 4, style.line),
-      text(messages.snapshot, left + 3, y, { ...remark, room: snapshot.width - 6 }),
-    ],
-    entries.map(({ index, term, kind, label, isCommitted }) => {
-      const cell = { ...box, ...columns[index - model.first] };
-      const fill = isCommitted ? style["on-term"] : style.ink;
-      const inner = { ...type, fill, anchor: "middle", room: cell.width - 4 } as const;
-      const [x, isTall] = [cell.x + cell.width / 2, cell.height > 26];
-      const outline = isCommitted ? {} : { "fill-opacity": 0.3, ...stroke(style.mark, 1.2, "3 2") };
-      const frame = rect(cell, 4, style.term(term), outline);
-      if (model.showsOnlyTerms)
-        return [frame, text(String(term), x, y, { ...inner, size: Math.min(type.size, 13), room: cell.width })];
-      return [
-        frame,
-        kind === "no-op"
-          ? text(messages.noOp, x, y - (isTall ? 6 : 0), { ...inner, size: remark.size, bold: false })
-          : text(label, x, y - (isTall ? 6 : 0), { ...inner, size: Math.min(type.size, 13) }),
-        isTall && text(style.strings.term(term), x, y + 8, { ...inner, size: 9, bold: false }),
-      ];
+    model.showsOnlyTerms &&
+      text(row.status, left - GAP, y, { size: Math.min(11, type.size), fill: style["ink-2"], anchor: "end" }),
+    before > 0 && rect(snapshot, 4, style.line),
+    drawLog(style, {
+      isSolid: true,
+      remark:
+        before > 0
+          ? { words: messages.snapshot, box: snapshot }
+          : { words: row.note ?? "", box: { ...box, x: left, width: box.x + box.width - left } },
+      entries: entries.map(({ index, term, kind, label, isCommitted }) => ({
+        box: { ...box, ...columns[index - model.first] },
+        term,
+        isCommitted,
+        label: model.showsOnlyTerms ? String(term) : kind === "no-op" ? messages.noOp : label,
+        heading: hasTwoLines ? style.strings.term(term) : null,
+      })),
     }),
-    text(row.note ?? "", left, y, remark),
     row.fields.map((field, i) =>
       text(field.text, endOf(columns[model.columns + i]), y, {
         ...type,
