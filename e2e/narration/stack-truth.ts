@@ -60,6 +60,10 @@ export class Truth {
   readonly gaveUpAt = new Map<string, number>();
   readonly askedBeforeGivingUp = new Map<string, string | undefined>();
   readonly wasLate = new Set<string>();
+  /** The last write that fencing refused. */
+  refusal: { readonly who: string; readonly token: string; readonly greatest: string } | undefined;
+  /** The state that each program last reported. */
+  readonly states = new Map<string, string>();
   readonly #deadlines = new Map<string, number>();
   readonly #expired = new Set<string>();
   readonly #askers = new Map<string, string | undefined>();
@@ -78,6 +82,8 @@ export class Truth {
   #add({ event, process, at }: TraceEvent): void {
     const who = clientName(String(process));
     if (event.type === "etcd-lease-expired") this.#expired.add(event.lease);
+    if (event.type === "resource-refused") this.refusal = { ...event, who: clientName(event.client) };
+    if (event.type === "program-state") this.states.set(who, event.state);
     if (event.type === "own-deadline" && event.endsIn !== null) this.#deadlines.set(who, at + event.endsIn);
     if (event.type === "program-state" && event.state === "acquiring") this.#deadlines.delete(who);
     if (event.type === "program-state" && event.state === "gave-up") {

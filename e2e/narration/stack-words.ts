@@ -83,6 +83,7 @@ const GENERAL =
 
 /** @param queue the owners of the lock's keys in the newest store, or null if no living member has that store */
 export function isTrueSentence(text: string, truth: Truth, queue: readonly (string | undefined)[] | null): boolean {
+  const wantsLock = (who: string): boolean => ["acquiring", "waiting"].includes(truth.states.get(who) ?? "");
   const { members, leader } = truth;
   const holds = (who: string): boolean => queue === null || queue[0] === who;
   const campaigns = ({ role }: TrueMember): boolean => role.endsWith("candidate");
@@ -145,7 +146,11 @@ export function isTrueSentence(text: string, truth: Truth, queue: readonly (stri
     [/^(\w) tries to take the lock, and fails$/, (who) => truth.failedTransactions.has(who)],
     [/^If \w+\(".+"\) [=!<>]+ \S+$/, () => truth.failedTransactions.size > 0],
     [/^For (\w) (?:it|that) was \S+, so Else ran$/, (who) => truth.failedTransactions.has(who)],
-    [/^Fencing refused|^Its token, \d+, is older/, () => true],
+    [/^Fencing refused (\w)’s write$/, (who) => truth.refusal?.who === who],
+    [
+      /^Its token, (\d+), is older than (\d+), which has already been seen$/,
+      (token, greatest) => truth.refusal?.token === token && truth.refusal.greatest === greatest,
+    ],
     [/^Several members start elections$/, () => members.filter(campaigns).length > 1],
     [/^(n\d) is elected for term (\d+)$/, (id, term) => leader?.id === id && leader.term === Number(term)],
     [
@@ -172,7 +177,10 @@ export function isTrueSentence(text: string, truth: Truth, queue: readonly (stri
     [/^(\w) thinks it holds the lock, but does not$/, (who) => queue?.[0] !== who],
     [/^(?:The lock is free|All clients have exited)$/, () => !queue?.length],
     [/^(.+) (?:is|are) queued$/, (all) => listed(all).every((who) => queue?.includes(who, 1) ?? true)],
-    [/^(\w) must wait for Raft$|^\w.* (?:is|are) waiting$/, () => true],
+    [/^(\w) must wait for Raft$/, wantsLock],
+    [/^(\d+) clients are waiting$/, (count) => [...truth.states.keys()].filter(wantsLock).length >= Number(count)],
+    [/^etcdctl is waiting$/, () => truth.called.has("A")],
+    [/^(\w.*) (?:is|are) waiting$/, (all) => listed(all).every(wantsLock)],
     [
       /^(\w)’s lease has expired$/,
       (who) =>

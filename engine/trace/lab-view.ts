@@ -61,8 +61,6 @@ export type Standing =
 export interface Setback {
   readonly at: Micros;
   readonly wasWorking: boolean;
-  /** Its main thread's step. */
-  readonly step: string | null;
   /** Its own deadline had passed. */
   readonly wasLate: boolean;
 }

@@ -29,20 +29,30 @@ const OTHER_CLIENTS = {
   connection: ['import pg from "pg";', '(await new pg.Pool().connect()).on("error", () => {})'],
 };
 
+/** Only redlock 4 has `redlock.lock(…)`, the event "clientError", and a class that `require("redlock")` returns. */
 const REDLOCK_4 = /redlock\s*\.(un)?lock\(|["']clientError["']|\w\s*=\s*require\(["']redlock["']\)(?!\.)/i;
+/** Only redlock 5 has `using(…)`, `acquire([…])` without `unlock()`, a default export, and `lock.release()`. */
 const REDLOCK_5 =
   /\.using\(|\.acquire\(\s*\[(?![^]*\.unlock\(\))|redlock["']\)\.default|automaticExtensionThreshold|ock\.release\(\)/;
+/** `SET … NX`, `setnx`, a script or a lock library. Without one, the module may use Redis only as a cache. */
+const LOCKS_ON_REDIS = /nx|redlock|\.eval|redis-semaphore/i;
+const USES_ETCD_OR_PG = /etcd|["']pg["']/;
+/** As in `fencingToken` or `signal.aborted`. */
+const GUARDS_WORK = /fenc|signal/i;
+
+const isForRedlock4 = (source: string): boolean =>
+  /redlock/i.test(source) && REDLOCK_4.test(source) && !REDLOCK_5.test(source);
 
 function noteObstacles({ source, open, client }: Subject): void {
   const stores = unsimulatedIn(source);
-  const hasOwnStore = mayUseRedis(source) ? /nx|redlock|\.eval|redis-semaphore/i : /etcd|["']pg["']/;
-  if (stores.length > 0 && !hasOwnStore.test(source))
+  const hasSimulatedStore = (mayUseRedis(source) ? LOCKS_ON_REDIS : USES_ETCD_OR_PG).test(source);
+  if (stores.length > 0 && !hasSimulatedStore)
     open.add(
       `The module uses ${stores.join(" and ")}, which Lockstep does not simulate. It checks locks on Redis, etcd and the pg client.`,
     );
-  if (client === "@upstash/redis" && /automaticDeserialization/.test(source))
+  if (client === "@upstash/redis" && source.includes("automaticDeserialization"))
     open.add("The option automaticDeserialization of @upstash/redis is not supported here.");
-  if (/\.createClient\(|[^.]createClient\(/.test(source) && client === "redis" && !source.includes(".connect("))
+  if (client === "redis" && source.includes("createClient(") && !source.includes(".connect("))
     open.add(
       "The module never connects its node-redis client. Connect it in the driver, unless it is written for version 3, which is not supported here.",
     );
@@ -50,11 +60,7 @@ function noteObstacles({ source, open, client }: Subject): void {
 
 function draftOf(subject: Subject, marked: string | undefined): Draft {
   const { guesses, client } = subject;
-  const seemsRedlock4 =
-    marked === undefined &&
-    /redlock/i.test(subject.source) &&
-    REDLOCK_4.test(subject.source) &&
-    !REDLOCK_5.test(subject.source);
+  const seemsRedlock4 = marked === undefined && isForRedlock4(subject.source);
   noteObstacles(subject);
   const calls = callsOf(subject, seemsRedlock4 || marked === "4");
   const { setup, call, isConcurrent } = statementsOf(subject, calls);
@@ -86,7 +92,7 @@ function draftOf(subject: Subject, marked: string | undefined): Draft {
     );
   if (mentions(lines, "logger")) guesses.add("Loggers and metrics only log, and never throw.");
   if (seemsRedlock4) guesses.add("The module is written for redlock 4.");
-  if (/fenc|signal/i.test(subject.source)) guesses.add("The work uses no fencing token and no abort signal.");
+  if (GUARDS_WORK.test(subject.source)) guesses.add("The work uses no fencing token and no abort signal.");
   const body = [
     ...[...subject.open].map((one) => `// Open: ${one}`),
     ...[calls.coverage ?? [], ...guesses].flat().map((one) => `// Guess: ${one.replaceAll(/\s/g, " ")}`),

@@ -66,11 +66,10 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
   }
 }
 
-function setbackOf({ state, threads, deadline }: LabClientView, at: Micros): Setback {
+function setbackOf({ state, deadline }: LabClientView, at: Micros): Setback {
   return {
     at,
     wasWorking: state === "working",
-    step: threads.find(({ name }) => name === "main")?.step ?? null,
     wasLate: deadline !== null && deadline <= at,
   };
 }

@@ -7,7 +7,6 @@ import { parseParams, queryParam, setQuery, withAppearance, withQuery } from "..
 import { redirectToRepairedUrl } from "../../../shared/url/repair.ts";
 import { LANG_PARAMETER } from "../../../shared/url/site.ts";
 import { all, one, queryValue } from "./document.ts";
-import { initChooser } from "./chooser.ts";
 import { initProgressFiles, showPosters, showProgress } from "./course.ts";
 import { initSnippet } from "./snippet.ts";
 import { addSaveButtons } from "./save-buttons.ts";
@@ -36,6 +35,14 @@ addEventListener("DOMContentLoaded", () => {
   showTargetedGroup();
   addEventListener("hashchange", showTargetedGroup);
 });
+
+/** Keeps the chooser's answers in the URL, so that a recommendation can be shared and survives Back. */
+function initChooser(): void {
+  for (const radio of all<HTMLInputElement>(".chooser input")) {
+    radio.checked ||= queryValue(radio.name) === radio.value;
+    radio.addEventListener("change", () => setQuery({ [radio.name]: radio.value }));
+  }
+}
 
 /** Opens the group that the fragment names. Learn only has a link to each group of cases, which is then followed. */
 function showTargetedGroup(): void {

@@ -13,6 +13,7 @@ import {
   withRedlock,
 } from "../../../../engine/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
+import { textOf } from "../../../shared/link/text-of.ts";
 import { FileButton } from "../../../shared/ui/file-button.tsx";
 import { Button } from "../../../shared/ui/button.tsx";
 import { saveFile } from "../../../shared/ui/save-file.ts";
@@ -22,7 +23,6 @@ import css from "./code.module.css";
 import { DraftMenu } from "./draft-menu.tsx";
 import { drafts } from "./drafts.ts";
 import { CODE_MESSAGES } from "./messages.ts";
-import { decodeSource } from "./source-file.ts";
 import { isLinked, type Program } from "./use-program.ts";
 
 interface Props {
@@ -39,8 +39,8 @@ export function Toolbar({ program, source, current, onBack }: Props) {
   const { text, edit } = program;
   const save = (): void => saveFile(new Blob([text], { type: "text/plain" }), "lock.ts");
   const open = async (file: File): Promise<void> => {
-    const read = file.size > 4 * SOURCE_MAX ? null : decodeSource(new Uint8Array(await file.arrayBuffer()));
-    if (read === null || read.length > SOURCE_MAX) setRefused({ name: file.name, text });
+    const read = file.size > 4 * SOURCE_MAX ? null : (await textOf(file)).replaceAll(/\r\n?/g, "\n");
+    if (read === null || read.includes("\0") || read.length > SOURCE_MAX) setRefused({ name: file.name, text });
     else edit(read, true);
   };
   const chooseRedlock = (version: string): void => {

@@ -1,4 +1,5 @@
 import { memo } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { isDown, linkKey, type ProcessId } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { memberIds } from "../../../shared/view/facts.ts";
@@ -8,23 +9,17 @@ import { lane, type NodePosition, type Pair, pairsOf, type StageLayout } from ".
 import css from "./stage.module.css";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 
-/** The ids of the members that are down, as a string so that the selector's result is stable. */
-const downList = (view: Mirror): string =>
-  view.memberIds
-    .filter((id) => {
-      const liveness = view.members.get(id)?.liveness;
-      return isDown(liveness);
-    })
-    .join(" ");
+const downMembers = (view: Mirror): ProcessId[] =>
+  view.memberIds.filter((id) => isDown(view.members.get(id)?.liveness));
 
-/** Each client's member, as "c1>n2". */
-const connections = (view: Mirror): string =>
-  [...view.clients.keys()]
-    .flatMap((id) => {
-      const member = view.clients.get(id)?.member ?? waitOf(view, id)?.member ?? null;
-      return member === null ? [] : [`${id}>${member}`];
-    })
-    .join(" ");
+/** Each connected client's member. */
+const connectionsIn = (view: Mirror): Map<ProcessId, ProcessId> =>
+  new Map(
+    [...view.clients].flatMap(([id, client]) => {
+      const member = client.member ?? waitOf(view, id)?.member ?? null;
+      return member === null ? [] : [[id, member]];
+    }),
+  );
 
 /** Loaded on demand, because a run starts with healthy links. */
 const CutLink = lazyPanel(() => import("./cut-link.tsx"));
@@ -40,8 +35,8 @@ interface Props {
 export const Links = memo(function Links({ layout, marked }: Props) {
   const ids = useView(memberIds);
   const cuts = useView((view) => view.cuts);
-  const down = useView(downList).split(" ");
-  const clients = useView(connections);
+  const down = useView(useShallow(downMembers));
+  const connections = useView(useShallow(connectionsIn));
   const anySlow = useView(({ slow }) => slow.disks.length + slow.links.length > 0);
   return (
     <g>
@@ -58,23 +53,19 @@ export const Links = memo(function Links({ layout, marked }: Props) {
             {...{ from, to, scale: layout.scale }}
             forth={!cuts.has(linkKey({ from: a as ProcessId, to: b as ProcessId }))}
             back={!cuts.has(linkKey({ from: b as ProcessId, to: a as ProcessId }))}
-            down={down.includes(a) || down.includes(b)}
+            down={down.some((id) => id === a || id === b)}
             crossed={cuts.size <= CROSSED_MAX}
             marked={isMarked}
           />
         );
       })}
-      {clients
-        .split(" ")
-        .filter(Boolean)
-        .map((connection) => {
-          const [client = "", member = ""] = connection.split(">");
-          const from = layout.places.get(client);
-          const to = layout.places.get(member);
-          if (from === undefined || to === undefined) return null;
-          const { a, b } = lane(from, to, 0);
-          return <line key={connection} className={css["connection"]} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
-        })}
+      {[...connections].map(([client, member]) => {
+        const from = layout.places.get(client);
+        const to = layout.places.get(member);
+        if (from === undefined || to === undefined) return null;
+        const { a, b } = lane(from, to, 0);
+        return <line key={client} className={css["connection"]} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
+      })}
       {anySlow ? <SlowMarks layout={layout} /> : null}
     </g>
   );

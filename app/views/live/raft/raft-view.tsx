@@ -6,7 +6,7 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { useRunState, useView } from "../../../playback/live/use.ts";
 import { inPast, subjectOf } from "../../../playback/store/selectors.ts";
 import { runsRaft } from "../../../shared/view/facts.ts";
-import { useThrottled } from "../../../playback/live/use-throttled.ts";
+import { useThrottled, useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { headlineSelector } from "../../stage/headline/cluster-status.ts";
@@ -16,8 +16,8 @@ import { Card, Headline } from "../sandbox/parts.tsx";
 import { LiveLog } from "./live-log.tsx";
 import { RAFT_MESSAGES } from "./messages.ts";
 import css from "./raft.module.css";
+import { TallyCard } from "./tally-card.tsx";
 import { raftTitle } from "./title.ts";
-import { VoteTally } from "./vote-tally.tsx";
 import { WriteButton } from "./write-button.tsx";
 
 const StageTools = lazyPanel(() => import("../cluster/stage-tools.tsx"));
@@ -41,6 +41,11 @@ export function RaftControls() {
       <p className={css["hint"]}>{isRaft ? messages[isTouch ? "touchHint" : "hint"] : messages.serverHint}</p>
     </>
   );
+}
+
+function VoteTally() {
+  const view = useThrottledView();
+  return <TallyCard candidacies={view.candidacies} view={view} members={[...view.members.values()]} />;
 }
 
 export function RaftHeadline() {

@@ -77,50 +77,72 @@ interface Worker {
   revisions: readonly number[];
 }
 
+/** Follows what each worker is doing, through the requests that are attributed to it and their replies. */
+class Workers {
+  /** In the order in which their states last changed. */
+  readonly #byNumber = new Map<number, Worker>();
+  readonly #callers = new Map<string, readonly [Worker, RequestStep]>();
+
+  get all(): Worker[] {
+    return [...this.#byNumber.values()];
+  }
+
+  onRequest(number: number, request: RequestStep): void {
+    const { method, key } = request;
+    if (method === "LeaseKeepAlive") return;
+    const worker = this.#byNumber.get(number) ?? { number, state: "ready", keys: [], revisions: [] };
+    this.#callers.set(callOf(request), [worker, request]);
+    const state = method === "Watch" ? "watching" : method === "LeaseRevoke" ? "finished" : "calling";
+    this.#update(worker, { state, keys: [key] });
+  }
+
+  onReply(reply: ReplyStep): void {
+    const caller = this.#callers.get(callOf(reply));
+    if (caller === undefined) return;
+    const [worker, request] = caller;
+    if (request.method === "Watch") return this.#wake(reply.keys);
+    if (worker.state !== "calling") return;
+    const revisions = request.lease === null ? worker.revisions : reply.revisions;
+    // A worker that has just put a key is not the one that watches it next.
+    const hasPut = reply.succeeded || request.method === "Put";
+    const keys = [request.key, ...reply.keys].filter((key) => !hasPut || key !== request.key);
+    this.#update(worker, { state: "ready", keys, revisions });
+  }
+
+  /** Workers share a stream of watch events, so an event wakes whoever waits for its key. */
+  #wake(keys: readonly string[]): void {
+    for (const worker of this.all)
+      if (worker.state === "watching" && keys.some((key) => worker.keys.includes(key)))
+        this.#update(worker, { state: "ready" });
+  }
+
+  #update(worker: Worker, change: Partial<Worker>): void {
+    this.#byNumber.delete(worker.number);
+    this.#byNumber.set(worker.number, Object.assign(worker, change));
+  }
+}
+
+const callOf = ({ connection, call }: Step): string => `${connection}#${call}`;
+
 /** The number of the worker, from 1, of each request by its id and of each lease. */
 export function attribute(steps: readonly Step[]): { ofRequest: Map<number, number>; ofLease: Map<LeaseId, number> } {
-  const requests = steps.filter((step) => "id" in step);
-  const { ofLease, ofValue, ofKey } = ownersIn(requests);
+  const { ofLease, ofValue, ofKey } = ownersIn(steps.filter((step) => "id" in step));
   const ofRequest = new Map<number, number>();
-  /** In the order in which their states last changed. */
-  const workers = new Map<number, Worker>();
-  const callers = new Map<string, readonly [Worker, RequestStep]>();
-  const update = (worker: Worker, change: Partial<Worker>): void => {
-    workers.delete(worker.number);
-    workers.set(worker.number, Object.assign(worker, change));
-  };
+  const workers = new Workers();
   for (const step of steps) {
-    const call = `${step.connection}#${step.call}`;
     if (!("id" in step)) {
-      const [worker, request] = callers.get(call) ?? [];
-      if (request?.method === "Watch") {
-        for (const one of workers.values())
-          if (one.state === "watching" && step.keys.some((key) => one.keys.includes(key)))
-            update(one, { state: "ready" });
-      } else if (worker?.state === "calling" && request !== undefined) {
-        const revisions = request.lease === null ? worker.revisions : step.revisions;
-        // A worker that has just put a key is not the one that watches it next.
-        const hasPut = step.succeeded || request.method === "Put";
-        const keys = [request.key, ...step.keys].filter((key) => !hasPut || key !== request.key);
-        update(worker, { state: "ready", keys, revisions });
-      }
+      workers.onReply(step);
       continue;
     }
-    const { lease, value, key, isWrite, method } = step;
+    const { lease, value, key, isWrite } = step;
     const number =
       (lease === null ? undefined : ofLease.get(lease)) ??
       ofValue.get(`${key} ${value}`) ??
       (isWrite ? ofKey.get(key) : undefined) ??
-      inferred(step, [...workers.values()], ofKey.get(key))?.number;
+      inferred(step, workers.all, ofKey.get(key))?.number;
     if (number === undefined) continue;
     ofRequest.set(step.id, number);
-    if (method === "LeaseKeepAlive") continue;
-    const worker = workers.get(number) ?? { number, state: "ready", keys: [], revisions: [] };
-    callers.set(call, [worker, step]);
-    update(worker, {
-      state: method === "Watch" ? "watching" : method === "LeaseRevoke" ? "finished" : "calling",
-      keys: [key],
-    });
+    workers.onRequest(number, step);
   }
   return { ofRequest, ofLease };
 }
@@ -159,7 +181,8 @@ export function ownersIn(requests: readonly RequestStep[]): {
   const puts = requests.filter(({ lease, key }) => lease !== null && key !== null);
   const values = new Map(puts.map(({ key }) => [key, new Set<Bytes | null>()]));
   for (const { key, value } of puts) values.get(key)?.add(value);
-  const [ofLease, ofValue] = [new Map<LeaseId, number>(), new Map<string, number>()];
+  const ofLease = new Map<LeaseId, number>();
+  const ofValue = new Map<string, number>();
   const ofKey = new Map<string | null, number | undefined>();
   let count = 0;
   for (const { lease, key, value } of puts) {

@@ -6,7 +6,8 @@ import { comparisonText, fieldText, type RequestStage, type RequestView } from "
 /** In addition to the stages: the client sends it, the member sends its response (`told`), or the client gives up. */
 export type RequestPhase = RequestStage | "sent" | "told" | "given-up";
 
-const SCENES = new Set<RequestPhase>([
+/** The phases that get a note. The others are too frequent to list. */
+const NOTABLE = new Set<RequestPhase>([
   "sent",
   "proposed",
   "committed",
@@ -17,25 +18,20 @@ const SCENES = new Set<RequestPhase>([
   "given-up",
 ]);
 
-export function requestScene(
+/** A note's `what` names its sentence, and its `figures` are the values that the sentence may use. */
+export function requestNote(
   { id: event, at, process }: TraceEvent,
   request: RequestView,
   phase: RequestPhase,
 ): Note | null {
-  if (!SCENES.has(phase)) return null;
+  if (!NOTABLE.has(phase)) return null;
   const { id: call, member, label, entry, revision, error, steps, outcome, otherwise } = request;
   const disks = steps.flatMap((step) => (step.stage === "durable" ? [step.process] : [])).join(" ");
   const figures = { call, member, label, index: entry?.index ?? null, revision, error, disks, outcome };
-  if (phase !== "told" || otherwise !== true)
-    return { event, at, process, what: `call-${phase}`, means: "news", figures };
-  return {
-    event,
-    at,
-    process,
-    what: "call-told-else",
-    means: "news",
-    figures: { ...figures, ...falseComparison(request) },
-  };
+  const note: Note = { event, at, process, what: `call-${phase}`, means: "news", figures };
+  const answersWithElse = phase === "told" && otherwise === true;
+  if (!answersWithElse) return note;
+  return { ...note, what: "call-told-else", figures: { ...figures, ...falseComparison(request) } };
 }
 
 function falseComparison({ txn }: RequestView): Note["figures"] {

@@ -7,7 +7,7 @@ import { mainThreadOf, variableOf } from "../../../labs/threads.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { isDown } from "../../../sim/sim-process.ts";
-import type { LabView, Overlap } from "../../../trace/lab-view.ts";
+import type { Hold, LabView, Overlap } from "../../../trace/lab-view.ts";
 import { rulesOf } from "../own/kinds/index.ts";
 import { isEndless, untilOf } from "../lab-faults.ts";
 import { contendersOf } from "./setups.ts";
@@ -47,17 +47,17 @@ function isUnavoidable({ first, second, from }: Overlap, { lab, history, injecte
     const belief = history.believed.findLast((one) => one.client === client && one.from <= from);
     return history.held.find((hold) => hold.client === client && hold.from === belief?.grantedAt);
   });
-  const ended = holds.filter((hold) => (hold?.to ?? Infinity) <= from);
-  const wasPaused = (client: ProcessId | null, at: Micros): boolean =>
-    injected.some(
-      (one) => one.fault.kind === "pause" && one.fault.client === client && one.at <= at && at <= (one.until ?? at),
-    );
+  const wereBothGranted = !holds.includes(undefined);
+  const ended = holds.filter((hold) => hold !== undefined).filter(({ to }) => (to ?? Infinity) <= from);
+  return wereBothGranted && ended.length > 0 && ended.every((hold) => wasLostInPause(hold, injected));
+}
+
+function wasLostInPause({ client, to, ending }: Hold, injected: readonly InjectedLabFault[]): boolean {
+  const wasTaken = ending === "expired" || ending === "revoked";
+  const endedAt = to ?? 0;
+  const coversEnd = ({ at, until }: InjectedLabFault): boolean => at <= endedAt && endedAt <= (until ?? endedAt);
   return (
-    !holds.includes(undefined) &&
-    ended.length > 0 &&
-    ended.every(
-      (hold) => ["expired", "revoked"].includes(hold?.ending ?? "") && wasPaused(hold?.client ?? null, hold?.to ?? 0),
-    )
+    wasTaken && injected.some((one) => one.fault.kind === "pause" && one.fault.client === client && coversEnd(one))
   );
 }
 
@@ -67,9 +67,9 @@ function isUnavoidable({ first, second, from }: Overlap, { lab, history, injecte
  */
 export function shutOutIn({ lab, history, injected, events }: FinishedRun): LabFailure | null {
   if (lab.source === undefined) return null;
+  const stateAfter = ({ event }: TraceEvent): string => ("state" in event ? event.state : event.type);
   const timeOf = (id: ProcessId, ...states: string[]): Micros | undefined =>
-    events.find(({ process, event }) => process === id && states.includes("state" in event ? event.state : event.type))
-      ?.at;
+    events.find((traced) => traced.process === id && states.includes(stateAfter(traced)))?.at;
   const { medium, long } = timingOf(lab);
   // A restarted server or a new leader may count a whole TTL again.
   const wait = injected.every(({ fault }) => fault.kind === "crash") ? medium : long;
@@ -78,7 +78,8 @@ export function shutOutIn({ lab, history, injected, events }: FinishedRun): LabF
   const faultEnds = injected.map((one) => (one === silence ? one.at : untilOf(one)));
   for (const client of contendersOf(lab)) {
     const at = timeOf(client, "gave-up", "failed");
-    if (at === undefined || history.believed.some((section) => section.client === client)) continue;
+    const hasHadLock = history.believed.some((section) => section.client === client);
+    if (at === undefined || hasHadLock) continue;
     const involved = [
       ...injected.map(({ fault }) => fault.client),
       ...history.believed.flatMap((one) => one.client ?? []),
@@ -87,7 +88,8 @@ export function shutOutIn({ lab, history, injected, events }: FinishedRun): LabF
       .filter((id) => id !== silence?.fault.client)
       .map((id) => timeOf(id, "crashed", ...FINAL_STATES) ?? Infinity);
     const quietFrom = Math.max(...stops, ...faultEnds, ...history.held.map(({ from }) => from));
-    if (involved.length > 0 && (timeOf(client, "acquiring") ?? 0) >= quietFrom + wait)
+    const arrivedLongAfter = (timeOf(client, "acquiring") ?? 0) >= quietFrom + wait;
+    if (involved.length > 0 && arrivedLongAfter)
       return { kind: "no-progress", at, client, other: null, cause: "shut-out" };
   }
   return null;
@@ -128,8 +130,11 @@ function hasRivalCompeted({ history, injected }: FinishedRun, changes: readonly 
     if (state !== "acquiring" && state !== "waiting") return false;
     const until = changes.find((next, k) => k > i && next.client === client)?.at ?? Infinity;
     // A rival that acquires the lock after a fault has competed too, even if the holder had noticed by then.
-    const isAhead = (hold: LabView["believed"][number]): boolean =>
-      hold.client !== client && !hold.otherLock && hold.from <= until && (hold.to ?? Infinity) >= (fault ? since : at);
+    const from = fault ? since : at;
+    const isAhead = (hold: LabView["believed"][number]): boolean => {
+      const isRival = hold.client !== client && !hold.otherLock;
+      return isRival && hold.from <= until && (hold.to ?? Infinity) >= from;
+    };
     return until >= since && history.believed.some(isAhead);
   });
 }
@@ -160,17 +165,9 @@ export function troublesIn({ lab, history, events }: FinishedRun): ClientTrouble
       return [{ client, ending: "threw", error, line: failure.line, isRefusal: failure.isRefusal === true }];
     if (error !== null) return [{ client, ending: view.error ? "threw" : "error", error }];
     if (state === "gave-up") return [{ client, ending: state, error }];
+    if (FINAL_STATES.has(state)) return [];
     const line = lab.source && lineOfStep(mainThreadOf(view)?.step ?? "");
-    return FINAL_STATES.has(state)
-      ? []
-      : [
-          {
-            client,
-            ending: "never",
-            error,
-            ...(line && { line }),
-            ...(state === "releasing" && { isReleasing: true }),
-          },
-        ];
+    const place = { ...(line && { line }), ...(state === "releasing" && { isReleasing: true as const }) };
+    return [{ client, ending: "never", error, ...place }];
   });
 }

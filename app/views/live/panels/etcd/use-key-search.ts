@@ -14,7 +14,6 @@ const QUIET_MS = 250;
 export function useKeySearch(etcd: EtcdView, query: string, wantsAll = false): EtcdView["keys"] {
   const player = usePlayer();
   const [found, setFound] = useState(NONE);
-  // `keys` changes with every write and seek, which may change the result.
   const { keys, compactRevision } = etcd;
   const searches = query !== "" || (wantsAll && keys.size >= KEYS_SHOWN);
   useEffect(() => {
@@ -29,7 +28,7 @@ export function useKeySearch(etcd: EtcdView, query: string, wantsAll = false): E
       clearTimeout(timer);
       isCurrent = false;
     };
-    // oxlint-disable-next-line react/exhaustive-deps
+    // oxlint-disable-next-line react/exhaustive-deps -- a write, a seek or a compaction may change the result
   }, [player, searches, query, keys, compactRevision]);
   return useMemo(
     () => (searches ? new Map([...found.map((key) => [key.id, key] as const), ...keys]) : keys),

@@ -72,7 +72,7 @@ abstract class Listing {
     }
     timer.shutdown(); //@ stop-heartbeat
     leases.revoke(lease).get(); //@ give-back !lease-revoked
-    // lost(): believe no more, revoke; if I only waited: from the start //@ lost
+    // lost(): stop the work, revoke; if I only waited: from the start //@ lost
     //@ [hide]
   }
 

@@ -63,7 +63,7 @@ func run() error {
 	}
 	stopHeartbeat() //@ stop-heartbeat
 	cli.Revoke(ctx, lease.ID) //@ give-back !lease-revoked
-	// lost(): believe no more, revoke; if I only waited: from the start //@ lost
+	// lost(): stop the work, revoke; if I only waited: from the start //@ lost
 	//@ [hide]
 	return nil
 }

@@ -46,7 +46,7 @@ main() {
   done
   kill $HEARTBEAT #@ stop-heartbeat
   etcdctl lease revoke $LEASE #@ give-back !lease-revoked
-  # lost: believe no more, revoke; if I only waited: from the start #@ lost
+  # lost: stop the work, revoke; if I only waited: from the start #@ lost
   #@ [hide]
 }
 

@@ -47,7 +47,7 @@ export async function run() {
   }
   beating = false; //@ stop-heartbeat
   await lease.revoke(); //@ give-back !lease-revoked
-  // lost(): believe no more, revoke; if I only waited: from the start //@ lost
+  // lost(): stop the work, revoke; if I only waited: from the start //@ lost
   async function heartbeat() {
     await sleep(firstBeat); //@ beat-first
     while (beating) {

@@ -55,7 +55,7 @@ abstract class Listing {
     }
     beating.close(); //@ stop-heartbeat
     leases.revoke(lease).get(); // takes the key along //@ revoke
-    // lost(): wait and believe no more, revoke //@ lost
+    // lost(): stop waiting or working, revoke //@ lost
     //@ [hide]
   }
 

@@ -52,7 +52,7 @@ func run() error {
 	}
 	stopHeartbeat() //@ stop-heartbeat
 	cli.Revoke(ctx, lease.ID) // takes the key along //@ revoke
-	// lost(): wait and believe no more, revoke //@ lost
+	// lost(): stop waiting or working, revoke //@ lost
 	//@ [hide]
 	return nil
 }

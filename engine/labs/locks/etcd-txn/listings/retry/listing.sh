@@ -33,7 +33,7 @@ main() {
   done
   kill $HEARTBEAT #@ stop-heartbeat
   etcdctl lease revoke $LEASE # takes the key along #@ revoke
-  # lost: wait and believe no more, revoke #@ lost
+  # lost: stop waiting or working, revoke #@ lost
   #@ [hide]
 }
 

@@ -39,7 +39,7 @@ export async function run() {
   }
   beating = false; //@ stop-heartbeat
   await lease.revoke(); // takes the key along //@ revoke
-  // lost(): wait and believe no more, revoke //@ lost
+  // lost(): stop waiting or working, revoke //@ lost
   async function heartbeat() {
     if (keepsDeadline) lease.on("lost", lost); //@ !answer-read
     while (beating && !lease.revoked()) {

@@ -52,7 +52,7 @@ abstract class Listing {
     if (hasDelex) jedis.delex(lock, valueEq(token)); // from Redis 8.4 on //@ release !compare-and-delete
     else jedis.eval("if redis.call('get',KEYS[1]) == ARGV[1] "
         + "then return redis.call('del',KEYS[1]) else return 0 end", 1, lock, token);
-    // lost(): believe no more, release //@ lost
+    // lost(): stop the work, release //@ lost
     //@ [hide]
   }
 

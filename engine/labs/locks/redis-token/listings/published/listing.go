@@ -57,7 +57,7 @@ func run() error {
 		rdb.Eval(ctx, `if redis.call('get',KEYS[1]) == ARGV[1]
 			then return redis.call('del',KEYS[1]) else return 0 end`, []string{lock}, token)
 	}
-	// lost(): believe no more, release //@ lost
+	// lost(): stop the work, release //@ lost
 	//@ [hide]
 	return nil
 }

@@ -38,7 +38,7 @@ main() {
   if ((HAS_DELEX)); then redis-cli DELEX $LOCK IFEQ $TOKEN # from Redis 8.4 on #@ release !compare-and-delete
   else redis-cli EVAL "if redis.call('get',KEYS[1]) == ARGV[1]
     then return redis.call('del',KEYS[1]) else return 0 end" 1 $LOCK $TOKEN; fi
-  # lost: believe no more, release #@ lost
+  # lost: stop the work, release #@ lost
   #@ [hide]
 }
 

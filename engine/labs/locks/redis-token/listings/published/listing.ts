@@ -43,7 +43,7 @@ export async function run() {
   if (hasDelex) await redis.delEx(lock, ifMine); // from Redis 8.4 on //@ release !compare-and-delete
   else await redis.eval(`if redis.call('get',KEYS[1]) == ARGV[1]
     then return redis.call('del',KEYS[1]) else return 0 end`, mine);
-  // lost(): believe no more, release //@ lost
+  // lost(): stop the work, release //@ lost
   async function heartbeat() { // if there is one: after each period //@ beat-sleep
     const sent = performance.now();
     const renewed = hasDelex //@ beat

@@ -44,7 +44,7 @@ abstract class Listing {
       if (keepsDeadline && System.nanoTime() - deadline >= 0) break; //@ check
       resource.write(item); //@ write
     }
-    // believe no more; giveUp() goes on here too //@ give-back
+    // stop the work; giveUp() goes on here too //@ give-back
     onAll(this::release); //@ release
     //@ [hide]
   }

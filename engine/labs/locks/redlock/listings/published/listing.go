@@ -43,7 +43,7 @@ func run() error {
 		if keepsDeadline && time.Now().After(deadline) { break } //@ check
 		resource.Write(item) //@ write
 	}
-	// believe no more; giveUp() goes on here too //@ give-back
+	// stop the work; giveUp() goes on here too //@ give-back
 	onAll(release, token) //@ release
 	//@ [hide]
 	return nil

@@ -21,7 +21,7 @@ main() {
     ((KEEPS_DEADLINE && $(monotonic) >= DEADLINE)) && break #@ check
     write_resource $ITEM #@ write
   done
-  # believe no more; give_up goes on here too #@ give-back
+  # stop the work; give_up goes on here too #@ give-back
   release #@ release
   #@ [hide]
 }

@@ -3,6 +3,8 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type RedisClientType } from "redis";
 
+// The markers at the ends of lines are explained in docs/internals/listings.md.
+
 // What the application brings.
 declare const servers: RedisClientType[];
 declare const hasDelex: boolean;
@@ -34,7 +36,7 @@ export async function run() {
     if (keepsDeadline && performance.now() >= deadline) break; //@ check
     await resource.write(item); //@ write
   }
-  // believe no more; giveUp() goes on here too //@ give-back
+  // stop the work; giveUp() goes on here too //@ give-back
   await onAll(release); //@ release
   async function onAll(command: (each: RedisClientType) => Promise<unknown>) {
     const answers = await Promise.all(servers.map((each) => // at once

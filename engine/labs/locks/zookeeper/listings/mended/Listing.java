@@ -70,7 +70,7 @@ abstract class Listing {
     }
     try { zk.delete(mine, -1); } catch (ConnectionLossException e) { /* close */ } //@ delete
     zk.close(); //@ close
-    // expired(), or SessionExpiredException: my node is gone; believe no more //@ expired
+    // expired(), or SessionExpiredException: my node is gone; stop the work //@ expired
     //@ [hide]
   }
 

@@ -27,4 +27,4 @@ get -w /locks/THEIRS-mylock_lock_0000000003 #@ look
 # write, with the number of mine #@ write
 delete /locks/GUID-mylock_lock_0000000004 #@ delete
 quit #@ close
-# "state:Expired": my node is gone; believe no more #@ expired
+# "state:Expired": my node is gone; stop the work #@ expired

@@ -56,7 +56,7 @@ export async function run() {
   }
   await zk.delete_(mine, -1).catch(allow(ZK.ZCONNECTIONLOSS)); //@ delete
   zk.close(); //@ close
-  // expired(): my node is gone; believe no more //@ expired
+  // expired(): my node is gone; stop the work //@ expired
   //@ [hide]
 }
 

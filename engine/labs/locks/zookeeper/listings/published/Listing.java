@@ -54,7 +54,7 @@ abstract class Listing {
     }
     zk.delete(mine, -1); //@ delete
     zk.close(); //@ close
-    // expired(), or SessionExpiredException: my node is gone; believe no more //@ expired
+    // expired(), or SessionExpiredException: my node is gone; stop the work //@ expired
     //@ [hide]
   }
 

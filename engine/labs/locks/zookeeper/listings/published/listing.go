@@ -52,7 +52,7 @@ func run() error {
 	}
 	conn.Delete(mine, -1) //@ delete
 	conn.Close() //@ close
-	// expired(): my node is gone; believe no more //@ expired
+	// expired(): my node is gone; stop the work //@ expired
 	//@ [hide]
 	return nil
 }

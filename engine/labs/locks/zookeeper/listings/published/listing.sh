@@ -20,4 +20,4 @@ stat -w /locks/mylock_lock_0000000003 #@ look !gone-is-mine
 # write, with the number of mine #@ write
 delete /locks/mylock_lock_0000000004 #@ delete
 quit #@ close
-# "state:Expired": my node is gone; believe no more #@ expired
+# "state:Expired": my node is gone; stop the work #@ expired

@@ -14,36 +14,34 @@ const TIMEOUT_MAX: Micros = 60 * SECOND;
 const isHeldAtEntry = ({ believed, held }: LabView): boolean =>
   believed.every(({ from }) => held.some((hold) => hold.from <= from && from < endOf(hold)));
 
+/**
+ * @param blank the program's lab, with an oracle that follows no lock yet
+ * @param candidates the same lab once for each advisory lock that the program takes, with an oracle that follows it
+ */
 export function advisoryLockAmong(
   registry: SystemRegistry,
   blank: LabConfig,
   candidates: readonly LabConfig[],
   runs: readonly OwnRun[],
 ): FoundLock | Untested {
-  const keyed = advisoryLabAmong(registry, blank, candidates, runs);
-  if (keyed === undefined) return { keyed: blank, holder: "none" };
-  return "untested" in keyed ? keyed : { keyed, holder: "key", ttl: idleTimeoutIn(keyed, runs) };
+  const candidateThat = (fits: (history: LabView) => boolean): LabConfig | undefined =>
+    candidates.find((lab) => runs.every(({ events }) => fits(historyOf(lab, events))));
+  const following = (lab: LabConfig): FoundLock => ({ keyed: lab, holder: "key", ttl: idleTimeoutIn(lab, runs) });
+  const heldAtEntry = candidateThat(isHeldAtEntry);
+  if (heldAtEntry !== undefined) return following(heldAtEntry);
+  if (keepsRivalOut(registry, blank, runs))
+    return {
+      untested: "The program holds no advisory lock in its section. Row locks and lock tables are not supported here.",
+      line: 0,
+    };
+  // Following a lock that comes too late, or ends too soon, shows the line at fault.
+  const heldAtAll = candidateThat(({ held }) => held.length > 0);
+  return heldAtAll === undefined ? { keyed: blank, holder: "none" } : following(heldAtAll);
 }
 
-/** Returns the candidate that follows the lock, or undefined if nothing keeps a rival out. */
-function advisoryLabAmong(
-  registry: SystemRegistry,
-  blank: LabConfig,
-  candidates: readonly LabConfig[],
-  runs: readonly OwnRun[],
-): LabConfig | Untested | undefined {
-  const find = (fits: (history: LabView) => boolean): LabConfig | undefined =>
-    candidates.find((lab) => runs.every(({ events }) => fits(historyOf(lab, events))));
-  const found = find(isHeldAtEntry);
-  if (found !== undefined) return found;
-  const entry = Math.max(...runs.map((run) => timeToEnter(blank, run)));
-  const { believed } = runBehindHolder(registry, blank, entry, entry + SECOND / 4).history;
-  // Following a lock that comes too late, or ends too soon, shows the line at fault.
-  if (believed.length > 1) return find(({ held }) => held.length > 0);
-  return {
-    untested: "The program holds no advisory lock in its section. Row locks and lock tables are not supported here.",
-    line: 0,
-  };
+function keepsRivalOut(registry: SystemRegistry, lab: LabConfig, runs: readonly OwnRun[]): boolean {
+  const entry = Math.max(...runs.map((run) => timeToEnter(lab, run)));
+  return runBehindHolder(registry, lab, entry, entry + SECOND / 4).history.believed.length <= 1;
 }
 
 /** The server's timeout for an idle holder, if the program sets one. The faults must outlast it, as they do a TTL. */
