@@ -15,6 +15,7 @@ const TYPES = new Map([
   [".svg", "image/svg+xml"],
   [".png", "image/png"],
   [".gif", "image/gif"],
+  [".woff2", "font/woff2"],
 ]);
 
 /** @typedef {(path: string) => Promise<ReadonlyMap<string, Buffer>>} Site the files needed to answer a request for a path */

@@ -5,7 +5,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, type FrameLocator, type Page, test as base } from "@playwright/test";
 import { filesIn, respond } from "../bin/server.mjs";
@@ -19,7 +19,9 @@ export const test = base.extend<
   { readonly prefixed: string }
 >({
   frameClock: [FEW_FRAMES, { option: true }],
-  async context({ context, frameClock }, use) {
+  async context({ context, frameClock }, use, { file }) {
+    // A first visit on a slow network has the system's font, which is the wider one here.
+    if (basename(dirname(file)) === "layout") await context.addInitScript("document.fonts.add = () => {}");
     if (frameClock !== null) await context.addInitScript(installClock, frameClock);
     await use(context);
   },

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT, write } from "../lib/files.mjs";
 import { bundleChunks } from "../vite/bundle.mjs";
+import { writeStaticFonts } from "./font.mjs";
 import { guestAssets } from "./guest-cache.mjs";
 import { recordPackage } from "./notices.mjs";
 
@@ -27,4 +28,5 @@ export async function buildCommands({ files }) {
   write(join(files, "resvg.wasm"), readFileSync(join(ROOT, "node_modules/@resvg/resvg-wasm/index_bg.wasm")));
   for (const name of FONTS) write(join(files, `fonts/${name}.ttf`), readFileSync(join(fonts, `ttf/${name}.ttf`)));
   recordPackage(fonts);
+  await writeStaticFonts(join(files, "fonts"));
 }

@@ -1,6 +1,7 @@
 /** Adapts the built site to static hosts, so that publishing only requires copying its folder. */
 import { basename } from "node:path";
 import { withInlineScript } from "../vite/policy.mjs";
+import { withFont } from "./font.mjs";
 
 /** A page probes for a folder with an image, which needs neither `connect-src` nor CORS headers. */
 export const SMALLEST_GIF = Buffer.from("R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==", "base64");
@@ -26,6 +27,16 @@ const FIRST_SCRIPTS = new Map([
   ["index.html", KEEP_SLASH],
   ["zh.html", IN_CHINESE],
 ]);
+
+/**
+ * Adds the scripts that every page of today's site begins with. The 404 page is served at any depth, so it has no font.
+ *
+ * @param {string} path
+ * @param {string} content
+ */
+export function finishPage(path, content) {
+  return fitForHosts(path, path.endsWith(".html") && basename(path) !== "404.html" ? withFont(path, content) : content);
+}
 
 /**
  * @param {string} path

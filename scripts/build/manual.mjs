@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { listFiles, readText, ROOT, write } from "../lib/files.mjs";
 import { importSource } from "../vite/bundle.mjs";
 import { pageShell } from "./catalogue.mjs";
-import { fitForHosts } from "./hosting.mjs";
+import { finishPage } from "./hosting.mjs";
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildManual({ files }) {
@@ -14,7 +14,7 @@ export async function buildManual({ files }) {
   const pages = [...docs.filter((path) => path.endsWith(".md")), "ARCHITECTURE.md", "CONTRIBUTING.md"];
   const sources = new Map(pages.map((path) => [path, readText(ROOT, path)]));
   for (const [path, text] of manualOf(sources, await pageShell(readText(ROOT, "index.html"))))
-    write(join(files, path), fitForHosts(path, text));
+    write(join(files, path), finishPage(path, text));
   // Some images are only the README's.
   for (const image of docs.filter((path) => path.startsWith("docs/images/")))
     if ([...sources.values()].some((text) => text.includes(image.slice("docs/".length))))

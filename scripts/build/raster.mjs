@@ -4,16 +4,21 @@ import { join } from "node:path";
 import { renderAsync } from "@resvg/resvg-js";
 import { UserError } from "../../bin/errors.mjs";
 import { digest, ROOT } from "../lib/files.mjs";
+import { writeStaticFonts } from "./font.mjs";
 
 const KEPT = join(ROOT, ".tmp/previews");
 const PREVIEW_WIDTH = 1_200;
+
+/** @type {Promise<string[]> | undefined} */
+let fontFiles;
 
 /**
  * @param {string} svg
  * @param {number} width
  */
-export function raster(svg, width) {
-  return renderAsync(svg, { fitTo: { mode: "width", value: width }, logLevel: "off" });
+export async function raster(svg, width) {
+  const font = { fontFiles: await (fontFiles ??= writeStaticFonts(join(ROOT, ".tmp/fonts"))) };
+  return await renderAsync(svg, { fitTo: { mode: "width", value: width }, font, logLevel: "off" });
 }
 
 const FONTS = {

@@ -2,7 +2,7 @@
 import type { TimeSpan } from "../../../engine/replay.ts";
 import { yieldToEventLoop } from "../../playback/engine/engine.ts";
 import type { Playback } from "../../playback/playback.ts";
-import { rasterize } from "./canvas.ts";
+import { paintImage } from "./image.ts";
 import { captureSpan } from "./capture.ts";
 import { framesOf, type LazyFrame, VIDEO_FRAMES_A_SECOND } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
@@ -36,7 +36,7 @@ export async function animationOf(
     await yieldToEventLoop();
     done += 1;
     onProgress(done / frames.length);
-    return await rasterize(frame(), width);
+    return await paintImage(frame(), width);
   };
   if (as !== "gif") return await (await import("./video.ts")).videoOf(as, frames, perSecond, paint);
   const gif = await gifOf(frames, async (frame) => {

@@ -1,9 +1,12 @@
 /** Rasterises SVG in the browser. */
 import { present } from "../../../engine/index.ts";
-import type { Rect } from "../../shared/draw/svg.ts";
+import { dataUrlOf, type Rect } from "../../shared/draw/svg.ts";
 
-/** The Content-Security-Policy allows `data:` images, but not `blob:`. */
-export const dataUrlOf = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
+/** An image cannot use the page's fonts, so Inter goes inside it. @param url a `data:` URL */
+export function withFont(svg: string, url: string): string {
+  const face = `@font-face{font-family:Inter;font-weight:400 700;font-display:swap;src:url(${url})}`;
+  return svg.replace(/<svg[^>]*>/, (start) => `${start}<style>${face}</style>`);
+}
 
 /**
  * @param width in pixels. Default: twice the width of what is drawn.
@@ -25,8 +28,4 @@ export async function rasterize(svg: string, width?: number, crop?: Rect): Promi
 
 export async function pngOf({ canvas }: CanvasRenderingContext2D): Promise<Blob> {
   return present(await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve)), "a PNG");
-}
-
-export async function imageBlob(svg: string, as: "svg" | "png", width?: number): Promise<Blob> {
-  return as === "svg" ? new Blob([svg], { type: "image/svg+xml" }) : await pngOf(await rasterize(svg, width));
 }

@@ -4,7 +4,7 @@ import type { Localized, TimeSpan } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
 import type { Playback } from "../../playback/playback.ts";
-import { imageBlob } from "./canvas.ts";
+import { imageBlob } from "./image.ts";
 import { type Clip, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
 import { runTitle } from "../../views/run-title.ts";

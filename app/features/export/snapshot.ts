@@ -2,19 +2,28 @@
  * Takes a screenshot of part of the page, as SVG around a copy of the HTML. Browsers render this, but slide programs do
  * not. The whole document is copied and then cropped, because an element's appearance depends on its surroundings.
  */
-import { type Rect, escapeXml, tag } from "../../shared/draw/svg.ts";
-import { dataUrlOf, imageBlob, pngOf, rasterize } from "./canvas.ts";
+import { dataUrlOf, type Rect, escapeXml, tag } from "../../shared/draw/svg.ts";
+import { pngOf, rasterize, withFont } from "./canvas.ts";
 import { cropOf } from "./crop.ts";
 
-/** @param area in the window's coordinates */
-export async function snapshotOf(area: Rect, theme: "light" | "dark", as: "svg" | "png"): Promise<Blob> {
+/**
+ * @param area in the window's coordinates
+ * @param loadFont gives Inter as a `data:` URL
+ */
+export async function snapshotOf(
+  area: Rect,
+  theme: "light" | "dark",
+  as: "svg" | "png",
+  loadFont: () => Promise<string>,
+): Promise<Blob> {
   const { crop, page } = cropOf(area, window);
   const whole = pageAsSvg(page, theme);
   // Firefox draws nothing on a canvas for a nested image of the page, so the canvas does the cropping.
-  if (as === "png") return await pngOf(await rasterize(whole, undefined, crop));
+  if (as === "png") return await pngOf(await rasterize(withFont(whole, await loadFont()), undefined, crop));
   // The copy is a nested image, so that media queries see the window's width.
   const image = tag("image", { x: -crop.x, y: -crop.y, ...page, href: dataUrlOf(whole) });
-  return await imageBlob(tag("svg", { xmlns: SVG, width: crop.width, height: crop.height }, image), "svg");
+  const svg = tag("svg", { xmlns: SVG, width: crop.width, height: crop.height }, image);
+  return new Blob([svg], { type: "image/svg+xml" });
 }
 
 function pageAsSvg(page: Pick<Rect, "width" | "height">, theme: "light" | "dark"): string {

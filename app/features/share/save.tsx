@@ -12,6 +12,7 @@ import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { animationOf, type AnimationRequest } from "../export/animation.ts";
 import { captureStill } from "../export/capture.ts";
 import { PLAIN_SECONDS, SECONDS_MAX, secondsOf } from "../export/clip.ts";
+import { loadFont } from "../export/image.ts";
 import { snapshotOf } from "../export/snapshot.ts";
 import { fileNameOf, htmlFile, isOwnStory, runFile } from "./files.ts";
 import { MESSAGES } from "./messages.ts";
@@ -65,7 +66,7 @@ export function Save({ info, masked, onOpenFile }: Props) {
       <Row label={strings.page}>
         {STILLS.map((as) =>
           button(as.toUpperCase(), `-page.${as}`, () =>
-            snapshotOf(document.body.getBoundingClientRect(), appearance.theme, as),
+            snapshotOf(document.body.getBoundingClientRect(), appearance.theme, as, loadFont),
           ),
         )}
       </Row>

@@ -67,3 +67,6 @@ export function cellOf(box: Rect, i: number, columns: number, rows: number, gap:
     height: down - gap,
   };
 }
+
+/** The Content-Security-Policy allows `data:` images, but not `blob:`. */
+export const dataUrlOf = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;

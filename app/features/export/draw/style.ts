@@ -59,8 +59,9 @@ function rgbOf(lightDark: string, theme: Appearance["theme"]): string {
 
 /** resvg does not know `system-ui`, misreads quoted names, and falls back to any font that has a missing glyph. */
 const FONT_FAMILIES: Readonly<Record<Lang, string>> = {
-  en: "system-ui, Segoe UI, Helvetica Neue, Roboto, Noto Sans, DejaVu Sans, Liberation Sans, sans-serif",
-  "zh-CN": "system-ui, PingFang SC, Hiragino Sans GB, Microsoft YaHei, Noto Sans CJK SC, DejaVu Sans, sans-serif",
+  en: "Inter, system-ui, Segoe UI, Helvetica Neue, Roboto, Noto Sans, DejaVu Sans, Liberation Sans, sans-serif",
+  "zh-CN":
+    "Inter, system-ui, PingFang SC, Hiragino Sans GB, Microsoft YaHei, Noto Sans CJK SC, DejaVu Sans, sans-serif",
 };
 
 export function svgDocument(style: DrawStyle, width: number, height: number, title: string, shapes: Shapes): string {

@@ -8,12 +8,19 @@ export function addSaveButtons(chart: HTMLElement): void {
   const buttons = (["svg", "png"] as const).map((as) =>
     Object.assign(document.createElement("button"), {
       textContent: `↓ ${as.toUpperCase()}`,
-      onclick: async () => saveFile(await snapshotOf(withHeading(chart), resolvedTheme(), as), `comparison.${as}`),
+      onclick: async () =>
+        saveFile(await snapshotOf(withHeading(chart), resolvedTheme(), as, loadFont), `comparison.${as}`),
     }),
   );
   const row = Object.assign(document.createElement("p"), { className: "saves" });
   row.append(...buttons);
   chart.after(row);
+}
+
+/** This script is in every static page's head, so the font is in a script of its own, at the site's root. */
+async function loadFont(): Promise<string> {
+  const { href } = new URL("inter.js", (one("a.brand") as HTMLAnchorElement).href);
+  return ((await import(/* @vite-ignore */ href)) as { readonly default: string }).default;
 }
 
 function withHeading(chart: HTMLElement): DOMRect {

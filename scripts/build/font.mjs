@@ -1,0 +1,89 @@
+/** Inter, the site's font. `app/shared/styles/inter.woff2` is a subset of Fontsource's file, so that no build waits for one. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT, write } from "../lib/files.mjs";
+import { withInlineScript } from "../vite/policy.mjs";
+import { recordPackage } from "./notices.mjs";
+
+export const FONT_FILE = join(ROOT, "app/shared/styles/inter.woff2");
+const PACKAGE = join(ROOT, "node_modules/@fontsource-variable/inter");
+const SITE_NAME = "inter.woff2";
+
+/** @type {(first: number, last: number) => string} */
+const between = (first, last) => String.fromCodePoint(...Array.from({ length: last - first + 1 }, (_, i) => first + i));
+const CHARACTERS = `${between(0x20, 0x7e)}${between(0xc0, 0xff)}\u00a0§°±µ·–—‘’“”•…‹›↑↓−`;
+
+/** @type {(source: string, options: import("subset-font").Options) => Promise<Buffer>} */
+const subset = async (source, options) =>
+  await (await import("subset-font")).default(readFileSync(source), CHARACTERS, options);
+
+/** The contents of `FONT_FILE`. Contextual forms are dropped, because they would turn a user's `->` into an arrow. */
+export function webFont() {
+  return subset(join(PACKAGE, "files/inter-latin-wght-normal.woff2"), {
+    targetFormat: "woff2",
+    variationAxes: { wght: { min: 400, max: 700 } },
+    keepFeatures: ["kern", "tnum"],
+  });
+}
+
+/**
+ * resvg reads no variable fonts, so it gets one file for each weight.
+ *
+ * @param {string} folder
+ * @returns {Promise<string[]>} their paths
+ */
+export function writeStaticFonts(folder) {
+  recordPackage(PACKAGE);
+  return Promise.all(
+    [400, 700].map(async (wght) => {
+      const path = join(folder, `Inter-${wght}.ttf`);
+      write(path, await subset(FONT_FILE, { targetFormat: "sfnt", variationAxes: { wght } }));
+      return path;
+    }),
+  );
+}
+
+/**
+ * A page may not fetch anything, so one that puts the font into an image imports it as a script.
+ *
+ * @param {string} site
+ */
+export function writeWebFont(site) {
+  recordPackage(PACKAGE);
+  const font = readFileSync(FONT_FILE);
+  write(join(site, SITE_NAME), font);
+  write(join(site, "inter.js"), `export default "data:font/woff2;base64,${font.toString("base64")}";`);
+}
+
+/**
+ * Runs in a page's head, so it cannot refer to anything outside itself. On a slow network the font would delay the
+ * first picture, so there it is fetched later, for the next page. With `optional`, text is never drawn twice.
+ *
+ * @param {string} url
+ */
+function loadFont(url) {
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  const isNear =
+    navigation !== undefined && (navigation.responseEnd || performance.now()) - navigation.requestStart < 100;
+  const face = new FontFace("Inter", `url(${url})`, { weight: "400 700", display: "optional" });
+  const load = () =>
+    face
+      .load()
+      .then(() => localStorage.setItem("lockstep.font", "cached"))
+      .catch(() => null);
+  if (!isNear && localStorage.getItem("lockstep.font") === null) return void setTimeout(() => void load(), 15_000);
+  document.fonts.add(face);
+  document.documentElement.dataset["font"] = "";
+  void load();
+}
+
+/**
+ * @param {string} path the page's path on the site
+ * @param {string} html
+ */
+export function withFont(path, html) {
+  const url = "../".repeat(path.replace(/^\//, "").split("/").length - 1) + SITE_NAME;
+  // A browser that blocks storage throws when it is named, and keeps the system's font.
+  const script = `try{(${loadFont.toString().replaceAll(/\/\*.*?\*\/|\n */g, "")})("${url}")}catch{}`;
+  return withInlineScript(html.replace("script-src ", "font-src 'self'; script-src "), script);
+}
