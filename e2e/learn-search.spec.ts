@@ -49,6 +49,8 @@ const TERMS = {
   "Etcd 的基本概念词": "docs/reference/glossary/",
   重定向: "docs/reference/glossary/*",
   Paxos: "docs/reference/glossary/*",
+  "raft vs paxos": "docs/reference/glossary/*",
+  "etcd leader keeps changing": "docs/guides/disaster-recovery/#slow-disk",
   Peer: "docs/reference/glossary/*",
   邀票: "first-election",
   "what happens when etcd leader goes down": "crash-the-leader question/leader-crashes",

@@ -63,12 +63,12 @@ property, 特性, 性质, 属性
 restriction, 限制
 figure, fig, 图
 paper, 论文
-crash, die, dying, dead, death, kill, down, offline, oom, 宕机, 崩溃, 挂了, 挂掉, 挂, 死掉, 停机, 掉线, 下线
+crash, die, dying, dead, death, kill, down, oom, 宕机, 崩溃, 挂了, 挂掉, 挂, 死掉, 停机, 掉线, 下线
 failure, fail, fault, outage, 故障, 失败
 failover, fail over, switchover, 故障转移, 故障切换, 主从切换, 主备切换, 切主, 换主
 transfer, hand over, handover, 转移, 转让, 禅让
 restart, reboot, 重启
-recover, recovery, restore, 恢复
+recover, recovery, restore, 恢复, 还原
 tolerate, tolerance, tolerant, 容忍, 容错
 available, availability, unavailable, 可用性, 高可用, 可用
 partition, netsplit, net split, cut off, isolate, 分区, 隔离, 断网
@@ -154,7 +154,7 @@ jump, 跳变, 回拨
 replica, slave, standby, 副本, 从库, 主从
 asynchronous, async, 异步
 sentinel, 哨兵
-slow, latency, delay, 延迟, 慢
+slow, slow down, latency, delay, 延迟, 慢
 ephemeral, 临时
 sequential, 顺序, 有序
 service, 服务
@@ -162,7 +162,7 @@ discovery, discover, 发现
 register, registry, registration, 注册中心, 注册
 cron, cronjob, scheduled, nightly, 定时
 idempotent, idempotency, 幂等
-compare, comparison, versus, vs, 对比, 比较
+compare, comparison, 对比, 比较
 choose, choice, pick, recommend, recommendation, 选型, 选择, 怎么选, 推荐
 choose lock, which lock, what lock, best lock, 哪种锁, 哪个锁, 什么锁
 test, 测试
@@ -171,10 +171,14 @@ debug, debugger, step through, 调试, 单步
 code, listing, source code, 代码, 源码
 api, interface, 接口
 embed, iframe, 嵌入
-slides, presentation, talk, ppt, 幻灯片, 演讲, 演示文稿
+slides, presentation, talk, ppt, powerpoint, keynote, 幻灯片, 演讲, 演示文稿
 export, 导出
 share, 分享
 install, 安装
+licence, license, 许可证, 开源协议
+frequent, frequently, flapping, keeps changing, 频繁, 反复
+animation, playback, 动画, 播放
+image, picture, png, svg, 图片
 deploy, 部署
 performance, benchmark, 性能
 grade, 批改, 评分, 判分, 打分
@@ -198,9 +202,10 @@ export const NOT_COVERED = groupsOf(`
 epaxos, viewstamped replication, gossip, crdt, vector clock, lamport clock, multi raft
 byzantine, pbft, bft, blockchain, proof of work, 拜占庭, 区块链, 向量时钟, 逻辑时钟
 two phase commit, three phase commit, 2pc, 3pc, saga, tcc, distributed transaction, 两阶段提交, 二阶段提交, 三阶段提交, 分布式事务
-cap, cap theorem, cap 定理, cap 理论, base 理论, eventual consistency, 最终一致性
+cap, cap theorem, cap 定理, cap 理论, cp or ap, base 理论, eventual consistency, 最终一致性
 data sharding, consistent hashing, load balancing, rate limiting, message queue, 分片, 分库分表, 一致性哈希, 负载均衡, 限流, 消息队列
 kafka, kraft, rabbitmq, rocketmq, consul, nacos, eureka, chubby, hazelcast, elasticsearch
+data center, data centers, datacenter, datacenters, multi region, 两地三中心, 多机房, 跨机房
 mysql, innodb, mongodb, cassandra, dynamodb, tikv, tidb, cockroachdb, spanner, redis cluster, memcached
 tls, ssl, mtls, certificate, authentication, rbac, 证书, 认证, 鉴权
 read write lock, rwlock, spinlock, spin lock, gap lock, 读写锁, 自旋锁, 间隙锁
@@ -211,13 +216,13 @@ export const STOP_WORDS = `
 a an the of s t to in on for with and or is are be been being do does did i my me we our it this that these those
 how what whats why when where who which should can cannot must not no use used using about if happen happens will would
 could there you your they their them get gets got really actually possible explain explained was were has have had its
-at by from as so but any just ok still ever purpose point reason need needs mean means meaning difference between than
+at by from as so but any just ok still ever purpose point reason need needs mean means meaning difference between vs versus than
 then into after before while during up out too very some all also please example examples tutorial understand make makes
 mechanism overview introduction handle handles exactly don doesn didn isn won aren way ways
 会 能 可以 怎样 怎么办 怎么样 是否 为啥 到底 有没有 会不会 能不能 是不是 的 了 是 吗 呢 我 我们 和 与 什么 怎么 如何 为什么 为何 应该 用
 什么是 是什么 什么时候 机制 原理 详解 介绍 简介 讲解 解析 图解 浅析 分析 理解 教程 过程 流程 步骤 实现 问题 作用 区别 意思 含义 概念 使用
 之后 以后 时候 一个 一下 这个 那个 哪些 需要 不能 还能 还是 或者 如果 但是 没有 进行 发生 出现 导致 情况 处理 解决 方案 方法 方式 请问
-特点 相关 有关 关于 基本 基础 核心 底层 常见 具体 简单 保证 算法 协议 面试 面试题 为 在 有 就 还 都 要 被 把 对 不 没 个 后 时 中 里 上 下 才 又 也 只 再 给 让 从 到 吧 啊 呀 啥 咋 太 很 多 少 做 该 谁 它 这 那
+特点 相关 有关 关于 基本 基础 核心 底层 常见 具体 简单 保证 算法 协议 面试 面试题 八股文 interview 为 在 有 就 还 都 要 被 把 对 不 没 个 后 时 中 里 上 下 才 又 也 只 再 给 让 从 到 吧 啊 呀 啥 咋 太 很 多 少 做 该 谁 它 这 那
 `
   .trim()
   .split(/\s+/);
