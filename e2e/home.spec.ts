@@ -41,6 +41,21 @@ test("an early click is acknowledged, takes effect once, and is answered and ann
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
 });
 
+test("the picture comes with the HTML, where the live one will be, and keeps a click", async ({ page }) => {
+  let arrive = (): void => undefined;
+  const late = new Promise<void>((resolve) => (arrive = resolve));
+  await page.route(/assets\/.*\.js/, (route) => late.then(() => route.continue()));
+  await page.goto("/", { waitUntil: "commit" });
+  await expect(page.getByText("A holds the lock.")).toBeVisible();
+  const disc = page.locator("[data-crashes=n1] > circle").first();
+  const still = (await disc.boundingBox())!;
+  await disc.click();
+  arrive();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  const live = (await member(page, "n1").boundingBox())!;
+  for (const side of ["x", "y", "width"] as const) expect(Math.abs(live[side] - still[side]), side).toBeLessThan(8);
+});
+
 test("Space pauses after a click on a fault's button, but presses a button that the keyboard has reached", async ({
   page,
 }) => {
@@ -121,7 +136,10 @@ test("it does no work in a hidden tab", async ({ page }) => {
 
 test("only the root without a route's parameters is the home page, and no other route flashes it", async ({ page }) => {
   await page.addInitScript(() => {
-    const look = () => document.querySelector("[data-fault]") && Reflect.set(globalThis, "sawStack", true);
+    const look = () => {
+      if (document.querySelector("[data-fault]")) Reflect.set(globalThis, "sawStack", true);
+      if (document.querySelector("#root .still")) Reflect.set(globalThis, "sawStill", true);
+    };
     new MutationObserver(look).observe(document, { childList: true, subtree: true });
   });
   for (const [query, text] of [
@@ -133,6 +151,7 @@ test("only the root without a route's parameters is the home page, and no other 
     await page.goto(`/?${query}`);
     await expect(page.getByText(text).first()).toBeAttached();
     expect(await page.evaluate(() => "sawStack" in globalThis), query).toBe(text === INTRODUCTION);
+    expect(await page.evaluate(() => "sawStill" in globalThis), query).toBe(false);
     expect(new URL(page.url()).search).toBe(`?${query}`);
   }
 });

@@ -60,6 +60,14 @@ const SCREENSHOTS = {
       await page.getByRole("log").filter({ hasText: output }).waitFor();
     }
   },
+  async terminals(page) {
+    await page.setViewportSize({ width: 1_280, height: 760 });
+    await page.goto("/?sandbox=etcd&stack");
+    await page.getByText("watch greeting").click();
+    await page.getByRole("button", { name: "Run", exact: true }).first().click();
+    await page.getByRole("log").filter({ hasText: /PUT/ }).waitFor();
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
+  },
   async locks(page) {
     await page.goto("/?sandbox&story=fair-lock&speed=1");
     await page.locator("[data-belief=true]").first().waitFor();

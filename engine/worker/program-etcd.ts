@@ -1,4 +1,4 @@
-/** The home page's worker bundle. The build leaves only etcd and its locks in the registry; see `workers.mjs`. */
+/** The worker bundle of the home page and of the sandboxes on etcd. The build leaves only etcd and its locks in the registry; see `workers.mjs`. */
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { runProgram } from "./run-program.ts";
 

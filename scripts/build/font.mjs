@@ -58,6 +58,7 @@ export function writeWebFont(site) {
 /**
  * Runs in a page's head, so it cannot refer to anything outside itself. On a slow network the font would delay the
  * first picture, so there it is fetched later, for the next page. With `optional`, text is never drawn twice.
+ * The hyphen is left to the system's font, because tabular figures make Inter's as wide as a digit.
  *
  * @param {string} url
  */
@@ -65,7 +66,11 @@ function loadFont(url) {
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   const isNear =
     navigation !== undefined && (navigation.responseEnd || performance.now()) - navigation.requestStart < 100;
-  const face = new FontFace("Inter", `url(${url})`, { weight: "400 700", display: "optional" });
+  const face = new FontFace("Inter", `url(${url})`, {
+    weight: "400 700",
+    display: "optional",
+    unicodeRange: "U+0-2C,U+2E-FFFF",
+  });
   const load = () =>
     face
       .load()

@@ -48,9 +48,25 @@ export function afterPolicy(html, markup) {
  * @param {string} attributes
  */
 export function withInlineScript(html, script, attributes = "") {
+  return afterPolicy(allowing(html, script), `<script${attributes}>${script}</script>`);
+}
+
+/**
+ * The same, for a script that stands before the first occurrence of `place`.
+ *
+ * @param {string} html
+ * @param {string} script
+ * @param {string} place
+ */
+export function withScriptBefore(html, script, place) {
+  if (!html.includes(place)) throw new Error(`The page has no ${place}.`);
+  return allowing(html, script).replace(place, () => `<script>${script}</script>${place}`);
+}
+
+/** @type {(html: string, script: string) => string} */
+function allowing(html, script) {
   if (script.includes("</script")) throw new Error("An inline script cannot contain a closing script tag.");
-  const allowed = insertAfter(html, /script-src /, `${sourceHash(script)} `);
-  return afterPolicy(allowed, `<script${attributes}>${script}</script>`);
+  return insertAfter(html, /script-src /, `${sourceHash(script)} `);
 }
 
 /** @param {string} content */

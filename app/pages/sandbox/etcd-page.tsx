@@ -1,19 +1,17 @@
 /** The etcd sandbox: the console beside the store. The gateway's page is the same, with external clients. */
 import { useMessages } from "../../i18n/store.ts";
 import { useRunState } from "../../playback/live/use.ts";
-import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { ExternalClientList } from "../../views/live/external/client-list.tsx";
-import { ExternalHeadline } from "../../views/live/external/headline.tsx";
-import { ExternalRequestsPanel } from "../../views/live/external/requests-panel.tsx";
+import { firstPanel, lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { useExternalStrings } from "../../views/live/external/messages.ts";
 import { STORE_MESSAGES } from "../../views/live/store/messages.ts";
-import { StoreCard } from "../../views/live/store/store-card.tsx";
-import { StoreHeadline } from "../../views/live/store/store-headline.tsx";
-import { TryNext } from "../../views/live/store/try-next.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel-state.ts";
 
-const ConsolePanel = lazyPanel(() => import("../../views/live/console/console-panel.tsx"));
+const Controls = firstPanel(async () => ({ default: (await import("./etcd-plain.tsx")).Controls }));
+const Subject = firstPanel(async () => ({ default: (await import("./etcd-plain.tsx")).Subject }));
+const ExternalRequestsPanel = lazyPanel(async () => ({
+  default: (await import("../../views/live/external/requests-panel.tsx")).ExternalRequestsPanel,
+}));
 const HistoryPanel = lazyPanel(() => import("../../views/live/panels/etcd/history-panel.tsx"));
 const LeasesPanel = lazyPanel(() => import("../../views/live/panels/etcd/leases-panel.tsx"));
 const WatchesPanel = lazyPanel(() => import("../../views/live/panels/etcd/watches-panel.tsx"));
@@ -43,14 +41,8 @@ export default function EtcdPage() {
     });
   return (
     <Frame
-      controls={
-        <>
-          {hasExternalClients ? <ExternalHeadline /> : <StoreHeadline />}
-          <ConsolePanel />
-          <TryNext />
-        </>
-      }
-      subject={<StoreCard>{hasExternalClients ? <ExternalClientList /> : null}</StoreCard>}
+      controls={<Controls hasExternalClients={hasExternalClients} />}
+      subject={<Subject hasExternalClients={hasExternalClients} />}
       panels={panels}
     />
   );

@@ -33,7 +33,7 @@ export default function PictureMain({ isInviting, tools, show }: Props) {
   const { introduction, tour } = useMessages(CONTROL_MESSAGES);
   const { timeline } = useMessages(LIVE_MESSAGES);
   const isStarting = useRunState(awaitsEngine);
-  const needsRecovery = useView(mayNeedRecovery);
+  const needsRecovery = useView(mayNeedRecovery) && !isStarting;
   const hasDisabledRules = useView((view) => view.settings.broken.length > 0);
   const link = useMemo(() => <a href={siteUrl(storyPath("whole-stack", lang))}>{tour}</a>, [lang, tour]);
   const aside = {

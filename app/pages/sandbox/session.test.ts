@@ -1,6 +1,6 @@
 import { deflateRawSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { DEFAULT_CONFIG, type Opening, type RunSpec } from "../../../engine/index.ts";
+import { DEFAULT_CONFIG, type RunSpec } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import {
   forgetRunState,
@@ -12,12 +12,13 @@ import {
 import { etcdMirror, labView } from "../../playback/store/testing.ts";
 import type { HistoryEntry } from "../../shared/url/history.ts";
 import { useEditorState } from "./editor-state.ts";
+import type { Opening } from "../../playback/live/opening.ts";
 import { forgetRuns, loadRun, saveRun } from "./saved-runs.ts";
 import { editParameter, plainSandbox, urlOf, withStack } from "./session-urls.ts";
 
 const SITE = "https://a.example/";
 const RUN = "session-test";
-const HOME = { story: "lock-queue" } as Opening;
+const HOME = { story: "lock-queue", speed: "auto" } as Opening;
 const LOCK = { seed: 1, config: { ...DEFAULT_CONFIG, system: "etcd", lab: {} } } as RunSpec;
 const PATIENCE = { interval: 1, timeout: 5_000 };
 
@@ -85,7 +86,7 @@ async function start(url: string, entry: HistoryEntry | null = null, hasHome = t
   const { Session } = await import("./session.ts");
   visit(url, entry);
   player = fakePlayer();
-  const session = new Session(player, hasHome ? HOME : undefined);
+  const session = new Session(player, hasHome ? { home: HOME } : {});
   await session.openEntry();
   return session;
 }

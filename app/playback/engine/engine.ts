@@ -3,13 +3,16 @@ import type { Coordinator, RunSpec } from "../../../engine/index.ts";
 
 export { yieldToEventLoop } from "../../../engine/worker/time-slices.ts";
 
-/** The worker bundle: one with Raft alone, the home page's with etcd and its locks, or the one with every system. */
+/** The worker bundle: one with Raft alone, one with etcd and its locks, or the one with every system. */
 export type EngineBundleName = "register" | "etcd" | "systems";
 
-/** @param running the home page's engine is kept for as long as it suffices, which saves a download */
+/** The smallest bundle that runs this. @param running a page that has every system needs no other download */
 export function programFor({ config }: RunSpec, running?: EngineBundleName): EngineBundleName {
-  if (running === "etcd" && config.lab?.system.startsWith("etcd-")) return running;
-  return config.lab === undefined && (config.system ?? "register") === "register" ? "register" : "systems";
+  const { lab, system = "register", etcd } = config;
+  if (lab === undefined && system === "register") return "register";
+  const isEtcdAlone =
+    lab === undefined ? etcd?.outside === undefined : lab.system.startsWith("etcd-") && lab.source === undefined;
+  return isEtcdAlone && running !== "systems" ? "etcd" : "systems";
 }
 
 export interface Engine {

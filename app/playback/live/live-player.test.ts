@@ -806,7 +806,7 @@ describe("real failures", () => {
     const coordinator = new Scripted();
     const { player } = setup("unfetched", {
       connect: async (name) => {
-        if (name === "systems") throw new TypeError("Failed to fetch");
+        if (name !== "register") throw new TypeError("Failed to fetch");
         return { coordinator, name, inPageBecause: null, lastError: () => null, dispose: () => undefined };
       },
     });
@@ -942,7 +942,8 @@ describe("a run that opens at a recorded moment", () => {
     const update = await new Scripted().seek("", 77);
     const opened = page.player.openAt({
       story: "s",
-      plot: { spec: LAB_SPEC },
+      spec: LAB_SPEC,
+      speed: 1,
       commands: [],
       update,
     } as never);

@@ -1,5 +1,5 @@
 /** The initial run and speed of each sandbox. */
-import { DEFAULT_CONFIG, type Micros, type RunSpec, SECOND } from "../../../engine/index.ts";
+import { DEFAULT_CONFIG, type Micros, MS, type RunSpec } from "../../../engine/index.ts";
 import { DEFAULT_SPEED } from "../../shared/speed.ts";
 import type { SandboxKind } from "../store/selectors.ts";
 
@@ -24,5 +24,5 @@ export const SUBJECT_SPECS: Readonly<Record<Exclude<SandboxKind, "labs">, RunSpe
 /** etcd's timeouts are in seconds, and the Raft paper's are in milliseconds. */
 export const SUBJECT_SPEEDS = { raft: DEFAULT_SPEED, etcd: 1 } as const;
 export const FIRST_LOCK_STORY = "three-clients-counter";
-/** By then there is a leader, and the example services have written their keys. */
-export const ETCD_STACK_OPENS_AT: Micros = 4 * SECOND;
+/** By then there is a leader, and the example services have written their keys and are quiet. */
+export const ETCD_STACK_OPENS_AT: Micros = 4_400 * MS;

@@ -21,11 +21,16 @@ export const WhileLoading = createContext<ReactNode>(null);
  * It never suspends, so callers need no Suspense boundary.
  */
 export function lazyPanel<Props extends object>(load: Load<Props>): ComponentType<Props> {
+  return firstPanel(async () => (await Promise.all([load(), loadLang(currentLang())]))[0]);
+}
+
+/** The same for a part of a sandbox's first picture, whose first words are not in the dictionary. */
+export function firstPanel<Props extends object>(load: Load<Props>): ComponentType<Props> {
   const usePanel = create<{ readonly Panel: ComponentType<Props> | null }>(() => ({ Panel: null }));
   let loading: Promise<void> | undefined;
   const loadOnce = async (): Promise<void> => {
     try {
-      const [{ default: Panel }] = await Promise.all([load(), loadLang(currentLang())]);
+      const { default: Panel } = await load();
       usePanel.setState({ Panel });
     } catch {
       usePanel.setState({ Panel: (props: Props) => <LoadFailed load={load} props={props} /> });

@@ -17,6 +17,7 @@ import {
 import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
 import { measureFirstMistake, measureSearch, measureSecondWorker, measureSlowestCard } from "./find-failure.ts";
+import { land, LANDINGS } from "./first-pictures.ts";
 import { linkTo } from "./link.ts";
 import { measureCatalogue } from "./list.ts";
 import { markClass } from "./marking.ts";
@@ -46,6 +47,24 @@ function frameTime(name: string, measure: Measure): Benchmark {
   return atMost(name, 16.8, "ms, p95", measure);
 }
 
+/** The most that a first picture may take, as a part of its time at `b99a8e8b`. */
+const PICTURE_BUDGETS = { home: 0.4, learn: 1.1, raft: 0.8, etcd: 0.4, locks: 0.4, docs: 1.1 };
+
+function headerBenchmarks(): Benchmark[] {
+  return (Object.keys(LANDINGS) as (keyof typeof LANDINGS)[]).flatMap((name) => {
+    const landing = shared(inPage((fixture) => land(fixture, LANDINGS[name])));
+    const timed = (what: "picture" | "click", limit: number): Benchmark => ({
+      name: `header-${name}-${what}`,
+      unit: "ms",
+      better: "lower",
+      budget: timesCommit("b99a8e8b", limit),
+      requires: "home-picture",
+      measure: async (trial) => (await landing(trial))[what],
+    });
+    return [timed("picture", PICTURE_BUDGETS[name]), ...("click" in LANDINGS[name] ? [timed("click", 1.15)] : [])];
+  });
+}
+
 export function pageBenchmarks(long: boolean): readonly Benchmark[] {
   const playing = (recording: Recording, speed: number, query = "") =>
     inPage((fixture, log) => frames(fixture, log, recording, `speed=${speed}${query}`));
@@ -61,6 +80,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     wait("first-view", 1_000, (fixture) => firstView(fixture, "picture", null)),
     wait("first-view-slow-4g", 1_500, (fixture) => firstView(fixture, "picture", SLOW_4G)),
     wait("first-click-slow-4g", 3_000, (fixture) => firstView(fixture, "answer", SLOW_4G)),
+    ...headerBenchmarks(),
     atMost("home-picture", 1.35, "× the story's", async (trial) => (await home(trial)).picture),
     atMost("home-click", 1.35, "× the story's", async (trial) => (await home(trial)).click),
     atMost("home-story-link", 1.5, "× the story's", async (trial) => (await home(trial)).link),

@@ -46,7 +46,7 @@ class LiveContent implements EmbedContent {
     const { coordinator, lastError, dispose } = engine;
     runs += 1;
     this.playback = createLivePlayback(`frame-${runs}`, {
-      connect: async (name) => ({ name, coordinator, lastError, dispose, inPageBecause: null }),
+      connect: async () => ({ name: "systems", coordinator, lastError, dispose, inPageBecause: null }),
       onDispatch: (command) => this.#onDispatch(command),
       switchStory,
     });

@@ -8,7 +8,7 @@ import { inPast, subjectOf } from "../../../playback/store/selectors.ts";
 import { runsRaft } from "../../../shared/view/facts.ts";
 import { useThrottled, useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
-import { lazyPanel } from "../../boundary/lazy-panel.tsx";
+import { firstPanel, lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { headlineSelector } from "../../stage/headline/cluster-status.ts";
 import { headlineDetails } from "../cluster/labels.ts";
 import { Ring } from "../cluster/ring.tsx";
@@ -20,7 +20,7 @@ import { TallyCard } from "./tally-card.tsx";
 import { raftTitle } from "./title.ts";
 import { WriteButton } from "./write-button.tsx";
 
-const StageTools = lazyPanel(() => import("../cluster/stage-tools.tsx"));
+const StageTools = firstPanel(() => import("../cluster/stage-tools.tsx"));
 
 const Unstarted = lazyPanel(() => import("../cluster/recovery/unstarted.tsx"));
 

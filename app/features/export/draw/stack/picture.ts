@@ -67,7 +67,7 @@ export function drawStack(
   return { shapes, scene };
 }
 
-function drawScene(style: DrawStyle, { scene, incident }: ReplayedScene, hides: readonly string[]): Shapes {
+export function drawScene(style: DrawStyle, { scene, incident }: ReplayedScene, hides: readonly string[]): Shapes {
   const trail = trailOf(scene);
   return [
     drawLanes(style, scene),

@@ -5,7 +5,7 @@ import { useRunState, useView } from "../../../../playback/live/use.ts";
 import { isStepping } from "../../../../playback/store/selectors.ts";
 import { Button } from "../../../../shared/ui/button.tsx";
 import { Icon } from "../../../../shared/ui/icon.tsx";
-import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
+import { firstPanel } from "../../../boundary/lazy-panel.tsx";
 import { lockHeadline } from "../../../stage/headline/lock-headline.ts";
 import { layoutOf, type Room } from "../../../stage/stack/picture/layout.ts";
 import { countsOf, sceneOf, type SceneOptions } from "../../../stage/stack/picture/scene.ts";
@@ -26,7 +26,7 @@ import { useControls } from "./use-controls.tsx";
 import { useIncident } from "./use-incident.ts";
 import css from "./view.module.css";
 
-const TerminalStack = lazyPanel(() => import("./terminals/stack.tsx"));
+const TerminalStack = firstPanel(() => import("./terminals/stack.tsx"));
 
 interface Props extends BarParts {
   /** Stands at the headline's right. */

@@ -16,6 +16,9 @@ export interface Motion {
 /** Null while the picture is still: paused, out of sight, or with reduced motion. */
 export const MotionContext = createContext<Motion | null>(null);
 
+/** False during a picture's first render, whose parts are already there and do not make an entrance. */
+export const HasAppeared = createContext<RefObject<boolean>>({ current: true });
+
 /** An animation's own length. Its playback rate maps that to simulated time. */
 const DURATION_MS = 1_000;
 /** An animation that lags by more than this has been overtaken by a seek or a stall, and is set at once. */
@@ -98,14 +101,15 @@ export interface Flourish {
 export function useFlourish<Target extends Element>(value: unknown, flourish: Flourish): RefObject<Target | null> {
   const motion = use(MotionContext);
   const target = useRef<Target>(null);
+  const hasAppeared = use(HasAppeared);
   const last = useRef(flourish.isEntrance ? null : { value });
   const play = useEffectEvent(() => target.current?.animate([...flourish.keyframes], flourish.options));
   useLayoutEffect(() => {
-    const hasChanged = last.current === null || last.current.value !== value;
+    const hasChanged = last.current === null ? hasAppeared.current : last.current.value !== value;
     last.current = { value };
     const animation = hasChanged && motion !== null ? play() : undefined;
     return () => animation?.cancel();
-  }, [motion, value]);
+  }, [motion, value, hasAppeared]);
   return target;
 }
 

@@ -1,12 +1,12 @@
 /** The whole stack as one picture: the clients, the members with their logs, and one member's store. */
-import { type ReactNode, use } from "react";
+import { type ReactNode, use, useLayoutEffect, useRef } from "react";
 import { Cards } from "./cards.tsx";
 import type { PictureProps } from "./controls.ts";
 import { Breaks, Links } from "./links.tsx";
 import { Logs } from "./logs.tsx";
 import { Lanes, Members } from "./members.tsx";
 import { PICTURE_MESSAGES } from "./messages.ts";
-import { MotionContext } from "./motion.ts";
+import { HasAppeared, MotionContext } from "./motion.ts";
 import css from "./picture.module.css";
 import { Store } from "./store.tsx";
 import { hasRoomBesideLogs } from "./routes.ts";
@@ -22,7 +22,18 @@ export interface PictureParts {
   readonly children?: ReactNode;
 }
 
-export function Picture({ clients, store, children, ...props }: PictureProps & PictureParts) {
+export function Picture(props: PictureProps & PictureParts) {
+  const hasAppeared = useRef(false);
+  // The parts' own effects run first.
+  useLayoutEffect(() => void (hasAppeared.current = true), []);
+  return (
+    <HasAppeared value={hasAppeared}>
+      <Parts {...props} />
+    </HasAppeared>
+  );
+}
+
+function Parts({ clients, store, children, ...props }: PictureProps & PictureParts) {
   const { scene } = props;
   const { layout, isRaftFaded, language } = scene;
   const trail = trailOf(scene);

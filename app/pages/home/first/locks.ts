@@ -1,0 +1,5 @@
+/** The lock sandbox's first picture. The page's head requests all that this imports at once, so no part waits for another. */
+import opening from "virtual:stories/opening/locks";
+import "../../../views/live/lock/stage.tsx";
+
+export default opening;
