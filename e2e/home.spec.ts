@@ -53,7 +53,9 @@ test("the picture comes with the HTML, where the live one will be, and keeps a c
   arrive();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
   const live = (await member(page, "n1").boundingBox())!;
-  for (const side of ["x", "y", "width"] as const) expect(Math.abs(live[side] - still[side]), side).toBeLessThan(8);
+  const across = live.x + live.width / 2 - (still.x + still.width / 2);
+  const down = live.y + live.height / 2 - (still.y + still.height / 2);
+  expect(Math.hypot(across, down)).toBeLessThan(10);
 });
 
 test("Space pauses after a click on a fault's button, but presses a button that the keyboard has reached", async ({

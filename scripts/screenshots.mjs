@@ -154,6 +154,8 @@ async function capture(site, screenshots) {
         locale: "en-US",
         colorScheme: "light",
       });
+      // A busy machine would count as a slow network, and get the system's font.
+      await page.addInitScript('try { localStorage.setItem("lockstep.font", "cached") } catch {}');
       await prepare(page);
       await expect(page.locator("p, [role=status]").filter({ hasText: IN_PROGRESS })).toHaveCount(0, {
         timeout: 60_000,

@@ -53,7 +53,7 @@ const SUBJECTS = {
     },
   },
   "a challenge": { url: "?challenge=leaderless", sees: /Start again/, isVariant: true },
-  "a sandbox's link": { url: `#s=${releasedLink("e8-raft-own")}`, show: "this moment", sees: /n5/ },
+  "a sandbox's link": { url: `#s=${releasedLink("e8-raft-own")}`, show: "this moment", sees: /n5/, isVariant: true },
   "a sandbox's parameters": {
     url: "?sandbox=raft&members=7&seed=3",
     show: "a new sandbox",

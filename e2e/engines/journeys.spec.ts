@@ -50,11 +50,15 @@ async function requestFrom(server: string): Promise<{ ranInline: boolean }> {
   return { ranInline: "ranInline" in document.body.dataset };
 }
 
+/** Every other test runs in Chromium, and WebKit is the one that needs a policy of its own for a kit. */
+const IN_CI = new Set(["Firefox site", "WebKit site", "WebKit kit"]);
+const tierOf = (name: string) => ({ tag: IN_CI.has(name) ? [] : "@long" });
+
 for (const engine of ENGINES)
   test.describe(engine, () => {
     test.use({ engine });
 
-    test("the site", async ({ visitor }) => {
+    test("the site", tierOf(`${engine} site`), async ({ visitor }) => {
       await test.step("crash the leader in the whole stack", async () => {
         await visitor.open("?sandbox=locks&stack&speed=1");
         await visitor.see(/A’s key/);
@@ -80,7 +84,7 @@ for (const engine of ENGINES)
       });
     });
 
-    test("a kit over HTTP", async ({ visitor, installed: { lockstep, folder } }) => {
+    test("a kit over HTTP", tierOf(`${engine} kit`), async ({ visitor, installed: { lockstep, folder } }) => {
       expect(lockstep("export", STORY.story, "lock-queue", "blog/lockstep/")).toMatchObject({ status: 0 });
       const headers = new Map<string, string>();
       const site = await serveFolder(folder, headers);

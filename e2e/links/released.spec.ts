@@ -10,6 +10,8 @@ const RERUN_IN_CI = new Set(["raft-crashes", "etcd-console", "lock-etcd-pause"])
  * `stored-runs.test.ts` checks the redirect of every link.
  */
 const ENGINE_7_IN_CI = new Set([...RERUN_IN_CI, "embed-raft", "etcd-zh", "lock-compare-tab"]);
+/** `stored-runs.test.ts` replays these, and CI opens other locks of engine 8 in the same view. */
+const MORE_LOCKS = /^e8-lock-(?:etcd-mutex|kubernetes|pg-table|redisson|zookeeper)$/;
 
 for (const { name, address, locale, shown } of CORPUS)
   test.describe(name, () => {
@@ -26,7 +28,7 @@ for (const { name, address, locale, shown } of CORPUS)
       return;
     }
 
-    const isVariant = body.v === 7 && !ENGINE_7_IN_CI.has(name);
+    const isVariant = body.v === 7 ? !ENGINE_7_IN_CI.has(name) : MORE_LOCKS.test(name);
     test("shows the same state as when it was released", { tag: isVariant ? "@long" : [] }, async ({ page }) => {
       test.skip(body.v === 7 && !HAS_V7, NO_V7);
       const { keys, console: typed, run, ...stage } = shown.facts;

@@ -199,7 +199,12 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
   return found;
 }
 
-it.each(ALL_STORIES)("every view gives the same account of $id", async (story) => {
+/** Cases come in families that differ in one setting, so the full tier takes every third, and the long tier all. */
+const CHECKED = ALL_STORIES.filter(
+  ({ script }, i) => script !== undefined || i % 3 === 0 || process.env["NARRATION"] === "all",
+);
+
+it.each(CHECKED)("every view gives the same account of $id", async (story) => {
   expect(await disagreementsIn(story)).toEqual([]);
 });
 

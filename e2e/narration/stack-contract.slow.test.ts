@@ -43,6 +43,8 @@ import { isTrueCell, isTrueSentence, namesKeys } from "./stack-words.ts";
 
 const QUEUE = caseNamed("lock-queue").spec;
 const ON_ETCD = DECLARED.filter(({ lock }) => ["etcd", "kubernetes"].includes(lock.system));
+/** The full tier takes the last program of each lock, and the long tier all. */
+const CHECKED = ON_ETCD.filter(({ lock }, i) => lock !== ON_ETCD[i + 1]?.lock || process.env["NARRATION"] === "all");
 const SEEDS = Array.from({ length: Number(process.env["STACK_SEEDS"] ?? 1) }, (_, i) => i + 1);
 const A = "c1" as ProcessId;
 const N1 = "n1" as ProcessId;
@@ -265,7 +267,7 @@ class Watched {
   }
 }
 
-it.each(ON_ETCD.flatMap((program) => SEEDS.map((seed) => ({ ...program, seed }))))(
+it.each(CHECKED.flatMap((program) => SEEDS.map((seed) => ({ ...program, seed }))))(
   "$id, seed $seed",
   async (program) => {
     const lab = withProgram(QUEUE.config.lab!, program);

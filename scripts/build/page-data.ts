@@ -25,14 +25,15 @@ function startOfStory(id: string, speed: Speed, seconds: number): Start {
   return { spec: story.spec, story: id, loadedStory: loadStory(story), speed, at };
 }
 
+/** C is about to put its key, so the first thing that a visitor sees is a request on its way to the log. */
+const BEFORE_THIRD_PUT = 0.24;
+
 const STARTS: Readonly<Record<FirstName | "home", Start>> = {
-  // C is about to put its key, so the first thing that a visitor sees is a request on its way to the log.
-  home: startOfStory("lock-queue", "auto", 0.24),
+  home: startOfStory("lock-queue", "auto", BEFORE_THIRD_PUT),
   raft: { spec: SUBJECT_SPECS.raft, speed: SUBJECT_SPEEDS.raft, at: 0 },
   etcd: { spec: SUBJECT_SPECS.etcd, speed: SUBJECT_SPEEDS.etcd, at: 0 },
   "etcd-stack": { spec: SUBJECT_SPECS.etcd, speed: SUBJECT_SPEEDS.etcd, at: ETCD_STACK_OPENS_AT },
-  // A holds the lock, and B and C are queued.
-  locks: startOfStory(FIRST_LOCK_STORY, 1, 0.3),
+  locks: startOfStory(FIRST_LOCK_STORY, 1, BEFORE_THIRD_PUT),
 };
 
 export async function openingOf(name: string): Promise<Opening> {

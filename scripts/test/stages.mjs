@@ -24,6 +24,8 @@ const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.tes
 const SEARCHES = ["engine/verify/search/cases", "engine/verify/search/report-cards"];
 const OWN_LOCKS = ["engine/guest/samples", "engine/guest/variants"];
 const NARRATION = "e2e/narration/narration";
+/** The full tier has a sample of each among its slow unit tests. */
+const CONTRACTS = ["e2e/narration/contract", "e2e/narration/stack-contract"];
 /** @type {(...args: string[]) => Runner} Another stage has the second core, and a third process would slow both. */
 const oneWorker = (...args) => vitest("--maxWorkers=1", ...args);
 const transcripts = externalData("etcd-raft");
@@ -59,7 +61,7 @@ export const STAGES = [
   { name: "own locks", full: oneWorker(...OWN_LOCKS), long: vitestWith({ SEARCH_CASES: "all" }, ...OWN_LOCKS) },
   { name: "live: ioredis", alone: true, long: vitest("engine/guest/real-ioredis") },
   { name: "live: pg", alone: true, long: vitest("engine/guest/real-pg") },
-  { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION) },
+  { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION, ...CONTRACTS) },
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
   { name: "tooling", alias: "unit and world tests", full: oneWorker("--project=tooling") },
   { name: "workflows", full: actionlint },

@@ -10,13 +10,16 @@ const CJK = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hang
 const NO_GLYPH = "\ufdd0";
 const PROBES_MAX = 100;
 
+/** resvg may be started only once in a process. */
+let starting: Promise<void> | undefined;
+
 /**
  * @param assets the folder with `resvg.wasm` and `fonts/`
  * @param extraFonts the paths that `--font` names
  * @param images everything that will be drawn, which decides the fonts that are needed
  */
 export async function createRasterizer(assets: string, extraFonts: readonly string[], images: readonly string[]) {
-  await initWasm(readFileSync(join(assets, "resvg.wasm")));
+  await (starting ??= initWasm(readFileSync(join(assets, "resvg.wasm"))));
   const bundled = readdirSync(join(assets, "fonts")).map((name) => join(assets, "fonts", name));
   const fonts = [...bundled.sort().map((path) => readFileSync(path)), ...extraFonts.map(readFont)];
   const characters = [...new Set(images.flatMap((svg) => svg.match(/[^\s -~\p{M}\p{Cf}]/gu) ?? []))];
