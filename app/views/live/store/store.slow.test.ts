@@ -119,6 +119,14 @@ describe("the store", () => {
     ]);
   });
 
+  it("offers the crash of api-2 only once its key would be lost", async () => {
+    const sandbox = await new Sandbox().until(1);
+    const crash = () => suggestionsFor(sandbox.view, STORE_MESSAGES.en.tryNext).find(({ kind }) => kind === "client");
+    expect(crash()).toMatchObject({ label: "Crash api-2", isEarly: true });
+    await sandbox.until(10);
+    expect(crash()).not.toHaveProperty("isEarly");
+  });
+
   it("suggests actions that do what their labels say", async () => {
     const sandbox = await new Sandbox().until(10);
     await sandbox.accept("lease", "Renew api-3’s lease").accept("client", "Crash api-2").until(16);

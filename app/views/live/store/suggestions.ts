@@ -18,6 +18,8 @@ export interface Suggestion {
   readonly label: string;
   /** A line for the console, or a fault. */
   readonly action: string | Command;
+  /** It would show nothing yet, such as the crash of a service that has no key. */
+  readonly isEarly?: true;
 }
 
 type Labels = StoreStrings["tryNext"];
@@ -66,7 +68,10 @@ function aboutClients(view: Mirror, etcd: EtcdView, labels: Labels): Suggestion[
     clients.find((one) => one.id === SERVICE_TO_CRASH) ??
     clients.findLast((one) => leases.some(({ grantedTo, renewals }) => grantedTo === one.id && renewals > 0));
   const action = commandFor(victim, "crash");
-  return victim && action ? [{ kind: "client", label: labels.crash(victim.id), action }] : [];
+  if (!victim || !action) return [];
+  const hasKey = leases.some(({ grantedTo, keys }) => grantedTo === victim.id && keys.length > 0);
+  const isEarly = victim.id === SERVICE_TO_CRASH && !hasKey;
+  return [{ kind: "client", label: labels.crash(victim.id), action, ...(isEarly && { isEarly }) }];
 }
 
 /** Offers compaction once it would discard a value, and until then a put that replaces one. */

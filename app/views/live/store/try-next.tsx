@@ -21,9 +21,13 @@ export function TryNext() {
   // A client that crashes shows what a lease is for. The other suggestions change as the leases run out.
   const first = suggestions.find(({ kind }) => kind === "client") ?? suggestions[0];
   if (console === null || first === undefined) return null;
-  const propsOf = ({ action }: Pick<Suggestion, "action">) => ({
+  const propsOf = ({ action, isEarly }: Pick<Suggestion, "action" | "isEarly">) => ({
     title: typeof action === "string" ? action : undefined,
-    onClick: () => (typeof action === "string" ? console.run(action) : void player.dispatch(action)),
+    "aria-disabled": isEarly,
+    onClick: () => {
+      if (typeof action === "string") console.run(action);
+      else if (!isEarly) void player.dispatch(action);
+    },
   });
   const more = (
     <>
