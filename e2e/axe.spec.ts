@@ -63,11 +63,11 @@ test("every element has an accessible name while the remaining strings are still
     await route.continue();
   });
   await page.goto(`/?seed=${SEED}&speed=1&autoplay=1&lang=en`);
-  // The sandbox's panels load together with the strings, but the playback controls do not wait for them.
+  // The timeline loads together with the strings, but the first picture and the playback controls do not wait for them.
   await expect(page.getByRole("status", { name: "Virtual time" })).not.toHaveText("0.000");
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join("; ")}`)).toEqual([]);
-  await expect(page.getByRole("button", { name: "Partition…" })).toHaveCount(0);
+  await expect(page.getByRole("slider")).toHaveCount(0);
   release();
-  await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
+  await expect(page.getByRole("slider")).toBeVisible();
 });

@@ -7,7 +7,7 @@ test("a comparison opened from the list shows the locks on one axis, a verdict f
   tag: "@long",
 }, async ({ page }) => {
   await page.goto("/stories/");
-  await page.getByRole("link", { name: "etcd, ZooKeeper or Redis?" }).click();
+  await page.getByRole("link", { name: "etcd, ZooKeeper or Redis?" }).first().click();
   const row = (id: string) => page.locator(`.chart [data-id="${id}"]`);
   await expect(row("pause-redis-token").getByRole("link", { name: "update lost no fencing" })).toBeVisible();
   await expect(row("pause-redis-token").getByRole("link", { name: "update kept with fencing" })).toBeVisible();

@@ -44,7 +44,7 @@ test("a key of ten thousand characters does not block the page", { tag: "@long" 
   await line.fill(`put ${"k".repeat(10_000)} v`);
   await line.press("Enter");
   await expect(output).toContainText("OK");
-  await expect(page.getByRole("row", { name: /^k+…\(10000 B/ })).toBeVisible();
+  await expect(page.getByRole("listitem", { name: /^k+…\(10000 B/ })).toBeVisible();
   const longest = await page.evaluate(async () => {
     let last = performance.now();
     let most = 0;

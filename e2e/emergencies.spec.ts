@@ -1,7 +1,17 @@
 /** Emergencies, played through with what the page offers. */
 import type { Page } from "@playwright/test";
 import { FAST } from "./clock.ts";
-import { hashIn, leader, member, members, openCluster, openPanel, shareLink, currentLeader } from "./cluster.ts";
+import {
+  hashIn,
+  leader,
+  member,
+  members,
+  openCluster,
+  openPanel,
+  shareLink,
+  currentLeader,
+  virtualTime,
+} from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { section } from "./header.ts";
 
@@ -64,6 +74,8 @@ for (const [subject, open] of [
 ] as const)
   test(`a wiped member of ${subject} panics, is removed and is added again`, { tag: "@long" }, async ({ page }) => {
     await open(page);
+    // A member that has acknowledged nothing yet has nothing to forget.
+    await expect.poll(() => virtualTime(page)).toBeGreaterThan(0.6);
     const id = (await currentLeader(page)).id === "n2" ? "n3" : "n2";
     await member(page, id).click();
     await member(page, id).click({ button: "right" });

@@ -337,7 +337,7 @@ test("etcd: a key put at the console appears in the store; the leader is crashed
   await line.fill("put greeting hello");
   await line.press("Enter");
   await expect(output).toContainText("OK");
-  await expect(page.getByRole("row", { name: /^greeting hello/ })).toBeVisible();
+  await expect(page.getByRole("listitem", { name: /^greeting: hello/ })).toBeVisible();
   const { id } = await currentLeader(page);
   await member(page, id).click();
   await expect(member(page, id)).toHaveAccessibleName(/crashed/);
@@ -346,7 +346,7 @@ test("etcd: a key put at the console appears in the store; the leader is crashed
   await line.fill("put greeting again");
   await line.press("Enter");
   await expect(output).toContainText(/OK[\s\S]*put greeting again[\s\S]*OK/);
-  await expect(page.getByRole("row", { name: /^greeting again/ })).toBeVisible();
+  await expect(page.getByRole("listitem", { name: /^greeting: again/ })).toBeVisible();
   await page.screenshot({ path: ".tmp/shots/etcd-failover.png" });
 });
 

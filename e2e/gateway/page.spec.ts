@@ -22,6 +22,7 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
 }, async ({ page, gateway }) => {
   const [follower = ""] = gateway.endpoints;
   await expect(page.getByText("Point your etcd client at:")).toContainText(gateway.endpoints.join());
+  await page.getByRole("button", { name: "Whole stack" }).click();
   await expect(page.getByText("The store has no keys.")).toBeVisible();
   const client = new TestGrpcClient(follower);
   const hungUp = new Promise((resolve) => client.session.on("close", resolve));

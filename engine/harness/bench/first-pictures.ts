@@ -16,7 +16,7 @@ interface Landing {
 const crash = (target: string): NonNullable<Landing["click"]> => ({ target, effect: "[data-look=down]" });
 
 export const LANDINGS = {
-  home: { link: ".brand", picture: ".still, [data-look=leader]", click: crash("[data-look=leader]") },
+  home: { link: ".brand", picture: ".still, [data-look=leader]", click: crash("[data-member][data-look=leader]") },
   learn: { link: "[href*=stories]", picture: "#own-program" },
   raft: { link: "[href*=raft]", picture: "[data-member]", click: crash("[data-member]") },
   etcd: {

@@ -22,7 +22,7 @@ const WATCH = `{
     if (found === null) until(selector, then);
     else requestAnimationFrame(() => then(found, performance.now()));
   });
-  until('[data-look="leader"]', (leader, picture) => {
+  until('[data-member][data-look="leader"]', (leader, picture) => {
     leader.click();
     until('[data-look="down"]', (_, down) => { globalThis.seen = { picture, answer: down - picture }; });
   });
