@@ -62,7 +62,8 @@ test("a pause stills every animation, and a seek or a resize leaves no token beh
 
 test("a crash stops the heartbeats and the messages, and a hidden tab animates nothing", async ({ page }) => {
   await page.goto("/");
-  await expect(token(page, "forward")).toBeAttached();
+  // A token is there for less time than an assertion waits between two looks.
+  await page.waitForFunction(() => document.querySelector("[data-token][data-kind=forward]"));
   await expect(page.locator("[data-heartbeat]")).toHaveCount(2);
   await member(page, "n1").click();
   await expect(page.locator("[data-heartbeat], [data-kind=forward], [data-kind=copy]")).toHaveCount(0);
