@@ -24,6 +24,7 @@ const MESSAGES = defineMessages({
     granted: (who: string) => `${who} gets a lease`,
     leaseEnds: "the lease ends",
     unchanged: "nothing changes",
+    compares: "the comparison decides",
     isFalse: "the comparison is false, so nothing changes",
     joins: (who: string) => `${who}’s key joins the queue`,
     deleted: (who: string | null) => `${who === null ? "the" : `${who}’s`} key is deleted`,
@@ -71,6 +72,7 @@ const MESSAGES = defineMessages({
     granted: (who) => `${who} 获得租约`,
     leaseEnds: "租约结束",
     unchanged: "没有任何改变",
+    compares: "由比较结果决定",
     isFalse: "比较不成立，所以没有改变",
     joins: (who) => `${who} 的键加入队列`,
     deleted: (who) => (who === null ? "键被删除" : `${who} 的键被删除`),
@@ -176,10 +178,13 @@ function changeText({ legs, entry }: Chain, view: Mirror, owner: string | null, 
   if (isDone && entry.revision === null) return entry.counts === undefined ? messages.leaseEnds : messages.unchanged;
   const keys = keysOf(view, legs, entry);
   if (keys.length === 0 && revokedLease(view, legs) !== undefined) return messages.leaseEnds;
-  const count = entry?.counts === undefined ? keys.length : entry.counts.put + entry.counts.deleted;
-  if (count > 1) return messages.keysChange(count);
   // The Lock API names its key only when the entry is applied.
   const isInQueue = view.lab !== null && keys.every((key) => key.startsWith(`${view.lab?.lock}/`));
+  const request = cause?.is === "write" ? view.etcd?.requests.get(cause.call) : undefined;
+  // A queue's transaction only makes sure that the client has no key yet.
+  if (!isDone && !isInQueue && request?.txn?.comparisons.length) return messages.compares;
+  const count = entry?.counts === undefined ? keys.length : entry.counts.put + entry.counts.deleted;
+  if (count > 1) return messages.keysChange(count);
   if (isDone ? entry.action !== "put" : isDeletion(legs)) return messages.deleted(isInQueue ? owner : null);
   const isNew = (view.etcd?.keys.get(keys[0] ?? "")?.changes.at(-1)?.version ?? 0) <= (isDone ? 1 : 0);
   return isInQueue && isNew && owner !== null ? messages.joins(owner) : messages.written;

@@ -47,7 +47,7 @@ export function keyGroups(
         id,
         kind,
         keys: keys.filter(({ group }) => group === id),
-        side: lease ? leaseCard(lease, lang) : label,
+        side: lease ? leaseCard(lease, leases, lang) : label,
         placeholder: messages.keysWithoutRow(lease?.keyCount ?? 0),
         isNext: lease?.isNext === true,
       };
@@ -58,11 +58,19 @@ export function keyGroups(
   return groups.sort((a, b) => (order(a) < order(b) ? -1 : 1));
 }
 
-function leaseCard(lease: LeaseState, lang: Lang): CardModel {
+/** An id starts with the member that granted it and ends with that member's counter, so two may end alike. */
+function shortId(id: string, leases: readonly LeaseState[]): string {
+  const [start, end] = [id.slice(0, ID_DIGITS), id.slice(-ID_DIGITS)];
+  const alike = leases.filter((other) => other.id !== id && other.id.endsWith(end));
+  if (alike.length === 0) return `…${end}`;
+  return alike.some((other) => other.id.startsWith(start)) ? id : `${start}…${end}`;
+}
+
+function leaseCard(lease: LeaseState, leases: readonly LeaseState[], lang: Lang): CardModel {
   const { id, ttl, owner } = lease;
   const title = GRID_MESSAGES[lang].lease.of(ttl);
   const names = owner
-    ? { ...owner, aside: `…${id.slice(-ID_DIGITS)}`, tooltip: `${id} · ${title}` }
+    ? { ...owner, aside: shortId(id, leases), tooltip: `${id} · ${title}` }
     : { client: null, name: title, aside: "", fault: null };
   return { ...names, ...leaseStatus(lease, lang, owner ? 0 : 1), lease: id };
 }
