@@ -13,6 +13,9 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["txn\n\nput a ", String.raw`\"`, "\n\n"],
     ["snapshot restore a --data-dir ", "/", "b"],
     ["etcdctl ", "defrag ", ""],
+    ["", "\nPS ", ""],
+    ["", "--a\n", ""],
+    ["printf ", "E\n", ""],
   ],
   "pasted transcripts": [
     ["", "§% ", "\nput a b"],
@@ -27,6 +30,11 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["", "a§=b;", ""],
     ["printf %s ", "a ", ""],
     ["sleep ", "1", "x"],
+    ["", " ", "", "`", ""],
+    ["echo ", "$(true)", ""],
+    ["", "E\n> a=", ""],
+    ["", "E\n> a§=", ""],
+    ["", "compares:\n1", "", "λ ", "unset "],
   ],
   "fault files": [
     ["cut ", "n1 and the ", "“", "", "“n1 from n2"],

@@ -4,7 +4,6 @@
  * depends on timing.
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
-import { nameOf } from "../../../systems/etcd/core/ctl/cobra/command.ts";
 import { toolRulesOf } from "../../../systems/etcd/core/ctl/rules.ts";
 import { treeOf } from "../../../systems/etcd/core/ctl/tree/index.ts";
 import { NEWEST } from "../../../systems/etcd/core/releases.ts";
@@ -81,8 +80,8 @@ const TEXTS: Readonly<Record<string, readonly string[]>> = {
     "role revoke-permission {role} {span}",
   ],
   command: treeOf("etcdctl", toolRulesOf(NEWEST)).commands.flatMap((of) => [
-    nameOf(of),
-    ...of.commands.map((below) => `${nameOf(of)} ${nameOf(below)}`),
+    of.name,
+    ...of.commands.map((below) => `${of.name} ${below.name}`),
   ]),
   help: ["help {command}", "{command} -h", "{command} --frob"],
   line: ["{request}", "{request}", "{request}", "{request}", "txn", "{upkeep}", "{upkeep}", "{users}", "{help}"],

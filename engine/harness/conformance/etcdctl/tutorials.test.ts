@@ -207,6 +207,7 @@ it.each([
   [`echo ${"$(echo ".repeat(9)}${")".repeat(9)}`, /^nested/],
   [`A='sh -c "$A"; sh -c "$A"'; sh -c "$A"`, /^nested/],
   [`${Array.from({ length: 10 }, (_, i) => `alias a${i}=a${i + 1}`).join("; ")}\na0`, /^too-deep/],
+  [`echo ${"$(true)".repeat(101)}`, /^too-much-work/],
   [`A=a; ${"A=$A$A; ".repeat(14)}echo $A | grep -Eo '(a*)*b|a'`, /^too-much-work/],
   [`A=lock; lock ${Array.from({ length: 12 }, (_, i) => `l${i} etcdctl lock `).join("")}z echo`, null],
 ])("no line hangs the page (%#)", async (line, notice) => {

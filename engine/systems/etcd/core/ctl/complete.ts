@@ -3,7 +3,7 @@ import { type EtcdRelease, NEWEST } from "../releases.ts";
 import { expandWords } from "../shell/expand.ts";
 import { quoteWord, readCommand } from "../shell/grammar.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
-import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
+import { type CobraCommand, inheritedFlags, localFlags, type Path, resolve } from "./cobra/command.ts";
 import { toolRulesOf } from "./rules.ts";
 import { toolsOf, treeOf } from "./tree/index.ts";
 
@@ -16,7 +16,7 @@ const etcdctlOf = (release: EtcdRelease) => treeOf("etcdctl", toolRulesOf(releas
  * so that the tool prints its own error.
  */
 export function toolFor(word: string, loosely: boolean, release: EtcdRelease): string | null {
-  if (etcdctlOf(release).commands.some((of) => nameOf(of) === word)) return "etcdctl";
+  if (etcdctlOf(release).commands.some((of) => of.name === word)) return "etcdctl";
   if (!loosely) return null;
   const found = resolve(etcdctlOf(release), [word]);
   return found.type !== "unknown" || found.error.includes("Did you mean this?")
@@ -80,14 +80,14 @@ export function completions(text: string, release: EtcdRelease = NEWEST): readon
   const { commands, choices } = path.at(-1) as CobraCommand;
   const all = typed.startsWith("-")
     ? [...localFlags(path), ...inheritedFlags(path)].map(({ name, type }) => `--${name}${type === "bool" ? "" : "="}`)
-    : [...commands.map(nameOf), ...choices, ...(before.length === 0 ? tools : [])];
+    : [...commands.map(({ name }) => name), ...choices, ...(before.length === 0 ? tools : [])];
   return all.filter((name) => name.startsWith(typed)).sort();
 }
 
 function pathOf(root: CobraCommand, words: readonly string[]): Path {
   const path = [root];
   for (const word of words) {
-    const below = path.at(-1)?.commands.find((of) => nameOf(of) === word);
+    const below = path.at(-1)?.commands.find((of) => of.name === word);
     if (below !== undefined) path.push(below);
   }
   return path;

@@ -21,7 +21,7 @@ import type { EtcdClientConfig } from "../client/config.ts";
 import { tokenCall } from "../client/policy.ts";
 import { Concurrency } from "../concurrency/client.ts";
 import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
-import { nameOf, type Path, pathText, resolve } from "./cobra/command.ts";
+import { type Path, pathText, resolve } from "./cobra/command.ts";
 import { COMMANDS } from "./commands/index.ts";
 import {
   checkCertificates,
@@ -113,7 +113,7 @@ export class CtlInvocation {
     this.stdin = stdin;
     this.#host = host;
     const found = resolve(treeOf(tool, toolRulesOf(host.release)), args);
-    if (found.type !== "run" || nameOf(found.path.at(-1) as Path[number]) === "help") return;
+    if (found.type !== "run" || found.path.at(-1)?.name === "help") return;
     const { path } = found;
     this.#path = path;
     this.#given = found.flags.changed;

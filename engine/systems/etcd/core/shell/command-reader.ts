@@ -6,7 +6,15 @@ import { lackingNotice, looksLikeCommand } from "./lacking.ts";
 import type { LeaseIds } from "./lease-ids.ts";
 import type { ConsoleMessage } from "./messages.ts";
 import { findLookalike } from "./pasted-characters.ts";
-import { commandAt, type CommandRecognizer, INTERRUPT, pasteFormatOf, stripFences } from "./transcript.ts";
+import {
+  commandAt,
+  type CommandRecognizer,
+  INTERRUPT,
+  type IsUsed,
+  lastUsesIn,
+  pasteFormatOf,
+  stripFences,
+} from "./transcript.ts";
 
 export interface ReaderOutput {
   readonly say: (notice: ConsoleMessage) => void;
@@ -20,6 +28,8 @@ export interface Upcoming {
   readonly isTyped: boolean;
   readonly skip: () => void;
 }
+
+type LookedChunk = InputChunk & { readonly look: PasteFormat };
 
 const QUOTES = new Set(["'", '"']);
 /** A look ahead reads at most this many lines of a paste. */
@@ -51,7 +61,7 @@ export class CommandReader {
         continue;
       }
       const line = text.slice(0, text.indexOf("\n") + 1);
-      const length = commandAt(line, look, this.#recognizer, text);
+      const length = commandAt(line, look, this.#recognizer, usedIn(entry));
       if (!this.#recognizer.isEngine10 && INTERRUPT.test(line)) this.typed.keep({ text: text.replace(INTERRUPT, "") });
       else if (length === null) this.#leaveOut(entry, line);
       else {
@@ -63,13 +73,14 @@ export class CommandReader {
 
   upcoming(): Upcoming | null {
     for (const [i, chunk] of this.typed.checkpoint().entries()) {
-      const { text, look } = this.#looked(chunk);
-      const from = (rest: string) => (): void => this.typed.replace(i, { ...chunk, look, text: rest });
+      const looked = this.#looked(chunk);
+      const { text, look } = looked;
+      const from = (rest: string) => (): void => this.typed.replace(i, { ...looked, text: rest });
       const isTyped = chunk.isTyped === true;
       let rest = text;
       for (const line of text.split("\n", LOOKED_AHEAD)) {
         if (INTERRUPT.test(line)) return { steps: "interrupt", isTyped, skip: from(rest.replace(INTERRUPT, "")) };
-        const start = commandAt(line, look, this.#recognizer, rest);
+        const start = commandAt(line, look, this.#recognizer, usedIn({ ...looked, text: rest }));
         if (start !== null && line[start] !== "#") {
           const read = this.#parse(rest.slice(start));
           return read.type === "steps"
@@ -84,9 +95,9 @@ export class CommandReader {
 
   /** The number of lines in which a command begins. */
   commandsIn(chunk: InputChunk): number {
-    const { text, look } = this.#looked(chunk);
-    return text.split("\n").filter((line) => {
-      const start = commandAt(line, look, this.#recognizer, text);
+    const looked = this.#looked(chunk);
+    return looked.text.split("\n").filter((line) => {
+      const start = commandAt(line, looked.look, this.#recognizer, usedIn(looked));
       return start !== null && line[start] !== "#";
     }).length;
   }
@@ -121,14 +132,14 @@ export class CommandReader {
     this.#screen.say({ rule: "output", figures: {} });
   }
 
-  #looked({ text, look }: InputChunk): { readonly text: string; readonly look: PasteFormat } {
-    if (look !== null) return { text, look };
-    const plain = stripFences(text);
-    return { text: plain, look: pasteFormatOf(plain, this.#recognizer) };
+  #looked(chunk: InputChunk): LookedChunk {
+    if (chunk.look !== null) return { ...chunk, look: chunk.look };
+    const text = stripFences(chunk.text);
+    return { ...chunk, text, look: pasteFormatOf(text, this.#recognizer), lastUses: lastUsesIn(text) };
   }
 
   /** The input chunk that holds the next line. Its paste format is detected once. */
-  #currentChunk(): (InputChunk & { readonly look: PasteFormat }) | null {
+  #currentChunk(): LookedChunk | null {
     for (;;) {
       const entry = this.typed.first;
       if (entry === null) return null;
@@ -179,6 +190,10 @@ export class CommandReader {
   #echo(text: string): void {
     this.#screen.echo(this.open === "" ? "prompt" : "command", text);
   }
+}
+
+function usedIn({ text, lastUses }: InputChunk): IsUsed {
+  return (name) => (lastUses?.[name] ?? Infinity) <= text.length;
 }
 
 /** Strips the `> ` continuation prompts from a pasted multi-line command. */

@@ -12,6 +12,8 @@ export interface InputChunk {
   readonly text: string;
   /** The detected paste format; null until the shell has classified the text. */
   readonly look: PasteFormat | null;
+  /** Set with `look`: how far from the text's end each variable is last used. */
+  readonly lastUses?: Readonly<Record<string, number>>;
   /** The user has been notified that some of its lines were skipped. */
   readonly isSkipReported?: true;
   /** It may go on in another terminal. */

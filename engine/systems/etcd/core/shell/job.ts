@@ -62,14 +62,18 @@ function mapParts(
   };
 }
 
+/** Each substitution rewrites its whole command, so the work grows with the square of their number. */
+const SUBSTITUTIONS_MAX = 100;
+
 /** The commands of the first `$(…)` that has not run yet. */
 export function nextSubstitution(simple: SimpleCommand): readonly ShellPipeline[] | undefined {
-  let steps: readonly ShellPipeline[] | undefined;
+  const all: (readonly ShellPipeline[])[] = [];
   mapParts(simple, (part) => {
-    if (part.type === "command") steps ??= part.steps;
+    if (part.type === "command") all.push(part.steps);
     return part;
   });
-  return steps;
+  if (all.length > SUBSTITUTIONS_MAX) throw new Refused("too-much-work");
+  return all[0];
 }
 
 /** Puts the output in the place of the first `$(…)`, as a variable without a name, so that it is split like one. */

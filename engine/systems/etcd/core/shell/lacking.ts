@@ -11,7 +11,7 @@ const PROGRAMS: ReadonlySet<string> = new Set(
 const NEEDS_SIGN = /^(?:http|sort|less|kill|wait|jobs|touch|brew)$/;
 
 export function startsWithLacking(line: string): boolean {
-  const [name = "", operand = ""] = line.trim().split(/\s+/, 2);
+  const [, name = "", operand = ""] = /^\s*(\S*)\s*(\S*)/.exec(line) ?? [];
   return PROGRAMS.has(name) && (!NEEDS_SIGN.test(name) || /^[-%$]|[/:]/.test(operand));
 }
 

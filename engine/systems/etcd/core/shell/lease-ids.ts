@@ -53,7 +53,7 @@ export class LeaseIds {
     const [, id] = GRANTED.exec(text) ?? [];
     if (id !== undefined)
       this.state = { ...this.state, granted: [...this.state.granted.slice(-IDS_KEPT), id], isFresh: true };
-    else if (NOT_FOUND.test(text)) this.state = { ...this.state, hasFailed: true };
+    else if (this.state.foreign !== null && NOT_FOUND.test(text)) this.state = { ...this.state, hasFailed: true };
   }
 
   /** Called when the command ends. Returns a hint to print, if any. */

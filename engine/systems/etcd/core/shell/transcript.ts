@@ -143,16 +143,15 @@ const TOOL_OUTPUT =
   /^(?:etcd(?:[cu]tl)? [Vv]ersion:|etcd[cu]tl (?:- |.*\[(?:options|flags|command|global options)\])|ETCD_(?:NAME|INITIAL_\w+)=")/;
 const ASSIGNMENT = /^([A-Za-z_]\w*)=(?:\$\(.*|`.*|(?:"[^"]*"|'[^']*'|[^\s"'()<>|&;])*\s*(?:[;#].*\s*)?)\s*$/;
 
-/**
- * Whether a line is a command even among lines of output.
- * @param around text in which a variable may be used
- */
-function isSureCommand(line: string, reader: CommandRecognizer, around: string): boolean {
+/** Whether a variable is used in the rest of the paste. */
+export type IsUsed = (name: string) => boolean;
+
+/** Whether a line is a command even among lines of output. */
+function isSureCommand(line: string, reader: CommandRecognizer, isUsed: IsUsed): boolean {
   if (TOOL_OUTPUT.test(line)) return false;
   const [, name] = ASSIGNMENT.exec(line) ?? [];
   // A value such as `mode=fast` looks like an assignment.
-  if (name !== undefined)
-    return name === name.toUpperCase() || new RegExp(`\\$\\{?${name}\\b`).test(around.slice(0, 20_000));
+  if (name !== undefined) return name === name.toUpperCase() || isUsed(name);
   const isLacking = startsWithLacking(line.replace(/^sudo\s+/, "")) || /^(?:docker|kubectl)\s+[a-z-]/.test(line);
   const isAliased = reader.isAlias(firstWord(line)) && /\s\S/.test(line);
   return NAMED.test(line) || isWrapped(line) || /^(?:export|alias)\s+[\w-]+=/.test(line) || isLacking || isAliased;
@@ -179,6 +178,13 @@ function isOutput(command: string, look: PasteFormat, reader: CommandRecognizer)
   return LEASE_OUTPUT.test(command) || (look === "names" && isSubcommand(command.trim()));
 }
 
+/** Where each variable is last used. A paste is read from its start, so the positions count from its end. */
+export function lastUsesIn(text: string): Readonly<Record<string, number>> {
+  return Object.fromEntries(
+    Array.from(text.matchAll(/\$\{?(\w+)/g), ({ 1: name = "", index }) => [name, text.length - index]),
+  );
+}
+
 /** Detects the format of pasted text. */
 export function pasteFormatOf(text: string, reader: CommandRecognizer): PasteFormat {
   const lines = text.split("\n").filter((line) => line.trim() !== "");
@@ -202,14 +208,11 @@ function isLeftOut(command: string, look: PasteFormat, isPrompt: boolean, reader
   return look === "names" && !command.startsWith("#") && !LEADS_INPUT.test(command) && !isCommand(command, reader);
 }
 
-/**
- * The offset of the command in a line; null if the line has none.
- * @param rest the text from this line on
- */
-export function commandAt(line: string, look: PasteFormat, reader: CommandRecognizer, rest: string): number | null {
+/** The offset of the command in a line; null if the line has none. */
+export function commandAt(line: string, look: PasteFormat, reader: CommandRecognizer, isUsed: IsUsed): number | null {
   const { length, isPrompt } = linePrefix(line, reader, look === "line" || look === "root-prompts");
   const command = line.slice(length);
-  if (look === "prompts" && !reader.isEngine10 && !command.startsWith("#") && isSureCommand(command, reader, rest))
+  if (look === "prompts" && !reader.isEngine10 && !command.startsWith("#") && isSureCommand(command, reader, isUsed))
     return length;
   return command.trim() === "" || isLeftOut(command, look, isPrompt, reader) ? null : length;
 }

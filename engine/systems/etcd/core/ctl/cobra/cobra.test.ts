@@ -4,7 +4,7 @@ import { toolRulesOf } from "../rules.ts";
 import { treeOf, txnRequests } from "../tree/index.ts";
 import { get } from "../tree/keys.ts";
 import { COMMANDS } from "../commands/index.ts";
-import { type CobraCommand, localFlags, nameOf, resolve } from "./command.ts";
+import { type CobraCommand, localFlags, resolve } from "./command.ts";
 import { flag, parseFlags } from "./flags.ts";
 import { align, tabbedUsage } from "./tabbed-usage.ts";
 import { usage } from "./usage.ts";
@@ -53,7 +53,7 @@ describe("flags", () => {
 describe("commands", () => {
   const named = (...args: string[]) => {
     const found = resolve(ETCDCTL, args);
-    return found.type === "run" ? found.path.map(nameOf).join(" ") : found.type;
+    return found.type === "run" ? found.path.map(({ name }) => name).join(" ") : found.type;
   };
 
   it("a unique prefix is enough, and an exact name wins", () => {
@@ -85,8 +85,8 @@ describe("commands", () => {
     "each command of %s has an implementation, and each implementation a command",
     (tool) => {
       const names = (of: CobraCommand, above: string): string[] => [
-        ...(of.runnable ? [`${above}${nameOf(of)}`] : []),
-        ...of.commands.flatMap((one) => names(one, `${above}${nameOf(of)} `)),
+        ...(of.runnable ? [`${above}${of.name}`] : []),
+        ...of.commands.flatMap((one) => names(one, `${above}${of.name} `)),
       ];
       const all = RELEASES.flatMap((release) => treeOf(tool, toolRulesOf(release)).commands)
         .flatMap((of) => names(of, ""))

@@ -6,6 +6,7 @@ import { type Flag, flag, type FlagValues, parseFlags } from "./flags.ts";
 import { quote } from "../../go/quote.ts";
 
 export interface CobraCommand {
+  readonly name: string;
   /** The command name, followed by its argument syntax. */
   readonly use: string;
   readonly short: string;
@@ -39,6 +40,7 @@ export const command = (
   flags: readonly Flag[] = [],
   more: Partial<CobraCommand> = {},
 ): CobraCommand => ({
+  name: use.replace(/ .*/s, ""),
   use,
   short,
   long: "",
@@ -61,19 +63,14 @@ export const family = (
   more: Partial<CobraCommand> = {},
 ) => command(use, short, [], { commands, runnable: false, ...more });
 
-export function nameOf({ use }: CobraCommand): string {
-  const end = use.indexOf(" ");
-  return end < 0 ? use : use.slice(0, end);
-}
-
 /** The full command name, such as "etcdctl member add". */
-export const pathText = (path: Path): string => path.map(nameOf).join(" ");
+export const pathText = (path: Path): string => path.map(({ name }) => name).join(" ");
 
 const last = (path: Path): CobraCommand => path.at(-1) as CobraCommand;
 
 /** Every command has `--help`. */
 function helpFlag(path: Path): Flag {
-  const name = nameOf(last(path));
+  const { name } = last(path);
   return flag("bool", "help", `help for ${name === "" ? "this command" : name}`, "", "h");
 }
 
@@ -88,8 +85,7 @@ export function inheritedFlags(path: Path): readonly Flag[] {
 }
 
 /** Sorts subcommands by name, as the usage lists them. */
-export const sorted = (commands: readonly CobraCommand[]) =>
-  commands.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+export const sorted = (commands: readonly CobraCommand[]) => commands.toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
 const byName = (flags: readonly Flag[]) => [...flags].sort((a, b) => (a.name < b.name ? -1 : 1));
 
@@ -145,9 +141,9 @@ function descend(path: Path, args: readonly string[]): { readonly path: Path; re
 
 /** Finds a subcommand by its name or by an unambiguous prefix. */
 function child({ commands }: CobraCommand, word: string): CobraCommand | null {
-  const exact = commands.find((of) => nameOf(of) === word);
+  const exact = commands.find((of) => of.name === word);
   if (exact !== undefined) return exact;
-  const beginning = commands.filter((of) => nameOf(of).startsWith(word));
+  const beginning = commands.filter((of) => of.name.startsWith(word));
   return beginning.length === 1 ? (beginning[0] as CobraCommand) : null;
 }
 
@@ -192,16 +188,16 @@ function withoutCommandName(path: Path, args: readonly string[], name: string): 
 }
 
 function unknownCommand(path: Path, word: string): string {
-  const guesses = last(path).commands.filter((of) => nameOf(of) !== "help" && resembles(nameOf(of), word));
-  const list =
-    guesses.length === 0 ? "" : `\n\nDid you mean this?\n${guesses.map((of) => `\t${nameOf(of)}\n`).join("")}`;
+  const guesses = last(path).commands.filter((of) => of.name !== "help" && resembles(of.name, word));
+  const list = guesses.length === 0 ? "" : `\n\nDid you mean this?\n${guesses.map((of) => `\t${of.name}\n`).join("")}`;
   return `unknown command ${quote(word)} for ${quote(pathText(path))}${list}`;
 }
 
 function resembles(name: string, word: string): boolean {
   const typed = word.toLowerCase();
   if (typed.length > name.length + 2) return false;
-  return name.toLowerCase().startsWith(typed) || editDistance(name.toLowerCase(), typed) <= 2;
+  if (name.toLowerCase().startsWith(typed)) return true;
+  return typed.length >= name.length - 2 && editDistance(name.toLowerCase(), typed) <= 2;
 }
 
 /** Levenshtein distance over UTF-16 code units. */

@@ -7,7 +7,7 @@
 import { lineOf } from "../../../../../base/releases.ts";
 import type { Flag } from "./flags.ts";
 import { quote } from "../../go/quote.ts";
-import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, sorted } from "./command.ts";
+import { type CobraCommand, inheritedFlags, localFlags, type Path, sorted } from "./command.ts";
 import { useLine } from "./usage.ts";
 
 /**
@@ -20,7 +20,12 @@ export function tabbedUsage(path: Path, release: string, withHelp = true): strin
   const isRoot = path.length === 1;
   const options = localFlags(path).filter(({ name }) => withHelp || name !== "help");
   const inherited = inheritedFlags(path);
-  const title = isRoot ? nameOf(spec) : path.slice(1).map(nameOf).join(" ");
+  const title = isRoot
+    ? spec.name
+    : path
+        .slice(1)
+        .map(({ name }) => name)
+        .join(" ");
   const sections = [
     `NAME:\n\t${title} - ${spec.short}\n`,
     `USAGE:\n\t${useLine(path)}\n`,
@@ -47,8 +52,7 @@ export function tabbedUsage(path: Path, release: string, withHelp = true): strin
 function list(commands: readonly CobraCommand[], above: string): string {
   return sorted(commands)
     .map(
-      (of) =>
-        `${of.runnable ? `\t${above}${nameOf(of)}\t${of.short}\n` : ""}${list(of.commands, `${above}${nameOf(of)} `)}`,
+      (of) => `${of.runnable ? `\t${above}${of.name}\t${of.short}\n` : ""}${list(of.commands, `${above}${of.name} `)}`,
     )
     .join("");
 }

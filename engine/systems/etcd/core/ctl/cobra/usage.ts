@@ -1,6 +1,6 @@
 /** Usage and help text in cobra's layout. */
 import { quote } from "../../go/quote.ts";
-import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, pathText, sorted } from "./command.ts";
+import { type CobraCommand, inheritedFlags, localFlags, type Path, pathText, sorted } from "./command.ts";
 import type { Flag, FlagType } from "./flags.ts";
 
 /** Minimum width of the name column. */
@@ -13,8 +13,20 @@ export function help(path: Path): string {
   return `${description === "" ? "" : `${description}\n\n`}${usage(path)}`;
 }
 
+/** Every wrong line of a paste prints a usage, so each is laid out once. The outer key is the tool. */
+const USAGES = new WeakMap<CobraCommand, Map<string, string>>();
+
 /** @param withHelp false omits `--help`, which cobra adds only to the command being run */
 export function usage(path: Path, withHelp = true): string {
+  const tool = path[0] as CobraCommand;
+  const known = USAGES.get(tool) ?? new Map<string, string>();
+  const key = `${pathText(path)} ${withHelp}`;
+  const text = known.get(key) ?? usageText(path, withHelp);
+  USAGES.set(tool, known.set(key, text));
+  return text;
+}
+
+function usageText(path: Path, withHelp: boolean): string {
   const spec = path.at(-1) as CobraCommand;
   const below = `${pathText(path)} [command]`;
   const shown = (flags: readonly Flag[]) =>
@@ -33,11 +45,11 @@ export function usage(path: Path, withHelp = true): string {
 const section = (title: string, lines: string) => (lines === "" ? "" : `${title}\n${lines}`);
 
 function commandSections({ commands, groups }: CobraCommand): readonly string[] {
-  const width = Math.max(NAME_PADDING, ...commands.map((of) => nameOf(of).length));
-  const titled = Object.keys(groups).length > 0 ? groups : { "Available Commands:": commands.map(nameOf) };
+  const width = Math.max(NAME_PADDING, ...commands.map((of) => of.name.length));
+  const titled = Object.keys(groups).length > 0 ? groups : { "Available Commands:": commands.map(({ name }) => name) };
   return Object.entries(titled).map(([title, names]) => {
-    const own = sorted(commands).filter((of) => names.includes(nameOf(of)));
-    return section(title, own.map((of) => `  ${nameOf(of).padEnd(width)} ${of.short}\n`).join(""));
+    const own = sorted(commands).filter((of) => names.includes(of.name));
+    return section(title, own.map((of) => `  ${of.name.padEnd(width)} ${of.short}\n`).join(""));
   });
 }
 
@@ -45,7 +57,7 @@ export function useLine(path: Path): string {
   const spec = path.at(-1) as CobraCommand;
   const line = `${path
     .slice(0, -1)
-    .map((of) => `${nameOf(of)} `)
+    .map((of) => `${of.name} `)
     .join("")}${spec.use}`;
   return spec.flagsInUseLine ? `${line} [flags]` : line;
 }

@@ -4,7 +4,7 @@
  *
  * The order of a root's commands is the order in which they are suggested.
  */
-import { type CobraCommand, family, nameOf } from "../cobra/command.ts";
+import { type CobraCommand, family } from "../cobra/command.ts";
 import { type Flag, flag } from "../cobra/flags.ts";
 import { type ToolRules, when } from "../rules.ts";
 import * as cluster from "./cluster.ts";
@@ -77,7 +77,7 @@ function grouped(root: CobraCommand): CobraCommand {
   const pointing = (of: CobraCommand): CobraCommand =>
     of.commands.length < 2
       ? of
-      : { ...of, long: of.short, short: `${of.short}. Use \`etcdctl ${nameOf(of)} --help\` to see subcommands` };
+      : { ...of, long: of.short, short: `${of.short}. Use \`etcdctl ${of.name} --help\` to see subcommands` };
   return {
     ...root,
     groups: GROUPS,
