@@ -34,9 +34,14 @@ export function useSuggestion(): { readonly question: Question; readonly label: 
 /** @param hasDiagram false where a menu opens the diagram */
 export default function WhySuggestion({ hasDiagram = true }: { readonly hasDiagram?: boolean }) {
   const suggestion = useSuggestion();
+  const { why } = useMessages(MESSAGES);
   return (
     <div className={css["offer"]} data-alone={hasDiagram ? undefined : ""}>
-      {suggestion && <WhyButton question={suggestion.question}>{suggestion.label}</WhyButton>}
+      {suggestion && (
+        <WhyButton question={suggestion.question}>
+          <span data-short={why}>{suggestion.label}</span>
+        </WhyButton>
+      )}
       {hasDiagram ? <WhyButton /> : null}
     </div>
   );
