@@ -12,7 +12,8 @@ test("the list is one small response, and every story and case has a page", { ta
   const asked: string[] = [];
   page.on("request", (one) => asked.push(new URL(one.url()).pathname));
   const response = await page.goto("/stories/");
-  expect(asked).toEqual(["/stories/"]);
+  // The page is drawn without waiting for its font.
+  expect(asked.filter((path) => path !== "/inter.woff2")).toEqual(["/stories/"]);
   const html = (await response?.text()) ?? "";
   // A browser draws what it has: the course comes first, and the search index behind it.
   expect(gzipSync(html.slice(0, html.indexOf('id="index"'))).length).toBeLessThan(25_000);
