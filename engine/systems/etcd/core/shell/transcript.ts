@@ -194,7 +194,7 @@ export function pasteFormatOf(text: string, reader: CommandRecognizer): PasteFor
   const namesTool = (line: string): boolean =>
     /^\s*(?:alias |\w+=).*etcd[cu]tl\b/.test(line) || reader.isAlias(firstWord(line));
   if (!reader.isEngine10 && lines.some(namesTool)) return "names";
-  const hasRoot = lines.some((line) => linePrefix(line, reader, true).isPrompt);
+  const hasRoot = lines.some((line) => line.includes("#") && linePrefix(line, reader, true).isPrompt);
   return hasRoot && (reader.isEngine10 || !hasBareCommand(lines, reader)) ? "root-prompts" : "plain";
 }
 
