@@ -1,10 +1,11 @@
 /** The clients. Each card has what its client believes, and keeps its place. */
 import { moveFocus } from "../../../../shared/ui/focus.ts";
 import { STACK_MESSAGES } from "../messages.ts";
+import { bracketOf } from "./bracket.ts";
 import type { CardFace } from "./card-faces.ts";
 import css from "./cards.module.css";
 import { openingOf, type PictureProps } from "./controls.ts";
-import { type Box, centreOf, pathData, rounded } from "./geometry.ts";
+import { type Box, centreOf, pathData } from "./geometry.ts";
 import { Glyph } from "./glyph.tsx";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import { type Flourish, useFlourish } from "./motion.ts";
@@ -161,32 +162,16 @@ function Padlock() {
   );
 }
 
-/** Joins the cards of the clients that all claim the lock. */
-function Bracket({ scene: { cards, layout, language, isRaftCovered } }: PictureProps) {
-  if (isRaftCovered) return null;
-  const believers = cards.flatMap(({ hasPadlock }, place) => (hasPadlock ? boxAt(layout.cards, place) : []));
-  const [first] = believers;
-  const last = believers.at(-1);
-  if (first === undefined || last === undefined || first === last || cards.every(({ card }) => card.isTrue !== false))
-    return null;
-  const top = first.y + first.height;
-  const y = top + Math.min(48, layout.gutter - 10);
-  const middle = (centreOf(first).x + centreOf(last).x) / 2;
+function Bracket({ scene }: PictureProps) {
+  const bracket = bracketOf(scene);
+  if (bracket === null) return null;
   return (
-    <div className={css["bracket"]} data-roomy={flag(layout.gutter >= 58)}>
-      <Sheet room={layout}>
-        {believers.map((box) => {
-          const { x } = centreOf(box);
-          const corners = [
-            { x, y: top },
-            { x, y },
-            { x: middle, y },
-          ];
-          return <path key={x} d={pathData(rounded(corners, 14))} />;
-        })}
+    <div className={css["bracket"]} data-roomy={flag(bracket.isRoomy)}>
+      <Sheet room={scene.layout}>
+        <path d={bracket.arms.map((arm) => pathData(arm)).join("")} />
       </Sheet>
-      <p style={pointStyle({ x: middle, y })}>
-        <Glyph name="lock" /> {PICTURE_MESSAGES[language.lang].oneLock}
+      <p style={pointStyle(centreOf(bracket.label))}>
+        <Glyph name="lock" /> {PICTURE_MESSAGES[scene.language.lang].oneLock}
       </p>
     </div>
   );

@@ -60,11 +60,16 @@ it("no two boxes overlap, none is outside, and each is large enough to use", () 
 
 it("the picture is higher than its room only at its least height", () => {
   for (const { name, room, layout, counts } of layouts(300)) {
-    const pitches = layout.footer > 0 ? [28, 48] : [28, 54, 60];
+    const lowest = layout.isSide && counts.members === 9 ? 25 : 28;
+    const pitches = layout.footer > 0 ? [lowest, 48] : [lowest, 54, 60];
     const isLeast =
       layout.cards[0]!.height - layout.footer === (counts.terminals ? 182 : 72) && pitches.includes(layout.stair.y);
     expect(layout.height <= room.height + 1 || isLeast, name).toBe(true);
   }
+});
+
+it("nine members fit a slide", () => {
+  expect(layoutOf({ width: 974, height: 395 }, { members: 9, clients: 12, keys: 12 }).height).toBeLessThanOrEqual(395);
 });
 
 it("every line joins its two ends, and goes through no third disc or cell", () => {

@@ -72,6 +72,8 @@ const CARD_HEIGHT = { least: 72, most: 112 };
 const GUTTER = { least: 40, most: 68 };
 /** A lane and the gap under it. Lanes get lower than `usual` only once the cards and gutters are at their least. */
 const PITCH = { usual: 54, most: 108 };
+/** Nine lanes do not fit a slide, and a disc needs 24 px to be clicked. So the gaps between the lanes give way. */
+const CROWDED = { members: 9, pitch: 25, gapShare: 0.04 };
 
 /** A terminal is this much higher than a card. */
 const TERMINAL_EXTRA = 110;
@@ -192,8 +194,10 @@ function downOf({ width, height }: Room, { members, footer = 0, terminals }: Cou
   const cardHeight = mix(CARD_HEIGHT.least, CARD_HEIGHT.most, ease);
   const gutter = mix(GUTTER.least, GUTTER.most, ease);
   const rest = free - rows * (cardHeight + gutter);
-  const gapShare = Math.max(pitchMin, rest / members) >= 50 ? 0.14 : 0.1;
-  const pitch = clamp(rest / (members - gapShare), pitchMin, PITCH.most);
+  const isCrowded = isSide && members >= CROWDED.members && rest / members < pitchMin;
+  const usualGapShare = Math.max(pitchMin, rest / members) >= 50 ? 0.14 : 0.1;
+  const gapShare = isCrowded ? CROWDED.gapShare : usualGapShare;
+  const pitch = clamp(rest / (members - gapShare), isCrowded ? CROWDED.pitch : pitchMin, PITCH.most);
   const ofList = isSide || terminals === "tall" ? 0 : surplus / 2;
   const topHeight = cardHeight + (terminals ? TERMINAL_EXTRA + surplus - ofList : footer);
   const storeHeight = terminals && isSide ? topHeight : cardHeight + ofList;

@@ -1,5 +1,6 @@
 /** The whole stack as one picture: the clients, the members with their logs, and one member's store. */
 import { type ReactNode, use, useLayoutEffect, useRef } from "react";
+import { bracketOf } from "./bracket.ts";
 import { Cards } from "./cards.tsx";
 import type { PictureProps } from "./controls.ts";
 import { Breaks, Links } from "./links.tsx";
@@ -36,7 +37,7 @@ export function Picture(props: PictureProps & PictureParts) {
 function Parts({ clients, store, children, ...props }: PictureProps & PictureParts) {
   const { scene } = props;
   const { layout, isRaftFaded, language } = scene;
-  const trail = trailOf(scene);
+  const trail = trailOf(scene, bracketOf(scene)?.label);
   return (
     <div
       className={css["picture"]}

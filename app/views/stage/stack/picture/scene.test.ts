@@ -5,6 +5,7 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { hopOf, hopsOf } from "../hops.ts";
 import { stackModel } from "../stack-model.ts";
 import { ScriptedRun } from "../testing.ts";
+import { bracketOf } from "./bracket.ts";
 import { type Box, distance, endOf, type Point } from "./geometry.ts";
 import { routeOf } from "./hop-routes.ts";
 import { layoutOf } from "./layout.ts";
@@ -133,6 +134,19 @@ describe("what travels", () => {
     const scene = await sceneAfter("run; at 6; until wakes; until done");
     expect(trailOf(scene)?.numbers.map(({ n }) => n)).toEqual([1, 2, 3, 4, 5]);
     expect(counts(scene)).toEqual(["n1 2 of 3 a majority"]);
+  });
+
+  it("no number covers the label that joins two believers", async () => {
+    const run = await ScriptedRun.of("run; at 2; pause A; at 8; until wakes; until done");
+    // A story keeps the expiry's trail until B knows that it holds the lock.
+    const { chain } = sceneIn(run.view);
+    await run.do("at 9.2");
+    for (const width of [336, 366, 500, 656, 960, 1360]) {
+      const scene = { ...sceneIn(run.view, { width, height: 480 }), chain };
+      const { label } = bracketOf(scene)!;
+      const covering = trailOf(scene, label)?.numbers.map((number) => isIn(number, label, 12));
+      expect(covering, `${width} px`).toEqual([false, false, false, false, false]);
+    }
   });
 
   it.each([

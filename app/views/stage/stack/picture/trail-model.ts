@@ -2,7 +2,18 @@
 import { entryId, type LegKind } from "../../../../../engine/index.ts";
 import { currentStep, ofKind, type StepName } from "../chain.ts";
 import { type Hop, hopOf } from "../hops.ts";
-import { along, endOf, lengthOf, nearestOn, type Path, type Point, upTo } from "./geometry.ts";
+import {
+  along,
+  type Box,
+  centreOf,
+  distance,
+  endOf,
+  lengthOf,
+  nearestOn,
+  type Path,
+  type Point,
+  upTo,
+} from "./geometry.ts";
 import { routeOf } from "./hop-routes.ts";
 import { countOf, laneAt } from "./routes.ts";
 import type { Scene } from "./scene.ts";
@@ -32,6 +43,8 @@ export interface Trail {
   readonly numbers: readonly TrailNumber[];
 }
 
+const NUMBER_WIDTH = 25;
+
 const LEGS: Partial<Record<StepName, readonly LegKind[]>> = {
   asks: ["ask", "forward", "propose"],
   copies: ["copy"],
@@ -43,7 +56,8 @@ const LEGS: Partial<Record<StepName, readonly LegKind[]>> = {
   answers: ["answer"],
 };
 
-export function trailOf(scene: Scene): Trail | null {
+/** @param label a box that no number may cover */
+export function trailOf(scene: Scene, label?: Box): Trail | null {
   const { chain, view } = scene;
   if (chain === null || chain.kind === "election" || chain.kind === "catch-up") return null;
   const current = currentStep(chain) ?? chain.steps.at(-1);
@@ -63,7 +77,7 @@ export function trailOf(scene: Scene): Trail | null {
     const shown = step.name === "asks" ? drawn : arrived.length === 0 ? shortest : arrived;
     const point = numberAt(scene, step.name, shown);
     lines.push(...shown);
-    if (point !== null) numbers.push({ ...point, n: i + 1, isFailed });
+    if (point !== null) numbers.push({ ...clearOf(label, point, numbers), n: i + 1, isFailed });
   }
   return { id: chain.id, lines, numbers };
 }
@@ -140,6 +154,17 @@ function numberAt(scene: Scene, name: StepName, lines: readonly TrailLine[]): Po
   const outer = laneAt(layout, layout.isSide ? 0 : layout.lanes.length - 1).box;
   const open = path.filter(({ y }) => (layout.isSide ? y <= outer.y : y >= outer.y + outer.height));
   return open.length > 1 ? along(open, lengthOf(open) * part) : along(path, length / 2);
+}
+
+/** A number that would cover the label moves to its nearer side, unless another number stands there. */
+function clearOf(label: Box | undefined, point: Point, others: readonly Point[]): Point {
+  if (label === undefined) return point;
+  const { x, y } = centreOf(label);
+  const reach = (label.width + NUMBER_WIDTH) / 2;
+  if (Math.abs(point.x - x) >= reach || Math.abs(point.y - y) >= (label.height + NUMBER_WIDTH) / 2) return point;
+  const offset = point.x < x ? -reach : reach;
+  const nearer = { x: x + offset, y };
+  return others.some((other) => distance(other, nearer) < NUMBER_WIDTH) ? { x: x - offset, y } : nearer;
 }
 
 /** @param path one that starts at a card */
