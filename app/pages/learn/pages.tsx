@@ -25,6 +25,8 @@ export interface SiteInput extends PageShell {
   readonly home?: string;
   /** Only the list has it. */
   readonly searchScript: string;
+  /** It replaces `script` in the pages that do not inline their assets. */
+  readonly linkedScript: string;
   /** The site's public URL, if known. Files named `.png` then hold SVG, which the build converts. */
   readonly url?: string | undefined;
 }
@@ -60,7 +62,7 @@ export function pagesOf(
       }),
     ],
     indexFile("cases", renderToStaticMarkup(caseRows)),
-    ...assetFiles(site, ASSETS),
+    ...assetFiles(site.linkedScript, ASSETS),
     ...[...comparePages(outcomes), ...doorPages(outcomes), casesPage(cases)].map(
       ({ path, root, title, description, main }): [string, string] => [
         `${path}index.html`,

@@ -37,7 +37,7 @@ interface PageParts {
   readonly usesSite?: boolean;
 }
 
-export const assetFiles = ({ script }: PageShell, { style, path }: Assets): [string, string][] => [
+export const assetFiles = (script: string, { style, path }: Assets): [string, string][] => [
   [`/${path}.css`, style],
   [`/${path}.js`, script],
 ];

@@ -17,7 +17,7 @@ export function manualOf(sources: ReadonlyMap<string, string>, shell: PageShell)
   const pages = Array.from(sources, ([file, markdown]) => manualPageOf(file, markdown));
   const groups = groupsOf(pages);
   return new Map([
-    ...assetFiles(shell, ASSETS),
+    ...assetFiles(shell.script, ASSETS),
     indexFile("docs", pages.flatMap(entriesOf)),
     ...pages.map((page): [string, string] => {
       const root = rootFrom(page.path);

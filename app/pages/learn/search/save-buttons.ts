@@ -17,7 +17,7 @@ export function addSaveButtons(chart: HTMLElement): void {
   chart.after(row);
 }
 
-/** This script is in every static page's head, so the font is in a script of its own, at the site's root. */
+/** This script is in the head of many pages, so the font is in a script of its own, at the site's root. */
 async function loadFont(): Promise<string> {
   const { href } = new URL("inter.js", (one("a.brand") as HTMLAnchorElement).href);
   return ((await import(/* @vite-ignore */ href)) as { readonly default: string }).default;
