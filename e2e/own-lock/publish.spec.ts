@@ -85,7 +85,9 @@ test("a module's run keeps its driver and its line numbers wherever it goes", { 
     await press(page, "Restart and step");
     const set = moduleLine("cache.set");
     const lines = Array.from({ length: moduleLine("return ") - set + 1 }, (_, i) => `run line ${set + i}`);
-    for (const hasText of [`finish line ${set}`, ...lines, "run driver line"])
+    // The driver waits for its client to connect, and then calls the module.
+    const start = ["finish driver line 19", ...[20, 21, 22].map((line) => `run driver line ${line}`)];
+    for (const hasText of [...start, ...lines, "run driver line"])
       await page
         .getByRole("button", { name: /^Step A/ })
         .filter({ hasText })
