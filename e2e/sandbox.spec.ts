@@ -12,7 +12,7 @@ test("the selected system survives a reload and a link, and outgoing links keep 
   await expect(page.getByRole("banner")).toContainText("What if the leader crashes?");
   const etcd = section(page, "etcd");
   await etcd.click();
-  await expect(page).toHaveURL("/?sandbox=etcd&theme=dark");
+  await expect(page).toHaveURL("/?sandbox=etcd&theme=dark&stack");
   await page.reload();
   await expect(page.getByRole("log")).toBeVisible();
   const link = await shareLink(page);

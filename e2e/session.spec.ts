@@ -68,7 +68,7 @@ test("without storage, switching sandboxes still keeps the run", { tag: "@long" 
   await page.goto("/?sandbox=raft");
   await crashN1(page);
   await section(page, "etcd").click();
-  await expect(page.locator("[data-panel=console]")).toBeVisible();
+  await expect(page.locator("#console-line")).toBeVisible();
   await section(page, "Raft").click();
   await expect(member(page, "n5")).toBeVisible();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);

@@ -1,6 +1,6 @@
 /** Several etcdctl terminals, on the site and in a tutorial's page. */
 import { readFileSync } from "node:fs";
-import type { FrameLocator, Page } from "@playwright/test";
+import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { shareLink } from "./cluster.ts";
 import { expect, test } from "./embed/host.ts";
 import { expectSeen } from "./layout/seen.ts";
@@ -10,7 +10,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 /** At Auto, each command takes some seconds to travel. */
 const SLOWED = { timeout: 30_000 };
 
-const button = (root: Page | FrameLocator, name: string) => root.getByRole("button", { name, exact: true });
+const button = (root: Page | FrameLocator | Locator, name: string) => root.getByRole("button", { name, exact: true });
 const screen = (root: Page | FrameLocator, name: string) => root.getByRole("log", { name, exact: true });
 
 async function paste(page: Page, text: string): Promise<void> {
@@ -37,13 +37,13 @@ for (const [view, tag] of [
     await expect(page.locator("#console-line")).toBeFocused();
     await page.keyboard.type("lock m\n");
     await expect(page.locator("[data-panel=keys]")).toContainText(
-      /the lock m.*t1: holder.*t2: 2nd.*t3: 3rd|t1’s key holder.*t2’s key.*t3’s key/,
+      isPicture ? /the lock m.*t1: holder.*t2: 2nd.*t3: 3rd/ : /m holder.*t1 revision 2.*t2 revision 3.*t3 revision 4/,
     );
-    await button(page, "t1").click();
+    await button(page.locator("[data-panel=console]"), "t1").click();
     await page.locator("#console-line").press("Control+c");
     await expect(page.getByRole("heading", { name: "t2 holds the lock m." })).toBeVisible();
     await button(page, "Pause").click();
-    await button(page, "t2").click();
+    await button(page.locator("[data-panel=console]"), "t2").click();
     await button(page, isPicture ? "Menu of t2" : "Faults of t2").click();
     await page.getByRole("menuitem", { name: "Crash" }).click();
     await expect(page.getByRole("heading", { name: "t2’s key still blocks the lock m." })).toBeVisible();

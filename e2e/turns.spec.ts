@@ -117,8 +117,11 @@ test("a modified case drops the case's text, in the sandbox and in an embed of i
   await expect((await embed(changed)).locator("main")).not.toContainText(titlePattern);
   const frame = await embed(asWritten);
   await expect(frame.getByRole("heading", { level: 1 })).toContainText(titlePattern);
+  // The title is part of the host's article, so a reader's fault keeps it.
   await member(frame, "n2").click();
-  await expect(frame.locator("main")).not.toContainText(titlePattern);
+  await expect(member(frame, "n2")).toHaveAccessibleName(/crashed/);
+  await expect(frame.getByRole("heading", { level: 1 })).toContainText(titlePattern);
+  await expect(frame.locator("main")).not.toContainText("They hold the lock in turn");
 });
 
 test("a PostgreSQL run shows no Raft terminology", async ({ page, hosts }) => {

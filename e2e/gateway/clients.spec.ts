@@ -126,7 +126,9 @@ for (const [name, command, waiters, says] of [
   test(`${name}, cut off on the stage: ${says}`, { tag: "@long" }, async ({ page, gateway }) => {
     const done = gateway.start(command());
     await page.getByText(name === "Go" ? "Has the lock" : "2 more waiting", { exact: true }).waitFor();
+    // Beside the drawer there is room for one client, and the terminal has it.
     await chooseInMenu(page, "Details");
+    await page.getByRole("button", { name: name === "Go" ? "lock.test" : "MyLock", exact: true }).click();
     await page
       .getByText(name === "Go" ? "Txn" : "Watch", { exact: true })
       .nth(name === "Go" ? 0 : 1)
