@@ -8,6 +8,7 @@ import * as stalls from "../waits/stalls.ts";
 import * as clients from "../store/clients.ts";
 import { headlineOf } from "./headline.ts";
 import * as queues from "../stack/queues.ts";
+import { ScriptedRun } from "../stack/testing.ts";
 
 /** The numbers are the seconds in which these things happen. The headline is read at 30 s. */
 interface Facts {
@@ -132,3 +133,19 @@ it.each<[Facts, RegExp]>([
   [{ typed: 29, watchers: ["w", "x", "y", "z"] }, PUT],
   [{ typed: 29, watchers: ["x"], etcd: { revision: 8 } }, PUT],
 ])("the store's headline with %j", (facts, expected) => expect(chosenFor(facts)).toMatch(expected));
+
+it.each([
+  ["off", "type lock m; at 25; type lease grant 2", "crash", /^t1’s key still blocks the lock m/],
+  ["on", "at 25; type lease grant 2", "crash", /Its lease expires in/],
+  ["on", "at 25; type lease grant 2", "pause", /is paused\. Its lease expires in/],
+])(
+  "with services %s and %s, a client's %s replaces the fresh news of an expiry",
+  async (services, lines, fault, news) => {
+    const scripted = await ScriptedRun.of(`run etcd services=${services}; at 4; ${lines}; at 29`);
+    const title = () => headlineOf(scripted.view, languageOf("en")).title;
+    expect(title()).toMatch(/lease expired/);
+    const lease = [...scripted.view.etcd!.leases.values()].find(({ keys }) => keys.length > 0);
+    await scripted.do(`${fault} ${lease!.grantedTo}`);
+    expect(title()).toMatch(news);
+  },
+);

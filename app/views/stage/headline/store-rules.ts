@@ -18,7 +18,7 @@ import { RESULT_SHOWN } from "./election-news.ts";
 import { stallNews } from "../waits/stalls.ts";
 import { noteText } from "./note-text.ts";
 import { STATUS_MESSAGES } from "./status-messages.ts";
-import { faultOf } from "../store/clients.ts";
+import { faultOf, hasClientFaultSince } from "../store/clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "../store/leases.ts";
 import { currentStep } from "../stack/chain.ts";
 import { requestOf } from "../stack/write-chain.ts";
@@ -96,6 +96,8 @@ export function newLeaderOfStore({ view, etcd, language, election, change }: Sto
 export function freshChange(facts: StoreFacts): Headline | null {
   const change = changeSinceElection(facts);
   if (change?.isNotable !== true || facts.view.at - change.at >= FRESH) return null;
+  // In a paused run a change stays fresh, and would hide the effect of the fault that the user has just chosen.
+  if (hasClientFaultSince(facts.view, change.at)) return null;
   return change.at > (queueNews(facts.etcd, facts.language)?.at ?? -1) ? change : null;
 }
 

@@ -60,7 +60,8 @@ export function keyGroups(
 
 /** An id starts with the member that granted it and ends with that member's counter, so two may end alike. */
 function shortId(id: string, leases: readonly LeaseState[]): string {
-  const [start, end] = [id.slice(0, ID_DIGITS), id.slice(-ID_DIGITS)];
+  const start = id.slice(0, ID_DIGITS);
+  const end = id.slice(-ID_DIGITS);
   const alike = leases.filter((other) => other.id !== id && other.id.endsWith(end));
   if (alike.length === 0) return `…${end}`;
   return alike.some((other) => other.id.startsWith(start)) ? id : `${start}…${end}`;

@@ -7,7 +7,7 @@
 import { lineOf } from "../../../../../base/releases.ts";
 import type { Flag } from "./flags.ts";
 import { quote } from "../../go/quote.ts";
-import { type CobraCommand, inheritedFlags, localFlags, type Path, sorted } from "./command.ts";
+import { type CobraCommand, inheritedFlags, localFlags, type Path, pathText, sorted } from "./command.ts";
 import { useLine } from "./usage.ts";
 
 /**
@@ -20,12 +20,7 @@ export function tabbedUsage(path: Path, release: string, withHelp = true): strin
   const isRoot = path.length === 1;
   const options = localFlags(path).filter(({ name }) => withHelp || name !== "help");
   const inherited = inheritedFlags(path);
-  const title = isRoot
-    ? spec.name
-    : path
-        .slice(1)
-        .map(({ name }) => name)
-        .join(" ");
+  const title = isRoot ? spec.name : pathText(path.slice(1));
   const sections = [
     `NAME:\n\t${title} - ${spec.short}\n`,
     `USAGE:\n\t${useLine(path)}\n`,
