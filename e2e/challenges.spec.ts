@@ -85,7 +85,9 @@ test("a write is lost step by step, a rewind clears the goals, and anyone can ve
   await teacher.close();
 });
 
-test("the first challenge works by keyboard, and the budget holds on the stage too", async ({ page }) => {
+test("the first challenge works by keyboard, and the budget holds on the stage too", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("/?challenge=leaderless");
   await button(page, /^Crash…/).focus();
   for (const count of [1, 2, 3]) {
@@ -260,7 +262,9 @@ test("the course's fix does not count when it is checked again", { tag: "@long" 
   await expect(editor).toHaveText("// Mine");
 });
 
-test("a link opens on its own revision, and each revision keeps the player's moves", async ({ page }) => {
+test("a link opens on its own revision, and each revision keeps the player's moves", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("/?challenge=leaderless");
   const bare = page.url();
   const toCurrent = page.getByRole("link", { name: "Open the current revision" });

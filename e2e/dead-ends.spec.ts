@@ -11,7 +11,9 @@ const button = (page: Page, name: string | RegExp) => page.getByRole("button", {
 const introduction = (page: Page) => page.getByText("A simulated etcd cluster");
 const picker = (page: Page) => button(page, /^Lock /);
 
-test("a lock that is not on etcd opens in its own view, and Back and the logo lead home", async ({ page }) => {
+test("a lock that is not on etcd opens in its own view, and Back and the logo lead home", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("/");
   await button(page, "Crash the leader").click();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);

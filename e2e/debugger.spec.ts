@@ -86,7 +86,9 @@ test("stepping a crashed client says why it cannot move", { tag: "@long" }, asyn
   await expect(sentence(page)).toContainText("B cannot move: it has crashed.");
 });
 
-test("the debugger stays open in a reload and in a link, and takes its breakpoints with it", async ({ page }) => {
+test("the debugger stays open in a reload and in a link, and takes its breakpoints with it", { tag: "@long" }, async ({
+  page,
+}) => {
   await restart(page);
   await page.reload();
   await expect(stepButton(page, "A")).toBeVisible();

@@ -19,7 +19,9 @@ async function tabTo(
   throw new Error(`Tab never came to ${String(name)}`);
 }
 
-test("etcd: type a command, inspect its key, then crash and restart the member that served it", async ({ page }) => {
+test("etcd: type a command, inspect its key, then crash and restart the member that served it", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "link", "etcd");

@@ -71,7 +71,9 @@ test("a teacher marks a list by their own file, exports it, and watches an answe
   await expect(page.locator("[data-outcome=accepted]")).toBeVisible();
 });
 
-test("a sheet for two challenges exports one row for each student, with its columns", async ({ page }) => {
+test("a sheet for two challenges exports one row for each student, with its columns", { tag: "@long" }, async ({
+  page,
+}) => {
   const [good, other] = [released("lose-a-write"), released("no-expiry")];
   await page.goto("./?mark&challenge=lose-a-write");
   await paste(page, ["ID,Name,Week 1,Week 2", `007,Li Wei,${other},${good}`, `008,Li Wei,${other},`]);

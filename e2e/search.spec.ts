@@ -114,7 +114,9 @@ test("fencing only the writes loses an increment, and the links replay it", { ta
   await expect(page.getByText(/[A-Z] reads \d\./).first()).toBeAttached();
 });
 
-test("Cancel keeps the results so far, and the sandbox's run survives a reload and Back", async ({ page }) => {
+test("Cancel keeps the results so far, and the sandbox's run survives a reload and Back", { tag: "@long" }, async ({
+  page,
+}) => {
   test.slow();
   await page.goto("/?sandbox=locks");
   const fencing = page.getByRole("combobox", { name: "Check fencing tokens" });

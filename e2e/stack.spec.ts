@@ -54,7 +54,9 @@ test("stepping lets C win although A started first", { tag: "@quick" }, async ({
   await expectKeys(page, /B’s key/);
 });
 
-test("a client is put on a side of a partition, and a notice names the missing quorum", async ({ page }) => {
+test("a client is put on a side of a partition, and a notice names the missing quorum", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("/?story=lock-queue&stack&debug");
   await button(page, "Step A").click();
   await expect(button(page, "Step A")).toContainText("put my key");
@@ -122,7 +124,7 @@ test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", 
 });
 
 for (const [query, width, colorScheme, tag, wait] of [
-  ["locks", 1366, "dark", []],
+  ["locks", 1366, "dark", ["@long"]],
   ["etcd", 1366, "light", ["@long"]],
   ["locks&lang=zh", 360, "light", []],
   ["etcd&lang=zh", 360, "dark", ["@long"]],

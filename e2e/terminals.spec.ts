@@ -58,7 +58,7 @@ for (const [view, tag] of [
     expect(readFileSync(await image.path(), "utf8")).toMatch(/t3 holds the lock m.*data-member="n3".*>m\//s);
   });
 
-test("a fifth command waits, and one click stops the oldest and runs it", async ({ page }) => {
+test("a fifth command waits, and one click stops the oldest and runs it", { tag: "@long" }, async ({ page }) => {
   await page.goto("/?sandbox=etcd&stack&services=0&speed=1");
   const prompt = page.locator("#console-line");
   for (const key of "abcd") {

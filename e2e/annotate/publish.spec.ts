@@ -42,7 +42,7 @@ async function writeStory(page: Page, { program, folder }: Installed, saveAs: Re
   }
 }
 
-test("a writer's story plays in a MkDocs page of a project site", async ({ page, installed }) => {
+test("a writer's story plays in a MkDocs page of a project site", { tag: "@long" }, async ({ page, installed }) => {
   test.slow();
   await writeStory(page, installed, /^Save story file/);
   mkdirSync(join(installed.folder, "docs"));

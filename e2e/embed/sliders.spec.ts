@@ -101,7 +101,11 @@ test("the SDK sets a slider and hears its changes, and mistakes list what is kno
   await expect(page.getByRole("link", { name: "election-timeout" })).toBeVisible();
 });
 
-test("an exported slider works offline, and as a talk under a clicker", async ({ page, context, installed }) => {
+test("an exported slider works offline, and as a talk under a clicker", { tag: "@long" }, async ({
+  page,
+  context,
+  installed,
+}) => {
   expect(installed.lockstep("export", "control-paws", "a.html")).toMatchObject({
     status: 2,
     stderr: expect.stringContaining("control-pause, "),

@@ -51,7 +51,7 @@ async function requestFrom(server: string): Promise<{ ranInline: boolean }> {
 }
 
 /** Every other test runs in Chromium, and WebKit is the one that needs a policy of its own for a kit. */
-const IN_CI = new Set(["Firefox site", "WebKit site", "WebKit kit"]);
+const IN_CI = new Set(["Firefox site", "WebKit kit"]);
 const tierOf = (name: string) => ({ tag: IN_CI.has(name) ? [] : "@long" });
 
 for (const engine of ENGINES)

@@ -104,7 +104,7 @@ for (const [story, systems] of Object.entries({
   "e8-lock-zookeeper": ["zookeeper"],
 }))
   test(`${story} contains only its own system, within 1.25 MB, and runs it`, {
-    tag: /^(?:redis|postgres|kube)/.test(story) ? ["@long"] : [],
+    tag: story === "fair-lock" ? [] : ["@long"],
   }, async ({ page, installed }) => {
     const { html } = exported(installed, story.startsWith("e8-") ? storyLink({}, story) : story);
     expect(systemsIn(html)).toEqual(systems);

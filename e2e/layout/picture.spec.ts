@@ -15,7 +15,7 @@ const PLACES = {
 };
 /** With more members, a narrow picture may scroll. */
 const MANY = new Set<StateName>(["five", "five-partition", "nine"]);
-const IN_CI = new Set(["believers page en", "partition page zh", "handover embed en", "election slide zh"]);
+const IN_CI = new Set(["believers page en", "handover embed en", "election slide zh"]);
 
 for (const name of Object.keys(STATES) as StateName[])
   for (const [where, place] of Object.entries(PLACES))

@@ -29,7 +29,7 @@ for (const [i, place] of PLACES.entries())
         hasTouch: place.hasTouch ?? false,
         contextOptions: { reducedMotion: "reduce" },
       });
-      test(`${place.name} shows every layer, in ${lang}`, { tag: i < 2 && i % 2 === j ? [] : "@long" }, async ({
+      test(`${place.name} shows every layer, in ${lang}`, { tag: i === 0 && j === 0 ? [] : "@long" }, async ({
         page,
       }) => {
         const check = (moment: string) =>
@@ -60,7 +60,9 @@ for (const [i, place] of PLACES.entries())
       });
     });
 
-test("more members get lower lanes, five clients keep their cards, and a small window scrolls", async ({ page }) => {
+test("more members get lower lanes, five clients keep their cards, and a small window scrolls", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 700 });
   await page.goto("/?story=lock-queue&stack&speed=1");
   for (const servers of [5, 9]) {

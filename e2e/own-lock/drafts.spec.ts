@@ -66,7 +66,7 @@ test("a broken text keeps the last good run, survives a reload, and is not share
   await expect(page.getByRole("dialog")).toContainText(/source code.*differs from the code in the editor/);
 });
 
-test("full storage is announced, with the draft as a file", async ({ page }) => {
+test("full storage is announced, with the draft as a file", { tag: "@long" }, async ({ page }) => {
   await page.addInitScript(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -96,7 +96,7 @@ test("the editor has a loading state, a URL and a history entry of its own", { t
   await expect(page.getByRole("button", { name: "Find a failure" })).toBeVisible();
 });
 
-test("a card does not stay for a damaged link or a dropped file", async ({ page }) => {
+test("a card does not stay for a damaged link or a dropped file", { tag: "@long" }, async ({ page }) => {
   const card = page.getByRole("region", { name: "Report card" });
   await page.goto("/?sandbox=locks&find");
   await expect(page).toHaveURL(/#s=/);

@@ -100,7 +100,7 @@ test("a fix clears the card, and a link shows the same card to another reader", 
   await reader.close();
 });
 
-test("the page stays usable after a built-in function that never ends", async ({ page }) => {
+test("the page stays usable after a built-in function that never ends", LONG, async ({ page }) => {
   await openEditor(page, "redis-buggy", REDIS.replace("await work();", "new Array(2 ** 32 - 1).includes(1);"));
   await expect(status(page)).toContainText("real time in built-in functions", SEARCH);
   await replaceText(page, REDIS.replaceAll('"job"', '"again"'));

@@ -15,7 +15,7 @@ const LABEL = "The clients run the author’s own code.";
 const CREDIT = "Made with Lockstep";
 const CODE = { name: "The client’s code" };
 
-test("a link plays in an embed, and exports with the runtime", async ({ page, hosts, installed }) => {
+test("a link plays in an embed, and exports with the runtime", { tag: "@long" }, async ({ page, hosts, installed }) => {
   test.slow();
   await openEditor(page, "redlock");
   await expect(page.getByRole("button", { name: "Step C finished" })).toBeVisible(SEARCH);

@@ -158,8 +158,16 @@ it.each(["pg-row-mended", "pg-advisory-mended"])(
 );
 
 const caseLab = (id: string) => searchedLab(ALL_STORIES.find((story) => story.id === id)!.spec.config.lab!);
-const rowOf = (lab: LabConfig, row: CardRow) =>
-  reportCardOf(resultsOf(searchOf(lab, { only: row === "none" ? [] : [row] })));
+const searched = new Map<string, ReturnType<typeof resultsOf>>();
+
+/** Several tests read the same row, whose search takes seconds. */
+function searchRow(lab: LabConfig, row: CardRow) {
+  const key = JSON.stringify([lab, row]);
+  if (!searched.has(key)) searched.set(key, resultsOf(searchOf(lab, { only: row === "none" ? [] : [row] })));
+  return searched.get(key)!;
+}
+
+const rowOf = (lab: LabConfig, row: CardRow) => reportCardOf(searchRow(lab, row));
 
 /** The run that the page shows for a cell. */
 function shownFor(lab: LabConfig, row: CardRow, property: FailureKind) {
@@ -260,7 +268,7 @@ describe("the fair lock from the article, beside a lock with a similar name", ()
 
 it("a program that only throws says so, and its rivals are listed as giving up", () => {
   const lab = defaultLab("etcd-txn-published");
-  const results = resultsOf(searchOf(lab, { only: ["partition"] }));
+  const results = searchRow(lab, "partition");
   expect(summaryOf(reportCardOf(results), { ...results, status: "done" }, lab, "en")).toMatch(/throw/);
   expect(results.plan.baselines[0]?.troubles.map(({ ending }) => ending)).toEqual(["gave-up", "gave-up"]);
 });
