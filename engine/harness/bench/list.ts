@@ -5,6 +5,8 @@ import type { BrowserFixture } from "./browser.ts";
 import { SLOW_4G } from "./story.ts";
 
 const VISITS = 5;
+/** Earlier commits list their stories in `.course` or `.card`. */
+const STORY_LINKS = ":is(.chapters, .course, .card) a[href*='story/']:visible";
 
 /** Milliseconds from navigation to the first frame that shows the selector. */
 async function timeUntilShown(page: Page, selector: string): Promise<number> {
@@ -22,11 +24,7 @@ export async function measureCatalogue(
     await cdp.send("Network.enable");
     if (what === "list") await cdp.send("Network.emulateNetworkConditions", SLOW_4G);
     await page.goto(`${site.address}stories/`, { waitUntil: "commit" });
-    if (what === "story")
-      await page
-        .locator(".course a, .card a")
-        .nth(4 * i)
-        .click();
+    if (what === "story") await page.locator(STORY_LINKS).nth(i).click();
     times.push(await timeUntilShown(page, what === "list" ? "#own-program" : "[aria-current=step]"));
     await context.close();
   }
