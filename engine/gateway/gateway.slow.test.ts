@@ -46,7 +46,7 @@ describe("time", () => {
     expect(bench.received.at(-1)).toMatchObject({ is: "end", error: null });
   });
 
-  it("is busy only while clients send hundreds of requests a second", async () => {
+  it("is busy only while clients send many requests a second", async () => {
     const bench = await Bench.start();
     const ping = { type: "outside", client: "p1" as ProcessId, input: { do: "ping", connection: 1 } } as const;
     const isBusyAt = async (perSecond: number): Promise<boolean> => {
@@ -56,7 +56,7 @@ describe("time", () => {
       }
       return bench.session.status.isBusy;
     };
-    expect([await isBusyAt(50), await isBusyAt(500), await isBusyAt(0)]).toEqual([false, true, false]);
+    expect([await isBusyAt(50), await isBusyAt(100), await isBusyAt(0)]).toEqual([false, true, false]);
   });
 
   it("asks for no timer while a request is in flight, and does not poll for heartbeats", async () => {

@@ -29,8 +29,11 @@ const TURN_MS_MAX = 50;
 const TIMER_MS = 1;
 /** For this long after a client's input, the owner polls for steps that are too close for a timer. */
 const POLLING_MS = 5;
-/** The session is busy while this many inputs arrive in each period. */
-const BUSY = { inputs: 100, periodMs: 500 };
+/**
+ * The session is busy while this many inputs arrive in each period. A page that draws every frame slows its clients,
+ * so on a slow machine they would never reach a much higher rate.
+ */
+const BUSY = { inputs: 40, periodMs: 500 };
 /** Limit on response bytes per turn. A connection that exceeds it is closed. */
 const RESPONSE_BYTES_MAX = 80 * 1024 * 1024;
 /** A log is compacted when it reaches this fraction of the record's size limit (8 MiB by default). */

@@ -23,6 +23,12 @@ export function useGateway(): GatewayStatus["state"] | null {
   return gatewayStore((state) => (state.spec === spec ? state.state : null));
 }
 
+/** Whether real clients send so many requests that drawing would slow them down. */
+export function useIsGatewayBusy(): boolean {
+  const spec = useRunState((state) => state.spec);
+  return gatewayStore((state) => state.spec === spec && state.isBusy);
+}
+
 /** Whether the process in this slot suffers a fault that was there before it connected. */
 export function useInheritedFault(slot: ProcessId): boolean {
   const spec = useRunState((state) => state.spec);

@@ -3,6 +3,7 @@ import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
 import { runsStore } from "../../../../playback/store/run-state.ts";
 import { isMoving } from "../../../../playback/store/selectors.ts";
 import type { Motion } from "../../../stage/stack/picture/motion.ts";
+import { useIsGatewayBusy } from "../../external/gateway-status.ts";
 import { usePrefersStill } from "./use-cause.ts";
 
 function onVisibility(listener: () => void): () => void {
@@ -15,7 +16,8 @@ export function useMotion(): Motion | null {
   const player = usePlayer();
   const isHidden = useSyncExternalStore(onVisibility, () => document.hidden);
   const prefersStill = usePrefersStill();
-  const isOn = useRunState(isMoving) && !isHidden && !prefersStill;
+  const isBusy = useIsGatewayBusy();
+  const isOn = useRunState(isMoving) && !isHidden && !prefersStill && !isBusy;
   const { motion, notify } = useMemo(() => {
     const listeners = new Set<() => void>();
     const subscribe = (listener: () => void): (() => void) => {
