@@ -24,6 +24,8 @@ test("Raft keeps an early click, and continues that run after a reload", async (
   arrive();
   await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
   expect(engines).toEqual(["register"]);
+  // The page can save a command only after its worker has sent the recording, which comes before the election.
+  await expect(member(page, "n1")).toHaveAccessibleName(/term [1-9]/);
   await page.reload();
   await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
 });
