@@ -106,14 +106,19 @@ function replayed(link: string) {
   };
 }
 
-it.each(["initial-logs", "own-redlock-4", "own-ignored"])("%s of release 17485662 keeps its hash", (name) => {
-  expect(replayed(storedBy("17485662").storedLink(name)).hasSameHash).toBe(true);
+const STORED_RUNS = (["17485662", "b99a8e8b", "d36cd551"] as const).flatMap((release) => {
+  const { storedLinks } = storedBy(release);
+  // The other links name a challenge or a lesson's scene, and contain no run.
+  return storedLinks()
+    .filter(({ link }) => link.includes("#s=") && !link.includes("challenge"))
+    .map((stored) => ({ release, ...stored }));
 });
 
-it.each(["queue-faults", "queue-stepped", "queue-followed", "three-terminals", "stack-story", "trial-work-throws"])(
-  "%s of release b99a8e8b keeps its hash",
-  (name) => expect(replayed(storedBy("b99a8e8b").storedLink(name)).hasSameHash).toBe(true),
-);
+it("the stored runs are complete", () => expect(STORED_RUNS).toHaveLength(32));
+
+it.each(STORED_RUNS)("$name of release $release keeps its hash", ({ link }) => {
+  expect(replayed(link).hasSameHash).toBe(true);
+});
 
 // ioredis logs an unhandled error with its stack, so these hashes cover positions in the bundles of `guest/inside`.
 it.each(RUNTIME_2_RUNS)("runtime 2: $client keeps its hash after a $fault", ({ link, states, writes }) => {

@@ -2,13 +2,17 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-export function storedBy(release: "2c5ae4ac" | "17485662" | "b99a8e8b") {
+export function storedBy(release: "2c5ae4ac" | "17485662" | "b99a8e8b" | "d36cd551") {
   const storedPath = (name: string): string => fileURLToPath(new URL(`release-${release}/${name}`, import.meta.url));
   const storedText = (name: string): string => readFileSync(storedPath(name), "utf8");
   const storedLines = (name: string): string[] => storedText(name).trim().split("\n");
   /** @returns the part of the URL that follows the site's root */
   const storedLink = (name: string): string => storedText(`${name}.link.txt`).trim();
-  return { storedPath, storedText, storedLines, storedLink };
+  const storedLinks = (): { name: string; link: string }[] =>
+    readdirSync(storedPath(""))
+      .filter((name) => name.endsWith(".link.txt"))
+      .map((name) => ({ name, link: storedText(name).trim() }));
+  return { storedPath, storedText, storedLines, storedLink, storedLinks };
 }
 
 export const { storedPath, storedText, storedLink } = storedBy("2c5ae4ac");
