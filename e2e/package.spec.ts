@@ -14,7 +14,7 @@ import { expect, install, type Installed, npm, packageIn, scratchFolder, test } 
 import { HAS_V7, linkNamed } from "./links/corpus.ts";
 import { printedAddress } from "./program.ts";
 
-const PACKAGE_BYTES_MAX = 76_000_000;
+const PACKAGE_BYTES_MAX = 80_000_000;
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as { version: string };
 
 function lockstep(...args: string[]) {

@@ -29,7 +29,7 @@ export async function main(given) {
         .filter((engine) => Builder.wasEverBuilt(`engine-${engine}`));
   await writeSite(new Builder({ releases, url }));
   console.log(`Wrote dist/. Older engines: ${releases.join(", ") || "none (--releases adds them)"}`);
-  for (const { line, exceeded } of measureBudgets(DIST)) {
+  for (const { line, exceeded } of await measureBudgets(DIST)) {
     console.log(exceeded ? `${line}: over budget` : line);
     if (exceeded && !values["any-size"]) process.exitCode = 1;
   }

@@ -69,7 +69,6 @@ test("a writer's story is an offline talk that a clicker drives forwards and bac
 }) => {
   test.slow();
   const file = await writeStory(page, installed, /^Download as HTML/);
-  expect(readFileSync(file).length).toBeLessThanOrEqual(1_250_000);
   await context.setOffline(true);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(pathToFileURL(file).href);

@@ -1,9 +1,7 @@
 /** `player.html`: what it loads, and where it runs. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { gzipSync } from "node:zlib";
-import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { embedBlocks } from "../../scripts/build/budgets.mjs";
 import { member } from "../cluster.ts";
 import { DIST, expect, test } from "../embed/host.ts";
@@ -12,11 +10,9 @@ import { SITE } from "../site.ts";
 
 const ENGINE = /\/player\/engine-/;
 
-// The herd has the largest replay, and the tour loads a view of its own.
-for (const { id } of NARRATED_STORIES)
-  test(`${id} plays within 310 kB, and loads the engine for the first action`, {
-    tag: ["thundering-herd", "whole-stack"].includes(id) ? [] : ["@long"],
-  }, async ({ page, hosts }) => {
+// The size budget is computed from the graph of chunks. The tour also loads a view of its own.
+for (const id of ["thundering-herd", "whole-stack"])
+  test(`${id} loads only the blocks that the size budget counts, until the first action`, async ({ page, hosts }) => {
     const script = `<script src="${hosts.site}lockstep.js"></script>`;
     const poster = `<img alt="" src="${hosts.site}story/${id}/poster.en.light.svg">`;
     await page.goto(hosts.page(script + poster + hosts.frame(`story=${id}`).replace("embed.html", "player.html")));
@@ -27,11 +23,9 @@ for (const { id } of NARRATED_STORIES)
       await mounted.pause();
     });
     const paths = hosts.fetched.map((url) => url.slice("/lab/".length));
-    const sizes = paths.map((path) => gzipSync(readFileSync(join(SITE, path))).length);
-    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(310_000);
-    // The size budget counts exactly these.
     const { main, lazyBlocksOf } = embedBlocks(SITE);
-    expect(new Set(paths.filter((path) => /^player\/.*js$/.test(path)))).toEqual(new Set([main, ...lazyBlocksOf(id)]));
+    const others = ["lockstep.js", "player.html", `story/${id}/poster.en.light.svg`];
+    expect(new Set(paths)).toEqual(new Set([...others, main, ...lazyBlocksOf(id)]));
 
     await page.evaluate(() => mounted.link());
     expect(hosts.fetched.some((url) => ENGINE.test(url))).toBe(true);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { inflateRawSync } from "node:zlib";
 import type { Page } from "@playwright/test";
+import { STANDALONE_BYTES_MAX } from "../../app/features/export/standalone-page.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { runFileOf } from "../../engine/scenario/run-file.ts";
 import { cluster, write } from "../../engine/scenario/stories/story.ts";
@@ -103,12 +104,11 @@ for (const [story, systems] of Object.entries({
   "kubernetes-lease": ["etcd", "kubernetes"],
   "e8-lock-zookeeper": ["zookeeper"],
 }))
-  test(`${story} contains only its own system, within 1.25 MB, and runs it`, {
+  test(`${story} contains only its own system, and runs it`, {
     tag: story === "fair-lock" ? [] : ["@long"],
   }, async ({ page, installed }) => {
     const { html } = exported(installed, story.startsWith("e8-") ? storyLink({}, story) : story);
     expect(systemsIn(html)).toEqual(systems);
-    expect(Buffer.byteLength(html)).toBeLessThanOrEqual(1_250_000);
     await connectTo(page, installed);
     await page.evaluate(() => mounted.do({ type: "crash", process: "n1" }));
     await expect(page.frameLocator("iframe").getByText("You crashed n1").first()).toBeAttached();
@@ -119,7 +119,7 @@ const CASES = new Map(ALL_STORIES.map((story) => [story.spec.config.lab?.system,
 test("every story, and a case of every lock, reruns in its own file", { tag: "@long" }, async ({ page, installed }) => {
   test.setTimeout(900_000);
   for (const { id } of [...NARRATED_STORIES, ...CASES.values()]) {
-    expect(Buffer.byteLength(exported(installed, id).html), id).toBeLessThanOrEqual(1_250_000);
+    exported(installed, id);
     await connectTo(page, installed);
     // Making a link runs the engine to the current moment.
     const link = await page.evaluate(() => mounted.seek("verdict").then(() => mounted.link()));
@@ -127,7 +127,7 @@ test("every story, and a case of every lock, reruns in its own file", { tag: "@l
   }
 });
 
-test("a run with thousands of writes stays within 1.25 MB, and plays", { tag: "@long" }, async ({
+test("a run with thousands of writes leaves out its replay to stay small, and plays", { tag: "@long" }, async ({
   page,
   installed,
 }) => {
@@ -138,7 +138,7 @@ test("a run with thousands of writes stays within 1.25 MB, and plays", { tag: "@
     runFileOf(recordingAt(ALL_SYSTEMS, plot, [], 242_000_000)),
   );
   const { url, html } = exported(installed, "long.lockstep.json");
-  expect(Buffer.byteLength(html)).toBeLessThanOrEqual(1_250_000);
+  expect(Buffer.byteLength(html)).toBeLessThanOrEqual(STANDALONE_BYTES_MAX);
   await page.goto(`${url}#present&stop=99`);
   await expect(page.locator("[data-stands]")).toContainText("v3999", { timeout: 45_000 });
 });

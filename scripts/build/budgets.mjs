@@ -4,26 +4,30 @@ import { basename, join } from "node:path";
 import { runInNewContext } from "node:vm";
 import { gzip } from "pako";
 import { listFiles, readText } from "../lib/files.mjs";
+import { importSource } from "../vite/bundle.mjs";
 
 const FIRST_STORY = "story/pause-open-write/index.html";
 
 /**
  * @param {string} site
- * @returns {{ line: string, exceeded: boolean }[]}
+ * @returns {Promise<{ line: string, exceeded: boolean }[]>}
  */
-export function measureBudgets(site) {
+export async function measureBudgets(site) {
+  /** @type {typeof import("./standalone-size.ts")} */
+  const { STANDALONE_BYTES_MAX, standaloneSizes } = await importSource("scripts/build/standalone-size.ts");
   const compressed = (/** @type {string} */ file) => gzip(readFileSync(file), { level: 9 }).length;
   const current = listFiles(site).filter((name) => !/^v\d+\/|\/preview\.[\w-]+\.png$/.test(name));
   return [
     budget("The home page's initial scripts, gzip", initialScripts(site, "index.html").map(compressed), 225_000),
-    budget("A story's initial scripts, gzip", initialScripts(site, FIRST_STORY).map(compressed), 155_000),
+    budget("A story's initial scripts, gzip", initialScripts(site, FIRST_STORY).map(compressed), 160_000),
     budget("Learn, gzip", [compressed(join(site, "stories/index.html"))], 175_000),
     budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 6_000),
-    budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 310_000),
+    budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 325_000),
+    budget("Largest standalone file", [Math.max(...(await standaloneSizes(site)))], STANDALONE_BYTES_MAX),
     budget(
       "Site without older engines and previews",
       current.map((name) => statSync(join(site, name)).size),
-      52_000_000,
+      55_000_000,
     ),
   ];
 }

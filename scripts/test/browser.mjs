@@ -68,7 +68,7 @@ export const endToEnd = (tier) => async (context) => {
 /** @type {Runner} */
 export const sizeBudgets = async () => {
   await buildEverything();
-  const budgets = [...measureBudgets(DIST), commandsBudget(COMMANDS)];
+  const budgets = [...(await measureBudgets(DIST)), commandsBudget(COMMANDS)];
   const failed = budgets.filter(({ exceeded }) => exceeded).length;
   return { ...result({ passed: budgets.length - failed, failed }), output: budgets.map(({ line }) => line).join("\n") };
 };

@@ -25,7 +25,7 @@ import { movingFrames } from "./moving-frames.ts";
 import type { RecordedRun } from "./recordings.ts";
 import { diagramAnswers, diagramFrames, diagramOpening } from "./space-time.ts";
 import { sliderCrashes, sliderInput } from "./slider.ts";
-import { firstView, homeLoads, initialScripts, SLOW_4G, STORY_PAGE } from "./story.ts";
+import { firstView, homeLoads, SLOW_4G, STORY_PAGE } from "./story.ts";
 import { measureWorkerSteps } from "./worker-steps.ts";
 
 type MeasurePage<T = Measurement> = (fixture: BrowserFixture, log: Log) => Promise<T>;
@@ -102,7 +102,6 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     },
     wait("list-slow-4g", 1_000, (fixture) => measureCatalogue(fixture, "list")),
     wait("story-from-list", 1_000, (fixture) => measureCatalogue(fixture, "story")),
-    atMost("initial-scripts", 135_000, "gzip bytes", inPage(initialScripts)),
     wait("slider-input", 100, (fixture) => sliderInput(fixture, "at once")),
     { ...wait("slider-prepared", 50, (fixture) => sliderInput(fixture, "prepared")), budget: null },
     wait("slider-crashes", 1_500, sliderCrashes),

@@ -71,12 +71,6 @@ export async function firstView(
   return { value: median(times), note: `the first story; cold cache, ${spread(times)}` };
 }
 
-/** Uses the slow network, so that files requested after first paint cannot arrive within a frame and be counted. */
-export async function initialScripts(fixture: BrowserFixture): Promise<Measurement> {
-  const scripts = (await visit(fixture, STORY_PAGE, SLOW_4G)).loaded.picture.filter((path) => path.endsWith(".js"));
-  return { value: bytesOf(fixture, scripts), note: `${scripts.length} files before first paint, including its replay` };
-}
-
 /** Compares the home page, and a `?story=` link that it forwards, with the story's own page. The visits take turns. */
 export async function homeLoads(
   fixture: BrowserFixture,
