@@ -18,7 +18,20 @@ const TYPES = new Map([
   [".woff2", "font/woff2"],
 ]);
 
-/** @typedef {(path: string) => Promise<ReadonlyMap<string, Buffer>>} Site the files needed to answer a request for a path */
+/**
+ * Gives the files that are needed to answer a request for a path.
+ *
+ * @typedef {(path: string, request?: Pick<import("node:http").IncomingMessage, "url" | "headers">) => Promise<ReadonlyMap<string, Buffer>>} Site
+ */
+
+/** A site that builds its files on request rejects with this, rather than keep a browser waiting for a page. */
+export class NotReadyError extends Error {
+  /** @param {string} notice the HTML to show instead */
+  constructor(notice) {
+    super("The page is still being built.");
+    this.notice = notice;
+  }
+}
 
 export const DEFAULT_PORT = 4_173;
 
@@ -55,10 +68,17 @@ export function folderSite(folder) {
  * @returns {import("node:http").RequestListener}
  */
 export function siteHandler(site) {
-  return ({ url = "/" }, response) => {
-    site(fileAt(url))
+  return (request, response) => {
+    const { url = "/" } = request;
+    site(fileAt(url), request)
       .then((files) => respond((path) => files.get(path), url, response))
-      .catch(({ message }) => response.writeHead(503, { "content-type": PLAIN }).end(`${message}\n`));
+      .catch((error) =>
+        error instanceof NotReadyError
+          ? response
+              .writeHead(202, { "content-type": TYPES.get(".html"), "cache-control": "no-store" })
+              .end(error.notice)
+          : response.writeHead(503, { "content-type": PLAIN }).end(`${error.message}\n`),
+      );
   };
 }
 

@@ -5,6 +5,7 @@ import { listFiles, readJson, readText, remove, ROOT } from "../scripts/lib/file
 import { run, start } from "../scripts/lib/process.mjs";
 import { leader, member, members, currentLeader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { section } from "./header.ts";
 import { printedAddress } from "./program.ts";
 import { SITE } from "./site.ts";
 
@@ -25,9 +26,9 @@ async function withServer(cwd: string, script: string, visit: (url: string) => P
   return (await exit).output;
 }
 
-test("npm start without git history warns, builds only the page, and a click crashes the leader", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a cold npm start without git history warns, serves the page first, and opens Learn after a notice", async ({
+  page,
+}) => {
   const folder = await mkdtemp(join(tmpdir(), "lockstep 锁-"));
   // A parent folder called "engine" must not make the bundler take every module for a part of the engine.
   const copy = join(folder, "engine/lockstep");
@@ -38,6 +39,12 @@ test("npm start without git history warns, builds only the page, and a click cra
     await symlink(join(ROOT, "node_modules"), join(copy, "node_modules"), "junction");
     const output = await withServer(copy, "start", async (url) => {
       await page.goto(url);
+      await section(page, "Learn").click();
+      await expect(page.getByRole("heading")).toHaveText("Building Learn…");
+      await expect(page.getByRole("link", { name: /^Start the tour/ })).toBeVisible({ timeout: 120_000 });
+      await page.goto(`${url}compare/#which`);
+      await expect(page.getByRole("heading")).toHaveText("Building the cases and comparisons…");
+      await page.getByRole("link", { name: "Go to the home page" }).click();
       const { id } = await currentLeader(page);
       await member(page, id).click();
       await expect(member(page, id)).toHaveAccessibleName(/crashed/);

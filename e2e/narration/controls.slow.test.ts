@@ -7,6 +7,7 @@ import { type Coordinator, isEqual, present, type ProcessId, TIMER_RULES } from 
 import { A, B } from "../../engine/labs/stories/parts.ts";
 import { NO_DOWNTIMES, type Plot, plotOf } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { cardOf } from "../../engine/story/controls/card.ts";
 import { CONTROLS } from "../../engine/story/controls/index.ts";
 import { storyOfControl } from "../../engine/story/controls/stories.ts";
 import { createExtendedApi } from "../../engine/worker/extended-api.ts";
@@ -142,6 +143,16 @@ it("a drag simulates only the values at which the engine is free, and ends on th
   const { player, runs } = playerOf("work");
   await Promise.all([0, 1, 2, 3, 4].map((index) => player.choose(index)));
   expect([runs.length, player.state.chapter.first, player.slider.getState().wanted]).toEqual([1, 4, null]);
+});
+
+it("a card on Learn shows what its slider does, and a wrongly declared tone is refused", () => {
+  for (const control of CONTROLS) {
+    const { values, initial } = playerOf(control.name).player.control;
+    expect(values, control.name).toMatchObject(cardOf(control, replayOf).values);
+    expect(cardOf(control, replayOf).label, control.name).toEqual(values[initial]!.label);
+  }
+  const wrong = { ...CONTROLS[0]!, tones: { 1: "good", 10: "warn", 17: "bad" } } as const;
+  expect(() => storyOfControl(wrong, replayOf)).toThrow('The slider pause is "bad" at 16');
 });
 
 it("a command withdraws the sentence", async () => {

@@ -12,8 +12,8 @@ import { targetsFor } from "./targets.mjs";
 const CACHE = join(ROOT, ".tmp/build");
 
 export class Builder {
-  /** Whether further builds yield the processor to the user's browser. */
-  lowPriority = false;
+  /** @type {(name: string) => boolean} whether a target's build yields the processor to other programs */
+  isLowPriority = () => false;
   /** @type {Map<string, Promise<string>>} */
   #results = new Map();
   #options;
@@ -73,7 +73,7 @@ export class Builder {
     return await cached(join(CACHE, name), keyOf, async (out) => {
       this.#report(`Building ${title} …`);
       const elapsed = stopwatch();
-      const job = JSON.stringify({ name, out, folders, options: this.#options, lowPriority: this.lowPriority });
+      const job = JSON.stringify({ name, out, folders, options: this.#options, lowPriority: this.isLowPriority(name) });
       const env = { NODE_ENV: "production" };
       const args = [...V8_FLAGS, "scripts/build/job.mjs", job];
       const { code, output } = await start(process.execPath, args, { env, output: "keep" }).exit;

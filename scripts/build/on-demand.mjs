@@ -1,8 +1,11 @@
-/** Serves the site from a checkout. A request waits for the target that its URL belongs to. */
-import { filesIn } from "../../bin/server.mjs";
+/** Serves the site from a checkout, and builds its targets as they are needed. */
 import { log } from "../lib/log.mjs";
 import { Builder } from "./builder.mjs";
+import { lazySite } from "./lazy-site.mjs";
 import { availableReleases } from "./released-engines.mjs";
+
+/** Learn is one click from the home page. Any other build yields the processor to these and to the user's browser. */
+const URGENT = ["replays", "learn-input", "learn", "lessons"];
 
 /** @returns {import("../../bin/artifacts.mjs").Artifacts & { buildRest: () => Promise<void> }} */
 export function onDemand() {
@@ -16,38 +19,10 @@ export function onDemand() {
     commands: () => new Builder({}, () => undefined).files("commands"),
     async buildRest() {
       const builder = await siteBuilder();
-      builder.lowPriority = true;
-      // A visitor opens another story sooner than a slider.
-      await builder.build("replays");
-      for (const name of builder.siteTargets({ downloads: false })) await builder.build(name);
+      builder.isLowPriority = (name) => !URGENT.includes(name);
+      for (const name of ["learn", "lessons", "manual", ...builder.siteTargets({ downloads: false })])
+        await builder.build(name);
       log("The catalogue, embeds and examples are ready.");
     },
-  };
-}
-
-/**
- * @param {Builder} builder
- * @param {string} path
- */
-export function targetAt({ targets }, path) {
-  return Object.keys(targets).find((name) => targets[name]?.serves?.test(path)) ?? "app";
-}
-
-/**
- * @param {Builder} builder
- * @returns {import("../../bin/server.mjs").Site}
- */
-export function lazySite(builder) {
-  /** @type {Map<string, Map<string, Buffer>>} */
-  const loaded = new Map();
-  const load = async (/** @type {string} */ path) => {
-    const folder = await builder.files(targetAt(builder, path));
-    const files = loaded.get(folder) ?? filesIn(folder);
-    loaded.set(folder, files);
-    return files;
-  };
-  return async (path) => {
-    const files = await load(path);
-    return files.has(path) || files.has(`${path}/index.html`) ? files : await load("/404.html");
   };
 }

@@ -16,6 +16,19 @@ export async function buildReplays(job) {
   writeReplays(job, NARRATED_STORIES.map(replayOf));
 }
 
+/**
+ * @param {import("./targets.mjs").Job} job
+ * @param {readonly string[]} [only] story ids. Default: all
+ */
+export async function buildLearnInput({ out }, only) {
+  write(join(out, "learn.json"), JSON.stringify((await loadStories()).learnInput(only)));
+}
+
+/** @param {import("./targets.mjs").Job} job */
+export async function buildOutcomes({ out }) {
+  write(join(out, "outcomes.json"), JSON.stringify((await loadStories()).outcomes()));
+}
+
 /** @param {import("./targets.mjs").Job} job */
 export async function buildSliders(job) {
   const { controlStories, replayOf } = await loadStories();
@@ -41,19 +54,22 @@ export function literal(value) {
   return `JSON.parse('${JSON.stringify(value).replaceAll(/['\\]/g, "\\$&")}')`;
 }
 
-/**
- * @param {import("./targets.mjs").Job} job
- * @param {readonly string[]} [only] story ids. Default: all
- */
-export async function buildOutcomes({ out }, only) {
-  write(join(out, "outcomes.json"), JSON.stringify((await loadStories()).outcomes(only)));
-}
-
 /** @type {(folder: string) => import("./story-data.ts").BuiltReplay[]} */
 export const readReplays = (folder) => readJson(folder, "replays.json");
 
-/** @type {(folder: string) => Awaited<ReturnType<StoryData["outcomes"]>>} */
-export const readOutcomes = (folder) => readJson(folder, "outcomes.json");
+/** @type {(folder: string) => ReturnType<StoryData["learnInput"]>} */
+export const readLearnInput = (folder) => readJson(folder, "learn.json");
+
+/**
+ * A site with only some stories has no cases.
+ *
+ * @param {import("./targets.mjs").Job} job
+ * @returns {readonly import("../../engine/outcomes.ts").RunOutcome[]}
+ */
+export function readOutcomes({ needs, folderOf }) {
+  if (!needs.includes("outcomes")) return readLearnInput(folderOf("learn-input")).lessons;
+  return readJson(folderOf("outcomes"), "outcomes.json");
+}
 
 /**
  * A site with only some stories has no sliders.

@@ -1,6 +1,6 @@
 import { fileAt, siteHandler } from "../../bin/server.mjs";
 import { Builder } from "../build/builder.mjs";
-import { lazySite, targetAt } from "../build/on-demand.mjs";
+import { lazySite, targetsAt } from "../build/lazy-site.mjs";
 import { readText, ROOT } from "../lib/files.mjs";
 
 /**
@@ -20,9 +20,9 @@ export function devSite() {
     configureServer(server) {
       const open = async () =>
         lazySite(new Builder({ devIndex: await server.transformIndexHtml("/", readText(ROOT, "index.html")) }));
-      const handler = siteHandler(async (path) => (await (site ??= open()))(path));
+      const handler = siteHandler(async (path, request) => (await (site ??= open()))(path, request));
       server.middlewares.use((request, response, next) =>
-        targetAt(routes, fileAt(request.url ?? "/")) === "app" ? next() : handler(request, response),
+        targetsAt(routes, fileAt(request.url ?? "/")).includes("app") ? next() : handler(request, response),
       );
     },
   };

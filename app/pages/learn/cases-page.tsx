@@ -1,5 +1,5 @@
 /** The table of cases, at `cases/`, and the links to it on Learn. */
-import type { CaseOutcome, RunOutcome } from "../../../engine/outcomes.ts";
+import type { CaseOutcome, RunInfo } from "../../../engine/outcomes.ts";
 import { LAB_MESSAGES } from "../../views/live/panels/lab/messages.ts";
 import { axisFor } from "./axis.ts";
 import type { Page } from "./compare/compare-pages.tsx";
@@ -8,9 +8,9 @@ import { Bilingual, ENGLISH } from "./messages.tsx";
 import { Row } from "./rows.tsx";
 import { Axis, Legend } from "./thumbnail.tsx";
 
-export const groupOf = ({ program, subject }: RunOutcome): string => program?.lock ?? subject;
+export const groupOf = ({ program, subject }: RunInfo): string => program?.lock ?? subject;
 
-const groupsOf = (cases: readonly CaseOutcome[]): string[] => [...new Set(cases.map(groupOf))];
+const groupsOf = (cases: readonly RunInfo[]): string[] => [...new Set(cases.map(groupOf))];
 
 export function casesPage(cases: readonly CaseOutcome[]): Page {
   const title: Page["title"] = (strings) => strings.cases(cases.length);
@@ -33,7 +33,7 @@ export function casesPage(cases: readonly CaseOutcome[]): Page {
 }
 
 /** Released links such as `stories/#redlock` target these. `search/start.ts` follows the one that is targeted. */
-export function CaseLinks({ cases }: { readonly cases: readonly CaseOutcome[] }) {
+export function CaseLinks({ cases }: { readonly cases: readonly RunInfo[] }) {
   return (
     <p className="cases ways">
       <a href="../cases/">

@@ -1,37 +1,29 @@
 /** Learn, at `stories/`. `search/results.ts` fills the search results with copies of its rows. */
 import { SECOND } from "../../../engine/index.ts";
-import { courseOf, inCourseOrder, type RunOutcome } from "../../../engine/outcomes.ts";
+import { courseOf, inCourseOrder, type LearnInput } from "../../../engine/outcomes.ts";
 import { CaseLinks } from "./cases-page.tsx";
-import { compareEntries } from "./compare/compare-pages.tsx";
 import { challengeEntries, Chapters, Course, NextStep, Progress } from "./course.tsx";
 import { DOORS, doorEntries } from "./landing/pages.tsx";
-import { headingOf, isCase, isStory } from "./entry.ts";
+import { headingOf } from "./entry.ts";
 import { listingEntries, lockEntries } from "./lock-entries.ts";
 import { Bilingual, CHINESE, ENGLISH } from "./messages.tsx";
 import { paperEntries } from "./paper-names.ts";
 import { questionEntries, Questions } from "./questions.tsx";
 import { pageOf, PageRow, Row } from "./rows.tsx";
-import { type Slider, sliderEntries, Sliders } from "./sliders.tsx";
-import { Axis, Legend } from "./thumbnail.tsx";
+import { Sliders } from "./sliders.tsx";
+import { Axis, FullLegend } from "./thumbnail.tsx";
 
 /** Offered for a query that finds nothing. */
 const STARTING_POINTS = ["first-election", "one-put", "pause-open-write"];
 
-export function ListPage({
-  outcomes,
-  sliders,
-}: {
-  readonly outcomes: readonly RunOutcome[];
-  readonly sliders: readonly Slider[];
-}) {
-  const [stories, cases] = [inCourseOrder(outcomes.filter(isStory)), outcomes.filter(isCase)];
+/** The search loads the rows of cases, comparisons and sliders when it is first used. */
+export function ListPage({ lessons, cases, sliders }: LearnInput) {
+  const stories = inCourseOrder(lessons);
   const steps = courseOf(stories);
   const pages = [
     ...doorEntries(),
-    ...compareEntries(outcomes),
     ...challengeEntries(steps),
     ...questionEntries(),
-    ...sliderEntries(sliders),
     ...paperEntries(),
     ...lockEntries(),
     ...listingEntries(),
@@ -60,7 +52,7 @@ export function ListPage({
         </ul>
       </div>
       <div className="results">
-        <Legend of={outcomes} />
+        <FullLegend />
         <Axis axis={SECOND} />
         <ul className="rows" />
       </div>

@@ -1,24 +1,25 @@
-/** The catalogue's files, for `scripts/build/catalogue.mjs`. Only `search/` of this folder runs in a browser. */
+/** The files of Learn and of the catalogue, for `scripts/build/catalogue.mjs`. Only `search/` of this folder runs in a browser. */
 import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
-import type { RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
+import type { LearnInput, RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { type Question, QUESTIONS } from "../../../engine/questions.ts";
+import type { StoryScript } from "../../../engine/replay.ts";
 import { storyPath } from "../../shared/url/site.ts";
 import { indexFile } from "./search/index-files.ts";
 import { casesPage } from "./cases-page.tsx";
-import { comparePages } from "./compare/compare-pages.tsx";
+import { compareEntries, comparePages, type Page } from "./compare/compare-pages.tsx";
 import { doorPages } from "./landing/pages.tsx";
 import { isCase, isStory } from "./entry.ts";
 import { ListPage } from "./list-page.tsx";
 import { type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
-import { postersOf, previewsOf } from "./posters.ts";
+import { posterSubjectsFile, postersOf, previewsOf } from "./posters.ts";
 import { QuestionPage, questionPath } from "./questions.tsx";
-import { Row } from "./rows.tsx";
-import type { Slider } from "./sliders.tsx";
+import { PageRow, Row } from "./rows.tsx";
+import { sliderEntry } from "./sliders.tsx";
 import { type Assets, assetFiles, body, type PageShell, staticPage } from "./static-page.tsx";
 import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
-import { defaultImageTags, metas, questionTags, tags, tagsOf } from "./tags.tsx";
+import { defaultImageTags, metas, questionTags, type Tags, tags, tagsOf } from "./tags.tsx";
 
 export interface SiteInput extends PageShell {
   /** The home page, if its scripts differ from those of `index`. */
@@ -33,66 +34,79 @@ export interface SiteInput extends PageShell {
 
 const ASSETS: Assets = { style, path: "stories/plain" };
 
-export function pagesOf(
-  outcomes: readonly RunOutcome[],
-  sliders: readonly Slider[],
-  site: SiteInput,
-): ReadonlyMap<string, string> {
-  const cases = outcomes.filter(isCase);
-  const caseRows = cases.map((one) => <Row key={one.id} outcome={one} axis={one.endsAt} />);
-  const list = body(<ListPage outcomes={outcomes} sliders={sliders} />, "../", "learn");
-  const preview = site.url === undefined ? {} : defaultImageTags(site.url);
-  return new Map([
+type SiteFile = [path: string, text: string];
+
+const defaultPreviewOf = ({ url }: SiteInput): Tags => (url === undefined ? {} : defaultImageTags(url));
+
+/** Learn, and the pages beside it that need no case to be run. */
+export function learnFiles(input: LearnInput, site: SiteInput): SiteFile[] {
+  const { lessons, cases } = input;
+  const ids = [...lessons, ...cases].map(({ id }) => id);
+  return [
     [
       "/stories/index.html",
       staticPage(site, ASSETS, {
-        tags: tags(({ learn }) => learn, ENGLISH.about, ENGLISH, preview),
-        content: list,
+        tags: tags(({ learn }) => learn, ENGLISH.about, ENGLISH, defaultPreviewOf(site)),
+        content: body(<ListPage {...input} />, "../", "learn"),
         lateScript: site.searchScript,
       }),
     ],
     [
       "/404.html",
       staticPage(site, ASSETS, {
-        tags: tags(({ noPage }) => noPage, ENGLISH.wayOn, ENGLISH, preview),
-        content: body(
-          <MissingPage root={site.url && new URL(site.url).pathname} ids={outcomes.map(({ id }) => id)} />,
-          UP,
-        ),
+        tags: tags(({ noPage }) => noPage, ENGLISH.wayOn, ENGLISH, defaultPreviewOf(site)),
+        content: body(<MissingPage root={site.url && new URL(site.url).pathname} ids={ids} />, UP),
       }),
     ],
-    indexFile("cases", renderToStaticMarkup(caseRows)),
     ...assetFiles(site.linkedScript, ASSETS),
-    ...[...comparePages(outcomes), ...doorPages(outcomes), casesPage(cases)].map(
-      ({ path, root, title, description, main }): [string, string] => [
-        `${path}index.html`,
-        staticPage(site, ASSETS, {
-          tags: tags(title, description, ENGLISH, preview),
-          content: body(main, root, path.startsWith("/compare/") ? undefined : "learn"),
-          root,
-        }),
-      ],
-    ),
-    ...storyPagesOf(outcomes, site),
+    ...doorPages(lessons).map((page) => plainPageOf(site, page)),
     ...QUESTIONS.flatMap((question) => [ENGLISH, CHINESE].map((strings) => questionPageOf(site, question, strings))),
     ...homeOf(site),
-  ]);
+  ];
+}
+
+/** The cases and comparisons, and the part of the search index that needs every run. */
+export async function catalogueFiles(
+  outcomes: readonly RunOutcome[],
+  sliders: readonly StoryScript[],
+  site: SiteInput,
+): Promise<SiteFile[]> {
+  const cases = outcomes.filter(isCase);
+  const rows = [
+    ...[...compareEntries(outcomes), ...sliders.map(sliderEntry)].map((page) => <PageRow key={page.id} page={page} />),
+    ...cases.map((one) => <Row key={one.id} outcome={one} axis={one.endsAt} />),
+  ];
+  return [
+    indexFile("cases", renderToStaticMarkup(rows)),
+    ...[...comparePages(outcomes), casesPage(cases)].map((page) => plainPageOf(site, page)),
+    ...storyFiles(cases, site),
+    await posterSubjectsFile(outcomes),
+  ];
+}
+
+function plainPageOf(site: SiteInput, { path, root, title, description, main }: Page): SiteFile {
+  return [
+    `${path}index.html`,
+    staticPage(site, ASSETS, {
+      tags: tags(title, description, ENGLISH, defaultPreviewOf(site)),
+      content: body(main, root, path.startsWith("/compare/") ? undefined : "learn"),
+      root,
+    }),
+  ];
 }
 
 /** Each story's own pages and posters. */
-export function storyPagesOf(outcomes: readonly RunOutcome[], site: SiteInput): ReadonlyMap<string, string> {
-  return new Map(
-    outcomes.flatMap((outcome) => [
-      pageOf(site, outcome, ENGLISH),
-      pageOf(site, outcome, CHINESE),
-      ...postersOf(outcome),
-      ...(site.url === undefined ? [] : previewsOf(outcome)),
-    ]),
-  );
+export function storyFiles(outcomes: readonly RunOutcome[], site: SiteInput): SiteFile[] {
+  return outcomes.flatMap((outcome) => [
+    pageOf(site, outcome, ENGLISH),
+    pageOf(site, outcome, CHINESE),
+    ...postersOf(outcome),
+    ...(site.url === undefined ? [] : previewsOf(outcome)),
+  ]);
 }
 
 /** Link previews run no script and request no language, so each language has its own page. */
-function pageOf(site: SiteInput, outcome: RunOutcome, strings: CatalogStrings): [string, string] {
+function pageOf(site: SiteInput, outcome: RunOutcome, strings: CatalogStrings): SiteFile {
   const named = tagsOf(outcome, strings, site.url);
   const page = isStory(outcome)
     ? storyPage(site, outcome, named)
@@ -100,7 +114,7 @@ function pageOf(site: SiteInput, outcome: RunOutcome, strings: CatalogStrings): 
   return fileOf(storyPath(outcome.id, strings.sandbox.lang), page, strings);
 }
 
-function questionPageOf(site: SiteInput, question: Question, strings: CatalogStrings): [string, string] {
+function questionPageOf(site: SiteInput, question: Question, strings: CatalogStrings): SiteFile {
   const path = questionPath(question) + (strings === CHINESE ? "zh.html" : "");
   const page = staticPage(site, ASSETS, {
     tags: questionTags(question, path, strings, site.url),
@@ -111,12 +125,12 @@ function questionPageOf(site: SiteInput, question: Question, strings: CatalogStr
   return fileOf(path, page, strings);
 }
 
-function fileOf(path: string, page: string, { sandbox }: CatalogStrings): [string, string] {
+function fileOf(path: string, page: string, { sandbox }: CatalogStrings): SiteFile {
   return [`/${path.replace(/\/$/, "/index.html")}`, page.replace('lang="en"', `lang="${sandbox.lang}"`)];
 }
 
 /** The home page has no `og:url`, which would strip the fragment from links to runs. */
-function homeOf({ index, home = index, url }: SiteInput): [string, string][] {
+function homeOf({ index, home = index, url }: SiteInput): SiteFile[] {
   if (url === undefined) return [];
   const preview = metas({ "og:title": "Lockstep", ...defaultImageTags(url) });
   return [["/index.html", home.replace(/<meta\s+property="og:image"[^>]*>/, () => preview)]];
@@ -137,5 +151,3 @@ function storyPage({ index }: SiteInput, story: StoryOutcome, named: string): st
     return html.replace(place, () => text);
   }, bare);
 }
-
-export { posterSubjectsFile } from "./posters.ts";

@@ -1,34 +1,29 @@
 /** The sliders on Learn. A card shows the run at the initial value, above a track with every value's outcome. */
 import { present } from "../../../engine/index.ts";
-import type { StoryOutcome } from "../../../engine/outcomes.ts";
-import { Bilingual, type CatalogStrings } from "./messages.tsx";
+import type { SliderCard } from "../../../engine/outcomes.ts";
+import type { StoryScript } from "../../../engine/replay.ts";
+import { Bilingual } from "./messages.tsx";
 import type { PageEntry } from "./rows.tsx";
 import { ReplayThumbnail } from "./thumbnail.tsx";
 
-/** A slider's script, and its replay at the initial value. */
-export type Slider = Pick<StoryOutcome, "script" | "replay">;
+const pathOf = (name: string): string => `?control=${name}`;
 
-const controlOf = ({ script }: Slider) => present(script.control, "a slider");
-const pathOf = (slider: Slider): string => `?control=${controlOf(slider).name}`;
-
-function captionOf(slider: Slider, part: "title" | "text", { of, sliders }: CatalogStrings): string {
-  const { values, initial } = controlOf(slider);
+/** A slider as a result of the search, which also finds it by the verdict of any value. */
+export function sliderEntry({ control, title, topic, scenes }: StoryScript): PageEntry {
+  const { name, values, initial } = present(control, "a slider");
   const { label } = present(values[initial], "the initial value");
-  const scene = present(slider.script.scenes[initial], "its scene");
-  return sliders.caption(of(label), of(scene[part]));
+  const { text } = present(scenes[initial], "its scene");
+  return {
+    id: `control-${name}`,
+    path: pathOf(name),
+    kind: "slider",
+    title: ({ of }) => of(title),
+    about: ({ of, sliders }) => sliders.caption(of(label), of(text)),
+    more: [...topic, ...new Set(scenes.flatMap((scene) => scene.title))].join(" "),
+  };
 }
 
-export const sliderEntries = (sliders: readonly Slider[]): PageEntry[] =>
-  sliders.map((slider) => ({
-    id: `control-${controlOf(slider).name}`,
-    path: pathOf(slider),
-    kind: "slider",
-    title: ({ of }) => of(slider.script.title),
-    about: (strings) => captionOf(slider, "text", strings),
-    more: [...slider.script.topic, ...new Set(slider.script.scenes.flatMap(({ title }) => title))].join(" "),
-  }));
-
-export function Sliders({ sliders }: { readonly sliders: readonly Slider[] }) {
+export function Sliders({ sliders }: { readonly sliders: readonly SliderCard[] }) {
   return (
     <section className="sliders" aria-labelledby="sliders">
       <h2 id="sliders">
@@ -38,29 +33,29 @@ export function Sliders({ sliders }: { readonly sliders: readonly Slider[] }) {
         </small>
       </h2>
       {sliders.map((slider) => (
-        <Card key={pathOf(slider)} slider={slider} />
+        <Card key={slider.name} slider={slider} />
       ))}
     </section>
   );
 }
 
-function Card({ slider }: { readonly slider: Slider }) {
-  const { values, initial } = controlOf(slider);
+function Card({ slider }: { readonly slider: SliderCard }) {
+  const { name, question, values, initial, label, verdict, replay } = slider;
   return (
-    <a href={`../${pathOf(slider)}`}>
+    <a href={`../${pathOf(name)}`}>
       <b>
-        <Bilingual render={({ of }) => of(slider.script.title)} />
+        <Bilingual render={({ of }) => of(question)} />
       </b>
-      <ReplayThumbnail replay={slider.replay} />
+      <ReplayThumbnail replay={replay} />
       <p className="slider-track" aria-hidden>
         <small>{values[0]?.tick}</small>
-        {values.map(({ value, tone }, i) => (
-          <i key={value} data-tone={tone} data-initial={i === initial || undefined} />
+        {values.map(({ value, tone }) => (
+          <i key={value} data-tone={tone} data-initial={value === initial || undefined} />
         ))}
         <small>{values.at(-1)?.tick}</small>
       </p>
       <small>
-        <Bilingual render={(strings) => captionOf(slider, "title", strings)} />
+        <Bilingual render={({ of, sliders }) => sliders.caption(of(label), of(verdict))} />
       </small>
     </a>
   );

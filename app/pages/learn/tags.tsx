@@ -32,7 +32,7 @@ export function questionTags(question: Question, path: string, own: CatalogStrin
   return tags(({ of }) => of(title), own.of(answer), own, preview);
 }
 
-type Tags = Readonly<Record<string, string>>;
+export type Tags = Readonly<Record<string, string>>;
 
 /** For the pages that show no single run. The image is in `public/`. */
 export function defaultImageTags(url: string): Tags {

@@ -144,9 +144,18 @@ export function Axis({ axis }: { readonly axis: Micros }) {
 /** A legend of only the marks that these runs use. */
 export function Legend({ of }: { readonly of: readonly RunOutcome[] }) {
   const used = new Set(of.flatMap((run) => lanesIn(run)).flatMap(({ bands }) => bands.map(({ kind }) => kind)));
+  return <LegendOf kinds={KINDS.filter((kind) => used.has(kind))} />;
+}
+
+/** The search hides the marks that its results do not use. */
+export function FullLegend() {
+  return <LegendOf kinds={KINDS} />;
+}
+
+function LegendOf({ kinds }: { readonly kinds: readonly Kind[] }) {
   return (
     <ul className="legend" aria-hidden>
-      {KINDS.filter((kind) => used.has(kind)).map((kind) => (
+      {kinds.map((kind) => (
         <li key={kind} data-kind={kind}>
           <svg>
             <Mark band={{ kind, from: 0, to: 1, label: "" }} x={0} width={1} room={1} fill={null} />

@@ -14,6 +14,11 @@ export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<St
   /** In ascending order. */
   readonly values: readonly number[];
   readonly initial: number;
+  /**
+   * The outcome's tone from each of these values on. Learn shows the tones without running every value, and
+   * `recordControl` checks them against the runs.
+   */
+  readonly tones: Readonly<Record<number, ControlValue["tone"]>>;
   readonly unit: string;
   /** The story time at which the picture begins, in seconds. Default: 0. */
   readonly from?: number;
@@ -45,6 +50,13 @@ export const LUCKY: Pick<ControlOutcome, "tone" | "verdict"> = { tone: "warn", v
 
 export const timeOf = (fact: Fact, replay: Replay, from: Micros = 0): Micros =>
   present(firstAt(fact, replay, from), `a time at which "${fact.is}" holds`);
+
+export function declaredTone({ name, values, tones }: Control, value: number): ControlValue["tone"] {
+  const declared = values.flatMap((one) => (one <= value ? (tones[one] ?? []) : []));
+  return present(declared.at(-1), `a tone for ${value} in the slider ${name}`);
+}
+
+export const tickOf = ({ unit }: Control, value: number): string => `${value} ${unit}`.trim();
 
 export const range = (first: number, last: number): number[] =>
   Array.from({ length: last - first + 1 }, (_, i) => first + i);

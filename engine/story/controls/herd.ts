@@ -12,6 +12,7 @@ export const WAITERS: Control = {
   question: ["How fast does a herd grow?", "惊群的代价增长有多快？"],
   values: range(1, 10),
   initial: 8,
+  tones: { 1: "good", 2: "warn" },
   unit: "",
   speed: 0.3,
   show: "lock",

@@ -21,6 +21,7 @@ export const MEMBERS: Control = {
   question: ["Why an odd number of members?", "为什么成员数是奇数？"],
   values: range(1, 7),
   initial: 4,
+  tones: { 1: "bad", 3: "good", 4: "warn", 5: "good", 6: "warn", 7: "good" },
   unit: "",
   speed: 0.05,
   show: "servers",

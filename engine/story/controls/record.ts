@@ -7,14 +7,17 @@ import { SECOND } from "../../base/units.ts";
 import { never } from "../claims.ts";
 import type { ReplaySource } from "../solved.ts";
 import { controlStoryId, type RecordedControl, type ScriptedStory, type StoryScene } from "../story-data.ts";
-import type { Control } from "./control.ts";
+import { type Control, declaredTone, tickOf } from "./control.ts";
 
 export function recordControl(control: Control, { script }: ScriptedStory, replayOf: ReplaySource): ScriptedStory {
-  const { name, story, question, values, unit, timeOf, measure, speed, staging, show, from = 0 } = control;
+  const { name, story, question, values, timeOf, measure, speed, staging, show, from = 0 } = control;
   const runs = values.map((value) => {
     const plot = control.plot(value);
     return { value, plot, label: control.label(value), ...control.outcome(replayOf(plot), value) };
   });
+  for (const { value, tone } of runs)
+    if (tone !== declaredTone(control, value))
+      throw new Error(`The slider ${name} is "${tone}" at ${value}, which its field tones does not say.`);
   const initial = values.indexOf(control.initial);
   const [first, last] = [present(values[0], "a value"), present(values.at(-1), "a value")];
   const scenes = runs.map(
@@ -39,7 +42,7 @@ export function recordControl(control: Control, { script }: ScriptedStory, repla
     values: runs.map(({ value, label, tone, verdict }, i) => ({
       value,
       label,
-      tick: `${value} ${unit}`.trim(),
+      tick: tickOf(control, value),
       tone,
       // A talk stops at both ends, at the initial value, and on each side of a change of outcome.
       isStop: i === initial || [runs[i - 1], runs[i + 1]].some((other) => other?.verdict[0] !== verdict[0]),

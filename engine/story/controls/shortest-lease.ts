@@ -24,6 +24,7 @@ export const SHORTEST_LEASE: Control = {
   question: ["How short can a lease be?", "租约最短可以多短？"],
   values: range(1, 8),
   initial: 1,
+  tones: { 1: "bad", 3: "warn", 6: "good" },
   unit: "s",
   speed: 1,
   show: "lock",

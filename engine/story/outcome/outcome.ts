@@ -5,6 +5,7 @@ import type { Anomaly } from "../../scenario/stories/story.ts";
 import type { LabSetup } from "../../systems/contract/config.ts";
 import type { Account } from "../../trace/account.ts";
 import type { Chapter } from "../chapter.ts";
+import type { SliderCard } from "../controls/card.ts";
 import type { Replay } from "../replay.ts";
 import type { StoryScript } from "../story-data.ts";
 
@@ -44,7 +45,8 @@ export type StoryEnding =
   /** In a lab without any of these outcomes, `count` of the clients finished. */
   | { readonly is: "finished"; readonly count: number; readonly of: number };
 
-interface Run {
+/** What is known about a story or case without running it. */
+export interface RunInfo {
   readonly id: string;
   readonly subject: "lock" | "raft" | "etcd";
   readonly program: { readonly lock: LabSystem; readonly variant: string; readonly system: string } | null;
@@ -63,7 +65,7 @@ export interface LabSummary {
   readonly wakeUps: number;
 }
 
-export interface CaseOutcome extends Run {
+export interface CaseOutcome extends RunInfo {
   /** Only the account is kept, because a replay takes far longer to record and there are many cases. */
   readonly account: Account;
   readonly ending: StoryEnding;
@@ -74,7 +76,7 @@ export interface CaseOutcome extends Run {
   readonly opening?: { readonly at: Micros; readonly replay: Replay };
 }
 
-export interface StoryOutcome extends Run {
+export interface StoryOutcome extends RunInfo {
   readonly script: StoryScript;
   /** Set if the story's run is also a row in a comparison. */
   readonly asCase?: CaseOutcome;
@@ -85,3 +87,10 @@ export interface StoryOutcome extends Run {
 }
 
 export type RunOutcome = CaseOutcome | StoryOutcome;
+
+/** The data of the page Learn. It is ready long before the catalogue's, because no case has to be run. */
+export interface LearnInput {
+  readonly lessons: readonly StoryOutcome[];
+  readonly cases: readonly RunInfo[];
+  readonly sliders: readonly SliderCard[];
+}

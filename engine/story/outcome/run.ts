@@ -15,39 +15,47 @@ import { run } from "../../verify/run.ts";
 import { Simulation } from "../../verify/simulation.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
 import { type ReplaySource, solveChapter } from "../solved.ts";
-import type { Story } from "../story-data.ts";
+import type { ScriptedStory, Story } from "../story-data.ts";
 import { endingOf } from "./ending.ts";
-import type { CaseOutcome, RunOutcome } from "./outcome.ts";
+import type { CaseOutcome, RunInfo, RunOutcome, StoryOutcome } from "./outcome.ts";
 
 type RunResult = Pick<CaseOutcome, "account" | "ending" | "summary" | "isEndless">;
 
-export function outcomeOf(story: Story, replayOf: ReplaySource): RunOutcome {
-  const { id, script } = story;
-  const { lab, system } = story.spec.config;
-  const about = {
+export function infoOf({ id, spec, endsAt }: Story): RunInfo {
+  const { lab, system } = spec.config;
+  return {
     id,
     subject: lab !== undefined ? "lock" : system === "etcd" ? "etcd" : "raft",
     program: lab === undefined ? null : { lock: lab.system, variant: lab.variant, system: backingSystemOf(lab.system) },
-    endsAt: inMicros(story.endsAt),
-  } as const;
+    endsAt: inMicros(endsAt),
+  };
+}
+
+export function outcomeOf(story: Story, replayOf: ReplaySource): RunOutcome {
+  const { id, script } = story;
+  const { lab } = story.spec.config;
+  const about = infoOf(story);
   if (script === undefined)
     return {
       ...about,
       ...openingOf(story, replayOf),
       ...(lab === undefined ? runRuleCase(story, replayOf) : runLab(story, lab)),
     };
-  const solvedChapters = script.scenes.flatMap(({ chapter }, i) =>
-    i === 0 || chapter !== undefined ? solveChapter(replayOf, { ...story, script }, i) : [],
-  );
-  const { replay } = present(solvedChapters[0], `a scene of ${id}`);
   const isCompared = lab !== undefined && COMPARISONS.some(({ stories }) => stories.includes(id));
   return {
-    ...about,
+    ...lessonOf({ ...story, script }, replayOf),
     ...(isCompared && { asCase: { ...about, ...runLab(story, lab) } }),
-    script,
-    replay,
-    chapters: solvedChapters.map(({ chapter }) => chapter),
   };
+}
+
+/** A story's outcome without its row in a comparison, which takes another run. */
+export function lessonOf(story: ScriptedStory, replayOf: ReplaySource): StoryOutcome {
+  const { id, script } = story;
+  const solvedChapters = script.scenes.flatMap(({ chapter }, i) =>
+    i === 0 || chapter !== undefined ? solveChapter(replayOf, story, i) : [],
+  );
+  const { replay } = present(solvedChapters[0], `a scene of ${id}`);
+  return { ...infoOf(story), script, replay, chapters: solvedChapters.map(({ chapter }) => chapter) };
 }
 
 function openingOf(story: Story, replayOf: ReplaySource): Pick<CaseOutcome, "opening"> {

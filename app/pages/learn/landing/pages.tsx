@@ -1,7 +1,6 @@
 /** The three pages that Learn offers beside its course, each for one thing that people come to do. */
-import type { RunOutcome } from "../../../../engine/outcomes.ts";
+import type { StoryOutcome } from "../../../../engine/outcomes.ts";
 import type { Page } from "../compare/compare-pages.tsx";
-import { isStory } from "../entry.ts";
 import { Bilingual, ENGLISH } from "../messages.tsx";
 import type { PageEntry } from "../rows.tsx";
 import { Chooser } from "./chooser.tsx";
@@ -35,8 +34,8 @@ export const doorEntries = (): PageEntry[] =>
     more: distinctWords(textIn(Object.values(DOOR_MESSAGES).map((messages) => TEXTS[id].map((key) => messages[key])))),
   }));
 
-export function doorPages(outcomes: readonly RunOutcome[]): Page[] {
-  const contents = [<Chooser key="" />, <Safe key="" />, <Publish key="" stories={outcomes.filter(isStory)} />];
+export function doorPages(stories: readonly StoryOutcome[]): Page[] {
+  const contents = [<Chooser key="" />, <Safe key="" />, <Publish key="" stories={stories} />];
   return doorEntries().map(({ id, path, title, about }, i) => ({
     path: `/${path}`,
     root: "../../",

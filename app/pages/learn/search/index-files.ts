@@ -16,7 +16,7 @@ export interface ManualEntry {
 /** Each file's content, by its folder. */
 interface IndexFiles {
   readonly docs: readonly ManualEntry[];
-  /** The HTML of their rows. */
+  /** The HTML of the rows that take long to simulate: cases, comparisons and sliders. */
   readonly cases: string;
 }
 

@@ -16,7 +16,7 @@ export function initSearch(): void {
   let index: Index<Entry> | undefined;
   const indexed = (): Index<Entry> => {
     if (index === undefined) {
-      const cases = loadIndexFile("cases").then((html) => add(caseEntriesOf(html ?? "")));
+      const cases = loadIndexFile("cases").then((html) => add(entriesIn(html ?? "")));
       const manual = loadIndexFile("docs").then((sections) => add(sections?.map(manualEntryOf) ?? []));
       void Promise.all([cases, manual]).then(() => one(".results").toggleAttribute("data-complete", true));
     }
@@ -75,7 +75,7 @@ function entryOf(row: HTMLElement): Entry {
   };
 }
 
-function caseEntriesOf(html: string): Entry[] {
+function entriesIn(html: string): Entry[] {
   const list = Object.assign(document.createElement("ul"), { innerHTML: html });
   return all(".row", list).map(entryOf);
 }
