@@ -1,7 +1,8 @@
 /** From the home page to a lost update, and to the fence that prevents it. */
+import { FAST } from "./clock.ts";
 import { expect, test } from "./harness.ts";
 
-test.use({ viewport: { width: 1366, height: 700 } });
+test.use({ viewport: { width: 1366, height: 700 }, frameClock: FAST });
 
 test("five offered clicks lose an update, and then fencing refuses the same write", async ({ page }) => {
   test.setTimeout(150_000);

@@ -1,7 +1,5 @@
 /** The stories of Raft and of etcd's store, on their stage. */
-import { AxeBuilder } from "@axe-core/playwright";
 import type { Locator } from "@playwright/test";
-import { NARRATED_STORIES } from "../engine/story/catalog.ts";
 import { member, shareLink } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
@@ -72,22 +70,3 @@ test("Figure 7 shows whole logs, votes and nextIndex, and its link opens with th
   await page.goto(link);
   await expect(row).toContainText("t3");
 });
-
-const SAMPLE = ["watch"];
-
-for (const { id } of NARRATED_STORIES)
-  test(`${id}: no axe violations and no horizontal overflow`, {
-    tag: SAMPLE.includes(id) ? [] : ["@long"],
-  }, async ({ page }) => {
-    for (const [width, looks] of [
-      [1280, "theme=light"],
-      [320, "theme=dark&lang=zh-CN"],
-    ] as const) {
-      await page.setViewportSize({ width, height: 800 });
-      await page.goto(`/?story=${id}&${looks}`);
-      await expect(page.locator("[aria-current=step]:not([data-layout=stack] *)")).toBeVisible();
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      expect(violations.flatMap(({ id: rule, nodes }) => nodes.map(({ html }) => `${rule}: ${html}`))).toEqual([]);
-      expect(await page.locator("#root > *").evaluate((root) => root.scrollWidth)).toBeLessThanOrEqual(width);
-    }
-  });

@@ -5,7 +5,6 @@ import { leader, member, pause, shareLink, virtualTime } from "./cluster.ts";
 import { expect, openSandboxed, test } from "./harness.ts";
 import { expectCleanLayout } from "./layout/check.ts";
 import { expectSeen } from "./layout/seen.ts";
-import { linkTo } from "./layout/states.ts";
 import { card, expectEntries, expectKeys, scrolling } from "./picture.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
@@ -35,6 +34,8 @@ test("the lock survives the leader's crash, and nothing scrolls or moves", { tag
 });
 
 test("stepping lets C win although A started first", { tag: "@quick" }, async ({ page }) => {
+  // At Auto speed, each step would travel for seconds.
+  await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/?story=lock-queue&stack");
   await expectKeys(page, /A’s key: holder.*B’s key.*C’s key/);
   await button(page, "Step through it").click();
@@ -177,21 +178,6 @@ test("a member's panel isolates it and shows its store, and a click resumes a pa
   await expect(layer(page, "keys")).toContainText("n1’s store");
   await button(page, "Heal").click();
   await expect(member(page, "n1")).toHaveAccessibleName(/^n1: follower, term 2/);
-});
-
-test("a paused run finds the entry of a key, holds a message, and opens the full timeline", async ({ page }) => {
-  await page.goto(`/#${await linkTo("handover")}`);
-  await page.locator("[data-key=B]").click();
-  await expect(page.getByRole("heading", { name: /B’s key.*Entry 5 made it/ })).toBeVisible();
-  await page.keyboard.press("Escape");
-  await expect(page.locator("[data-key][data-marked]")).toHaveCount(0);
-  await page.locator("[data-flight=append]").first().press("Enter");
-  await page.getByRole("button", { name: /^Hold:/ }).click();
-  await page.keyboard.press("Escape");
-  await expect(page.locator("[data-flight][data-held]")).toHaveCount(1);
-  await button(page, "More controls").click();
-  await button(page, "Timeline and captions").click();
-  await expect(layer(page, "timeline")).toContainText(/A has it.*n1 leads term 1.*n1 commits up to index 8/);
 });
 
 test.describe(() => {

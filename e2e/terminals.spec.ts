@@ -1,11 +1,12 @@
 /** Several etcdctl terminals, on the site and in a tutorial's page. */
 import { readFileSync } from "node:fs";
 import type { FrameLocator, Locator, Page } from "@playwright/test";
+import { FAST } from "./clock.ts";
 import { shareLink } from "./cluster.ts";
 import { expect, test } from "./embed/host.ts";
 import { expectSeen } from "./layout/seen.ts";
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ viewport: { width: 1366, height: 768 }, frameClock: FAST });
 
 /** At Auto, each command takes some seconds to travel. */
 const SLOWED = { timeout: 30_000 };

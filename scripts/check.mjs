@@ -1,16 +1,16 @@
-/** `npm run check`. Every step runs even if one fails, so that one round shows all problems. */
+/** `npm run check`, the static checks. Every step runs even if one fails, so that one round shows all problems. */
 import { checkLayers } from "./check/layers.mjs";
 import { ROOT } from "./lib/files.mjs";
 import { parseFlags } from "./lib/flags.mjs";
 import { stopwatch } from "./lib/log.mjs";
-import { runPackage, runSource, TOOLS } from "./lib/process.mjs";
+import { runPackage, TOOLS } from "./lib/process.mjs";
 
 /** @typedef {Record<string, () => Promise<{ code: number, output: string }>>} Steps */
 
 const KEEP = /** @type {const} */ ({ output: "keep" });
 
 /** @type {Steps} These run at the same time. The last one occupies this process, so it starts after the others. */
-const STATIC = {
+const STEPS = {
   types: () => runPackage(TOOLS.tsc, ["-b"], KEEP),
   lint: () => runPackage(TOOLS.oxlint, [], KEEP),
   format: () => runPackage(TOOLS.biome, ["format", "."], KEEP),
@@ -22,18 +22,11 @@ const STATIC = {
   },
 };
 
-/** @type {Steps} */
-const TESTS = {
-  "unit tests": () => runPackage(TOOLS.vitest, ["run", "--reporter=dot"]),
-  "a hundred seeds": () => runSource("engine/harness/main.ts", ["sim", "--seeds", "1..100"]),
-};
-
 /** @param {string[]} args */
 export async function main(args) {
-  const usage = "Usage: npm run check -- [--no-tests]";
-  const { values } = parseFlags({ args, options: { "no-tests": { type: "boolean" } } }, usage);
-  const failed = (await Promise.all(Object.entries(STATIC).map(runStep))).flat();
-  if (!values["no-tests"]) for (const step of Object.entries(TESTS)) failed.push(...(await runStep(step)));
+  // The flag changes nothing, and is accepted because released instructions name it.
+  parseFlags({ args, options: { "no-tests": { type: "boolean" } } }, "Usage: npm run check");
+  const failed = (await Promise.all(Object.entries(STEPS).map(runStep))).flat();
   if (failed.length === 0) return;
   console.log(`\nFailed: ${failed.join(", ")}`);
   process.exitCode = 1;

@@ -62,7 +62,7 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
       - uses: ./.github/actions/raft-transcripts
       - run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
-      - run: npm run check -- --no-tests
+      - run: npm run check
       - run: npm run build -- --releases
       - run: npm run test:full
         env:

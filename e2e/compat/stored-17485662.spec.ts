@@ -4,14 +4,14 @@ import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
 import { storedBy } from "../links/stored.ts";
 import { editor } from "../own-lock/editor.ts";
-import { expectFacts, LOADING, WINDOW } from "./stored-facts.ts";
+import { expectFacts, linksWithFacts, LOADING, WINDOW } from "./stored-facts.ts";
 
 const { storedLines, storedLink, storedPath, storedText } = storedBy("17485662");
 
 test.use({ viewport: WINDOW });
 
-for (const [file, facts] of Object.entries<string[]>(JSON.parse(storedText("expected.json"))))
-  test(`${file} shows its facts`, ({ page }) => expectFacts(page, storedText(file), facts));
+for (const { name, link, facts, tag } of linksWithFacts("17485662"))
+  test(`${name} shows its facts`, { tag }, ({ page }) => expectFacts(page, link, facts));
 
 test("a browser's drafts, attempt and challenge file are restored", async ({ page }) => {
   const restore = async (area: "local" | "session") => {

@@ -4,15 +4,15 @@ import { readText, write } from "../../scripts/lib/files.mjs";
 import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
 import { storedBy } from "../links/stored.ts";
-import { expectFacts, LOADING, WINDOW } from "./stored-facts.ts";
+import { expectFacts, linksWithFacts, LOADING, WINDOW } from "./stored-facts.ts";
 
 const { storedPath, storedText } = storedBy("b99a8e8b");
 const SUCCESS = { status: 0, stderr: "" };
 
 test.use({ viewport: WINDOW });
 
-for (const [file, facts] of Object.entries<string[]>(JSON.parse(storedText("expected.json"))))
-  test(`${file} shows its facts`, ({ page }) => expectFacts(page, storedText(file), facts));
+for (const { name, link, facts, tag } of linksWithFacts("b99a8e8b"))
+  test(`${name} shows its facts`, { tag }, ({ page }) => expectFacts(page, link, facts));
 
 test("a stack story's file exports with its scenes", async ({ installed: { lockstep, folder }, page }) => {
   expect(lockstep("export", storedPath("stack-story.lockstep.json"), "a.html")).toMatchObject(SUCCESS);

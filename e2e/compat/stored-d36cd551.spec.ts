@@ -3,14 +3,14 @@ import type { Page } from "@playwright/test";
 import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
 import { storedBy } from "../links/stored.ts";
-import { expectFacts, LOADING, WINDOW } from "./stored-facts.ts";
+import { expectFacts, linksWithFacts, LOADING, WINDOW } from "./stored-facts.ts";
 
 const { storedPath, storedText } = storedBy("d36cd551");
 
 test.use({ viewport: WINDOW });
 
-for (const [file, facts] of Object.entries<string[]>(JSON.parse(storedText("expected.json"))))
-  test(`${file} shows its facts`, ({ page }) => expectFacts(page, storedText(file), facts));
+for (const { name, link, facts, tag } of linksWithFacts("d36cd551"))
+  test(`${name} shows its facts`, { tag }, ({ page }) => expectFacts(page, link, facts));
 
 test("an etcd story's file exports with its title and captions", async ({ installed: { lockstep, folder }, page }) => {
   expect(lockstep("export", storedPath("etcd-story.lockstep.json"), "a.html")).toMatchObject({ status: 0, stderr: "" });

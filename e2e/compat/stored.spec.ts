@@ -15,7 +15,9 @@ for (const [name, source, outcome] of [
   ["own-etcd3", "etcd.lease(", "should be 2"],
   ["own-redlock", "new Redlock(", "Cannot extend an already-expired lock"],
 ] as const)
-  test(`${name} shows its author's source and its outcome`, async ({ page }) => {
+  test(`${name} shows its author's source and its outcome`, { tag: name === "own-redis-crash" ? [] : "@long" }, async ({
+    page,
+  }) => {
     await page.goto(`/${storedLink(name)}`);
     await expect(editor(page)).toContainText(source, { timeout: 45_000 });
     await expect(page.getByText(/author’s/).first()).toBeVisible();

@@ -3,15 +3,17 @@ import { expect, test } from "../harness.ts";
 import { CORPUS, HAS_V7, NO_V7 } from "./corpus.ts";
 import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.mjs";
 
-/** One link for each sandbox is rerun in CI, and the others in the long tier. */
-const RERUN_IN_CI = new Set(["raft-crashes", "etcd-console", "lock-etcd-pause"]);
-/**
- * Engine 7 is built from its own commit. Today's code only redirects to it and adds a notice, so CI opens just these.
- * `stored-runs.test.ts` checks the redirect of every link.
- */
-const ENGINE_7_IN_CI = new Set([...RERUN_IN_CI, "embed-raft", "etcd-zh", "lock-compare-tab"]);
-/** `stored-runs.test.ts` replays these, and CI opens other locks of engine 8 in the same view. */
-const MORE_LOCKS = /^e8-lock-(?:etcd-mutex|kubernetes|pg-table|redisson|zookeeper)$/;
+/** `stored-runs.test.ts` replays or redirects every link, so CI's browser opens one for each engine and view. */
+const IN_CI = new Set([
+  "raft-crashes",
+  "etcd-console",
+  "lock-etcd-pause",
+  "embed-raft",
+  "e8-raft-own",
+  "e8-etcd-console",
+  "e8-lock-etcd-fair-by-hand",
+  "e8-embed-own",
+]);
 
 for (const { name, address, locale, shown } of CORPUS)
   test.describe(name, () => {
@@ -28,8 +30,7 @@ for (const { name, address, locale, shown } of CORPUS)
       return;
     }
 
-    const isVariant = body.v === 7 ? !ENGINE_7_IN_CI.has(name) : MORE_LOCKS.test(name);
-    test("shows the same state as when it was released", { tag: isVariant ? "@long" : [] }, async ({ page }) => {
+    test("shows the same state as when it was released", { tag: IN_CI.has(name) ? [] : "@long" }, async ({ page }) => {
       test.skip(body.v === 7 && !HAS_V7, NO_V7);
       const { keys, console: typed, run, ...stage } = shown.facts;
       await page.goto(`/${address}`);
@@ -42,7 +43,7 @@ for (const { name, address, locale, shown } of CORPUS)
 
     if (replaysExactly(body.v)) return;
 
-    const tag = RERUN_IN_CI.has(name) ? [] : "@long";
+    const tag = name === "raft-crashes" ? [] : "@long";
     test("can be rerun with the current engine, with a notice", { tag }, async ({ page }) => {
       await page.goto(`/${address.replace("#", "#anew&")}`);
       await arrive(page, body.at);

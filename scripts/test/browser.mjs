@@ -5,7 +5,8 @@ import { Builder } from "../build/builder.mjs";
 import { COMMANDS, DIST, writeCommands, writeSite } from "../build/dist.mjs";
 import { availableReleases } from "../build/released-engines.mjs";
 import { ensureTestChromium, otherEngines } from "../lib/browsers.mjs";
-import { listFiles, readText, ROOT } from "../lib/files.mjs";
+import { ROOT } from "../lib/files.mjs";
+import { quickSpecs } from "./quick-specs.mjs";
 import { result } from "./results.mjs";
 import { playwright } from "./runners.mjs";
 
@@ -43,10 +44,7 @@ export const quickSite = async () => {
 export const journeys = async (context) => {
   const env = { CHROMIUM_PATH: await ensureTestChromium(), E2E_SITE: QUICK_SITE };
   await buildQuickSite();
-  // Playwright compiles every file that it is given, and some import the whole engine, which takes 20 s. Keep
-  // quick tests out of those.
-  const files = listFiles(join(ROOT, "e2e")).filter((file) => readText(ROOT, "e2e", file).includes('"@quick"'));
-  return await playwright([...files, "--grep", "@quick"], env)(context);
+  return await playwright([...quickSpecs(), "--grep", "@quick"], env)(context);
 };
 
 /**

@@ -123,7 +123,7 @@ async function liveOldEtcd(context) {
 }
 
 /**
- * Seeds start at 1001, after those of `npm run check`. The full tier continues where the quick tier stops.
+ * Seeds start at 1001. The full tier continues where the quick tier stops.
  *
  * @param {string} system
  * @param {Record<Tier, number>} counts
