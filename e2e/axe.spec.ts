@@ -29,7 +29,9 @@ for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
   for (const { theme, lang } of LOOKS) {
     const reducedMotion = (theme === "dark") === (lang === "en") ? "reduce" : "no-preference";
     const name = `${subject}, ${theme}, ${lang}${reducedMotion === "reduce" ? ", reduced motion" : ""}`;
-    test(`axe finds no violations in any panel: ${name}`, { tag: "@long" }, async ({ page }) => {
+    test(`axe finds no violations in any panel: ${name}`, {
+      tag: subject === "etcd" && theme === "light" && lang === "en" ? [] : "@long",
+    }, async ({ page }) => {
       test.slow();
       await page.emulateMedia({ reducedMotion });
       await page.setViewportSize({ width: lang === "en" ? 1_280 : 360, height: 800 });
@@ -53,9 +55,7 @@ for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
   }
 }
 
-test("every element has an accessible name while the remaining strings are still loading", { tag: "@long" }, async ({
-  page,
-}) => {
+test("every element has an accessible name while the remaining strings are still loading", async ({ page }) => {
   let release = (): void => {};
   const held = new Promise<void>((resolve) => (release = resolve));
   await page.route(/\/en-[^/]*\.js$/u, async (route) => {

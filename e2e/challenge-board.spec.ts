@@ -70,7 +70,7 @@ test("an embed admits that moves succeed with the rule on", async ({ page }) => 
   await expect(button(page, "Space-time")).toHaveCount(0);
 });
 
-test("Undo keeps an earlier move of the same instant", { tag: "@long" }, async ({ page }) => {
+test("Undo keeps an earlier move of the same instant", async ({ page }) => {
   const answer = ["n2", "n3"].map((on) => ({ at: 0.5, do: "isolate", on }));
   await open(page, { challenge: fileOf("lose-a-write"), answer });
   const faults = page.getByRole("listitem").filter({ hasText: /^\s*(Isolate|Crash) n\d/ });

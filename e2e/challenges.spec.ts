@@ -9,6 +9,7 @@ import { FAST } from "./clock.ts";
 import { eventsOf, expect, serveFolder, test as withHosts } from "./embed/host.ts";
 import { chooseInMenu, openMenu } from "./header.ts";
 import { test as withPackage } from "./installed.ts";
+import { variantOf } from "./tiers.ts";
 
 const test = mergeTests(withHosts, withPackage);
 type Place = Page | FrameLocator;
@@ -85,9 +86,7 @@ test("a write is lost step by step, a rewind clears the goals, and anyone can ve
   await teacher.close();
 });
 
-test("the first challenge works by keyboard, and the budget holds on the stage too", { tag: "@long" }, async ({
-  page,
-}) => {
+test("the first challenge works by keyboard, and the budget holds on the stage too", async ({ page }) => {
   await page.goto("/?challenge=leaderless");
   await button(page, /^Crash…/).focus();
   for (const count of [1, 2, 3]) {
@@ -110,7 +109,7 @@ test("the first challenge works by keyboard, and the budget holds on the stage t
 test.describe("by touch, on a phone", () => {
   test.use({ hasTouch: true, viewport: { width: 360, height: 740 }, colorScheme: "dark" });
 
-  test("an update is lost", { tag: "@long" }, async ({ page }) => {
+  test("an update is lost", variantOf("a write is lost step by step"), async ({ page }) => {
     await page.goto("/?challenge=lose-an-update");
     await stepUntil(page, "A reads 0");
     await act(page, "Pause", "A", "tap");
@@ -206,18 +205,22 @@ test("an author replaces a failing solution by playing, and hands out nothing th
   });
 });
 
-test("an author records a program, and is told when one fails", { tag: "@long" }, async ({ page }) => {
-  test.slow();
-  const file = fileOf("no-expiry");
-  await openFile(page, { ...file, solution: file["program"] });
-  await expect(region(page, "For the author")).toContainText("Your solution fails", SEARCH);
-  await openFile(page, { ...file, solution: undefined });
-  await button(page, "I wrote this challenge").click();
-  await typeProgram(page, (file["solution"] as string[]).join("\n"));
-  await button(page, "Record as my solution").click(SEARCH);
-  await expect(region(page, "For the author")).toContainText("Your solution works", SEARCH);
-  expect(await savedBy(page, () => button(page, "Save with my solution").click())).toEqual(file);
-});
+test(
+  "an author records a program, and is told when one fails",
+  variantOf("an author replaces a failing solution"),
+  async ({ page }) => {
+    test.slow();
+    const file = fileOf("no-expiry");
+    await openFile(page, { ...file, solution: file["program"] });
+    await expect(region(page, "For the author")).toContainText("Your solution fails", SEARCH);
+    await openFile(page, { ...file, solution: undefined });
+    await button(page, "I wrote this challenge").click();
+    await typeProgram(page, (file["solution"] as string[]).join("\n"));
+    await button(page, "Record as my solution").click(SEARCH);
+    await expect(region(page, "For the author")).toContainText("Your solution works", SEARCH);
+    expect(await savedBy(page, () => button(page, "Save with my solution").click())).toEqual(file);
+  },
+);
 
 test("the course's solution never counts, and leaves the player's attempt alone", async ({ page }) => {
   await page.goto("/?challenge=leaderless");
@@ -243,28 +246,30 @@ test("the course's solution never counts, and leaves the player's attempt alone"
   expect(await progressOf(page)).toContain("leaderless");
 });
 
-test("the course's fix does not count when it is checked again", { tag: "@long" }, async ({ page }) => {
-  test.slow();
-  await page.goto("/?challenge=no-expiry");
-  const editor = page.getByRole("textbox", { name: "The lock program" });
-  const start = (await editor.textContent()) ?? "";
-  await typeProgram(page, "// Mine");
-  await showSolution(page, "no-expiry");
-  await expect(region(page, "The course’s solution")).toBeVisible(SEARCH);
-  await button(page, "Check my fix").click();
-  await expect(region(page, "The course’s solution")).toBeVisible(SEARCH);
-  await expect(button(page, "Link to this solution")).toHaveCount(0);
-  await button(page, "Start again").click();
-  await editor.press("ControlOrMeta+z");
-  await expect(editor).toHaveText(start);
-  expect(await progressOf(page)).toBeNull();
-  await page.reload();
-  await expect(editor).toHaveText("// Mine");
-});
+test(
+  "the course's fix does not count when it is checked again",
+  variantOf("the course's solution never counts"),
+  async ({ page }) => {
+    test.slow();
+    await page.goto("/?challenge=no-expiry");
+    const editor = page.getByRole("textbox", { name: "The lock program" });
+    const start = (await editor.textContent()) ?? "";
+    await typeProgram(page, "// Mine");
+    await showSolution(page, "no-expiry");
+    await expect(region(page, "The course’s solution")).toBeVisible(SEARCH);
+    await button(page, "Check my fix").click();
+    await expect(region(page, "The course’s solution")).toBeVisible(SEARCH);
+    await expect(button(page, "Link to this solution")).toHaveCount(0);
+    await button(page, "Start again").click();
+    await editor.press("ControlOrMeta+z");
+    await expect(editor).toHaveText(start);
+    expect(await progressOf(page)).toBeNull();
+    await page.reload();
+    await expect(editor).toHaveText("// Mine");
+  },
+);
 
-test("a link opens on its own revision, and each revision keeps the player's moves", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a link opens on its own revision, and each revision keeps the player's moves", async ({ page }) => {
   await page.goto("/?challenge=leaderless");
   const bare = page.url();
   const toCurrent = page.getByRole("link", { name: "Open the current revision" });
@@ -327,7 +332,7 @@ test("a challenge is embedded by its id, and its rules bind the host page", asyn
   await expect(page.getByRole("alert")).toContainText("is accepted");
 });
 
-test("a teacher's file is embedded from a kit", { tag: "@long" }, async ({ page, installed }) => {
+test("a teacher's file is embedded from a kit", async ({ page, installed }) => {
   writeFileSync(join(installed.folder, "mine.json"), JSON.stringify(fileOf("redisson-two-holders")));
   const { stdout, stderr } = installed.lockstep("export", "mine.json", "kit/", "--url", "/kit/");
   expect(stderr).toBe("");
@@ -349,9 +354,7 @@ test("a teacher's file is embedded from a kit", { tag: "@long" }, async ({ page,
   await expect(region(frame, "Solved")).toBeVisible();
 });
 
-test("a setting is fixed after its counterexample, and the link is searched again", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a setting is fixed after its counterexample, and the link is searched again", async ({ page }) => {
   test.slow();
   await page.goto("/?challenge=stop-in-time");
   await expect(region(page, "Smallest counterexample")).toContainText("cut off", { timeout: 60_000 });

@@ -9,6 +9,7 @@ import { hashIn, shareLink } from "./cluster.ts";
 import { expect, type Installed, test } from "./installed.ts";
 import { dropFile, editor } from "./own-lock/editor.ts";
 import { printedAddress } from "./program.ts";
+import { variantOf } from "./tiers.ts";
 
 const GUIDE = /```ts\n([^]*?)```/.exec(readFileSync(join(ROOT, "docs/guides/check-your-lock.md"), "utf8"))?.[1] ?? "";
 const clientOf = (body: string): string =>
@@ -52,7 +53,7 @@ test("the guide's lock is violated between its check and its set, and its run fi
   }
 });
 
-test("CI passes a sound lock, fails a mistake at its line, and can allow it", { tag: "@long" }, ({ installed }) => {
+test("CI passes a sound lock, fails a mistake at its line, and can allow it", ({ installed }) => {
   test.slow();
   const run = (name: string, ...flags: string[]) => check(installed, shape(name), "--fail-on", "mistakes", ...flags);
   expect(run("textbook.js")).toMatchObject({
@@ -74,17 +75,19 @@ test("CI passes a sound lock, fails a mistake at its line, and can allow it", { 
   });
 });
 
-test("a lock with sentinels is checked, and the last line names the flag for its mistake", { tag: "@long" }, ({
-  installed,
-}) => {
-  test.slow();
-  const program = readFileSync(join(ROOT, "engine/labs/own/starting-points/redis-buggy.txt"), "utf8");
-  const withSentinels = program.replace("new Redis()", 'new Redis({ sentinels: [{ host: "s" }], name: "main" })');
-  const { status, stdout } = check(installed, withSentinels, "--fail-on", "mistakes");
-  expect(status).toBe(1);
-  expect(stdout).toMatch(/alone causes? exit code 1\. To accept .*--allow deletes-other.*\n$/);
-  expect(stdout).toContain("Discovery through Sentinel is not simulated");
-});
+test(
+  "a lock with sentinels is checked, and the last line names the flag for its mistake",
+  variantOf("CI passes a sound lock"),
+  ({ installed }) => {
+    test.slow();
+    const program = readFileSync(join(ROOT, "engine/labs/own/starting-points/redis-buggy.txt"), "utf8");
+    const withSentinels = program.replace("new Redis()", 'new Redis({ sentinels: [{ host: "s" }], name: "main" })');
+    const { status, stdout } = check(installed, withSentinels, "--fail-on", "mistakes");
+    expect(status).toBe(1);
+    expect(stdout).toMatch(/alone causes? exit code 1\. To accept .*--allow deletes-other.*\n$/);
+    expect(stdout).toContain("Discovery through Sentinel is not simulated");
+  },
+);
 
 test("a program that cannot be tested gets its line and exit code 2", ({ installed }) => {
   expect(installed.lockstep("check", "none.ts")).toMatchObject({
@@ -124,7 +127,7 @@ for (const [name, exitCode, lostAfterPause, errors] of [
   ["etcd-writes-fenced.ts", 1, true, []],
   ["redlock.ts", 1, true, [{ ending: "never" }, { message: expect.stringContaining("already-expired lock") }]],
 ] as const)
-  test(`${name} gets its verdict`, { tag: "@long" }, ({ installed }) => {
+  test(`${name} gets its verdict`, variantOf("the guide's lock is violated"), ({ installed }) => {
     test.setTimeout(240_000);
     const { status, stdout } = check(installed, sample(name), "--json");
     const report = JSON.parse(stdout) as Report;

@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test } from "./harness.ts";
 
-test("a comparison opened from the list shows the locks on one axis, a verdict for each, and a recommendation", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a comparison opened from the list shows the locks on one axis, a verdict for each, and a recommendation", async ({
+  page,
+}) => {
   await page.goto("/stories/");
   await page.getByRole("link", { name: "etcd, ZooKeeper or Redis?" }).first().click();
   const row = (id: string) => page.locator(`.chart [data-id="${id}"]`);

@@ -26,9 +26,9 @@ test("a transcript pasted from a document runs, and its prompts and output are i
   await expect(output).toContainText(/put greeting hello\s*OK[\s\S]*--print-value-only\s*hello/);
 });
 
-test("thousands of pasted lines run in order at full speed, show how many are queued, and can be stopped", {
-  tag: "@long",
-}, async ({ page }) => {
+test("thousands of pasted lines run in order at full speed, show how many are queued, and can be stopped", async ({
+  page,
+}) => {
   const { output } = await openConsole(page);
   const lines = Array.from({ length: 9_000 }, (_, i) => `put key${i} ${i}`);
   await paste(page, lines.join("\n"));
@@ -37,23 +37,4 @@ test("thousands of pasted lines run in order at full speed, show how many are qu
   await page.getByRole("button", { name: "Stop", exact: true }).click();
   await expect(page.getByText(/lines are queued/)).toBeHidden();
   await expect(output).not.toContainText("put key8999 ");
-});
-
-test("a key of ten thousand characters does not block the page", { tag: "@long" }, async ({ page }) => {
-  const { line, output } = await openConsole(page);
-  await line.fill(`put ${"k".repeat(10_000)} v`);
-  await line.press("Enter");
-  await expect(output).toContainText("OK");
-  await expect(page.getByRole("listitem", { name: /^k+…\(10000 B/ })).toBeVisible();
-  const longest = await page.evaluate(async () => {
-    let last = performance.now();
-    let most = 0;
-    for (let frames = 0; frames < 30; frames += 1) {
-      const now = await new Promise<number>((then) => requestAnimationFrame(then));
-      most = Math.max(most, now - last);
-      last = now;
-    }
-    return most;
-  });
-  expect(longest).toBeLessThan(2_000);
 });

@@ -4,6 +4,7 @@ import { member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { pickLock } from "./lock-picker.ts";
 import { expectKeys } from "./picture.ts";
+import { variantOf } from "./tiers.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
@@ -11,9 +12,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole("button", {
 const introduction = (page: Page) => page.getByText("A simulated etcd cluster");
 const picker = (page: Page) => button(page, /^Lock /);
 
-test("a lock that is not on etcd opens in its own view, and Back and the logo lead home", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a lock that is not on etcd opens in its own view, and Back and the logo lead home", async ({ page }) => {
   await page.goto("/");
   await button(page, "Crash the leader").click();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
@@ -49,32 +48,36 @@ for (const viewport of [
   { width: 1366, height: 700 },
   { width: 390, height: 800 },
 ])
-  test(`each lock can be chosen, stepped and left at ${viewport.width} px`, { tag: "@long" }, async ({ page }) => {
-    test.slow();
-    await page.setViewportSize(viewport);
-    const openPicker = async () => {
-      await expect(page.getByText("Starting…")).toBeHidden();
-      await picker(page).click();
-    };
-    await page.goto("/");
-    await openPicker();
-    const locks = page.getByRole("menuitemradio").locator("b");
-    await expect(locks).toHaveCount(16);
-    for (const name of await locks.allTextContents())
-      await test.step(name, async () => {
-        await locks.getByText(name, { exact: true }).click();
-        await expect(picker(page)).toContainText(name);
-        await button(page, "Step through it").click();
-        if (!page.url().endsWith("/")) await button(page, /^Restart and step/).click();
-        const untouched = page.getByText(/^(Choose who moves|No client has run a line yet)/).first();
-        await expect(untouched).toBeAttached();
-        await button(page, /^Step A\b.*/).click();
-        await expect(untouched).not.toBeAttached();
-        await page.getByRole("link", { name: "Lockstep" }).click();
-        await expect(page.getByText("A holds the lock. B and C are queued.")).toBeVisible();
-        await openPicker();
-      });
-  });
+  test(
+    `each lock can be chosen, stepped and left at ${viewport.width} px`,
+    variantOf("a lock that is not on etcd opens in its own view"),
+    async ({ page }) => {
+      test.slow();
+      await page.setViewportSize(viewport);
+      const openPicker = async () => {
+        await expect(page.getByText("Starting…")).toBeHidden();
+        await picker(page).click();
+      };
+      await page.goto("/");
+      await openPicker();
+      const locks = page.getByRole("menuitemradio").locator("b");
+      await expect(locks).toHaveCount(16);
+      for (const name of await locks.allTextContents())
+        await test.step(name, async () => {
+          await locks.getByText(name, { exact: true }).click();
+          await expect(picker(page)).toContainText(name);
+          await button(page, "Step through it").click();
+          if (!page.url().endsWith("/")) await button(page, /^Restart and step/).click();
+          const untouched = page.getByText(/^(Choose who moves|No client has run a line yet)/).first();
+          await expect(untouched).toBeAttached();
+          await button(page, /^Step A\b.*/).click();
+          await expect(untouched).not.toBeAttached();
+          await page.getByRole("link", { name: "Lockstep" }).click();
+          await expect(page.getByText("A holds the lock. B and C are queued.")).toBeVisible();
+          await openPicker();
+        });
+    },
+  );
 
 test("every dialog returns the focus to the button that opened it", async ({ page }) => {
   await page.goto("/");

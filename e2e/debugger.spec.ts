@@ -24,7 +24,7 @@ async function runLines(page: Page, name: string, lines: readonly number[]): Pro
     await page.getByRole("button", { name: `Step ${name} run line ${line}`, exact: true }).click();
 }
 
-test("make C get the lock before A by stepping", { tag: "@long" }, async ({ page }) => {
+test("make C get the lock before A by stepping", async ({ page }) => {
   await restart(page);
   await stepButton(page, "C").click();
   await runLines(page, "C", [1, 2, 3, 4, 5, 6, 7, 8]);
@@ -64,7 +64,7 @@ test("a breakpoint stops at the deciding comparison, and Step back goes back by 
   await expect(currentLine(page)).toBeInViewport();
 });
 
-test("the playback controls step by line, including comparisons", { tag: "@long" }, async ({ page }) => {
+test("the playback controls step by line, including comparisons", async ({ page }) => {
   await restart(page);
   await runLines(page, "A", [1, 2, 3, 4, 5, 6]);
   await openMenu(page);
@@ -80,15 +80,13 @@ test("the playback controls step by line, including comparisons", { tag: "@long"
   await expect(stepButton(page, "A")).toHaveText("Step A run line 10");
 });
 
-test("stepping a crashed client says why it cannot move", { tag: "@long" }, async ({ page }) => {
+test("stepping a crashed client says why it cannot move", async ({ page }) => {
   await page.goto("/?story=waiter-dies-zookeeper-published&debug");
   await page.getByRole("button", { name: "Step B crashed" }).click();
   await expect(sentence(page)).toContainText("B cannot move: it has crashed.");
 });
 
-test("the debugger stays open in a reload and in a link, and takes its breakpoints with it", { tag: "@long" }, async ({
-  page,
-}) => {
+test("the debugger stays open in a reload and in a link, and takes its breakpoints with it", async ({ page }) => {
   await restart(page);
   await page.reload();
   await expect(stepButton(page, "A")).toBeVisible();

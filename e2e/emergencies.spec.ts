@@ -33,9 +33,7 @@ async function type(page: Page, line: string, answer: RegExp): Promise<void> {
   await expect(page.getByRole("log")).toContainText(answer);
 }
 
-test("a database of the chosen release and quota is filled, compacted, defragmented and disarmed", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a database of the chosen release and quota is filled, compacted, defragmented and disarmed", async ({ page }) => {
   await openEtcd(page);
   await openPanel(page, "Cluster");
   await page.getByLabel("Release").selectOption("3.4.23");
@@ -72,7 +70,9 @@ for (const [subject, open] of [
   ["Raft", openCluster],
   ["etcd", openEtcd],
 ] as const)
-  test(`a wiped member of ${subject} panics, is removed and is added again`, { tag: "@long" }, async ({ page }) => {
+  test(`a wiped member of ${subject} panics, is removed and is added again`, {
+    tag: subject === "etcd" ? [] : "@long",
+  }, async ({ page }) => {
     await open(page);
     // A member that has acknowledged nothing yet has nothing to forget.
     await expect.poll(() => virtualTime(page)).toBeGreaterThan(0.6);
@@ -88,9 +88,7 @@ for (const [subject, open] of [
     await expect(member(page, id)).toHaveAccessibleName(/follower, term [1-9]/);
   });
 
-test("a member that was added but never started can be started with its Start button", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a member that was added but never started can be started with its Start button", async ({ page }) => {
   await openEtcd(page);
   await openPanel(page, "Cluster");
   await page.getByRole("slider", { name: "Members" }).fill("1");

@@ -3,6 +3,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { leader, pause } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { variantOf } from "./tiers.ts";
 
 const keys = (page: Page) => page.getByRole("table", { name: "Keys", exact: true });
 const keyRow = (page: Page, key: string) =>
@@ -15,7 +16,7 @@ async function type(page: Page, line: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("a lease expires without a click, and the watcher receives the deletion", { tag: "@long" }, async ({ page }) => {
+test("a lease expires without a click, and the watcher receives the deletion", async ({ page }) => {
   await page.goto("/?sandbox=etcd&speed=10");
   await expect(page.getByRole("heading", { name: "api-3’s lease expired." })).toBeVisible();
   await pause(page);
@@ -31,7 +32,7 @@ test("a lease expires without a click, and the watcher receives the deletion", {
   await expect(page.locator("[data-panel=leases]")).toContainText(/granted to api-1 · renewed/);
 });
 
-test("a user makes a key vanish by letting its lease expire", { tag: "@long" }, async ({ page }) => {
+test("a user makes a key vanish by letting its lease expire", async ({ page }) => {
   await page.goto("/?sandbox=etcd");
   const row = keyRow(page, "/services/api-2");
   // The client can be crashed before it has registered, and would then have no key to lose.
@@ -67,10 +68,14 @@ test("HTML-like, binary and long keys stay inert text, fit the page, and can be 
   await expect(page.getByRole("table", { name: `Changes of ${html}` })).toContainText(`PUT<b>${html}</b>`);
 });
 
-test("the keys that go with a lease are scrolled into view", { tag: "@long" }, async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await page.goto("/?sandbox=etcd");
-  await type(page, "put /a 1; put /b 2; put /c 3");
-  await expect(page.getByRole("heading", { name: "api-3’s lease expired." })).toBeVisible({ timeout: 30_000 });
-  await expect(keyRow(page, "/services/api-3")).toBeInViewport({ ratio: 0.9 });
-});
+test(
+  "the keys that go with a lease are scrolled into view",
+  variantOf("a lease expires without a click"),
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.goto("/?sandbox=etcd");
+    await type(page, "put /a 1; put /b 2; put /c 3");
+    await expect(page.getByRole("heading", { name: "api-3’s lease expired." })).toBeVisible({ timeout: 30_000 });
+    await expect(keyRow(page, "/services/api-3")).toBeInViewport({ ratio: 0.9 });
+  },
+);

@@ -2,9 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { leader, openCluster, openPanel } from "./cluster.ts";
 
-test("a panel that fails to render shows an error, and the cluster keeps running", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a panel that fails to render shows an error, and the cluster keeps running", async ({ page }) => {
   await page.route("**/assets/events-panel-*.js", (route) =>
     route.fulfill({
       contentType: "text/javascript",

@@ -17,13 +17,7 @@ import {
 } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { section } from "./header.ts";
-
-test("a fresh page elects a leader, and virtual time advances", async ({ page }) => {
-  await openCluster(page);
-  await expect(members(page)).toHaveCount(5);
-  const before = await virtualTime(page);
-  await expect.poll(() => virtualTime(page)).toBeGreaterThan(before);
-});
+import { variantOf } from "./tiers.ts";
 
 test("one click crashes the leader, another member is elected in a higher term, and a click restarts the first", {
   tag: "@quick",
@@ -41,17 +35,9 @@ test("one click crashes the leader, another member is elected in a higher term, 
   await expect(member(page, first.id)).toHaveAccessibleName(`${first.id}: follower, term ${second.term}`);
 });
 
-test("a written value is replicated to every member", { tag: "@long" }, async ({ page }) => {
-  await openCluster(page);
-  await write(page, "apples");
-  const everywhere = { n1: "applied", n2: "applied", n3: "applied", n4: "applied", n5: "applied" };
-  await expect.poll(() => progressOf(page, "apples")).toStrictEqual(everywhere);
-  await page.screenshot({ path: ".tmp/shots/written.png" });
-});
-
-test("a write on the minority side of a partition never commits, and the logs converge after healing", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a write on the minority side of a partition never commits, and the logs converge after healing", async ({
+  page,
+}) => {
   await openCluster(page);
   // Time stands still meanwhile: a leader that hears from no majority steps down within an election timeout.
   await pause(page);
@@ -79,9 +65,7 @@ test("a write on the minority side of a partition never commits, and the logs co
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("a path drawn around a member partitions it, and one drawn across a link cuts the link", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a path drawn around a member partitions it, and one drawn across a link cuts the link", async ({ page }) => {
   await openCluster(page);
   await pause(page);
   const heal = page.getByRole("button", { name: "Heal all links" });
@@ -214,9 +198,7 @@ test("where workers are forbidden, the cluster runs in the page and says so", as
   await expect(page.getByRole("alert").filter({ hasText: "Web Workers are unavailable here" })).toBeVisible();
 });
 
-test("a machine is added as a learner, catches up, is promoted, and counts towards the quorum", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a machine is added as a learner, catches up, is promoted, and counts towards the quorum", async ({ page }) => {
   await openCluster(page);
   await write(page, "apples");
   await openPanel(page, "Cluster");
@@ -235,9 +217,7 @@ test("a machine is added as a learner, catches up, is promoted, and counts towar
   await expect(members(page)).toHaveCount(5);
 });
 
-test("leadership is transferred to a member, and a snapshot replaces its log entries", { tag: "@long" }, async ({
-  page,
-}) => {
+test("leadership is transferred to a member, and a snapshot replaces its log entries", async ({ page }) => {
   await openCluster(page);
   const { id, term } = await currentLeader(page);
   const successor = id === "n2" ? "n3" : "n2";
@@ -247,9 +227,7 @@ test("leadership is transferred to a member, and a snapshot replaces its log ent
   await expect.poll(async () => (await logRows(page)).some((row) => row.startsWith("to "))).toBe(true);
 });
 
-test("a story with its safety rule off stops at the violation, and the list links back to it", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a story with its safety rule off stops at the violation, and the list links back to it", async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Cases");
   const stories = page.getByRole("region", { name: "Stories" });
@@ -275,7 +253,7 @@ test("a story with its safety rule off stops at the violation, and the list link
   await expect(log.getByRole("button", { name: /invariants hold/ })).toBeVisible();
 });
 
-test("PreVote can be enabled during a run, and a read returns the value", { tag: "@long" }, async ({ page }) => {
+test("PreVote can be enabled during a run, and a read returns the value", async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Cluster");
   const setting = page.getByRole("checkbox", { name: "PreVote" });
@@ -288,9 +266,7 @@ test("PreVote can be enabled during a run, and a read returns the value", { tag:
   await expect(panel.getByRole("list", { name: "Reads" })).toContainText("read pears");
 });
 
-test("a command in the past creates a branch, and the user can switch back to the old one", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a command in the past creates a branch, and the user can switch back to the old one", async ({ page }) => {
   await openCluster(page);
   await pause(page);
   const { id } = await currentLeader(page);
@@ -326,33 +302,33 @@ async function centre(page: Page, id: string): Promise<readonly [number, number]
   return box === null ? [0, 0] : [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-test("etcd: a key put at the console appears in the store; the leader is crashed, and the next put is answered", {
-  tag: "@long",
-}, async ({ page }) => {
-  await page.goto(`/?seed=${SEED}`);
-  await section(page, "etcd").click();
-  await expect(leader(page)).toHaveCount(1);
-  const line = page.getByRole("textbox", { name: "Command" });
-  const output = page.getByRole("log");
-  await line.fill("put greeting hello");
-  await line.press("Enter");
-  await expect(output).toContainText("OK");
-  await expect(page.getByRole("listitem", { name: /^greeting: hello/ })).toBeVisible();
-  const { id } = await currentLeader(page);
-  await member(page, id).click();
-  await expect(member(page, id)).toHaveAccessibleName(/crashed/);
-  // A put that is asked for while nobody leads may run into etcdctl's deadline, as with etcd.
-  await expect(leader(page)).toHaveCount(1);
-  await line.fill("put greeting again");
-  await line.press("Enter");
-  await expect(output).toContainText(/OK[\s\S]*put greeting again[\s\S]*OK/);
-  await expect(page.getByRole("listitem", { name: /^greeting: again/ })).toBeVisible();
-  await page.screenshot({ path: ".tmp/shots/etcd-failover.png" });
-});
+test(
+  "etcd: a key put at the console appears in the store; the leader is crashed, and the next put is answered",
+  variantOf("etcd: type a command, inspect its key"),
+  async ({ page }) => {
+    await page.goto(`/?seed=${SEED}`);
+    await section(page, "etcd").click();
+    await expect(leader(page)).toHaveCount(1);
+    const line = page.getByRole("textbox", { name: "Command" });
+    const output = page.getByRole("log");
+    await line.fill("put greeting hello");
+    await line.press("Enter");
+    await expect(output).toContainText("OK");
+    await expect(page.getByRole("listitem", { name: /^greeting: hello/ })).toBeVisible();
+    const { id } = await currentLeader(page);
+    await member(page, id).click();
+    await expect(member(page, id)).toHaveAccessibleName(/crashed/);
+    // A put that is asked for while nobody leads may run into etcdctl's deadline, as with etcd.
+    await expect(leader(page)).toHaveCount(1);
+    await line.fill("put greeting again");
+    await line.press("Enter");
+    await expect(output).toContainText(/OK[\s\S]*put greeting again[\s\S]*OK/);
+    await expect(page.getByRole("listitem", { name: /^greeting: again/ })).toBeVisible();
+    await page.screenshot({ path: ".tmp/shots/etcd-failover.png" });
+  },
+);
 
-test("locks: a paused holder still believes it holds the lock, and its late write is reported", {
-  tag: "@long",
-}, async ({ page }) => {
+test("locks: a paused holder still believes it holds the lock, and its late write is reported", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await section(page, "Locks").click();
   await openPanel(page, "Stories");

@@ -19,9 +19,7 @@ async function tabTo(
   throw new Error(`Tab never came to ${String(name)}`);
 }
 
-test("etcd: type a command, inspect its key, then crash and restart the member that served it", {
-  tag: "@long",
-}, async ({ page }) => {
+test("etcd: type a command, inspect its key, then crash and restart the member that served it", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "link", "etcd");
@@ -45,7 +43,7 @@ test("etcd: type a command, inspect its key, then crash and restart the member t
   await expect(member(page, id)).toHaveAccessibleName(/follower|leader/);
 });
 
-test("locks: step a client, and make the resource check fencing tokens", { tag: "@long" }, async ({ page }) => {
+test("locks: step a client, and make the resource check fencing tokens", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "link", "Locks");

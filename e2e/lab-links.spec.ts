@@ -4,6 +4,7 @@ import { hashIn, member, pause, SEED, shareLink, virtualTime, openPanel } from "
 import { EMBED_FILE, expect, openSandboxed, test } from "./harness.ts";
 import { pickLock } from "./lock-picker.ts";
 import { section } from "./header.ts";
+import { variantOf } from "./tiers.ts";
 
 /** Tells a story until two believe, and stands there. */
 async function toOverlap(page: Page): Promise<void> {
@@ -14,7 +15,7 @@ async function toOverlap(page: Page): Promise<void> {
   await pause(page);
 }
 
-test("a lab link restores the position and the listing, and the run continues identically", { tag: "@long" }, async ({
+test("a lab link restores the position and the listing, and the run continues identically", async ({
   page,
   context,
 }) => {
@@ -35,28 +36,29 @@ test("a lab link restores the position and the listing, and the run continues id
   await expect(other.getByText("A and B both think they hold the lock")).toBeVisible();
 });
 
-test("a lab link opens in the single-file build from disk, and in a sandboxed frame", { tag: "@long" }, async ({
-  page,
-  context,
-}) => {
-  await toOverlap(page);
-  const link = await shareLink(page);
-  const [fragment, at] = [link.slice(link.indexOf("#")), await virtualTime(page)];
+test(
+  "a lab link opens in the single-file build from disk, and in a sandboxed frame",
+  variantOf("a lab link restores the position"),
+  async ({ page, context }) => {
+    await toOverlap(page);
+    const link = await shareLink(page);
+    const [fragment, at] = [link.slice(link.indexOf("#")), await virtualTime(page)];
 
-  const disk = await context.newPage();
-  await disk.goto(`${EMBED_FILE}${fragment}`);
-  await expect(member(disk, "n2")).toHaveAccessibleName(/crashed/);
-  await expect.poll(() => virtualTime(disk)).toBe(at);
-  await expect(disk.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
+    const disk = await context.newPage();
+    await disk.goto(`${EMBED_FILE}${fragment}`);
+    await expect(member(disk, "n2")).toHaveAccessibleName(/crashed/);
+    await expect.poll(() => virtualTime(disk)).toBe(at);
+    await expect(disk.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
 
-  const frame = await openSandboxed(page, fragment, 640);
-  await expect(member(frame, "n2")).toHaveAccessibleName(/crashed/);
-  await expect.poll(() => virtualTime(frame)).toBe(at);
-  await expect(frame.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
-  await page.screenshot({ path: ".tmp/shots/embed-lab.png" });
-});
+    const frame = await openSandboxed(page, fragment, 640);
+    await expect(member(frame, "n2")).toHaveAccessibleName(/crashed/);
+    await expect.poll(() => virtualTime(frame)).toBe(at);
+    await expect(frame.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
+    await page.screenshot({ path: ".tmp/shots/embed-lab.png" });
+  },
+);
 
-test("a story built by hand: a client is isolated and reconnected", { tag: "@long" }, async ({ page }) => {
+test("a story built by hand: a client is isolated and reconnected", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await section(page, "Locks").click();
   await openPanel(page, "Lab");
@@ -73,9 +75,10 @@ test("a story built by hand: a client is isolated and reconnected", { tag: "@lon
   await expect(page.getByRole("complementary").getByText(/clock/i).first()).toBeVisible();
 });
 
-test("the form shows a story's parameter overrides; a new lab has none, and its link keeps its release", {
-  tag: "@long",
-}, async ({ page, context }) => {
+test("the form shows a story's parameter overrides; a new lab has none, and its link keeps its release", async ({
+  page,
+  context,
+}) => {
   await page.goto("/?story=waiter-dies-zookeeper-published");
   await openPanel(page, "Lab");
   const exceptions = page.getByRole("group", { name: "Overrides in this lab" });

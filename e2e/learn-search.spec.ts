@@ -102,7 +102,7 @@ test("a right page is among the first three results, and what the site lacks is 
   await expect(page.locator(".starting-points a:visible")).toHaveCount(3);
 });
 
-test("every list of keywords belongs to a page", { tag: "@long" }, async ({ page }) => {
+test("every list of keywords belongs to a page", async ({ page }) => {
   await openSearch(page);
   const lost: string[] = [];
   for (const [id, keywords] of Object.entries(KEYWORDS))
@@ -110,9 +110,7 @@ test("every list of keywords belongs to a page", { tag: "@long" }, async ({ page
   expect(lost).toEqual([]);
 });
 
-test("a Chinese reader finds a definition, and a library's listing with Chinese comments", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a Chinese reader finds a definition, and a library's listing with Chinese comments", async ({ page }) => {
   await page.goto("/stories/?lang=zh-CN&q=硬状态 香蕉");
   await expect(page.getByText("没有页面提到“香蕉”。")).toBeVisible();
   await page.getByRole("searchbox").fill("硬状态");

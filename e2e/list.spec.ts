@@ -5,10 +5,7 @@ import { test as withErrors } from "@playwright/test";
 import { ALL_STORIES, NARRATED_STORIES } from "../engine/story/catalog.ts";
 import { expect, test } from "./harness.ts";
 
-test("the list is one small response, and every story and case has a page", { tag: "@long" }, async ({
-  page,
-  request,
-}) => {
+test("the list is one small response, and every story and case has a page", async ({ page, request }) => {
   const asked: string[] = [];
   page.on("request", (one) => asked.push(new URL(one.url()).pathname));
   const response = await page.goto("/stories/");
@@ -29,9 +26,9 @@ test("the list is one small response, and every story and case has a page", { ta
   for (const path of pages) expect((await request.head(path)).status(), path).toBe(200);
 });
 
-test("by keyboard: a search shows its cases on one axis with their endings, and is kept in the URL", {
-  tag: "@long",
-}, async ({ page }) => {
+test("by keyboard: a search shows its cases on one axis with their endings, and is kept in the URL", async ({
+  page,
+}) => {
   await page.goto("/stories");
   await page.keyboard.type("/lost heartbeat");
   const row = (id: string) => page.locator(`.rows [data-id="lost-heartbeat-${id}"]`);
@@ -105,7 +102,7 @@ for (const [looks, width] of [
   ["lang=zh-CN&theme=dark", 1_920],
 ] as const)
   test(`no axe violations and no horizontal overflow: ${looks}, ${width} px`, {
-    tag: "@long",
+    tag: width === 320 ? [] : "@long",
   }, async ({ page }) => {
     test.slow(); // axe reads nine pages, some with hundreds of cases
     await page.setViewportSize({ width, height: 1_080 });

@@ -4,6 +4,7 @@ import { expect, test } from "./harness.ts";
 import { member, SEED, openPanel } from "./cluster.ts";
 import { pickLock } from "./lock-picker.ts";
 import { chooseInMenu, menuItem, section } from "./header.ts";
+import { variantOf } from "./tiers.ts";
 
 /** Opens the lock sandbox, and chooses a lock in its picker. */
 async function openLab(page: Page, lock: string): Promise<void> {
@@ -11,7 +12,7 @@ async function openLab(page: Page, lock: string): Promise<void> {
   await pickLock(page, lock);
 }
 
-test("with Redis, one button crashes the primary", { tag: "@long" }, async ({ page }) => {
+test("with Redis, one button crashes the primary", async ({ page }) => {
   await openLab(page, "SET NX PX");
   await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
   await expect(await menuItem(page, "Crash the leader")).toHaveCount(0);
@@ -20,18 +21,14 @@ test("with Redis, one button crashes the primary", { tag: "@long" }, async ({ pa
   await expect(await menuItem(page, "Crash the primary")).toBeDisabled();
 });
 
-test("Redlock's servers are independent, so there is no button to crash a leader or primary", { tag: "@long" }, async ({
-  page,
-}) => {
+test("Redlock's servers are independent, so there is no button to crash a leader or primary", async ({ page }) => {
   await openLab(page, "Redlock");
   await expect(page.getByRole("heading", { name: "5 independent servers" })).toBeVisible();
   await expect(page.getByText(/^n5: \w’s key$/)).toBeVisible();
   await expect(await menuItem(page, /^Crash the/)).toHaveCount(0);
 });
 
-test("a finished story pauses and says so; it can be replayed, or run in a failing variant", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a finished story pauses and says so; it can be replayed, or run in a failing variant", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await section(page, "Locks").click();
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
@@ -70,7 +67,7 @@ test("the holder is paused manually at its current step, and another client take
   await expect(page.getByRole("button", { name: "A: stale holder" })).toBeVisible();
 });
 
-test("a case links to the comparisons that include it", { tag: "@long" }, async ({ page }) => {
+test("a case links to the comparisons that include it", async ({ page }) => {
   await page.goto("/?story=holder-dies-zookeeper&autoplay=0");
   await openPanel(page, "Compare");
   await expect(page.locator('a[href^="compare/"]')).toHaveText(["etcd, ZooKeeper or Redis?", /^The holder/]);
@@ -89,9 +86,7 @@ test("on a phone the clients, the code and the Step buttons are on one page", as
   expect(overflow).toEqual([0, 0]);
 });
 
-test("at its end a story lists each reason why two clients believed they held the lock", { tag: "@long" }, async ({
-  page,
-}) => {
+test("at its end a story lists each reason why two clients believed they held the lock", async ({ page }) => {
   await page.goto("/?story=disconnected-published");
   await expect(page.getByRole("button", { name: /^A: holds/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
@@ -101,7 +96,7 @@ test("at its end a story lists each reason why two clients believed they held th
   await expect(page.getByText(/^A and C both claimed the lock.*another waiter’s exit/)).toBeVisible();
 });
 
-test("the user loses an increment, and learns that reads must be fenced too", { tag: "@long" }, async ({ page }) => {
+test("the user loses an increment, and learns that reads must be fenced too", async ({ page }) => {
   const fencing = page.getByRole("combobox", { name: "Check fencing tokens" });
   const lost = page.getByRole("button", { name: "Invariant violated: 1 increment lost" });
   await page.goto("/?sandbox=locks");
@@ -125,7 +120,7 @@ test("the user loses an increment, and learns that reads must be fenced too", { 
   await expect(fencing).toHaveValue("reads");
 });
 
-test("a lab can protect the file in place of the counter", { tag: "@long" }, async ({ page }) => {
+test("a lab can protect the file in place of the counter", async ({ page }) => {
   await page.goto("/?sandbox=locks");
   await expect(page.getByRole("group", { name: "Shared counter" })).toBeVisible();
   await openPanel(page, "Lab");
@@ -134,7 +129,7 @@ test("a lab can protect the file in place of the counter", { tag: "@long" }, asy
   await expect(page.getByRole("group", { name: "Shared file" })).toBeVisible();
 });
 
-test("the settings accept OpenShift's election timing", { tag: "@long" }, async ({ page }) => {
+test("the settings accept OpenShift's election timing", variantOf("a lab can protect the file"), async ({ page }) => {
   await openLab(page, "Kubernetes Lease");
   await expect(page.getByRole("region", { name: "Lease object" })).toContainText("holderIdentity");
   await openPanel(page, "Lab");

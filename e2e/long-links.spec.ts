@@ -12,9 +12,9 @@ async function addressOf(recording: RunRecording): Promise<string> {
   return `/?sandbox=raft#${link.value}`;
 }
 
-test("a long run can be used and cancelled while it loads, from its story's page on; another link then loads fully", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a long run can be used and cancelled while it loads, from its story's page on; another link then loads fully", async ({
+  page,
+}) => {
   // This run takes minutes to load, so its last event and its hash are never checked.
   const far = { n: 50_000_000, at: 86_000 * SECOND, hash: "0".repeat(16) };
   const buffer = Buffer.from(runFileOf({ spec: SUBJECT_SPECS.raft, commands: [], ...far }));

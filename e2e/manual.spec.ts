@@ -6,6 +6,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { listFiles, readText, ROOT } from "../scripts/lib/files.mjs";
 import { section } from "./header.ts";
 import { expect, type Installed, test } from "./installed.ts";
+import { variantOf } from "./tiers.ts";
 
 const SITE = join(ROOT, "dist");
 const builtPages = (): string[] =>
@@ -109,13 +110,13 @@ test("the guides' short commands run as printed", ({ installed }) => {
   expectToRun(commands, installed);
 });
 
-test("the guides' other commands run as printed", { tag: "@long" }, ({ installed }) => {
+test("the guides' other commands run as printed", variantOf("the guides' short commands"), ({ installed }) => {
   test.setTimeout(900_000);
   const commands = guideCommands().filter((command) => !SHORT.test(command));
   expectToRun(commands, installed);
 });
 
-test("the etcd guide's console commands run as printed", { tag: "@long" }, async ({ page }) => {
+test("the etcd guide's console commands run as printed", async ({ page }) => {
   await page.goto("/?sandbox=etcd&speed=1");
   await expect(page.locator("[data-member][data-look=leader]")).toBeVisible();
   const answers = [/granted with TTL\(10s\)/, /OK/, /OK[^]*OK/, /"mod_revision":\d+/];

@@ -71,9 +71,7 @@ test("a teacher marks a list by their own file, exports it, and watches an answe
   await expect(page.locator("[data-outcome=accepted]")).toBeVisible();
 });
 
-test("a sheet for two challenges exports one row for each student, with its columns", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a sheet for two challenges exports one row for each student, with its columns", async ({ page }) => {
   const [good, other] = [released("lose-a-write"), released("no-expiry")];
   await page.goto("./?mark&challenge=lose-a-write");
   await paste(page, ["ID,Name,Week 1,Week 2", `007,Li Wei,${other},${good}`, `008,Li Wei,${other},`]);
@@ -86,7 +84,7 @@ test("a sheet for two challenges exports one row for each student, with its colu
   );
 });
 
-test("a released link is flagged, and a list that is too long changes nothing", { tag: "@long" }, async ({ page }) => {
+test("a released link is flagged, and a list that is too long changes nothing", async ({ page }) => {
   await page.goto("./?mark&challenge=lose-a-write");
   await paste(page, [released("lose-a-write")]);
   await expect(rowsOf(page)).toHaveText([/Row 1Solved2.*earlier version/]);
@@ -95,7 +93,7 @@ test("a released link is flagged, and a list that is too long changes nothing", 
   await expect(rowsOf(page)).toHaveCount(1);
 });
 
-test("a runaway program fails only its row, and cancelled marking continues", { tag: "@long" }, async ({ page }) => {
+test("a runaway program fails only its row, and cancelled marking continues", async ({ page }) => {
   test.slow();
   const { program, solution } = fileOf("no-expiry") as Record<"program" | "solution", string[]>;
   const programs = [program, ["export default async function client() { for (;;); }"], solution];

@@ -60,9 +60,7 @@ test("a pause stills every animation, and a seek or a resize leaves no token beh
   await expect(page.locator("[data-token], [data-trail]")).toHaveCount(0);
 });
 
-test("a crash stops the heartbeats and the messages, and a hidden tab animates nothing", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a crash stops the heartbeats and the messages, and a hidden tab animates nothing", async ({ page }) => {
   await page.goto("/");
   // A token is there for less time than an assertion waits between two looks.
   await page.waitForFunction(() => document.querySelector("[data-token][data-kind=forward]"));

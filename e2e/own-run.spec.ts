@@ -7,9 +7,9 @@ import { expect, test } from "./harness.ts";
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
 
-test("a crash is narrated and announced; a scene seeks to its time; a disabled rule is struck out in the code", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a crash is narrated and announced; a scene seeks to its time; a disabled rule is struck out in the code", async ({
+  page,
+}) => {
   await openCluster(page);
   await openPanel(page, "Scenes");
   // At a known instant, so that the same election follows each time.
@@ -44,9 +44,7 @@ test("on a phone the cluster is split into two sides, and reconnected", async ({
   await expect(sides).toHaveCount(0);
 });
 
-test("a put has four scenes under the console, and a link that names a panel opens it in its tab", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a put has four scenes under the console, and a link that names a panel opens it in its tab", async ({ page }) => {
   const link = await encodeLink({
     spec: SUBJECT_SPECS.etcd,
     commands: [],

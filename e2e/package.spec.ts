@@ -13,6 +13,7 @@ import { leader } from "./cluster.ts";
 import { expect, install, type Installed, npm, packageIn, scratchFolder, test } from "./installed.ts";
 import { HAS_V7, linkNamed } from "./links/corpus.ts";
 import { printedAddress } from "./program.ts";
+import { variantOf } from "./tiers.ts";
 
 const PACKAGE_BYTES_MAX = 80_000_000;
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as { version: string };
@@ -26,36 +27,40 @@ test("installed from a tarball, it has no dependencies and serves the page", asy
 });
 
 // A git URL runs the same build as `npm pack` would.
-test("installed from a git URL, it has no dependencies and serves the page", { tag: "@long" }, async ({ page }) => {
-  test.skip(!existsSync(join(ROOT, ".git")), "this is no clone");
-  test.setTimeout(600_000);
-  const folder = scratchFolder();
-  install(folder, `git+${pathToFileURL(ROOT).href}`);
-  const installed = packageIn(folder);
-  await expectWorkingPackage(page, installed);
-  await cp(join(ROOT, "engine/harness/own-locks/programs/redlock.ts.txt"), join(installed.folder, "lock.ts"));
-  // Other files test these commands from the tarball.
-  const example = join(installed.root, "examples/javascript/guest-list/test.mjs");
-  for (const [args, status, output] of [
-    [["export", "figure-8", "a.png"], 0, /a\.png/],
-    [["export", "lose-a-write", "kit/"], 0, /challenge="lose-a-write"/],
-    [["check", "lock.ts", "--out", "run.json"], 1, /Violated/],
-    [["etcd", "--", process.execPath, "-p", "6 * 7"], 0, /42/],
-    [["explore", "--", process.execPath, example, "buggy"], 1, /FAILED in run/],
-  ] as const) {
-    const ended = installed.lockstep(...args);
-    expect([ended.status, ended.stdout + ended.stderr]).toEqual([status, expect.stringMatching(output)]);
-  }
-  const opened = spawn(process.execPath, [installed.program, "open", "run.json", "--no-open", "--port", "0"], {
-    cwd: installed.folder,
-  });
-  try {
-    await page.goto(await printedAddress(opened));
-    await expect(page.getByRole("button", { name: /^n1\b/ }).first()).toBeVisible();
-  } finally {
-    opened.kill();
-  }
-});
+test(
+  "installed from a git URL, it has no dependencies and serves the page",
+  variantOf("installed from a tarball"),
+  async ({ page }) => {
+    test.skip(!existsSync(join(ROOT, ".git")), "this is no clone");
+    test.setTimeout(600_000);
+    const folder = scratchFolder();
+    install(folder, `git+${pathToFileURL(ROOT).href}`);
+    const installed = packageIn(folder);
+    await expectWorkingPackage(page, installed);
+    await cp(join(ROOT, "engine/harness/own-locks/programs/redlock.ts.txt"), join(installed.folder, "lock.ts"));
+    // Other files test these commands from the tarball.
+    const example = join(installed.root, "examples/javascript/guest-list/test.mjs");
+    for (const [args, status, output] of [
+      [["export", "figure-8", "a.png"], 0, /a\.png/],
+      [["export", "lose-a-write", "kit/"], 0, /challenge="lose-a-write"/],
+      [["check", "lock.ts", "--out", "run.json"], 1, /Violated/],
+      [["etcd", "--", process.execPath, "-p", "6 * 7"], 0, /42/],
+      [["explore", "--", process.execPath, example, "buggy"], 1, /FAILED in run/],
+    ] as const) {
+      const ended = installed.lockstep(...args);
+      expect([ended.status, ended.stdout + ended.stderr]).toEqual([status, expect.stringMatching(output)]);
+    }
+    const opened = spawn(process.execPath, [installed.program, "open", "run.json", "--no-open", "--port", "0"], {
+      cwd: installed.folder,
+    });
+    try {
+      await page.goto(await printedAddress(opened));
+      await expect(page.getByRole("button", { name: /^n1\b/ }).first()).toBeVisible();
+    } finally {
+      opened.kill();
+    }
+  },
+);
 
 async function expectWorkingPackage(page: Page, { project, root, program }: Installed): Promise<void> {
   expect(readdirSync(join(root, "..")).filter((entry) => !entry.startsWith("."))).toStrictEqual(["lockstep"]);

@@ -4,9 +4,9 @@ import { expect, test } from "./harness.ts";
 import { pickLock } from "./lock-picker.ts";
 import { section } from "./header.ts";
 
-test("a pool in transaction mode lets every client take the lock, and psql prints the server's messages", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a pool in transaction mode lets every client take the lock, and psql prints the server's messages", async ({
+  page,
+}) => {
   await page.goto(`/?seed=${SEED}`);
   await section(page, "Locks").click();
   await pickLock(page, "Advisory lock");

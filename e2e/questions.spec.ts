@@ -24,9 +24,7 @@ test("under a path prefix, a typed question leads to its answer and its run", as
   await expect(run.getByText("The next leader commits it.").first()).toBeVisible();
 });
 
-test("each question gets its own answer in both languages, and an unrelated one gets none", { tag: "@long" }, async ({
-  page,
-}) => {
+test("each question gets its own answer in both languages, and an unrelated one gets none", async ({ page }) => {
   await page.goto("/stories/");
   const answersTo = async (query: string) => {
     await page.getByRole("searchbox").fill(query);

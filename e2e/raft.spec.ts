@@ -11,7 +11,7 @@ async function choose(page: Page, id: string, entry: string): Promise<void> {
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
-test("one click writes, and the page explains why a vote was denied", { tag: "@long" }, async ({ page }) => {
+test("one click writes, and the page explains why a vote was denied", async ({ page }) => {
   await openCluster(page);
   await member(page, "n1").click();
   await expect(page.getByText("Goes to n5, the leader")).toBeVisible();
@@ -35,7 +35,7 @@ test("one click writes, and the page explains why a vote was denied", { tag: "@l
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
-test("Time out now elects a follower, and a second partition adds a third side", { tag: "@long" }, async ({ page }) => {
+test("Time out now elects a follower, and a second partition adds a third side", async ({ page }) => {
   await openCluster(page);
   // With CheckQuorum, the voters would ignore a request that comes while the leader is alive.
   await openPanel(page, "Cluster");

@@ -20,6 +20,7 @@ import { REGISTER_ONLY } from "../engine/scenario/registry.ts";
 import { createCoordinator } from "../engine/worker/coordinator.ts";
 import { hashIn, pause, shareLink, virtualTime, openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { variantOf } from "./tiers.ts";
 
 const SPEC: RunSpec = { seed: 1_789, config: { ...DEFAULT_CONFIG, clients: 2 } };
 const MEMBERS = ["n1", "n2", "n3", "n4", "n5"].filter(isProcessId);
@@ -28,7 +29,7 @@ const CLIENTS = ["c1", "c2"].filter(isProcessId);
 test("five virtual seconds of faults give the same hash in Node, in five workers on a busy machine, and in one thread", ({
   page,
 }) => threeWays(page, 5 * SECOND));
-test("sixty virtual seconds of faults give the same hash", { tag: "@long" }, ({ page }) =>
+test("sixty virtual seconds of faults give the same hash", variantOf("five virtual seconds of faults"), ({ page }) =>
   threeWays(page, 60 * SECOND),
 );
 

@@ -5,9 +5,9 @@ import { pause, shareLink, virtualTime } from "./cluster.ts";
 import { EMBED_FILE, expect, test } from "./harness.ts";
 import { chooseInMenu, menuButton, openMenu, section } from "./header.ts";
 
-test("the selected system survives a reload and a link, and outgoing links keep the language and theme", {
-  tag: "@long",
-}, async ({ page }) => {
+test("the selected system survives a reload and a link, and outgoing links keep the language and theme", async ({
+  page,
+}) => {
   await page.goto("/?sandbox&story=crash-the-leader&theme=dark");
   await expect(page.getByRole("banner")).toContainText("What if the leader crashes?");
   const etcd = section(page, "etcd");
@@ -37,9 +37,9 @@ test("an unknown story and language are reported, with a link to all stories", a
   await expect(alert.getByRole("link", { name: "All stories" })).toHaveCount(2);
 });
 
-test("a lock story counts time from its start, keeps its later events, and reports the steps that it skips", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a lock story counts time from its start, keeps its later events, and reports the steps that it skips", async ({
+  page,
+}) => {
   await page.goto("/?sandbox&story=pause-open-write&speed=10");
   await expect(page.getByRole("heading", { name: "A’s stale write lost an update" })).toBeVisible({
     timeout: 30_000,
@@ -55,9 +55,7 @@ test("a lock story counts time from its start, keeps its later events, and repor
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
-test("Auto speed slows an election and keeps its description on screen, also in the embed", { tag: "@long" }, async ({
-  page,
-}) => {
+test("Auto speed slows an election and keeps its description on screen, also in the embed", async ({ page }) => {
   await page.goto(`${EMBED_FILE}?story=crash-the-leader&speed=deserved&autoplay=1`);
   await expect(page.getByRole("region", { name: "What just happened" })).toContainText(/n\d asks for votes/);
   await pause(page);

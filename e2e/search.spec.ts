@@ -4,6 +4,7 @@ import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
 import { atEachSize, expectCleanLayout } from "./layout/check.ts";
 import { pickLock } from "./lock-picker.ts";
+import { variantOf } from "./tiers.ts";
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const counterexample = (page: Page) => page.getByRole("region", { name: "Smallest counterexample" });
@@ -85,38 +86,40 @@ test("an unchanged lock shows its recorded verdicts before any search, and a cha
   await expect(recorded).toHaveCount(0);
 });
 
-test("fencing only the writes loses an increment, and the links replay it", { tag: "@long" }, async ({ page }) => {
-  test.slow();
-  await page.goto("/?sandbox=locks&find=writes");
-  await finished(page);
-  await expect(page.getByRole("heading", LOST_INCREMENT)).toBeVisible();
-  await expect(page.getByText(/^Counter at the end: \d+, should be \d+$/)).toBeVisible();
-  await expect(page.getByText("It is not a proof.")).toBeVisible();
-  const [story, debug] = await sharedLinks(page);
+test(
+  "fencing only the writes loses an increment, and the links replay it",
+  variantOf("a card leads to a story, the debugger and a fix"),
+  async ({ page }) => {
+    test.slow();
+    await page.goto("/?sandbox=locks&find=writes");
+    await finished(page);
+    await expect(page.getByRole("heading", LOST_INCREMENT)).toBeVisible();
+    await expect(page.getByText(/^Counter at the end: \d+, should be \d+$/)).toBeVisible();
+    await expect(page.getByText("It is not a proof.")).toBeVisible();
+    const [story, debug] = await sharedLinks(page);
 
-  await button(page, /^Fence reads and writes/).click();
-  await expect(page.getByRole("heading", { name: /^Only a pause gave this lock two holders/ })).toBeVisible({
-    timeout: 0,
-  });
-  await expect(cells(page, "violated")).toHaveCount(0);
-  await expect(page.getByText("it still does if only the writes are fenced")).toBeVisible();
+    await button(page, /^Fence reads and writes/).click();
+    await expect(page.getByRole("heading", { name: /^Only a pause gave this lock two holders/ })).toBeVisible({
+      timeout: 0,
+    });
+    await expect(cells(page, "violated")).toHaveCount(0);
+    await expect(page.getByText("it still does if only the writes are fenced")).toBeVisible();
 
-  await page.goto(debug);
-  await expect(page.getByRole("button", { name: /^Invariant holds/ })).toBeVisible();
-  await page.getByRole("combobox", { name: "Speed" }).selectOption("max");
-  await button(page, "Play").click();
-  await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
-  await expect(page.getByRole("alert").filter({ hasText: /./ })).toHaveCount(0);
+    await page.goto(debug);
+    await expect(page.getByRole("button", { name: /^Invariant holds/ })).toBeVisible();
+    await page.getByRole("combobox", { name: "Speed" }).selectOption("max");
+    await button(page, "Play").click();
+    await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
+    await expect(page.getByRole("alert").filter({ hasText: /./ })).toHaveCount(0);
 
-  await page.goto("about:blank");
-  await page.goto(story);
-  await expect(page.getByRole("heading", LOST_INCREMENT).first()).toBeVisible();
-  await expect(page.getByText(/[A-Z] reads \d\./).first()).toBeAttached();
-});
+    await page.goto("about:blank");
+    await page.goto(story);
+    await expect(page.getByRole("heading", LOST_INCREMENT).first()).toBeVisible();
+    await expect(page.getByText(/[A-Z] reads \d\./).first()).toBeAttached();
+  },
+);
 
-test("Cancel keeps the results so far, and the sandbox's run survives a reload and Back", { tag: "@long" }, async ({
-  page,
-}) => {
+test("Cancel keeps the results so far, and the sandbox's run survives a reload and Back", async ({ page }) => {
   test.slow();
   await page.goto("/?sandbox=locks");
   const fencing = page.getByRole("combobox", { name: "Check fencing tokens" });
@@ -149,9 +152,7 @@ test("Cancel keeps the results so far, and the sandbox's run survives a reload a
   await expect(page.getByRole("heading", { name: "Lock queue" })).toBeVisible();
 });
 
-test("a lock without tokens is offered a program with them, a comparison, and its lines", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a lock without tokens is offered a program with them, a comparison, and its lines", async ({ page }) => {
   test.slow();
   await openSearch(page, "SET NX PX");
   await finished(page);
@@ -176,14 +177,14 @@ test("a lock without tokens is offered a program with them, a comparison, and it
   await expect(page.getByRole("heading", { name: /has crashed, but still holds the lock/ })).toBeVisible();
 });
 
-test("a wider search adds pairs of faults", { tag: "@long" }, async ({ page }) => {
+test("a wider search adds pairs of faults", async ({ page }) => {
   test.slow();
   await openSearch(page, "Version column");
   await button(page, "Widen the search").click();
   await expect(page.getByText(/with at most one fault, [1-9][\d,]* with two$/)).toBeVisible();
 });
 
-test("without Web Workers, the search says that it cannot run", { tag: "@long" }, async ({ page }) => {
+test("without Web Workers, the search says that it cannot run", async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, "Worker"));
   await openSearch(page);
   await expect(page.getByText("The search needs Web Workers")).toBeVisible();
@@ -203,44 +204,52 @@ const LOCKS = [
 ];
 
 for (const lock of LOCKS)
-  test(`${lock}: the search finishes, and a run opens as a story`, { tag: "@long" }, async ({ page }) => {
-    test.slow();
-    await openSearch(page, lock);
-    await finished(page);
-    await expect(cells(page, "pending")).toHaveCount(0);
-    await cells(page, "violated").or(cells(page, "held")).last().click();
-    await button(page, "Watch it").click();
-    await expect(page.getByText("The run starts.").first()).toBeVisible();
-  });
+  test(
+    `${lock}: the search finishes, and a run opens as a story`,
+    variantOf("a card leads to a story, the debugger and a fix"),
+    async ({ page }) => {
+      test.slow();
+      await openSearch(page, lock);
+      await finished(page);
+      await expect(cells(page, "pending")).toHaveCount(0);
+      await cells(page, "violated").or(cells(page, "held")).last().click();
+      await button(page, "Watch it").click();
+      await expect(page.getByText("The run starts.").first()).toBeVisible();
+    },
+  );
 
 for (const [theme, lang] of [
   ["light", "en"],
   ["dark", "zh-CN"],
 ])
-  test(`clean layout, and no axe violations: ${theme}, ${lang}`, { tag: "@long" }, async ({ page }) => {
-    test.slow();
-    await page.goto(`/?sandbox=locks&find=writes&theme=${theme}&lang=${lang}`);
-    await finished(page);
-    const sizes = [
-      { width: 1920, height: 1080 },
-      { width: 1366, height: 700 },
-      { width: 900, height: 700 },
-      { width: 360, height: 740 },
-    ];
-    await atEachSize(page, sizes, async () => {
-      await expectCleanLayout(page, `search ${lang}`);
-      expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
-    });
-  });
+  test(
+    `clean layout, and no axe violations: ${theme}, ${lang}`,
+    variantOf("a lock without tokens is offered a program"),
+    async ({ page }) => {
+      test.slow();
+      await page.goto(`/?sandbox=locks&find=writes&theme=${theme}&lang=${lang}`);
+      await finished(page);
+      const sizes = [
+        { width: 1920, height: 1080 },
+        { width: 1366, height: 700 },
+        { width: 900, height: 700 },
+        { width: 360, height: 740 },
+      ];
+      await atEachSize(page, sizes, async () => {
+        await expectCleanLayout(page, `search ${lang}`);
+        expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+      });
+    },
+  );
 
-test("a lab of terminals has nothing to search, and is offered one that has", { tag: "@long" }, async ({ page }) => {
+test("a lab of terminals has nothing to search, and is offered one that has", async ({ page }) => {
   await page.goto("/?sandbox&story=pg-row-deadlock&find");
   await expect(page.getByRole("heading", { name: "There is nothing to search." })).toBeVisible();
   await button(page, /three clients compete\.$/).click();
   await expect(cells(page, "held").first()).toBeVisible();
 });
 
-test("settings that fail without a fault give a counterexample without one", { tag: "@long" }, async ({ page }) => {
+test("settings that fail without a fault give a counterexample without one", async ({ page }) => {
   await page.goto("/?sandbox&story=late-release-published&find");
   await expect(page.getByRole("heading", { name: /^The work outlasts the lock/ })).toBeVisible();
   await expect(counterexample(page)).toContainText("but its lock has a TTL of 1 s and is not renewed.");

@@ -48,7 +48,7 @@ test("a run survives reload, other sandboxes, Back and Forward, until Reset", as
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
 });
 
-test("a damaged saved run gives a notice and a fresh start", { tag: "@long" }, async ({ page }) => {
+test("a damaged saved run gives a notice and a fresh start", async ({ page }) => {
   await page.addInitScript(() =>
     sessionStorage.setItem("lockstep-run-raft", '{"key":"k","file":"{\\"lockstep\\":1,"}'),
   );
@@ -57,7 +57,7 @@ test("a damaged saved run gives a notice and a fresh start", { tag: "@long" }, a
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("without storage, switching sandboxes still keeps the run", { tag: "@long" }, async ({ page }) => {
+test("without storage, switching sandboxes still keeps the run", async ({ page }) => {
   await page.addInitScript(() =>
     Object.defineProperty(window, "sessionStorage", {
       get() {
@@ -74,7 +74,7 @@ test("without storage, switching sandboxes still keeps the run", { tag: "@long" 
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
 });
 
-test("a run with a password is not stored", { tag: "@long" }, async ({ page }) => {
+test("a run with a password is not stored", async ({ page }) => {
   await page.goto("/?sandbox=etcd");
   await expect(leader(page)).toHaveCount(1);
   await (await openPanel(page, "Console")).getByRole("textbox", { name: "Command" }).fill("user add root:hunter2");
@@ -87,9 +87,7 @@ test("a run with a password is not stored", { tag: "@long" }, async ({ page }) =
   );
 });
 
-test("a story keeps its scene on reload, and Back returns to it after Take over", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a story keeps its scene on reload, and Back returns to it after Take over", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const scene = page.locator("[aria-current=step]");
   await page.goto("/story/crash-the-leader/");

@@ -2,9 +2,9 @@
 import { leader, member, openCluster, openPanel, pause, progressOf, currentLeader, write } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
-test("a leader with a slow disk loses leadership on the next write, and catches up once the disk is fast again", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a leader with a slow disk loses leadership on the next write, and catches up once the disk is fast again", async ({
+  page,
+}) => {
   await openCluster(page);
   const { id } = await currentLeader(page);
   await member(page, id).click({ button: "right" });
@@ -28,9 +28,7 @@ test("a slow link is labelled on the stage", async ({ page }) => {
   await expect(page.getByText("slow: 100 ms")).toBeHidden();
 });
 
-test("a write through the leader goes to the displayed leader, even when it is isolated", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a write through the leader goes to the displayed leader, even when it is isolated", async ({ page }) => {
   await openCluster(page);
   await pause(page);
   const { id } = await currentLeader(page);
@@ -41,7 +39,7 @@ test("a write through the leader goes to the displayed leader, even when it is i
   await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("uncommitted");
 });
 
-test("with two leaders the form says which one it targets", { tag: "@long" }, async ({ page }) => {
+test("with two leaders the form says which one it targets", async ({ page }) => {
   await openCluster(page);
   const { id } = await currentLeader(page);
   await member(page, id).click({ button: "right" });

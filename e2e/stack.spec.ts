@@ -55,9 +55,7 @@ test("stepping lets C win although A started first", { tag: "@quick" }, async ({
   await expectKeys(page, /B’s key/);
 });
 
-test("a client is put on a side of a partition, and a notice names the missing quorum", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a client is put on a side of a partition, and a notice names the missing quorum", async ({ page }) => {
   await page.goto("/?story=lock-queue&stack&debug");
   await button(page, "Step A").click();
   await expect(button(page, "Step A")).toContainText("put my key");
@@ -113,7 +111,7 @@ test("an entry is followed by keyboard through its stages, and the view travels"
   await expect(frame.locator("[data-entry]").first()).toBeVisible();
 });
 
-test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", { tag: "@long" }, async ({ page }) => {
+test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", async ({ page }) => {
   await page.goto("/?sandbox=locks&edit=etcd-fixed&stack");
   await expectKeys(page, /job: held by/, 45_000);
   await button(page, "Step through it").click();

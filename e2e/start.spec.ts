@@ -74,7 +74,7 @@ test("npm start serves every file of the site, rebuilds nothing the second time,
   expect(await withServer(ROOT, "start", (url) => fetch(`${url}LICENSES.txt`))).not.toContain("Building");
 });
 
-test("npm run dev serves the sandbox and the stories from source", { tag: "@long" }, async ({ page }) => {
+test("npm run dev serves the sandbox and the stories from source", async ({ page }) => {
   await withServer(ROOT, "dev", async (url) => {
     for (const query of ["?sandbox", "?story=crash-the-leader"]) {
       await page.goto(url + query);

@@ -88,9 +88,7 @@ test("a click on a slowed or fast-forwarded segment sets it to normal speed", as
   await expect(button(page, /^fast-forward/)).toBeVisible();
 });
 
-test("the user solves a turn in their own way, and can share that position as a link", { tag: "@long" }, async ({
-  page,
-}) => {
+test("the user solves a turn in their own way, and can share that position as a link", async ({ page }) => {
   await openStill(page, "/?story=crash-the-leader");
   await page.keyboard.press("ArrowRight");
   await button(page, "Pause it").click();
@@ -114,7 +112,9 @@ for (const [width, height, query] of [
   [1280, 800, "theme=light"],
   [320, 700, "theme=dark&lang=zh-CN"],
 ] as const)
-  test(`no axe violations and no horizontal overflow at ${width} px`, { tag: "@long" }, async ({ page }) => {
+  test(`no axe violations and no horizontal overflow at ${width} px`, { tag: width === 320 ? [] : "@long" }, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
     const judge = async (): Promise<void> => {
       const { violations } = await new AxeBuilder({ page }).analyze();

@@ -59,7 +59,7 @@ for (const [view, tag] of [
     expect(readFileSync(await image.path(), "utf8")).toMatch(/t3 holds the lock m.*data-member="n3".*>m\//s);
   });
 
-test("a fifth command waits, and one click stops the oldest and runs it", { tag: "@long" }, async ({ page }) => {
+test("a fifth command waits, and one click stops the oldest and runs it", async ({ page }) => {
   await page.goto("/?sandbox=etcd&stack&services=0&speed=1");
   const prompt = page.locator("#console-line");
   for (const key of "abcd") {
@@ -134,7 +134,7 @@ test("two clicks from the home page put a key and show its path, and two more fi
   await expect(screen(page, "t2")).toContainText("PUTgreetingagain", SLOWED);
 });
 
-test("without a leader, a put says why it waits", { tag: "@long" }, async ({ page }) => {
+test("without a leader, a put says why it waits", async ({ page }) => {
   await page.goto("/?sandbox=etcd&stack");
   await expect(page.locator("[data-row=key]")).toHaveCount(6);
   await button(page, "Crash the leader").click();
@@ -143,7 +143,7 @@ test("without a leader, a put says why it waits", { tag: "@long" }, async ({ pag
   await expect(page.getByRole("list", { name: "Steps" })).toContainText("asks for votes");
 });
 
-test("a thousand keys scroll, and a long value can be read whole", { tag: "@long" }, async ({ page }) => {
+test("a thousand keys scroll, and a long value can be read whole", async ({ page }) => {
   const long = "0123456789".repeat(30);
   const puts = Array.from({ length: 1_000 }, (_, i) => `put k${String(i).padStart(3, "0")} ${i === 0 ? long : i}`);
   await page.goto("/?sandbox=etcd&stack&services=0");

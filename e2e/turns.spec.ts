@@ -35,9 +35,7 @@ test("the expected action is not enough: a turn is done when its outcome is on s
   await expect(page.getByText("✓ Done.")).toBeVisible();
 });
 
-test("a wrong answer is played out, and Try again brings back the question with Hint and Show me", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a wrong answer is played out, and Try again brings back the question with Hint and Show me", async ({ page }) => {
   await openScene(page, "kubernetes-lease", 3);
   const heading = page.getByRole("heading", { level: 1 });
   await expect(heading).toContainText("both in charge");
@@ -96,10 +94,7 @@ test("a talk offers a retry, which returns to the turn's stop", async ({ page })
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
 });
 
-test("a modified case drops the case's text, in the sandbox and in an embed of its link", { tag: "@long" }, async ({
-  page,
-  hosts,
-}) => {
+test("a modified case drops the case's text, in the sandbox and in an embed of its link", async ({ page, hosts }) => {
   const titlePattern = /Three clients, one lock|They hold the lock in turn/;
   const embed = async (link: string): Promise<FrameLocator> => {
     await page.goto(hosts.page(hosts.frame(new URL(link).hash.slice(1))));

@@ -7,9 +7,7 @@ import { chooseInMenu } from "./header.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("a story's question opens its answer, which can be read as a list and saved", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a story's question opens its answer, which can be read as a list and saved", async ({ page }) => {
   await page.goto("/story/pause-open-write/");
   await page.getByRole("button", { name: "Why does B hold the lock?" }).click();
   const view = page.getByRole("dialog", { name: "Space-time" });
@@ -31,9 +29,9 @@ test("a story's question opens its answer, which can be read as a list and saved
   await expect(page.getByRole("button", { name: "Why does B hold the lock?" })).toBeFocused();
 });
 
-test("the sandbox explains why there is no leader; keys and clicks seek, and the wheel moves the visible range", {
-  tag: "@long",
-}, async ({ page }) => {
+test("the sandbox explains why there is no leader; keys and clicks seek, and the wheel moves the visible range", async ({
+  page,
+}) => {
   await openCluster(page, { autoplay: "1" });
   await pause(page);
   const [{ id }, crashedAt] = [await currentLeader(page), await virtualTime(page)];

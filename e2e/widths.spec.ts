@@ -19,7 +19,7 @@ for (const [what, query] of [
   });
 }
 
-test("on a phone the playback controls do not move when the timeline appears", { tag: "@long" }, async ({ page }) => {
+test("on a phone the playback controls do not move when the timeline appears", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto("/?seed=7");
   const pause = page.getByRole("button", { name: "Pause", exact: true });

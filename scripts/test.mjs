@@ -7,9 +7,10 @@ import { stopwatch } from "./lib/log.mjs";
 import { format, hasFailures, result, sum, summarize } from "./test/results.mjs";
 import { selectStages, STAGES } from "./test/stages.mjs";
 
-const USAGE = `Usage: npm test -- [WORD] [--verbose]
+const USAGE = `Usage: npm test -- [WORD] [--stage NAME] [--verbose]
 
-Runs the quick tier, or the stages with WORD in their name. See also npm run test:full and npm run test:long.
+Runs the quick tier, or the stages with WORD in their name. --stage selects one stage of the tier by its whole name.
+See also npm run test:full and npm run test:long.
 
 ${STAGES.map((stage) => `  ${stage.name.padEnd(34)}${["quick", "full", "long"].filter((tier) => tier in stage).join(", ")}`).join("\n")}`;
 
@@ -18,11 +19,17 @@ const SWITCH = /** @type {const} */ ({ type: "boolean" });
 /** @param {string[]} args */
 export async function main(args) {
   const { values, positionals } = parseFlags(
-    { args, allowPositionals: true, options: { full: SWITCH, long: SWITCH, verbose: SWITCH } },
+    {
+      args,
+      allowPositionals: true,
+      options: { full: SWITCH, long: SWITCH, verbose: SWITCH, stage: { type: "string" } },
+    },
     USAGE,
   );
-  const stages = selectStages(values.long ? "long" : values.full ? "full" : "quick", positionals);
-  if (stages.length === 0) throw new UserError(`No stage matches "${positionals.join(" ")}".\n\n${USAGE}`);
+  const tier = values.long ? "long" : values.full ? "full" : "quick";
+  const stages = selectStages(tier, positionals).filter(({ name }) => name === (values.stage ?? name));
+  if (stages.length === 0)
+    throw new UserError(`No stage matches "${values.stage ?? positionals.join(" ")}".\n\n${USAGE}`);
   // Vitest and the development server would otherwise inherit NODE_ENV=production from the user's shell.
   delete process.env["NODE_ENV"];
   const verbose = Boolean(values.verbose || values.long);

@@ -15,6 +15,33 @@ concurrency: long
 
 jobs:
   long:
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # Jobs start in this order. The browser tests take longest, and go stale soonest.
+        stage:
+          - "end-to-end tests"
+          - "live: raft"
+          - "live: etcd"
+          - "live: etcd 3.4.23"
+          - "live: etcd-faults"
+          - "live: etcdctl"
+          - "live: redis"
+          - "live: zookeeper"
+          - "live: redisson"
+          - "live: kubernetes"
+          - "live: postgres"
+          - "live: listings on postgres"
+          - "fuzz: raft"
+          - "fuzz: etcd"
+          - "fuzz: lock labs"
+          - "fault search"
+          - "own locks"
+          - "live: ioredis"
+          - "live: pg"
+          - "narration"
+          - "parser work"
     runs-on: ubuntu-latest
     timeout-minutes: 360
     steps:
@@ -30,15 +57,18 @@ jobs:
           go-version-file: scripts/listings/go.mod
           cache-dependency-path: scripts/listings/go.sum
       - id: firefox
+        if: matrix.stage == 'end-to-end tests'
         uses: browser-actions/setup-firefox@v1
         with:
           firefox-version: latest-esr
-      - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
+      - if: matrix.stage == 'end-to-end tests'
+        run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
       - uses: ./.github/actions/raft-transcripts
-      - run: npm run test:long
+      - run: npm run test:long -- --stage "$STAGE"
         env:
+          STAGE: ${{ matrix.stage }}
           FIREFOX_PATH: ${{ steps.firefox.outputs.firefox-path }}
-      - if: failure()
+      - if: failure() && matrix.stage == 'end-to-end tests'
         uses: actions/upload-artifact@v6
         with:
           name: screenshots-long

@@ -60,66 +60,60 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
   await expect(notes.getByText("Wait for questions.")).toBeVisible();
 });
 
-test(
-  "a built-in story is a starting point, and its file opens again or names its mistake",
-  { tag: "@long" },
-  async ({ page }, { outputDir }) => {
-    await page.goto("/?story=crash-the-leader");
-    await chooseInMenu(page, "Annotate");
-    await expect(page.getByRole("slider", { name: /^Caption/ })).toHaveCount(5);
-    await page.getByLabel("Your title").fill("Was passiert, wenn der Leader ausfällt?");
-    const path = await download(page, /^Save story file/, outputDir);
-    expect(path).toMatch(/was-passiert-wenn-der-leader-ausfällt\.lockstep\.json$/);
-    const text = readFileSync(path, "utf8");
+test("a built-in story is a starting point, and its file opens again or names its mistake", async ({ page }, {
+  outputDir,
+}) => {
+  await page.goto("/?story=crash-the-leader");
+  await chooseInMenu(page, "Annotate");
+  await expect(page.getByRole("slider", { name: /^Caption/ })).toHaveCount(5);
+  await page.getByLabel("Your title").fill("Was passiert, wenn der Leader ausfällt?");
+  const path = await download(page, /^Save story file/, outputDir);
+  expect(path).toMatch(/was-passiert-wenn-der-leader-ausfällt\.lockstep\.json$/);
+  const text = readFileSync(path, "utf8");
 
-    writeFileSync(path, text.replace(/"at": [\d.]+/, '"at": "soon"'));
-    await page.goto("/?sandbox=raft");
-    await button(page, "Share").click();
-    await openFile(page, path);
-    await expect(page.getByRole("alert")).toHaveText(
-      "The file has an invalid value at story.captions.0.at. Expected: number.",
-    );
-    writeFileSync(path, text.replace("Who takes over?", "Wer übernimmt?"));
-    await openFile(page, path);
-    await expect(button(page, "3 Wer übernimmt?")).toBeVisible();
-    await page.reload();
-    await button(page, "3 Wer übernimmt?").click();
-    await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
-    await chooseInMenu(page, "Take over");
-    await expect(page.getByRole("region", { name: "Playback" })).toBeVisible();
-  },
-);
+  writeFileSync(path, text.replace(/"at": [\d.]+/, '"at": "soon"'));
+  await page.goto("/?sandbox=raft");
+  await button(page, "Share").click();
+  await openFile(page, path);
+  await expect(page.getByRole("alert")).toHaveText(
+    "The file has an invalid value at story.captions.0.at. Expected: number.",
+  );
+  writeFileSync(path, text.replace("Who takes over?", "Wer übernimmt?"));
+  await openFile(page, path);
+  await expect(button(page, "3 Wer übernimmt?")).toBeVisible();
+  await page.reload();
+  await button(page, "3 Wer übernimmt?").click();
+  await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
+  await chooseInMenu(page, "Take over");
+  await expect(page.getByRole("region", { name: "Playback" })).toBeVisible();
+});
 
-test(
-  "a story that is too large for a link says so, and survives a reload as a file",
-  { tag: "@long" },
-  async ({ page }, { outputDir }) => {
-    await page.goto(`/?annotate${fragmentOf("e8-raft-futures")}`);
-    const path = await download(page, /^Save story file/, outputDir);
-    const file = JSON.parse(readFileSync(path, "utf8"));
-    const noise = (seed: number) =>
-      Array.from({ length: 2_000 }, (_, i) => String.fromCharCode(0x4e00 + ((seed * 7_919 + i) ** 2 % 20_011))).join(
-        "",
-      );
-    file.story.captions = Array.from({ length: 50 }, (_, i) => ({
-      at: i / 100,
-      heading: `Heading ${i}`,
-      note: noise(i),
-    }));
-    writeFileSync(path, JSON.stringify(file));
-    await button(page, "Share").click();
-    await openFile(page, path);
-    await chooseInMenu(page, "Annotate");
-    await expect(page.getByRole("alert").filter({ hasText: "too large for a link" })).toBeVisible();
-    await page.reload();
-    await expect(button(page, "Add a caption")).toBeDisabled();
-    const saved = JSON.parse(readFileSync(await download(page, /^Save story file/, outputDir), "utf8"));
-    expect([saved.story.captions, saved.futures]).toEqual([file.story.captions, file.futures]);
-    expect(saved.futures.length).toBeGreaterThan(0);
-  },
-);
+test("a story that is too large for a link says so, and survives a reload as a file", async ({ page }, {
+  outputDir,
+}) => {
+  await page.goto(`/?annotate${fragmentOf("e8-raft-futures")}`);
+  const path = await download(page, /^Save story file/, outputDir);
+  const file = JSON.parse(readFileSync(path, "utf8"));
+  const noise = (seed: number) =>
+    Array.from({ length: 2_000 }, (_, i) => String.fromCharCode(0x4e00 + ((seed * 7_919 + i) ** 2 % 20_011))).join("");
+  file.story.captions = Array.from({ length: 50 }, (_, i) => ({
+    at: i / 100,
+    heading: `Heading ${i}`,
+    note: noise(i),
+  }));
+  writeFileSync(path, JSON.stringify(file));
+  await button(page, "Share").click();
+  await openFile(page, path);
+  await chooseInMenu(page, "Annotate");
+  await expect(page.getByRole("alert").filter({ hasText: "too large for a link" })).toBeVisible();
+  await page.reload();
+  await expect(button(page, "Add a caption")).toBeDisabled();
+  const saved = JSON.parse(readFileSync(await download(page, /^Save story file/, outputDir), "utf8"));
+  expect([saved.story.captions, saved.futures]).toEqual([file.story.captions, file.futures]);
+  expect(saved.futures.length).toBeGreaterThan(0);
+});
 
-test("without storage the editor works, and says that the draft is not saved", { tag: "@long" }, async ({ page }) => {
+test("without storage the editor works, and says that the draft is not saved", async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ["localStorage", "sessionStorage", "indexedDB"])
       Object.defineProperty(window, name, {
@@ -137,7 +131,7 @@ test("without storage the editor works, and says that the draft is not saved", {
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Mine");
 });
 
-test("a talk takes any link and any case", { tag: "@long" }, async ({ page }) => {
+test("a talk takes any link and any case", async ({ page }) => {
   for (const fragment of [fragmentOf("e8-raft-own"), "#story=holder-dies-zookeeper"]) {
     await page.goto("about:blank");
     await page.goto(`/talk.html${fragment}`);
@@ -152,7 +146,7 @@ for (const [lang, theme, story] of [
   ["zh-CN", "dark", "figure-8"],
 ] as const)
   test(`the editor's layout and accessibility are clean (${lang}, ${theme})`, {
-    tag: "@long",
+    tag: lang === "en" ? [] : "@long",
   }, async ({ page }) => {
     await page.goto(`/?story=${story}&lang=${lang}&theme=${theme}`);
     await chooseInMenu(page, /^(Annotate|添加字幕)$/);

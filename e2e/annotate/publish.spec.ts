@@ -10,6 +10,7 @@ import { expect, type Installed, test } from "../installed.ts";
 import { printedAddress } from "../program.ts";
 import { addSuggested, download, setTime } from "./editor.ts";
 import { chooseInMenu } from "../header.ts";
+import { variantOf } from "../tiers.ts";
 
 const GUIDE =
   /## Embed it in your docs(.*?)\n## /s.exec(readFileSync(join(ROOT, "docs/guides/publishing.md"), "utf8"))?.[1] ?? "";
@@ -42,27 +43,31 @@ async function writeStory(page: Page, { program, folder }: Installed, saveAs: Re
   }
 }
 
-test("a writer's story plays in a MkDocs page of a project site", { tag: "@long" }, async ({ page, installed }) => {
-  test.slow();
-  await writeStory(page, installed, /^Save story file/);
-  mkdirSync(join(installed.folder, "docs"));
-  writeFileSync(join(installed.folder, "docs/index.md"), `# Postmortem\n\n${block("html")}\n`);
-  const [, args = ""] = block("sh").split(" lockstep ");
-  const beforeBuild = (): void => {
-    const { status, stdout, stderr } = installed.lockstep(...args.split(" "));
-    expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
-    for (const line of block("html").split("\n")) expect(stdout).toContain(line);
-  };
-  await page.goto(await serveMkDocs(installed.folder, { prefix: "repo/", beforeBuild }));
-  const story = page.frameLocator("lockstep-story iframe");
-  await expect(story.getByRole("heading", { name: "Outage" })).toBeVisible();
-  await story.getByRole("button", { name: /^Play/ }).click();
-  await expect(story.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
-  await expect(story.getByText(CAPTIONS[1][1])).toBeVisible();
-  await expect(story.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
-});
+test(
+  "a writer's story plays in a MkDocs page of a project site",
+  variantOf("a writer's story is an offline talk"),
+  async ({ page, installed }) => {
+    test.slow();
+    await writeStory(page, installed, /^Save story file/);
+    mkdirSync(join(installed.folder, "docs"));
+    writeFileSync(join(installed.folder, "docs/index.md"), `# Postmortem\n\n${block("html")}\n`);
+    const [, args = ""] = block("sh").split(" lockstep ");
+    const beforeBuild = (): void => {
+      const { status, stdout, stderr } = installed.lockstep(...args.split(" "));
+      expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+      for (const line of block("html").split("\n")) expect(stdout).toContain(line);
+    };
+    await page.goto(await serveMkDocs(installed.folder, { prefix: "repo/", beforeBuild }));
+    const story = page.frameLocator("lockstep-story iframe");
+    await expect(story.getByRole("heading", { name: "Outage" })).toBeVisible();
+    await story.getByRole("button", { name: /^Play/ }).click();
+    await expect(story.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
+    await expect(story.getByText(CAPTIONS[1][1])).toBeVisible();
+    await expect(story.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
+  },
+);
 
-test("a writer's story is an offline talk that a clicker drives forwards and back", { tag: "@long" }, async ({
+test("a writer's story is an offline talk that a clicker drives forwards and back", async ({
   page,
   context,
   installed,

@@ -5,6 +5,7 @@ import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
 import { storedBy } from "../links/stored.ts";
 import { expectFacts, linksWithFacts, LOADING, WINDOW } from "./stored-facts.ts";
+import { variantOf } from "../tiers.ts";
 
 const { storedPath, storedText } = storedBy("b99a8e8b");
 const SUCCESS = { status: 0, stderr: "" };
@@ -28,10 +29,14 @@ test("a stack story's file exports with its scenes", async ({ installed: { locks
   await expect(body).toContainText(/revision 2\b.*9\.0 s.*no-op/s, shown);
 });
 
-test("a stack story's file exports as a GIF", { tag: "@long" }, ({ installed: { lockstep, folder } }) => {
-  expect(lockstep("export", storedPath("stack-story.lockstep.json"), "a.gif")).toMatchObject({ status: 0 });
-  expect(readText(folder, "a.gif")).toMatch(/^GIF89a/);
-});
+test(
+  "a stack story's file exports as a GIF",
+  variantOf("a story file exports as SVG, PNG and GIF"),
+  ({ installed: { lockstep, folder } }) => {
+    expect(lockstep("export", storedPath("stack-story.lockstep.json"), "a.gif")).toMatchObject({ status: 0 });
+    expect(readText(folder, "a.gif")).toMatch(/^GIF89a/);
+  },
+);
 
 test("a page's script types into two terminals of an embed", async ({ installed: { lockstep, folder }, page }) => {
   expect(lockstep("export", "?sandbox=etcd", "lockstep/")).toMatchObject({ status: 0 });

@@ -77,10 +77,7 @@ test("a site that hosts only lockstep.js and embed.html still plays", async ({ c
 });
 
 // The browser reports the 404 pages, so this page is not watched.
-test("story URLs open with trailing punctuation, or with an escaped #", { tag: "@long" }, async ({
-  context,
-  baseURL,
-}) => {
+test("story URLs open with trailing punctuation, or with an escaped #", async ({ context, baseURL }) => {
   const page = await context.newPage();
   for (const [path, title] of [
     ["?story=figure-8).", /A majority had it/],

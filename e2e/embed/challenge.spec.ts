@@ -3,8 +3,6 @@ import type { FrameLocator } from "@playwright/test";
 import { storedText } from "../links/stored.ts";
 import { expect, test } from "./host.ts";
 
-const LONG = { tag: "@long" };
-
 /** Had the run started by itself, the move would come later than 0 s. */
 async function expectWaiting(frame: FrameLocator): Promise<void> {
   await frame.getByRole("button", { name: /^Isolate…/ }).press("Enter");
@@ -33,7 +31,7 @@ test("a challenge waits on its reveal.js slide, and the clicker moves past it", 
   await expect(page.locator("section.present")).toHaveText("After");
 });
 
-test("a challenge with keys=slide waits, and leaves the clicker to the deck", LONG, async ({ page, hosts }) => {
+test("a challenge with keys=slide waits, and leaves the clicker to the deck", async ({ page, hosts }) => {
   await page.goto(
     hosts.page(`<script src="${hosts.site}lockstep.js"></script>
       <script>document.onkeydown = ({ key }) => (document.title += " " + key)</script>
@@ -47,21 +45,22 @@ test("a challenge with keys=slide waits, and leaves the clicker to the deck", LO
 });
 
 for (const start of ["visible", "now"] as const)
-  test(`a challenge waits with start=${start}`, LONG, async ({ page, hosts }) => {
+  test(`a challenge waits with start=${start}`, { tag: start === "visible" ? [] : "@long" }, async ({
+    page,
+    hosts,
+  }) => {
     await hosts.mount(page, { challenge: "lose-a-write", start });
     await expectWaiting(page.frameLocator("iframe"));
   });
 
 for (const works of [true, false])
-  test(
-    `a file's solution that ${works ? "works is" : "fails is not"} the best known`,
-    LONG,
-    async ({ page, hosts }) => {
-      const file = JSON.parse(storedText("challenges/lose-a-write.json")) as { readonly solution: readonly object[] };
-      hosts.file("mine.json", JSON.stringify(works ? file : { ...file, solution: file.solution.slice(0, 1) }));
-      await hosts.mount(page, { src: "mine.json" });
-      const frame = page.frameLocator("iframe");
-      await expect(frame.getByRole("timer")).toHaveText("0.000 s");
-      await expect(frame.getByText("Best known")).toHaveCount(works ? 1 : 0);
-    },
-  );
+  test(`a file's solution that ${works ? "works is" : "fails is not"} the best known`, {
+    tag: !works ? [] : "@long",
+  }, async ({ page, hosts }) => {
+    const file = JSON.parse(storedText("challenges/lose-a-write.json")) as { readonly solution: readonly object[] };
+    hosts.file("mine.json", JSON.stringify(works ? file : { ...file, solution: file.solution.slice(0, 1) }));
+    await hosts.mount(page, { src: "mine.json" });
+    const frame = page.frameLocator("iframe");
+    await expect(frame.getByRole("timer")).toHaveText("0.000 s");
+    await expect(frame.getByText("Best known")).toHaveCount(works ? 1 : 0);
+  });

@@ -72,7 +72,7 @@ for (const { story, viewport, query = "", isPlugin = false, tag = [] } of [
     await expect(page.locator("section.present")).toHaveText("Last");
   });
 
-test("a story goes on playing after the phone is turned", { tag: "@long" }, async ({ page, hosts }) => {
+test("a story goes on playing after the phone is turned", async ({ page, hosts }) => {
   await page.setViewportSize(LANDSCAPE);
   await page.goto(`${deckOf(hosts, builtIn("figure-8"))}#/1`);
   await expect(mainOf(page.locator("section.present"))).toHaveAttribute("data-stands", "1");
@@ -105,7 +105,7 @@ for (const { story, isPlugin = false, tag = [] } of [
     await expect(mainOf(slides.last())).toHaveCSS("print-color-adjust", "exact");
   });
 
-test("?print-pdf has only the last scene if fragments get no pages", { tag: "@long" }, async ({ page, hosts }) => {
+test("?print-pdf has only the last scene if fragments get no pages", async ({ page, hosts }) => {
   await page.goto(`${deckOf(hosts, OWN, false, "pdfSeparateFragments: false")}?print-pdf`);
   await expect(mainOf(page.locator(".pdf-page [data-lockstep]"))).toHaveAttribute("data-stands", String(OWN.stops));
   await expect(page.locator(".pdf-page")).toHaveCount(3);

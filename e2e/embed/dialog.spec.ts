@@ -38,9 +38,9 @@ test("the Embed dialog offers a run from its start, for the folder that the user
   await expect((await openDialog(page)).folder).toHaveValue("https://docs.example/assets/sim/");
 });
 
-test("the Embed dialog saves a captioned story as the file that its snippet names, even without storage", {
-  tag: "@long",
-}, async ({ page }) => {
+test("the Embed dialog saves a captioned story as the file that its snippet names, even without storage", async ({
+  page,
+}) => {
   await page.addInitScript(() =>
     Object.defineProperty(window, "localStorage", {
       get() {

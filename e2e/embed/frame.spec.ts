@@ -6,9 +6,10 @@ import { eventsOf, expect, test } from "./host.ts";
 const POSTER = { name: /^Play: / };
 const PAUSE = { name: "Pause", exact: true };
 
-test("ten plain iframes share one download, show ten posters with their own titles, and start no engine", {
-  tag: "@long",
-}, async ({ page, hosts }) => {
+test("ten plain iframes share one download, show ten posters with their own titles, and start no engine", async ({
+  page,
+  hosts,
+}) => {
   const ids = [...NARRATED_STORIES.slice(0, 9).map(({ id }) => id), "three-clients-mended"];
   let workers = 0;
   page.on("worker", () => (workers += 1));
@@ -42,10 +43,7 @@ test("a poster has two Tab stops, does not capture scrolling, and plays with one
   await expect.poll(() => page.mouse.wheel(0, 50).then(() => page.evaluate(() => scrollY))).toBeGreaterThan(0);
 });
 
-test("starting a fourth engine on a page stops the first, whose frame explains why", { tag: "@long" }, async ({
-  page,
-  hosts,
-}) => {
+test("starting a fourth engine on a page stops the first, whose frame explains why", async ({ page, hosts }) => {
   await page.goto(
     hosts.page(
       [1, 2, 3, 4].map((seed) => hosts.frame(`seed=${seed}&members=1&speed=0.001&start=poster`, 300, 420)).join(""),
@@ -62,10 +60,7 @@ test("starting a fourth engine on a page stops the first, whose frame explains w
   await expect.poll(() => page.workers().length).toBe(3);
 });
 
-test("the engine is released when out of view, and resumes at the same event", { tag: "@long" }, async ({
-  page,
-  hosts,
-}) => {
+test("the engine is released when out of view, and resumes at the same event", async ({ page, hosts }) => {
   await hosts.mount(page, { seed: 7, start: "poster" });
   const link = await page.evaluate(async () => {
     await mounted.seek(1);

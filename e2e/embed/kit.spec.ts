@@ -119,17 +119,15 @@ for (const format of ["HTML", "reveal.js", "iframe"])
       },
     );
 
-test(
-  "a second kit is unzipped over the first, and both stories play in a deck on disk",
-  { tag: "@long" },
-  async ({ page, context }, { outputDir }) => {
-    const namesake = { ...OUTAGE, captions: [{ at: 0.5, heading: "Another day." }] };
-    const first = await takeKit(page, { url: ownStory(OUTAGE) }, "reveal.js", outputDir);
-    const second = await takeKit(page, { url: ownStory(namesake) }, "reveal.js", outputDir);
-    // The browser logs that a page on disk cannot fetch, so this page is not watched.
-    const deck = await context.newPage();
-    await deck.goto(await writePage(outputDir, first.code + second.code));
-    for (const [i, heading] of ["All is well.", "Another day."].entries())
-      await expect(deck.locator("iframe").nth(i).contentFrame().locator("h1")).toHaveText(heading);
-  },
-);
+test("a second kit is unzipped over the first, and both stories play in a deck on disk", async ({ page, context }, {
+  outputDir,
+}) => {
+  const namesake = { ...OUTAGE, captions: [{ at: 0.5, heading: "Another day." }] };
+  const first = await takeKit(page, { url: ownStory(OUTAGE) }, "reveal.js", outputDir);
+  const second = await takeKit(page, { url: ownStory(namesake) }, "reveal.js", outputDir);
+  // The browser logs that a page on disk cannot fetch, so this page is not watched.
+  const deck = await context.newPage();
+  await deck.goto(await writePage(outputDir, first.code + second.code));
+  for (const [i, heading] of ["All is well.", "Another day."].entries())
+    await expect(deck.locator("iframe").nth(i).contentFrame().locator("h1")).toHaveText(heading);
+});

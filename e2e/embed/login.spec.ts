@@ -46,22 +46,18 @@ for (const status of [401, 200])
     await expect(page.locator("iframe")).toHaveAttribute("sandbox", "allow-scripts");
   });
 
-test("behind a login, a page that may not fetch gets the cause and the remedy", { tag: "@long" }, async ({
-  context,
-}) => {
+test("behind a login, a page that may not fetch gets the cause and the remedy", async ({ context }) => {
   const policy = `<meta http-equiv="Content-Security-Policy" content="connect-src 'none'">`;
   const page = await signIn(context, { body: policy + ELEMENT });
   await expect(page.getByRole("alert")).toHaveText(REMEDY);
 });
 
-test("behind a login, a plain iframe shows the cause and the remedy", { tag: "@long" }, async ({ context }) => {
+test("behind a login, a plain iframe shows the cause and the remedy", async ({ context }) => {
   const page = await signIn(context, { body: '<iframe sandbox="allow-scripts" src="player.html"></iframe>' });
   await expect(page.frameLocator("iframe").locator("#root")).toHaveText(REMEDY);
 });
 
-test("the frame does not run a block from its host that its policy does not list", { tag: "@long" }, async ({
-  context,
-}) => {
+test("the frame does not run a block from its host that its policy does not list", async ({ context }) => {
   const block = await packText("document.currentScript.chunks={}");
   const page = await signIn(context, {
     body: ELEMENT,
@@ -70,7 +66,7 @@ test("the frame does not run a block from its host that its policy does not list
   await expect(page.frameLocator("iframe").locator("#root")).toContainText("did not run the block main");
 });
 
-test("the host fetches nothing for its frame but the player's blocks", { tag: "@long" }, async ({ context }) => {
+test("the host fetches nothing for its frame but the player's blocks", async ({ context }) => {
   const paths = ["post.html", "player/../post.html#.00000000.js", "player/manifest.js", "player/main.00000000.js"];
   const frame = `<!doctype html><script>onmessage = async ({ ports: [, blocks] }) => {
     const ask = (path) => new Promise((resolve) => {

@@ -14,9 +14,10 @@ const readyOf = (page: Page) => page.evaluate(() => mounted.ready);
 const playToEnd = (page: Page) =>
   page.evaluate(() => mounted.set({ speed: "max" }).then(() => mounted.until("paused")));
 
-test("a story file plays with its title and captions as plain text, and its link keeps everything and is labelled", {
-  tag: "@long",
-}, async ({ page, hosts }) => {
+test("a story file plays with its title and captions as plain text, and its link keeps everything and is labelled", async ({
+  page,
+  hosts,
+}) => {
   hosts.file("outage.lockstep.json", storyFile(RUN, OUTAGE));
   await hosts.mount(page, { src: "outage.lockstep.json", site: hosts.site.slice(0, -1) });
   const frame = page.frameLocator("iframe");
@@ -69,10 +70,7 @@ test("a live etcd run shows the user's commands, and a live run's link keeps its
   expect(unpack(link)).toMatchObject({ name: "a follower dies", futures: [{ n: 389 }] });
 });
 
-test("the link request is refused for a story whose branch is too long for a link", { tag: "@long" }, async ({
-  page,
-  hosts,
-}) => {
+test("the link request is refused for a story whose branch is too long for a link", async ({ page, hosts }) => {
   const run = JSON.parse(storyFile(RUN, OUTAGE));
   run.futures[0].n = LINK_LIMITS.events + 1;
   hosts.file("large.json", JSON.stringify(run));
@@ -82,9 +80,10 @@ test("the link request is refused for a story whose branch is too long for a lin
   await expect(page.frameLocator("iframe").getByRole("link")).toHaveCount(0);
 });
 
-test("a story file, a plain link and a case are reveal.js slides with one fragment per scene", {
-  tag: "@long",
-}, async ({ page, hosts }) => {
+test("a story file, a plain link and a case are reveal.js slides with one fragment per scene", async ({
+  page,
+  hosts,
+}) => {
   hosts.file("outage.json", storyFile(RUN, OUTAGE));
   const slides = ["src=outage.json", `s=${releasedLink("e8-lock-pg-advisory-psql")}`, "three-clients-mended"];
   const reveal = `${hosts.site}examples/deck/reveal/reveal`;
@@ -107,7 +106,7 @@ test("a story file, a plain link and a case are reveal.js slides with one fragme
 });
 
 // The browser reports the failed requests, so this page is not watched.
-test("a file or link that cannot be opened gets a message that says why, and no other story", { tag: "@long" }, async ({
+test("a file or link that cannot be opened gets a message that says why, and no other story", async ({
   context,
   hosts,
 }) => {

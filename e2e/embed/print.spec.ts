@@ -2,6 +2,7 @@
 import type { Locator } from "@playwright/test";
 import { expect, type Hosts, test } from "./host.ts";
 import { releasedLink } from "./stories.ts";
+import { variantOf } from "../tiers.ts";
 
 const STACK = 'story="lock-queue" stack="1"';
 const MOMENT = `s="${releasedLink("e8-raft-own")}"`;
@@ -27,27 +28,28 @@ test("embeds that were never on screen are printed with their runs, at their ful
   expect(await stage.evaluate((element) => element.getBoundingClientRect().width)).toBeGreaterThan(700);
 });
 
-test("embeds out of view are drawn one at a time, and do not stop a run that plays", { tag: "@long" }, async ({
-  page,
-  hosts,
-}) => {
-  const below = [
-    STACK,
-    MOMENT,
-    `s="${releasedLink("e8-lock-redisson")}"`,
-    `s="${releasedLink("e8-etcd-console")}"`,
-    'sandbox="raft" start="visible"',
-  ];
-  let most = 0;
-  page.on("worker", () => (most = Math.max(most, page.workers().length)));
-  await page.goto(pageOf(hosts, below, ['sandbox="raft" start="now"']));
-  const embeds = await page.locator("lockstep-story").all();
-  for (const embed of embeds) await expect(mainOf(embed)).toHaveAttribute("data-act", "all", { timeout: 40_000 });
-  const pause = (embed: Locator): Locator => mainOf(embed).getByRole("button", { name: /^Pause$/ });
-  await expect(pause(page.locator("lockstep-story").first())).toBeVisible();
-  // A worker's end may be reported after the next one's start.
-  expect(most).toBeLessThanOrEqual(3);
-  const last = page.locator("lockstep-story").last();
-  await last.scrollIntoViewIfNeeded();
-  await expect(pause(last)).toBeVisible();
-});
+test(
+  "embeds out of view are drawn one at a time, and do not stop a run that plays",
+  variantOf("embeds that were never on screen are printed"),
+  async ({ page, hosts }) => {
+    const below = [
+      STACK,
+      MOMENT,
+      `s="${releasedLink("e8-lock-redisson")}"`,
+      `s="${releasedLink("e8-etcd-console")}"`,
+      'sandbox="raft" start="visible"',
+    ];
+    let most = 0;
+    page.on("worker", () => (most = Math.max(most, page.workers().length)));
+    await page.goto(pageOf(hosts, below, ['sandbox="raft" start="now"']));
+    const embeds = await page.locator("lockstep-story").all();
+    for (const embed of embeds) await expect(mainOf(embed)).toHaveAttribute("data-act", "all", { timeout: 40_000 });
+    const pause = (embed: Locator): Locator => mainOf(embed).getByRole("button", { name: /^Pause$/ });
+    await expect(pause(page.locator("lockstep-story").first())).toBeVisible();
+    // A worker's end may be reported after the next one's start.
+    expect(most).toBeLessThanOrEqual(3);
+    const last = page.locator("lockstep-story").last();
+    await last.scrollIntoViewIfNeeded();
+    await expect(pause(last)).toBeVisible();
+  },
+);

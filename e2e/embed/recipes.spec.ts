@@ -13,6 +13,7 @@ import { serveFolder } from "./host.ts";
 import { serveMkDocs } from "./mkdocs.ts";
 import { OUTAGE, storyFile } from "./stories.ts";
 import { installCondaTool, installPythonTool, installTool, succeed } from "./tools.ts";
+import { variantOf } from "../tiers.ts";
 
 const FILE = "outage.lockstep.json";
 const STORY = "crash-the-leader";
@@ -85,43 +86,51 @@ const { default: Page } = await evaluate(readFileSync("page.mdx"), runtime);
 writeFileSync("site${BASE}index.html", renderToStaticMarkup(Page({})));
 `;
 
-test("MDX builds and plays embeds under a base path", { tag: "@long" }, async ({ page, installed }) => {
-  const { folder, builtIn, own } = await project(installed, "Markdown/MDX", KIT);
-  linkPackages(await new Builder().build("example-tools"), folder);
-  write(join(folder, "page.mdx"), `# Outage\n\n${builtIn}\n\n${own}\n`);
-  write(join(folder, "build.mjs"), MDX_BUILD);
-  await succeed(folder, process.execPath, "build.mjs");
-  await openBuilt(page, folder);
-  await expectBothToPlay(page);
-});
+test(
+  "MDX builds and plays embeds under a base path",
+  variantOf("VitePress builds and plays embeds"),
+  async ({ page, installed }) => {
+    const { folder, builtIn, own } = await project(installed, "Markdown/MDX", KIT);
+    linkPackages(await new Builder().build("example-tools"), folder);
+    write(join(folder, "page.mdx"), `# Outage\n\n${builtIn}\n\n${own}\n`);
+    write(join(folder, "build.mjs"), MDX_BUILD);
+    await succeed(folder, process.execPath, "build.mjs");
+    await openBuilt(page, folder);
+    await expectBothToPlay(page);
+  },
+);
 
-test("Docusaurus builds and plays embeds under a base path", { tag: "@long" }, async ({ page, installed }) => {
-  test.slow();
-  const tools = await installTool("Docusaurus", "docusaurus/package-lock.json", (copy) =>
-    installPackages(join(copy, "docusaurus")),
-  );
-  const { folder, builtIn, own } = await project(installed, "Docusaurus", KIT);
-  linkPackages(join(tools, "docusaurus"), folder);
-  const config = {
-    title: "Runbook",
-    url: "https://a.example",
-    baseUrl: BASE,
-    plugins: ["content-pages"],
-    themes: ["classic"],
-  };
-  write(join(folder, "package.json"), "{}");
-  write(join(folder, "docusaurus.config.js"), `export default ${JSON.stringify(config)};`);
-  write(join(folder, "src/pages/index.md"), "# Home\n");
-  write(join(folder, "src/pages/outage.mdx"), `# Outage\n\n${builtIn}\n\n${own}\n`);
-  const program = "node_modules/@docusaurus/core/bin/docusaurus.mjs";
-  await succeed(folder, process.execPath, program, "build", "--out-dir", `site${BASE}`);
-  await openBuilt(page, folder, "outage/");
-  await expectBothToPlay(page);
-});
+test(
+  "Docusaurus builds and plays embeds under a base path",
+  variantOf("VitePress builds and plays embeds"),
+  async ({ page, installed }) => {
+    test.slow();
+    const tools = await installTool("Docusaurus", "docusaurus/package-lock.json", (copy) =>
+      installPackages(join(copy, "docusaurus")),
+    );
+    const { folder, builtIn, own } = await project(installed, "Docusaurus", KIT);
+    linkPackages(join(tools, "docusaurus"), folder);
+    const config = {
+      title: "Runbook",
+      url: "https://a.example",
+      baseUrl: BASE,
+      plugins: ["content-pages"],
+      themes: ["classic"],
+    };
+    write(join(folder, "package.json"), "{}");
+    write(join(folder, "docusaurus.config.js"), `export default ${JSON.stringify(config)};`);
+    write(join(folder, "src/pages/index.md"), "# Home\n");
+    write(join(folder, "src/pages/outage.mdx"), `# Outage\n\n${builtIn}\n\n${own}\n`);
+    const program = "node_modules/@docusaurus/core/bin/docusaurus.mjs";
+    await succeed(folder, process.execPath, program, "build", "--out-dir", `site${BASE}`);
+    await openBuilt(page, folder, "outage/");
+    await expectBothToPlay(page);
+  },
+);
 
 for (const instant of [false, true])
   test(`MkDocs Material ${instant ? "with" : "without"} instant navigation plays embeds on nested pages, in its palette`, {
-    tag: "@long",
+    tag: !instant ? [] : "@long",
   }, async ({ page, installed }) => {
     const { folder, builtIn, own } = await project(installed, "MkDocs", instant ? KIT : "/lockstep/");
     write(join(folder, "docs/index.md"), "# Home\n\n[The postmortem](ops/2026/outage.md)\n");
@@ -150,40 +159,45 @@ for (const instant of [false, true])
     await expect(frame.getByRole("button", PAUSE)).toBeVisible();
   });
 
-test("Hugo builds and plays embeds under a base path, with raw HTML forbidden", { tag: "@long" }, async ({
-  page,
-  installed,
-}) => {
-  const hugo = await installCondaTool("hugo");
-  const { folder, builtIn, own } = await project(installed, "Hugo", KIT, {
-    "hugo.toml": `baseURL = "https://a.example${BASE}"\ndisableKinds = ["home", "section", "taxonomy", "term"]`,
-    "layouts/page.html": '<!doctype html><html lang="en"><meta charset="utf-8">{{ .Content }}',
-  });
-  const withHandler = own.replace("lockstep ", 'lockstep onclick="alert(1)" ');
-  write(join(folder, "content/ops/outage.md"), `# Outage\n\n${builtIn}\n\n${withHandler}\n`);
-  await succeed(folder, hugo, "--panicOnWarning", "--destination", `site${BASE}`);
-  await openBuilt(page, folder, "ops/outage/");
-  await expectBothToPlay(page);
-  await expect(page.locator("[onclick]")).toHaveCount(0);
-});
+test(
+  "Hugo builds and plays embeds under a base path, with raw HTML forbidden",
+  variantOf("VitePress builds and plays embeds"),
+  async ({ page, installed }) => {
+    const hugo = await installCondaTool("hugo");
+    const { folder, builtIn, own } = await project(installed, "Hugo", KIT, {
+      "hugo.toml": `baseURL = "https://a.example${BASE}"\ndisableKinds = ["home", "section", "taxonomy", "term"]`,
+      "layouts/page.html": '<!doctype html><html lang="en"><meta charset="utf-8">{{ .Content }}',
+    });
+    const withHandler = own.replace("lockstep ", 'lockstep onclick="alert(1)" ');
+    write(join(folder, "content/ops/outage.md"), `# Outage\n\n${builtIn}\n\n${withHandler}\n`);
+    await succeed(folder, hugo, "--panicOnWarning", "--destination", `site${BASE}`);
+    await openBuilt(page, folder, "ops/outage/");
+    await expectBothToPlay(page);
+    await expect(page.locator("[onclick]")).toHaveCount(0);
+  },
+);
 
 for (const [kind, file, heading] of [
   ["Sphinx", "outage.rst", "Outage\n======"],
   ["Sphinx (MyST)", "outage.md", "# Outage"],
 ] as const)
-  test(`${kind} builds and plays embeds under a base path`, { tag: "@long" }, async ({ page, installed }) => {
-    const python = await installPythonTool("Sphinx", "sphinx/requirements.txt");
-    const { folder, builtIn, own } = await project(installed, kind, KIT, {
-      "conf.py": 'extensions = ["myst_parser"]\nhtml_extra_path = ["robots.txt"]\n',
-      "robots.txt": "",
-      "index.rst": "Home\n====\n\n.. toctree::\n\n   ops/outage\n",
-    });
-    write(join(folder, "ops", file), `${heading}\n\n${builtIn}\n\n${own}\n`);
-    await succeed(folder, python, "-m", "sphinx", "--fail-on-warning", ".", `site${BASE}`);
-    expect(existsSync(join(folder, "site", BASE, "robots.txt"))).toBe(true);
-    await openBuilt(page, folder, "ops/outage.html");
-    await expectBothToPlay(page);
-  });
+  test(
+    `${kind} builds and plays embeds under a base path`,
+    variantOf("VitePress builds and plays embeds"),
+    async ({ page, installed }) => {
+      const python = await installPythonTool("Sphinx", "sphinx/requirements.txt");
+      const { folder, builtIn, own } = await project(installed, kind, KIT, {
+        "conf.py": 'extensions = ["myst_parser"]\nhtml_extra_path = ["robots.txt"]\n',
+        "robots.txt": "",
+        "index.rst": "Home\n====\n\n.. toctree::\n\n   ops/outage\n",
+      });
+      write(join(folder, "ops", file), `${heading}\n\n${builtIn}\n\n${own}\n`);
+      await succeed(folder, python, "-m", "sphinx", "--fail-on-warning", ".", `site${BASE}`);
+      expect(existsSync(join(folder, "site", BASE, "robots.txt"))).toBe(true);
+      await openBuilt(page, folder, "ops/outage.html");
+      await expectBothToPlay(page);
+    },
+  );
 
 /** The deck is on its first slide. The story with its three scenes is on the second, and another slide follows. */
 async function expectClickerToStep(page: Page, { x, width }: Record<"x" | "width", unknown>): Promise<void> {
@@ -207,9 +221,10 @@ async function expectClickerToStep(page: Page, { x, width }: Record<"x" | "width
 }
 
 // Installing Marp takes most of the time.
-test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", {
-  tag: "@long",
-}, async ({ page, installed }) => {
+test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", async ({
+  page,
+  installed,
+}) => {
   const tools = await installTool("Marp", "package-lock.json", installPackages);
   const { folder, own } = await project(installed, "Marp", "lockstep/");
   write(join(folder, "deck.md"), `# Before\n\n---\n\n${own}\n\n---\n\n# After\n`);
@@ -225,27 +240,28 @@ test("a Marp slide fits its stage, and a clicker steps through its scenes, also 
 /** Web fonts and the default icon are off, because the tests allow no outside requests. */
 const SLIDEV_HEAD = '---\ntheme: none\nfavicon: "data:,"\nfonts: { provider: none }\nwakeLock: false\n---';
 
-test("a Slidev slide fits its stage under a base path, and shares the clicker", { tag: "@long" }, async ({
-  page,
-  installed,
-}) => {
-  test.slow();
-  const tools = await installTool("Slidev", "slidev/package-lock.json", (copy) =>
-    installPackages(join(copy, "slidev")),
-  );
-  const { folder, builtIn, own } = await project(installed, "Slidev", KIT, { "package.json": "{}" });
-  linkPackages(join(tools, "slidev"), folder);
-  const slides = ["# Before", own, "# After", builtIn];
-  write(join(folder, "slides.md"), `${SLIDEV_HEAD}\n\n${slides.join("\n\n---\n\n")}\n`);
-  const slidev = "node_modules/@slidev/cli/bin/slidev.mjs";
-  await succeed(folder, process.execPath, slidev, "build", "--base", BASE, "--out", `site${BASE}`);
-  await page.setViewportSize({ width: 1_280, height: 720 });
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await openBuilt(page, folder);
-  await expect(page.getByRole("heading", { name: "Before" })).toBeVisible();
-  // Slidev rounds its canvas to 980 × 552, which is slightly narrower than 16:9.
-  await expectClickerToStep(page, { x: expect.closeTo(0.87), width: expect.closeTo(1_278.26) });
-});
+test(
+  "a Slidev slide fits its stage under a base path, and shares the clicker",
+  variantOf("a Marp slide fits its stage"),
+  async ({ page, installed }) => {
+    test.slow();
+    const tools = await installTool("Slidev", "slidev/package-lock.json", (copy) =>
+      installPackages(join(copy, "slidev")),
+    );
+    const { folder, builtIn, own } = await project(installed, "Slidev", KIT, { "package.json": "{}" });
+    linkPackages(join(tools, "slidev"), folder);
+    const slides = ["# Before", own, "# After", builtIn];
+    write(join(folder, "slides.md"), `${SLIDEV_HEAD}\n\n${slides.join("\n\n---\n\n")}\n`);
+    const slidev = "node_modules/@slidev/cli/bin/slidev.mjs";
+    await succeed(folder, process.execPath, slidev, "build", "--base", BASE, "--out", `site${BASE}`);
+    await page.setViewportSize({ width: 1_280, height: 720 });
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await openBuilt(page, folder);
+    await expect(page.getByRole("heading", { name: "Before" })).toBeVisible();
+    // Slidev rounds its canvas to 980 × 552, which is slightly narrower than 16:9.
+    await expectClickerToStep(page, { x: expect.closeTo(0.87), width: expect.closeTo(1_278.26) });
+  },
+);
 
 const REACT_APP = `import { StrictMode, useRef, useState } from "react";
 import { createRoot } from "react-dom/client";
@@ -269,9 +285,10 @@ export const wrong = <lockstep-story start="soon" />;
 createRoot(document.body.appendChild(document.createElement("main"))).render(<StrictMode><Controlled /><Story /></StrictMode>);
 `;
 
-test("a React app with TypeScript type-checks the element, plays it, and receives its events", {
-  tag: "@long",
-}, async ({ page, installed }) => {
+test("a React app with TypeScript type-checks the element, plays it, and receives its events", async ({
+  page,
+  installed,
+}) => {
   // The project is inside this package, so it resolves React and `lockstep/embed/react` without an install.
   const { folder, own } = await project(installed, "React", KIT);
   write(join(folder, "story.tsx"), own);

@@ -10,6 +10,7 @@ import { test as withPackage } from "../installed.ts";
 import { openPanel } from "../cluster.ts";
 import { eventsOf, expect, test as withHosts } from "./host.ts";
 import { serveMkDocs } from "./mkdocs.ts";
+import { variantOf } from "../tiers.ts";
 
 const test = mergeTests(withHosts, withPackage);
 const sentence = (where: Page | FrameLocator) => where.getByRole("status").filter({ hasText: /\S/ });
@@ -101,11 +102,7 @@ test("the SDK sets a slider and hears its changes, and mistakes list what is kno
   await expect(page.getByRole("link", { name: "election-timeout" })).toBeVisible();
 });
 
-test("an exported slider works offline, and as a talk under a clicker", { tag: "@long" }, async ({
-  page,
-  context,
-  installed,
-}) => {
+test("an exported slider works offline, and as a talk under a clicker", async ({ page, context, installed }) => {
   expect(installed.lockstep("export", "control-paws", "a.html")).toMatchObject({
     status: 2,
     stderr: expect.stringContaining("control-pause, "),
@@ -126,19 +123,26 @@ test("an exported slider works offline, and as a talk under a clicker", { tag: "
 test.describe("by touch", () => {
   test.use({ hasTouch: true, viewport: { width: 360, height: 900 } });
 
-  test("a slider works in a MkDocs page, from the installed package", { tag: "@long" }, async ({ page, installed }) => {
-    test.slow();
-    mkdirSync(join(installed.folder, "docs"));
-    const beforeBuild = () => {
-      const { stdout } = installed.lockstep("export", "control-pause", "docs/lockstep/");
-      writeFileSync(join(installed.folder, "docs/index.md"), `# Leases\n\n${stdout.slice(stdout.indexOf("<script"))}`);
-    };
-    await page.goto(await serveMkDocs(installed.folder, { prefix: "repo/", beforeBuild }));
-    const frame = page.frameLocator("lockstep-story iframe");
-    await expect(sentence(frame)).toHaveText(/^B’s update is lost/);
-    await pause(frame).tap({ position: { x: 40, y: 22 } });
-    await expect(sentence(frame)).toHaveText(/^Nothing is lost/);
-  });
+  test(
+    "a slider works in a MkDocs page, from the installed package",
+    variantOf("an embed needs no engine until it is dragged"),
+    async ({ page, installed }) => {
+      test.slow();
+      mkdirSync(join(installed.folder, "docs"));
+      const beforeBuild = () => {
+        const { stdout } = installed.lockstep("export", "control-pause", "docs/lockstep/");
+        writeFileSync(
+          join(installed.folder, "docs/index.md"),
+          `# Leases\n\n${stdout.slice(stdout.indexOf("<script"))}`,
+        );
+      };
+      await page.goto(await serveMkDocs(installed.folder, { prefix: "repo/", beforeBuild }));
+      const frame = page.frameLocator("lockstep-story iframe");
+      await expect(sentence(frame)).toHaveText(/^B’s update is lost/);
+      await pause(frame).tap({ position: { x: 40, y: 22 } });
+      await expect(sentence(frame)).toHaveText(/^Nothing is lost/);
+    },
+  );
 });
 
 test("the sandbox starts a run with the paper's timer rule", async ({ page }) => {

@@ -22,9 +22,10 @@ async function clickInScaledFrame(iframe: Locator, target: Locator) {
   await iframe.page().mouse.click(box.x + x * box.width, box.y + y * box.height);
 }
 
-test("a deck of ten slides and three stories runs from a local file by clicker alone, forwards and back", {
-  tag: "@long",
-}, async ({ page, context }) => {
+test("a deck of ten slides and three stories runs from a local file by clicker alone, forwards and back", async ({
+  page,
+  context,
+}) => {
   test.slow();
   await context.setOffline(true);
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -50,7 +51,7 @@ test("a deck of ten slides and three stories runs from a local file by clicker a
   expect([stories.length, new Set(forwards).size]).toEqual([10, forwards.length]);
 });
 
-test("the clicker goes on working after a click into a deck's stage", { tag: "@long" }, async ({ page, hosts }) => {
+test("the clicker goes on working after a click into a deck's stage", async ({ page, hosts }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${hosts.examples}deck/#/5/0/3`);
   const frame = page.frameLocator("[data-lockstep=crash-the-leader] iframe");

@@ -10,6 +10,7 @@ import { writePage } from "../embed/post.ts";
 import { storedBy } from "../links/stored.ts";
 import { ENGINES, test } from "./fixture.ts";
 import type { Visitor } from "./visitor.ts";
+import { variantOf } from "../tiers.ts";
 
 const STORY = { story: "crash-the-leader" };
 const KIT = { site: "lockstep/", isExported: true, title: "A run", lang: "en" } as const;
@@ -124,26 +125,26 @@ for (const engine of ENGINES)
       });
     });
 
-    test("a page on disk, with a player from a server, from disk and in one file", { tag: "@long" }, async ({
-      visitor,
-      installed,
-      baseURL,
-    }) => {
-      expect(installed.lockstep("export", "lease", "lease.html").status).toBe(0);
-      const frames = [
-        ["allow-scripts", `${baseURL}/player.html#story=lease`],
-        ["allow-scripts allow-same-origin", `${DIST.href}player.html#story=lease`],
-        ["allow-scripts", "lease.html"],
-      ].map(([sandbox, src]) => `<iframe sandbox="${sandbox}" src="${src}" width="400" height="500"></iframe>`);
-      const script = `for (const frame of document.querySelectorAll("iframe"))
+    test(
+      "a page on disk, with a player from a server, from disk and in one file",
+      variantOf("a kit over HTTP"),
+      async ({ visitor, installed, baseURL }) => {
+        expect(installed.lockstep("export", "lease", "lease.html").status).toBe(0);
+        const frames = [
+          ["allow-scripts", `${baseURL}/player.html#story=lease`],
+          ["allow-scripts allow-same-origin", `${DIST.href}player.html#story=lease`],
+          ["allow-scripts", "lease.html"],
+        ].map(([sandbox, src]) => `<iframe sandbox="${sandbox}" src="${src}" width="400" height="500"></iframe>`);
+        const script = `for (const frame of document.querySelectorAll("iframe"))
         document.body.append(await Lockstep.connect(frame)
           .then((stage) => stage.do({ type: "crash", process: "n1" })).then(() => "crashed;", String));`;
-      const host = join(installed.folder, "host.html");
-      write(
-        host,
-        `${frames.join("")}<script src="${baseURL}/lockstep.js"></script><script type="module">${script}</script>`,
-      );
-      await visitor.open(pathToFileURL(host).href);
-      await visitor.see(/(crashed;){3}/);
-    });
+        const host = join(installed.folder, "host.html");
+        write(
+          host,
+          `${frames.join("")}<script src="${baseURL}/lockstep.js"></script><script type="module">${script}</script>`,
+        );
+        await visitor.open(pathToFileURL(host).href);
+        await visitor.see(/(crashed;){3}/);
+      },
+    );
   });

@@ -2,16 +2,19 @@
 import { SEED } from "../cluster.ts";
 import { test } from "./fixture.ts";
 import type { Visitor } from "./visitor.ts";
+import { variantOf } from "../tiers.ts";
+
+const LONGER_JOURNEY = variantOf("the site");
 
 async function runLines(visitor: Visitor, client: string): Promise<void> {
   for (let line = 1; line <= 8; line++) await visitor.click(new RegExp(`^Step ${client} run line ${line}`));
 }
 
 for (const engine of ["Firefox", "WebKit"] as const)
-  test.describe(engine, { tag: "@long" }, () => {
+  test.describe(engine, () => {
     test.use({ engine });
 
-    test("a vote is denied, and a reload keeps the run", async ({ visitor }) => {
+    test("a vote is denied, and a reload keeps the run", LONGER_JOURNEY, async ({ visitor }) => {
       await visitor.open(`/?seed=${SEED}&speed=1`);
       await visitor.see(/n5: leader/);
       await visitor.click(/^Write x=1/);
@@ -32,7 +35,7 @@ for (const engine of ["Firefox", "WebKit"] as const)
       await visitor.see(/n1: crashed/);
     });
 
-    test("a lease expires", async ({ visitor }) => {
+    test("a lease expires", { tag: engine === "WebKit" ? [] : "@long" }, async ({ visitor }) => {
       await visitor.open("/?sandbox=etcd");
       await visitor.see(/\/services\/api-2/);
       await visitor.click(/^Crash api-2/);
@@ -40,7 +43,7 @@ for (const engine of ["Firefox", "WebKit"] as const)
       await visitor.see(/\/services\/api-2[^/]*deleted at revision \d/);
     });
 
-    test("C goes before A, and fencing stops a stale write", async ({ visitor }) => {
+    test("C goes before A, and fencing stops a stale write", LONGER_JOURNEY, async ({ visitor }) => {
       await visitor.open("/?sandbox=locks");
       await visitor.see(/A: holds the lock/);
       await visitor.click(/^› Step through it/);
@@ -64,7 +67,7 @@ for (const engine of ["Firefox", "WebKit"] as const)
       await visitor.see(/Invariant holds/);
     });
 
-    test("a user's lock is searched", async ({ visitor }) => {
+    test("a user's lock is searched", LONGER_JOURNEY, async ({ visitor }) => {
       await visitor.open("/?sandbox=locks&edit=redis-buggy");
       await visitor.see(/Violated by a/);
     });

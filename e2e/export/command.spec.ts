@@ -10,9 +10,7 @@ import { expect, test } from "../installed.ts";
 import { linkNamed } from "../links/corpus.ts";
 import { OUTAGE, storyLink, writeStory } from "./sources.ts";
 
-test("a story file exports as SVG, PNG and GIF with its captions", { tag: "@long" }, ({
-  installed: { lockstep, folder },
-}) => {
+test("a story file exports as SVG, PNG and GIF with its captions", ({ installed: { lockstep, folder } }) => {
   const story = writeStory(folder, "outage.lockstep.json", OUTAGE);
   for (const args of [
     ["a.svg", "--at", "step:2"],
@@ -57,10 +55,7 @@ test("a mistake is named, exits with 2 and writes nothing", ({ installed: { lock
   expect(readdirSync(folder)).toEqual([typo]);
 });
 
-test("a kit plays its stories, grows with later exports, and spares other files", { tag: "@long" }, async ({
-  page,
-  installed,
-}) => {
+test("a kit plays its stories, grows with later exports, and spares other files", async ({ page, installed }) => {
   const { lockstep, folder } = installed;
   const kit = join(folder, "docs/lockstep");
   mkdirSync(kit, { recursive: true });

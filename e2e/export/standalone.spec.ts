@@ -14,6 +14,7 @@ import { recordingAt } from "../../engine/story/record-replay.ts";
 import { member } from "../cluster.ts";
 import { expect, type Installed, test } from "../installed.ts";
 import { HOSTILE, OUTAGE, storyLink, writeStory } from "./sources.ts";
+import { variantOf } from "../tiers.ts";
 
 /** @returns the file's URL and text */
 function exported({ lockstep, folder }: Installed, source: string, ...options: string[]) {
@@ -82,10 +83,7 @@ test("a story file plays offline with inert captions, and a clicker drives its t
   await expect(page.getByRole("link", { name: "Present" })).toBeVisible();
 });
 
-test("a story link exports in Chinese, and the SDK connects to it in a frame", { tag: "@long" }, async ({
-  page,
-  installed,
-}) => {
+test("a story link exports in Chinese, and the SDK connects to it in a frame", async ({ page, installed }) => {
   exported(installed, storyLink(OUTAGE), "--lang", "zh-CN");
   await connectTo(page, installed);
   expect(await page.evaluate(() => mounted.ready)).toMatchObject({ title: OUTAGE.title, steps: { length: 3 } });
@@ -116,21 +114,22 @@ for (const [story, systems] of Object.entries({
 
 const CASES = new Map(ALL_STORIES.map((story) => [story.spec.config.lab?.system, story]));
 
-test("every story, and a case of every lock, reruns in its own file", { tag: "@long" }, async ({ page, installed }) => {
-  test.setTimeout(900_000);
-  for (const { id } of [...NARRATED_STORIES, ...CASES.values()]) {
-    exported(installed, id);
-    await connectTo(page, installed);
-    // Making a link runs the engine to the current moment.
-    const link = await page.evaluate(() => mounted.seek("verdict").then(() => mounted.link()));
-    expect(link, id).toContain("out.html#s=1.");
-  }
-});
+test(
+  "every story, and a case of every lock, reruns in its own file",
+  variantOf("fair-lock contains only its own system"),
+  async ({ page, installed }) => {
+    test.setTimeout(900_000);
+    for (const { id } of [...NARRATED_STORIES, ...CASES.values()]) {
+      exported(installed, id);
+      await connectTo(page, installed);
+      // Making a link runs the engine to the current moment.
+      const link = await page.evaluate(() => mounted.seek("verdict").then(() => mounted.link()));
+      expect(link, id).toContain("out.html#s=1.");
+    }
+  },
+);
 
-test("a run with thousands of writes leaves out its replay to stay small, and plays", { tag: "@long" }, async ({
-  page,
-  installed,
-}) => {
+test("a run with thousands of writes leaves out its replay to stay small, and plays", async ({ page, installed }) => {
   const writes = Array.from({ length: 4_000 }, (_, i) => write(1_000 + 60 * i, `v${i}`, null));
   const plot = { spec: cluster(1, { members: 5 }), startsAt: 0, steps: stepsOf(writes), endsAt: 242 };
   writeFileSync(

@@ -5,6 +5,7 @@ import { hashIn, leader, shareLink } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { type Ended, installed, test } from "./fixtures.ts";
 import { chooseInMenu } from "../header.ts";
+import { variantOf } from "../tiers.ts";
 
 // One after the other: the first of each language fetches and compiles its libraries.
 test.describe.configure({ mode: "default", timeout: 600_000 });
@@ -59,7 +60,7 @@ for (const [name, says, command] of CLIENTS) {
   });
 }
 
-test("the Go lock survives a leader crash, and the printed link replays that on the site", { tag: "@long" }, async ({
+test("the Go lock survives a leader crash, and the printed link replays that on the site", async ({
   start,
   page,
   baseURL,
@@ -104,7 +105,7 @@ test("with a certificate, the ports also accept TLS", async ({ start }) => {
   expect(await start(command)).toEqual(ended(0, "OK"));
 });
 
-test("the example in TypeScript passes", { tag: "@long" }, async ({ start }) => {
+test("the example in TypeScript passes", async ({ start }) => {
   expect(await start(tsx("examples/typescript/lock.test.ts"))).toEqual(ended(0, "pass 1"));
 });
 
@@ -113,7 +114,7 @@ for (const [name, command, faults, code, says] of [
   ["Java", java, "cut-off-the-holder", 1, "Two worked at once."],
   ["Go", () => go("10s"), "cut-off-the-holder", 1, "lost /jobs/invoice: its lease expired"],
 ] as const)
-  test(`${name}, ${faults}: ${says}`, { tag: "@long" }, async ({ start }) => {
+  test(`${name}, ${faults}: ${says}`, variantOf("the Go lock survives a leader crash"), async ({ start }) => {
     expect(await start(lockstepEtcd("--faults", `examples/faults/${faults}.txt`, "--", ...command()))).toEqual(
       ended(code, says),
     );
@@ -123,20 +124,24 @@ for (const [name, command, waiters, says] of [
   ["Java", java, 2, "Two worked at once."],
   ["Go", () => go("10s"), 0, "the lock was gone"],
 ] as const)
-  test(`${name}, cut off on the stage: ${says}`, { tag: "@long" }, async ({ page, gateway }) => {
-    const done = gateway.start(command());
-    await page.getByText(name === "Go" ? "Has the lock" : "2 more waiting", { exact: true }).waitFor();
-    // Beside the drawer there is room for one client, and the terminal has it.
-    await chooseInMenu(page, "Details");
-    await page.getByRole("button", { name: name === "Go" ? "lock.test" : "MyLock", exact: true }).click();
-    await page
-      .getByText(name === "Go" ? "Txn" : "Watch", { exact: true })
-      .nth(name === "Go" ? 0 : 1)
-      .waitFor();
-    await page.getByRole("button", { name: /^Cut: / }).click();
-    // The card shows only the holder's loss, so the waiting threads' losses are read from the list of events.
-    await expect(page.getByText("Its lock is gone")).toBeVisible({ timeout: 60_000 });
-    await expect(page.getByRole("complementary").getByText("lost its place in the queue")).toHaveCount(waiters);
-    await page.getByRole("button", { name: /^Heal: / }).click();
-    expect(await done).toEqual(ended(1, says));
-  });
+  test(
+    `${name}, cut off on the stage: ${says}`,
+    variantOf("a restarted program does not inherit the fault"),
+    async ({ page, gateway }) => {
+      const done = gateway.start(command());
+      await page.getByText(name === "Go" ? "Has the lock" : "2 more waiting", { exact: true }).waitFor();
+      // Beside the drawer there is room for one client, and the terminal has it.
+      await chooseInMenu(page, "Details");
+      await page.getByRole("button", { name: name === "Go" ? "lock.test" : "MyLock", exact: true }).click();
+      await page
+        .getByText(name === "Go" ? "Txn" : "Watch", { exact: true })
+        .nth(name === "Go" ? 0 : 1)
+        .waitFor();
+      await page.getByRole("button", { name: /^Cut: / }).click();
+      // The card shows only the holder's loss, so the waiting threads' losses are read from the list of events.
+      await expect(page.getByText("Its lock is gone")).toBeVisible({ timeout: 60_000 });
+      await expect(page.getByRole("complementary").getByText("lost its place in the queue")).toHaveCount(waiters);
+      await page.getByRole("button", { name: /^Heal: / }).click();
+      expect(await done).toEqual(ended(1, says));
+    },
+  );

@@ -89,9 +89,7 @@ test("a paused command survives the exit of the shell that started Lockstep in t
   expect(JSON.parse(await report), printed).toMatchObject({ exitCode: 0, testedNothing: null });
 });
 
-test("etcdctl works with --endpoints, and a new process is not cut off with the old holder", { tag: "@long" }, async ({
-  start,
-}) => {
+test("etcdctl works with --endpoints, and a new process is not cut off with the old holder", async ({ start }) => {
   const PATH = [dirname(installed("etcdctl")), process.env["PATH"]].join(delimiter);
   const script = `mkfifo "$0"; etcdctl lock --ttl 2 /l > "$0" & read -r key < "$0"; etcdctl put held 1; kill -9 $!; wait
     etcdctl --endpoints="$ETCD_ENDPOINTS" lock /l echo second`;
@@ -104,7 +102,7 @@ test("etcdctl works with --endpoints, and a new process is not cut off with the 
   });
 });
 
-test("of two etcd3 candidates, one is the holder and one a waiter", { tag: "@long" }, async ({ start }) => {
+test("of two etcd3 candidates, one is the holder and one a waiter", async ({ start }) => {
   const candidate = `const client = new (require("etcd3").Etcd3)({ hosts: process.env.ETCD_ENDPOINTS.split(",") });
     client.election("job", 2).campaign("me").on("error", () => {}).on("elected", () => process.send("elected"))`;
   const parent = `let elected = 0;
@@ -121,7 +119,7 @@ test("of two etcd3 candidates, one is the holder and one a waiter", { tag: "@lon
   });
 });
 
-test("the page says who deleted a lock", { tag: "@long" }, async ({ page }) => {
+test("the page says who deleted a lock", async ({ page }) => {
   const etcd = await startEtcd();
   const client = new TestGrpcClient(etcd.endpoints[0] ?? "");
   const { id: lease } = await client.call("Lease/LeaseGrant", { ttl: 600 });

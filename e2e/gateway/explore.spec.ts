@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { expect, type Installed, test } from "../installed.ts";
 import { installed as tool } from "./fixtures.ts";
+import { variantOf } from "../tiers.ts";
 
 test.describe.configure({ timeout: 1_200_000 });
 test.skip(process.platform === "win32", "Windows cannot pause a process");
@@ -40,7 +41,7 @@ function stateOf(pid: string): string {
   return spawnSync("ps", ["-o", "state=", "-p", pid], { encoding: "utf8" }).stdout.trim().charAt(0).replace("Z", "");
 }
 
-test("finds the example's bug, and writes a story that the page accepts", { tag: "@long" }, async ({ installed }) => {
+test("finds the example's bug, and writes a story that the page accepts", async ({ installed }) => {
   const found = explore(installed, "--junit", "junit.xml", "--", ...example(installed, "buggy"));
   const failure = found.results.at(-1);
   expect(found).toMatchObject({ status: 1, error: null });
@@ -114,7 +115,7 @@ test("finds a pause between calls with a slow poller, and saves the whole output
   expect(readFileSync(outputFile, "utf8").match(/ok so far/g)).toHaveLength(30);
 });
 
-test("singles out one of two workers in one process", { tag: "@long" }, ({ installed }) => {
+test("singles out one of two workers in one process", variantOf("finds a pause between calls"), ({ installed }) => {
   const body = `${LOCK}
     fs.writeFileSync("counter", "0");
     await Promise.all([withLock(50, increment), withLock(50, increment)]);
@@ -125,9 +126,21 @@ test("singles out one of two workers in one process", { tag: "@long" }, ({ insta
   expect(results.at(-1).summary.join("\n")).toMatch(/app \(worker 1\) lost job.*app \(worker 2\) acquired job/s);
 });
 
-test("warns if no two clients compete", { tag: "@long" }, ({ installed }) => {
+test("warns if no two clients compete", ({ installed }) => {
   const found = explore(installed, "--max-runs", "1", "--", ...program(installed, 'await put("a").catch(() => null);'));
   expect(found).toMatchObject({ status: 0, warnings: [expect.stringContaining("no two clients competed")] });
+});
+
+test("two shards plan each fault once between them", ({ installed }) => {
+  const command = program(installed, 'await put("a").catch(() => null);');
+  const planOf = (...flags: string[]): string[] => {
+    const { status, results, untried } = explore(installed, "--max-runs", "2", ...flags, "--", ...command);
+    expect(status).toBe(0);
+    return [...results.map(({ fault }: { fault: string }) => fault), ...untried];
+  };
+  const shards = ["1/2", "2/2"].map((shard) => planOf("--jobs", "2", "--shard", shard));
+  expect(shards.map(({ length }) => length)).not.toContain(0);
+  expect(shards.flat().toSorted()).toEqual(planOf().toSorted());
 });
 
 test("a clean run that hangs shows its progress, and its output after Ctrl+C", async ({ installed }) => {
@@ -183,7 +196,7 @@ test("Ctrl+C during a pause reports the results so far, and leaves no process", 
   await expect.poll(states).toEqual(["", "", "", ""]);
 });
 
-test("a hang is a failure, also at a key that is random in each run", { tag: "@long" }, ({ installed }) => {
+test("a hang is a failure, also at a key that is random in each run", ({ installed }) => {
   const body = `const key = Array.from({ length: 12 }, () => "ghijklmnop"[Math.floor(Math.random() * 10)]).join("");
     if (!(await put(key).catch(() => null))?.ok) setInterval(() => {}, 1000);`;
   const { status, results } = explore(installed, "--timeout", "5s", "--", ...program(installed, body));
@@ -197,35 +210,41 @@ test("a hang is a failure, also at a key that is random in each run", { tag: "@l
   expect(again.status).toBe(124);
 });
 
-test("in a project with the package, the printed line uses npx and reproduces the failure", { tag: "@long" }, ({
-  installed,
-}) => {
-  const { project, program: script } = installed;
-  const args = [script, "explore", "--json", "--members", "5", "--", ...example(installed, "buggy")];
-  const { results } = JSON.parse(spawnSync(process.execPath, args, { cwd: project, encoding: "utf8" }).stdout);
-  const again = spawnSync("sh", ["-c", results.at(-1).reproduce], { cwd: project, encoding: "utf8" });
-  expect(results.at(-1).reproduce).toMatch(/^npx --no-install lockstep etcd /);
-  expect([again.status, again.stdout]).toEqual([1, expect.stringContaining("FAIL: expected alice and bob")]);
-});
+test(
+  "in a project with the package, the printed line uses npx and reproduces the failure",
+  variantOf("finds the example's bug"),
+  ({ installed }) => {
+    const { project, program: script } = installed;
+    const args = [script, "explore", "--json", "--members", "5", "--", ...example(installed, "buggy")];
+    const { results } = JSON.parse(spawnSync(process.execPath, args, { cwd: project, encoding: "utf8" }).stdout);
+    const again = spawnSync("sh", ["-c", results.at(-1).reproduce], { cwd: project, encoding: "utf8" });
+    expect(results.at(-1).reproduce).toMatch(/^npx --no-install lockstep etcd /);
+    expect([again.status, again.stdout]).toEqual([1, expect.stringContaining("FAIL: expected alice and bob")]);
+  },
+);
 
-test("the shards of the fixed example find nothing, and cover each fault once", { tag: "@long" }, ({ installed }) => {
-  const search = (...flags: string[]) => explore(installed, ...flags, "--", ...example(installed, "fixed"));
-  const shards = ["1/2", "2/2"].map((shard) => search("--jobs", "4", "--shard", shard));
-  const faults: string[] = shards.flatMap(({ results }) => results.map(({ fault }: { fault: string }) => fault));
-  expect(shards.map(({ status }) => status)).toEqual([0, 0]);
-  // The number of pauses between calls follows each clean run's timing.
-  const atCalls = (lines: string[]) => lines.filter((line) => line.startsWith("when"));
-  const whole = search("--max-runs", "1");
-  expect(atCalls(faults)).toHaveLength(atCalls([whole.results[0].fault, ...whole.untried]).length);
-  expect(faults).toHaveLength(shards[0].planned + shards[1].planned);
-  expect(new Set(faults).size).toBe(faults.length);
-});
+test(
+  "the shards of the fixed example find nothing, and cover each fault once",
+  variantOf("two shards plan each fault once"),
+  ({ installed }) => {
+    const search = (...flags: string[]) => explore(installed, ...flags, "--", ...example(installed, "fixed"));
+    const shards = ["1/2", "2/2"].map((shard) => search("--jobs", "4", "--shard", shard));
+    const faults: string[] = shards.flatMap(({ results }) => results.map(({ fault }: { fault: string }) => fault));
+    expect(shards.map(({ status }) => status)).toEqual([0, 0]);
+    // The number of pauses between calls follows each clean run's timing.
+    const atCalls = (lines: string[]) => lines.filter((line) => line.startsWith("when"));
+    const whole = search("--max-runs", "1");
+    expect(atCalls(faults)).toHaveLength(atCalls([whole.results[0].fault, ...whole.untried]).length);
+    expect(faults).toHaveLength(shards[0].planned + shards[1].planned);
+    expect(new Set(faults).size).toBe(faults.length);
+  },
+);
 
 for (const [name, status] of [
   ["TestBuggy", 1],
   ["TestFixed", 0],
 ] as const)
-  test(`the search of Go's ${name} exits ${status}`, { tag: "@long" }, ({ installed }) => {
+  test(`the search of Go's ${name} exits ${status}`, variantOf("finds the example's bug"), ({ installed }) => {
     const command = [
       tool("go"),
       "test",

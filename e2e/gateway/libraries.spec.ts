@@ -40,7 +40,9 @@ for (const [folder, install, command, runsMax, cause] of [
   ["node", ETCD3, "env BUG=1 node --test cache.test.js", 10, /missed the put of \/cfg\/a/],
   ["go", "go test -c -o lock.test .", "./lock.test -test.run MutexUnfenced", 30, /changed \/counter after/],
 ] as const)
-  test(`finds the bug in ${command}, and tells its cause`, { tag: "@long" }, async ({ installed }) => {
+  test(`finds the bug in ${command}, and tells its cause`, {
+    tag: command.endsWith("cache.test.js") ? [] : "@long",
+  }, async ({ installed }) => {
     const source = externalData(join("../library-tests", folder));
     test.skip(source === null, "the optional library tests are not here");
     await cp(source ?? "", installed.folder, { recursive: true });

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { expect, type Installed, test } from "../installed.ts";
+import { variantOf } from "../tiers.ts";
 
 test.skip(process.platform === "win32", "Windows cannot pause a process");
 
@@ -25,33 +26,31 @@ const example = ({ root }: Installed): string[] => [
   "buggy",
 ];
 
-test("a user finds the example's bug with explore, and watches it with open", { tag: "@long" }, async ({
-  installed,
-  page,
-}) => {
-  test.slow();
-  expect(installed.lockstep("explore", "--out", "found.json", ...example(installed)).status).toBe(1);
-  await whileOpen(installed, "found.json", async (url) => {
-    await page.goto(url);
-    await expect(page.getByText(/alice (called|was working).* and was paused for /)).toBeVisible();
-    await expect(page.getByText("alice changed /guests/list after losing /guests/lock.")).toBeVisible();
-    await expect(page.getByText("alice: stale holder")).toBeVisible();
-    await page.reload();
-    await expect(page.getByText("bob acquired /guests/lock.")).toBeVisible();
+test(
+  "a user finds the example's bug with explore, and watches it with open",
+  variantOf("a run file without captions gets scenes"),
+  async ({ installed, page }) => {
+    test.slow();
+    expect(installed.lockstep("explore", "--out", "found.json", ...example(installed)).status).toBe(1);
+    await whileOpen(installed, "found.json", async (url) => {
+      await page.goto(url);
+      await expect(page.getByText(/alice (called|was working).* and was paused for /)).toBeVisible();
+      await expect(page.getByText("alice changed /guests/list after losing /guests/lock.")).toBeVisible();
+      await expect(page.getByText("alice: stale holder")).toBeVisible();
+      await page.reload();
+      await expect(page.getByText("bob acquired /guests/lock.")).toBeVisible();
 
-    // The browser logs the missing file as an error, so this uses a page whose console is not checked.
-    const other = await page.context().newPage();
-    await other.goto(url);
-    await expect(other.getByText("bob acquired /guests/lock.")).toBeVisible();
-    await other.goto(url.replace(/[0-9a-f]+$/, "0123"));
-    await expect(other.getByRole("alert")).toContainText("This URL is from an earlier lockstep open.");
-  });
-});
+      // The browser logs the missing file as an error, so this uses a page whose console is not checked.
+      const other = await page.context().newPage();
+      await other.goto(url);
+      await expect(other.getByText("bob acquired /guests/lock.")).toBeVisible();
+      await other.goto(url.replace(/[0-9a-f]+$/, "0123"));
+      await expect(other.getByRole("alert")).toContainText("This URL is from an earlier lockstep open.");
+    });
+  },
+);
 
-test("a run file without captions gets scenes from its first fault on, also in UTF-16", { tag: "@long" }, async ({
-  installed,
-  page,
-}) => {
+test("a run file without captions gets scenes from its first fault on, also in UTF-16", async ({ installed, page }) => {
   const fault = "when the holder calls Range, pause the caller for 3s";
   installed.lockstep("etcd", "--out", "run.json", "--fault", fault, ...example(installed));
   const text = readFileSync(join(installed.folder, "run.json"), "utf8");

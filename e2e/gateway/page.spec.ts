@@ -11,15 +11,17 @@ import { hashIn, leader, openPanel, shareLink } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { test } from "./fixtures.ts";
 import { chooseInMenu } from "../header.ts";
+import { variantOf } from "../tiers.ts";
 
 test.describe.configure({ mode: "default", timeout: 120_000 });
 
 const bodyOf = (link: string): string =>
   inflateRawSync(Buffer.from(link.split("#s=1.")[1] ?? "", "base64url")).toString();
 
-test("a lock survives a leader crash; seeking back asks first, disconnects programs, and lets them reconnect", {
-  tag: "@long",
-}, async ({ page, gateway }) => {
+test("a lock survives a leader crash; seeking back asks first, disconnects programs, and lets them reconnect", async ({
+  page,
+  gateway,
+}) => {
   const [follower = ""] = gateway.endpoints;
   await expect(page.getByText("Point your etcd client at:")).toContainText(gateway.endpoints.join());
   await page.getByRole("button", { name: "Whole stack" }).click();
@@ -67,9 +69,10 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
   ).toPass();
 });
 
-test("time advances without frames; a shared run warns, masks values, and replays without a socket", {
-  tag: "@long",
-}, async ({ page, gateway }) => {
+test("time advances without frames; a shared run warns, masks values, and replays without a socket", async ({
+  page,
+  gateway,
+}) => {
   const hide = (value: boolean) =>
     page.evaluate((hidden) => {
       Object.defineProperty(document, "hidden", { value: hidden, configurable: true });
@@ -113,7 +116,7 @@ test("the Embed dialog keeps its masking ticked, and its snippet has no values",
   await expect(mask).toBeChecked();
 });
 
-test("a restarted program does not inherit the fault on its old card", { tag: "@long" }, async ({ page, gateway }) => {
+test("a restarted program does not inherit the fault on its old card", async ({ page, gateway }) => {
   const script = `fetch("http://${gateway.endpoints[0]}/v3/kv/put", { method: "POST", body: '{"key":"aGk="}' })
     .then((response) => process.exit(response.ok ? 0 : 1))`;
   const put = async () => (await gateway.start([process.execPath, "-e", script])).code;
@@ -126,39 +129,40 @@ test("a restarted program does not inherit the fault on its old card", { tag: "@
   await expect(mend).toBeVisible();
 });
 
-test("a full record is announced, keeps serving, asks before going back, and saves a file that opens @long", async ({
-  page,
-  gateway,
-}) => {
-  test.setTimeout(400_000);
-  const client = new TestGrpcClient(gateway.endpoints[0] ?? "");
-  // In a run file each of these bytes takes six, so 32 puts exceed 256 MiB.
-  const value = "\0".repeat(1_400_000);
-  for (let i = 0; i < 33; i += 1) await client.call("KV/Put", { key: "large", value });
-  const notice = page.getByText("The recording is full and ends at");
-  await expect(notice).toBeVisible();
-  await client.call("KV/Put", { key: "unrecorded" });
-  client.session.close();
-  await expect(page.getByText("No client is connected.")).toBeVisible();
+test(
+  "a full record is announced, keeps serving, asks before going back, and saves a file that opens",
+  variantOf("time advances without frames"),
+  async ({ page, gateway }) => {
+    test.setTimeout(400_000);
+    const client = new TestGrpcClient(gateway.endpoints[0] ?? "");
+    // In a run file each of these bytes takes six, so 32 puts exceed 256 MiB.
+    const value = "\0".repeat(1_400_000);
+    for (let i = 0; i < 33; i += 1) await client.call("KV/Put", { key: "large", value });
+    const notice = page.getByText("The recording is full and ends at");
+    await expect(notice).toBeVisible();
+    await client.call("KV/Put", { key: "unrecorded" });
+    client.session.close();
+    await expect(page.getByText("No client is connected.")).toBeVisible();
 
-  await page.getByRole("button", { name: "Share" }).first().click();
-  await expect(page.getByRole("dialog")).toContainText("The recording filled up at");
-  const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save", exact: true }).click();
-  const file = await (await download).path();
-  await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "Share" }).first().click();
+    await expect(page.getByRole("dialog")).toContainText("The recording filled up at");
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save", exact: true }).click();
+    const file = await (await download).path();
+    await page.keyboard.press("Escape");
 
-  await page.getByRole("slider", { name: "Playback position" }).press("Home");
-  await page.getByRole("button", { name: "Discard and go back" }).click();
-  await expect(page.getByText("Clients cannot connect while the run is rewound.")).toBeVisible();
-  await expect(notice).toHaveCount(0);
+    await page.getByRole("slider", { name: "Playback position" }).press("Home");
+    await page.getByRole("button", { name: "Discard and go back" }).click();
+    await expect(page.getByText("Clients cannot connect while the run is rewound.")).toBeVisible();
+    await expect(notice).toHaveCount(0);
 
-  await page.getByRole("button", { name: "Share" }).first().click();
-  await page.getByRole("dialog").locator("input[type=file]").setInputFiles(file);
-  await expect(page.getByText("From the recording")).toBeVisible({ timeout: 120_000 });
-  await expect(page.getByText("31 requests")).toBeVisible({ timeout: 120_000 });
-  await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
-});
+    await page.getByRole("button", { name: "Share" }).first().click();
+    await page.getByRole("dialog").locator("input[type=file]").setInputFiles(file);
+    await expect(page.getByText("From the recording")).toBeVisible({ timeout: 120_000 });
+    await expect(page.getByText("31 requests")).toBeVisible({ timeout: 120_000 });
+    await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
+  },
+);
 
 test("the socket accepts only one origin with its token, and the static site has no socket", async ({ served }) => {
   const { origin, hash } = new URL(served.address);

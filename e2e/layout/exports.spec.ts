@@ -4,6 +4,7 @@ import type { Page } from "@playwright/test";
 import { expect, test } from "../harness.ts";
 import { linkNamed } from "../links/corpus.ts";
 import { OWN_RUNS, playUrl } from "./own-runs.ts";
+import { variantOf } from "../tiers.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
@@ -49,12 +50,12 @@ async function expectSameImage(page: Page, labels: readonly string[]): Promise<P
   return image;
 }
 
-test("a sandbox run with a crashed member", { tag: "@long" }, async ({ page }) => {
+test("a sandbox run with a crashed member", async ({ page }) => {
   await page.goto(`/${linkNamed("e8-raft-own").address}`);
   await expectSameImage(page, ["n1 leads term 2", "4 of 5 up · committed up to 4", "order-17"]);
 });
 
-test("a partitioned sandbox run", { tag: "@long" }, async ({ page }) => {
+test("a partitioned sandbox run", variantOf("a partition in a built-in story"), async ({ page }) => {
   await page.goto(`/${linkNamed("e8-raft-split-ahead").address}`);
   await expectSameImage(page, [
     "3 of 7: no quorum",
@@ -69,10 +70,14 @@ test("a partition in a built-in story", async ({ page }) => {
   await expectSameImage(page, ["2 of 5: no quorum", "3 of 5: quorum"]);
 });
 
-test("an author's story with a highlight and three sides", { tag: "@long" }, async ({ page }) => {
-  await page.goto(await playUrl(OWN_RUNS["nine members in three sides"]()));
-  await page.getByRole("button", { name: "See n4." }).first().click();
-  await expect(page.locator("[data-highlighted]")).toHaveAttribute("data-member", "n4");
-  const image = await expectSameImage(page, ["See n4.", "5 of 9: quorum", "order-17"]);
-  await expect(image.locator("[data-highlighted]")).toHaveAttribute("data-highlighted", "n4");
-});
+test(
+  "an author's story with a highlight and three sides",
+  variantOf("a partition in a built-in story"),
+  async ({ page }) => {
+    await page.goto(await playUrl(OWN_RUNS["nine members in three sides"]()));
+    await page.getByRole("button", { name: "See n4." }).first().click();
+    await expect(page.locator("[data-highlighted]")).toHaveAttribute("data-member", "n4");
+    const image = await expectSameImage(page, ["See n4.", "5 of 9: quorum", "order-17"]);
+    await expect(image.locator("[data-highlighted]")).toHaveAttribute("data-highlighted", "n4");
+  },
+);

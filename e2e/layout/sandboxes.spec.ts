@@ -4,6 +4,7 @@ import { leader, member, openCluster } from "../cluster.ts";
 import { expect, test } from "../harness.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";
 import { openMenu } from "../header.ts";
+import { variantOf } from "../tiers.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
@@ -90,14 +91,18 @@ for (const [sandbox, journey] of Object.entries(JOURNEYS)) {
   });
 
   for (const lang of ["en", "zh-CN"])
-    test(`${sandbox} sandbox: clean layout in every panel and dialog (${lang})`, { tag: "@long" }, async ({ page }) => {
-      test.slow();
-      await page.setViewportSize({ width: 1366, height: 700 });
-      await journey(page, async () => undefined);
-      if (lang !== "en") await page.getByRole("button", { name: /^中文/ }).click();
-      await expect(page.locator("html")).toHaveAttribute("lang", lang);
-      await atEachSize(page, SIZES, () => checkPanels(page, `${sandbox} ${lang}`));
-    });
+    test(
+      `${sandbox} sandbox: clean layout in every panel and dialog (${lang})`,
+      variantOf("locks sandbox: clean layout while paused"),
+      async ({ page }) => {
+        test.slow();
+        await page.setViewportSize({ width: 1366, height: 700 });
+        await journey(page, async () => undefined);
+        if (lang !== "en") await page.getByRole("button", { name: /^中文/ }).click();
+        await expect(page.locator("html")).toHaveAttribute("lang", lang);
+        await atEachSize(page, SIZES, () => checkPanels(page, `${sandbox} ${lang}`));
+      },
+    );
 }
 
 test("the etcd sandbox's More menu is on screen, with its first and last entries", async ({ page }) => {

@@ -60,9 +60,7 @@ for (const [i, place] of PLACES.entries())
       });
     });
 
-test("more members get lower lanes, five clients keep their cards, and a small window scrolls", {
-  tag: "@long",
-}, async ({ page }) => {
+test("more members get lower lanes, five clients keep their cards, and a small window scrolls", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 700 });
   await page.goto("/?story=lock-queue&stack&speed=1");
   for (const servers of [5, 9]) {

@@ -19,10 +19,7 @@ async function typeInFirstLine(page: Page, text: string) {
   await page.keyboard.type(text);
 }
 
-test("a link, a second tab and a starting point each begin another draft", { tag: "@long" }, async ({
-  page,
-  context,
-}) => {
+test("a link, a second tab and a starting point each begin another draft", async ({ page, context }) => {
   await openEditor(page, "redis-buggy", named("theirs"));
   await expect(lock(page)).toContainText("theirs");
   const link = await shareLink(page);
@@ -66,7 +63,7 @@ test("a broken text keeps the last good run, survives a reload, and is not share
   await expect(page.getByRole("dialog")).toContainText(/source code.*differs from the code in the editor/);
 });
 
-test("full storage is announced, with the draft as a file", { tag: "@long" }, async ({ page }) => {
+test("full storage is announced, with the draft as a file", async ({ page }) => {
   await page.addInitScript(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -77,7 +74,7 @@ test("full storage is announced, with the draft as a file", { tag: "@long" }, as
   expect(readFileSync(await download(page, /^Download it/, scratchFolder()), "utf8")).toBe(named("mine"));
 });
 
-test("the editor has a loading state, a URL and a history entry of its own", { tag: "@long" }, async ({ page }) => {
+test("the editor has a loading state, a URL and a history entry of its own", async ({ page }) => {
   const held: (() => Promise<void>)[] = [];
   await page.route(/code-sandbox.*js$/, (route) => void held.push(() => route.continue()), { times: 1 });
   await page.goto("/?sandbox=locks&edit=redis-buggy", { waitUntil: "commit" });
@@ -96,7 +93,7 @@ test("the editor has a loading state, a URL and a history entry of its own", { t
   await expect(page.getByRole("button", { name: "Find a failure" })).toBeVisible();
 });
 
-test("a card does not stay for a damaged link or a dropped file", { tag: "@long" }, async ({ page }) => {
+test("a card does not stay for a damaged link or a dropped file", async ({ page }) => {
   const card = page.getByRole("region", { name: "Report card" });
   await page.goto("/?sandbox=locks&find");
   await expect(page).toHaveURL(/#s=/);

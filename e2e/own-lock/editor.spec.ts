@@ -11,11 +11,11 @@ import { chooseInMenu } from "../header.ts";
 import { scratchFolder } from "../installed.ts";
 import { expectCleanLayout } from "../layout/check.ts";
 import { dropFile, editor, openEditor, press, replaceText, SEARCH, status, verdicts } from "./editor.ts";
+import { variantOf } from "../tiers.ts";
 
 test.slow();
 test.use({ actionTimeout: 30_000 });
 
-const LONG = { tag: "@long" };
 const REDIS = sample("redis-buggy");
 const counter = (page: Page) => page.getByRole("group", { name: "Shared counter" });
 const variable = (page: Page, name: string) =>
@@ -49,7 +49,7 @@ test("the runtime loads only with the editor, which marks the line that breaks a
   await expect(page.getByRole("rowheader", { name: "17 await counter.write(n + 1, token);" })).toBeVisible();
 });
 
-test("the editor returns to the case from which it was opened", { tag: "@long" }, async ({ page }) => {
+test("the editor returns to the case from which it was opened", async ({ page }) => {
   await page.goto("/?sandbox&story=pg-table-lost-commit");
   await press(page, "Write your own lock");
   await expect(editor(page)).toBeVisible(SEARCH);
@@ -81,26 +81,30 @@ test("clients step line by line, and stop at a breakpoint on a line without a re
   await expect(variable(page, "n")).toContainText(["1"]);
 });
 
-test("a fix clears the card, and a link shows the same card to another reader", LONG, async ({ page, browser }) => {
-  test.setTimeout(600_000);
-  await page.goto("/stories/");
-  await page.getByRole("link", { name: "Is my lock safe?" }).click();
-  await page.getByRole("link", { name: "Edit a lock" }).click();
-  await expect(editor(page)).toContainText("Pass the token to every counter.read", SEARCH);
-  await editor(page).getByText("read", { exact: true }).dblclick();
-  for (const key of ["End", "ArrowLeft", "ArrowLeft"]) await page.keyboard.press(key);
-  await page.keyboard.type("token");
-  await expect(verdicts(page)).toHaveAttribute("data-status", "done", SEARCH);
-  await expect(verdicts(page)).not.toContainText("Violated");
+test(
+  "a fix clears the card, and a link shows the same card to another reader",
+  variantOf("the runtime loads only with the editor"),
+  async ({ page, browser }) => {
+    test.setTimeout(600_000);
+    await page.goto("/stories/");
+    await page.getByRole("link", { name: "Is my lock safe?" }).click();
+    await page.getByRole("link", { name: "Edit a lock" }).click();
+    await expect(editor(page)).toContainText("Pass the token to every counter.read", SEARCH);
+    await editor(page).getByText("read", { exact: true }).dblclick();
+    for (const key of ["End", "ArrowLeft", "ArrowLeft"]) await page.keyboard.press(key);
+    await page.keyboard.type("token");
+    await expect(verdicts(page)).toHaveAttribute("data-status", "done", SEARCH);
+    await expect(verdicts(page)).not.toContainText("Violated");
 
-  const reader = await browser.newPage();
-  await reader.goto(await shareLink(page));
-  await expect(verdicts(reader)).toHaveAttribute("data-status", "done", SEARCH);
-  expect(await verdicts(reader).innerText()).toBe(await verdicts(page).innerText());
-  await reader.close();
-});
+    const reader = await browser.newPage();
+    await reader.goto(await shareLink(page));
+    await expect(verdicts(reader)).toHaveAttribute("data-status", "done", SEARCH);
+    expect(await verdicts(reader).innerText()).toBe(await verdicts(page).innerText());
+    await reader.close();
+  },
+);
 
-test("the page stays usable after a built-in function that never ends", LONG, async ({ page }) => {
+test("the page stays usable after a built-in function that never ends", async ({ page }) => {
   await openEditor(page, "redis-buggy", REDIS.replace("await work();", "new Array(2 ** 32 - 1).includes(1);"));
   await expect(status(page)).toContainText("real time in built-in functions", SEARCH);
   await replaceText(page, REDIS.replaceAll('"job"', '"again"'));
@@ -130,37 +134,43 @@ test("files are opened and saved, names are completed, and another runtime is an
   await expect(page.getByRole("listbox").getByRole("option")).toHaveText([/^read/, /^write/]);
 });
 
-test("a counterexample is explained, annotated and played offline", LONG, async ({ page, context }) => {
-  await openEditor(page, "etcd-buggy", sample("etcd-writes-fenced.ts"));
-  await expect(page.getByRole("button", { name: "Watch" })).toBeVisible(SEARCH);
-  await press(page, "Watch");
-  await expect(counter(page)).toContainText("should be 2", SEARCH);
-  await expect(variable(page, "n")).toContainText(["0", "0"]);
-  await page.getByRole("button", { name: /^Why/ }).first().click();
-  await expect(page.getByRole("dialog").getByRole("listitem").first()).toBeVisible();
-  await page.keyboard.press("Escape");
+test(
+  "a counterexample is explained, annotated and played offline",
+  variantOf("a link plays in an embed, and exports with the runtime"),
+  async ({ page, context }) => {
+    await openEditor(page, "etcd-buggy", sample("etcd-writes-fenced.ts"));
+    await expect(page.getByRole("button", { name: "Watch" })).toBeVisible(SEARCH);
+    await press(page, "Watch");
+    await expect(counter(page)).toContainText("should be 2", SEARCH);
+    await expect(variable(page, "n")).toContainText(["0", "0"]);
+    await page.getByRole("button", { name: /^Why/ }).first().click();
+    await expect(page.getByRole("dialog").getByRole("listitem").first()).toBeVisible();
+    await page.keyboard.press("Escape");
 
-  await chooseInMenu(page, "Annotate");
-  await page.getByLabel("Your title").fill("Our lock");
-  await addSuggested(page, /A gets the lock/, "A takes it.");
-  const file = await download(page, /^Download as HTML/, scratchFolder());
-  expect(readFileSync(file).length).toBeLessThanOrEqual(2_000_000);
-  await context.setOffline(true);
-  await page.goto(pathToFileURL(file).href);
-  await expect(page.getByText("Made with Lockstep")).toBeVisible();
-  await expect(page.getByText("A takes it.").first()).toBeVisible();
-  await page.getByRole("button", { name: /^Play/ }).first().click();
-  // An action reruns the program, so it needs the runtime.
-  await page.getByRole("button", { name: /^n\d: leader/ }).click();
-  await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
-});
+    await chooseInMenu(page, "Annotate");
+    await page.getByLabel("Your title").fill("Our lock");
+    await addSuggested(page, /A gets the lock/, "A takes it.");
+    const file = await download(page, /^Download as HTML/, scratchFolder());
+    expect(readFileSync(file).length).toBeLessThanOrEqual(2_000_000);
+    await context.setOffline(true);
+    await page.goto(pathToFileURL(file).href);
+    await expect(page.getByText("Made with Lockstep")).toBeVisible();
+    await expect(page.getByText("A takes it.").first()).toBeVisible();
+    await page.getByRole("button", { name: /^Play/ }).first().click();
+    // An action reruns the program, so it needs the runtime.
+    await page.getByRole("button", { name: /^n\d: leader/ }).click();
+    await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
+  },
+);
 
 for (const [width, height, colorScheme] of [
   [1366, 700, "light"],
   [1024, 650, "dark"],
   [360, 650, "light"],
 ] as const)
-  test(`the editor is clean and accessible at ${width}x${height}`, LONG, async ({ page }) => {
+  test(`the editor is clean and accessible at ${width}x${height}`, { tag: width === 1366 ? [] : "@long" }, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
     await openEditor(page, "redis-buggy");

@@ -3,9 +3,7 @@ import { sample } from "../../engine/harness/own-locks/samples.ts";
 import { expect, test } from "../harness.ts";
 import { editor, openEditor, replaceText, SEARCH, verdicts } from "./editor.ts";
 
-test("a sound advisory lock has only limits, and one taken with pool.query() has a mistake", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a sound advisory lock has only limits, and one taken with pool.query() has a mistake", async ({ page }) => {
   test.slow();
   await openEditor(page, "pg");
   await verdicts(page).getByText("No mistake found").click(SEARCH);

@@ -4,9 +4,7 @@ import { shareLink } from "../cluster.ts";
 import { expect, test } from "../harness.ts";
 import { editor, openEditor, replaceText, SEARCH, verdicts } from "./editor.ts";
 
-test("node-redis locks get their diagnoses, and a link keeps the version of redlock", { tag: "@long" }, async ({
-  page,
-}) => {
+test("node-redis locks get their diagnoses, and a link keeps the version of redlock", async ({ page }) => {
   test.slow();
   await openEditor(page, "node-redis");
   await expect(verdicts(page)).toContainText("No mistake found, 3 limits", SEARCH);

@@ -8,6 +8,7 @@ import { runSource } from "../lib/process.mjs";
 import { allBrowsers, endToEnd, journeys, quickSite, sizeBudgets } from "./browser.mjs";
 import { result } from "./results.mjs";
 import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest, vitestWith } from "./runners.mjs";
+import { browserTiers } from "./tiers.mjs";
 
 /**
  * @typedef {import("./runners.mjs").Runner} Runner
@@ -65,6 +66,8 @@ export const STAGES = [
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
   { name: "tooling", alias: "unit and world tests", full: oneWorker("--project=tooling") },
   { name: "workflows", full: actionlint },
+  // This also compiles the spec files, which the end-to-end tests would otherwise do with one core idle.
+  { name: "tiers of the browser tests", full: browserTiers },
   { name: "listings", full: script("scripts/listings.mjs") },
   // This stage keeps every core busy by itself, so it starts when the others are about to end.
   { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
