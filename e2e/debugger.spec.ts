@@ -19,7 +19,6 @@ async function restart(page: Page): Promise<void> {
 
 /** Steps a client through these lines. Each click waits until the button offers the line. */
 async function runLines(page: Page, name: string, lines: readonly number[]): Promise<void> {
-  // oxlint-disable-next-line no-await-in-loop
   for (const line of lines)
     await page.getByRole("button", { name: `Step ${name} run line ${line}`, exact: true }).click();
 }
@@ -55,9 +54,7 @@ test("a breakpoint stops at the deciding comparison, and Step back goes back by 
   await runLines(page, "A", [8, 10]);
   await expect(stepButton(page, "A")).toContainText("run line 11");
   for (const line of [10, 8, 7, 6]) {
-    // oxlint-disable-next-line no-await-in-loop
     await panel(page).getByRole("button", { name: "Step back" }).click();
-    // oxlint-disable-next-line no-await-in-loop
     await expect(stepButton(page, "A")).toHaveText(`Step A run line ${line}`);
   }
   await panel(page).getByRole("combobox", { name: "Language" }).selectOption("go");
@@ -71,9 +68,7 @@ test("the playback controls step by line, including comparisons", async ({ page 
   await page.getByRole("combobox", { name: "Step by" }).selectOption({ label: "line" });
   const transport = page.getByRole("region", { name: "Playback" });
   for (const line of [8, 10, 11]) {
-    // oxlint-disable-next-line no-await-in-loop
     await transport.getByRole("button", { name: "Step forward: line" }).click();
-    // oxlint-disable-next-line no-await-in-loop
     await expect(stepButton(page, "A")).toHaveText(`Step A run line ${line}`);
   }
   await transport.getByRole("button", { name: "Step back: line" }).click();

@@ -11,9 +11,7 @@ async function tabTo(
 ): Promise<void> {
   const wanted = page.getByRole(role, { name, exact: typeof name === "string" });
   for (let i = 0; i < 80; i += 1) {
-    // oxlint-disable-next-line no-await-in-loop
     if (await wanted.evaluate((element) => element === document.activeElement)) return;
-    // oxlint-disable-next-line no-await-in-loop
     await page.keyboard.press("Tab");
   }
   throw new Error(`Tab never came to ${String(name)}`);

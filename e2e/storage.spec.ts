@@ -21,9 +21,7 @@ test("each member's WAL segment is listed with its records, and a manual snapsho
   await expect(disks).toHaveCount(3);
   for (const i of [0, 1, 2]) {
     const segment = disks.nth(i).getByRole("listitem");
-    // oxlint-disable-next-line no-await-in-loop
     await expect(segment).toContainText(/^[0-9a-f]{16}-[0-9a-f]{16}\.wal\d+ Bentries 1 to \d+ · .*fsynced/);
-    // oxlint-disable-next-line no-await-in-loop
     await expect(segment).toContainText(/records: entry [1-9]\d*, state [1-9]\d*, snapshot 0, metadata 1$/);
   }
 

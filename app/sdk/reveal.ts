@@ -207,7 +207,6 @@ async function print(deck: Deck, slide: HTMLElement, site: string): Promise<void
   for (const [i, copy] of copies.entries()) {
     const one = copy.querySelector("section") as HTMLElement;
     // One iframe loads at a time, because each may have to simulate the run.
-    // oxlint-disable-next-line no-await-in-loop
     await draw(one, await fill(one, site), later[i]);
   }
 }

@@ -32,7 +32,6 @@ async function play(spec: RunSpec, ...steps: (number | object)[]) {
       continue;
     }
     const to = run.position.at + step * MS;
-    // oxlint-disable-next-line no-await-in-loop
     while (run.position.at < to) await run.advance(to);
   }
   const view = applyDelta(EMPTY_MIRROR, run.keyframe());

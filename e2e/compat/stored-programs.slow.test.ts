@@ -4,7 +4,7 @@ import { bundleOfRun } from "../../app/playback/own-story.ts";
 import { decodeLink, type SharedRun } from "../../app/shared/link/link.ts";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { MS } from "../../engine/base/units.ts";
-// oxlint-disable-next-line import/no-unassigned-import -- Importing it installs the runtime of users' programs.
+// Importing it installs the runtime of users' programs.
 import "../../engine/guest/testing.ts";
 import { Run } from "../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";

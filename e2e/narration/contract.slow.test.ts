@@ -140,7 +140,6 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
     };
     // An invariant violation stops a run once.
     while (mirror.at < startsAt + at)
-      // oxlint-disable-next-line no-await-in-loop
       mirror = applyDelta(mirror, (await engine.advance("run", startsAt + at, Infinity)).delta);
     const view = (tampering.live ?? same)(mirror);
     const account = accountFor(view);
@@ -238,7 +237,7 @@ it.each<[string, string, Tampering, string]>([
 it.each(["fair-lock", "pause-open-write", "waiter-dies-published"])(
   "notices a fold that takes the last in the queue for the holder, although all views of %s agree",
   async (id) => {
-    // oxlint-disable-next-line typescript/unbound-method
+    // oxlint-disable-next-line typescript/unbound-method -- the mock calls it with its own `this`
     const { queue } = EtcdOracle.prototype;
     const reversed = vi.spyOn(EtcdOracle.prototype, "queue").mockImplementation(function (this: EtcdOracle) {
       return queue.call(this).toReversed();

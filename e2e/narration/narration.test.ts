@@ -43,7 +43,6 @@ it.each(chosen)("$story.id, scene $n", { timeout: 600_000 }, async ({ story, ind
   const availableCommands = await enter();
   expect(availableCommands).not.toEqual([]);
   const problems: string[] = [];
-  /* oxlint-disable no-await-in-loop */
   for (const command of availableCommands) {
     await enter();
     problems.push(...(await explorer.act(command)), ...(await explorer.recover()));
@@ -56,7 +55,6 @@ it.each(chosen)("$story.id, scene $n", { timeout: 600_000 }, async ({ story, ind
       explorer.seek(scene + rng.below(chapter.scenes.length - scene), rng.below(100) / 100);
     problems.push(...(await explorer.act(pick(rng, explorer.availableCommands))), ...(await explorer.recover()));
   }
-  /* oxlint-enable no-await-in-loop */
   expect([...new Set(problems)]).toEqual([]);
 });
 
@@ -75,7 +73,6 @@ async function after(story: ScriptedStory, ...commands: (Command | "cut off A")[
   const problems: string[] = [];
   for (const command of commands) {
     const cut = cutOff("c1" as ProcessId, player.state.replay);
-    // oxlint-disable-next-line no-await-in-loop
     problems.push(...(await explorer.act(command === "cut off A" ? cut : command)));
     player.scrub(player.state.playbackTime + (command !== "cut off A" && command.type === "heal" ? 60 : 0));
   }
@@ -122,7 +119,6 @@ it("a later chapter's heading is replaced too", async () => {
   await explorer.open(4);
   const headings = [];
   for (const id of ["n1", "n2", "n3"]) {
-    // oxlint-disable-next-line no-await-in-loop
     expect(await explorer.act(crash(id))).toEqual([]);
     headings.push(explorer.player.state.chapter.heading[0]);
   }

@@ -34,10 +34,8 @@ export async function until(condition: () => boolean | Promise<boolean>, withinM
   const end = Date.now() + withinMs;
   for (;;) {
     // Polls are sequential.
-    // oxlint-disable-next-line no-await-in-loop
     if (await condition()) return true;
     if (Date.now() > end) return false;
-    // oxlint-disable-next-line no-await-in-loop
     await pause(10);
   }
 }

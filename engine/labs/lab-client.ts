@@ -386,8 +386,7 @@ export class LabClient implements Process {
   #completeStep(thread: Thread, got: ActionResult): void {
     const step = this.#stepAt(thread.step);
     this.#context.thread = thread.name;
-    // A step of a program, not a promise.
-    // oxlint-disable-next-line promise/valid-params
+    // oxlint-disable-next-line promise/valid-params -- this is a step of a program, and not a promise
     const transition = step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#context);
     this.#applyTransition(thread, transition);
   }

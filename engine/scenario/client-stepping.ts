@@ -103,7 +103,6 @@ class Stepper {
     const client = () => present(this.#steps.lab.client(id), `client ${id}`);
     for (;;) {
       // Each step begins where the previous one ended.
-      // oxlint-disable-next-line no-await-in-loop
       const outcome = await this.#finishSteps(client());
       const main = mainThreadOf(client());
       if (outcome !== "done" || main === undefined || !withinLine.has(moveKey(client().program, main))) return outcome;
@@ -116,7 +115,6 @@ class Stepper {
     let hasRun = false;
     for (let steps = 0; steps < LOCAL_STEPS_MAX; steps += 1) {
       hasRun ||= !isLocal(client(), local);
-      // oxlint-disable-next-line no-await-in-loop -- each step begins where the previous one ended
       const outcome = await this.#finishSteps(client(), ALONE_SPAN);
       const hasStopped = mainThreadOf(client())?.step == null || client().liveness !== "running";
       if (outcome !== "done" || hasStopped || (hasRun && !isLocal(client(), local))) return outcome;
@@ -202,7 +200,6 @@ class Stepper {
   /** Like `Run.advance`, but it does not stop at breakpoints. */
   async #advance(to: Micros, isDone: () => boolean): Promise<void> {
     if (isDone()) return;
-    // oxlint-disable-next-line no-await-in-loop
     do await this.#run.advance(to, isDone);
     while (this.#run.breakpointHit !== null && !isDone());
   }

@@ -32,7 +32,6 @@ function leaderOf(run: Run): ProcessId {
 /** Takes commands, and numbers of milliseconds to let pass. */
 async function play(run: Run, ...steps: (Command | number)[]): Promise<void> {
   for (const step of steps) {
-    // oxlint-disable-next-line no-await-in-loop
     if (typeof step === "number") await run.advance(run.position.at + step * MS);
     else if (run.command(step) !== null) throw new Error(`Refused: ${JSON.stringify(step)}`);
   }

@@ -46,7 +46,6 @@ describe("a lab in a run", () => {
       expect(run.keyframe().parts?.lab?.fields).toEqual(view);
       for (const at of [(story.endsAt * SECOND) / 2, 3 * SECOND]) {
         run.seek(story.lab.warmUp + at);
-        // oxlint-disable-next-line no-await-in-loop -- one after the other
         await run.advance(end);
         expect(run.hash).toBe(hash);
         expect(run.keyframe().parts?.lab?.fields).toEqual(view);

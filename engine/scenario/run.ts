@@ -218,9 +218,7 @@ export class Run implements DebugTarget {
       if (next !== "round") live.redo(next, this.#remote ?? live.inline);
       else if (this.#remote === null) live.sim.runRoundInline(live.inline);
       // Rounds must run sequentially for the run to be deterministic.
-      // oxlint-disable-next-line no-await-in-loop
       else await this.#remoteRound(this.#remote);
-      // oxlint-disable-next-line no-await-in-loop
       if (!this.guard?.end && this.#checkpoints.isDue(live.sim.n)) this.#checkpoints.add(await this.#checkpoint());
       this.#breakpointHit = live.labSteps?.takeHit() ?? null;
       if (expired() || this.#breakpointHit !== null || this.#mustStop(live)) return false;

@@ -281,7 +281,6 @@ export class Simulator {
     });
     for (const { proc, batch, result } of round) {
       // The processes run concurrently, but effects apply in round order, whichever finishes first.
-      // oxlint-disable-next-line no-await-in-loop
       const { effects, error } = result instanceof Promise ? await result : result;
       for (const [i, list] of effects.entries()) {
         this.#begin(proc, batch[i] as Pending);

@@ -22,7 +22,6 @@ export function createChartApi(systems: SystemRegistry): ChartApi {
     async chart(wanted, budgetMs) {
       const [builder, expired] = [current, deadlineIn(budgetMs)];
       for (;;) {
-        // oxlint-disable-next-line no-await-in-loop
         await yieldToEventLoop();
         const made = builder.chart(wanted, deadlineIn(SLICE_MS));
         if (typeof made !== "number") return transfer(made, buffersOf(made));

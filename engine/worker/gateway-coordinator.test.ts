@@ -35,7 +35,6 @@ it.each([0, 1])("at speed %d, an input without a response is still acknowledged"
   try {
     for (const [i, input] of inputs.entries()) {
       socket.onmessage({ data: JSON.stringify([{ type: "outside", client: "p1", input }]) });
-      // oxlint-disable-next-line no-await-in-loop
       await expect.poll(acknowledged, { timeout: 30_000 }).toBe(i + 1);
     }
     expect(sent.filter(({ is }) => is === "closed" || is === "message")).toEqual([]);

@@ -70,7 +70,6 @@ async function ofEtcd(): Promise<Recording> {
     [8, "pause"],
     [9, "resume"],
   ] as const) {
-    // oxlint-disable-next-line no-await-in-loop -- one after the other
     await run.advance(at * SECOND);
     run.command({ type, process });
   }

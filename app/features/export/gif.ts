@@ -22,7 +22,6 @@ export async function gifOf<Frame>(
   const gif = GIFEncoder();
   let before: Uint32Array = new Uint32Array();
   for (const [i, frame] of frames.entries()) {
-    // oxlint-disable-next-line no-await-in-loop
     const { width, height, data } = await paint(frame);
     const pixels = new Uint32Array(new Uint8Array(data).buffer);
     const { indices, palette } = changesOf(pixels, before);

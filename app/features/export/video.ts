@@ -42,7 +42,6 @@ export async function videoOf<Frame>(
   };
   await output.start();
   try {
-    // oxlint-disable-next-line no-await-in-loop
     for (const [i, frame] of frames.entries()) await add(frame, i);
   } catch (error) {
     await output.cancel();

@@ -31,7 +31,6 @@ export async function drawUnseen(seen: Promise<void>, draw: () => Promise<void>)
       for (const frame of framesOfPage()) frame.postMessage(ASK_MESSAGE, "*");
       // On a busy thread, a timer that started at once could fire before the other frames have read the question.
       const objections = yieldToEventLoop().then(() => sleepMs(OBJECTION_MS));
-      // oxlint-disable-next-line no-await-in-loop
       if (await Promise.race([seen.then(() => true), objections])) return;
     } while (mustWait || !isQuiet());
     isDrawing = true;

@@ -43,7 +43,6 @@ export async function openEmbed(options: EmbedOptions, invalidOptions: readonly 
     const { [name]: mark, ...rest } = options;
     if (typeof mark !== "string" || marks.includes(mark)) continue;
     show.close();
-    // oxlint-disable-next-line no-await-in-loop
     return await openEmbed(rest, [...invalidOptions, invalidOption(name, mark, marks)]);
   }
   const values = isControl(show.playback) ? show.playback.control.values.map((one) => one.value) : [];

@@ -90,7 +90,6 @@ export async function searchInPool(
         let isLast = false;
         for (let job = next++; job < plan.jobs.length && !signal.aborted; job = next++) {
           // A "Fix it" challenge searches a few rows, and asks whether every client finished, so its runs are not cut.
-          // oxlint-disable-next-line no-await-in-loop -- a worker runs one job at a time
           await run(job, request.only === undefined);
           finished += 1;
           isLast = finished === plan.jobs.length;

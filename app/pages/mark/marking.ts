@@ -65,7 +65,6 @@ export class Marking {
   async #markAll(signal: AbortSignal): Promise<void> {
     for (const [i, row] of this.store.getState().rows.entries()) {
       if (row.verdict) continue;
-      // oxlint-disable-next-line no-await-in-loop -- the rows share the engine
       const marked = await this.#mark(row, signal).catch((error: unknown) => ({ ...row, verdict: failure(error) }));
       if (signal.aborted) return;
       this.store.setState(({ rows }) => ({ rows: rows.with(i, marked) }));

@@ -416,7 +416,6 @@ describe("maximum speed", () => {
     await player.restart(SPEC);
     for (const speed of [1, 10, "max", 10, 1] as const) {
       player.setSpeed(speed);
-      // oxlint-disable-next-line no-await-in-loop -- each is carried out before the next
       await settle();
     }
     expect(coordinator.asked).toStrictEqual(["open quick.1", "place inline", "place workers"]);

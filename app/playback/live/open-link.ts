@@ -166,14 +166,12 @@ async function loadInSteps(player: PlayerInternals, key: RunId, goal: Goal): Pro
   };
   let loadedAt = 0;
   for (let stepping = step(); ; ) {
-    // oxlint-disable-next-line no-await-in-loop
     const hash = await stepping;
     if (connection.key !== key) return null;
     if (hash instanceof Error) return hash;
     const isStopped = hash === null && readRunState(player.runId).goal === null;
     // The engine continues while the page draws the progress.
     if (hash === null && !isStopped) stepping = step();
-    // oxlint-disable-next-line no-await-in-loop
     const update = await connection.call((coordinator, shown) => coordinator.loaded(shown));
     if (update !== null) player.show(update);
     if (connection.key !== key) return null;

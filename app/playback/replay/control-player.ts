@@ -101,10 +101,8 @@ export class ControlPlayer extends Presentation implements ControlPlayback {
     const unprepared = [...scenes.keys()];
     const distance = (index: number): number => Math.abs(index - this.state.chapter.first);
     while (unprepared.length > 0) {
-      // oxlint-disable-next-line no-await-in-loop
       await this.#queue;
       const nearest = unprepared.sort((a, b) => distance(a) - distance(b)).shift() ?? 0;
-      // oxlint-disable-next-line no-await-in-loop
       await this.record(plotOf(this.story, scenes[nearest]?.branch), []);
     }
     this.slider.setState({ isPrepared: true });

@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from "react";
-// oxlint-disable-next-line no-restricted-imports
+// oxlint-disable-next-line no-restricted-imports -- this module is the one that wraps createRoot
 import { createRoot, type Root } from "react-dom/client";
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";

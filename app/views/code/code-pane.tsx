@@ -66,8 +66,7 @@ export function CodePane({
     const observer = new ResizeObserver(() => reveal(pane, row));
     observer.observe(pane);
     return () => observer.disconnect();
-    // Other lines and their notes move the current one.
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- other lines and their notes move the current one
   }, [current, lines, showsNotes]);
   return (
     <ol
@@ -80,7 +79,6 @@ export function CodePane({
       {lines.map((line, i) => (
         <Line
           // Two lines may have the same text.
-          // oxlint-disable-next-line react/no-array-index-key
           key={i}
           index={i}
           line={line}
@@ -150,7 +148,6 @@ const Line = memo(function Line({ index, line, tokens, here, showsNotes, isBreak
       )}
       <span className={css["margin"]} aria-hidden>
         {shown.map(([name, kind], i) => (
-          // oxlint-disable-next-line react/no-array-index-key
           <b key={i} data-marker={kind}>
             {name}
           </b>
@@ -174,10 +171,8 @@ export function Code({ tokens }: { readonly tokens: readonly CodeToken[] }) {
   return (
     <code className={css["tokens"]}>
       {tokens.map(({ text: part, kind }, i) => (
-        // oxlint-disable-next-line react/no-array-index-key
         <span key={i} data-kind={kind ?? undefined}>
           {part.split(BREAKS).map((piece, n) => (
-            // oxlint-disable-next-line react/no-array-index-key
             <Fragment key={n}>
               {n === 0 ? null : <wbr />}
               {piece}

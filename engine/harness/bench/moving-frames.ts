@@ -19,7 +19,6 @@ async function countFrames(forMs: number): Promise<{ shown: number; moved: numbe
   const counts = { shown: 0, moved: 0 };
   let before = new Map<Element, string>();
   for (const end = performance.now() + forMs; performance.now() < end; ) {
-    // oxlint-disable-next-line no-await-in-loop -- frames come one after another
     await new Promise(requestAnimationFrame);
     const now = new Map<Element, string>();
     let hasStayed = false;

@@ -266,11 +266,8 @@ async function mainThread(
   await page.waitForTimeout(2_000);
   const shares: number[] = [];
   for (let i = 0; i < samples; i += 1) {
-    // oxlint-disable-next-line no-await-in-loop
     const [before, began] = [await taskSeconds(cdp), performance.now()];
-    // oxlint-disable-next-line no-await-in-loop
     await page.waitForTimeout(seconds * 1_000);
-    // oxlint-disable-next-line no-await-in-loop
     shares.push((((await taskSeconds(cdp)) - before) / ((performance.now() - began) / 1_000)) * 100);
   }
   return { value: median(shares), note: `default speed, ${seconds} s each; ${spread(shares, 1)}` };
@@ -308,7 +305,6 @@ async function memory(fixture: BrowserFixture, log: Log, spanS: number): Promise
   const peaks: number[] = [];
   const watch = async (forS: number): Promise<void> => {
     for (const until = performance.now() + forS * 1_000; performance.now() < until; ) {
-      // oxlint-disable-next-line no-await-in-loop
       await page.waitForTimeout(1_000);
       peaks.push(held());
     }

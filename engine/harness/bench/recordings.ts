@@ -56,7 +56,6 @@ async function crowded(): Promise<RecordedRun> {
   for (let extra = 20 * MS; extra <= 1_700 * MS; extra += 20 * MS) {
     const quality = { ...LATENCY, latencyMin: extra, latencyMax: extra + 20 * MS };
     present(run.command({ type: "network", quality }) === null ? quality : null, "latency can be set");
-    // oxlint-disable-next-line no-await-in-loop
     await run.advance(run.position.at + 60 * MS);
   }
   await run.advance(run.position.at + 4 * SECOND);
@@ -110,7 +109,6 @@ async function manyKeys(): Promise<RecordedRun> {
       const text = Array.from({ length: KEYS_PER_LINE }, (_, i) => `etcdctl put /load/${first + i} v`).join("; ");
       const refusal = run.command({ type: "console", client: "c1" as ProcessId, input: { do: "line", text } });
       present(refusal === null ? text : null, "the console accepts the line");
-      // oxlint-disable-next-line no-await-in-loop
       await run.advance(run.position.at + LINE_TAKES);
     }
   };
@@ -129,7 +127,6 @@ async function writeAll(run: Run, writes: number): Promise<void> {
     const before = run.position.at;
     // Wait for this burst to complete before the next one.
     do {
-      // oxlint-disable-next-line no-await-in-loop
       await run.advance(run.position.at + 200 * MS);
       if (run.position.at - before > 60 * SECOND) throw new Error("the client is stuck");
     } while (stateOf(run).clients.some(({ step }) => step !== "idle"));

@@ -16,7 +16,6 @@ export async function measureSeek(): Promise<Measurement> {
   const client = present(clientIds(DEFAULT_CONFIG)[0], "a client");
   for (let i = 0; run.position.n < EVENTS; i += 1) {
     run.command({ type: "write", client, member: null, value: `value ${i}` });
-    // oxlint-disable-next-line no-await-in-loop
     await run.advance(run.position.at + 100 * MS);
   }
   const end = run.head.at;

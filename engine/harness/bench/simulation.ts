@@ -40,7 +40,6 @@ export async function measureSimulation({ timing, writesPerS, entries, recorded 
   for (let written = 0; written < entries; written += BURST) {
     for (let i = 0; i < BURST; i += 1) sim.write(`fill ${written + i}`);
     // The client writes sequentially, so each burst needs time to complete.
-    // oxlint-disable-next-line no-await-in-loop
     await sim.runTo(sim.now() + BURST * 150 * MS);
   }
   let writes = 0;
@@ -50,7 +49,6 @@ export async function measureSimulation({ timing, writesPerS, entries, recorded 
     while (spent() < SLICE_MS) {
       for (let i = 0; i < 100; i += 1) {
         if (writesPerS > 0) sim.write(`value ${(writes += 1)}`);
-        // oxlint-disable-next-line no-await-in-loop
         await sim.runTo(sim.now() + step);
       }
     }
@@ -61,7 +59,6 @@ export async function measureSimulation({ timing, writesPerS, entries, recorded 
   await slice();
   await slice();
   const slices = [];
-  // oxlint-disable-next-line no-await-in-loop
   for (let i = 0; i < SLICES; i += 1) slices.push(await slice());
   const rates = slices.map(({ rate }) => rate);
   const events = Math.round(median(slices.map((one) => one.events)));

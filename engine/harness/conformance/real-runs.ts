@@ -1,5 +1,4 @@
 /** The parts of `--live` and `--record` that several conformance suites share. */
-/* oxlint-disable no-await-in-loop -- one server at a time */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";

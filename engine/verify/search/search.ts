@@ -55,7 +55,6 @@ export async function runSearch<PlannedRun, Outcome extends RunOutcome>(
       const next = queue.next();
       if (next.done === true) return;
       // Each job runs one case at a time.
-      // oxlint-disable-next-line no-await-in-loop
       await runCase(next.value);
     }
   }

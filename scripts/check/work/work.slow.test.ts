@@ -20,7 +20,6 @@ async function excessOf({ count }: Meter<unknown>, read: (text: string) => unkno
   const steps: number[] = [];
   for (const size of SIZES) {
     const text = textOf(recipe, size);
-    // oxlint-disable-next-line no-await-in-loop -- there is one counter
     steps.push(await count(() => read(text), limitAt(size)));
     if (steps.includes(Infinity)) return `over ${limitAt(size)} steps for ${size} characters`;
   }

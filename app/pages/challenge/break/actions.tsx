@@ -116,7 +116,7 @@ export function Actions() {
         })}
       </div>
       {step.is === "choosing-target" && (
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- Escape bubbles up from its buttons
         <fieldset
           ref={question}
           aria-label={verbOf(step.action, lang)}

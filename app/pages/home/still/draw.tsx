@@ -58,7 +58,7 @@ export function stillTemplate(opening: Opening): string {
       <div className="still" data-term="">
         <SiteHeader word={(key) => HEADER_MESSAGES.en[key]} urlOf={(path) => `./${path}`} language={null} />
         <b>{stackHeadline(present(scenes[0], "a scene")).title}</b>
-        {/* oxlint-disable-next-line react/no-danger -- the exporter escapes its texts */}
+        {/* The exporter escapes its texts. */}
         <div dangerouslySetInnerHTML={{ __html: scenes.map(drawingOf).join("") }} />
         <p role="status">{FRAME_MESSAGES.en.loading}</p>
       </div>

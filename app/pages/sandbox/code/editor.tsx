@@ -92,7 +92,7 @@ export function Editor({ text, label, isHidden, clients, notes, opensAt = 0, sho
     // In the same transaction, CodeMirror would clip the offset to the previous text.
     view.current?.dispatch({ effects: EditorView.scrollIntoView(opensAt, { y: opensAt > 0 ? "start" : "nearest" }) });
     // An edit can leave `text` as it was, as when the same module is pasted together with its driver.
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the effect must run after such an edit too
   }, [text, edits, opensAt]);
 
   const [clientsKey, notesKey] = [JSON.stringify(clients), JSON.stringify(notes)];
@@ -123,6 +123,6 @@ export function Editor({ text, label, isHidden, clients, notes, opensAt = 0, sho
 
   // Outside the shadow root, the page's shortcuts cannot tell that a key was typed into a field.
   const keepKey = (event: KeyboardEvent): void => event.stopPropagation();
-  // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
+  // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys bubble up from the editor inside it
   return <div ref={host} className={css["editor"]} data-editor inert={isHidden} onKeyDown={keepKey} />;
 }

@@ -176,7 +176,6 @@ function stepAnyClient(player: LivePlayback): Promise<void> {
     else moveCursor(mover.client, mover.index + 1);
     for (let steps = 0; mover === undefined && steps < STEPS_MAX; steps += 1) {
       const before = clientsOf(player);
-      // oxlint-disable-next-line no-await-in-loop -- each step starts where the previous one ended
       await player.step("step:*");
       mover = all.find(hasMoved);
       if (clientsOf(player).every((client, i) => client === before[i])) break;

@@ -22,8 +22,7 @@ export function Variables({ clients, selected }: Props) {
   const names = [...new Set(clients.flatMap(variablesOf).map(({ name }) => name))];
   const mark = (client: LabClientView) => (client === selected ? "" : undefined);
   return (
-    // The region scrolls, so the keyboard must be able to reach it.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard scrolling needs the focus
     <section className={css["variables"]} aria-label={words.variables} tabIndex={0}>
       <table>
         <thead>

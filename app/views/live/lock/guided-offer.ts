@@ -75,7 +75,6 @@ export async function pauseBeforeWrite(player: LivePlayback, id: ProcessId): Pro
   };
   player.pause();
   await player.seek(lab()?.believed.findLast(({ client }) => client === id)?.from ?? 0);
-  // oxlint-disable-next-line no-await-in-loop -- each step starts where the previous one ended
   for (let steps = 0; steps < STEPS_MAX && !isThere(); steps += 1) await player.step(`step:${id}`);
   if (isThere()) await player.dispatch({ type: "pause", process: id });
   player.play();

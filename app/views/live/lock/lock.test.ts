@@ -26,7 +26,6 @@ it.each([...new Map(DECLARED.toReversed().map((program) => [program.lock.id, pro
     let view = applyDelta(EMPTY_MIRROR, (await engine.open("run", { seed: 1, config }, [], null)).delta);
     const beliefs = new Set<string>();
     for (let at = THREE.warmUp; at < THREE.warmUp + 8 * SECOND; at += SECOND / 4) {
-      // oxlint-disable-next-line no-await-in-loop
       view = applyDelta(view, (await engine.advance("run", at, Number.POSITIVE_INFINITY)).delta);
       const lab = present(view.lab, "a lab");
       const rows = rowsOf(lab).filter((row): row is ClientRow => row.client !== null && standsForClient(row));

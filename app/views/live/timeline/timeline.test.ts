@@ -35,7 +35,6 @@ describe("the lanes", () => {
   async function bandsAfter(pattern: RegExp, ...commands: object[]) {
     const run = new Run({ seed: 7, config: DEFAULT_CONFIG });
     for (const [i, command] of [...commands, null].entries()) {
-      // oxlint-disable-next-line no-await-in-loop
       await run.advance((i + 1) * SECOND);
       if (command !== null) run.command(command as Command);
     }

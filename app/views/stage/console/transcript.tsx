@@ -23,7 +23,7 @@ export function Transcript({ model: { lines, highlightFrom, isBusy, prompt = "$ 
       className={css["transcript"]}
       aria-label={label}
       role={isInteractive === true ? "log" : "group"}
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard scrolling needs the focus
+      // Keyboard scrolling needs the focus.
       tabIndex={0}
     >
       <div data-busy={isBusy ? "" : undefined}>

@@ -10,8 +10,6 @@ export function takeOption(words: string[], name: string): string | undefined {
 export async function runTwoAtATime<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   const left = items.values();
   const worker = async (): Promise<void> => {
-    // oxlint-disable-next-line no-await-in-loop -- limits concurrency
-    // oxlint-disable-next-line no-await-in-loop -- so many at once, and no more
     for (const item of left) await work(item);
   };
   await Promise.all([worker(), worker()]);

@@ -136,7 +136,6 @@ export class ProbedCluster {
   }
 
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows the response type
-  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- what is answered, the test knows
   call<T = object>(member: ProcessId, method: UnaryMethod, given: object = {}, metadata: GrpcMetadata = PLAIN): T {
     const call = this.start(member, method, given, metadata);
     this.until(() => this.#answers.has(call));

@@ -357,8 +357,6 @@ export function recordProgram(installed: InstalledEtcd, program: EtcdProgram): P
 export function recordAgain(installed: InstalledEtcd, text: string): Promise<string> {
   const { head, steps } = readRecording(text);
   return record(installed, head, async (recorder) => {
-    // oxlint-disable-next-line no-await-in-loop -- a program's steps are sequential
-    // oxlint-disable-next-line no-await-in-loop -- that is what a program is
     for (const line of steps) await recorder.repeat(line);
   });
 }

@@ -1,5 +1,4 @@
 /** Records a program against a real API server: direct calls, and elections run by the Go listings. */
-/** oxlint-disable no-await-in-loop -- requests are sequential */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";

@@ -2,7 +2,6 @@
  * Runs each PostgreSQL lock listing in two processes against a real server. B starts while A is working, and the
  * outcome must match the simulated lock program's.
  */
-/* oxlint-disable no-await-in-loop -- one server */
 import { spawn } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,4 @@
 /** `conformance postgres --live COUNT [FIRST]`, `--live listings` and `--record [NAME…]`. */
-/** oxlint-disable no-await-in-loop -- steps are sequential */
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import { findServer, type Installed } from "../real-system.ts";
 import type { TraceLine } from "../trace-lines.ts";

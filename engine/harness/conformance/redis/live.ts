@@ -2,7 +2,6 @@
  * `conformance redis --live COUNT [FIRST]`: runs random programs on a real redis-server and on the simulated one, and
  * compares every reply and published event.
  */
-/** oxlint-disable no-await-in-loop -- steps are sequential */
 import { MS } from "../../../base/units.ts";
 import type { Push } from "../../../systems/redis/core/protocol.ts";
 import { pause } from "../../loopback.ts";

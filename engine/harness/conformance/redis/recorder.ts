@@ -18,7 +18,6 @@ export async function recordTrace(installed: Installed, program: readonly TraceL
   const lines: TraceLine[] = [];
   try {
     // Steps are sequential.
-    // oxlint-disable-next-line no-await-in-loop
     for (const line of program) lines.push(...(await recorder.runStep(line as RedisLine)));
     return lines;
   } finally {

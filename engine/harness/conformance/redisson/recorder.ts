@@ -2,7 +2,6 @@
  * Runs a program in real time with the real Redisson and its own Redis, and records the output of MONITOR and the
  * clients.
  */
-/** oxlint-disable no-await-in-loop -- steps are sequential */
 import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { pause, until } from "../../loopback.ts";

@@ -148,7 +148,6 @@ export class RealZkConnection {
   async #until(done: () => boolean): Promise<void> {
     const timer = setTimeout(() => this.close(), ANSWER_WITHIN_MS);
     // Packets arrive sequentially.
-    // oxlint-disable-next-line no-await-in-loop
     while (!done() && !this.isClosed) await new Promise<void>((resolve) => (this.#onPacket = resolve));
     clearTimeout(timer);
     if (!done()) throw new Error("the server did not answer");

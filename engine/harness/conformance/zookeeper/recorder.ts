@@ -1,5 +1,4 @@
 /** Sends a trace's requests to a real ZooKeeper, and returns the trace with that server's responses. */
-/** oxlint-disable no-await-in-loop -- steps are sequential */
 import type { WatchEvent } from "../../../systems/zookeeper/core/api.ts";
 import { pause, until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";

@@ -95,8 +95,7 @@ function ChangeTable({ label, heading, rows }: TableProps) {
   const messages = useMessages(ETCD_MESSAGES);
   const columns = (["value", "create", "mod", "version", "lease"] as const).map((name) => messages.keysColumn[name]);
   return (
-    // A scrollable region must be focusable for keyboard scrolling.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard scrolling needs the focus
     <div className={css["scroll"]} tabIndex={0} role="group" aria-label={label}>
       <table className={css["table"]} aria-label={label}>
         <thead>

@@ -28,7 +28,7 @@ export function useKeySearch(etcd: EtcdView, query: string, wantsAll = false): E
       clearTimeout(timer);
       isCurrent = false;
     };
-    // oxlint-disable-next-line react/exhaustive-deps -- a write, a seek or a compaction may change the result
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- a write, a seek or a compaction may change the result
   }, [player, searches, query, keys, compactRevision]);
   return useMemo(
     () => (searches ? new Map([...found.map((key) => [key.id, key] as const), ...keys]) : keys),

@@ -79,8 +79,6 @@ export class RandomChoices {
 
 /** Runs the steps sequentially. */
 export async function runSequentially(steps: number, step: (i: number) => Promise<unknown>): Promise<void> {
-  // oxlint-disable-next-line no-await-in-loop -- a program's steps are sequential
-  // oxlint-disable-next-line no-await-in-loop -- that is what a program is
   for (let i = 0; i < steps; i += 1) await step(i);
 }
 

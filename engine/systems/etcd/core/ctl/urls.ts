@@ -12,7 +12,7 @@ export function urlsProblem(urls: readonly string[], rules: ToolRules): string |
 }
 
 function urlProblem(url: string, { socketPaths }: ToolRules): string | null {
-  // oxlint-disable-next-line no-control-regex
+  // oxlint-disable-next-line no-control-regex -- Go's URL parser refuses exactly these characters
   if (/[\u0000-\u001f\u007f]/.test(url)) return `parse ${quote(url)}: net/url: invalid control character in URL`;
   const found = /^([a-zA-Z][a-zA-Z0-9+.-]*):(.*)$/.exec(url);
   const scheme = found?.[1]?.toLowerCase() ?? "";
