@@ -4,11 +4,21 @@ import { listFiles, readText, ROOT } from "../lib/files.mjs";
 
 const RELATIVE_IMPORT = /^(?:import|export)(?! type)[^;]*?"(\.[^"]+\.(?:tsx?|mjs))";/gm;
 
-/** @returns {string[]} paths relative to `e2e/` */
+/** @returns {string[]} paths relative to the root */
+export function allSpecs() {
+  return listFiles(join(ROOT, "e2e"))
+    .filter((file) => file.endsWith(".spec.ts"))
+    .map((file) => `e2e/${file}`);
+}
+
+/**
+ * Playwright takes every file whose path contains a given name, so `stack.spec.ts` alone would also select
+ * `annotate/stack.spec.ts`. Each path therefore starts at the root.
+ *
+ * @returns {string[]}
+ */
 export function quickSpecs() {
-  return listFiles(join(ROOT, "e2e")).filter(
-    (file) => file.endsWith(".spec.ts") && readText(ROOT, "e2e", file).includes('"@quick"'),
-  );
+  return allSpecs().filter((file) => readText(ROOT, file).includes('"@quick"'));
 }
 
 /**
