@@ -8,6 +8,7 @@ import type { Micros } from "../base/units.ts";
 import type { LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "../sim/command.ts";
 import type { NoteCategory } from "../sim/note-category.ts";
 import type { Span } from "./spans.ts";
+import type { Timing } from "./timing.ts";
 import type { ProcessLiveness } from "./liveness.ts";
 import type { PartChanges, PartsShown, TableChange } from "./part.ts";
 
@@ -243,6 +244,7 @@ export interface SimulationView extends PartsShown {
   readonly slow: SlowView;
   readonly recovery: RecoveryView;
   readonly settings: RaftSettings;
+  readonly timing: Timing;
   /** The first invariant violation, or null. */
   readonly violation: ViolationView | null;
   readonly status: ClusterStatus;
@@ -300,6 +302,7 @@ export interface Delta {
   readonly slow?: SlowView;
   readonly recovery?: RecoveryView;
   readonly settings?: RaftSettings;
+  readonly timing?: Timing;
   readonly violation?: ViolationView | null;
   readonly status?: ClusterStatus;
   readonly spans?: TableChange<Span>;

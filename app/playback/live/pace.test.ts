@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Flight, MemberView, MessageId, ProcessId } from "../../../engine/index.ts";
+import { type Flight, type MemberView, type MessageId, type ProcessId, TIMINGS } from "../../../engine/index.ts";
 import { EMPTY_MIRROR } from "../../shared/view/mirror.ts";
 import { frameDelay, isIdleBetween, stackFrameDelay } from "./pace.ts";
 
@@ -35,9 +35,9 @@ describe("the delay between two frames", () => {
 it("the whole stack draws most often in slow motion, and least often while heartbeats arrive", () => {
   const members = new Map([["n1" as ProcessId, { timer: { kind: "election", setAt: 0 } } as MemberView]]);
   const [slowed, draining, steady] = [
-    stackFrameDelay({ members, at: 90_000 }, true),
-    stackFrameDelay({ members, at: 300_000 }, false),
-    stackFrameDelay({ members, at: 90_000 }, false),
+    stackFrameDelay({ timing: TIMINGS.etcd, members, at: 90_000 }, true),
+    stackFrameDelay({ timing: TIMINGS.etcd, members, at: 300_000 }, false),
+    stackFrameDelay({ timing: TIMINGS.etcd, members, at: 90_000 }, false),
   ];
   expect(slowed).toBeLessThan(draining);
   expect(draining).toBeLessThan(steady);

@@ -4,6 +4,7 @@
  */
 import { type FlightKind, isEqual, type Micros, MS, type SimulationView } from "../../../engine/index.ts";
 import type { Speed } from "../../shared/speed.ts";
+import { missedHeartbeat } from "../../shared/view/heartbeat.ts";
 
 /** The highest speed at which the frame rate is lowered. */
 export const SLOW = 0.1;
@@ -15,8 +16,6 @@ const STILL_REST_MS = 75;
 const TIMERS_REST_MS = 92;
 /** 5 frames per second, which is how often text changes. */
 const TEXT_REST_MS = 192;
-/** An election timer that has run for this long has missed a heartbeat. */
-const MISSED_HEARTBEAT: Micros = 200 * MS;
 
 const ROUTINE: ReadonlySet<FlightKind> = new Set<FlightKind>(["heartbeat", "heartbeat-ok"]);
 
@@ -40,9 +39,10 @@ export function frameDelay(view: Pick<SimulationView, "flights" | "members" | "a
  * The same for the whole stack at Auto, which may play for hours. At normal speed a message crosses within one frame,
  * so only timers and leases move. While heartbeats arrive, even the timers stay full.
  */
-export function stackFrameDelay({ members, at }: Pick<SimulationView, "members" | "at">, isSlowed: boolean): number {
+export function stackFrameDelay(view: Pick<SimulationView, "members" | "timing" | "at">, isSlowed: boolean): number {
   if (isSlowed) return ROUTINE_REST_MS;
-  const isDraining = [...members.values()].some(({ timer }) => timer !== null && at - timer.setAt > MISSED_HEARTBEAT);
+  const setBefore = view.at - missedHeartbeat(view.timing);
+  const isDraining = [...view.members.values()].some(({ timer }) => timer !== null && timer.setAt < setBefore);
   return isDraining ? TIMERS_REST_MS : TEXT_REST_MS;
 }
 

@@ -27,6 +27,7 @@ import {
   latestScenes,
   share,
   type SimulationView,
+  TIMINGS,
 } from "../../../engine/index.ts";
 
 /** The engine's view, plus sorted id lists that change only when a process is added or removed. */
@@ -50,6 +51,7 @@ export const EMPTY_MIRROR: Mirror = {
   recovery: { lost: [], restoreCount: 0 },
   slow: { disks: [], links: [] },
   settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] },
+  timing: TIMINGS.etcd,
   violation: null,
   status: NO_STATUS,
   spans: new Map(),
@@ -77,6 +79,7 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     recovery: share(before.recovery, delta.recovery ?? before.recovery),
     slow: share(before.slow, delta.slow ?? before.slow),
     settings: share(before.settings, delta.settings ?? before.settings),
+    timing: share(before.timing, delta.timing ?? before.timing),
     violation: applyViolation(before, delta),
     status: share(before.status, delta.status ?? before.status),
     spans: applyById(before.spans, delta.spans?.changed, delta.spans?.gone, whole),

@@ -4,7 +4,7 @@ import { type Micros, MS } from "../../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSettings } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { MEMBER_IDS, startSettings } from "../../systems/contract/cluster.ts";
-import { timingOf } from "../../systems/contract/config.ts";
+import { type Timing, timingOf } from "../../systems/contract/config.ts";
 import { sidesOf } from "../../trace/quorum.ts";
 import type { MemberView, RecoveryView, SlowView } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
@@ -19,6 +19,7 @@ export interface ConditionsView {
   readonly slow: SlowView;
   readonly recovery: RecoveryView;
   readonly settings: RaftSettings;
+  readonly timing: Timing;
 }
 
 export function startConditions(config: RunConfig): ConditionsView {
@@ -28,6 +29,7 @@ export function startConditions(config: RunConfig): ConditionsView {
     slow: { disks: [], links: [] },
     recovery: NO_RECOVERY,
     settings: startSettings(config),
+    timing: timingOf(config),
   };
 }
 

@@ -1,19 +1,12 @@
 /** The configuration that a run passes to a system, and the metadata that a system declares. */
-import { type Micros, MS } from "../../base/units.ts";
+import { MS } from "../../base/units.ts";
 import type { InvariantName } from "../../check/violation.ts";
 import type { TimerRule } from "../../raft/timer-rule.ts";
 import type { DiskQuality, LinkQuality, ProcessId } from "../../sim/command.ts";
+import type { Timing } from "../../trace/timing.ts";
 import type { OptionSpecs, OptionValues } from "./options.ts";
 
-/** Timing of a Raft member. One tick is the unit in which Raft counts. */
-export interface Timing {
-  readonly tick: Micros;
-  /** The shortest election timeout, in ticks. */
-  readonly electionTicks: number;
-  /** A timeout is drawn from [electionTicks, electionTicks + electionSpreadTicks). */
-  readonly electionSpreadTicks: number;
-  readonly heartbeatTicks: number;
-}
+export type { Timing };
 
 /**
  * `paper` follows the Raft paper, §9.3. `wide` is common in articles and RaftScope-like pages. `etcd` is etcd's

@@ -1,10 +1,11 @@
 /** The links between members, and the wires from clients to members. */
 import { isDown, linkKey, type ProcessId } from "../../../../../engine/index.ts";
+import { missedHeartbeat } from "../../../../shared/view/heartbeat.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import type { Hop } from "../hops.ts";
 import type { Box } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
-import { type MemberFace, MISSED_HEARTBEAT } from "./member-faces.ts";
+import type { MemberFace } from "./member-faces.ts";
 import { linkOf, type Route, wireOf } from "./routes.ts";
 
 /** Its path leads from `from` to `to`: the way of a vote, of heartbeats, or the only way that is cut. */
@@ -73,7 +74,7 @@ function directed(view: Mirror, sender: MemberFace, receiver: MemberFace): Ends 
   if (sender.look === "down" || receiver.look === "down") return { ...ends, look: "down" };
   if (sender.look === "leader" || sender.look === "isolated") {
     const { leader, timer, liveness } = view.members.get(receiver.id) ?? {};
-    const isFresh = timer?.kind === "election" && view.at - timer.setAt < MISSED_HEARTBEAT;
+    const isFresh = timer?.kind === "election" && view.at - timer.setAt < missedHeartbeat(view.timing);
     return { ...ends, look: "leads", hasHeartbeats: leader === sender.id && liveness === "running" && isFresh };
   }
   if (sender.look !== "candidate") return null;

@@ -9,13 +9,13 @@ import {
   majority,
   type MemberView,
   type Micros,
-  MS,
   type ProcessId,
   reachedBy,
   SECOND,
 } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { clusterOf, confOf, confPlaceOf, lacksQuorum } from "../../../../shared/view/facts.ts";
+import { missedHeartbeat } from "../../../../shared/view/heartbeat.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type MemberLook, memberModel } from "../../cluster/model.ts";
 import { STORY_MESSAGES } from "../../words/messages.ts";
@@ -65,7 +65,6 @@ export const SIGNS: Partial<Record<MemberFace["look"], GlyphName>> = {
   paused: "pause",
 };
 
-export const MISSED_HEARTBEAT: Micros = 200 * MS;
 const RESULT_STAYS: Micros = SECOND;
 
 export function memberFaces(view: Mirror, chain: Chain | null, lang: Lang): MemberFace[] {
@@ -97,7 +96,7 @@ export function memberFaces(view: Mirror, chain: Chain | null, lang: Lang): Memb
       note,
       candidacy,
       tally,
-      draining: drainingOf(member, view.at),
+      draining: drainingOf(member, view),
       count: votes
         ? { figure: votes, what: messages.counted.votes, tone: "asking" }
         : copiesOf(view, member, chain, lang),
@@ -140,9 +139,9 @@ function noteOf(view: Mirror, member: MemberView, lang: Lang): MemberFace["note"
   return { wordings: [messages.reaches(others.join(", ")), `↔ ${others.join(" ")}`], tone: "plain" };
 }
 
-function drainingOf({ timer, liveness }: MemberView, at: Micros): TimeSpan | null {
+function drainingOf({ timer, liveness }: MemberView, { at, timing }: Mirror): TimeSpan | null {
   if (timer?.kind !== "election" || liveness !== "running") return null;
-  const from = timer.setAt + MISSED_HEARTBEAT;
+  const from = timer.setAt + missedHeartbeat(timing);
   return from <= at && from < timer.firesAt ? { from, to: timer.firesAt } : null;
 }
 
