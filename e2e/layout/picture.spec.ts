@@ -14,8 +14,8 @@ const PLACES = {
   slide: { url: "/?present&", type: 24, sizes: sizes([1920, 1080]) },
 };
 /** With more members, a narrow picture may scroll. */
-const MANY = new Set<StateName>(["five", "five-partition", "nine"]);
-const IN_CI = new Set(["believers page en", "handover embed en", "election slide zh"]);
+const MANY = new Set<StateName>(["five", "five-partition", "nine", "stuck"]);
+const IN_CI = new Set(["believers page en", "handover embed en", "election slide zh", "stuck page en"]);
 
 for (const name of Object.keys(STATES) as StateName[])
   for (const [where, place] of Object.entries(PLACES))

@@ -13,6 +13,9 @@ export const STATES = {
   believers: "run; at 2; pause A; at 9.2",
   partition: "run; at 5.5; split n1 A; at 6.75",
   "partition-middle": "run; at 5.5; split n2; at 6.65",
+  stuck: "run servers=5; at 1; split n1 n2; at 6.3",
+  orphan: "run; at 0.5; crash n1 n2; at 12.5; restart n1; at 15",
+  "three-believers": "run; at 2; pause A; at 10; pause B; at 20; crash n1",
   "cut-wire": "run; at 0.9; cut C n3; at 1",
   "one-way": "run; at 0.9; cut-one-way n1 n3; at 1.3",
   five: `${FIVE}; at 1; crash n5; slow n1 n3 8; at 1.99; time-out n1 n4; at 2.016`,
@@ -34,11 +37,14 @@ export const STATES = {
 export type StateName = keyof typeof STATES;
 
 /** @returns the link's fragment, without its `#` */
-export async function linkTo(name: StateName, focus?: StackFocus): Promise<string> {
-  const { run, spec } = await ScriptedRun.of(STATES[name]);
+export const linkTo = (name: StateName, focus?: StackFocus): Promise<string> => linkAfter(STATES[name], focus);
+
+/** @param script the commands of a transcript, between semicolons */
+export async function linkAfter(script: string, focus?: StackFocus): Promise<string> {
+  const { run, spec } = await ScriptedRun.of(script);
   const { at, n } = run.position;
   const view = { stack: true, speed: "auto", ...(focus && { focus }) } as const;
   const link = await encodeLink({ spec, commands: run.commands, at, n, hash: run.hash, view });
-  assert(link.ok, name);
+  assert(link.ok, script);
   return link.value.replace(/^#/, "");
 }

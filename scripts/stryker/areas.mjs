@@ -145,7 +145,10 @@ export const AREAS = {
     tests: ["app/views/stage/headline/{cluster-status,news}.test.ts"],
   },
   headlines: {
-    mutate: filesIn("app/views/stage/headline", "headline lock-rules lock-text store-rules summary"),
+    mutate: filesIn(
+      "app/views/stage/headline",
+      "headline damage-rules lock-rules lock-text store-change store-rules summary",
+    ),
     tests: ["app/views/stage/headline/{lock-rules,lock-text,store-rules,summary}.test.ts"],
   },
 };

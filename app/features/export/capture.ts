@@ -7,6 +7,7 @@ import type { Playback } from "../../playback/playback.ts";
 import { imageBlob } from "./image.ts";
 import { type Clip, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
+import { shownHeads } from "../../views/stage/stack/shown-head.ts";
 import { runTitle } from "../../views/run-title.ts";
 
 export interface StillOptions extends Appearance {
@@ -32,8 +33,10 @@ export async function captureSpan(playback: Playback, span: TimeSpan, lang: Lang
 export async function captureStill(playback: Playback, options: StillOptions): Promise<Blob> {
   const position = playback.position();
   const at = (playback.info().recordEndsAt ?? position.at) - position.origin;
+  const shown = shownHeads.get(playback);
+  const head = shown?.at === position.at && shown.lang === options.lang ? shown : undefined;
   const clip = await captureSpan(playback, { from: Math.min(0, at), to: at }, options.lang, STILL_SECONDS);
-  return await imageBlob(imageAt(clip, at, options), options.as, options.width);
+  return await imageBlob(imageAt({ ...clip, head }, at, options), options.as, options.width);
 }
 
 async function titleOf(playback: Playback, lang: Lang): Promise<Localized> {

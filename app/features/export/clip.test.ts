@@ -92,7 +92,7 @@ describe("the whole stack", () => {
   it.each([
     [0.8, "wide", "|n1|term 1|leader|n2|term 1|follower|"],
     [0.8, "wide", "|A|token 2|I have the lock.|"],
-    [0.8, "wide", "|put|A|lease|C|put|C|lease|B|put|B|term 1|Raft|"],
+    [0.8, "wide", "|put|A|grant|C|put|C|grant|B|put|B|term 1|Raft|"],
     [0.8, "wide", "|A|rev 2|lease|2.3 s|"],
     [0.05, "wide", "|no-op|"],
     [4.6, "wide", "|A|token 2|paused|I have the lock.|No. It expired"],

@@ -6,8 +6,9 @@ import type { Lang } from "../../i18n/lang.ts";
 import { headline } from "../../views/stage/headline/cluster-status.ts";
 import { viewAt } from "../../shared/view/replayed.ts";
 import { headlineOf } from "../../views/stage/headline/headline.ts";
-import { stated } from "../../views/stage/headline/stated.ts";
-import type { Scene } from "../../views/stage/stack/picture/scene.ts";
+import { stated, statedSteps } from "../../views/stage/headline/stated.ts";
+import type { ReplayedScene } from "../../views/stage/stack/replayed-scene.ts";
+import type { Head } from "../../views/stage/stack/shown-head.ts";
 import { describeStatus, headlineDetails, partitionText } from "../../views/live/cluster/labels.ts";
 
 /** The language's dictionary must have been loaded. */
@@ -25,6 +26,8 @@ export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: str
   };
 }
 
-export function stackHeadline({ view, language, chain }: Scene): { title: string; detail: string } {
-  return stated(headlineOf(view, language, { chain }), language.lang);
+/** What the rules say above the whole stack. */
+export function stackHead({ scene: { view, language, chain, model }, incident }: ReplayedScene): Head {
+  const headline = headlineOf(view, language, { chain, incident: incident?.write ?? null });
+  return { ...stated(headline, language.lang), steps: chain === null ? [] : statedSteps(headline, chain, model.steps) };
 }

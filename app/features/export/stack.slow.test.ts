@@ -72,7 +72,8 @@ it.each(TRANSCRIPTS)("$name", async ({ text }) => {
     expect(wordsIn(svg)).toContain(title.replaceAll(/\s/g, " "));
     expect(wordsIn(svg)).toContain(detail.slice(0, 40).replaceAll(/\s/g, " "));
     for (const { name, says, token } of view.lab && cards.length <= 3 ? cardFaces(view, view.lab, cards, lang) : []) {
-      expect(partOf(svg, "card", name)).toContain(says[0]);
+      // Only the sentence about an old key is too long for a card.
+      expect(partOf(svg, "card", name)).toContain(says[0]!.replace(/^I’m waiting for (?=.*old key)/, ""));
       expect(partOf(svg, "card", name)).toContain(token ?? "");
     }
     // A narrow card has no room for its revision.

@@ -61,7 +61,7 @@ function makeRows({ queue, clients, held }: LabView): readonly LockRow[] {
 
 /** Who holds the lock, and whether the clients' beliefs agree. */
 export type LockVerdict =
-  | { readonly is: "overlap"; readonly first: ProcessId; readonly second: ProcessId; readonly why: string }
+  | { readonly is: "overlap"; readonly believers: readonly ProcessId[]; readonly why: string }
   /** The standing of the client that matters most. `paused`: the holder is paused. `dead`: it has crashed. */
   | { readonly is: (typeof BY_WEIGHT)[number] | "paused" | "dead"; readonly id: ProcessId; readonly isGranted: boolean }
   /** `foreign`: a key of no known client holds the lock. `over`: no client will request the lock again. */
@@ -77,8 +77,10 @@ const BY_WEIGHT = [
 ] as const satisfies Standing[];
 
 export function verdictOf({ overlaps, held, clients, queue, goal, isEndless, terminals = {} }: LabView): LockVerdict {
-  const overlap = overlaps.findLast(({ to }) => to === null);
-  if (overlap !== undefined) return { is: "overlap", first: overlap.first, second: overlap.second, why: overlap.why };
+  const open = overlaps.filter(({ to }) => to === null);
+  const believers = [...new Set(open.flatMap(({ first, second }) => [first, second]))];
+  const why = open.at(-1)?.why;
+  if (why !== undefined) return { is: "overlap", believers, why };
   const isLock = goal === "lock" || goal === "lead";
   const isGranted = isLock && held.at(-1)?.to === null;
   for (const is of isLock ? BY_WEIGHT : []) {

@@ -123,14 +123,17 @@ export const STORE = {
     ],
   }),
   "keys-changed"({ name, figures: { key, count, value, revision } }) {
-    const [more, moreZh] =
-      count === 1 ? ["", ""] : [` and changes ${Number(count) - 1} more`, `，并修改了另外 ${Number(count) - 1} 个键`];
+    const others = Number(count) - 1;
+    const more = `${others} more ${others === 1 ? "key" : "keys"}`;
+    const [alsoDeletes, alsoDeletesZh] = others === 0 ? ["", ""] : [` and ${more}`, ` 和另外 ${others} 个键`];
+    const [alsoChanges, alsoChangesZh] =
+      others === 0 ? ["", ""] : [` and changes ${more}`, `，并修改了另外 ${others} 个键`];
     const [who, whoZh] = name === "" ? ["The cluster", "集群"] : [name, `${name} `];
     return {
       title:
         value === null
-          ? [`${who} deletes ${key}${more}.`, `${whoZh}删除了 ${key}${moreZh}。`]
-          : [`${who} puts ${key} = “${value}”${more}.`, `${whoZh}写入 ${key} = “${value}”${moreZh}。`],
+          ? [`${who} deletes ${key}${alsoDeletes}.`, `${whoZh}删除了 ${key}${alsoDeletesZh}。`]
+          : [`${who} puts ${key} = “${value}”${alsoChanges}.`, `${whoZh}写入 ${key} = “${value}”${alsoChangesZh}。`],
       text: [`That is revision ${revision}.`, `这是 revision ${revision}。`],
       rank: "routine",
     };

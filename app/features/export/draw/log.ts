@@ -15,6 +15,8 @@ export interface EntryDrawing {
   readonly heading: string | null;
   /** It stands before the label. */
   readonly sign?: GlyphName | null;
+  /** It stands on the corner. */
+  readonly outcome?: "tick" | "cross" | null;
   /** The colour of an outline that singles the entry out. */
   readonly outline?: string | null;
 }
@@ -34,7 +36,7 @@ export function drawLog(style: DrawStyle, { entries, remark: { words, box }, isS
 
 /** An entry that the member does not know to be committed is dashed. */
 function drawEntry(style: DrawStyle, entry: EntryDrawing, isSolid: boolean): Shapes {
-  const { box, term, isCommitted, label, heading, sign, outline } = entry;
+  const { box, term, isCommitted, label, heading, sign, outcome, outline } = entry;
   const { x, y } = centreOf(box);
   const fill = isCommitted ? style.term(term, isSolid ? "color" : "wash") : style.raised;
   const ink = isCommitted && isSolid ? style["on-term"] : style.term(term, "ink");
@@ -48,5 +50,11 @@ function drawEntry(style: DrawStyle, entry: EntryDrawing, isSolid: boolean): Sha
     text(heading ?? "", x, y - box.height / 5, { ...type, size: size - 3, bold: false, room: box.width - 6 }),
     sign && glyph(sign, { x: x - (labelWidth && labelWidth / 2 + 2), y: labelY }, 15, ink),
     text(label, x + (sign ? 9 : 0), labelY, type),
+    outcome && drawOutcome(style, outcome, box, ink),
   ];
+}
+
+function drawOutcome(style: DrawStyle, outcome: "tick" | "cross", { x, y, width }: Rect, ink: string): Shapes {
+  const disc = { x: x + width - 11, y: y - 6, width: 16, height: 16 };
+  return [rect(disc, 8, outcome === "cross" ? style.danger : ink), glyph(outcome, centreOf(disc), 13, style.raised)];
 }

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { present } from "../../../../engine/index.ts";
 import { drawScene } from "../../../features/export/draw/stack/picture.ts";
 import { type DrawStyle, drawStyleOf } from "../../../features/export/draw/style.ts";
-import { stackHeadline } from "../../../features/export/headline.ts";
+import { stackHead } from "../../../features/export/headline.ts";
 import { languageOf } from "../../../i18n/language.ts";
 import type { Opening } from "../../../playback/live/opening.ts";
 import { tag } from "../../../shared/draw/svg.ts";
@@ -57,7 +57,7 @@ export function stillTemplate(opening: Opening): string {
     <template id="still">
       <div className="still" data-term="">
         <SiteHeader word={(key) => HEADER_MESSAGES.en[key]} urlOf={(path) => `./${path}`} language={null} />
-        <b>{stackHeadline(present(scenes[0], "a scene")).title}</b>
+        <b>{stackHead({ scene: present(scenes[0], "a scene"), incident: null }).title}</b>
         {/* The exporter escapes its texts. */}
         <div dangerouslySetInnerHTML={{ __html: scenes.map(drawingOf).join("") }} />
         <p role="status">{FRAME_MESSAGES.en.loading}</p>

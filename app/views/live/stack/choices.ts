@@ -4,14 +4,14 @@ import type { Lang } from "../../../i18n/lang.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { RunState } from "../../../playback/store/run-state.ts";
 import { isStepping } from "../../../playback/store/selectors.ts";
-import { confPlaceOf, leaderId, livenessOf } from "../../../shared/view/facts.ts";
+import { confPlaceOf, livenessOf } from "../../../shared/view/facts.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
 import { ACTION_MESSAGES } from "../cluster/action-messages.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import { isAtWrite } from "../lock/stale-write.ts";
 import { commandFor, leaderCrash, targetIn } from "../../stage/faults.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
-import { defaultMember } from "../../stage/stack/member-store.ts";
+import { defaultMember, latestLeader } from "../../stage/stack/member-store.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
 
 /** A fault, or else the repair of an earlier one. Null while there is nobody to apply it to. */
@@ -68,7 +68,7 @@ export function memberOptions(view: Mirror, lang: Lang): { value: string; text: 
   const messages = STACK_MESSAGES[lang];
   const usual = defaultMember(view);
   return [
-    { value: "", text: (usual === leaderId(view) ? messages.onLeader : messages.onNewest)(usual ?? "") },
+    { value: "", text: (usual === latestLeader(view) ? messages.onLeader : messages.onNewest)(usual ?? "") },
     ...view.memberIds.map((value) => ({ value, text: messages.on(value) })),
   ];
 }

@@ -74,7 +74,7 @@ it("an expired lease keeps its key until the revocation commits", async () => {
   await run.advance(view().lab!.queue[0]!.expiresAt!);
   expect(news()).toMatch(/^A’s lease has expired. B must wait for Raft. The leader looks/);
   while (entries().length < 8) await wait(MS / 2);
-  expect([words().at(-1), news()]).toEqual(["revoke A’s lease", expect.stringContaining("as entry 8")]);
+  expect([words().at(-1), news()]).toEqual(["expire A’s lease", expect.stringContaining("as entry 8")]);
   const seen = [];
   do seen.push(`${entries()[7]!.stage} ${view().lab!.queue[0]!.client}`);
   while (await run.step("stage:1/8"));
@@ -85,7 +85,7 @@ it("without a quorum the holder's key outlasts its lease", async () => {
   const { view, wait, act, news, followers } = await started(LOCKS);
   for (const process of followers) act({ type: "crash", process });
   await wait(30 * SECOND);
-  expect(news()).toMatch(/^The cluster has no quorum. A’s key still blocks the lock/);
+  expect(news()).toMatch(/^The cluster has no quorum. A’s orphaned key blocks the lock/);
   expect(view().lab!.queue[0]!.client).toBe(A);
 });
 

@@ -83,6 +83,8 @@ export function electionNews(view: Mirror, language: Language): ElectionNews | n
     ({ outcome, candidate }) => outcome === "open" && livenessOf(candidate)(view) === "running",
   );
   const [first] = open;
+  // Without a quorum, a campaign is in vain, and has no steps.
+  if (first !== undefined && !view.status.hasQuorum) return { title: messages.noQuorum, detail: stuck, wonAt: null };
   const detail = diskNews(view, language)?.detail ?? messages.waiting;
   const split = splitVoteOf(view);
   if (split !== null) return { title: messages.split(split.needed), detail, wonAt: null };

@@ -1,22 +1,28 @@
 /** The order of the headline's rules in a run with lock clients. */
 import { present } from "../../../../engine/index.ts";
 import { factsOf, firstOf, type HeadlineOf, slowDisk } from "./choose.ts";
+import * as damage from "./damage-rules.ts";
 import * as lock from "./lock-rules.ts";
 import type { Rule } from "./rule.ts";
+import { stoppedSteps } from "./step-rules.ts";
 
 const RULES: readonly Rule<lock.LockFacts>[] = [
+  // This only replaces the detail.
+  stoppedSteps,
   // Something has been damaged.
-  lock.refusedWrite,
-  lock.damage,
+  damage.refusedWrite,
+  damage.pastDamage,
+  damage.wrongBelievers,
   lock.setback,
   // Nothing can commit.
   slowDisk,
   lock.twoLeaders,
   lock.electionUnderLock,
   // Something is happening, or has just happened.
-  lock.expiredHolder,
+  lock.catchingUpUnderLock,
   lock.handover,
   lock.failedAttempt,
+  lock.expiredHolder,
   // The state of things.
   lock.lockState,
 ];

@@ -1,9 +1,10 @@
 /** The headline's rules for a run with lock clients. `lock-headline.ts` gives their order. */
-import { clientName, type LabView, type Micros, SECOND } from "../../../../engine/index.ts";
+import { clientName, isDown, type LabView, type Micros } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { RESULT_SHOWN } from "./election-news.ts";
 import { majorityText, stallNews } from "../waits/stalls.ts";
 import { lacksQuorum } from "../../../shared/view/facts.ts";
+import { lastActionAt } from "../../../shared/view/last-action.ts";
 import { queueNews, setbackNews } from "../waits/setbacks.ts";
 import { hasLock } from "../lock/card-model.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
@@ -11,22 +12,21 @@ import { comparisonSentence, failedComparisonOf } from "../stack/comparison.ts";
 import { currentStep } from "../stack/chain.ts";
 import { holdersLease, pendingRevocation } from "../stack/revocation.ts";
 import { isDeletion } from "../stack/write-chain.ts";
-import { lockHeadline, wentWrong } from "./lock-text.ts";
+import { stateText } from "./lock-text.ts";
 import type { Facts, Headline } from "./rule.ts";
+import { catchingUp, hasStopped } from "./step-rules.ts";
 import type { LockSummary } from "./summary.ts";
 
 const MESSAGES = defineMessages({
   en: {
     stillHolds: (who: string) => ` ${who} still holds the lock.`,
     keyStays: (who: string) => ` ${who}’s key still blocks the lock.`,
+    orphanStays: (who: string) => ` ${who}’s orphaned key blocks the lock.`,
     expired: (who: string) => `${who}’s lease has expired.`,
     mustWait: (who: string) => ` ${who} must wait for Raft.`,
     handover: (who: string, next: string) => `${who} unlocks, and ${next} is next.`,
     twoLeaders: (id: string) => `Two leaders, and only ${id} can commit.`,
     deposed: (id: string) => `${id} still thinks that it leads, but it reaches no majority.`,
-    refused: (who: string) => `Fencing refused ${who}’s write.`,
-    older: (token: string, greatest: string) =>
-      `Its token, ${token}, is older than ${greatest}, which has already been seen.`,
     fails: (who: string) => `${who} tries to take the lock, and fails.`,
     blocks: (who: string) => `${who} has crashed, but its key is first, and blocks the lock`,
     unnoticed: "The leader looks for expired leases every 0.5 s, and then revokes them through the log.",
@@ -36,13 +36,12 @@ const MESSAGES = defineMessages({
   zh: {
     stillHolds: (who) => `${who} 仍然持有锁。`,
     keyStays: (who) => `${who} 的键仍然占着锁。`,
+    orphanStays: (who) => `${who} 遗留的键占着锁。`,
     expired: (who) => `${who} 的租约已到期。`,
     mustWait: (who) => `${who} 必须等待 Raft。`,
     handover: (who, next) => `${who} 解锁，下一个是 ${next}。`,
     twoLeaders: (id) => `两个领导者，只有 ${id} 能提交。`,
     deposed: (id) => `${id} 仍以为自己是领导者，但它连不上多数派。`,
-    refused: (who) => `fencing 拒绝了 ${who} 的写入。`,
-    older: (token, greatest) => `它的 token 是 ${token}，比已经见过的 ${greatest} 更旧。`,
     fails: (who) => `${who} 尝试拿锁，但失败了。`,
     blocks: (who) => `${who} 已宕机，但它的键排在最前，占着锁`,
     unnoticed: "领导者每 0.5 秒检查一次到期的租约，再通过日志撤销它们。",
@@ -60,22 +59,10 @@ export function lockFactsOf(facts: Facts): LockFacts | null {
   return view.lab === null || summary === null ? null : { ...facts, lab: view.lab, summary };
 }
 
-/** A write that fencing has refused is news for this long. */
-const REFUSAL_SHOWN: Micros = 6 * SECOND;
-
-/** It outranks the two believers, because it says that they did no harm. */
-export function refusedWrite({ view, lab, language, summary }: LockFacts): Headline | null {
-  const messages = MESSAGES[language.lang];
-  const write = lab.resource?.writes.findLast(({ fate }) => fate !== "accepted");
-  if (write?.fate !== "refused" || view.at >= write.at + REFUSAL_SHOWN || summary.verdict.is === "over") return null;
-  const detail = messages.older(write.token ?? "", write.greatest ?? "");
-  return { title: messages.refused(clientName(write.client)), detail, topic: "saved" };
-}
-
 /** The reason why a client has just given up takes the place of any other detail. */
 export function setback({ view, language }: LockFacts, rest: () => Headline): Headline | null {
   const reason = setbackNews(view, language.lang);
-  return reason === null ? null : { ...rest(), detail: reason, isRunOn: false };
+  return reason === null ? null : { ...rest(), detail: reason, isRunOn: false, isReason: false };
 }
 
 export function failedAttempt({ view, lab, language, chain }: LockFacts, rest: () => Headline): Headline | null {
@@ -86,37 +73,48 @@ export function failedAttempt({ view, lab, language, chain }: LockFacts, rest: (
   const wanted =
     hasLock(lab) && lab.clients.some(({ id, standing }) => id === comparison.client && standing === "waiting");
   return wanted
-    ? { title: MESSAGES[language.lang].fails(who), detail, topic: "lock" }
-    : { ...rest(), detail, isRunOn: false };
-}
-
-/** Damage stays in the headline. Below it stands the servers' news, or else its cause. */
-export function damage({ language, summary }: LockFacts, rest: () => Headline): Headline | null {
-  if (!wentWrong(summary)) return null;
-  const [title, cause] = lockHeadline(language, summary);
-  const news = rest();
-  return { title, detail: news.topic === "lock" || summary.verdict.is === "over" ? cause : news.title, topic: "alarm" };
+    ? { title: MESSAGES[language.lang].fails(who), detail, topic: "lock", isReason: true }
+    : { ...rest(), detail, isRunOn: false, isReason: true };
 }
 
 /** A leader that is cut off does not hear of its successor. */
-export function twoLeaders({ view, language }: LockFacts): Headline | null {
+export function twoLeaders({ view, language, chain }: LockFacts): Headline | null {
+  if (chain !== null && chain.kind !== "election" && !hasStopped(chain)) return null;
   const messages = MESSAGES[language.lang];
   const { leader } = view.status;
   const deposed = [...view.members.values()].find((member) => member.role === "leader" && lacksQuorum(view, member));
   return leader && deposed ? { title: messages.twoLeaders(leader), detail: messages.deposed(deposed.id) } : null;
 }
 
+export function catchingUpUnderLock(facts: LockFacts): Headline | null {
+  const news = catchingUp(facts);
+  return news && { ...news, title: news.title + holderRemark(facts, Infinity), event: news.title };
+}
+
 /** An election that is going on, or has just ended, and what has become of the lock meanwhile. */
 export function electionUnderLock(facts: LockFacts): Headline | null {
-  const { view, lab, language, election } = facts;
-  const wonAt = election?.wonAt ?? view.at;
-  if (election === null || view.at - wonAt >= RESULT_SHOWN) return null;
+  const { view, election } = facts;
+  if (election === null || (election.wonAt !== null && !isResultNews(facts, election.wonAt))) return null;
+  const stall = election.wonAt === null ? null : stallText(facts);
+  const title = election.title + holderRemark(facts, election.wonAt ?? view.at);
+  return { title, detail: stall ?? election.detail, event: election.title };
+}
+
+/** An election's result gives way to other steps, to the user's next action, and to a handover. */
+function isResultNews({ view, lab, chain }: LockFacts, wonAt: Micros): boolean {
+  if (chain !== null) return chain.kind === "election";
+  const hasChangedHands = lab.held.some(({ from, to }) => (to ?? from) > wonAt);
+  return view.at - wonAt < RESULT_SHOWN && lastActionAt(view) <= wonAt && !hasChangedHands;
+}
+
+/** Empty unless the lock has had one holder since that time. */
+function holderRemark({ lab, language, summary }: LockFacts, since: Micros): string {
   const messages = MESSAGES[language.lang];
   const { hold, holder } = holdOf(lab);
-  const isSameHold = holder !== undefined && (hold?.from ?? view.at) <= wonAt;
-  const state = holder?.believes ? messages.stillHolds : messages.keyStays;
-  const stall = election.wonAt === null ? null : stallText(facts);
-  return { title: election.title + (isSameHold ? state(clientName(holder.id)) : ""), detail: stall ?? election.detail };
+  if (hold === undefined || holder === undefined || hold.from > since) return "";
+  const who = clientName(holder.id);
+  if (summary.verdict.is === "abandoned") return messages.orphanStays(who);
+  return (holder.believes ? messages.stillHolds : messages.keyStays)(who);
 }
 
 export function expiredHolder({ view, lab, language, summary }: LockFacts): Headline | null {
@@ -131,25 +129,28 @@ export function expiredHolder({ view, lab, language, summary }: LockFacts): Head
   return {
     title: messages.expired(who) + (next === undefined ? "" : messages.mustWait(clientName(next))),
     detail: entry === undefined ? messages.unnoticed : messages.revoking(who, entry.index),
+    event: messages.expired(who),
   };
 }
 
 /** While its steps are shown, a handover has one title in place of the three states that it passes through. */
-export function handover({ lab, language, summary, chain }: LockFacts, rest: () => Headline): Headline | null {
+export function handover({ lab, language, chain }: LockFacts, rest: () => Headline): Headline | null {
   const first = chain?.legs[0];
   if (!chain || !first || chain.kind !== "write" || !isDeletion(chain.legs)) return null;
   const hold = lab.held.findLast(({ client }) => client === first.from);
   const wasHolder = hold !== undefined && hold.from <= first.start && (hold.to ?? Infinity) >= first.start;
   const isGoing = (currentStep(chain)?.state ?? "now") === "now";
   const next = lab.queue.find(({ client }) => client !== first.from)?.client;
-  if (!wasHolder || !isGoing || !next || !["releasing", "unaware"].includes(summary.verdict.is)) return null;
+  const isUnaware = lab.clients.some(({ id, believes, liveness }) => id === next && !believes && !isDown(liveness));
+  const isOrphan = lab.queue.find(({ client }) => client === next)?.remark === "orphaned";
+  if (!wasHolder || !isGoing || !next || !isUnaware || isOrphan) return null;
   const title = MESSAGES[language.lang].handover(clientName(first.from), clientName(next));
   return { title, detail: rest().detail, topic: "lock" };
 }
 
 export function lockState(facts: LockFacts): Headline {
   const { language, summary, lab } = facts;
-  const [usual, detail] = lockHeadline(language, summary);
+  const [usual, detail] = stateText(language, summary);
   const { verdict } = summary;
   const { hold } = holdOf(lab);
   // A waiter that has crashed never learns that its turn has come.
@@ -158,7 +159,7 @@ export function lockState(facts: LockFacts): Headline {
     verdict.is === "dead" && hold && neverHadIt ? MESSAGES[language.lang].blocks(clientName(verdict.id)) : usual;
   const stall = stallText(facts);
   const isRunOn = stall === null && summary.verdict.is === "holder" && summary.waiters.length > 0;
-  return { title, detail: stall ?? detail, topic: "lock", isRunOn };
+  return { title, detail: stall ?? detail, topic: "lock", isRunOn, event: null };
 }
 
 function holdOf(lab: LabView) {

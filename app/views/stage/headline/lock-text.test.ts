@@ -14,12 +14,14 @@ const HELD: LockSummary = {
   overlap: null,
   lost: 0,
   refused: 0,
+  claimants: 2,
   staleWriter: null,
+  staleAt: null,
   overwritten: null,
   lab: "etcd-fair",
 };
 const overlapOf = (ms: number) => ({ first: A, second: B, from: MS, to: MS + ms * MS, event: 0, why: "expired" });
-const OVERLAP: Facts = { verdict: { is: "overlap", first: A, second: B, why: "expired" }, overlap: overlapOf(0) };
+const OVERLAP: Facts = { verdict: { is: "overlap", believers: [A, B], why: "expired" }, overlap: overlapOf(0) };
 const OVER: Facts = { verdict: { is: "over" } };
 const stale = (isGranted: boolean): Facts => ({ verdict: { is: "stale-holder", id: A, isGranted } });
 const waiting = (count: number): Facts => ({
@@ -40,6 +42,7 @@ it.each<[Facts, string, string]>([
   [stale(false), "A thinks it holds the lock, but does not", "The servers have revoked it."],
   [OVERLAP, "A and B both think they hold the lock", "The lock had expired."],
   [{ ...OVERLAP, lost: 1, staleWriter: A }, LOST, "A and B both think they hold the lock."],
+  [{ overlap: overlapOf(1), claimants: 3 }, "3 clients claimed the lock at once", "A holds the lock."],
   [{ overlap: overlapOf(1) }, CLAIMED, "A holds the lock."],
   [
     { staleWriter: A, overwritten: { wrote: 3, client: B, value: 4 } },

@@ -10,16 +10,22 @@ type Text = readonly [title: string, detail: string];
 /** A violation stays in the headline, with its cause or the lock's state below it. */
 export function lockHeadline(language: Language, summary: LockSummary): Text {
   const messages = LOCK_MESSAGES[language.lang];
-  const { verdict, staleWriter, overwritten, lost } = summary;
+  const { verdict, staleWriter, overwritten, lost, claimants } = summary;
   if (staleWriter !== null && overwritten !== null) {
     const { counter } = LOCK_MESSAGES[language.lang];
     const [who, other] = [clientName(staleWriter), clientName(overwritten.client)];
     return [counter.lost(who, other), counter.cause(who, other, overwritten.wrote, overwritten.value)];
   }
-  const [state, detail] = [verdictText(language, summary), detailText(language, summary)];
+  const [state, detail] = stateText(language, summary);
   if (!wentWrong(summary) || (verdict.is === "overlap" && lost === 0)) return [state, detail];
-  const title = staleWriter === null ? messages.verdictWentWrong : messages.verdictStaleWrite(clientName(staleWriter));
+  const title =
+    staleWriter === null ? messages.verdictWentWrong(claimants) : messages.verdictStaleWrite(clientName(staleWriter));
   return [title, verdict.is === "over" && summary.overlap !== null ? detail : state + messages.stop];
+}
+
+/** Who has the lock now, whatever went wrong before. */
+export function stateText(language: Language, summary: LockSummary): Text {
+  return [verdictText(language, summary), detailText(language, summary)];
 }
 
 export const wentWrong = ({ overlap, staleWriter }: LockSummary): boolean => overlap !== null || staleWriter !== null;
@@ -28,7 +34,7 @@ function verdictText({ lang, find }: Language, { verdict, lab }: LockSummary): s
   const messages = LOCK_MESSAGES[lang];
   switch (verdict.is) {
     case "overlap":
-      return messages.verdict.overlap(clientName(verdict.first), clientName(verdict.second));
+      return messages.verdict.overlap(verdict.believers.map(clientName));
     case "free":
       return find(`lock.none.${lab}`) ?? messages.verdict.free;
     case "over":

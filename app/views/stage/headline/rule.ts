@@ -1,3 +1,4 @@
+import type { ResourceWrite } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { Chain } from "../stack/chain.ts";
@@ -11,6 +12,10 @@ export interface Headline {
   readonly topic?: "lock" | "alarm" | "saved";
   /** The title is so short that the detail continues it, in the same type. */
   readonly isRunOn?: boolean;
+  /** The title without its remark on the lock. Null if it has nothing else. Default: the title. */
+  readonly event?: string | null;
+  /** The detail says why the steps have stopped, so it is shown beside them. */
+  readonly isReason?: boolean;
 }
 
 export interface Facts {
@@ -21,6 +26,8 @@ export interface Facts {
   readonly summary: LockSummary | null;
   /** The cause whose steps stand under the headline, if there are any. */
   readonly chain: Chain | null;
+  /** The stale or refused write whose card is open. Its reads and writes are then the steps. */
+  readonly incident: ResourceWrite | null;
 }
 
 /**

@@ -1,5 +1,7 @@
 import type { Lang } from "../../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
+import type { Chain } from "../stack/chain.ts";
+import type { StepModel } from "../stack/step-text.ts";
 import type { Headline } from "./rule.ts";
 
 /** A headline's two lines as the whole stack shows them. The first is a whole sentence, or two short ones. */
@@ -7,4 +9,15 @@ export function stated({ title, detail, isRunOn }: Headline, lang: Lang): Pick<H
   const { stop, space } = LOCK_MESSAGES[lang];
   const sentence = /[.?。？]$/.test(title) ? title : title + stop;
   return isRunOn ? { title: sentence + space + detail, detail: "" } : { title: sentence, detail };
+}
+
+/** The steps after a failure will not come, and a reason takes the place of those that are held up. */
+export function statedSteps(
+  { isReason }: Headline,
+  { kind }: Chain,
+  steps: readonly StepModel[],
+): readonly StepModel[] {
+  // A failed election is tried again.
+  const hasStopped = isReason === true || (kind !== "election" && steps.some(({ state }) => state === "failed"));
+  return hasStopped ? steps.filter(({ state }) => state !== "to-come") : steps;
 }

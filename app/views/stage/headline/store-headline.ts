@@ -2,18 +2,23 @@
 import { present } from "../../../../engine/index.ts";
 import { factsOf, firstOf, type HeadlineOf, slowDisk } from "./choose.ts";
 import type { Rule } from "./rule.ts";
+import { isStuck, stoppedSteps } from "./step-rules.ts";
+import { aboutSteps } from "./store-steps.ts";
 import * as store from "./store-rules.ts";
 
 const RULES: readonly Rule<store.StoreFacts>[] = [
-  // Nothing can commit.
+  // This only replaces the detail.
+  stoppedSteps,
+  // The steps are moving, or are over.
+  (facts) => (isStuck(facts.chain) ? null : aboutSteps(facts)),
+  // Nothing can commit, or the steps are stuck.
   slowDisk,
   ({ election }) => (election?.wonAt === null ? election : null),
-  // The user's command needs an explanation.
   store.refusedMember,
   store.stalledTerminal,
+  aboutSteps,
+  // Something has just happened.
   store.failedComparison,
-  // Something is happening, or has just happened.
-  store.typedCommand,
   store.newLeaderOfStore,
   store.freshChange,
   // The state of things.

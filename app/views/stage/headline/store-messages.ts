@@ -8,6 +8,7 @@ export const STORE_NEWS = defineMessages({
     answered: (who: string, what: string, member: string) => `${member} has answered ${who}’s “${what}”.`,
     lost: (who: string, what: string) => `${who}’s “${what}” reached no log.`,
     inVain: (who: string, what: string) => `${who}’s “${what}” had no effect.`,
+    noRevision: "It is in the log, but made no revision.",
     ways: {
       write: "A write takes effect once a majority has it in the log.",
       linearizable: "A read is not in the log. The leader first checks that it still leads.",
@@ -42,6 +43,7 @@ export const STORE_NEWS = defineMessages({
     answered: (who, what, member) => `${member} 已答复 ${who} 的“${what}”。`,
     lost: (who, what) => `${who} 的“${what}”没有进入日志。`,
     inVain: (who, what) => `${who} 的“${what}”没有生效。`,
+    noRevision: "它进入了日志，但没有产生新的 revision。",
     ways: {
       write: "写入进入多数派的日志后才生效。",
       linearizable: "读取不进入日志。领导者会先确认自己仍是领导者。",

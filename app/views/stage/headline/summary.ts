@@ -1,5 +1,12 @@
 /** Derives the facts for a lock run's headline. */
-import { type LabView, type Micros, type ProcessId, SECOND, share } from "../../../../engine/index.ts";
+import {
+  type LabView,
+  type Micros,
+  type ProcessId,
+  type ResourceWrite,
+  SECOND,
+  share,
+} from "../../../../engine/index.ts";
 import { type LockVerdict, verdictOf, waitersOf } from "../../../shared/view/lock-facts.ts";
 import type { Speed } from "../../../shared/speed.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
@@ -11,11 +18,14 @@ export interface LockSummary {
   readonly areQueued: boolean;
   /** The last time that two clients both thought they held the lock. */
   readonly overlap: LabView["overlaps"][number] | null;
+  /** How many clients thought so when that began. */
+  readonly claimants: number;
   /** The number of lost updates, and of writes that the resource refused. */
   readonly lost: number;
   readonly refused: number;
   /** The client whose write first lost an update. */
   readonly staleWriter: ProcessId | null;
+  readonly staleAt: Micros | null;
   /** For a counter: that write's value, and the client and value of the write that it replaced. */
   readonly overwritten: { readonly wrote: number; readonly client: ProcessId; readonly value: number } | null;
   readonly lab: string;
@@ -24,16 +34,24 @@ export interface LockSummary {
 /** In a run without an end, damage leaves the headline after this long. */
 const DAMAGE_SHOWN: Micros = 6 * SECOND;
 
-export function summaryOf(lab: LabView, at: Micros): LockSummary {
+/** @param incident a write that the user is looking at, however old it is */
+export function summaryOf(lab: LabView, at: Micros, incident: ResourceWrite | null = null): LockSummary {
   const since = lab.isEndless ? at - DAMAGE_SHOWN : 0;
-  const stale = lab.resource?.writes.find((write) => write.fate === "stale" && write.at >= since);
+  const stale =
+    incident?.fate === "stale"
+      ? incident
+      : lab.resource?.writes.find((write) => write.fate === "stale" && write.at >= since);
+  const overlap = lab.overlaps.findLast(({ to }) => (to ?? at) >= since) ?? null;
   return {
     verdict: verdictOf(lab),
     ...waitersOf(lab),
-    overlap: lab.overlaps.findLast(({ to }) => (to ?? at) >= since) ?? null,
+    overlap,
+    // A new believer overlaps with each of the earlier ones.
+    claimants: 1 + lab.overlaps.filter(({ event }) => event === overlap?.event).length,
     lost: lab.isEndless && stale === undefined ? 0 : (lab.resource?.lostUpdates ?? 0),
     refused: lab.resource?.refused ?? 0,
     staleWriter: stale?.client ?? null,
+    staleAt: stale?.at ?? null,
     overwritten: overwrittenBy(stale?.event, lab),
     lab: lab.lab,
   };

@@ -48,6 +48,8 @@ export function cardModel(
   }
   const hasExpired = lab.held.findLast((hold) => hold.client === client.id)?.ending === "expired";
   const no = [base.no, rivals || (hasExpired ? own.hasExpired : "")].join(own.space).trim();
+  const waits = waitingText(lab, row, own);
+  const wakes = lab.lab.startsWith("etcd") ? own.wakesWhenKey : own.wakesWhen;
   // The sandbox names tokens and rivals, which a story leaves to its narration.
   const strings = {
     ...base,
@@ -55,17 +57,27 @@ export function cardModel(
     no,
     expired: (): string => no,
     nextInLine: rivals,
-    says: {
-      ...base.says,
-      ...(row.watches && lab.goal === "lock" && { waits: own.waitsFor(clientName(row.watches)) }),
-    },
-    lab: { ...base.lab, watches: lab.lab.startsWith("etcd") ? own.wakesWhenKey : own.wakesWhen },
+    says: { ...base.says, ...(waits !== null && { waits }) },
+    lab: { ...base.lab, watches: watchesOrphan(lab, row) ? own.wakesWhenOrphan : wakes },
   };
   const card = cardWith(strings);
   const [belief, truth] = card.text;
   if (client.state === "failed" && !isDown(client.liveness)) return { ...card, text: [belief, client.error ?? truth] };
   if (truth !== "" || !["waiting", "unaware"].includes(client.standing)) return card;
   return { ...card, text: [belief, facts.place === 0 ? base.notToldYet : rivals] };
+}
+
+/** Whether the client waits for one of etcd's keys that its owner no longer knows of. */
+export function watchesOrphan({ queue, lock }: LabView, { place }: LockRow): boolean {
+  const watched = queue.find(({ identity }) => identity === place?.watches);
+  return watched?.remark === "orphaned" && watched.identity.startsWith(`${lock}/`);
+}
+
+function waitingText(lab: LabView, row: ClientRow, own: LockMessages): string | null {
+  const { client, watches } = row;
+  if (watches === null || lab.goal !== "lock") return null;
+  if (!watchesOrphan(lab, row)) return own.waitsFor(clientName(watches));
+  return own.waitsForOrphan(watches === client.id ? null : clientName(watches));
 }
 
 /** More clients than this are counted instead of named. */

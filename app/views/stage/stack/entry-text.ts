@@ -23,7 +23,7 @@ export function entryText(entry: EntryView, naming: Naming): readonly [string, s
   if (action === "other") return null;
   // A request that changes nothing, such as a transaction whose comparison failed, is in the log all the same.
   const changed = counts && counts.put + counts.deleted;
-  const verb = changed === 0 ? messages.unchanged : messages.actions[action];
+  const verb = changed === 0 ? messages.unchanged : messages.actions[entry.isExpiry ? "expire" : action];
   if (action === "grant" || action === "revoke")
     return [verb, owner === null ? messages.aLease : messages.leaseOf(naming.nameOf(owner))];
   const nameFrom = (first: number, count = 1): string =>

@@ -18,12 +18,26 @@ export interface MemberStore {
   readonly isIncomplete: boolean;
 }
 
-/** The leader, or else the member that has applied the most. */
+/** A paused or cut-off member may still act as the leader of a term that the others have left behind. */
+export function latestLeader(view: Mirror): ProcessId | null {
+  const id = leaderId(view);
+  const term = (id && view.members.get(id)?.term) ?? Infinity;
+  const isOutdated = [...view.members.values()].some((member) => member.term > term);
+  return isOutdated ? view.status.leader : id;
+}
+
+/** The member with the newest store. Among several, the leader comes first, and then one that is up. */
 export function defaultMember(view: Mirror): ProcessId | undefined {
+  const leader = latestLeader(view);
+  const revisionOf = (id: ProcessId): number => view.etcd?.members.get(id)?.revision ?? 0;
   const ranked = [...view.members.values()].toSorted(
-    (a, b) => b.applied - a.applied || Number(isDown(a.liveness)) - Number(isDown(b.liveness)),
+    (a, b) =>
+      revisionOf(b.id) - revisionOf(a.id) ||
+      Number(b.id === leader) - Number(a.id === leader) ||
+      b.applied - a.applied ||
+      Number(isDown(a.liveness)) - Number(isDown(b.liveness)),
   );
-  return leaderId(view) ?? ranked[0]?.id;
+  return ranked[0]?.id;
 }
 
 export function storeOn(view: Mirror, newest: EtcdView, member: ProcessId | undefined): MemberStore {
@@ -55,7 +69,7 @@ const byId = <Item extends { readonly id: string }>(items: readonly Item[]): Map
 /** A grant makes no revision, so leases are placed by their entries. Only the leader counts them down. */
 function leasesOn(view: Mirror, etcd: EtcdView, member: ProcessId, keys: readonly KeyView[]): LeaseView[] {
   const applied = view.members.get(member)?.applied ?? 0;
-  const isLeader = member === leaderId(view);
+  const isLeader = member === latestLeader(view);
   const done = [...etcd.entries.values()].filter(isApplied);
   const isBehind = done.some(({ index }) => index > applied);
   if (isLeader && !isBehind) return [...etcd.leases.values()];

@@ -18,6 +18,7 @@ import { layoutOf, type Room } from "./picture/layout.ts";
 import { protectedResource } from "./picture/resource.ts";
 import { boxAt, laneAt } from "./picture/routes.ts";
 import { countsOf, type Scene, sceneOf } from "./picture/scene.ts";
+import type { ShownHead } from "./shown-head.ts";
 import { stackModel } from "./stack-model.ts";
 import {
   byLastCommand,
@@ -34,6 +35,8 @@ export interface ReplayMoment {
   readonly at: number;
   readonly playing: boolean;
   readonly scene: Pick<ShownScene, "hides" | "showsEveryWrite"> | undefined;
+  /** For a still of a live page, which has already chosen the cause. */
+  readonly head?: ShownHead | undefined;
 }
 
 export interface ReplayedScene {
@@ -55,17 +58,17 @@ export function replayedScene(
   language: Language,
   options: Pick<TerminalOptions, "measure"> = {},
 ): ReplayedScene {
-  const { replay, timeScale, playbackTime, at, playing } = moment;
-  const { hides = [], showsEveryWrite } = moment.scene ?? {};
+  const { replay, timeScale, playbackTime, at, playing, head } = moment;
+  const { hides = [], showsEveryWrite = head?.showsEveryWrite } = moment.scene ?? {};
   const view = viewAt(replay, at, isInBeat(moment));
   const { lab, etcd } = view;
   const model = present(stackModel(view, language, { showsEveryWrite }), "a run on etcd");
   const resource = protectedResource(view);
   const latest = resource && incidentOf(resource, language.lang);
-  const incident = isFresh(latest, view.at) ? latest : null;
+  const incident = isFresh(latest, view) ? latest : null;
   const travels = !playing || segmentAt(timeScale, playbackTime).speedChange === "slow";
   const isShown = model.chain !== null && incident === null && (travels || !isFleeting(model.chain, view.at));
-  const chain = isShown ? model.chain : null;
+  const chain = isShown && head?.hasChain !== false ? model.chain : null;
   const clock = view.at + (playing || view.isInBeat ? clockAt(timeScale, playbackTime) % 1 : 0);
   const hops = incident === null ? shownHops(view, chain?.id, travels) : [];
   const cause = { chain, hops, clock, isRaftCovered: incident !== null };

@@ -4,7 +4,6 @@ import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
-import { leaderId } from "../../../shared/view/facts.ts";
 import { hasLock } from "../lock/card-model.ts";
 import type { Chain } from "./chain.ts";
 import { chainOf } from "./chains.ts";
@@ -13,13 +12,13 @@ import type { ClientModel } from "./client-model.ts";
 import type { Marks } from "./follow.ts";
 import { type KeyModel, keyModels, storeFacts } from "./key-model.ts";
 import { marksOf } from "./marks.ts";
-import { defaultMember, type MemberStore, storeOn } from "./member-store.ts";
+import { defaultMember, latestLeader, type MemberStore, storeOn } from "./member-store.ts";
 import { namingOf } from "./naming.ts";
 import { type StepModel, stepModels } from "./step-text.ts";
 
 /** The user's choices. */
 export interface StackOptions {
-  /** The member whose store is shown. Default: the leader. */
+  /** The member whose store is shown. Default: one with the newest. */
   readonly member?: ProcessId | undefined;
   readonly followed?: Followed | undefined;
   readonly isStepping?: boolean | undefined;
@@ -73,7 +72,7 @@ export function keyCardsOn(view: Mirror, store: EtcdView, lang: Lang): KeyModel[
     ...storeFacts(store),
     queue: lab !== null && hasLock(lab) && !lab.isHolderUnknown ? lab.queue : null,
     isBehind: store.revision !== etcd?.revision,
-    hasLeader: leaderId(view) !== null,
+    hasLeader: latestLeader(view) !== null,
   };
   return keyModels(facts, namingOf(view, lang));
 }

@@ -10,12 +10,13 @@ const MESSAGES = defineMessages({ en: { steps: "Steps" }, zh: { steps: "步骤" 
 interface Props {
   readonly kind: Chain["kind"];
   readonly steps: readonly Pick<StepModel, "state" | "text">[];
-  readonly hasAllWords: boolean;
+  /** The steps that have room for their words. */
+  readonly words: "all" | "current" | "none";
   /** Default: "Steps". */
   readonly label?: string | undefined;
 }
 
-export function Steps({ kind, steps, hasAllWords, label }: Props) {
+export function Steps({ kind, steps, words, label }: Props) {
   const messages = useMessages(MESSAGES);
   const current = steps.find(({ state }) => state !== "done") ?? steps.at(-1);
   return (
@@ -23,7 +24,10 @@ export function Steps({ kind, steps, hasAllWords, label }: Props) {
       {steps.map((step, i) => (
         <li key={step.text} data-state={step.state} aria-current={step === current ? "step" : undefined}>
           <b aria-hidden>{i + 1}</b>
-          <span className={hasAllWords || step === current ? undefined : "sr-only"} title={step.text}>
+          <span
+            className={words === "all" || (words === "current" && step === current) ? undefined : "sr-only"}
+            title={step.text}
+          >
             {step.text}
           </span>
         </li>

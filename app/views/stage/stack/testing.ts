@@ -22,6 +22,7 @@ import { specOf } from "../../../playback/live/open-url.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../shared/view/mirror.ts";
 import { linksOf } from "../faults.ts";
 import { headlineOf } from "../headline/headline.ts";
+import { statedSteps } from "../headline/stated.ts";
 import { currentStep } from "./chain.ts";
 import { chainOf } from "./chains.ts";
 import { leaseText } from "./key-model.ts";
@@ -131,6 +132,7 @@ export class ScriptedRun {
 
 const FOLDER = fileURLToPath(new URL("transcripts/", import.meta.url));
 const MARKS = { done: "✓", now: "▶", stuck: "■", failed: "✗", "to-come": "○" };
+const OUTCOMES = { tick: "✓", cross: "✗" };
 
 export const TRANSCRIPTS = readdirSync(FOLDER).map((name) => {
   const path = FOLDER + name;
@@ -145,22 +147,24 @@ export function describeStack(view: Mirror, lang: Lang): string[] {
   const source = { view, model, language, chain };
   const list = keyListOf(source);
   const rows = list.rows.map((row) => `${list.changed.has(row.id) ? "→" : "-"} ${rowFace(row, list, source).label}`);
-  const { title, detail } = headlineOf(view, language, { chain });
+  const headline = headlineOf(view, language, { chain });
   const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
   const members = memberFaces(view, chain, lang);
   const queue = keys
     .slice(0, 3)
     .map(({ name, rank, lease }) => `${name}, ${rank}, ${leaseText(lease, view.at, lang, true)[0]}`);
   return [
-    `${title} | ${detail}`,
-    ...steps.map(({ state, text }, i) => `${MARKS[state]} ${i + 1} ${text}`),
+    `${headline.title} | ${headline.detail}`,
+    ...(chain === null ? [] : statedSteps(headline, chain, steps)).map(
+      ({ state, text }, i) => `${MARKS[state]} ${i + 1} ${text}`,
+    ),
     ...cards
       .slice(0, 3)
       .map(({ id, card, where }) => `${clientName(id)}: ${[...card.text, where && `(${where})`].join(" ")}`),
     ...(view.lab === null ? rows : [`keys: ${queue.join("; ")}`]),
     ...logFaces(view, last - 1, 2, language).map(({ id, cells }, i) => {
-      const words = cells.map(({ index, isCommitted, verb, name }) =>
-        `${index}${isCommitted ? "" : "?"} ${verb[0]} ${name}`.trim(),
+      const words = cells.map(({ index, isCommitted, verb, name, outcome }) =>
+        `${index}${isCommitted ? "" : "?"} ${verb[0]} ${name} ${outcome === null ? "" : OUTCOMES[outcome]}`.trim(),
       );
       return `${id} ${members[i]?.role}: ${words.join(", ")}`;
     }),

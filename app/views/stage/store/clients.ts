@@ -1,6 +1,6 @@
 /** Finds the faults that affect the store's clients. */
 import { accountFor } from "../../../shared/view/facts.ts";
-import { type EtcdView, isTerminal, type Micros, type ProcessId, spansAt } from "../../../../engine/index.ts";
+import { type EtcdView, isTerminal, type ProcessId, spansAt } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
 const FAULTS = ["down", "paused", "isolated"] as const;
@@ -14,9 +14,4 @@ export function isSimulatedClient(etcd: EtcdView, id: ProcessId): boolean {
 export function faultOf(view: Mirror, id: ProcessId | null): ClientFault | null {
   const spans = spansAt(accountFor(view), view.at, ...FAULTS);
   return FAULTS.find((fault) => spans.some(({ kind, process }) => kind === fault && process === id)) ?? null;
-}
-
-export function hasClientFaultSince(view: Mirror, at: Micros): boolean {
-  const spans = spansAt(accountFor(view), view.at, ...FAULTS);
-  return spans.some(({ from, process }) => from >= at && !view.members.has(process));
 }

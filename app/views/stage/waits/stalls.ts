@@ -1,5 +1,14 @@
 /** Says why an etcd cluster, or one client's request, makes no progress. */
-import { leaderOf, type Micros, MS, nameIn, sidesOf, terminalsOf } from "../../../../engine/index.ts";
+import {
+  isDown,
+  leaderOf,
+  type Micros,
+  MS,
+  nameIn,
+  type ProcessId,
+  sidesOf,
+  terminalsOf,
+} from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { formatSpan } from "../../../i18n/span.ts";
@@ -20,7 +29,7 @@ const MESSAGES = defineMessages({
       slowDisk: "which waits for a slow disk",
       noLeader: "which reaches no leader",
       dropped: "but is not in the leader’s log",
-      misdirected: "which forwarded it to a leader that is gone",
+      misdirected: "which forwarded it to a former leader",
       overdue: "which has not answered yet",
     },
     shortCauses: {
@@ -92,22 +101,33 @@ export function waitText(view: Mirror, wait: Wait, { lang }: Language): { where:
   };
 }
 
-/** The stall that matters most: a terminal's, or that of the lock client that is furthest ahead. */
-export function stallNews(view: Mirror, { lang }: Language): string | null {
+/** Null unless a fault keeps the member from doing its part. */
+export function memberStall(view: Mirror, member: ProcessId, language: Language): string | null {
+  if (isDown(livenessOf(member)(view))) return MESSAGES[language.lang].shortCauses.down(member);
+  return waitText(view, { client: member, member, request: null }, language).stall ?? null;
+}
+
+/** Null unless a fault holds up the request or the watch. */
+export function stallText(view: Mirror, wait: Wait, { lang }: Language): string | null {
   const messages = MESSAGES[lang];
+  const cause = causeOf(view, wait);
+  if (cause === null) return null;
+  const who = nameIn(accountFor(view), wait.client);
+  if (wait.request === null) return messages.watches(who, wait.member, messages.causes[cause]);
+  return messages.sent(who, messages.requests[kindOf(view, wait)], wait.member, messages.causes[cause]);
+}
+
+/** The stall that matters most: a terminal's, or that of the lock client that is furthest ahead. */
+export function stallNews(view: Mirror, language: Language): string | null {
   const { lab, etcd } = view;
   const holder = lab?.queue[0]?.client;
   const terminals = etcd === null ? [] : terminalsOf(etcd).map(({ id }) => id);
   let ofWaiter: string | null = null;
   for (const id of new Set([...terminals, holder, ...(lab?.clients.map((client) => client.id) ?? [])])) {
     const wait = id ? waitOf(view, id) : null;
-    const cause = wait && causeOf(view, wait);
-    if (wait === null || cause === null) continue;
-    const who = nameIn(accountFor(view), wait.client);
-    if (wait.request !== null)
-      return messages.sent(who, messages.requests[kindOf(view, wait)], wait.member, messages.causes[cause]);
-    const sentence = messages.watches(who, wait.member, messages.causes[cause]);
-    if (lab === null || id === holder) return sentence;
+    const sentence = wait && stallText(view, wait, language);
+    if (wait === null || sentence === null) continue;
+    if (wait.request !== null || lab === null || id === holder) return sentence;
     ofWaiter ??= sentence;
   }
   return ofWaiter;

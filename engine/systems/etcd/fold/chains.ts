@@ -250,6 +250,7 @@ export class ChainTracker {
       if (chain === undefined || chain.entry !== undefined) return;
       this.#chains.amend(chain, pending);
       this.legs.setEntry(chain.id, entryId(shown));
+      if (chain.cause.is === "write") this.#store.entries.attribute(entryId(shown), chain.subject);
     }
     // A deposed leader's entry is lost from the start.
     this.#closeSettled(at);

@@ -2,6 +2,7 @@
  * Tracks what each log entry means to the store, and how far it has come. Requests cannot serve for this: few are kept,
  * and a revocation after expiry has none.
  */
+import { isEqual } from "../../../base/share.ts";
 import type { EntryShown } from "../../../replica/events.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
@@ -32,7 +33,7 @@ interface Store {
   readonly watches: WatchTracker;
 }
 
-type Meaning = Pick<EntryView, "action" | "owner" | "lease" | "keys" | "isTxn">;
+type Meaning = Pick<EntryView, "action" | "owner" | "lease" | "keys" | "isTxn" | "isExpiry">;
 
 export class EntryTracker {
   readonly kept: TrackedMap<string, EntryView>;
@@ -126,12 +127,14 @@ export class EntryTracker {
   }
 
   #onApplied(member: ProcessId, event: EtcdEvent & { type: "etcd-applied" }): void {
-    const { index, changes, granted, ended, revision } = event;
+    const { index, changes, granted, ended, compacted, revision } = event;
     const entry = this.#heldBy(member, index).find((one) => one.index === index);
     if (entry === undefined) return;
     const puts = changes.filter(({ tombstone }) => !tombstone);
     const deletes = changes.filter(({ tombstone }) => tombstone);
-    const counts = (granted ?? ended) === null && { counts: { put: puts.length, deleted: deletes.length } };
+    const counts = (granted ?? ended ?? compacted) === null && {
+      counts: { put: puts.length, deleted: deletes.length },
+    };
     const first = puts[0] ?? deletes[0];
     if (first === undefined) return this.#close({ ...entry, ...counts });
     const keys = [puts, deletes].flatMap((some) => some.slice(0, KEYS_SHOWN).map(({ kv }) => keyText(kv.key)));
@@ -142,7 +145,9 @@ export class EntryTracker {
       .all()
       .some(({ state, target }) => state !== "cancelled" && keys.some((key) => watchCovers(target, key)));
     this.#untold.set(revision, entry.id);
-    this.#close({ ...entry, ...meaning, ...counts, keys, revision, isWatched });
+    const asked = { action: entry.action, owner: entry.owner, lease: entry.lease, keys: entry.keys };
+    const differs = meaning !== null && !isEqual(asked, { ...meaning, keys });
+    this.#close({ ...entry, ...meaning, ...counts, ...(differs && { asked }), keys, revision, isWatched });
     if (this.#toldEarly === revision) this.#tell(revision);
     this.#toldEarly = null;
   }
@@ -165,6 +170,12 @@ export class EntryTracker {
     this.#open.clear();
     this.#untold.clear();
     this.#applied = NO_ENTRIES.applied;
+  }
+
+  /** The lock and election services propose without naming the call, so the client is found only afterwards. */
+  attribute(id: string, client: ProcessId): void {
+    const entry = this.kept.get(id);
+    if (entry?.client === null) this.kept.put({ ...entry, client, owner: entry.owner ?? client });
   }
 
   state(): EntriesState {
@@ -200,7 +211,9 @@ export class EntryTracker {
         return { action: "grant", owner: client, lease: operand, keys };
       case "revoke": {
         const lease = this.#store.leases.kept.get(operand);
-        return { action: "revoke", owner: lease?.grantedTo ?? null, lease: operand, keys: lease?.keys ?? [] };
+        const isExpiry = client === null && (lease?.state === "expiring" || lease?.state === "expired");
+        const owner = lease?.grantedTo ?? null;
+        return { action: "revoke", owner, lease: operand, keys: lease?.keys ?? [], ...(isExpiry && { isExpiry }) };
       }
       case "put":
         return { ...this.#put(target?.lease ?? null, client), keys };

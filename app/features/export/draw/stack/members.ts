@@ -193,7 +193,7 @@ function entryOf(
   box: Box,
   look: MemberFace["look"] | undefined,
 ): EntryDrawing {
-  const { id, term, isCommitted, name } = cell;
+  const { id, term, isCommitted, name, outcome } = cell;
   const { hasTwoLines } = layout.log;
   const isCause = chain?.entry?.id === id;
   const state = chain && currentStep(chain)?.state;
@@ -203,6 +203,7 @@ function entryOf(
     box,
     term,
     isCommitted,
+    outcome,
     outline: isStuck ? style.danger : isCause ? style.cause : null,
     ...(hasTwoLines
       ? { heading: verb, label: name, sign: cell.glyph }

@@ -3,7 +3,6 @@ import { languageOf } from "../../../../i18n/language.ts";
 import { rect, type Shapes, stroke, tag } from "../../../../shared/draw/svg.ts";
 import type { Chain } from "../../../../views/stage/stack/chain.ts";
 import type { Room } from "../../../../views/stage/stack/picture/layout.ts";
-import type { Scene } from "../../../../views/stage/stack/picture/scene.ts";
 import { trailOf } from "../../../../views/stage/stack/picture/trail-model.ts";
 import {
   highlightBox,
@@ -11,7 +10,8 @@ import {
   replayedScene,
   type ReplayMoment,
 } from "../../../../views/stage/stack/replayed-scene.ts";
-import type { StepModel } from "../../../../views/stage/stack/step-text.ts";
+import type { Head } from "../../../../views/stage/stack/shown-head.ts";
+import { stackHead } from "../../headline.ts";
 import type { ImageFrame } from "../frame.ts";
 import type { DrawStyle } from "../style.ts";
 import { text, widthOf } from "../text.ts";
@@ -27,7 +27,7 @@ const STEPS_HEIGHT = 24;
 
 interface Drawn {
   readonly shapes: Shapes;
-  readonly scene: Scene;
+  readonly head: Head | null;
 }
 
 export function drawStack(
@@ -50,6 +50,8 @@ export function drawStack(
     replayed = sceneAt(scale);
   }
   const { scene } = replayed;
+  // A story has its caption there.
+  const head = moment.scene === undefined ? (moment.head ?? stackHead(replayed)) : null;
   const pointed = highlightBox(scene, highlight);
   const outline = pointed && {
     x: pointed.x - 5,
@@ -60,11 +62,11 @@ export function drawStack(
   const shapes = tag(
     "g",
     { transform: `translate(${inside.x} ${inside.y}) scale(${scale.toFixed(4)}) translate(0 ${top})` },
-    top > 0 && scene.chain && drawSteps(style, scene.chain, scene.model.steps, scene.layout.width),
+    head && drawSteps(style, scene.chain?.kind, head.steps, scene.layout.width),
     drawScene(style, replayed, moment.scene?.hides ?? []),
     outline && rect(outline, 16, "none", { ...stroke(style.accent, 3), "data-highlighted": highlight }),
   );
-  return { shapes, scene };
+  return { shapes, head };
 }
 
 export function drawScene(style: DrawStyle, { scene, incident }: ReplayedScene, hides: readonly string[]): Shapes {
@@ -87,7 +89,7 @@ export function drawScene(style: DrawStyle, { scene, incident }: ReplayedScene, 
 }
 
 /** Where their words do not all fit, only the current step has them. */
-function drawSteps(style: DrawStyle, { kind }: Chain, steps: readonly StepModel[], room: number): Shapes {
+function drawSteps(style: DrawStyle, kind: Chain["kind"] | undefined, steps: Head["steps"], room: number): Shapes {
   const current = steps.find(({ state }) => state !== "done") ?? steps.at(-1);
   const spanOf = (words: string): number => 26 + (words === "" ? 0 : widthOf(words, { size: 14 }) + 12);
   const hasAllWords = steps.reduce((sum, step) => sum + spanOf(step.text), 0) <= room;

@@ -20,7 +20,7 @@ import { leaseModel, leaseText } from "../../../stage/stack/key-model.ts";
 import { stageLabels } from "../../../stage/stack/log-model.ts";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { namingOf } from "../../../stage/stack/naming.ts";
-import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
+import { ownWords } from "../../../stage/stack/picture/entry-words.ts";
 import type { StackModel } from "../../../stage/stack/stack-model.ts";
 import { replicationOf } from "../log-facts.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
@@ -89,9 +89,9 @@ function aboutEntry(view: Mirror, entry: EntryView, language: Language): Followe
   const { lang } = language;
   const { index, term, stage } = entry;
   const cell = [...view.logs.values()].map((log) => cellAt(log, index)).find((one) => one?.term === term);
-  const what =
-    entryText(entry, namingOf(view, lang))?.join(" ") ?? (cell?.label || PICTURE_MESSAGES[lang].verbs.noOp[0]);
-  const title = LIVE_MESSAGES[lang].followed.entry(index, what ?? "");
+  const { verb, name } = ownWords(cell ?? { kind: "no-op", label: "" }, lang);
+  const what = entryText(entry, namingOf(view, lang))?.join(" ") ?? `${verb[0]} ${name}`.trim();
+  const title = LIVE_MESSAGES[lang].followed.entry(index, what);
   if (stage === "lost") return { title, detail: STACK_MESSAGES[lang].lost, entry };
   const surprise = isApplied(entry) ? surpriseOf(view, entry, cell?.label ?? "", lang) : null;
   if (surprise !== null) return { title, detail: surprise, entry };

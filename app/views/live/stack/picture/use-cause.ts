@@ -4,6 +4,7 @@ import { useRunState } from "../../../../playback/live/use.ts";
 import type { RunState } from "../../../../playback/store/run-state.ts";
 import { isMoving, isStepping, shownView } from "../../../../playback/store/selectors.ts";
 import { useMedia } from "../../../../shared/ui/use-media.ts";
+import { lastAction } from "../../../../shared/view/last-action.ts";
 import { type StepNote, useStepNote } from "../../debugger/step-note.ts";
 import { type Chain, currentStep, lastMove } from "../../../stage/stack/chain.ts";
 import { isFleeting } from "../../../stage/stack/chains.ts";
@@ -12,9 +13,11 @@ import type { LayerProps } from "../use-layers.ts";
 
 export const usePrefersStill = (): boolean => useMedia("(prefers-reduced-motion: reduce)");
 
-/** The last step, while the run still stands where that step left it, or is showing it. */
+/** The last step, while the run still stands where that step left it, or is showing it. A fault ends that. */
 export function noteIn(state: RunState, note: StepNote | null): StepNote | null {
-  const holds = note?.kind === "running" ? state.isShowingStep : note?.event === state.view.n;
+  const isUndisturbed =
+    note?.event === state.view.n && lastAction(state.view)?.event === lastAction(note.before)?.event;
+  const holds = note?.kind === "running" ? state.isShowingStep : isUndisturbed;
   return holds && isStepping(state) && !state.playing ? note : null;
 }
 

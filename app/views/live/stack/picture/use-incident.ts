@@ -16,7 +16,7 @@ export function useIncident(): Incident | null {
   const resource = useView(protectedResource);
   const choice = useChoice();
   const incident = resource && incidentOf(resource, lang);
-  const isNew = useView(({ at }) => isFresh(incident, at));
+  const isNew = useView((view) => isFresh(incident, view));
   const isChosen =
     choice !== null && choice.write.at === incident?.write.at && choice.write.fate === incident.write.fate;
   return (isChosen ? choice.isOpen : isNew) ? incident : null;

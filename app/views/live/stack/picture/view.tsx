@@ -76,8 +76,9 @@ function LockStack({ lab, ...props }: ColumnProps & { readonly lab: LabView }) {
   const inRaft = useCause(layers);
   // Raft has no part in a stale write.
   const cause = incident === null ? inRaft : { chain: null, hops: [], isRaftCovered: true };
+  const headline = lockHeadline(layers.view, language, { chain: cause.chain, incident: incident?.write ?? null });
   return (
-    <Column {...props} chain={cause.chain} headline={lockHeadline(layers.view, language, cause)} incident={incident}>
+    <Column {...props} chain={cause.chain} headline={headline} incident={incident}>
       {(room) => <LockPicture {...{ layers, lab, cause, room }} />}
     </Column>
   );

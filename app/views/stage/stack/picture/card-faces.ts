@@ -1,18 +1,9 @@
 /** What each client's card says: one sentence, its token, its fault, and a stamp while somebody's belief is wrong. */
-import {
-  clientName,
-  isDown,
-  type LabClientView,
-  type LabView,
-  linked,
-  type ProcessId,
-  SECOND,
-} from "../../../../../engine/index.ts";
+import { clientName, isDown, type LabClientView, type LabView, linked, SECOND } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { lacksQuorum } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { clientRows, hasLock } from "../../lock/card-model.ts";
-import { LOCK_MESSAGES } from "../../lock/messages.ts";
+import { type ClientRow, clientRows, hasLock, watchesOrphan } from "../../lock/card-model.ts";
 import { STORY_MESSAGES } from "../../words/messages.ts";
 import type { ClientModel } from "../client-model.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
@@ -39,7 +30,7 @@ export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientMode
   return cards.flatMap((model): CardFace | [] => {
     const row = rows.find(({ client }) => client.id === model.id);
     if (row === undefined) return [];
-    const { client, watches } = row;
+    const { client } = row;
     const [belief, truth] = model.card.text;
     const { isTrue } = model.card;
     const hasPadlock = hasLock(lab) && isTrue !== undefined;
@@ -53,7 +44,7 @@ export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientMode
     return {
       ...model,
       name: clientName(model.id),
-      says: isIdle ? [messages.notStarted] : [belief.replaceAll(/^“|”$/g, ""), ...shorterThan(belief, watches, lang)],
+      says: isIdle ? [messages.notStarted] : [belief.replaceAll(/^“|”$/g, ""), ...shorterThan(belief, lab, row, lang)],
       isIdle,
       hasPadlock,
       token: hasPadlock && client.token !== null ? messages.token(client.token) : null,
@@ -65,10 +56,11 @@ export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientMode
   });
 }
 
-function shorterThan(belief: string, watches: ProcessId | null, lang: Lang): Wordings {
+function shorterThan(belief: string, lab: LabView, row: ClientRow, lang: Lang): Wordings {
   const messages = PICTURE_MESSAGES[lang];
-  if (watches !== null && belief === LOCK_MESSAGES[lang].waitsFor(clientName(watches)))
-    return messages.waitsFor(clientName(watches));
+  const { client, watches } = row;
+  if (watches !== null && lab.goal === "lock" && client.state === "waiting" && !isDown(client.liveness))
+    return (watchesOrphan(lab, row) ? messages.waitsForOrphan : messages.waitsFor)(clientName(watches));
   const says: Readonly<Record<string, string>> = STORY_MESSAGES[lang].says;
   return Object.entries(messages.shortSays).find(([name]) => says[name] === belief)?.[1] ?? [];
 }

@@ -2,6 +2,8 @@
 import { clientName, type Micros, type ResourceView, type ResourceWrite, SECOND } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
+import { lastAction } from "../../../../shared/view/last-action.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -10,7 +12,7 @@ const MESSAGES = defineMessages({
     fates: { lost: "lost", stale: "stale", refused: "refused" },
     shouldBe: (expected: number) => `It should be ${expected}.`,
     lost: "An update is lost.",
-    safe: "Nothing is lost.",
+    safe: "This write changed nothing.",
     overwrites: (who: string, what: string) => `${who} ${what} over it`,
     refused: (who: string) => `${who}’s write is refused`,
   },
@@ -46,11 +48,14 @@ export interface Incident {
   readonly verdict: string;
 }
 
-const CARD_STAYS: Micros = 4 * SECOND;
+export const CARD_STAYS: Micros = 4 * SECOND;
 
-/** Whether its card is open by itself. */
-export const isFresh = (incident: Incident | null, at: Micros): boolean =>
-  incident !== null && at < incident.write.at + CARD_STAYS;
+/** Whether its card is open by itself. The card covers the members, so the user's next fault closes it. */
+export function isFresh(incident: Incident | null, view: Mirror): boolean {
+  if (incident === null) return false;
+  const { at, event } = incident.write;
+  return view.at < at + CARD_STAYS && (lastAction(view)?.event ?? 0) < event;
+}
 
 /** The latest one that the view still has. */
 export function incidentOf({ writes, counter }: ResourceView, lang: Lang): Incident | null {

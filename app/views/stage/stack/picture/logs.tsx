@@ -18,6 +18,8 @@ import { fit, sized, widthOf } from "./text-fit.ts";
 
 /** From this height, a lane has room for a term's name on the edge of a cell. */
 const TERM_TAG_FROM = 84;
+/** The padding of a term's tab inside a cell, and the gap after it. */
+const TAB_MARGINS = 9;
 
 const FADE_IN: Flourish = {
   keyframes: [{ opacity: 0 }, { opacity: 1 }],
@@ -129,29 +131,24 @@ interface CellProps extends LogProps {
 
 function Cell({ scene, controls, log, lane, cell, onLeft }: CellProps) {
   const { layout, language, first, model } = scene;
-  const { id, index, term, namesTerm, isCommitted, glyph, name, label } = cell;
+  const { id, index, term, namesTerm, isCommitted, glyph, name, outcome, label } = cell;
   const messages = PICTURE_MESSAGES[language.lang];
   const box = boxAt(laneAt(layout, lane).cells, index - first);
   const { hasTwoLines } = layout.log;
   const isLarge = box.height >= 58;
   const hasTag = namesTerm && layout.laneHeight >= TERM_TAG_FROM;
-  // Beside terminals, "t1" is a terminal's name.
-  const shortTerm = scene.view.lab === null ? messages.term(term) : messages.shortTerm(term);
-  const termName = namesTerm && !hasTag ? shortTerm : "";
-  const fitsAbove = widthOf(`${termName}: ${cell.verb.at(-1)}`, { size: 13 }) <= box.width - 3;
-  const isTermAbove = hasTwoLines && scene.view.lab === null && fitsAbove;
-  const prefix = isTermAbove ? "" : termName;
   const nameType = { size: name.length > 2 ? 15 : isLarge ? 22 : hasTwoLines ? 17 : 14, isBold: true };
-  const prefixWidth = prefix === "" ? 0 : widthOf(prefix, { size: 13 }) + 3;
-  const nameWidth = widthOf(name, nameType) + prefixWidth;
-  const verbRoom = hasTwoLines ? box.width - 3 : box.width - nameWidth - 26;
-  // The two kinds of lease entry are worded alike, so the longer one decides.
+  const nameWidth = widthOf(name, nameType);
+  // Without room above the cell, the term's tab stands inside it, before the name.
+  const tabRoom = hasTwoLines ? box.width - nameWidth - 24 : 0;
+  const tab = namesTerm && !hasTag ? fit([messages.term(term), String(term)], { size: 13 }, tabRoom) : "";
+  const tabWidth = tab === "" ? 0 : widthOf(tab, { size: 13 }) + TAB_MARGINS;
+  const verbRoom = hasTwoLines ? box.width - 3 : box.width - nameWidth - tabWidth - 26;
+  // The kinds of lease entry are worded alike, so the longest one decides.
   const hasLongVerb = widthOf(messages.verbs.revoke[0] ?? "", { size: 13 }) <= verbRoom;
-  const verbs = glyph === "lease" && !hasLongVerb ? cell.verb.slice(-1) : cell.verb;
-  const withTerm = isTermAbove && termName !== "" ? verbs.map((one) => `${termName}: ${one}`) : [];
-  const verb = fit([...withTerm, ...verbs], { size: 13 }, verbRoom);
+  const verb = fit(glyph === "lease" && !hasLongVerb ? cell.verb.slice(-1) : cell.verb, { size: 13 }, verbRoom);
   const verbSize = sized(messages.verbs.revoke[hasLongVerb ? 0 : 1] ?? "", { size: isLarge ? 15 : 13 }, verbRoom - 4);
-  const nameRoom = box.width - 6 - (hasTwoLines ? 0 : widthOf(verb, { size: 13 }) + 8);
+  const nameRoom = box.width - 6 - tabWidth - (hasTwoLines ? 0 : widthOf(verb, { size: 13 }) + 8);
   const hasGlyph = glyph !== null && nameWidth + nameType.size + 2 <= nameRoom;
   // An entry that no token has brought would cover its neighbour, which is still sliding away.
   const body = useFlourish<HTMLDivElement>(null, {
@@ -179,9 +176,15 @@ function Cell({ scene, controls, log, lane, cell, onLeft }: CellProps) {
       <div ref={body}>
         {hasTag && <small className={css["tag"]}>{messages.term(term)}</small>}{" "}
         <span style={{ fontSize: rem(sized(verb, { size: verbSize }, verbRoom)) }}>{verb}</span>{" "}
-        <b style={{ fontSize: rem(sized(name, nameType, nameRoom - prefixWidth)) }}>
-          {prefix && <small>{prefix}</small>} {hasGlyph && <Glyph name={glyph} />} {name && <span>{name}</span>}
+        <b style={{ fontSize: rem(sized(name, nameType, nameRoom)) }}>
+          {tab && <small className={css["tab"]}>{tab}</small>} {hasGlyph && <Glyph name={glyph} />}{" "}
+          {name && <span>{name}</span>}
         </b>
+        {outcome && (
+          <i className={css["outcome"]} data-outcome={outcome}>
+            <Glyph name={outcome} />
+          </i>
+        )}
       </div>
     </li>
   );

@@ -6,7 +6,6 @@ import {
   halvesOf,
   isDown,
   linked,
-  majority,
   type MemberView,
   type Micros,
   type ProcessId,
@@ -149,7 +148,7 @@ function figureOf(has: number, of: number, lang: Lang): Wordings {
   return [PICTURE_MESSAGES[lang].count(has, of), `${has}/${of}`, String(has)];
 }
 
-/** A leader counts the copies that it has heard of. A commit needs only a majority, so the count stops there. */
+/** A leader counts the copies that it has heard of. A follower's log has a copy a moment before that. */
 function copiesOf(view: Mirror, leader: MemberView, chain: Chain | null, lang: Lang): Count | null {
   const { id, role, liveness, commit, lastIndex, durable, progress, term } = leader;
   if (role !== "leader" || isDown(liveness)) return null;
@@ -165,9 +164,10 @@ function copiesOf(view: Mirror, leader: MemberView, chain: Chain | null, lang: L
   if (view.status.leader !== id) return commit < lastIndex ? count(heardOf(commit + 1), counted.stuck, "danger") : null;
   const entry = chain?.kind === "catch-up" ? undefined : chain?.entry;
   if (chain && entry?.id === entryId({ index: entry?.index ?? 0, term })) {
-    if (isCommitted(entry)) return count(majority(voters.length), counted.majority);
+    const copies = heardOf(entry.index);
+    if (isCommitted(entry)) return count(copies, copies < voters.length ? counted.majority : counted.confirmed);
     const isStuck = currentStep(chain)?.state === "stuck";
-    return isStuck ? count(heardOf(entry.index), counted.stuck, "danger") : count(heardOf(entry.index), counted.stored);
+    return isStuck ? count(copies, counted.stuck, "danger") : count(copies, counted.confirmed);
   }
   const isSplit = voters.some((voter) => !linked(view.cuts, id, voter));
   const isShort = isSplit && commit === lastIndex && heardOf(commit) < voters.length;

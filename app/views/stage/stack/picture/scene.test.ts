@@ -1,7 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { MS, type ProcessId } from "../../../../../engine/index.ts";
+import { Run } from "../../../../../engine/scenario/run.ts";
+import { ALL_SYSTEMS } from "../../../../../engine/scenario/systems.ts";
 import { languageOf, loadLang } from "../../../../i18n/language.ts";
-import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { specOf } from "../../../../playback/live/open-url.ts";
+import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../../shared/view/mirror.ts";
 import { hopOf, hopsOf } from "../hops.ts";
 import { stackModel } from "../stack-model.ts";
 import { ScriptedRun } from "../testing.ts";
@@ -9,6 +12,7 @@ import { bracketOf } from "./bracket.ts";
 import { type Box, distance, endOf, type Point } from "./geometry.ts";
 import { routeOf } from "./hop-routes.ts";
 import { layoutOf } from "./layout.ts";
+import { memberFaces } from "./member-faces.ts";
 import { countsOf, type Scene, sceneOf } from "./scene.ts";
 import { tokenFaces } from "./token-faces.ts";
 import { trailOf } from "./trail-model.ts";
@@ -42,6 +46,28 @@ describe("members and links", () => {
     expect(beats(await sceneAfter("run; at 0.9; pause n2"))).toEqual(["n3"]);
     expect(beats(await sceneAfter("run; at 0.9; pause n1; at 1.2"))).toEqual([]);
   });
+
+  it.each(["paper", "wide", "etcd"] as const)(
+    "with the %s timing, a ring drains before every election",
+    async (timing) => {
+      for (let seed = 1; seed <= 12; seed++) {
+        const run = new Run(specOf({ sandbox: "etcd", services: false, timing }, seed), [], undefined, ALL_SYSTEMS);
+        const look = async (at: number) => {
+          await run.advance(at);
+          return applyDelta(EMPTY_MIRROR, run.keyframe());
+        };
+        let view = await look(4_000 * MS);
+        let drained = 0;
+        expect(memberFaces(view, null, "en").map(({ draining }) => draining)).toEqual([null, null, null]);
+        run.command({ type: "crash", process: view.status.leader! });
+        while (view.candidacies.every(({ from }) => from < 4_000 * MS)) {
+          drained += Number(memberFaces(view, null, "en").some(({ draining }) => draining !== null));
+          view = await look(view.at + 5 * MS);
+        }
+        expect(drained, `seed ${seed}`).toBeGreaterThan(2);
+      }
+    },
+  );
 
   it("a wire moves with its client's connection, which only renewals use", async () => {
     const wires = async (script: string) => (await sceneAfter(script)).wires.map(({ id }) => id);
@@ -109,7 +135,8 @@ describe("cards, keys and cells", () => {
 
   it("a transaction's outcome shows on a member only once it has applied it", async () => {
     const scene = await sceneAfter("run program=etcd-txn-watch; at 0.165");
-    expect([scene.store.form, ...cells(scene)]).toEqual(["single", "failed B", "try B", "try B"]);
+    expect([scene.store.form, ...cells(scene)]).toEqual(["single", "try to put B", "try to put B", "try to put B"]);
+    expect(scene.logs.map((log) => log.cells.at(-1)?.outcome)).toEqual(["cross", null, null]);
   });
 
   it("clients and keys that have no place are counted", async () => {
@@ -130,10 +157,11 @@ describe("what travels", () => {
   const isIn = ({ x, y }: Point, box: Box, slack: number) =>
     x >= box.x - slack && x <= box.x + box.width + slack && y >= box.y - slack && y <= box.y + box.height + slack;
 
-  it("a handover leaves five numbers, and its count stops at a majority", async () => {
+  it("a handover leaves five numbers, and its count goes on past a majority", async () => {
     const scene = await sceneAfter("run; at 6; until wakes; until done");
     expect(trailOf(scene)?.numbers.map(({ n }) => n)).toEqual([1, 2, 3, 4, 5]);
-    expect(counts(scene)).toEqual(["n1 2 of 3 a majority"]);
+    expect(counts(scene)).toEqual(["n1 3 of 3 confirmed"]);
+    expect(counts(await sceneAfter("run; at 5; crash n3; at 6; until wakes"))).toEqual(["n1 2 of 3 a majority"]);
   });
 
   it("no number covers the label that joins two believers", async () => {

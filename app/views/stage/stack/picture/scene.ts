@@ -62,7 +62,9 @@ const FADE_LASTS: Micros = 2 * SECOND;
 
 export function countsOf({ memberIds }: Mirror, lab: LabView): Counts {
   const clients = lab.clients.length;
-  return { members: Math.max(1, memberIds.length), clients, keys: clients, hasLongNames: !hasLock(lab) };
+  // A client that has left a key behind has two.
+  const keys = Math.max(clients, lab.queue.length);
+  return { members: Math.max(1, memberIds.length), clients, keys, hasLongNames: !hasLock(lab) };
 }
 
 export type Moment = Pick<Scene, "view" | "model" | "layout" | "language">;

@@ -4,9 +4,8 @@ import { livenessOf } from "../../../../shared/view/facts.ts";
 import { keyName } from "../entry-text.ts";
 import { type Hop, legsOf } from "../hops.ts";
 import { namingOf } from "../naming.ts";
-import { ownerOf } from "../step-text.ts";
-import { isDeletion, keysOf, requestOf, writeChain } from "../write-chain.ts";
-import { entryWords } from "./cell-faces.ts";
+import { isDeletion, keysOf, writeChain } from "../write-chain.ts";
+import { comingEntry, entryWords } from "./entry-words.ts";
 import { along, clamp, lengthOf, nearestOn, type Point } from "./geometry.ts";
 import type { GlyphName } from "./glyphs.ts";
 import { routeOf } from "./hop-routes.ts";
@@ -111,18 +110,11 @@ function newsOf({ view, language }: Scene, legs: readonly Leg[]): string {
 
 /** An entry's tile has the words of its cell, also before the entry exists. */
 function tileOf({ view, language }: Scene, { id }: Hop, legs: readonly Leg[]): Words {
-  const { verbs } = PICTURE_MESSAGES[language.lang];
-  const naming = namingOf(view, language.lang);
   const cause = legs[0]?.cause;
   const look = cause?.is === "expiry" ? "expiry" : "cause";
-  const entry = view.etcd?.entries.get(legs.find((leg) => leg.id === id)?.entry ?? "");
-  const words = entry && entryWords(entry, false, naming);
+  const entry = view.etcd?.entries.get(legs.find((leg) => leg.id === id)?.entry ?? "") ?? comingEntry(view, legs);
+  const words = entry && entryWords(entry, namingOf(view, language.lang));
   if (words) return { look, glyph: words.glyph, text: `${words.verb.at(-1)} ${words.name}` };
   if (cause?.is === "catch-up") return { look, glyph: cause.isSnapshot ? "disk" : "key", text: "" };
-  if (cause?.is !== "write" && cause?.is !== "expiry") return { look, glyph: "crown", text: verbs.noOp.join("") };
-  const action = cause.is === "expiry" ? "revoke" : cause.action;
-  const owner = ownerOf(writeChain(view, legs), view);
-  const verb = requestOf(view, legs)?.txn === undefined ? verbs[action] : verbs.tries;
-  const glyph = action === "grant" || action === "revoke" ? "lease" : "key";
-  return { look, glyph, text: `${verb.at(-1)} ${owner === null ? "" : naming.nameOf(owner)}` };
+  return { look, glyph: "crown", text: PICTURE_MESSAGES[language.lang].verbs.noOp.join("") };
 }

@@ -1,0 +1,50 @@
+/** Words one change of the store, and says which watchers have heard of it. */
+import {
+  etcdClientName,
+  type EtcdView,
+  isTerminal,
+  type Micros,
+  type Note,
+  type ProcessId,
+} from "../../../../engine/index.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { shorten } from "../../../shared/shorten.ts";
+import { accountFor } from "../../../shared/view/facts.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+import { noteText } from "./note-text.ts";
+import type { Headline } from "./rule.ts";
+import { STORE_NEWS } from "./store-messages.ts";
+
+const QUOTED_MAX = 24;
+const WATCHERS_NAMED = 3;
+
+export interface Change extends Headline {
+  readonly at: Micros;
+  /** It is the user's own, or more than a change of keys. */
+  readonly isNotable: boolean;
+}
+
+export function changeOf(note: Note, view: Mirror, etcd: EtcdView, language: Language): Change {
+  const { what, at, process, figures } = note;
+  const quoted = { ...figures, key: shorten(String(figures["key"]), QUOTED_MAX) };
+  const { title, body } = noteText({ ...note, figures: quoted }, accountFor(view), language);
+  const detail = body + notifiedText(revisionMadeBy(note), etcd, language);
+  return { title, detail, at, isNotable: what !== "keys-changed" || isTerminal(etcd, process) };
+}
+
+/** A compaction and a lease without keys make none, although their notes name one. */
+function revisionMadeBy({ what, figures }: Note): number | null {
+  return what === "etcd-compacted" || figures["count"] === 0 ? null : Number(figures["revision"]);
+}
+
+function notifiedText(revision: number | null, etcd: EtcdView, { lang, list }: Language): string {
+  const watches = [...etcd.watches.values()].filter(({ delivered }) =>
+    delivered.some((one) => one.revision === revision),
+  );
+  const names = [...new Set(watches.map(({ client }) => etcdClientName(etcd, client)))];
+  return names.length === 0 || names.length > WATCHERS_NAMED ? "" : STORE_NEWS[lang].notified(list(names));
+}
+
+export function ownerName(etcd: EtcdView, client: ProcessId | null, { lang }: Language): string {
+  return client === null ? STORE_NEWS[lang].unknownOwner : etcdClientName(etcd, client);
+}

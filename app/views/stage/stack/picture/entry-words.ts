@@ -1,0 +1,89 @@
+/** An entry's name. It says what the request asked for, so it is the same on every member, and on its way there. */
+import { type EntryView, type LogCell, ownerOfKey } from "../../../../../engine/index.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import type { Chain } from "../chain.ts";
+import { keyName, type Naming } from "../entry-text.ts";
+import { STACK_MESSAGES } from "../messages.ts";
+import { requestOf, revokedLease } from "../write-chain.ts";
+import type { GlyphName } from "./glyphs.ts";
+import { PICTURE_MESSAGES } from "./messages.ts";
+import type { Wordings } from "./text-fit.ts";
+
+export interface EntryWords {
+  readonly verb: Wordings;
+  readonly glyph: GlyphName | null;
+  /** A client's letter, or a key's name. */
+  readonly name: string;
+}
+
+type Meaning = Pick<EntryView, "action" | "client" | "owner" | "lease" | "keys" | "isTxn" | "isExpiry" | "asked">;
+
+/** Null for an entry that concerns no lease or key. */
+export function entryWords(entry: Meaning, naming: Naming): EntryWords | null {
+  const { verbs } = PICTURE_MESSAGES[naming.lang];
+  const asked = { ...entry, ...entry.asked };
+  const { action, owner } = asked;
+  if (action === "other") return null;
+  if (action === "put" || action === "delete")
+    return { verb: entry.isTxn ? verbs.tries[action] : verbs[action], glyph: "key", name: subjectOf(asked, naming) };
+  const name = owner === null ? "" : naming.nameOf(owner);
+  return { verb: verbs[entry.isExpiry ? "expire" : action], glyph: "lease", name };
+}
+
+/** A lock's key is called after its owner, and a key for which the clients compete after the client that asked. */
+function subjectOf(entry: Meaning, naming: Naming): string {
+  const { owner, client, keys } = entry;
+  const name = keyName(entry, naming);
+  if (owner !== null && name === STACK_MESSAGES[naming.lang].keyOf(naming.nameOf(owner))) return naming.nameOf(owner);
+  const [key] = keys;
+  const isShared = key === undefined || (naming.lock !== null && key.endsWith(naming.lock));
+  if (isShared && client !== null) return naming.nameOf(client);
+  // The API server of Kubernetes writes the lock's object in its own name.
+  return key === undefined && entry.action === "put" ? (naming.lock ?? name) : name;
+}
+
+/** The words of an entry that concerns no lease or key. A label that has no verb here keeps its own words. */
+export function ownWords({ kind, label }: Pick<LogCell, "kind" | "label">, lang: Lang): EntryWords {
+  const { verbs, ownVerbs } = PICTURE_MESSAGES[lang];
+  if (kind === "no-op") return { verb: verbs.noOp, glyph: "crown", name: "" };
+  const [start, verb] = Object.entries(ownVerbs).find(([words]) => label.startsWith(words)) ?? [];
+  if (start !== undefined && verb !== undefined) return { verb, glyph: null, name: label.slice(start.length).trim() };
+  const words = label.split(" ");
+  const name = words.length > 1 ? (words.pop() ?? "") : "";
+  return { verb: [words.join(" "), words[0] ?? ""], glyph: null, name };
+}
+
+/** The member turns these calls into transactions. */
+const TRANSACTIONS: ReadonlySet<string> = new Set([
+  "KV/Txn",
+  "Lock/Lock",
+  "Election/Campaign",
+  "Election/Proclaim",
+  "Election/Resign",
+]);
+
+/** The entry that a write or an expiry is about to become. Null for any other chain. */
+export function comingEntry(view: Mirror, legs: Chain["legs"]): Meaning | null {
+  const { cause, from: client = null } = legs[0] ?? {};
+  const { etcd } = view;
+  if (etcd === null || (cause?.is !== "write" && cause?.is !== "expiry")) return null;
+  if (cause.is === "expiry" || cause.action === "revoke") {
+    const lease = revokedLease(view, legs) ?? null;
+    const owner = etcd.leases.get(lease ?? "")?.grantedTo ?? null;
+    return { action: "revoke", client, owner, lease, keys: [], ...(cause.is === "expiry" && { isExpiry: true }) };
+  }
+  const { action } = cause;
+  if (action === "grant") return { action, client, owner: client, lease: null, keys: [] };
+  const { target, method = "" } = requestOf(view, legs) ?? {};
+  const lastPut = etcd.keys.get(target?.key ?? "")?.changes.findLast(({ type }) => type === "put");
+  const put = action === "put" ? { lease: target?.lease ?? null, client } : (lastPut ?? { lease: null, client: null });
+  return {
+    action,
+    client,
+    owner: ownerOfKey(put, etcd.leases),
+    lease: put.lease,
+    keys: target === undefined ? [] : [target.key],
+    ...(TRANSACTIONS.has(method) && { isTxn: true }),
+  };
+}

@@ -1,0 +1,295 @@
+/** The facts that the whole stack's words are checked against. They are read from the members' memory, not the fold. */
+import { memoized } from "../../../app/shared/memoized.ts";
+import { clientName, type ProcessId } from "../../../engine/index.ts";
+import { envelopeOf, requestKey } from "../../../engine/replica/envelope.ts";
+import type { Run } from "../../../engine/scenario/run.ts";
+import type { TraceEvent } from "../../../engine/sim/events.ts";
+import type { InternalRaftRequest, TxnRequest } from "../../../engine/systems/etcd/core/api/messages.ts";
+import type { ClientFrame } from "../../../engine/systems/etcd/core/api/methods.ts";
+import { callId } from "../../../engine/systems/etcd/core/member/core.ts";
+import { callLabel, readRequest } from "../../../engine/systems/etcd/core/member/requests.ts";
+import type { MvccChange } from "../../../engine/systems/etcd/core/mvcc/history.ts";
+
+export type LogEntry = Parameters<typeof envelopeOf>[0];
+
+interface SharedList<Item> {
+  readonly appendOnly: readonly Item[];
+  readonly length: number;
+}
+
+interface Memory {
+  readonly peer: {
+    readonly role: string;
+    readonly term: number;
+    readonly vote: string | null;
+    readonly votes: readonly (readonly [string, boolean])[];
+    readonly progress: readonly { readonly id: string; readonly match: number }[];
+    readonly log: {
+      readonly entries: SharedList<LogEntry>;
+      readonly commit: number;
+      readonly applied: number;
+      readonly unstableFrom: number;
+    };
+  };
+  readonly service: {
+    readonly state: {
+      readonly mvcc: { readonly history: SharedList<MvccChange> };
+      readonly lessor: { readonly counting: { readonly expiresAt: readonly (readonly [string, number])[] } | null };
+    };
+  };
+}
+
+export interface TrueMember extends Pick<Memory["peer"], "role" | "term" | "vote" | "votes" | "progress"> {
+  readonly id: ProcessId;
+  readonly isPaused: boolean;
+  readonly commit: number;
+  readonly applied: number;
+  readonly durable: number;
+  readonly log: readonly LogEntry[];
+  readonly history: readonly MvccChange[];
+  /** Oldest first. */
+  readonly keys: readonly MvccChange["kv"][];
+  readonly expiries: ReadonlyMap<string, number>;
+}
+
+/** A client's request. `key` names its log entry, once a member has proposed one. */
+export interface TrueCall {
+  readonly who: string;
+  readonly member: string;
+  readonly label: string;
+  key?: string;
+  isAnswered?: boolean;
+  error?: string | undefined;
+}
+
+export type Applied = TraceEvent["event"] & { readonly type: "etcd-applied" };
+
+type Key = MvccChange["kv"];
+
+/** The keys that a history leaves, oldest first. */
+export function keysAfter(history: readonly MvccChange[]): Key[] {
+  const latest = [...new Map(history.map((change) => [change.kv.key, change])).values()];
+  return latest
+    .flatMap(({ tombstone, kv }) => (tombstone ? [] : kv))
+    .sort((a, b) => a.createRevision - b.createRevision);
+}
+
+const requestIn = memoized(({ command }: ReturnType<typeof envelopeOf>) => readRequest(command.bytes));
+
+const itemsOf = <Item>({ appendOnly, length }: SharedList<Item>): Item[] => appendOnly.slice(0, length);
+
+export class Truth {
+  at = 0;
+  /** A crashed member has no memory, and is left out. */
+  members: readonly TrueMember[] = [];
+  /** A member forgets which entry made a revision and which client asked, so these are noted as it reports them. */
+  readonly applied = new Map<string, Applied>();
+  /** By etcd's lease id, or by the identity in a Kubernetes Lease. */
+  readonly leaseOwners = new Map<string, string | undefined>();
+  readonly slowDisks = new Set<string>();
+  /** The member that each client sent its latest call to. */
+  readonly called = new Map<string, string>();
+  readonly calls = new Map<string, TrueCall>();
+  /** The revisions that each client's watches were sent. */
+  readonly told = new Map<string, Set<number>>();
+  /** The clients that think they hold the lock, and each number of them that there has been. */
+  readonly believers = new Set<string>();
+  readonly crowds = new Set<number>();
+  /** The members that have been without an entry that was committed. */
+  readonly wasBehind = new Set<string>();
+  readonly crashed = new Set<string>();
+  readonly paused = new Set<string>();
+  /** The key that each client calls its own, and the one that it waits for. */
+  readonly identities = new Map<string, string | null>();
+  readonly watched = new Map<string, string | null>();
+  /** The counter's accepted writes. */
+  readonly writes: { readonly who: string; readonly value: number }[] = [];
+  /** The leases that a leader has found to be expired. */
+  readonly expired = new Set<string>();
+  /** When each client last gave up, whom it had asked last, and whether its own deadline had passed. */
+  readonly gaveUpAt = new Map<string, number>();
+  readonly askedBeforeGivingUp = new Map<string, string | undefined>();
+  readonly wasLate = new Set<string>();
+  /** The last write that fencing refused. */
+  refusal: { readonly who: string; readonly token: string; readonly greatest: string } | undefined;
+  /** The state that each program last reported. */
+  readonly states = new Map<string, string>();
+  readonly #deadlines = new Map<string, number>();
+  readonly #watchers = new Map<string, string>();
+  readonly #askers = new Map<string, string | undefined>();
+  readonly #cuts = new Set<string>();
+  readonly #run: Run;
+  #commit = 0;
+
+  constructor(run: Run) {
+    this.#run = run;
+    run.listener = (traced) => this.#add(traced);
+  }
+
+  hasExpired(who: string): boolean {
+    return [...this.expired].some((lease) => this.leaseOwners.get(lease) === who);
+  }
+
+  #add(traced: TraceEvent): void {
+    this.#addFault(traced);
+    this.#addProgram(traced);
+    this.#addRequest(traced);
+  }
+
+  #addFault({ event, process }: TraceEvent): void {
+    const who = /^c\d/.test(String(process)) ? clientName(String(process)) : String(process);
+    if (event.type === "cut") for (const { from, to } of event.links) this.#cuts.add(`${from} ${to}`);
+    if (event.type === "mended") for (const { from, to } of event.links) this.#cuts.delete(`${from} ${to}`);
+    if (event.type === "disk") this.slowDisks[event.quality.fsyncMax > 100_000 ? "add" : "delete"](String(process));
+    if (event.type === "paused") this.paused.add(who);
+    if (event.type === "resumed" || event.type === "crashed") this.paused.delete(who);
+    if (event.type === "entries-shown" && event.entries.some(({ index }) => index <= this.#commit))
+      this.wasBehind.add(String(process));
+    if (event.type === "commit-advanced") this.#commit = Math.max(this.#commit, event.to);
+    if (event.type === "booted") this.crashed.delete(who);
+    if (event.type !== "crashed") return;
+    this.crashed.add(who);
+    this.believers.delete(who);
+    this.identities.delete(who);
+  }
+
+  #addProgram({ event, process, at }: TraceEvent): void {
+    const who = clientName(String(process));
+    if (event.type === "resource-refused") this.refusal = { ...event, who: clientName(event.client) };
+    if (event.type === "resource-wrote")
+      this.writes.push({ who: clientName(event.client), value: Number(event.value) });
+    if (event.type === "own-deadline" && event.endsIn !== null) this.#deadlines.set(who, at + event.endsIn);
+    if (event.type === "lock-watches") this.watched.set(who, event.identity);
+    if (event.type === "lock-identity") {
+      this.leaseOwners.set(event.identity ?? "", who);
+      this.identities.set(who, event.identity);
+    }
+    if (event.type === "lock-believes") {
+      this.believers[event.holds ? "add" : "delete"](who);
+      this.crowds.add(this.believers.size);
+    }
+    if (event.type !== "program-state") return;
+    this.states.set(who, event.state);
+    if (event.state === "acquiring") this.#deadlines.delete(who);
+    if (event.state !== "gave-up") return;
+    this.gaveUpAt.set(who, at);
+    this.askedBeforeGivingUp.set(who, this.called.get(who));
+    this.wasLate[(this.#deadlines.get(who) ?? Infinity) <= at ? "add" : "delete"](who);
+  }
+
+  #addRequest({ event, process }: TraceEvent): void {
+    const call = "call" in event ? this.calls.get(String(event.call)) : undefined;
+    if (event.type === "sent") this.#addCall(clientName(String(process)), event);
+    if (event.type === "etcd-lease-expired") this.expired.add(event.lease);
+    if (event.type === "etcd-received") this.#askers.set(event.call, clientName(event.client));
+    if (event.type === "etcd-proposed") this.#askers.set(event.key, this.#askers.get(event.call));
+    if (event.type === "etcd-proposed" && call) call.key = event.key;
+    if (event.type === "etcd-answered" && call) Object.assign(call, { isAnswered: true, error: event.error?.message });
+    if (event.type === "etcd-watch-created") this.#watchers.set(event.watch, clientName(event.client));
+    if (event.type === "etcd-watch-told") {
+      const who = this.#watchers.get(event.watch) ?? "";
+      this.told.set(who, new Set([...(this.told.get(who) ?? []), ...event.events.map(({ revision }) => revision)]));
+    }
+    if (event.type !== "etcd-applied" || this.applied.has(event.key)) return;
+    this.applied.set(event.key, event);
+    if (event.granted !== null) this.leaseOwners.set(event.granted.lease, this.#askers.get(event.key));
+  }
+
+  #addCall(who: string, { segment, to }: TraceEvent["event"] & { readonly type: "sent" }): void {
+    if (segment?.part !== "data") return;
+    const frame = segment.data as ClientFrame | { readonly type: "http-request" };
+    if (frame.type === "call" || frame.type === "http-request") this.called.set(who, to);
+    if (frame.type !== "call") return;
+    const label = callLabel(frame.method, frame.body);
+    this.calls.set(callId(segment.connection, frame.call), { who, member: to, label });
+  }
+
+  askerOf(key: string): string | undefined {
+    return this.#askers.get(key);
+  }
+
+  /** Every change that any member has applied. It outlasts the members' memory. */
+  get history(): MvccChange[] {
+    return [...this.applied.values()].flatMap(({ changes }) => changes);
+  }
+
+  /** The transactions that were applied and changed nothing. */
+  failedTransactionsOf(who: string): (Applied & { readonly txn: TxnRequest })[] {
+    const entries = this.members
+      .flatMap(({ log }) => log)
+      .filter(({ data, type }) => type === "normal" && data.length > 0);
+    return entries.flatMap((entry) => {
+      const { request, asker, applied } = this.meaningOf(entry);
+      return request.txn !== null && asker === who && applied?.changes.length === 0
+        ? { ...applied, txn: request.txn }
+        : [];
+    });
+  }
+
+  async read(): Promise<void> {
+    const { sim, inline } = await this.#run.lookahead();
+    this.at = sim.now;
+    this.members = sim.living().flatMap(({ id }): TrueMember[] => {
+      if (!/^n\d$/.test(id)) return [];
+      const saved = inline.get(id).checkpoint() as Memory & { member?: Memory };
+      const { peer, service } = saved.member ?? saved;
+      const history = itemsOf(service.state.mvcc.history);
+      return [
+        {
+          ...peer,
+          id,
+          isPaused: sim.stateOf(id) === "paused",
+          commit: peer.log.commit,
+          applied: peer.log.applied,
+          durable: peer.log.unstableFrom - 1,
+          log: itemsOf(peer.log.entries),
+          history,
+          keys: keysAfter(history),
+          expiries: new Map(service.state.lessor.counting?.expiresAt),
+        },
+      ];
+    });
+    for (const { id, log } of this.members) if (log.length < this.#commit) this.wasBehind.add(id);
+  }
+
+  member(id: string | undefined): TrueMember | undefined {
+    return this.members.find((member) => member.id === id);
+  }
+
+  isLinked(a: string, b: string): boolean {
+    return !this.#cuts.has(`${a} ${b}`) && !this.#cuts.has(`${b} ${a}`);
+  }
+
+  /** Whether a majority would answer this member, if it ran. */
+  reachesQuorum(id: string, termMax = Infinity): boolean {
+    const reached = this.members.filter(
+      (one) => one.id === id || (!one.isPaused && one.term <= termMax && this.isLinked(id, one.id)),
+    );
+    return 2 * reached.length > this.#run.spec.config.members;
+  }
+
+  get isHealthy(): boolean {
+    const hasFault = this.#cuts.size + this.crashed.size + this.paused.size + this.slowDisks.size > 0;
+    return !hasFault && this.members.every(({ term }) => term === 1);
+  }
+
+  get leader(): TrueMember | undefined {
+    return this.members.find((one) => one.role === "leader" && !one.isPaused && this.reachesQuorum(one.id, one.term));
+  }
+
+  /** `applied` is undefined until a member has applied the entry. */
+  meaningOf(entry: LogEntry): {
+    request: InternalRaftRequest;
+    asker: string | undefined;
+    applied: Applied | undefined;
+  } {
+    const envelope = envelopeOf(entry);
+    const key = requestKey(envelope);
+    const applied = this.applied.get(key);
+    return {
+      request: requestIn(envelope),
+      asker: this.#askers.get(key),
+      applied: applied?.index === entry.index ? applied : undefined,
+    };
+  }
+}
