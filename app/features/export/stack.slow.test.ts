@@ -77,7 +77,8 @@ it.each(TRANSCRIPTS)("$name", async ({ text }) => {
       expect(partOf(svg, "card", name)).toContain(token ?? "");
     }
     // A narrow card has no room for its revision.
-    for (const { revision } of cards.length <= 3 ? keys : []) expect(wordsIn(svg)).toContain(`rev ${revision}`);
+    for (const { revision } of Math.max(cards.length, keys.length) <= 3 ? keys : [])
+      expect(wordsIn(svg)).toContain(`rev ${revision}`);
     expect(view.lab === null || svg.includes("data-key=")).toBe(view.lab === null || keys.length > 0);
     const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
     for (const { id, cells } of logFaces(view, last, 1, language))
