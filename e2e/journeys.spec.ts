@@ -223,8 +223,11 @@ test("leadership is transferred to a member, and a snapshot replaces its log ent
   const successor = id === "n2" ? "n3" : "n2";
   await menuOf(page, successor, "Transfer leadership to it");
   await expect(member(page, successor)).toHaveAccessibleName(`${successor}: leader, term ${term + 1}`);
-  await menuOf(page, successor, "Take a snapshot");
-  await expect.poll(async () => (await logRows(page)).some((row) => row.startsWith("to "))).toBe(true);
+  // A snapshot has only applied entries, and the new leader may have none yet.
+  await expect(async () => {
+    await menuOf(page, successor, "Take a snapshot");
+    expect((await logRows(page)).some((row) => row.startsWith("to "))).toBe(true);
+  }).toPass({ timeout: 30_000 });
 });
 
 test("a story with its safety rule off stops at the violation, and the list links back to it", async ({ page }) => {

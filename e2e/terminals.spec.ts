@@ -1,7 +1,7 @@
 /** Several etcdctl terminals, on the site and in a tutorial's page. */
 import { readFileSync } from "node:fs";
 import type { FrameLocator, Locator, Page } from "@playwright/test";
-import { FAST } from "./clock.ts";
+import { FAST, FEW_FRAMES } from "./clock.ts";
 import { shareLink } from "./cluster.ts";
 import { expect, test } from "./embed/host.ts";
 import { expectSeen } from "./layout/seen.ts";
@@ -118,20 +118,25 @@ test("the menu of endpoints follows the typed variable, and a link keeps it", as
   await expect(menu).toHaveValue("n3:2379");
 });
 
-test("two clicks from the home page put a key and show its path, and two more fire a watch", async ({ page }) => {
-  await page.goto("/");
-  await page.getByRole("link", { name: "etcd", exact: true }).click();
-  await expect(page.getByRole("heading", { name: "Write a key, and watch it travel." })).toBeVisible();
-  await expect(page.locator("[data-row=key]")).toHaveCount(6);
-  await button(page, "Run").click();
-  await expect(page.locator("[data-token][data-kind=copy]").first()).toBeAttached(SLOWED);
-  await expect(page.locator("[data-key=greeting][data-changed]")).toContainText("hello", SLOWED);
-  await expect(page.locator("[data-step-number]")).toHaveText(["1", "2", "3", "4"]);
-  await button(page, "+ watch greeting").click();
-  await expect(page.locator("[data-key=greeting]")).toHaveAccessibleName(/watched by t2/, SLOWED);
-  await button(page, "Run").click();
-  await expect(page.getByRole("list", { name: "Steps" })).toContainText("t2’s watch fires", SLOWED);
-  await expect(screen(page, "t2")).toContainText("PUTgreetingagain", SLOWED);
+test.describe(() => {
+  // On the fast clock, a token can come and go between two looks.
+  test.use({ frameClock: FEW_FRAMES });
+
+  test("two clicks from the home page put a key and show its path, and two more fire a watch", async ({ page }) => {
+    await page.goto("/");
+    await page.getByRole("link", { name: "etcd", exact: true }).click();
+    await expect(page.getByRole("heading", { name: "Write a key, and watch it travel." })).toBeVisible();
+    await expect(page.locator("[data-row=key]")).toHaveCount(6);
+    await button(page, "Run").click();
+    await expect(page.locator("[data-token][data-kind=copy]").first()).toBeAttached(SLOWED);
+    await expect(page.locator("[data-key=greeting][data-changed]")).toContainText("hello", SLOWED);
+    await expect(page.locator("[data-step-number]")).toHaveText(["1", "2", "3", "4"]);
+    await button(page, "+ watch greeting").click();
+    await expect(page.locator("[data-key=greeting]")).toHaveAccessibleName(/watched by t2/, SLOWED);
+    await button(page, "Run").click();
+    await expect(page.getByRole("list", { name: "Steps" })).toContainText("t2’s watch fires", SLOWED);
+    await expect(screen(page, "t2")).toContainText("PUTgreetingagain", SLOWED);
+  });
 });
 
 test("without a leader, a put says why it waits", async ({ page }) => {
