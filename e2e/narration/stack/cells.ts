@@ -49,7 +49,7 @@ export function isTrueName({ verb: [verb], name }: Cell, entry: LogEntry, truth:
     /^[A-Z]$/.test(name)
       ? name === asker || namesKey(`${name}’s key`, key, truth, lock)
       : namesKey(name, key, truth, lock);
-  // A transaction that only reads is in no log, and any other is called after one of its writes.
+  // A transaction may be called after any of its writes.
   return writes.some((write) => write.verb === verb && names(write.key));
 }
 

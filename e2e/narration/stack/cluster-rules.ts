@@ -14,7 +14,7 @@ function isNewLeader({ truth: { leader, members } }: Facts): boolean {
   return leader !== undefined && leader.term > 1 && members.every(({ commit }) => commit <= leader.log.length);
 }
 
-/** The parts are the client, the member and the cause. */
+/** Each way to end a sentence about a request that is held up, and its test for that client and member. */
 const STALLS: readonly (readonly [cause: string, test: (facts: Facts, who: string, id: string) => boolean])[] = [
   ["which has no quorum", (facts, _, id) => lacksQuorum(facts, id)],
   ["which is paused", ({ truth }, _, id) => truth.paused.has(id)],
