@@ -55,7 +55,7 @@ function headlineOf(
   if (answers > 0 && more.length === 0) return strings.answers(answers);
   if (!isSerious && only !== undefined && more.length === 0) return strings.only(nameIn(fork.replays[0].account, only));
   if (first === undefined) return only === undefined ? strings.nothing : strings.alike;
-  if (first.kind === "leader" && mostSerious.some((one) => one?.is === strings.nobody)) return strings.leaderless;
+  if (first.kind === "leader" && mostSerious.some((one) => one?.isVacant)) return strings.leaderless;
   return strings.comesTo[isSerious && first.id === "file" ? "lost" : first.kind];
 }
 

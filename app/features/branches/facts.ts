@@ -29,6 +29,8 @@ export interface BranchFact {
   readonly is: string;
   readonly remark?: string;
   readonly isAnomaly?: boolean;
+  /** Nobody has the role that this fact is about. */
+  readonly isVacant?: boolean;
 }
 
 export function factsOf(
@@ -132,7 +134,13 @@ function serverFacts(replay: Replay, at: Micros, { stage, nobody }: BranchString
   const leader = members.find(({ id }) => id === cluster.leader);
   const name = stage.roles[cluster.members.some(({ host }) => host !== undefined) ? "primary" : "leader"];
   return [
-    { id: "leader", kind: "leader", name, is: leader ? [leader.id, leader.term ?? []].flat().join(" · ") : nobody },
+    {
+      id: "leader",
+      kind: "leader",
+      name,
+      is: leader ? [leader.id, leader.term ?? []].flat().join(" · ") : nobody,
+      isVacant: leader === undefined,
+    },
     ...members.map(
       ({ id, role, look }): BranchFact => ({
         ...serverFact(id, role),

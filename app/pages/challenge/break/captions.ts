@@ -6,8 +6,6 @@ import { FLIGHT_MESSAGES, flightName } from "../../../views/live/cluster/flight-
 import { noteText } from "../../../views/stage/headline/note-text.ts";
 import { BOARD_MESSAGES } from "./messages.ts";
 
-const firstSentence = (text: string): string => text.split(/(?<=\.) |(?<=。)/u)[0] ?? text;
-
 /** Empty if nothing happens at that instant. */
 export function captionAt({ protocol, account }: Replay, at: Micros, language: Language): string {
   const messages = BOARD_MESSAGES[language.lang];
@@ -31,11 +29,15 @@ export function captionAt({ protocol, account }: Replay, at: Micros, language: L
     const alike = ended.filter(({ lost }) => lost === flight.lost);
     return [messages.lost(titleOf(flight, alike), language.text(`flight.lost.${flight.lost}`))];
   };
-  // The sandbox adds that a majority has stored the entry, which may be false with a rule off.
-  const describeNote = (note: Note): string =>
-    note.what === "committed"
-      ? messages.commits(String(note.process), Number(note.figures["index"]))
-      : firstSentence(noteText(note, account, language).title);
+  const describeNote = (note: Note): string => {
+    const { what, process, figures } = note;
+    // The sandbox adds that a majority has stored the entry, which may be false with a rule off.
+    if (what === "committed") return messages.commits(String(process), Number(figures["index"]));
+    if (what !== "voted" && what !== "pre-voted") return noteText(note, account, language).title;
+    // The sandbox also compares the two logs, for which a caption has no room.
+    const sentence = what === "voted" ? messages.votes : messages.preVotes;
+    return sentence(String(process), String(figures["for"]), Number(figures["term"]));
+  };
   const outcome = account.events.findLast((event) => event.at === at) ?? notes.findLast((note) => note.at === at);
   const sentences = new Set([
     ...received.map((flight) => messages.received(titleOf(flight, received))),

@@ -15,6 +15,7 @@ import {
 import type { Followed } from "../../../shared/link/stack-focus.ts";
 import { crashOffer, pauseOffer } from "./choices.ts";
 import { clientModels } from "../../stage/stack/card-models.ts";
+import { doingText } from "../../stage/stack/next-request.ts";
 import { marksOf } from "../../stage/stack/marks.ts";
 import { keyCardsOn } from "../../stage/stack/stack-model.ts";
 import { defaultMember, storeOn } from "../../stage/stack/member-store.ts";
@@ -236,5 +237,7 @@ describe("a client's card", () => {
     [main("put", "answer"), { isStepping: true }, "now: put my key"],
     [main("2 set", "held"), { source: "first();\n  second();" }, "next: second();"],
     [main("9 set", "held"), { source: "first();" }, "next: wait for a change"],
-  ])("says what it does (%#)", (client, context, doing) => expect(cardOf(client, {}, {}, context).doing).toBe(doing));
+  ])("says what it does (%#)", (client, context, doing) =>
+    expect(doingText(cardOf(client, {}, {}, context).doing, "en")).toBe(doing),
+  );
 });

@@ -265,7 +265,7 @@ it.each<[Facts, string]>([
 ])("a stall, on the client's card and in the headline (%#)", (facts, expected) => {
   const view = viewOf(facts);
   const text = inBoth((language) => [
-    ...Object.values(waitText(view, waitOf(view, A)!, language)),
+    ...[waitText(view, waitOf(view, A)!, language)].flatMap(({ where, stall }) => [where, stall]),
     stallNews(view, language),
   ]);
   expect(text).toBe(expected);

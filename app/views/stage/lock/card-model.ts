@@ -3,8 +3,7 @@ import { type Account, clientName, isDown, type LabClientView, type LabView } fr
 import { DECLARED, sampleOf } from "../../../../engine/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { type LockRow, rowsOf, standsForClient } from "../../../shared/view/lock-facts.ts";
-import { cardOf, type CardStrings } from "./card-text.ts";
-import type { CardModel } from "./model.ts";
+import { cardOf, type CardStrings, type ClientCard } from "./card-text.ts";
 import { STORY_MESSAGES } from "../words/messages.ts";
 import { stringsFor } from "../words/prizes.ts";
 import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
@@ -31,20 +30,21 @@ export function cardModel(
   account: Account,
   row: ClientRow,
   question: Question | null,
-): CardModel {
+): ClientCard {
   const { client } = row;
   const [own, sample] = [LOCK_MESSAGES[lang], sampleOf(client, lab, 0)];
   const base = stringsFor(STORY_MESSAGES[lang], { account });
   // The queue counts the lease down, so the card needs no times.
   const facts = { ...sample, id: client.id, lease: null, isObserver: isObserver(client.program) };
-  const cardWith = (strings: CardStrings): CardModel => cardOf(strings, facts, account, Infinity);
+  const cardWith = (strings: CardStrings): ClientCard => cardOf(strings, facts, account, Infinity);
   if (!hasLock(lab)) return cardWith(base);
 
   const rivals = rivalsText(own, lab, facts.place, client);
   if (question !== null) {
     const isYes = question === "present" ? row.place !== null : facts.place === 0;
     const truth = isYes ? base.yes : [base.no, rivals].join(own.space).trim();
-    return { text: [own.questions[question], truth], isTrue: undefined, isDown: false };
+    const words = own.questions[question];
+    return { belief: { is: "other", words }, text: [base.quote(words), truth], isTrue: undefined, isDown: false };
   }
   const hasExpired = lab.held.findLast((hold) => hold.client === client.id)?.ending === "expired";
   const no = [base.no, rivals || (hasExpired ? own.hasExpired : "")].join(own.space).trim();

@@ -2,14 +2,15 @@
 import { type Account, BELIEFS, clientName, isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
 import { observedBy, type ProgramSnapshot, secondsLeft, servedBy } from "../../../../engine/replay.ts";
 import { observedText } from "../timeline/bands.ts";
-import type { CardModel, CardText } from "./model.ts";
+import type { Belief, CardModel, Saying } from "./model.ts";
 
 type Texts<Key extends string, Text = string> = Readonly<Record<Key, Text>>;
 
 export interface CardStrings
   extends Texts<"yes" | "no" | "timeUp" | "nextInLine" | "notToldYet" | "tooLate" | "writeRefused">,
     Texts<"yesRenewed" | "yesFor" | "expired", (seconds: number) => string> {
-  readonly says: Texts<"has" | "wants" | "waits" | "lost" | "done" | "nothing">;
+  readonly quote: (words: string) => string;
+  readonly says: Texts<Saying>;
   readonly lab: Texts<"crashed" | "failed" | "gaveUp" | "forgotten" | "reads" | "ownWrite" | "otherLock" | "unknown"> &
     Texts<"watches" | "sees" | "seesDead" | "misses" | "read" | "wrote" | "outdated", (what: string) => string> &
     Texts<"stillHas", (seconds: number | null) => string>;
@@ -20,39 +21,56 @@ export type CardClient = ProgramSnapshot & { readonly isObserver: boolean };
 export const isClaimTrue = ({ standing }: Pick<ProgramSnapshot, "standing">): boolean | undefined =>
   standing === "stale-holder" ? false : standing === "holder" || standing === "other-lock" || undefined;
 
-/** @param at Infinity for the end of the account */
-export function cardOf(strings: CardStrings, client: CardClient, account: Account, at: Micros): CardModel {
-  return { text: textOf(strings, client, account, at), isTrue: isClaimTrue(client), isDown: isDown(client.liveness) };
+export interface ClientCard extends CardModel {
+  readonly belief: Belief;
 }
 
-function textOf(strings: CardStrings, client: CardClient, account: Account, at: Micros): CardText {
-  const { says, lab } = strings;
+type Statement = readonly [belief: Belief, truth: string];
+
+const other = (words: string): Belief => ({ is: "other", words });
+
+/** @param at Infinity for the end of the account */
+export function cardOf(strings: CardStrings, client: CardClient, account: Account, at: Micros): ClientCard {
+  const [belief, truth] = statementOf(strings, client, account, at);
+  const isSpoken = belief.is !== "crashed" && belief.is !== "nothing";
+  return {
+    belief,
+    text: [isSpoken ? strings.quote(belief.words) : belief.words, truth],
+    isTrue: isClaimTrue(client),
+    isDown: isDown(client.liveness),
+  };
+}
+
+function statementOf(strings: CardStrings, client: CardClient, account: Account, at: Micros): Statement {
+  const { lab } = strings;
+  const says = (is: Saying): Belief => ({ is, words: strings.says[is] });
   const { id, state, place, lease, standing, watches = "all" } = client;
   const left = (lease && lease.endsAt > at && Math.max(1, secondsLeft(lease, at))) || null;
   // An entry in a registry has a lease, but no holder.
   const stillHeld = place === 0 && (left !== null || account.subject !== "listing") ? lab.stillHas(left) : "";
-  if (isDown(client.liveness)) return [lab.crashed, stillHeld];
-  if (state === "not-started") return [says.nothing, ""];
+  if (isDown(client.liveness)) return [{ is: "crashed", words: lab.crashed }, stillHeld];
+  if (state === "not-started") return [says("nothing"), ""];
   if (client.isObserver) return observerText(strings, client, account, at);
   if (account.subject === "version") return counterText(strings, client, account, at);
-  if (isClaimTrue(client) !== undefined) return [says.has, answerTo(strings, client, account, at)];
-  if (state === "acquiring") return [says.wants, ""];
-  if (standing === "unaware") return [says.waits, strings.notToldYet];
+  if (isClaimTrue(client) !== undefined) return [says("has"), answerTo(strings, client, account, at)];
+  if (state === "acquiring") return [says("wants"), ""];
+  if (standing === "unaware") return [says("waits"), strings.notToldYet];
   if (state === "waiting")
     return [
-      says.waits,
+      says("waits"),
       watches !== "all" && account.clients.length > 2
         ? lab.watches(clientName(watches))
         : place === 1
           ? strings.nextInLine
           : "",
     ];
-  if (state === "releasing") return [says.done, ""];
-  if (state === "done") return [says.done, stillHeld];
-  if (state === "failed") return [lab.failed, stillHeld];
-  if (!servedBy({ account }, at).includes(id)) return [state === "working" ? says.nothing : lab.gaveUp, stillHeld];
+  if (state === "releasing") return [says("done"), ""];
+  if (state === "done") return [says("done"), stillHeld];
+  if (state === "failed") return [other(lab.failed), stillHeld];
+  if (!servedBy({ account }, at).includes(id))
+    return [state === "working" ? says("nothing") : other(lab.gaveUp), stillHeld];
   const fate = account.writes.findLast((write) => write.client === id && write.at <= at)?.fate;
-  return [says.lost, fate === "refused" ? strings.writeRefused : fate === "stale" ? strings.tooLate : stillHeld];
+  return [says("lost"), fate === "refused" ? strings.writeRefused : fate === "stale" ? strings.tooLate : stillHeld];
 }
 
 /** Answers a client that thinks it holds the lock. */
@@ -84,12 +102,12 @@ function answerTo(strings: CardStrings, { id, standing, lease }: CardClient, acc
 }
 
 /** What an observer sees, and a crashed client that it still sees or a live one that it does not. */
-function observerText({ lab }: CardStrings, { id }: CardClient, account: Account, at: Micros): CardText {
+function observerText({ lab }: CardStrings, { id }: CardClient, account: Account, at: Micros): Statement {
   const { text, whom } = observedBy({ account }, id, at);
   const dead = spansAt(account, at, "down").find(({ process }) => whom.includes(process));
   const missed = spansAt(account, at, ...BELIEFS).find(({ process }) => !whom.includes(process));
   const truth = dead ? lab.seesDead(clientName(dead.process)) : missed ? lab.misses(clientName(missed.process)) : "";
-  return [lab.sees(observedText(account, text)), truth];
+  return [other(lab.sees(observedText(account, text))), truth];
 }
 
 /** For a client that checks a version instead of locking: the value that it read, and the current value. */
@@ -98,8 +116,11 @@ function counterText(
   { id, state, standing, value = "" }: CardClient,
   account: Account,
   at: Micros,
-): CardText {
+): Statement {
   const actual = spansAt(account, at, "value").find(({ process }) => process !== id)?.text ?? "";
-  if (isClaimTrue({ standing }) === undefined) return [state === "done" ? lab.wrote(value) : lab.reads, ""];
-  return [lab.read(value), standing === "stale-holder" ? lab.outdated(actual) : actual === value ? yes : lab.ownWrite];
+  if (isClaimTrue({ standing }) === undefined) return [other(state === "done" ? lab.wrote(value) : lab.reads), ""];
+  return [
+    other(lab.read(value)),
+    standing === "stale-holder" ? lab.outdated(actual) : actual === value ? yes : lab.ownWrite,
+  ];
 }

@@ -4,6 +4,15 @@ import type { ProcessId, ResourceWrite } from "../../../../engine/index.ts";
 /** What a client believes, and whether that is true. */
 export type CardText = readonly [belief: string, truth: string];
 
+/** The usual things that a client says about its lock. */
+export type Saying = "has" | "wants" | "waits" | "lost" | "done" | "nothing";
+
+export interface Belief {
+  /** Without quotation marks. */
+  readonly words: string;
+  readonly is: Saying | "crashed" | "other";
+}
+
 export interface CardModel {
   readonly text: CardText;
   /** Whether the client's claim to the lock is true. Undefined if it makes no claim. */

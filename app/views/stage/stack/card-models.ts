@@ -7,7 +7,7 @@ import { accountFor } from "../../../shared/view/facts.ts";
 import { waitOf } from "../waits/waits.ts";
 import { lapseOf, setbackOf } from "../waits/setbacks.ts";
 import { waitText } from "../waits/stalls.ts";
-import { doingText } from "./next-request.ts";
+import { type Doing, doingOf } from "./next-request.ts";
 import { cardModel, clientRows, statusText } from "../lock/card-model.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { pendingRevocation } from "./revocation.ts";
@@ -32,14 +32,11 @@ export function clientModels(view: Mirror, lab: LabView, context: Context): Clie
     const { id, believes, liveness } = client;
     const card = cardModel(language, lab, accountFor(view), row, null);
     const wait = waitOf(view, id);
-    const { where = "", stall } = wait === null ? {} : waitText(view, wait, language);
+    const { where = "", stall, cause } = wait === null ? {} : waitText(view, wait, language);
     const warning = revocation && holds ? STACK_MESSAGES[lang].onlyUntil(revocation.index) : undefined;
     const news = believes ? warning : stall;
     const reason = setbackOf(view, client, lang) ?? lapseOf(view, client, lang);
-    const trouble = [
-      ...(believes ? [] : (reason?.short ?? [])),
-      ...(stall === undefined ? [] : [stall.replace(/[.。]$/, "")]),
-    ];
+    const trouble = [...(believes ? [] : (reason?.short ?? [])), ...(cause === undefined ? [] : [cause])];
     const isCutOff = isIsolated(id, view.memberIds, view.cuts);
     const fault = isDown(liveness) ? "crashed" : liveness === "paused" ? "paused" : isCutOff ? "partitioned" : null;
     return {
@@ -49,14 +46,14 @@ export function clientModels(view: Mirror, lab: LabView, context: Context): Clie
       tile: { id, state: tileStateOf(client), description: statusText(language, row) },
       where: fault === null ? where : LOCK_MESSAGES[lang][fault],
       trouble,
-      doing: lineFor(client, lab, context),
+      doing: doingIn(client, lab, context),
     };
   });
 }
 
-function lineFor(client: LabClientView, lab: LabView, { language: { lang }, isStepping, source }: Context): string {
+function doingIn(client: LabClientView, lab: LabView, { language: { lang }, isStepping, source }: Context): Doing {
   const isAsleep = client.liveness === "running" && mainThreadOf(client)?.waits === "event";
-  if (isStepping && isAsleep) return STACK_MESSAGES[lang].untilAwake;
+  if (isStepping && isAsleep) return { is: "next", request: STACK_MESSAGES[lang].untilAwake };
   const lineOf = (step: string): string | undefined => source?.split("\n")[(lineOfStep(step) ?? 0) - 1]?.trim();
-  return doingText(client, lab, lang, source === undefined ? undefined : lineOf);
+  return doingOf(client, lab, lang, source === undefined ? undefined : lineOf);
 }

@@ -1,18 +1,20 @@
 import type { ProcessId } from "../../../../engine/index.ts";
-import type { CardModel, TileModel } from "../lock/model.ts";
+import type { ClientCard } from "../lock/card-text.ts";
+import type { TileModel } from "../lock/model.ts";
+import type { Doing } from "./next-request.ts";
 
 export interface ClientModel {
   readonly id: ProcessId;
   /** The accessible name. */
   readonly label: string;
-  readonly card: CardModel;
+  readonly card: ClientCard;
   readonly tile: TileModel;
   /** Its fault, or else the member that it waits for. */
   readonly where: string;
   /** Why it gets no further, or has given up, in several lengths. */
   readonly trouble: readonly string[];
   /** What its program does. */
-  readonly doing: string;
+  readonly doing: Doing;
 }
 
 /** Where the clients outnumber the places, the last place has tiles, and the followed client and the holders keep cards. */

@@ -41,14 +41,21 @@ export function entryText(entry: EntryView, naming: Naming): readonly [string, s
   return [messages.by[isUndecided ? "tries" : isAttempt ? "fails" : action](naming.nameOf(client)), name];
 }
 
+/** The owner of a key whose name was generated. Null for any other key. */
+export function namesakeOf({ owner, lease, keys: [key] }: Keys, { lock }: Naming): ProcessId | null {
+  if (key === undefined || lease === null) return null;
+  const isInQueue = lock !== null && key.startsWith(`${lock}/`);
+  return isInQueue || lease === key.split("/").at(-1)?.padStart(lease.length, "0") ? owner : null;
+}
+
 /** A key whose name was generated is called after its owner, and any other by the shortest end that is unique. */
-export function keyName({ owner, lease, keys: [key] }: Keys, naming: Naming): string {
+export function keyName(subject: Keys, naming: Naming): string {
   const messages = STACK_MESSAGES[naming.lang];
+  const [key] = subject.keys;
   if (key === undefined) return messages.aKey;
+  const namesake = namesakeOf(subject, naming);
+  if (namesake !== null) return messages.keyOf(naming.nameOf(namesake));
   const parts = key.split("/");
-  const isInQueue = naming.lock !== null && key.startsWith(`${naming.lock}/`);
-  const isGenerated = lease !== null && (isInQueue || lease === parts.at(-1)?.padStart(lease.length, "0"));
-  if (owner !== null && isGenerated) return messages.keyOf(naming.nameOf(owner));
   if (key.startsWith("[")) return key;
   const isClear = (end: string): boolean =>
     end !== "" && end !== "*" && naming.keys.every((other) => other === key || !`/${other}`.endsWith(`/${end}`));

@@ -12,7 +12,7 @@ import {
 } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { leaseLevel } from "../../../shared/draw/lanes.ts";
-import { keyName, type Naming } from "./entry-text.ts";
+import { keyName, namesakeOf, type Naming } from "./entry-text.ts";
 import { STACK_MESSAGES } from "./messages.ts";
 
 type Countdown = Pick<QueuePlace, "expiresAt" | "span">;
@@ -43,6 +43,8 @@ export interface KeyModel {
   readonly id: string;
   readonly name: string;
   readonly owner: ProcessId | null;
+  /** Its own name was generated, so it is called after its owner. */
+  readonly isOwners: boolean;
   /** A lock's key shows its rank, and any other key its value. */
   readonly rank: string;
   readonly value: string | null;
@@ -96,6 +98,7 @@ export function keyModels(facts: KeyFacts, naming: Naming): KeyModel[] {
         id,
         name: keyName({ owner, lease, keys: [id] }, naming),
         owner,
+        isOwners: namesakeOf({ owner, lease, keys: [id] }, naming) !== null,
         rank: isRanked ? (holds ? messages.holder : messages.place(i + 1)) : heldBy,
         value: queue === null ? key.value : null,
         holds,

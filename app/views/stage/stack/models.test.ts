@@ -22,7 +22,7 @@ import {
   storeFacts,
 } from "./key-model.ts";
 import { copiesOf, stageLabels } from "./log-model.ts";
-import { doingText, localStepsOf } from "./next-request.ts";
+import { doingOf, doingText, localStepsOf } from "./next-request.ts";
 
 const [A, B] = ["A", "B"] as [ProcessId, ProcessId];
 const NAMING: Naming = { lang: "en", nameOf: (id) => id, lock: "job", keys: ["/a/x", "/b/x", "y"] };
@@ -211,7 +211,9 @@ describe("the clients' cards", () => {
     [at("work", { usesCounter: true }), {}, "next: read the counter"],
     [at("check", { usesCounter: true }), {}, "next: write the counter"],
     [at("write", { usesCounter: true }), {}, "next: write the counter"],
-  ])("say what a client does (%#)", (client, lab, text) => expect(doingText(client, labView(lab), "en")).toBe(text));
+  ])("say what a client does (%#)", (client, lab, text) =>
+    expect(doingText(doingOf(client, labView(lab), "en"), "en")).toBe(text),
+  );
 
   it.each([
     ["etcd-fair-mended", "begin grant session", "get a lease"],
@@ -239,8 +241,8 @@ describe("the clients' cards", () => {
     ["kube-lease-published", "cancel stopped", "exit"],
   ])("word %s at %s", (program, steps, phrase) => {
     for (const step of steps.split(" ")) {
-      expect(doingText(at(step, { program }), labView(), "en")).toBe(`next: ${phrase}`);
-      expect(doingText(at(step, { program }), labView(), "zh-CN")).toMatch(/^下一步：\p{sc=Han}/u);
+      expect(doingText(doingOf(at(step, { program }), labView(), "en"), "en")).toBe(`next: ${phrase}`);
+      expect(doingText(doingOf(at(step, { program }), labView(), "zh-CN"), "zh-CN")).toMatch(/^下一步：\p{sc=Han}/u);
     }
   });
 

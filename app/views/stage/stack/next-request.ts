@@ -154,13 +154,20 @@ export function nextRequestOf(
   return phrase === undefined ? step : messages[phrase];
 }
 
-/** The last line of a client's card. */
-export function doingText(...args: Parameters<typeof nextRequestOf>): string {
-  const [{ threads, liveness }, , lang] = args;
-  const messages = STACK_MESSAGES[lang];
-  const what = nextRequestOf(...args);
-  if (isDown(liveness)) return "";
-  if (what === null) return messages.finished;
+/** What a client's program does. */
+export type Doing = { readonly is: "next" | "now"; readonly request: string } | { readonly is: "finished" | "down" };
+
+export function doingOf(...args: Parameters<typeof nextRequestOf>): Doing {
+  const [{ threads, liveness }] = args;
+  const request = nextRequestOf(...args);
+  if (isDown(liveness)) return { is: "down" };
+  if (request === null) return { is: "finished" };
   const waits = threads.find(({ name }) => name === "main")?.waits ?? "held";
-  return waits === "held" || liveness === "paused" ? messages.next(what) : messages.now(what);
+  return { is: waits === "held" || liveness === "paused" ? "next" : "now", request };
+}
+
+export function doingText(doing: Doing, lang: Lang): string {
+  const messages = STACK_MESSAGES[lang];
+  if ("request" in doing) return messages[doing.is](doing.request);
+  return doing.is === "finished" ? messages.finished : "";
 }

@@ -5,8 +5,8 @@ import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { leaderId } from "../../../shared/view/facts.ts";
 import { type KeyModel, keyModels, storeFacts } from "./key-model.ts";
+import { latestLeader } from "./member-store.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -105,7 +105,7 @@ export function queueCards({ lock, claims, isElection }: Queue, view: Mirror, st
     keys: stored.keys.filter(({ id }) => id !== lock),
     queue,
     isBehind: store.revision !== view.etcd?.revision,
-    hasLeader: leaderId(view) !== null,
+    hasLeader: latestLeader(view) !== null,
   };
   return keyModels(facts, { lang, lock, keys: [], nameOf: (id) => etcdClientName(store, id) }).map((card) =>
     card.holds && isElection ? { ...card, rank: MESSAGES[lang].leader } : card,

@@ -33,16 +33,17 @@ const MESSAGES = defineMessages({
       overdue: "which has not answered yet",
     },
     shortCauses: {
-      unreachable: (id: string) => `It cannot reach ${id}.`,
-      paused: (id: string) => `${id} is paused.`,
-      down: (id: string) => `${id} is down.`,
-      noQuorum: (id: string) => `${id} has no quorum.`,
-      slowDisk: (id: string) => `${id} waits for a slow disk.`,
-      noLeader: (id: string) => `${id} reaches no leader.`,
-      dropped: () => "It is not in the log.",
-      misdirected: () => "Sent to the old leader.",
-      overdue: (id: string) => `${id} has not answered.`,
+      unreachable: (id: string) => `It cannot reach ${id}`,
+      paused: (id: string) => `${id} is paused`,
+      down: (id: string) => `${id} is down`,
+      noQuorum: (id: string) => `${id} has no quorum`,
+      slowDisk: (id: string) => `${id} waits for a slow disk`,
+      noLeader: (id: string) => `${id} reaches no leader`,
+      dropped: () => "It is not in the log",
+      misdirected: () => "Sent to the old leader",
+      overdue: (id: string) => `${id} has not answered`,
     },
+    sentence: (phrase: string) => `${phrase}.`,
     asks: (id: string) => `asks ${id}`,
     watchesOn: (id: string) => `watch on ${id}`,
     carriesOn: (ids: string) => `The majority, ${ids}, carries on. `,
@@ -66,16 +67,17 @@ const MESSAGES = defineMessages({
       overdue: "而该成员还没有答复",
     },
     shortCauses: {
-      unreachable: (id) => `联系不到 ${id}。`,
-      paused: (id) => `${id} 已停顿。`,
-      down: (id) => `${id} 已宕机。`,
-      noQuorum: (id) => `${id} 没有多数派。`,
-      slowDisk: (id) => `${id} 在等待慢磁盘。`,
-      noLeader: (id) => `${id} 联系不到领导者。`,
-      dropped: () => "请求不在日志里。",
-      misdirected: () => "发给了旧领导者。",
-      overdue: (id) => `${id} 还没有答复。`,
+      unreachable: (id) => `联系不到 ${id}`,
+      paused: (id) => `${id} 已停顿`,
+      down: (id) => `${id} 已宕机`,
+      noQuorum: (id) => `${id} 没有多数派`,
+      slowDisk: (id) => `${id} 在等待慢磁盘`,
+      noLeader: (id) => `${id} 联系不到领导者`,
+      dropped: () => "请求不在日志里",
+      misdirected: () => "发给了旧领导者",
+      overdue: (id) => `${id} 还没有答复`,
     },
+    sentence: (phrase) => `${phrase}。`,
     asks: (id) => `请求 ${id}`,
     watchesOn: (id) => `在 ${id} 监听`,
     carriesOn: (ids) => `多数派（${ids}）继续工作。`,
@@ -91,19 +93,28 @@ const PATIENCE: Micros = 100 * MS;
 const causeOf = (view: Mirror, wait: Wait): ReturnType<typeof stallOf> =>
   view.at - (wait.request?.sentAt ?? 0) < PATIENCE ? null : stallOf(view, wait);
 
-/** For a client's card: the member that it waits for, and the reason if that member cannot answer. */
-export function waitText(view: Mirror, wait: Wait, { lang }: Language): { where: string; stall: string | undefined } {
+interface WaitText {
+  /** The member that the client waits for. */
+  readonly where: string;
+  /** The reason why that member cannot answer, as a phrase and as a sentence. */
+  readonly cause?: string;
+  readonly stall?: string;
+}
+
+/** For a client's card. */
+export function waitText(view: Mirror, wait: Wait, { lang }: Language): WaitText {
   const messages = MESSAGES[lang];
-  const cause = causeOf(view, wait);
-  return {
-    where: (wait.request === null ? messages.watchesOn : messages.asks)(wait.member),
-    stall: cause === null ? undefined : messages.shortCauses[cause](wait.member),
-  };
+  const where = (wait.request === null ? messages.watchesOn : messages.asks)(wait.member);
+  const stalledBy = causeOf(view, wait);
+  if (stalledBy === null) return { where };
+  const cause = messages.shortCauses[stalledBy](wait.member);
+  return { where, cause, stall: messages.sentence(cause) };
 }
 
 /** Null unless a fault keeps the member from doing its part. */
 export function memberStall(view: Mirror, member: ProcessId, language: Language): string | null {
-  if (isDown(livenessOf(member)(view))) return MESSAGES[language.lang].shortCauses.down(member);
+  const { sentence, shortCauses } = MESSAGES[language.lang];
+  if (isDown(livenessOf(member)(view))) return sentence(shortCauses.down(member));
   return waitText(view, { client: member, member, request: null }, language).stall ?? null;
 }
 

@@ -1,11 +1,9 @@
 /** English strings for lock stories that go beyond two clients and one lock. */
-const quoted = (text: string): string => `“${text}.”`;
-
 export const LAB_EN = {
   real: (system: string) => `A replay of simulated clients and a TypeScript implementation of ${system}.`,
   names: (names: readonly string[]) => new Intl.ListFormat("en").format(names),
-  gaveUp: quoted("I give up"),
-  failed: quoted("I got an error"),
+  gaveUp: "I give up.",
+  failed: "I got an error.",
   crashed: "Crashed.",
   stillHas: (left: number | null): string => (left === null ? "Still the holder." : `Lease expires in ${left} s.`),
   unknown: "The servers do not show it.",
@@ -13,12 +11,12 @@ export const LAB_EN = {
   forgotten: "No. The servers have lost it.",
   watches: (who: string) => `Watches ${who}.`,
   looksOn: "watch for changes",
-  sees: (what: string) => quoted(`I see ${what || "nobody"}`),
+  sees: (what: string) => `I see ${what || "nobody"}.`,
   misses: (who: string) => `But ${who} is alive too.`,
   seesDead: (who: string) => `But ${who} has crashed.`,
-  reads: quoted("Let me read it"),
-  read: (value: string) => quoted(`The count is ${value}`),
-  wrote: (value: string) => quoted(`I made it ${value}`),
+  reads: "Let me read it.",
+  read: (value: string) => `The count is ${value}.`,
+  wrote: (value: string) => `I made it ${value}.`,
   outdated: (value: string) => `Not any more: it is ${value}.`,
   ownWrite: "Its write went through.",
   version: (version: number | string) => `version ${version}`,
@@ -41,10 +39,10 @@ export const LAB_EN = {
       lockOf: (who: string) => `is ${who}’s`,
       firstInLine: (who: string) => `${who} is in charge.`,
       says: {
-        has: quoted("I am in charge"),
-        wants: quoted("Elect me"),
-        waits: quoted("I’m on standby"),
-        lost: quoted("I step down"),
+        has: "I am in charge.",
+        wants: "Elect me.",
+        waits: "I’m on standby.",
+        lost: "I step down.",
       },
     },
     listing: {
@@ -56,7 +54,7 @@ export const LAB_EN = {
       firstInLine: (who: string) => `Listed: ${who}.`,
       nobodyInLine: "Nobody is listed.",
       line: { joins: "registers", expires: "lease expired", leaves: "leaves" },
-      says: { has: quoted("I am listed"), wants: quoted("List me") },
+      says: { has: "I am listed.", wants: "List me." },
     },
     version: {
       theLock: "the count",

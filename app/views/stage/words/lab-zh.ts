@@ -1,12 +1,10 @@
 import type { LAB_EN } from "./lab-en.ts";
 
-const quoted = (text: string): string => `“${text}。”`;
-
 export const LAB_ZH: typeof LAB_EN = {
   real: (system) => `回放：模拟的客户端和 ${system} 的 TypeScript 实现。`,
   names: (names) => names.join("、"),
-  gaveUp: quoted("我放弃"),
-  failed: quoted("我出错了"),
+  gaveUp: "我放弃。",
+  failed: "我出错了。",
   crashed: "已宕机。",
   stillHas: (left) => (left === null ? "仍记在它名下。" : `租约 ${left} 秒后过期。`),
   unknown: "从服务器上看不出来。",
@@ -14,12 +12,12 @@ export const LAB_ZH: typeof LAB_EN = {
   forgotten: "其实服务器已经不认了。",
   watches: (who) => `正在监听 ${who}。`,
   looksOn: "监听变化",
-  sees: (what) => quoted(what === "" ? "我谁也没看到" : `我看到 ${what}`),
+  sees: (what) => (what === "" ? "我谁也没看到。" : `我看到 ${what}。`),
   misses: (who) => `其实 ${who} 也活着。`,
   seesDead: (who) => `其实 ${who} 已宕机。`,
-  reads: quoted("我先读一下"),
-  read: (value) => quoted(`计数是 ${value}`),
-  wrote: (value) => quoted(`我改成了 ${value}`),
+  reads: "我先读一下。",
+  read: (value) => `计数是 ${value}。`,
+  wrote: (value) => `我改成了 ${value}。`,
   outdated: (value) => `其实已经是 ${value} 了。`,
   ownWrite: "它的写入已生效。",
   version: (version) => `版本 ${version}`,
@@ -41,10 +39,10 @@ export const LAB_ZH: typeof LAB_EN = {
       lockOf: (who) => `由 ${who} 负责`,
       firstInLine: (who) => `${who} 是主。`,
       says: {
-        has: quoted("任务由我负责"),
-        wants: quoted("我要参选"),
-        waits: quoted("我在待命"),
-        lost: quoted("我退位"),
+        has: "任务由我负责。",
+        wants: "我要参选。",
+        waits: "我在待命。",
+        lost: "我退位。",
       },
     },
     listing: {
@@ -56,7 +54,7 @@ export const LAB_ZH: typeof LAB_EN = {
       firstInLine: (who) => `已注册：${who}。`,
       nobodyInLine: "列表是空的。",
       line: { joins: "注册", expires: "租约过期", leaves: "注销" },
-      says: { has: quoted("我在列表里"), wants: quoted("我要注册") },
+      says: { has: "我在列表里。", wants: "我要注册。" },
     },
     version: {
       theLock: "计数",

@@ -10,16 +10,17 @@ import {
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { cellAt } from "../../../../shared/view/entries.ts";
-import { leaderId } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { logRows } from "../../../stage/log/rows.ts";
 import type { StepState } from "../../../stage/stack/chain.ts";
 import { comparisonSentence, failedComparisonOf } from "../../../stage/stack/comparison.ts";
 import { entryText, isApplied, keyName } from "../../../stage/stack/entry-text.ts";
 import { leaseModel, leaseText } from "../../../stage/stack/key-model.ts";
+import { latestLeader } from "../../../stage/stack/member-store.ts";
 import { stageLabels } from "../../../stage/stack/log-model.ts";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { namingOf } from "../../../stage/stack/naming.ts";
+import { doingText } from "../../../stage/stack/next-request.ts";
 import { ownWords } from "../../../stage/stack/picture/entry-words.ts";
 import type { StackModel } from "../../../stage/stack/stack-model.ts";
 import { replicationOf } from "../log-facts.ts";
@@ -44,13 +45,13 @@ export function followedText(view: Mirror, etcd: EtcdView, model: StackModel, la
   const client = kind === "client" ? model.cards.find((card) => card.id === id) : undefined;
   if (client !== undefined) {
     const [belief, truth] = client.card.text;
-    const detail = [client.doing, client.where, truth].filter(Boolean).join(" · ");
+    const detail = [doingText(client.doing, language.lang), client.where, truth].filter(Boolean).join(" · ");
     return { title: messages.client(clientName(client.id), belief), detail };
   }
   const lease = kind === "lease" ? etcd.leases.get(id) : undefined;
   if (lease === undefined) return null;
   const { aLease, leaseOf } = STACK_MESSAGES[lang];
-  const stored = leaseModel(id, model.store.etcd.leases.get(id), leaderId(view) !== null);
+  const stored = leaseModel(id, model.store.etcd.leases.get(id), latestLeader(view) !== null);
   const left = lease.endedAt === null ? leaseText(stored, view.at, lang, false)[0] : messages.ended;
   const whose = lease.grantedTo === null ? aLease : leaseOf(namingOf(view, lang).nameOf(lease.grantedTo));
   return { title: messages.lease(whose, left), detail: extensionOf(view, id, lang) ?? [id, ...lease.keys].join(" · ") };

@@ -6,7 +6,7 @@ import { useStepNote } from "../../debugger/step-note.ts";
 import { faultLabel, offersFor } from "../../../stage/faults.ts";
 import type { ClientModel } from "../../../stage/stack/client-model.ts";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
-import { nextRequestOf } from "../../../stage/stack/next-request.ts";
+import { type Doing, doingText, nextRequestOf } from "../../../stage/stack/next-request.ts";
 import { Glyph } from "../../../stage/stack/picture/glyph.tsx";
 import { flag } from "../../../stage/stack/picture/style.ts";
 import { widthOf } from "../../../stage/stack/picture/text-fit.ts";
@@ -17,19 +17,18 @@ import css from "./view.module.css";
 interface Props {
   readonly id: ProcessId;
   readonly lab: LabView;
-  /** Its next request. */
-  readonly doing: string;
+  readonly doing: Doing;
 }
 
 /** The height of the button, with one line for the request and with two. */
 const HEIGHT = { short: 44, tall: 60 };
 
 /** The button itself says that this is next. */
-const requestIn = (doing: string): string => doing.replace(/^next: |^下一步：/, "");
+const requestIn = (doing: Doing, lang: Lang): string => (doing.is === "next" ? doing.request : doingText(doing, lang));
 
 /** All buttons have one height. A wait is always counted, so that the picture seldom moves between steps. */
 export function footerHeight(cards: readonly ClientModel[], cardWidth: number, lang: Lang): number {
-  const requests = [STACK_MESSAGES[lang].untilAwake, ...cards.map(({ doing }) => doing)].map(requestIn);
+  const requests = [STACK_MESSAGES[lang].untilAwake, ...cards.map(({ doing }) => requestIn(doing, lang))];
   return requests.every((text) => widthOf(text, { size: 13 }) <= cardWidth - 18) ? HEIGHT.short : HEIGHT.tall;
 }
 
@@ -49,7 +48,7 @@ export function StepFooter({ id, lab, doing }: Props) {
       className={css["footer"]}
       data-step=""
       data-last={flag(isLast)}
-      title={doing}
+      title={doingText(doing, lang)}
       aria-label={label}
       aria-disabled={repair === undefined && nextRequestOf(client, lab, lang) === null}
       onClick={() => (repair ? void player.dispatch(repair.command) : stepOf(player, id))}
@@ -57,7 +56,7 @@ export function StepFooter({ id, lab, doing }: Props) {
       <b>
         <Glyph name="play" /> {label}
       </b>{" "}
-      <span>{requestIn(doing)}</span>
+      <span>{requestIn(doing, lang)}</span>
     </button>
   );
 }

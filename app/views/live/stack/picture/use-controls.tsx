@@ -103,7 +103,9 @@ export function useControls(layers: LayerProps, columns: number): Controls {
     },
     footerOf:
       steps && lab
-        ? (id) => <StepFooter id={id} lab={lab} doing={model.cards.find((card) => card.id === id)?.doing ?? ""} />
+        ? (id) => (
+            <StepFooter id={id} lab={lab} doing={model.cards.find((card) => card.id === id)?.doing ?? { is: "down" }} />
+          )
         : null,
     clientsHead: (room) => <ClientsHead room={room} />,
     storeHead: (text) => <StoreHead {...{ view, model, text }} />,

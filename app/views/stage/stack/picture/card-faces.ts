@@ -4,8 +4,9 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import { lacksQuorum } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type ClientRow, clientRows, hasLock, watchesOrphan } from "../../lock/card-model.ts";
-import { STORY_MESSAGES } from "../../words/messages.ts";
+import type { Belief } from "../../lock/model.ts";
 import type { ClientModel } from "../client-model.ts";
+import { doingText } from "../next-request.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
 
@@ -31,8 +32,8 @@ export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientMode
     const row = rows.find(({ client }) => client.id === model.id);
     if (row === undefined) return [];
     const { client } = row;
-    const [belief, truth] = model.card.text;
-    const { isTrue } = model.card;
+    const [, truth] = model.card.text;
+    const { belief, isTrue } = model.card;
     const hasPadlock = hasLock(lab) && isTrue !== undefined;
     const isIdle = client.state === "not-started" && !isDown(client.liveness);
     const stamp = (): CardFace["stamp"] => {
@@ -44,25 +45,26 @@ export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientMode
     return {
       ...model,
       name: clientName(model.id),
-      says: isIdle ? [messages.notStarted] : [belief.replaceAll(/^“|”$/g, ""), ...shorterThan(belief, lab, row, lang)],
+      says: isIdle ? [messages.notStarted] : [belief.words, ...shorterThan(belief, lab, row, lang)],
       isIdle,
       hasPadlock,
       token: hasPadlock && client.token !== null ? messages.token(client.token) : null,
       fault: faultOf(view, client, lang),
       isPaused: client.liveness === "paused",
       stamp: stamp(),
-      description: [model.where, truth, model.doing].filter(Boolean).join(" · "),
+      description: [model.where, truth, doingText(model.doing, lang)].filter(Boolean).join(" · "),
     };
   });
 }
 
-function shorterThan(belief: string, lab: LabView, row: ClientRow, lang: Lang): Wordings {
+function shorterThan({ is }: Belief, lab: LabView, row: ClientRow, lang: Lang): Wordings {
   const messages = PICTURE_MESSAGES[lang];
   const { client, watches } = row;
   if (watches !== null && lab.goal === "lock" && client.state === "waiting" && !isDown(client.liveness))
     return (watchesOrphan(lab, row) ? messages.waitsForOrphan : messages.waitsFor)(clientName(watches));
-  const says: Readonly<Record<string, string>> = STORY_MESSAGES[lang].says;
-  return Object.entries(messages.shortSays).find(([name]) => says[name] === belief)?.[1] ?? [];
+  const short: Partial<Record<Belief["is"], Wordings>> = messages.shortSays;
+  // Most short forms speak of a lock, so they do not suit an election or a registry.
+  return (lab.goal === "lock" || is === "done" ? short[is] : undefined) ?? [];
 }
 
 function faultOf(view: Mirror, { id, liveness }: LabClientView, lang: Lang): Wordings | null {

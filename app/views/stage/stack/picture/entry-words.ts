@@ -3,8 +3,7 @@ import { type EntryView, type LogCell, ownerOfKey } from "../../../../../engine/
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import type { Chain } from "../chain.ts";
-import { keyName, type Naming } from "../entry-text.ts";
-import { STACK_MESSAGES } from "../messages.ts";
+import { keyName, namesakeOf, type Naming } from "../entry-text.ts";
 import { requestOf, revokedLease } from "../write-chain.ts";
 import type { GlyphName } from "./glyphs.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
@@ -33,9 +32,10 @@ export function entryWords(entry: Meaning, naming: Naming): EntryWords | null {
 
 /** A lock's key is called after its owner, and a key for which the clients compete after the client that asked. */
 function subjectOf(entry: Meaning, naming: Naming): string {
-  const { owner, client, keys } = entry;
+  const { client, keys } = entry;
+  const namesake = namesakeOf(entry, naming);
+  if (namesake !== null) return naming.nameOf(namesake);
   const name = keyName(entry, naming);
-  if (owner !== null && name === STACK_MESSAGES[naming.lang].keyOf(naming.nameOf(owner))) return naming.nameOf(owner);
   const [key] = keys;
   const isShared = key === undefined || (naming.lock !== null && key.endsWith(naming.lock));
   if (isShared && client !== null) return naming.nameOf(client);

@@ -94,7 +94,7 @@ export function keyFace(
   return {
     ...key,
     letter,
-    ownName: name === stack.keyOf(letter) ? "" : name,
+    ownName: key.isOwners ? "" : name,
     ...leaseFace(lease, at, lang),
     label: `${name}: ${facts.filter(Boolean).join(", ")}`,
   };

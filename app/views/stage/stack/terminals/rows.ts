@@ -1,9 +1,9 @@
 /** The store as a list: the keys in their order, the terminals' queues, and the leases and watches that have no key. */
 import { etcdClientName, type EtcdView, isTerminal, type KeyView, watchCovers } from "../../../../../engine/index.ts";
-import { leaderId } from "../../../../shared/view/facts.ts";
 import { currentStep } from "../chain.ts";
 import { isApplied } from "../entry-text.ts";
 import { leaseModel, leaseText } from "../key-model.ts";
+import { latestLeader } from "../member-store.ts";
 import { STACK_MESSAGES } from "../messages.ts";
 import type { GlyphName } from "../picture/glyphs.ts";
 import type { Scene } from "../picture/scene.ts";
@@ -135,7 +135,7 @@ export function rowFace(row: Row, { keys }: KeyList, { view, model, language }: 
   const { value = "", revision = null, lease: attached = null } = key?.changes.at(-1) ?? {};
   const leaseId = is === "lease" ? id : attached;
   const owner = store.leases.get(leaseId ?? "")?.grantedTo;
-  const lease = leaseId === null ? null : leaseModel(leaseId, store.leases.get(leaseId), leaderId(view) !== null);
+  const lease = leaseId === null ? null : leaseModel(leaseId, store.leases.get(leaseId), latestLeader(view) !== null);
   const isWatchable = is !== "lease" && is !== "queue" && is !== "hint";
   const watches = activeWatches(store).filter(({ target }) => isWatchable && watchCovers(target, id));
   const watchers = [...new Set(watches.map(({ client }) => etcdClientName(store, client)))].join(", ");
