@@ -15,13 +15,20 @@ import { SITE } from "./site.ts";
 export { expect };
 
 export const test = base.extend<
-  { readonly faultless: void; readonly frameClock: FrameClock | null },
+  { readonly faultless: void; readonly frameClock: FrameClock | null; readonly hasInter: boolean | null },
   { readonly prefixed: string }
 >({
   frameClock: [FEW_FRAMES, { option: true }],
-  async context({ context, frameClock }, use, { file }) {
+  /** Null leaves the font to the page, except in the layout tests. */
+  hasInter: [null, { option: true }],
+  async context({ context, frameClock, hasInter }, use, { file }) {
     // A first visit on a slow network has the system's font, which is the wider one here.
-    if (basename(dirname(file)) === "layout") await context.addInitScript("document.fonts.add = () => {}");
+    const hasSystemFont = hasInter === null ? basename(dirname(file)) === "layout" : !hasInter;
+    if (hasSystemFont) await context.addInitScript("document.fonts.add = () => {}");
+    // A font that arrives late is not used, so the test gives it the time that it needs.
+    if (hasInter === true)
+      await context.addInitScript(`localStorage.setItem("lockstep.font", "cached");
+        FontFace = class extends FontFace { constructor(name, url, more) { super(name, url, { ...more, display: "block" }); } }`);
     if (frameClock !== null) await context.addInitScript(installClock, frameClock);
     await use(context);
   },

@@ -47,7 +47,7 @@ test("the picture comes with the HTML, where the live one will be, and keeps a c
   await page.route(/assets\/.*\.js/, (route) => late.then(() => route.continue()));
   await page.goto("/", { waitUntil: "commit" });
   await expect(page.getByText("A holds the lock.")).toBeVisible();
-  const disc = page.locator("[data-crashes=n1] > circle").first();
+  const disc = page.locator("[data-crashes=n1] > rect").first();
   const still = (await disc.boundingBox())!;
   await disc.click();
   arrive();

@@ -18,11 +18,14 @@ test("five offered clicks lose an update, and then fencing refuses the same writ
   await click(/^Let [A-C] write$/);
   await expect(counter).toHaveAttribute("data-incident", "stale");
   await expect(headline).toContainText(/[A-C] overwrote [A-C]’s update/);
-  const lost = await counter.locator("[data-fate=stale] small").last().innerText();
+  const lost = await counter
+    .locator("[data-fate=stale]")
+    .getByText(/^token/)
+    .innerText();
   expect(lost).toMatch(/^token \d+$/);
 
   await counter.getByRole("button", { name: "Go back and fence writes" }).click();
   await expect(counter).toHaveAttribute("data-incident", "refused");
-  await expect(counter.locator("[data-fate=refused] small")).toHaveText(lost);
+  await expect(counter.locator("[data-fate=refused]").getByText(/^token/)).toHaveText(lost);
   await expect(page.getByRole("status").first()).toContainText(/refused [A-C]’s write/);
 });

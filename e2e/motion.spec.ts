@@ -55,7 +55,7 @@ test("a pause stills every animation, and a seek or a resize leaves no token beh
   });
   await expect.poll(animations(page)).toBe(0);
   await page.setViewportSize({ width: 390, height: 800 });
-  await expect(token(page, "copy").locator("p")).toBeInViewport({ ratio: 1 });
+  await expect(token(page, "copy").locator("i")).toBeInViewport({ ratio: 1 });
   await page.getByRole("slider").press("Home");
   await expect(page.locator("[data-token], [data-trail]")).toHaveCount(0);
 });

@@ -86,7 +86,7 @@ test("an entry is followed by keyboard through its stages, and the view travels"
   await expect(page.locator("[data-key][data-marked]")).toHaveAccessibleName(/^A’s key/);
   await expectEntries(page, /^[^;]*A’s lease[^;]*; [^;]*A’s key[^;]*$/, "[data-log=n1] [data-ring=marked]");
   await button(page, "Follow A").press("Enter");
-  const stage = page.getByRole("list", { name: /^Entry \d/ }).locator("[aria-current=step] span");
+  const stage = page.getByRole("list", { name: /^Entry \d/ }).locator("[aria-current=step] > span:last-of-type");
   await expect(async () => {
     await page.keyboard.press("ArrowRight");
     await expect(page.locator("[data-entry]:not([data-committed])")).toHaveCount(1, { timeout: 300 });

@@ -12,7 +12,7 @@ async function watchSteps(page: Page) {
     const seen = { steps: [] as string[], contradictions: [] as string[] };
     const look = () => {
       const current = document.querySelector("[data-chain] [data-state=now]");
-      const number = current?.querySelector("b")?.textContent;
+      const number = current?.querySelector("[data-text]")?.textContent;
       const step = `${current?.parentElement?.dataset["chain"]} ${number}`;
       if (current && seen.steps.at(-1) !== step) seen.steps.push(step);
       const hasCandidate = document.querySelector("[data-member][aria-label*=': candidate']") !== null;

@@ -43,6 +43,8 @@ for (const [view, tag] of [
     await button(page.locator("[data-panel=console]"), "t1").click();
     await page.locator("#console-line").press("Control+c");
     await expect(page.getByRole("heading", { name: "t2 holds the lock m." })).toBeVisible();
+    // A pause in the middle of t1's expiry would keep that in the headline.
+    await expect(page.locator("[data-row=lease]")).toHaveCount(0);
     await button(page, "Pause").click();
     await button(page.locator("[data-panel=console]"), "t2").click();
     await button(page, isPicture ? "Menu of t2" : "Faults of t2").click();

@@ -32,6 +32,9 @@ export const STATES = {
   discovery: "run program=etcd-uses-published; at 2",
   optimistic: "run program=optimistic-published; at 0.5",
   kubernetes: "run program=kube-lease-published; at 3",
+  "typed-put": "run etcd; at 2; type put greeting hello; at 2.3",
+  "typed-lease": "run etcd; at 2; type lease grant 60; at 3; type lock door; at 4",
+  "typed-stuck": "run etcd; at 2; crash n1 n2; type put greeting hello; at 4",
 } as const;
 
 export type StateName = keyof typeof STATES;

@@ -1,5 +1,6 @@
 /** At each moment of the stack's transcripts, the page, a story and an exported image say the same. */
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
+import { STATES } from "../../../e2e/layout/states.ts";
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import { hopSpans, layOut, timeScaleOf } from "../../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
@@ -12,13 +13,14 @@ import { viewAt } from "../../shared/view/replayed.ts";
 import { headlineOf } from "../../views/stage/headline/headline.ts";
 import { stated } from "../../views/stage/headline/stated.ts";
 import { hopsOf } from "../../views/stage/stack/hops.ts";
-import { cardFaces } from "../../views/stage/stack/picture/card-faces.ts";
-import { logFaces } from "../../views/stage/stack/picture/cell-faces.ts";
-import { memberFaces } from "../../views/stage/stack/picture/member-faces.ts";
+import { cardContents } from "../../views/stage/stack/picture/card-content.ts";
+import { logContents } from "../../views/stage/stack/picture/cell-content.ts";
+import { memberContents } from "../../views/stage/stack/picture/member-content.ts";
 import { stackModel } from "../../views/stage/stack/stack-model.ts";
 import { describeStack, playTranscript, ScriptedRun, TRANSCRIPTS } from "../../views/stage/stack/testing.ts";
 import { framesOf, imageAt, lacksHops, plainClip, STILL_SECONDS } from "./clip.ts";
-import { NARROW } from "./draw/frame.ts";
+import { type ImageFrame, NARROW } from "./draw/frame.ts";
+import type { Appearance } from "./draw/style.ts";
 
 await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 
@@ -63,7 +65,7 @@ it.each(TRANSCRIPTS)("$name", async ({ text }) => {
       const replayed = viewAt(replay, at);
       expect(describeStack(replayed, lang)).toEqual(page);
       expect(hopsOf(replayed)).toEqual(hopsOf(view));
-      expect(memberFaces(replayed, null, lang)).toEqual(memberFaces(view, null, lang));
+      expect(memberContents(replayed, null, lang)).toEqual(memberContents(view, null, lang));
     }
 
     const svg = imageAt(clip, at, { lang, theme: "light" });
@@ -71,21 +73,52 @@ it.each(TRANSCRIPTS)("$name", async ({ text }) => {
     const { title, detail } = stated(headlineOf(view, language, { chain }), lang);
     expect(wordsIn(svg)).toContain(title.replaceAll(/\s/g, " "));
     expect(wordsIn(svg)).toContain(detail.slice(0, 40).replaceAll(/\s/g, " "));
-    for (const { name, says, token } of view.lab && cards.length <= 3 ? cardFaces(view, view.lab, cards, lang) : []) {
+    for (const { name, says, token } of view.lab && cards.length <= 3
+      ? cardContents(view, view.lab, cards, lang)
+      : []) {
       // Only the sentence about an old key is too long for a card.
       expect(partOf(svg, "card", name)).toContain(says[0]!.replace(/^I’m waiting for (?=.*old key)/, ""));
       expect(partOf(svg, "card", name)).toContain(token ?? "");
     }
     // A narrow card has no room for its revision.
     for (const { revision } of Math.max(cards.length, keys.length) <= 3 ? keys : [])
-      expect(wordsIn(svg)).toContain(`rev ${revision}`);
+      expect(wordsIn(svg)).toMatch(new RegExp(`rev(ision)? ${revision}`));
     expect(view.lab === null || svg.includes("data-key=")).toBe(view.lab === null || keys.length > 0);
     const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
-    for (const { id, cells } of logFaces(view, last, 1, language))
+    // The counter's card covers the logs.
+    for (const { id, cells } of svg.includes("data-incident") ? [] : logContents(view, last, 1, language))
       for (const { verb, name } of cells)
         expect(partOf(svg, "log", id)).toMatch(new RegExp(`(${verb.join("|")}) ${name}`));
-    expect(imageAt(clip, at, { lang, theme: "dark" }, NARROW).match(/data-member=/g)).toHaveLength(view.members.size);
+    const narrow = imageAt(clip, at, { lang, theme: "dark" }, NARROW);
+    expect(narrow.match(/data-member=/g) ?? []).toHaveLength(narrow.includes("data-incident") ? 0 : view.members.size);
     return page;
+  });
+});
+
+describe("golden images", () => {
+  const DARK_CHINESE = { lang: "zh-CN", theme: "dark" } as const;
+  const imageOf = async (script: string, ...look: [Appearance, ImageFrame?]) => {
+    const { clip, span } = clipOf(await ScriptedRun.of(script));
+    return imageAt(clip, span.to, ...look);
+  };
+
+  it.each([
+    ["one-way", () => imageOf("run; at 0.9; slow-disk n2; cut-one-way n1 n3; at 0.95", LIGHT)],
+    ["believers", () => imageOf(STATES.believers, LIGHT)],
+    ["lost-update", () => imageOf(STATES["txn-lost"], DARK_CHINESE, NARROW)],
+    ["terminal", () => imageOf(STATES["typed-lease"], LIGHT)],
+  ])("%s", async (name, draw) => {
+    await expect(`${(await draw()).replaceAll("><", ">\n<")}\n`).toMatchFileSnapshot(`golden/stack-${name}.svg`);
+  });
+
+  it.each([
+    ["run; at 0.9; cut-one-way n1 n3; at 0.95", 'data-glyph="arrow"', 'data-glyph="gap"'],
+    ["run; at 0.9; cut n1 n3; at 0.95", 'data-glyph="gap"', 'data-glyph="arrow"'],
+    ["run; at 0.9; slow-disk n2", 'data-glyph="disk"', "data-bracket"],
+    [STATES.believers, "data-bracket", 'data-glyph="disk"'],
+  ])("%s has %s", async (script, present, absent) => {
+    const svg = await imageOf(script, LIGHT);
+    expect([svg.includes(present), svg.includes(absent)]).toEqual([true, false]);
   });
 });
 

@@ -10,7 +10,7 @@ import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { CONTROL_MESSAGES } from "../../views/live/stack/messages.ts";
 import { LIVE_MESSAGES } from "../../views/live/stack/picture/messages.ts";
 import PictureView from "../../views/live/stack/picture/view.tsx";
-import { widthOf } from "../../views/stage/stack/picture/text-fit.ts";
+import { useRuler } from "../../views/stage/stack/picture/use-ruler.ts";
 import css from "./frame.module.css";
 
 const Problems = lazyPanel(() => import("../../views/live/cluster/panics.tsx"));
@@ -36,8 +36,9 @@ export default function PictureMain({ isInviting, tools, show }: Props) {
   const needsRecovery = useView(mayNeedRecovery) && !isStarting;
   const hasDisabledRules = useView((view) => view.settings.broken.length > 0);
   const link = useMemo(() => <a href={siteUrl(storyPath("whole-stack", lang))}>{tour}</a>, [lang, tour]);
+  const ruler = useRuler();
   const aside = {
-    width: widthOf(introduction, { size: 15 }),
+    width: ruler.roomFor(introduction, { size: 15 }),
     content: (
       <p>
         {introduction} {link}

@@ -1,5 +1,5 @@
 /** Reads a log entry's cell, or a key's card, and decides whether it is true. */
-import type { CellFace } from "../../../app/views/stage/stack/picture/cell-faces.ts";
+import type { CellContent } from "../../../app/views/stage/stack/picture/cell-content.ts";
 import type { TxnRequest } from "../../../engine/systems/etcd/core/api/messages.ts";
 import { letterOf } from "./rule.ts";
 import type { LogEntry, TrueMember, Truth } from "./truth.ts";
@@ -27,7 +27,7 @@ function writesOf({ success, failure }: TxnRequest): Write[] {
   ]);
 }
 
-export type Cell = Pick<CellFace, "verb" | "name" | "outcome">;
+export type Cell = Pick<CellContent, "verb" | "name" | "outcome">;
 
 /** The visible verb and name must be what the entry's request asks for. */
 export function isTrueName({ verb: [verb], name }: Cell, entry: LogEntry, truth: Truth, lock = ""): boolean {

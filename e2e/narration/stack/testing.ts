@@ -6,7 +6,7 @@ import { applyDelta, EMPTY_MIRROR } from "../../../app/shared/view/mirror.ts";
 import { linksOf } from "../../../app/views/stage/faults.ts";
 import { hasLock } from "../../../app/views/stage/lock/card-model.ts";
 import { storeOn } from "../../../app/views/stage/stack/member-store.ts";
-import { cardFaces } from "../../../app/views/stage/stack/picture/card-faces.ts";
+import { cardContents } from "../../../app/views/stage/stack/picture/card-content.ts";
 import { keyCardsOn, stackModel } from "../../../app/views/stage/stack/stack-model.ts";
 import type { Rng } from "../../../engine/base/rng.ts";
 import {
@@ -112,7 +112,7 @@ export class Watched {
     const { view, truth } = this;
     const { lab, etcd, at } = view;
     if (lab === null) return;
-    const faces = cardFaces(view, lab, stackModel(view, languageOf("en"))!.cards, "en");
+    const faces = cardContents(view, lab, stackModel(view, languageOf("en"))!.cards, "en");
     for (const { id, liveness, believes, state } of lab.clients) {
       const who = clientName(id);
       const { stamp, fault } = faces.find((face) => face.id === id)!;

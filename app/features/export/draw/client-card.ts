@@ -1,8 +1,6 @@
-/** A lock client's card, for every exported image. */
+/** A lock client's card, for the images that do not show the whole stack. */
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { centreOf } from "../../../views/stage/stack/picture/geometry.ts";
-import type { Wordings } from "../../../views/stage/stack/picture/text-fit.ts";
-import { fitting, glyph } from "./parts.ts";
 import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, twoLines } from "./text.ts";
 
@@ -17,17 +15,17 @@ export interface CardFrame {
 export interface CardDrawing extends CardFrame {
   readonly name: string;
   /** What the client believes. */
-  readonly says: Wordings;
+  readonly says: string;
   /** Whether that is so. */
-  readonly verdict?: string;
-  readonly hasPadlock?: boolean;
-  /** This stands beside the name: a fencing token, or the client's title. */
-  readonly label: string | null;
-  readonly fault: Wordings | null;
+  readonly verdict: string;
+  /** The client's title, which stands beside its name. */
+  readonly label: string;
+  readonly fault: string | null;
 }
 
 /** A card of this height has room for large text. */
 const TALL = 125;
+const INSET = 16;
 
 const hueOf = (style: DrawStyle, { isTrue }: CardFrame): string =>
   isTrue === undefined ? style["ink-2"] : isTrue ? style.keeping : style.danger;
@@ -53,56 +51,46 @@ export function drawCardFrame(style: DrawStyle, card: CardFrame, box: Rect): Sha
 }
 
 /** The name and the facts stand above the belief. */
-export function drawCard(style: DrawStyle, card: CardDrawing, box: Rect): Shapes {
-  const { says, verdict = "", hasPadlock = false, label, fault } = card;
-  const isTall = box.height >= TALL && card.verdict !== undefined;
-  const inset = isTall ? 16 : 10;
-  const side = isTall ? 36 : 30;
-  const badge = { x: box.x + inset, y: box.y + inset - 3, width: side, height: side };
+function drawCard(style: DrawStyle, card: CardDrawing, box: Rect): Shapes {
+  const { says, verdict, label, fault } = card;
+  const badge = { x: box.x + INSET, y: box.y + INSET - 3, width: 36, height: 36 };
   const middle = centreOf(badge).y;
-  const factsX = badge.x + side + (hasPadlock ? 24 : 7);
-  const factType = { size: isTall ? 15 : 13, bold: true, room: box.x + box.width - factsX - 4 };
-  const facts = [label, fault && fitting(fault, factType.size, factType.room, true)].filter((one) => one !== null);
-  const room = box.width - 2 * inset;
-  const below = badge.y + side;
+  const factsX = badge.x + badge.width + 7;
+  const factType = { size: 15, bold: true, room: box.x + box.width - factsX - 4 };
+  const facts = fault === null ? [label] : [label, fault];
+  const room = box.width - 2 * INSET;
+  const below = badge.y + badge.height;
   const lineAt = (fraction: number): number => below + fraction * (box.y + box.height - below);
   return [
     drawCardFrame(style, card, box),
     drawBadge(style, card, badge),
-    hasPadlock && glyph("lock", { x: factsX - 12, y: middle }, 17, hueOf(style, card)),
     facts.map((fact, i) =>
       text(fact, factsX, middle + (factType.size + 2) * (i - (facts.length - 1) / 2), {
         ...factType,
-        fill: fact === label ? hueOf(style, card) : style.danger,
+        fill: i === 0 ? hueOf(style, card) : style.danger,
       }),
     ),
-    text(fitting(says, 11, room, hasPadlock), badge.x, lineAt(isTall ? 0.3 : 0.42), {
-      size: isTall ? Math.min(29, box.width / 10) : 15,
-      bold: hasPadlock || isTall,
-      fill: style.ink,
+    text(says, badge.x, lineAt(0.3), { size: Math.min(29, box.width / 10), bold: true, fill: style.ink, room }),
+    twoLines(verdict, badge.x, lineAt(0.7), {
+      size: Math.min(18, 6 + box.width / 28),
+      bold: true,
+      fill: hueOf(style, card),
       room,
     }),
-    isTall &&
-      twoLines(verdict, badge.x, lineAt(0.7), {
-        size: Math.min(18, 6 + box.width / 28),
-        bold: true,
-        fill: hueOf(style, card),
-        room,
-      }),
   ];
 }
 
 /** Where cards are stacked and low, the belief stands beside the name, and the facts are left out. */
 export function drawCardOrRow(style: DrawStyle, card: CardDrawing, box: Rect): Shapes {
   if (box.height >= TALL) return drawCard(style, card, box);
-  const { says, verdict = "" } = card;
+  const { says, verdict } = card;
   const side = Math.min(32, box.height - 8);
   const { y } = centreOf(box);
   const type = { bold: true, room: box.width - 62, size: Math.min(21, box.height * 0.38) };
   return [
     drawCardFrame(style, card, box),
     drawBadge(style, card, { x: box.x + 10, y: y - side / 2, width: side, height: side }),
-    text(says[0] ?? "", box.x + 52, y - (verdict === "" ? 0 : type.size / 2), { ...type, fill: style.ink }),
+    text(says, box.x + 52, y - (verdict === "" ? 0 : type.size / 2), { ...type, fill: style.ink }),
     text(verdict, box.x + 52, y + type.size * 0.7, { ...type, size: type.size * 0.68, fill: hueOf(style, card) }),
   ];
 }

@@ -1,10 +1,8 @@
 /** One member's log, for every exported image. */
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { centreOf } from "../../../views/stage/stack/picture/geometry.ts";
-import type { GlyphName } from "../../../views/stage/stack/picture/glyphs.ts";
-import { glyph } from "./parts.ts";
 import type { DrawStyle } from "./style.ts";
-import { text, widthOf } from "./text.ts";
+import { text } from "./text.ts";
 
 export interface EntryDrawing {
   readonly box: Rect;
@@ -13,10 +11,6 @@ export interface EntryDrawing {
   readonly label: string;
   /** A smaller line above the label. */
   readonly heading: string | null;
-  /** It stands before the label. */
-  readonly sign?: GlyphName | null;
-  /** It stands on the corner. */
-  readonly outcome?: "tick" | "cross" | null;
   /** The colour of an outline that singles the entry out. */
   readonly outline?: string | null;
 }
@@ -36,25 +30,17 @@ export function drawLog(style: DrawStyle, { entries, remark: { words, box }, isS
 
 /** An entry that the member does not know to be committed is dashed. */
 function drawEntry(style: DrawStyle, entry: EntryDrawing, isSolid: boolean): Shapes {
-  const { box, term, isCommitted, label, heading, sign, outcome, outline } = entry;
+  const { box, term, isCommitted, label, heading, outline } = entry;
   const { x, y } = centreOf(box);
   const fill = isCommitted ? style.term(term, isSolid ? "color" : "wash") : style.raised;
   const ink = isCommitted && isSolid ? style["on-term"] : style.term(term, "ink");
   const edge = outline ?? (isCommitted ? null : ink);
   const size = Math.min(box.height * (heading === null ? 0.8 : 0.42), heading === null || isSolid ? 13 : 16);
-  const type = { size, bold: true, fill: ink, anchor: "middle", room: box.width - (sign ? 24 : 2) } as const;
-  const labelWidth = Math.min(type.room, widthOf(label, type));
+  const type = { size, bold: true, fill: ink, anchor: "middle", room: box.width - 2 } as const;
   const labelY = heading === null ? y : y + box.height / 5;
   return [
     rect(box, isSolid ? 4 : 8, fill, edge === null ? {} : stroke(edge, outline ? 2.5 : 1.5, !isCommitted && "5 4")),
     text(heading ?? "", x, y - box.height / 5, { ...type, size: size - 3, bold: false, room: box.width - 6 }),
-    sign && glyph(sign, { x: x - (labelWidth && labelWidth / 2 + 2), y: labelY }, 15, ink),
-    text(label, x + (sign ? 9 : 0), labelY, type),
-    outcome && drawOutcome(style, outcome, box, ink),
+    text(label, x, labelY, type),
   ];
-}
-
-function drawOutcome(style: DrawStyle, outcome: "tick" | "cross", { x, y, width }: Rect, ink: string): Shapes {
-  const disc = { x: x + width - 11, y: y - 6, width: 16, height: 16 };
-  return [rect(disc, 8, outcome === "cross" ? style.danger : ink), glyph(outcome, centreOf(disc), 13, style.raised)];
 }

@@ -77,8 +77,8 @@ function drawingOf({ strings }: DrawStyle, program: ProgramSnapshot, { replay, a
   return {
     name: clientName(id),
     label: strings.program(clientName(id)),
-    fault: liveness === "paused" ? [strings.roles.paused] : isCutOff ? [strings.split] : null,
-    says: [says],
+    fault: liveness === "paused" ? strings.roles.paused : isCutOff ? strings.split : null,
+    says,
     verdict,
     isTrue: isClaimTrue(program),
     isDown: isDown(liveness),

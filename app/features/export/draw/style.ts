@@ -1,15 +1,12 @@
 /** The language and colours of an exported image. The colours are the page's CSS tokens, converted to RGB. */
-import { convertOklabToRgb, serializeHex } from "culori/fn";
-import { present } from "../../../../engine/index.ts";
 import type { Localized } from "../../../../engine/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import { STORY_MESSAGES } from "../../../views/stage/words/messages.ts";
 import type { StoryStrings } from "../../../views/stage/words/strings.ts";
 import { COLOR_TOKENS, type ColorToken } from "../../../shared/styles/color-tokens.ts";
-import tokens from "../../../shared/styles/tokens.css?raw";
 import { escapeXml, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
-import { termHue } from "../../../shared/draw/term-hue.ts";
+import { rgbOf } from "./colors.ts";
 
 export interface Appearance {
   readonly lang: Lang;
@@ -22,39 +19,23 @@ export interface DrawStyle extends Readonly<Record<ColorToken, string>> {
   /** Picks this language's text, without line breaks. */
   readonly of: (both: Localized) => string;
   readonly term: (term: number, shade?: "color" | "wash" | "ink") => string;
+  /** Converts a colour that is written in CSS. `term` gives `--term-ink` and its like their hue. */
+  readonly rgbOf: (color: string, term?: number) => string;
 }
 
 /** The fill for a false belief, such as a client that wrongly thinks it holds the lock. */
 export const HATCHING = "url(#hatching)";
 
 export function drawStyleOf({ lang, theme }: Appearance): DrawStyle {
-  const colors = Object.fromEntries(COLOR_TOKENS.map((name) => [name, rgbOf(tokenValue(name), theme)]));
+  const colors = Object.fromEntries(COLOR_TOKENS.map((name) => [name, rgbOf(`var(--${name})`, theme)]));
   return {
     ...(colors as Record<ColorToken, string>),
     lang,
     strings: STORY_MESSAGES[lang],
     of: (text) => oneLine(localize(text, lang)),
-    term: (term, shade = "color") =>
-      rgbOf(tokenValue(`term-${shade}`).replaceAll("var(--term-hue)", String(termHue(term))), theme),
+    term: (term, shade = "color") => rgbOf(`var(--term-${shade})`, theme, term),
+    rgbOf: (color, term) => rgbOf(color, theme, term),
   };
-}
-
-const TOKENS = new Map(
-  Array.from(tokens.matchAll(/--([\w-]+):\s*([^;]+)/g), ([, name, value]) => [name, value] as const).toReversed(),
-);
-
-/** Reads a token's first declaration. Later ones are for forced colours. */
-function tokenValue(name: string): string {
-  const value = present(TOKENS.get(name), `the token --${name}`);
-  const other = /^var\(--([\w-]+)\)$/.exec(value)?.[1];
-  return other === undefined ? value : tokenValue(other);
-}
-
-function rgbOf(lightDark: string, theme: Appearance["theme"]): string {
-  const numbers = (lightDark.match(/[\d.]+/g) ?? []).map(Number);
-  const [percent = 0, chroma = 0, degrees = 0] = numbers.slice(theme === "light" ? 0 : 3);
-  const hue = (degrees * Math.PI) / 180;
-  return serializeHex(convertOklabToRgb({ l: percent / 100, a: chroma * Math.cos(hue), b: chroma * Math.sin(hue) }));
 }
 
 /** resvg does not know `system-ui`, misreads quoted names, and falls back to any font that has a missing glyph. */

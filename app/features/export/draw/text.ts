@@ -1,5 +1,6 @@
 /** Fits SVG text into a width. The viewer's font cannot be measured, so widths are estimated for a wide one. */
 import { escapeXml, tag } from "../../../shared/draw/svg.ts";
+import { Ruler } from "../../../views/stage/stack/picture/text-fit.ts";
 
 export interface TextStyle {
   readonly size: number;
@@ -10,6 +11,10 @@ export interface TextStyle {
   /** The available width. Longer text is shrunk, and then truncated. */
   readonly room?: number;
 }
+
+export const MONO_FAMILIES = "Menlo, Consolas, DejaVu Sans Mono, monospace";
+/** How far the baseline lies below the middle of a line, in ems. */
+export const BASELINE = 0.35;
 
 const FONT_SCALE_MIN = 0.7;
 const WIDTHS: readonly (readonly [RegExp, number])[] = [
@@ -29,6 +34,10 @@ export function widthOf(content: string, { size, bold, mono }: Omit<TextStyle, "
   return ems * size;
 }
 
+export const IMAGE_RULER = new Ruler((content, { weight = 400, isMono = false }) =>
+  widthOf(content, { size: 1, bold: weight >= 600, mono: isMono }),
+);
+
 /** @param y the vertical centre of the line */
 export function text(content: string, x: number, y: number, type: TextStyle): string {
   if (content === "") return "";
@@ -39,9 +48,9 @@ export function text(content: string, x: number, y: number, type: TextStyle): st
   const face = {
     "font-size": size,
     "font-weight": bold === true && 700,
-    "font-family": mono === true && "Menlo, Consolas, DejaVu Sans Mono, monospace",
+    "font-family": mono === true && MONO_FAMILIES,
   };
-  return tag("text", { x, y: y + size * 0.35, fill, ...face, "text-anchor": anchor }, escapeXml(shown));
+  return tag("text", { x, y: y + size * BASELINE, fill, ...face, "text-anchor": anchor }, escapeXml(shown));
 }
 
 /** Breaks text into lines that fit the width: at spaces, between Chinese characters, or inside a word that is too long. */

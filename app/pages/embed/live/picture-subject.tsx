@@ -6,7 +6,7 @@ import { useSize } from "../../../shared/ui/use-size.ts";
 import { ViewSwitch } from "../../../views/live/sandbox/view-switch.tsx";
 import { heightFor } from "../../../views/live/stack/picture/measures.ts";
 import PictureView from "../../../views/live/stack/picture/view.tsx";
-import { widthOf } from "../../../views/stage/stack/picture/text-fit.ts";
+import { useRuler } from "../../../views/stage/stack/picture/use-ruler.ts";
 import { FullPageLink, PlayButton, StageViewport, useTitle } from "../frame.tsx";
 import { canType } from "../options.ts";
 import { useFrame, useShows } from "../state.ts";
@@ -24,8 +24,9 @@ export default function PictureSubject({ hasTransport }: { readonly hasTransport
   const { act = "all" } = options;
   const canAct = act === "all";
   const hasLink = useShows("open");
+  const ruler = useRuler();
   const aside = {
-    width: widthOf(title, { size: 13, isBold: true }),
+    width: ruler.roomFor(title, { size: 13, weight: 700 }),
     content: (
       <p className={css["title"]} aria-hidden>
         {title}

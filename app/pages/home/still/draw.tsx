@@ -1,19 +1,20 @@
 /** Draws the home page's opening moment at build time. `show.ts` puts it on the page until the scripts have arrived. */
 import { renderToStaticMarkup } from "react-dom/server";
 import { present } from "../../../../engine/index.ts";
-import { drawScene } from "../../../features/export/draw/stack/picture.ts";
+import { paintFaces } from "../../../features/export/draw/stack/paint.ts";
 import { type DrawStyle, drawStyleOf } from "../../../features/export/draw/style.ts";
+import { IMAGE_RULER } from "../../../features/export/draw/text.ts";
 import { stackHead } from "../../../features/export/headline.ts";
 import { languageOf } from "../../../i18n/language.ts";
 import type { Opening } from "../../../playback/live/opening.ts";
 import { tag } from "../../../shared/draw/svg.ts";
-import { COLOR_TOKENS } from "../../../shared/styles/color-tokens.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";
 import { HEADER_MESSAGES } from "../../../views/header/messages.ts";
 import { SiteHeader } from "../../../views/header/site-header.tsx";
 import { FRAME_MESSAGES } from "../../../views/live/sandbox/messages.ts";
 import { layoutOf, type Room } from "../../../views/stage/stack/picture/layout.ts";
-import { countsOf, type Scene, sceneOf } from "../../../views/stage/stack/picture/scene.ts";
+import { type Scene, sceneOf } from "../../../views/stage/stack/picture/scene.ts";
+import { countsOf } from "../../../views/stage/stack/picture/scene-content.ts";
 import { stackModel } from "../../../views/stage/stack/stack-model.ts";
 import { placeIn } from "./room.ts";
 
@@ -27,11 +28,7 @@ const WINDOWS: readonly Room[] = [
 ];
 
 /** The colours are the page's own, so one drawing serves both themes. The opening has only one term. */
-const STYLE: DrawStyle = {
-  ...drawStyleOf({ lang: "en", theme: "light" }),
-  ...Object.fromEntries(COLOR_TOKENS.map((name) => [name, `var(--${name})`])),
-  term: (_, shade = "color") => `var(--term-${shade})`,
-};
+const STYLE: DrawStyle = { ...drawStyleOf({ lang: "en", theme: "light" }), rgbOf: (color) => color };
 
 function sceneIn(window: Room, { update }: Opening): Scene {
   const language = languageOf("en");
@@ -39,16 +36,16 @@ function sceneIn(window: Room, { update }: Opening): Scene {
   const lab = present(view.lab, "a lock");
   const model = present(stackModel(view, language), "a run on etcd");
   const layout = layoutOf(placeIn(window).room, countsOf(view, lab));
-  return sceneOf({ view, model, layout, language }, lab, { chain: null, hops: [] });
+  return sceneOf({ view, model, layout, language, ruler: IMAGE_RULER }, lab, { chain: null, hops: [] });
 }
 
 /** Only the live picture has the attributes by which scripts and tests find its parts. */
 function drawingOf(scene: Scene): string {
   const { width, height, log } = scene.layout;
   const frame = { viewBox: `0 0 ${width} ${height}`, preserveAspectRatio: "none", "aria-hidden": "true" };
-  return tag("svg", { ...frame, "data-columns": log.columns }, drawScene(STYLE, { scene, incident: null }, []))
+  return tag("svg", { ...frame, "data-columns": log.columns }, paintFaces(STYLE, scene.faces))
     .replaceAll(" data-member=", " data-crashes=")
-    .replaceAll(/ data-(?:card|key|log)="[^"]*"/g, "");
+    .replaceAll(/ data-(?:card|key|log|glyph)="[^"]*"/g, "");
 }
 
 export function stillTemplate(opening: Opening): string {

@@ -1,11 +1,13 @@
 import { etcdClientName, type EtcdView } from "../../../../engine/index.ts";
-import { useLang } from "../../../i18n/store.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
+import { keyFace } from "../../stage/stack/picture/faces/key.ts";
 import { KeyCard } from "../../stage/stack/picture/key-card.tsx";
 import { PICTURE_MESSAGES } from "../../stage/stack/picture/messages.ts";
 import picture from "../../stage/stack/picture/picture.module.css";
-import { keyFace } from "../../stage/stack/picture/store-face.ts";
+import { keyContent } from "../../stage/stack/picture/store-content.ts";
 import { pointStyle, rem } from "../../stage/stack/picture/style.ts";
+import { useRuler } from "../../stage/stack/picture/use-ruler.ts";
 import { queueCards, queueName, queuesOf } from "../../stage/stack/queues.ts";
 import { useRoom } from "../../stage/stack/use-room.ts";
 import css from "./controls.module.css";
@@ -16,7 +18,9 @@ const RANK_HEIGHT = 18;
 
 /** The keys of each lock and election that a terminal has joined, in their order. */
 export default function QueueCards({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView }) {
-  const lang = useLang();
+  const language = useLanguage();
+  const { lang } = language;
+  const ruler = useRuler();
   const [measure, room] = useRoom();
   const space = room.width * 16 - 32;
   const places = Math.max(2, Math.floor(space / (CARD.least + CARD.gap)));
@@ -45,9 +49,11 @@ export default function QueueCards({ view, etcd }: { readonly view: Mirror; read
                 {shown.map((key, place) => (
                   <KeyCard
                     key={key.id}
-                    face={keyFace(key, view.at, lang, (id) => etcdClientName(etcd, id))}
-                    box={boxAt(place)}
-                    at={view.at}
+                    face={keyFace(
+                      { view, language, ruler },
+                      keyContent(key, view.at, lang, (id) => etcdClientName(etcd, id)),
+                      boxAt(place),
+                    )}
                     lang={lang}
                   />
                 ))}

@@ -17,16 +17,12 @@ import { type Incident, incidentOf, isFresh } from "./picture/incident.ts";
 import { layoutOf, type Room } from "./picture/layout.ts";
 import { protectedResource } from "./picture/resource.ts";
 import { boxAt, laneAt } from "./picture/routes.ts";
-import { countsOf, type Scene, sceneOf } from "./picture/scene.ts";
+import { type Scene, sceneOf } from "./picture/scene.ts";
+import { countsOf } from "./picture/scene-content.ts";
+import type { Ruler } from "./picture/text-fit.ts";
 import type { ShownHead } from "./shown-head.ts";
 import { stackModel } from "./stack-model.ts";
-import {
-  byLastCommand,
-  terminalLayout,
-  type TerminalOptions,
-  type TerminalScene,
-  terminalSceneOf,
-} from "./terminals/scene.ts";
+import { byLastCommand, terminalLayout, type TerminalScene, terminalSceneOf } from "./terminals/scene.ts";
 
 export interface ReplayMoment {
   readonly replay: Replay;
@@ -52,12 +48,7 @@ export function isInBeat({ timeScale, playbackTime, at, playing }: Omit<ReplayMo
   return at === from && to === from + BEAT && speedChange === "slow" && part < BEAT_OVER && (playing || part > 0);
 }
 
-export function replayedScene(
-  moment: ReplayMoment,
-  room: Room,
-  language: Language,
-  options: Pick<TerminalOptions, "measure"> = {},
-): ReplayedScene {
+export function replayedScene(moment: ReplayMoment, room: Room, language: Language, ruler: Ruler): ReplayedScene {
   const { replay, timeScale, playbackTime, at, playing, head } = moment;
   const { hides = [], showsEveryWrite = head?.showsEveryWrite } = moment.scene ?? {};
   const view = viewAt(replay, at, isInBeat(moment));
@@ -80,10 +71,10 @@ export function replayedScene(
       view,
       terminalsOf(store).find(({ id }) => id === last),
     );
-    return { scene: terminalSceneOf({ view, model, layout, language }, store, { ...cause, ...options }), incident };
+    return { scene: terminalSceneOf({ view, model, layout, language, ruler }, store, cause), incident };
   }
-  const scene = sceneOf({ view, model, layout: layoutOf(room, countsOf(view, lab)), language }, lab, cause);
-  return { scene: hides.includes("lock") ? { ...scene, wires: [], places: new Map() } : scene, incident };
+  const layout = layoutOf(room, countsOf(view, lab));
+  return { scene: sceneOf({ view, model, layout, language, ruler }, lab, cause, hides), incident };
 }
 
 /** The box of the part that a caption points at. The names are those of `highlightsOf`. */

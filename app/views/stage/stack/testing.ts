@@ -26,10 +26,10 @@ import { statedSteps } from "../headline/stated.ts";
 import { currentStep } from "./chain.ts";
 import { chainOf } from "./chains.ts";
 import { leaseText } from "./key-model.ts";
-import { logFaces } from "./picture/cell-faces.ts";
-import { memberFaces } from "./picture/member-faces.ts";
+import { logContents } from "./picture/cell-content.ts";
+import { memberContents } from "./picture/member-content.ts";
 import { stackModel } from "./stack-model.ts";
-import { keyListOf, rowFace } from "./terminals/rows.ts";
+import { keyListOf, rowContent } from "./terminals/rows.ts";
 
 const HOME = storyNamed("lock-queue")!.spec.config.lab!;
 
@@ -146,10 +146,10 @@ export function describeStack(view: Mirror, lang: Lang): string[] {
   const { cards, keys, chain, steps } = model;
   const source = { view, model, language, chain };
   const list = keyListOf(source);
-  const rows = list.rows.map((row) => `${list.changed.has(row.id) ? "→" : "-"} ${rowFace(row, list, source).label}`);
+  const rows = list.rows.map((row) => `${list.changed.has(row.id) ? "→" : "-"} ${rowContent(row, list, source).label}`);
   const headline = headlineOf(view, language, { chain });
   const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
-  const members = memberFaces(view, chain, lang);
+  const members = memberContents(view, chain, lang);
   const queue = keys
     .slice(0, 3)
     .map(({ name, rank, lease }) => `${name}, ${rank}, ${leaseText(lease, view.at, lang, true)[0]}`);
@@ -162,7 +162,7 @@ export function describeStack(view: Mirror, lang: Lang): string[] {
       .slice(0, 3)
       .map(({ id, card, where }) => `${clientName(id)}: ${[...card.text, where && `(${where})`].join(" ")}`),
     ...(view.lab === null ? rows : [`keys: ${queue.join("; ")}`]),
-    ...logFaces(view, last - 1, 2, language).map(({ id, cells }, i) => {
+    ...logContents(view, last - 1, 2, language).map(({ id, cells }, i) => {
       const words = cells.map(({ index, isCommitted, verb, name, outcome }) =>
         `${index}${isCommitted ? "" : "?"} ${verb[0]} ${name} ${outcome === null ? "" : OUTCOMES[outcome]}`.trim(),
       );

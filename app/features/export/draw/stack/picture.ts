@@ -1,9 +1,13 @@
-/** Draws the whole stack for an exported image, from the page's own scene and layout. */
+/** Draws the whole stack for an exported image, from the page's own scene. */
 import { languageOf } from "../../../../i18n/language.ts";
 import { rect, type Shapes, stroke, tag } from "../../../../shared/draw/svg.ts";
-import type { Chain } from "../../../../views/stage/stack/chain.ts";
+import { keyCount } from "../../../../views/live/panels/etcd/keyspace.ts";
+import { wordedLine } from "../../../../views/live/panels/etcd/shell-messages.ts";
+import { incidentFace } from "../../../../views/stage/stack/picture/faces/incident.ts";
+import { stepsFace, stepsRoom } from "../../../../views/stage/stack/picture/faces/steps.ts";
+import { tokenFaces } from "../../../../views/stage/stack/picture/faces/token.ts";
 import type { Room } from "../../../../views/stage/stack/picture/layout.ts";
-import { trailOf } from "../../../../views/stage/stack/picture/trail-model.ts";
+import type { Scene } from "../../../../views/stage/stack/picture/scene.ts";
 import {
   highlightBox,
   type ReplayedScene,
@@ -11,19 +15,18 @@ import {
   type ReplayMoment,
 } from "../../../../views/stage/stack/replayed-scene.ts";
 import type { Head } from "../../../../views/stage/stack/shown-head.ts";
+import { stillList, stillScreen } from "../../../../views/stage/stack/terminals/still.ts";
 import { stackHead } from "../../headline.ts";
 import type { ImageFrame } from "../frame.ts";
 import type { DrawStyle } from "../style.ts";
-import { text, widthOf } from "../text.ts";
-import { drawClients, drawIncident, drawKeys } from "./lock.ts";
-import { drawLanes, drawLogs, drawMembers } from "./members.ts";
-import { drawKeyList, drawTerminals } from "./terminals.ts";
-import { drawBreaks, drawLinks, drawNumber, drawTokens, drawTrail } from "./travel.ts";
+import { IMAGE_RULER } from "../text.ts";
+import { paintFaces } from "./paint.ts";
 
 /** A wide image is laid out at 1040 by 546. A narrow one is scaled down further, until its least height fits. */
 const SCALE = 800 / 1_040;
 /** The numbered steps stand above the picture. */
 const STEPS_HEIGHT = 24;
+const STEPS_SIZE = 14;
 
 interface Drawn {
   readonly shapes: Shapes;
@@ -39,9 +42,7 @@ export function drawStack(
   const top = moment.scene === undefined ? STEPS_HEIGHT : 0;
   const roomAt = (scale: number): Room => ({ width: inside.width / scale, height: inside.height / scale - top });
   const sceneAt = (scale: number): ReplayedScene =>
-    replayedScene(moment, roomAt(scale), languageOf(style.lang), {
-      measure: (words, { size, isBold = false }) => widthOf(words, { size, bold: isBold }),
-    });
+    replayedScene(moment, roomAt(scale), languageOf(style.lang), IMAGE_RULER);
   let scale = SCALE;
   let replayed = sceneAt(scale);
   // A smaller scale gives more width too, and with it sometimes another layout.
@@ -62,49 +63,30 @@ export function drawStack(
   const shapes = tag(
     "g",
     { transform: `translate(${inside.x} ${inside.y}) scale(${scale.toFixed(4)}) translate(0 ${top})` },
-    head && drawSteps(style, scene.chain?.kind, head.steps, scene.layout.width),
-    drawScene(style, replayed, moment.scene?.hides ?? []),
+    head && drawSteps(style, scene, head.steps),
+    paintFaces(style, stillFaces(replayed)),
     outline && rect(outline, 16, "none", { ...stroke(style.accent, 3), "data-highlighted": highlight }),
   );
   return { shapes, head };
 }
 
-export function drawScene(style: DrawStyle, { scene, incident }: ReplayedScene, hides: readonly string[]): Shapes {
-  const trail = trailOf(scene);
-  return [
-    drawLanes(style, scene),
-    drawLinks(style, scene),
-    drawTrail(style, trail),
-    drawMembers(style, scene),
-    drawLogs(style, scene),
-    drawBreaks(style, scene),
-    "terminals" in scene
-      ? [drawTerminals(style, scene), drawKeyList(style, scene)]
-      : [!hides.includes("lock") && drawClients(style, scene), !hides.includes("keys") && drawKeys(style, scene)],
-    trail?.numbers.map(({ n, isFailed, ...point }) =>
-      drawNumber(style, n, point, isFailed ? style.danger : style.cause),
-    ),
-    incident ? drawIncident(style, scene, incident) : drawTokens(style, scene),
+/** All that an image shows of a scene, from the bottom to the top. */
+export function stillFaces({ scene, incident }: ReplayedScene): readonly unknown[] {
+  const { numbers, ...layers } = scene.faces;
+  const terminals = "console" in scene && [
+    scene.console,
+    scene.console.terminals.map((face) => stillScreen(scene, face, (line) => wordedLine(line, scene.language.lang))),
+    stillList(scene, keyCount(scene.model.store.etcd)),
   ];
+  return [layers, terminals, numbers, incident ? incidentFace(scene, incident) : tokenFaces(scene)];
 }
 
-/** Where their words do not all fit, only the current step has them. */
-function drawSteps(style: DrawStyle, kind: Chain["kind"] | undefined, steps: Head["steps"], room: number): Shapes {
-  const current = steps.find(({ state }) => state !== "done") ?? steps.at(-1);
-  const spanOf = (words: string): number => 26 + (words === "" ? 0 : widthOf(words, { size: 14 }) + 12);
-  const hasAllWords = steps.reduce((sum, step) => sum + spanOf(step.text), 0) <= room;
-  const y = -STEPS_HEIGHT / 2 - 2;
-  let x = 0;
-  return steps.map((step, i) => {
-    const { state } = step;
-    const words = hasAllWords || step === current ? step.text : "";
-    const hue =
-      state === "stuck" || state === "failed" ? style.danger : kind === "election" ? style.asking : style.cause;
-    const left = x;
-    x += spanOf(words);
-    return [
-      drawNumber(style, i + 1, { x: left + 11, y }, state === "to-come" ? style["ink-3"] : hue),
-      text(words, left + 26, y, { size: 14, fill: step === current ? hue : style["ink-2"], room: room - left - 26 }),
-    ];
-  });
+function drawSteps(style: DrawStyle, { chain, layout, ruler }: Scene, steps: Head["steps"]): Shapes {
+  const words = stepsRoom(ruler, steps, STEPS_SIZE, "all") <= layout.width ? "all" : "current";
+  const face = stepsFace(ruler, steps, { kind: chain?.kind ?? "write", size: STEPS_SIZE, words, room: layout.width });
+  return tag(
+    "g",
+    { transform: `translate(0 ${(-(STEPS_HEIGHT + face.height) / 2 - 2).toFixed(1)})` },
+    paintFaces(style, face),
+  );
 }

@@ -5,7 +5,7 @@ import { useThrottledView } from "../../../../playback/live/use-throttled.ts";
 import { useRunState } from "../../../../playback/live/use.ts";
 import { usePalette } from "../../../../shared/ui/palette.ts";
 import { accountFor } from "../../../../shared/view/facts.ts";
-import { fit } from "../../../stage/stack/picture/text-fit.ts";
+import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { hasSameLanes } from "../../timeline/live-lanes.ts";
 import { type Plot, Scrubber, useOpenEnd } from "../../timeline/scrubber.tsx";
 import { bandsOf } from "./band-model.ts";
@@ -22,6 +22,7 @@ export default function Bands() {
 
 const Rows = memo(function Rows({ x, span }: Plot) {
   const lang = useLang();
+  const ruler = useRuler();
   const { scale } = usePalette();
   const run = useThrottledView("furthest", hasSameLanes);
   const end = useOpenEnd(span);
@@ -44,7 +45,11 @@ const Rows = memo(function Rows({ x, span }: Plot) {
           .filter(({ width }) => width >= SLIVER_BELOW)
           .map(({ from, to, look, wordings, left, width }) => (
             <span key={`${look} ${from} ${wordings[0] ?? ""}`} data-band={look} style={{ left, width }}>
-              {fit([...wordings, ""], { size: 13 }, (Math.min(x(to), playhead) - x(from)) / scale - 8)}
+              {ruler.fit(
+                [...wordings, ""],
+                { size: 13, weight: 500 },
+                (Math.min(x(to), playhead) - x(from)) / scale - 8,
+              )}
             </span>
           ))}
         {[...slivers].map(([look, all]) => (

@@ -1,4 +1,4 @@
-import { useTransition } from "react";
+import { type ReactNode, useTransition } from "react";
 import { clientName } from "../../../../../engine/index.ts";
 import { useLang } from "../../../../i18n/store.ts";
 import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
@@ -11,7 +11,12 @@ import { guideStepIn } from "./guide.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
 
 /** The lock sandbox's next offer. While the run only has to go on, the button says so and keeps its place. */
-export default function GuideButton({ isOnCard = false }: { readonly isOnCard?: boolean }) {
+export default function GuideButton() {
+  return useGuideButton(false);
+}
+
+/** Null if there is no offer. The counter's card has no button for a wait. */
+export function useGuideButton(isOnCard: boolean): ReactNode {
   const lang = useLang();
   const player = usePlayer();
   const state = useRunState((current) => current);

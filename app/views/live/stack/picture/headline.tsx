@@ -12,7 +12,7 @@ import { useStopWhenOver } from "../../lock/headline.tsx";
 import type { Chain } from "../../../stage/stack/chain.ts";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { flag, rem } from "../../../stage/stack/picture/style.ts";
-import { sized, widthOf } from "../../../stage/stack/picture/text-fit.ts";
+import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { shownHeads } from "../../../stage/stack/shown-head.ts";
 import { Steps } from "../../../stage/stack/steps.tsx";
 import { useSuggestion } from "../../../why-button/suggestion.tsx";
@@ -21,6 +21,7 @@ import { isAtLastStage } from "../log-facts.ts";
 import { useStepText } from "../stepping.tsx";
 import type { LayerProps } from "../use-layers.ts";
 import { type HeadFacts, type HeadText, headText } from "./head-text.ts";
+import { headlineFace } from "./headline-face.ts";
 import css from "./headline.module.css";
 import { LIVE_MESSAGES } from "./messages.ts";
 import type { Measures } from "./measures.ts";
@@ -38,20 +39,6 @@ export interface HeadlineProps extends HeadFacts {
   readonly width: number;
   readonly aside: Aside | null;
   readonly canAct: boolean;
-}
-
-const TITLE_MIN = 15;
-
-/** A title may shrink to this part of its size for what stands at its right. */
-const TITLE_SHARE_MIN = 0.8;
-/** With this much room, the usual titles fit, and a longer one keeps its size. */
-const TITLE_ROOM_AMPLE = 640;
-
-/** The row beside which the aside has room, if any. */
-function asideRow(room: number, title: number, line: number, { hasTallAside }: Measures): "title" | "line" | null {
-  const least = title * (room < TITLE_ROOM_AMPLE || !hasTallAside ? TITLE_SHARE_MIN : 1);
-  if (hasTallAside) return Math.max(least, line) <= room ? "title" : null;
-  return least <= room ? "title" : line <= room ? "line" : null;
 }
 
 /** A request that is stuck before it has an entry is explained by what has happened to the member that it went to. */
@@ -79,6 +66,7 @@ function useShownHead({ layers, chain }: HeadFacts, { title, detail, stages = []
 export function PictureHeadline(props: HeadlineProps) {
   const { layers, measures, width, aside: offered, canAct } = props;
   const language = useLanguage();
+  const ruler = useRuler();
   const player = usePlayer();
   const lastNote = useStepNote();
   const note = useRunState((state) => noteIn(state, lastNote));
@@ -94,32 +82,20 @@ export function PictureHeadline(props: HeadlineProps) {
   const { title, detail, stages, chain, entry, isAlarm, isReason = false }: HeadText = shown;
   const { stopFollowing } = LIVE_MESSAGES[language.lang];
   const { nextStage } = STACK_MESSAGES[language.lang];
-  const { title: titleSize, line: size, lines } = measures;
-  const titleType = { size: titleSize, isBold: true };
+  const { title: titleSize, line: size } = measures;
 
   const isFollowing = model.followed !== null && canAct;
   const hasNext =
     canAct && entry !== undefined && !isAtLastStage(entry) && (isPaused || model.followed?.id === entry.id);
-  const actions = [canAct && "Why? ", hasNext && nextStage, isFollowing && stopFollowing].filter(Boolean);
-  const actionsWidth = widthOf(actions.join("  "), { size: 15 }) + 14 * actions.length;
-  const stepsWidth = (stages ?? []).reduce((sum, { text }) => sum + widthOf(text, { size }) + 3.2 * size, 2 * size);
-  const reasonWidth = isReason ? widthOf(detail, { size }) + size : 0;
-  const hasAllWords = actionsWidth + stepsWidth + reasonWidth <= width;
-  const briefWidth = Math.max(0, ...(stages ?? []).map(({ text }) => widthOf(text, { size, isBold: true }))) + 9 * size;
-  const textWidth = widthOf(detail || (suggestion?.label ?? ""), { size });
-  const lineWidth = actionsWidth + reasonWidth + (stages ? (hasAllWords ? stepsWidth : briefWidth) : textWidth);
-  // The reason says more than the step that is stuck, so it keeps its words for longer.
-  const hasNumbersOnly = isReason && lineWidth > width;
-  const numbersWidth = 2 * size * (stages?.length ?? 0);
-  const detailRoom = width - actionsWidth - (hasNumbersOnly ? numbersWidth : 0);
-  const aside = offered && asideRow(width - offered.width - 16, widthOf(title, titleType), lineWidth, measures);
-  const titleRoom = aside === "title" ? width - (offered?.width ?? 0) - 16 : width;
+  const face = headlineFace(ruler, shown, {
+    measures,
+    width,
+    actions: [canAct && "Why?", hasNext && nextStage, isFollowing && stopFollowing].flatMap((label) => label || []),
+    suggestion: suggestion?.label ?? "",
+    asideWidth: offered?.width ?? null,
+  });
   const holder = entry && view.memberIds.find((id) => cellAt(view.logs.get(id), entry.index)?.term === entry.term);
   const question = questionOf(entry, holder, isReason ? chain : undefined) ?? suggestion?.question;
-  // A long title on a phone takes one of the lines under it.
-  const titleLines = lines > 2 && widthOf(title, { ...titleType, size: TITLE_MIN }) > width ? 2 : 1;
-  const oneLine = sized(detail, { size }, detailRoom);
-  const fitsOneLine = widthOf(detail, { size: oneLine }) <= detailRoom;
   const step = (one: EntryView): void => {
     // A newer entry may be proposed on the way, and must not take this one's place.
     focusOn(player, { followed: { kind: "entry", id: one.id } });
@@ -130,36 +106,35 @@ export function PictureHeadline(props: HeadlineProps) {
       className={css["headline"]}
       style={{ height: rem(measures.head) }}
       data-alarm={flag(isAlarm)}
-      data-own-row={flag(lines > 2 && titleLines === 1 && stages !== undefined && !isReason)}
+      data-own-row={flag(face.hasActionRow)}
       data-reason={flag(isReason)}
     >
       <div role="status" aria-live={politeness}>
         <h2
           style={{
-            fontSize: rem(sized(title, titleType, titleRoom * (titleLines > 1 ? 1.7 : 1), 13)),
-            maxWidth: rem(titleRoom),
+            fontSize: rem(face.title.type.size),
+            maxWidth: rem(face.title.room),
             "--size": rem(titleSize),
           }}
           title={title}
-          data-wraps={flag(titleLines > 1)}
+          data-wraps={flag(face.title.lines > 1)}
         >
           {title}
         </h2>{" "}
         <p
           className={stages && !isReason ? "sr-only" : undefined}
-          style={{ fontSize: rem(fitsOneLine ? oneLine : 13) }}
+          style={{ fontSize: rem(face.detail.type.size) }}
           title={detail}
         >
           {detail}
         </p>
       </div>
-      {stages && (
-        <div className={css["steps"]} style={{ fontSize: rem(size) }}>
+      {face.steps && (
+        <div className={css["steps"]}>
           <Steps
             kind={chain?.kind ?? "write"}
             label={chain || !entry ? undefined : STACK_MESSAGES[language.lang].entry(entry.index)}
-            steps={stages}
-            words={hasAllWords ? "all" : hasNumbersOnly ? "none" : "current"}
+            face={face.steps}
           />
         </div>
       )}
@@ -184,7 +159,7 @@ export function PictureHeadline(props: HeadlineProps) {
         </span>
       )}
       {offered && (
-        <div className={aside ? css["aside"] : "sr-only"} data-row={aside}>
+        <div className={face.aside ? css["aside"] : "sr-only"} data-row={face.aside}>
           {offered.content}
         </div>
       )}

@@ -5,10 +5,11 @@ import { usePlayer, useRunState, useView } from "../../../../playback/live/use.t
 import { Masked, Select } from "../../../../shared/ui/select.tsx";
 import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
+import { REMARK } from "../../../stage/stack/picture/faces/heading.ts";
 import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
 import { protectedResource, resourceFace } from "../../../stage/stack/picture/resource.ts";
 import { flag } from "../../../stage/stack/picture/style.ts";
-import { fit, widthOf } from "../../../stage/stack/picture/text-fit.ts";
+import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { memberOptions } from "../choices.ts";
 import type { LayerProps } from "../use-layers.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
@@ -21,12 +22,12 @@ const FencingControl = lazyPanel(async () => ({
   default: (await import("../../lock/fencing-control.tsx")).FencingControl,
 }));
 
-const TYPE = { size: 14 };
 const ARROW = 18;
 
 /** A user's program decides its lock and its fencing by itself. */
 export function ClientsHead({ room }: { readonly room: number }) {
   const { lang, find } = useLanguage();
+  const ruler = useRuler();
   const messages = LIVE_MESSAGES[lang];
   const lab = useRunState(({ spec }) => spec.config.lab);
   const resource = useView(protectedResource);
@@ -36,11 +37,11 @@ export function ClientsHead({ room }: { readonly room: number }) {
     : (find(`lock.name.${lab?.system}`) ?? find(`lab.system.${lab?.system}`) ?? "");
   const { name = "", news = null, isDamaged, fencing = "" } = resource === null ? {} : resourceFace(resource, lang);
   const state = isOwn ? "" : fencing;
-  const free = room - widthOf(lock, TYPE) - ARROW - 9;
-  const nameWidth = widthOf(name, { ...TYPE, isBold: true }) + ARROW + 22;
+  const free = room - ruler.roomFor(lock, REMARK) - ARROW - 9;
+  const nameWidth = ruler.roomFor(name, { ...REMARK, weight: 700 }) + ARROW + 22;
   // Damage matters more than the lock's name, which is cut short for it.
-  const shownState = news ?? fit([state, ""], TYPE, free - nameWidth - 6);
-  const chipWidth = resource === null ? 0 : nameWidth + widthOf(shownState, TYPE) + 6;
+  const shownState = news ?? ruler.fit([state, ""], REMARK, free - nameWidth - 6);
+  const chipWidth = resource === null ? 0 : nameWidth + ruler.roomFor(shownState, REMARK) + 6;
   const write = resource?.writes.findLast(({ fate }) => fate !== "accepted");
   const chip = (
     <>
@@ -65,7 +66,7 @@ export function ClientsHead({ room }: { readonly room: number }) {
           </Masked>
         )}
       </div>
-      <span>{fit([PICTURE_MESSAGES[lang].anyServer, ""], TYPE, free - chipWidth - 9)}</span>
+      <span>{ruler.fit([PICTURE_MESSAGES[lang].anyServer, ""], REMARK, free - chipWidth - 9)}</span>
       {resource && (
         <div className={css["chip"]} data-damaged={flag(isDamaged)}>
           {isOwn ? (

@@ -5,13 +5,13 @@ import { Icon } from "../../../../shared/ui/icon.tsx";
 import { CLUSTER_MESSAGES } from "../../cluster/messages.ts";
 import type { PictureProps } from "../../../stage/stack/picture/controls.ts";
 import { Flights } from "../../../stage/stack/picture/flights.tsx";
+import type { Incident } from "../../../stage/stack/picture/incident.ts";
 import { IncidentCard } from "../../../stage/stack/picture/incident-card.tsx";
 import { Tokens } from "../../../stage/stack/picture/tokens.tsx";
-import GuideButton from "./guide-button.tsx";
+import { useGuideButton } from "./guide-button.tsx";
 import { chooseCard, useIncident } from "./use-incident.ts";
 
 export default function Overlay(props: PictureProps) {
-  const { close } = CLUSTER_MESSAGES[useLang()];
   const incident = useIncident();
   const { scene } = props;
   if (incident === null)
@@ -21,9 +21,13 @@ export default function Overlay(props: PictureProps) {
         <Tokens scene={scene} />
       </>
     );
+  return <LiveIncident scene={scene} incident={incident} />;
+}
+
+function LiveIncident({ scene, incident }: PictureProps & { readonly incident: Incident }) {
+  const { close } = CLUSTER_MESSAGES[useLang()];
   return (
-    <IncidentCard scene={scene} incident={incident}>
-      <GuideButton isOnCard />
+    <IncidentCard scene={scene} incident={incident} offer={useGuideButton(true)}>
       <Button look="quiet" square aria-label={close} onClick={() => chooseCard(incident.write, false)}>
         <Icon name="close" />
       </Button>

@@ -9,7 +9,7 @@ import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { type Doing, doingText, nextRequestOf } from "../../../stage/stack/next-request.ts";
 import { Glyph } from "../../../stage/stack/picture/glyph.tsx";
 import { flag } from "../../../stage/stack/picture/style.ts";
-import { widthOf } from "../../../stage/stack/picture/text-fit.ts";
+import type { Ruler } from "../../../stage/stack/picture/text-fit.ts";
 import { CONTROL_MESSAGES } from "../messages.ts";
 import { stepOf } from "../stepping.tsx";
 import css from "./view.module.css";
@@ -27,9 +27,9 @@ const HEIGHT = { short: 44, tall: 60 };
 const requestIn = (doing: Doing, lang: Lang): string => (doing.is === "next" ? doing.request : doingText(doing, lang));
 
 /** All buttons have one height. A wait is always counted, so that the picture seldom moves between steps. */
-export function footerHeight(cards: readonly ClientModel[], cardWidth: number, lang: Lang): number {
+export function footerHeight(ruler: Ruler, cards: readonly ClientModel[], cardWidth: number, lang: Lang): number {
   const requests = [STACK_MESSAGES[lang].untilAwake, ...cards.map(({ doing }) => requestIn(doing, lang))];
-  return requests.every((text) => widthOf(text, { size: 13 }) <= cardWidth - 18) ? HEIGHT.short : HEIGHT.tall;
+  return requests.every((text) => ruler.roomFor(text, { size: 13 }) <= cardWidth - 18) ? HEIGHT.short : HEIGHT.tall;
 }
 
 /** The button that runs a client's next request. A client that is paused or down has its repair there. */

@@ -8,8 +8,10 @@ import { Icon } from "../../../../shared/ui/icon.tsx";
 import { firstPanel } from "../../../boundary/lazy-panel.tsx";
 import { lockHeadline } from "../../../stage/headline/lock-headline.ts";
 import { layoutOf, type Room } from "../../../stage/stack/picture/layout.ts";
-import { countsOf, sceneOf, type SceneOptions } from "../../../stage/stack/picture/scene.ts";
+import { sceneOf } from "../../../stage/stack/picture/scene.ts";
+import { countsOf, type SceneOptions } from "../../../stage/stack/picture/scene-content.ts";
 import { rem } from "../../../stage/stack/picture/style.ts";
+import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { useRoom } from "../../../stage/stack/use-room.ts";
 import { CONTROL_MESSAGES } from "../messages.ts";
 import { Code, showCode, useShowsCode } from "./code-choice.tsx";
@@ -93,14 +95,15 @@ interface PictureProps {
 
 function LockPicture({ layers, lab, cause, room }: PictureProps) {
   const language = useLanguage();
+  const ruler = useRuler();
   const { view, model } = layers;
   const steps = useRunState(isStepping);
   const counts = countsOf(view, lab);
   const plain = layoutOf(room, counts);
-  const footer = steps ? footerHeight(model.cards, plain.cards[0]?.width ?? 0, language.lang) : 0;
+  const footer = steps ? footerHeight(ruler, model.cards, plain.cards[0]?.width ?? 0, language.lang) : 0;
   const layout = steps ? layoutOf(room, { ...counts, footer }) : plain;
   const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
-  const scene = sceneOf({ view, model, layout, language }, lab, { ...cause, first, pointed });
+  const scene = sceneOf({ view, model, layout, language, ruler }, lab, { ...cause, first, pointed, hasControls: true });
   return <MovingPicture {...{ scene, controls, room }} popups={popupIn(scene)} />;
 }
 

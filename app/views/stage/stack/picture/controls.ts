@@ -4,7 +4,7 @@ import type { Flight, ProcessId } from "../../../../../engine/index.ts";
 import type { LogCursor } from "../../log/model.ts";
 import type { Following } from "../follow.ts";
 import type { Point } from "./geometry.ts";
-import type { LinkFace } from "./link-faces.ts";
+import type { LinkContent } from "./link-content.ts";
 import type { Scene } from "./scene.ts";
 
 export interface PictureProps {
@@ -31,7 +31,7 @@ export interface PictureControls {
   readonly following: Following;
   /** The click on a member's disc. */
   readonly memberAction: (id: ProcessId) => Action & { readonly description: string };
-  readonly linkAction: (link: LinkFace) => Action;
+  readonly linkAction: (link: LinkContent) => Action;
   /** Names the button that opens a member's panel or a client's menu. */
   readonly menuLabel: (name: string) => string;
   readonly open: (what: ProcessId | "keys" | "clients" | "log", at: Opening) => void;

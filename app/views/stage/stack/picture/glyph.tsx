@@ -1,14 +1,16 @@
-import { memo } from "react";
-import { type GlyphName, GLYPHS, type GlyphShape } from "./glyphs.ts";
+import type { CSSProperties } from "react";
+import { GLYPH_LINE, GLYPH_SIDE, type GlyphName, GLYPHS, type GlyphShape } from "./glyphs.ts";
 import css from "./picture.module.css";
 
-/** It has the size and the colour of the text around it. */
-export const Glyph = memo(function Glyph({ name }: { readonly name: GlyphName }) {
-  const { line, fill }: GlyphShape = GLYPHS[name];
+const VIEW_BOX = `${-GLYPH_SIDE / 2} ${-GLYPH_SIDE / 2} ${GLYPH_SIDE} ${GLYPH_SIDE}`;
+
+/** By default, it has the size and the colour of the text around it. */
+export function Glyph({ name, style }: { readonly name: GlyphName; readonly style?: CSSProperties }) {
+  const { line, fill, width = GLYPH_LINE }: GlyphShape = GLYPHS[name];
   return (
-    <svg className={css["glyph"]} data-glyph={name} viewBox="-11 -11 22 22" aria-hidden>
+    <svg className={css["glyph"]} style={style} data-glyph={name} viewBox={VIEW_BOX} aria-hidden>
       {fill && <path d={fill} fill="currentColor" />}
-      {line && <path d={line} fill="none" stroke="currentColor" />}
+      {line && <path d={line} fill="none" stroke="currentColor" strokeWidth={width} />}
     </svg>
   );
-});
+}

@@ -4,7 +4,7 @@ import type { Anchor, Hop } from "../hops.ts";
 import { keysOf } from "../write-chain.ts";
 import { centreOf, type Path, type Point, rounded } from "./geometry.ts";
 import { applyOf, boxAt, copyOf, countOf, laneAt, linkOf, type Route, tallyOf, wireOf } from "./routes.ts";
-import type { Scene } from "./scene.ts";
+import type { SceneContent } from "./scene-content.ts";
 
 export interface HopRoute {
   readonly path: Path;
@@ -12,12 +12,13 @@ export interface HopRoute {
   readonly breakAt?: Point;
 }
 
-const laneOf = ({ view }: Scene, id: ProcessId | undefined): number => view.memberIds.findIndex((one) => one === id);
+const laneOf = ({ view }: SceneContent, id: ProcessId | undefined): number =>
+  view.memberIds.findIndex((one) => one === id);
 
 const reversed = (route: HopRoute): HopRoute => ({ ...route, path: route.path.toReversed() });
 
 /** The route from a client to a member, or between two members. Null if either is not in the picture. */
-export function routeBetween(scene: Scene, from: ProcessId, to: ProcessId): Route | null {
+export function routeBetween(scene: SceneContent, from: ProcessId, to: ProcessId): Route | null {
   const { layout, places, wires } = scene;
   const start = laneOf(scene, from);
   const end = laneOf(scene, to);
@@ -33,7 +34,7 @@ export function routeBetween(scene: Scene, from: ProcessId, to: ProcessId): Rout
   return place === undefined ? null : wireOf(layout, place, end);
 }
 
-export function routeOf(scene: Scene, hop: Hop): HopRoute | null {
+export function routeOf(scene: SceneContent, hop: Hop): HopRoute | null {
   const { from, to } = hop;
   if (from.is === "store") return to.is === "cell" ? reversed({ path: toStore(scene, hop, to.id, to.index) }) : null;
   if (to.is === "store") {
@@ -48,7 +49,7 @@ export function routeOf(scene: Scene, hop: Hop): HopRoute | null {
 
 type Placed = Exclude<Anchor, { is: "store" }>;
 
-function withinLog(scene: Scene, from: Placed & { is: "cell" }, to: Placed): Route | null {
+function withinLog(scene: SceneContent, from: Placed & { is: "cell" }, to: Placed): Route | null {
   const { layout, logs, first } = scene;
   const start = laneOf(scene, from.id);
   const end = laneOf(scene, to.id);
@@ -63,7 +64,7 @@ function withinLog(scene: Scene, from: Placed & { is: "cell" }, to: Placed): Rou
 }
 
 /** Along a wire or a link, and along the lane to or from a cell. */
-function overNetwork(scene: Scene, { kind }: Hop, from: Placed, to: Placed): Route | null {
+function overNetwork(scene: SceneContent, { kind }: Hop, from: Placed, to: Placed): Route | null {
   const { layout, first, members } = scene;
   const route = routeBetween(scene, from.id, to.id);
   if (route === null) return null;
@@ -77,12 +78,12 @@ function overNetwork(scene: Scene, { kind }: Hop, from: Placed, to: Placed): Rou
   return { ...route, path: [...cellOf(from), ...route.path, ...cellOf(to), ...dot] };
 }
 
-function toStore(scene: Scene, hop: Hop, member: ProcessId, index: number): Path {
+function toStore(scene: SceneContent, hop: Hop, member: ProcessId, index: number): Path {
   return applyOf(scene.layout, Math.max(0, laneOf(scene, member)), index - scene.first, placeOfKey(scene, hop));
 }
 
 /** A key that is not in the store, or no longer, has the place that its age gives it. */
-function placeOfKey({ view, keys, store }: Scene, hop: Hop): number {
+function placeOfKey({ view, keys, store }: SceneContent, hop: Hop): number {
   if (store.form === "single" || view.lab === null) return 0;
   const legs = [...(view.etcd?.legs.values() ?? [])].filter(({ chain }) => chain === hop.chain);
   const entry = view.etcd?.entries.get(legs[0]?.entry ?? "");

@@ -31,7 +31,7 @@ const EN = {
   },
   /** For the entries that concern no key or lease, by the start of their label in the trace. */
   ownVerbs: {
-    publish: ["announce"],
+    publish: ["announce", "report"],
     compact: ["compact"],
     version: ["set version", "version"],
     downgrade: ["downgrade"],

@@ -4,7 +4,7 @@
  */
 import { createContext, type RefObject, use, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import { MS } from "../../../../../engine/index.ts";
-import type { TimeSpan } from "./member-faces.ts";
+import type { TimeSpan } from "./marks.ts";
 
 export interface Motion {
   /** Simulated microseconds, and how many of them pass in a millisecond of wall time. */

@@ -1,19 +1,17 @@
 /** The whole stack as one picture: the clients, the members with their logs, and one member's store. */
 import { type ReactNode, use, useLayoutEffect, useRef } from "react";
-import { bracketOf } from "./bracket.ts";
 import { Cards } from "./cards.tsx";
 import type { PictureProps } from "./controls.ts";
 import { Breaks, Links } from "./links.tsx";
 import { Logs } from "./logs.tsx";
-import { Lanes, Members } from "./members.tsx";
+import { Members } from "./members.tsx";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import { HasAppeared, MotionContext } from "./motion.ts";
+import { Marks } from "./paint.tsx";
 import css from "./picture.module.css";
 import { Store } from "./store.tsx";
-import { hasRoomBesideLogs } from "./routes.ts";
 import { flag, sizeStyle } from "./style.ts";
 import { TrailLines, TrailNumbers } from "./trail.tsx";
-import { trailOf } from "./trail-model.ts";
 
 export interface PictureParts {
   /** Take the places of a lock's cards and of its queue. */
@@ -36,34 +34,33 @@ export function Picture(props: PictureProps & PictureParts) {
 
 function Parts({ clients, store, children, ...props }: PictureProps & PictureParts) {
   const { scene } = props;
-  const { layout, isRaftFaded, language } = scene;
-  const trail = trailOf(scene, bracketOf(scene)?.label);
+  const { layout, language, faces } = scene;
   return (
     <div
       className={css["picture"]}
       style={sizeStyle(layout)}
       data-picture=""
       data-moving={flag(use(MotionContext) !== null)}
-      data-phone={flag(layout.isPhone)}
     >
-      {clients ?? <Cards {...props} />}
+      {clients ?? (faces.clients && <Cards {...props} face={faces.clients} />)}
       <section
         className={css["raft"]}
         aria-label={PICTURE_MESSAGES[language.lang].raft}
         data-panel="log"
-        data-faded={flag(isRaftFaded || scene.isRaftCovered)}
-        data-keeps-logs={flag(clients === undefined ? hasRoomBesideLogs(layout) : layout.isSide)}
         inert={scene.isRaftCovered}
       >
-        <Lanes scene={scene} />
+        <div className={css["lanes"]}>
+          <Marks of={faces.raft.lanes.marks} />
+        </div>
         <Links {...props} />
-        <TrailLines trail={trail} layout={layout} />
+        <Marks of={faces.raft.origins.marks} />
+        <TrailLines scene={scene} />
         <Members {...props} />
         <Logs {...props} />
         <Breaks {...props} />
       </section>
-      {store ?? <Store {...props} />}
-      <TrailNumbers trail={trail} />
+      {store ?? (faces.store && <Store {...props} face={faces.store} />)}
+      <TrailNumbers scene={scene} />
       {children}
     </div>
   );

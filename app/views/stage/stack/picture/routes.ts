@@ -1,6 +1,6 @@
 /** The lines between the layout's boxes. Members are given by their lanes, and keys by their places. */
 import { present } from "../../../../../engine/index.ts";
-import { along, type Box, centreOf, clamp, type Path, type Point, rounded, upright } from "./geometry.ts";
+import { along, type Box, centreOf, clamp, distance, type Path, type Point, rounded, upright } from "./geometry.ts";
 import type { LaneLayout, Layout } from "./layout.ts";
 
 export interface Route {
@@ -10,6 +10,9 @@ export interface Route {
 }
 
 export const laneAt = ({ lanes }: Layout, lane: number): LaneLayout => present(lanes[lane], "a member has a lane");
+
+/** Around small discs, the lines, signs and tokens are smaller too. */
+export const hasSmallDiscs = ({ radius }: Layout): boolean => radius < 34;
 
 /** Whatever is beyond the last box is in that box. */
 export const boxAt = (boxes: readonly Box[], place: number): Box =>
@@ -27,10 +30,11 @@ export function linkOf(layout: Layout, from: number, to: number): Route {
   const corner = { x: upper.x - offset, y: lower.y + offset };
   const bend = Math.min(stair.x, stair.y) * (lanes.length <= 3 ? 0.62 * apart : 0.42);
   const path = rounded([{ x: corner.x, y: upper.y }, corner, { x: lower.x, y: corner.y }], bend);
-  return {
-    path: from < to ? path : path.toReversed(),
-    breakAt: { x: corner.x + 0.29 * bend, y: corner.y - 0.29 * bend },
-  };
+  const inBend = { x: corner.x + 0.29 * bend, y: corner.y - 0.29 * bend };
+  // On a phone, the bend may lie on the lower disc, where a break would cover the member's name.
+  const isOnDisc = distance(inBend, lower) < radius + 4 && stair.y > 3 * radius;
+  const breakAt = isOnDisc ? { x: corner.x, y: lower.y - stair.y / 2 } : inBend;
+  return { path: from < to ? path : path.toReversed(), breakAt };
 }
 
 /**

@@ -8,19 +8,22 @@ import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../../shared/view/m
 import { hopOf, hopsOf } from "../hops.ts";
 import { stackModel } from "../stack-model.ts";
 import { ScriptedRun } from "../testing.ts";
-import { bracketOf } from "./bracket.ts";
+import { bracketFace } from "./faces/bracket.ts";
 import { type Box, distance, endOf, type Point } from "./geometry.ts";
 import { routeOf } from "./hop-routes.ts";
 import { layoutOf } from "./layout.ts";
-import { memberFaces } from "./member-faces.ts";
-import { countsOf, type Scene, sceneOf } from "./scene.ts";
-import { tokenFaces } from "./token-faces.ts";
+import { memberContents } from "./member-content.ts";
+import { type Scene, sceneOf } from "./scene.ts";
+import { countsOf } from "./scene-content.ts";
+import { Ruler } from "./text-fit.ts";
+import { tokenContents } from "./token-content.ts";
 import { trailOf } from "./trail-model.ts";
 
 await loadLang("en");
 
 const WIDE = { width: 1360, height: 558 };
 const PHONE = { width: 366, height: 480 };
+const ruler = new Ruler((text) => 0.6 * text.length);
 const FIVE = "run servers=5 clients=5";
 
 function sceneIn(view: Mirror, room = WIDE, pointed: string | null = null): Scene {
@@ -28,7 +31,7 @@ function sceneIn(view: Mirror, room = WIDE, pointed: string | null = null): Scen
   const model = stackModel(view, language)!;
   const layout = layoutOf(room, countsOf(view, view.lab!));
   const options = { chain: model.chain, hops: hopsOf(view), pointed: pointed as ProcessId };
-  return sceneOf({ view, model, layout, language }, view.lab!, options);
+  return sceneOf({ view, model, layout, language, ruler }, view.lab!, options);
 }
 
 const sceneAfter = async (script: string, room = WIDE) => sceneIn((await ScriptedRun.of(script)).view, room);
@@ -58,10 +61,10 @@ describe("members and links", () => {
         };
         let view = await look(4_000 * MS);
         let drained = 0;
-        expect(memberFaces(view, null, "en").map(({ draining }) => draining)).toEqual([null, null, null]);
+        expect(memberContents(view, null, "en").map(({ draining }) => draining)).toEqual([null, null, null]);
         run.command({ type: "crash", process: view.status.leader! });
         while (view.candidacies.every(({ from }) => from < 4_000 * MS)) {
-          drained += Number(memberFaces(view, null, "en").some(({ draining }) => draining !== null));
+          drained += Number(memberContents(view, null, "en").some(({ draining }) => draining !== null));
           view = await look(view.at + 5 * MS);
         }
         expect(drained, `seed ${seed}`).toBeGreaterThan(2);
@@ -171,7 +174,7 @@ describe("what travels", () => {
     await run.do("at 9.2");
     for (const width of [336, 366, 500, 656, 960, 1360]) {
       const scene = { ...sceneIn(run.view, { width, height: 480 }), chain };
-      const { label } = bracketOf(scene)!;
+      const label = bracketFace(scene)!.label.box;
       const covering = trailOf(scene, label)?.numbers.map((number) => isIn(number, label, 12));
       expect(covering, `${width} px`).toEqual([false, false, false, false, false]);
     }
@@ -189,7 +192,7 @@ describe("what travels", () => {
     for (let i = 0; i < 50; i += 1) {
       const scene = sceneIn(scripted.view, room);
       const { view, layout, first, hops } = scene;
-      for (const token of tokenFaces(scene)) {
+      for (const token of tokenContents(scene)) {
         const { to, kind, stop } = hops.find(({ id }) => id === token.id)!;
         if (stop !== undefined || to.is === "store") continue;
         const lane = layout.lanes[view.memberIds.indexOf(to.id)];
@@ -215,7 +218,7 @@ describe("what travels", () => {
 
   it("a request stops before the break in its wire", async () => {
     const scene = await sceneAfter("run; at 6.07; cut A n1; at 6.09");
-    const ask = tokenFaces(scene).find(({ kind }) => kind === "ask");
+    const ask = tokenContents(scene).find(({ kind }) => kind === "ask");
     const wire = scene.wires[0]!;
     expect([wire.look, ask?.span]).toEqual(["cut", null]);
     expect(distance(ask!.pointAt(1), wire.breakAt)).toBeCloseTo(22);

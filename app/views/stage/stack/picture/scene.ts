@@ -1,134 +1,85 @@
 /** One moment of the whole stack in one layout: all that the picture draws, as plain data. */
-import { type LabView, type Micros, type ProcessId, SECOND } from "../../../../../engine/index.ts";
-import type { Language } from "../../../../i18n/language.ts";
-import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { hasLock } from "../../lock/card-model.ts";
-import type { Chain } from "../chain.ts";
-import { withCards } from "../client-model.ts";
-import type { Hop } from "../hops.ts";
-import type { StackModel } from "../stack-model.ts";
-import { type CardFace, cardFaces } from "./card-faces.ts";
-import { type LogFace, logFaces } from "./cell-faces.ts";
+import type { LabView } from "../../../../../engine/index.ts";
+import { type ClientsFace, clientsFace } from "./faces/clients.ts";
+import { laneMark } from "./faces/lane.ts";
+import { type BreakFace, breakFace, isCut, type LinkFace, linkFaces, ticksFace } from "./faces/link.ts";
+import { type FootFace, footFace, type LogFace, logFace } from "./faces/log.ts";
+import { type MemberFace, memberFace } from "./faces/member.ts";
+import { originsFace, type StoreFace, storeFace } from "./faces/store.ts";
+import { type NumberFace, numberFaces, type TrailFace, trailFace } from "./faces/trail.ts";
 import type { Box } from "./geometry.ts";
-import type { Counts, Layout } from "./layout.ts";
-import { type LinkFace, linkFaces, wireFaces } from "./link-faces.ts";
-import { type MemberFace, memberFaces } from "./member-faces.ts";
-import { boxAt } from "./routes.ts";
-import { type KeyFace, type StoreFace, storeFace } from "./store-face.ts";
+import type { Face } from "./marks.ts";
+import { hasRoomBesideLogs } from "./routes.ts";
+import { lockContent, type Moment, type SceneContent, type SceneOptions } from "./scene-content.ts";
+import { trailOf } from "./trail-model.ts";
 
-export interface SceneOptions {
-  /** The cause that is strong. Null for none, also if the model has one. */
-  readonly chain: Chain | null;
-  /** The hops that are seen to travel. */
-  readonly hops: readonly Hop[];
-  /** The index in the log's first column. Default: the log ends in the last column. */
-  readonly first?: number;
-  /** The time with its fraction, which places the tokens of a beat. Default: the view's. */
-  readonly clock?: number;
-  readonly pointed?: ProcessId | null;
-  /** The log keeps a column free. */
-  readonly expectsEntry?: boolean;
-  /** The counter's card, or an enlarged terminal, lies over the lanes. */
-  readonly isRaftCovered?: boolean;
-}
-
-export interface Scene {
-  readonly view: Mirror;
-  readonly model: StackModel;
-  readonly layout: Layout;
-  readonly language: Language;
-  readonly chain: Chain | null;
-  readonly hops: readonly Hop[];
-  readonly clock: number;
-  readonly first: number;
+export interface RaftFaces {
+  readonly lanes: Face;
+  readonly links: readonly LinkFace[];
+  readonly ticks: Face;
+  readonly origins: Face;
+  readonly trail: TrailFace | null;
   readonly members: readonly MemberFace[];
   readonly logs: readonly LogFace[];
-  readonly links: readonly LinkFace[];
-  readonly wires: readonly LinkFace[];
-  /** Where each client's messages start. */
-  readonly places: ReadonlyMap<ProcessId, Box>;
-  /** In their places. The other clients have tiles, in the last place. */
-  readonly cards: readonly CardFace[];
-  readonly tiles: readonly CardFace[];
-  readonly store: StoreFace;
-  /** In their places. The last place counts the other keys. */
-  readonly keys: readonly KeyFace[];
-  /** Two believers are no fault of Raft's, so it steps back when they appear. */
-  readonly isRaftFaded: boolean;
-  readonly isRaftCovered: boolean;
+  readonly foot: FootFace | null;
+  readonly breaks: readonly BreakFace[];
 }
 
-const FADE_LASTS: Micros = 2 * SECOND;
-
-export function countsOf({ memberIds }: Mirror, lab: LabView): Counts {
-  const clients = lab.clients.length;
-  // A client that has left a key behind has two.
-  const keys = Math.max(clients, lab.queue.length);
-  return { members: Math.max(1, memberIds.length), clients, keys, hasLongNames: !hasLock(lab) };
+/** From the bottom to the top. */
+export interface Faces {
+  readonly raft: RaftFaces;
+  /** Null where a story hides them, or terminals and a list take their places. */
+  readonly clients: ClientsFace | null;
+  readonly store: StoreFace | null;
+  readonly numbers: readonly NumberFace[];
 }
 
-export type Moment = Pick<Scene, "view" | "model" | "layout" | "language">;
+export interface Scene extends SceneContent {
+  readonly faces: Faces;
+}
 
-export function sceneOf(moment: Moment, lab: LabView, options: SceneOptions): Scene {
-  const { view, model, layout, language } = moment;
-  const clients = cardFaces(view, lab, model.cards, language.lang);
-  const cards = withCards(clients, layout.cards.length, model.marks.client);
-  const tiles = clients.filter((client) => !cards.includes(client));
-  const places = [...cards, ...tiles].map(({ id }, place) => [id, boxAt(layout.cards, place)] as const);
-  const store = storeFace(view, lab, model, language);
-  const overlap = lab.overlaps.findLast(({ to }) => to === null);
-  return {
-    ...raftSceneOf(moment, options),
-    places: new Map(places),
-    wires: wireFaces(view, new Map(places.slice(0, cards.length)), layout),
-    cards,
-    tiles,
-    store,
-    keys: shownKeys(store.keys, layout.keys.length, model.marks.key),
-    isRaftFaded: view.at < (overlap?.from ?? -Infinity) + FADE_LASTS && options.chain === null && view.cuts.size === 0,
+const BLANK: Face = { marks: [] };
+
+const HIDDEN: RaftFaces = {
+  lanes: BLANK,
+  links: [],
+  ticks: BLANK,
+  origins: BLANK,
+  trail: null,
+  members: [],
+  logs: [],
+  foot: null,
+  breaks: [],
+};
+
+/** @param hides the layers that a story leaves out */
+export function sceneOf(moment: Moment, lab: LabView, options: SceneOptions, hides: readonly string[] = []): Scene {
+  const whole = lockContent(moment, lab, options);
+  const content = hides.includes("lock") ? { ...whole, wires: [], places: new Map() } : whole;
+  const clients = hides.includes("lock") ? null : clientsFace(content);
+  const store = hides.includes("keys") ? null : storeFace(content);
+  const { raft, numbers } = raftFaces(content, hasRoomBesideLogs(content.layout), clients?.bracket?.label.box);
+  return { ...content, faces: { raft, clients, store, numbers } };
+}
+
+/**
+ * @param keepsLogs what covers the members leaves their logs in sight
+ * @param label a box that no number may cover
+ */
+export function raftFaces(scene: SceneContent, keepsLogs: boolean, label?: Box): Pick<Faces, "raft" | "numbers"> {
+  const { members, logs, links, wires, isRaftCovered } = scene;
+  if (isRaftCovered && !keepsLogs) return { raft: HIDDEN, numbers: [] };
+  const trail = trailOf(scene, label);
+  const raft: RaftFaces = {
+    lanes: { marks: members.map((member, lane) => laneMark(scene, member, lane)) },
+    links: linkFaces(scene),
+    ticks: ticksFace(scene),
+    origins: originsFace(scene),
+    trail: trail && trailFace(scene, trail),
+    members: isRaftCovered ? [] : members.map((member, lane) => memberFace(scene, member, lane)),
+    logs: logs.map((log, lane) => logFace(scene, log, lane)),
+    foot: footFace(scene),
+    breaks: [...links, ...wires].filter(isCut).map((link) => breakFace(scene, link)),
   };
-}
-
-/** The members and their logs, without any client or key. */
-export function raftSceneOf(moment: Moment, options: SceneOptions): Scene {
-  const { view, layout, language } = moment;
-  const { chain, hops, pointed = null, isRaftCovered = false } = options;
-  const first = firstOf(view, layout.log.columns, options);
-  const members = memberFaces(view, chain, language.lang);
-  return {
-    ...moment,
-    chain,
-    hops,
-    clock: options.clock ?? view.at,
-    first,
-    members,
-    logs: logFaces(view, first, layout.log.columns, language),
-    links: linkFaces(view, members, hops, layout, pointed),
-    places: new Map(),
-    wires: [],
-    cards: [],
-    tiles: [],
-    store: { form: "plain", keys: [], holder: [], about: [], watchers: "", comparison: null },
-    keys: [],
-    isRaftCovered,
-    isRaftFaded: false,
-  };
-}
-
-/** A window at the log's end makes room for an entry that is on its way there. */
-function firstOf({ members }: Mirror, columns: number, { hops, first: wanted, expectsEntry }: SceneOptions): number {
-  const last = Math.max(0, ...Array.from(members.values(), ({ lastIndex }) => lastIndex));
-  if (wanted !== undefined && wanted + columns <= last) return wanted;
-  const coming = hops.map(({ to }) => (to.is === "cell" ? to.index : 0));
-  return Math.max(columns, expectsEntry ? last + 1 : last, ...coming) - columns + 1;
-}
-
-/** A followed key takes the last place before the count, if it is further back. */
-function shownKeys(keys: readonly KeyFace[], places: number, marked: ReadonlySet<string>): readonly KeyFace[] {
-  if (keys.length <= places) return keys;
-  const last = Math.max(
-    places - 2,
-    keys.findIndex(({ id }) => marked.has(id)),
-  );
-  return keys.filter((_, i) => i < places - 2 || i === last);
+  return { raft, numbers: trail === null ? [] : numberFaces(scene, trail) };
 }

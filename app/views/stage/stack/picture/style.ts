@@ -4,7 +4,7 @@ import "../../../../shared/ui/css.ts";
 import { termHue } from "../../../../shared/draw/term-hue.ts";
 import type { Box, Point } from "./geometry.ts";
 
-export const rem = (pixels: number): string => `${Number((pixels / 16).toFixed(4))}rem`;
+export const rem = (pixels: number): string => `${Math.round(pixels * 625) / 10_000}rem`;
 
 export const pointStyle = ({ x, y }: Point): CSSProperties => ({ left: rem(x), top: rem(y) });
 
@@ -13,7 +13,10 @@ export const sizeStyle = ({ width, height }: Pick<Box, "width" | "height">): CSS
   height: rem(height),
 });
 
-export const boxStyle = (box: Box): CSSProperties => ({ ...pointStyle(box), ...sizeStyle(box) });
+/** @param within the corner of the positioned element around it */
+export function boxStyle({ x, y, width, height }: Box, within?: Point): CSSProperties {
+  return { left: rem(x - (within?.x ?? 0)), top: rem(y - (within?.y ?? 0)), width: rem(width), height: rem(height) };
+}
 
 export const translation = ({ x, y }: Point): string => `translate(${rem(x)}, ${rem(y)})`;
 

@@ -16,7 +16,7 @@ import {
 } from "./geometry.ts";
 import { routeOf } from "./hop-routes.ts";
 import { countOf, laneAt } from "./routes.ts";
-import type { Scene } from "./scene.ts";
+import type { SceneContent } from "./scene-content.ts";
 
 export type Strength = "past" | "now" | "failed";
 
@@ -43,7 +43,7 @@ export interface Trail {
   readonly numbers: readonly TrailNumber[];
 }
 
-const NUMBER_WIDTH = 25;
+export const NUMBER_WIDTH = 25;
 
 const LEGS: Partial<Record<StepName, readonly LegKind[]>> = {
   asks: ["ask", "forward", "propose"],
@@ -57,7 +57,7 @@ const LEGS: Partial<Record<StepName, readonly LegKind[]>> = {
 };
 
 /** @param label a box that no number may cover */
-export function trailOf(scene: Scene, label?: Box): Trail | null {
+export function trailOf(scene: SceneContent, label?: Box): Trail | null {
   const { chain, view } = scene;
   if (chain === null || chain.kind === "election" || chain.kind === "catch-up") return null;
   const current = currentStep(chain) ?? chain.steps.at(-1);
@@ -82,7 +82,7 @@ export function trailOf(scene: Scene, label?: Box): Trail | null {
   return { id: chain.id, lines, numbers };
 }
 
-function lineOf(scene: Scene, hop: Hop, strength: Strength): TrailLine | null {
+function lineOf(scene: SceneContent, hop: Hop, strength: Strength): TrailLine | null {
   const route = routeOf(scene, hop);
   if (route === null || isOutOfSight(scene, hop)) return null;
   const { id, stop, kind } = hop;
@@ -92,12 +92,12 @@ function lineOf(scene: Scene, hop: Hop, strength: Strength): TrailLine | null {
   return { ...line, path: route.path, arrows: arrowsOf(scene, hop, route.path) };
 }
 
-function isOutOfSight({ first, layout }: Scene, { from, to }: Hop): boolean {
+function isOutOfSight({ first, layout }: SceneContent, { from, to }: Hop): boolean {
   return [from, to].some((end) => end.is === "cell" && (end.index < first || end.index > first + layout.log.columns));
 }
 
 /** Paths run under cells and discs, so an arrowhead stands where its path is in the open. */
-function arrowsOf({ layout }: Scene, { kind, from, to }: Hop, path: Path): number[] {
+function arrowsOf({ layout }: SceneContent, { kind, from, to }: Hop, path: Path): number[] {
   const length = lengthOf(path);
   const { cell, x } = layout.log;
   const [start, beforeEnd, end] = [path[0], path.at(-2), path.at(-1)];
@@ -109,7 +109,7 @@ function arrowsOf({ layout }: Scene, { kind, from, to }: Hop, path: Path): numbe
   return to.is === "cell" ? [length - (end.x - x) - 10] : [length - layout.radius - 4];
 }
 
-function numberAt(scene: Scene, name: StepName, lines: readonly TrailLine[]): Point | null {
+function numberAt(scene: SceneContent, name: StepName, lines: readonly TrailLine[]): Point | null {
   const { layout, chain, view, logs } = scene;
   const [line] = lines.toSorted((a, b) => (name === "copies" ? lengthOf(a.path) - lengthOf(b.path) : a.id - b.id));
   if (name === "commits") {
@@ -168,7 +168,7 @@ function clearOf(label: Box | undefined, point: Point, others: readonly Point[])
 }
 
 /** @param path one that starts at a card */
-function inGutter({ layout }: Scene, path: Path): Point {
+function inGutter({ layout }: SceneContent, path: Path): Point {
   const top = laneAt(layout, 0).box.y;
   const open = path.filter(({ y }) => y < top && y >= top - layout.gutter - 1);
   return along(open, lengthOf(open) * 0.55);

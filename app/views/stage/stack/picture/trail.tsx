@@ -1,50 +1,36 @@
-import { pathData } from "./geometry.ts";
-import type { Layout } from "./layout.ts";
 import { useLeaving } from "./motion.ts";
-import { Arrowhead, Sheet } from "./sheet.tsx";
-import { flag, pointStyle } from "./style.ts";
-import type { Trail } from "./trail-model.ts";
-import css from "./trail.module.css";
+import { Marks, Stroke } from "./paint.tsx";
+import css from "./picture.module.css";
+import type { Scene } from "./scene.ts";
+import { Sheet } from "./sheet.tsx";
+import { boxStyle, flag } from "./style.ts";
 
 /** The lines run under the cells and discs. A trail that has ended fades. */
-export function TrailLines({ trail, layout }: { readonly trail: Trail | null; readonly layout: Layout }) {
-  const current = trail === null ? [] : [{ ...trail, id: `${trail.id} ${trail.lines.length}`, chain: trail.id }];
-  const [ended, forget] = useLeaving(current, ({ chain }) => chain !== trail?.id);
+export function TrailLines({ scene: { faces, layout } }: { readonly scene: Scene }) {
+  const { trail } = faces.raft;
+  const current = trail === null ? [] : [{ ...trail, id: `${trail.chain} ${trail.marks.length}` }];
+  const [ended, forget] = useLeaving(current, ({ chain }) => chain !== trail?.chain);
   return [...ended, ...current].map((one) => (
     <div
       key={one.chain}
-      className={css["lines"]}
+      className={css["trail"]}
       data-trail=""
-      data-thin={flag(layout.radius < 34)}
       data-leaving={flag(ended.includes(one))}
       onAnimationEnd={({ target, currentTarget }) => target === currentTarget && forget(one)}
     >
       <Sheet room={layout}>
-        {one.lines.map(({ id, path, arrows, strength, hasChannel }) => (
-          <g key={id} data-strength={strength}>
-            {hasChannel && <path d={pathData(path)} className={css["channel"]} />}
-            <path d={pathData(path)} />
-            {arrows.map((at) => (
-              <Arrowhead key={at} path={path} at={at} />
-            ))}
-          </g>
+        {one.marks.map((line, i) => (
+          <Stroke key={i} line={line} />
         ))}
       </Sheet>
     </div>
   ));
 }
 
-export function TrailNumbers({ trail }: { readonly trail: Trail | null }) {
-  return trail?.numbers.map(({ n, isFailed, ...point }) => (
-    <b
-      key={`${trail.id} ${n}`}
-      className={css["number"]}
-      style={pointStyle(point)}
-      data-step-number={n}
-      data-failed={flag(isFailed)}
-      aria-hidden
-    >
-      {n}
-    </b>
+export function TrailNumbers({ scene: { faces, chain } }: { readonly scene: Scene }) {
+  return faces.numbers.map(({ n, box, marks }) => (
+    <div key={`${chain?.id} ${n}`} className={css["number"]} style={boxStyle(box)} data-step-number={n} aria-hidden>
+      <Marks of={marks} within={box} />
+    </div>
   ));
 }

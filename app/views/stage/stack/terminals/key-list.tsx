@@ -3,30 +3,18 @@ import { type MouseEvent, type ReactNode, useLayoutEffect, useRef, useState } fr
 import { STACK_MESSAGES } from "../messages.ts";
 import type { PictureProps } from "../picture/controls.ts";
 import { clamp } from "../picture/geometry.ts";
-import { Glyph } from "../picture/glyph.tsx";
-import { LeaseBar } from "../picture/lease-bar.tsx";
-import { PICTURE_MESSAGES } from "../picture/messages.ts";
+import { Marks, Reach } from "../picture/paint.tsx";
 import shared from "../picture/picture.module.css";
 import { boxAt } from "../picture/routes.ts";
+import { StoreHeading } from "../picture/store-heading.tsx";
 import { boxStyle, flag, rem } from "../picture/style.ts";
-import { fit } from "../picture/text-fit.ts";
 import css from "./key-list.module.css";
+import { listFace, ROW_HEIGHT, type RowFace, rowFace } from "./list-faces.ts";
 import { TERMINAL_MESSAGES } from "./messages.ts";
-import {
-  type Columns,
-  columnsOf,
-  type KeyList,
-  ROW_HEIGHT,
-  ROW_INSET,
-  type RowFace,
-  rowFace,
-  rowGlyph,
-} from "./rows.ts";
+import type { KeyList, RowContent } from "./rows.ts";
 
 /** This many rows beyond each edge have elements, so that the keyboard can reach them. */
 const OVERSCAN = 4;
-/** Of 13 px monospace text. */
-const CHARACTER_WIDTH = 7.9;
 
 interface Props extends PictureProps {
   readonly list: KeyList;
@@ -36,29 +24,19 @@ interface Props extends PictureProps {
   readonly notice?: ReactNode;
   /** Takes the place of the rows. */
   readonly instead?: ReactNode;
-  readonly onWhole?: (row: RowFace, event: MouseEvent<HTMLElement>) => void;
+  readonly onWhole?: (row: RowContent, event: MouseEvent<HTMLElement>) => void;
 }
 
 export function StoreList(props: Props) {
   const { scene, controls, tools, notice, instead } = props;
-  const { layout, language, model, view } = scene;
-  const messages = PICTURE_MESSAGES[language.lang];
-  const stack = STACK_MESSAGES[language.lang];
-  const { revision } = model.store.etcd;
-  const behind = (view.etcd?.revision ?? revision) - revision;
-  const remark = behind > 0 ? stack.behind(behind) : messages.everyServer;
-  const wordings = [stack.revision(revision), messages.shortRevision(revision)];
-  const room = layout.heads.store.width - (tools ? 290 : 100);
-  const status = fit([...wordings.map((one) => `${one} · ${remark}`), ...wordings], { size: 14 }, room);
+  const { marks, status, menus, panel } = listFace(scene);
   return (
-    <section aria-label={stack.store} data-panel="keys">
-      <div className={shared["head"]} style={boxStyle(layout.heads.store)}>
-        <b>{messages.storeOf(model.store.member ?? "")}</b> {tools}
-        <span className={css["status"]} data-behind={flag(behind > 0)}>
-          {controls ? controls.storeHead(status) : status}
-        </span>
+    <section aria-label={STACK_MESSAGES[scene.language.lang].store} data-panel="keys">
+      <StoreHeading {...{ scene, controls, marks, status, menus, tools }} />
+      <div className={shared["heading"]}>
+        <Marks of={panel.marks} />
       </div>
-      <div className={css["box"]} style={boxStyle(boxAt(layout.keys, 0))}>
+      <div className={css["box"]} style={boxStyle(panel.box)}>
         {notice}
         {instead ?? <Rows {...props} />}
       </div>
@@ -89,7 +67,6 @@ function Rows(props: Props) {
   });
   const inSight = Math.ceil(box.height / ROW_HEIGHT);
   const first = clamp(scrolled - OVERSCAN, 0, Math.max(0, rows.length - inSight - OVERSCAN));
-  const columns = columnsOf(box.width);
   return (
     <div
       ref={scroller}
@@ -100,13 +77,7 @@ function Rows(props: Props) {
     >
       <ul style={{ height: rem(rows.length * ROW_HEIGHT) }}>
         {rows.slice(first, first + inSight + 2 * OVERSCAN).map((row, i) => (
-          <Line
-            key={`${row.is} ${row.id}`}
-            {...props}
-            face={rowFace(row, list, scene)}
-            place={first + i}
-            columns={columns}
-          />
+          <Line key={`${row.is} ${row.id}`} {...props} face={rowFace(scene, list, row, first + i)} place={first + i} />
         ))}
       </ul>
       {rows.length === 0 && !props.notice && (
@@ -119,75 +90,51 @@ function Rows(props: Props) {
 interface LineProps extends Props {
   readonly face: RowFace;
   readonly place: number;
-  readonly columns: Columns;
 }
 
-function Line({ scene, controls, list, onWhole, face, place, columns }: LineProps) {
-  const { is, id, name, value, whole, revision, watchers, lease, label, holds } = face;
-  const { language, model, view } = scene;
-  const kind = is === "lease" ? "lease" : "key";
-  const isMarked = model.marks[kind].has(id);
-  const isTitle = is === "queue" || is === "hint";
-  const overflows = (text: string, room: number): boolean => text.length * CHARACTER_WIDTH > room - 8;
-  const isShortened =
-    is === "key" && (overflows(name, columns.key) || overflows(value, columns.value) || whole.length > value.length);
-  const cell = (width: number) => ({ width: rem(width) });
+function Line({ scene, controls, list, onWhole, face, place }: LineProps) {
+  const { row, box, marks, name, facts, opener, isMarked, isChanged } = face;
+  const { is, id, label, holds } = row;
+  const { lang } = scene.language;
   return (
     <li
       className={css["row"]}
-      style={{ top: rem(place * ROW_HEIGHT), height: rem(ROW_HEIGHT), "--inset": rem(ROW_INSET.left) }}
+      style={{ top: rem(place * ROW_HEIGHT), height: rem(ROW_HEIGHT) }}
       aria-label={label}
       aria-posinset={place + 1}
       aria-setsize={list.rows.length}
       data-row={is}
       data-key={is === "key" ? id : undefined}
       data-holds={flag(holds)}
-      data-changed={flag(list.changed.has(id))}
+      data-changed={flag(isChanged)}
       data-marked={flag(isMarked)}
     >
-      <Glyph name={rowGlyph(face)} />
-      {isTitle ? (
-        <span>{name}</span>
-      ) : (
-        <>
-          <button
-            type="button"
-            className={css["name"]}
-            style={cell(columns.key)}
-            title={label}
-            disabled={controls === undefined || (is !== "key" && is !== "lease")}
-            aria-label={controls && STACK_MESSAGES[language.lang].follow(name)}
-            aria-pressed={controls && isMarked}
-            onClick={() => controls?.following.toggle(kind, id)}
-          >
-            <span>{name}</span>
-          </button>{" "}
-          <samp style={cell(columns.value)}>
-            <span title={value}>{value}</span>
-            {isShortened && onWhole && (
-              <button
-                type="button"
-                aria-label={TERMINAL_MESSAGES[language.lang].readWhole(name)}
-                aria-haspopup="dialog"
-                onClick={(event) => onWhole(face, event)}
-              >
-                <Glyph name="search" />
-              </button>
-            )}
-          </samp>{" "}
-          {columns.revision > 0 && (
-            <span style={cell(columns.revision)}>
-              {revision && PICTURE_MESSAGES[language.lang].shortRevision(revision)}
-            </span>
-          )}{" "}
-          <span className={css["lease"]} style={cell(columns.lease)}>
-            {lease && columns.lease > 100 && <LeaseBar face={face} at={view.at} />}
-            {lease && <b>{fit(face.left, { size: 13, isBold: true }, columns.lease > 100 ? 70 : columns.lease)}</b>}
-          </span>{" "}
-          <span className={css["watchers"]} style={cell(columns.watchers)}>
-            {watchers && <Glyph name="eye" />} {columns.watchers > 40 && <span>{watchers}</span>}
-          </span>
-        </>
+      <Marks of={marks} within={box} />
+      {name && (
+        <button
+          type="button"
+          style={boxStyle(name.box, box)}
+          title={label}
+          disabled={controls === undefined || (is !== "key" && is !== "lease")}
+          aria-label={controls && STACK_MESSAGES[lang].follow(row.name)}
+          aria-pressed={controls && isMarked}
+          onClick={() => controls?.following.toggle(is === "lease" ? "lease" : "key", id)}
+        >
+          <Marks of={name.marks} within={name.box} />
+          <Reach box={box} within={name.box} />
+        </button>
+      )}
+      <Marks of={facts.marks} within={box} />
+      {opener && onWhole && (
+        <button
+          type="button"
+          style={boxStyle(opener.box, box)}
+          aria-label={TERMINAL_MESSAGES[lang].readWhole(row.name)}
+          aria-haspopup="dialog"
+          onClick={(event) => onWhole(row, event)}
+        >
+          <Marks of={opener.marks} within={opener.box} />
+        </button>
       )}
     </li>
   );

@@ -5,9 +5,8 @@ import { isApplied } from "../entry-text.ts";
 import { leaseModel, leaseText } from "../key-model.ts";
 import { latestLeader } from "../member-store.ts";
 import { STACK_MESSAGES } from "../messages.ts";
-import type { GlyphName } from "../picture/glyphs.ts";
-import type { Scene } from "../picture/scene.ts";
-import { type LeaseFace, leaseFace } from "../picture/store-face.ts";
+import type { SceneContent } from "../picture/scene-content.ts";
+import { type LeaseContent, leaseContent } from "../picture/store-content.ts";
 import { queueCards, queueName, queuesOf } from "../queues.ts";
 import { isDeletion, keysOf, revokedLease } from "../write-chain.ts";
 import { TERMINAL_MESSAGES } from "./messages.ts";
@@ -39,7 +38,7 @@ export interface ListOptions {
   readonly hasHint?: boolean;
 }
 
-type Source = Pick<Scene, "view" | "model" | "language" | "chain">;
+type Source = Pick<SceneContent, "view" | "model" | "language" | "chain">;
 
 const isLive = (key: KeyView | undefined): boolean => key?.changes.at(-1)?.type === "put";
 
@@ -114,7 +113,7 @@ function soughtIn(
   return null;
 }
 
-export interface RowFace extends Row, LeaseFace {
+export interface RowContent extends Row, LeaseContent {
   readonly name: string;
   readonly value: string;
   /** The value, as far as the run has kept it. */
@@ -125,7 +124,7 @@ export interface RowFace extends Row, LeaseFace {
   readonly label: string;
 }
 
-export function rowFace(row: Row, { keys }: KeyList, { view, model, language }: Source): RowFace {
+export function rowContent(row: Row, { keys }: KeyList, { view, model, language }: Source): RowContent {
   const { is, id, remark } = row;
   const { lang } = language;
   const messages = TERMINAL_MESSAGES[lang];
@@ -155,7 +154,7 @@ export function rowFace(row: Row, { keys }: KeyList, { view, model, language }: 
   ].filter(Boolean);
   return {
     ...row,
-    ...leaseFace(lease, view.at, lang),
+    ...leaseContent(lease, view.at, lang),
     name,
     value: shown,
     whole: key?.whole !== undefined && key.whole.revision === revision ? key.whole.text : value,
@@ -164,29 +163,3 @@ export function rowFace(row: Row, { keys }: KeyList, { view, model, language }: 
     label: facts.length === 0 ? name : `${name}: ${facts.join(", ")}`,
   };
 }
-
-export const ROW_HEIGHT = 26;
-
-export interface Columns {
-  readonly key: number;
-  readonly value: number;
-  /** 0 for a column that has no room. */
-  readonly revision: number;
-  readonly lease: number;
-  readonly watchers: number;
-}
-
-/** Before the key stands its sign. */
-export const ROW_INSET = { left: 36, right: 12 };
-
-export function columnsOf(width: number): Columns {
-  const revision = width >= 400 ? 62 : 0;
-  // A narrow list keeps a lease's seconds without its bar, and a watcher's eye without the name.
-  const lease = width >= 570 ? 136 : 52;
-  const watchers = width >= 640 ? 84 : 22;
-  const rest = width - ROW_INSET.left - ROW_INSET.right - revision - lease - watchers;
-  return { key: rest * 0.56, value: rest * 0.44, revision, lease, watchers };
-}
-
-export const rowGlyph = ({ is }: Row): GlyphName =>
-  is === "lease" ? "lease" : is === "watch" ? "eye" : is === "queue" ? "lock" : "key";

@@ -16,35 +16,25 @@ import { waitText } from "../../waits/stalls.ts";
 import { waitOf } from "../../waits/waits.ts";
 import type { Box } from "../picture/geometry.ts";
 import { type Counts, type Layout, layoutOf, type Room, TERMINAL_GAP } from "../picture/layout.ts";
-import { wireFaces } from "../picture/link-faces.ts";
+import { wireContents } from "../picture/link-content.ts";
 import { boxAt } from "../picture/routes.ts";
-import { type Moment, raftSceneOf, type Scene, type SceneOptions } from "../picture/scene.ts";
-import { widthOf } from "../picture/text-fit.ts";
+import { raftFaces, type Scene } from "../picture/scene.ts";
+import { type Moment, raftContent, type SceneOptions } from "../picture/scene-content.ts";
+import {
+  CHIP_TYPE,
+  type ChipContent,
+  type ConsoleContent,
+  type ConsoleFace,
+  consoleFace,
+  LINE_HEIGHT,
+  TERMINAL_FRAME,
+  type TerminalContent,
+} from "./faces.ts";
 import { TERMINAL_MESSAGES } from "./messages.ts";
 
-export interface ChipFace {
-  readonly id: ProcessId;
-  readonly name: string;
-  readonly kind: "terminal" | "service" | "program";
-  /** Empty if it has none. */
-  readonly fault: string;
-  readonly box: Box;
-}
-
-export interface TerminalFace extends Omit<ChipFace, "kind"> {
-  readonly terminal: ConsoleView;
-  /** What its running command does, or why that gets no further. */
-  readonly status: string;
-  readonly isStalled: boolean;
-}
-
 export interface TerminalScene extends Scene {
-  readonly terminals: readonly TerminalFace[];
-  readonly chips: readonly ChipFace[];
-  /** The chips that have no room. They share the box of their count. */
-  readonly hiddenChips: readonly ChipFace[];
-  /** The place that no terminal takes. */
-  readonly vacancy: Box | null;
+  /** It lies over Raft, and under the trail's numbers. */
+  readonly console: ConsoleFace;
 }
 
 export interface TerminalOptions extends SceneOptions {
@@ -55,15 +45,10 @@ export interface TerminalOptions extends SceneOptions {
   readonly wantsVacancy?: boolean;
   /** The width of the heading, at the left of the chips. */
   readonly headWidth?: number;
-  /** Measures the chips' names. Default: in the page's font. */
-  readonly measure?: typeof widthOf;
   /** Real clients. Default: all that the run has had. */
   readonly programs?: readonly ProcessId[];
 }
 
-export const LINE_HEIGHT = 18;
-/** A terminal's header and its prompt. */
-export const TERMINAL_FRAME = { head: 36, foot: 44 };
 const CHIP = { height: 24, padding: 18, gap: 4, most: 110 };
 /** Of two terminals, one with a wide table takes this part of the column. */
 const WIDE_SHARE = 0.62;
@@ -99,27 +84,31 @@ export function terminalLayout(room: Room, { memberIds }: Mirror, latest: Consol
 
 export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: TerminalOptions): TerminalScene {
   const { view, layout, language } = moment;
-  const { recent = byLastCommand(etcd), enlarged = null, wantsVacancy = false } = options;
+  const { recent = byLastCommand(etcd), enlarged = null, wantsVacancy = false, headWidth = 64 } = options;
   const all = terminalsOf(etcd);
   const large = all.find(({ id }) => id === enlarged);
   const shown = large ? [large] : all.filter(({ id }) => recent.slice(0, layout.cards.length).includes(id));
   const boxes = large ? [enlargedBox(layout)] : boxesOf(layout, shown, recent[0], wantsVacancy);
-  const terminals = shown.map((terminal, i) => terminalFace(view, etcd, terminal, boxAt(boxes, i), language));
+  const terminals = shown.map((terminal, i) => terminalContent(view, etcd, terminal, boxAt(boxes, i), language));
   const others = [
     ...all.filter((one) => !shown.includes(one)).map(({ id }) => id),
     ...(options.programs ?? etcd.programs?.keys() ?? []),
     // The gateway's run has no services, only idle processes that wait to stand for a real client.
     ...[...view.clients.keys()].filter((id) => etcd.programs === undefined && isSimulatedClient(etcd, id)),
   ];
-  const chips = chipsOf(view, etcd, others, layout.heads.clients, options, language.lang);
-  const placesOf = (faces: readonly Pick<ChipFace, "id" | "box">[]) => new Map(faces.map(({ id, box }) => [id, box]));
-  return {
-    ...raftSceneOf(moment, large ? { ...options, chain: null, hops: [], isRaftCovered: true } : options),
-    ...chips,
-    terminals,
-    vacancy: boxes[shown.length] ?? null,
+  const chips = chipsOf(moment, etcd, others, headWidth);
+  const placesOf = (faces: readonly Pick<ChipContent, "id" | "box">[]) =>
+    new Map(faces.map(({ id, box }) => [id, box]));
+  const content = {
+    ...raftContent(moment, large ? { ...options, chain: null, hops: [], isRaftCovered: true } : options),
     places: placesOf([...terminals, ...chips.chips, ...chips.hiddenChips]),
-    wires: large ? [] : wireFaces(view, placesOf(terminals), layout),
+    wires: large ? [] : wireContents(view, placesOf(terminals), layout),
+  };
+  const { raft, numbers } = raftFaces(content, layout.isSide);
+  return {
+    ...content,
+    faces: { raft, clients: null, store: null, numbers },
+    console: consoleFace(content, { ...chips, terminals, vacancy: boxes[shown.length] ?? null, headWidth }),
   };
 }
 
@@ -151,7 +140,13 @@ function faultText(view: Mirror, id: ProcessId, lang: Lang): string {
   return fault === null ? "" : TERMINAL_MESSAGES[lang].faults[fault];
 }
 
-function terminalFace(view: Mirror, etcd: EtcdView, terminal: ConsoleView, box: Box, language: Language): TerminalFace {
+function terminalContent(
+  view: Mirror,
+  etcd: EtcdView,
+  terminal: ConsoleView,
+  box: Box,
+  language: Language,
+): TerminalContent {
   const { id, busy } = terminal;
   const messages = TERMINAL_MESSAGES[language.lang];
   const wait = busy ? waitOf(view, id) : null;
@@ -175,15 +170,13 @@ function terminalFace(view: Mirror, etcd: EtcdView, terminal: ConsoleView, box: 
 
 /** The chips end at the heading's right. */
 function chipsOf(
-  view: Mirror,
+  { view, layout, language: { lang }, ruler }: Moment,
   etcd: EtcdView,
   ids: readonly ProcessId[],
-  head: Box,
-  { headWidth = 64, measure = widthOf }: TerminalOptions,
-  lang: Lang,
-): Pick<TerminalScene, "chips" | "hiddenChips"> {
-  const widthFor = (text: string): number =>
-    Math.min(CHIP.most, measure(text, { size: 13, isBold: true }) + CHIP.padding);
+  headWidth: number,
+): Pick<ConsoleContent, "chips" | "hiddenChips"> {
+  const head = layout.heads.clients;
+  const widthFor = (text: string): number => Math.min(CHIP.most, ruler.roomFor(text, CHIP_TYPE) + CHIP.padding);
   const spanOf = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + widthFor(text) + CHIP.gap, 0);
   const names = ids.map((id) => etcdClientName(etcd, id));
   const textsFor = (count: number): string[] =>
@@ -191,7 +184,7 @@ function chipsOf(
   let count = Math.min(ids.length, Math.floor(head.width / CHIP.padding));
   while (count > 0 && spanOf(textsFor(count)) > head.width - headWidth) count -= 1;
   const texts = textsFor(count);
-  const faces = ids.map((id, i): ChipFace => {
+  const faces = ids.map((id, i): ChipContent => {
     const place = Math.min(i, count);
     const x = head.width + CHIP.gap - spanOf(texts.slice(place));
     return {

@@ -4,24 +4,24 @@ import type { ConsoleLine } from "../../../../../engine/index.ts";
 import { Transcript } from "../../console/transcript.tsx";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
 import shared from "../picture/picture.module.css";
+import { Marks } from "../picture/paint.tsx";
 import { boxStyle, flag, rem } from "../picture/style.ts";
-import { widthOf } from "../picture/text-fit.ts";
+import { type ChipContent, LINE_HEIGHT, TERMINAL_FRAME, type TerminalFace } from "./faces.ts";
 import { TERMINAL_MESSAGES } from "./messages.ts";
-import { type ChipFace, LINE_HEIGHT, TERMINAL_FRAME, type TerminalFace, type TerminalScene } from "./scene.ts";
+import type { TerminalScene } from "./scene.ts";
 import css from "./terminals.module.css";
 
 /** What a live run adds. Without it, the terminals only show. */
 export interface TerminalControls {
   /** Follows the heading. */
   readonly heading: ReactNode;
-  readonly headWidth: number;
   readonly menusOf: (face: TerminalFace) => ReactNode;
   /** Null where the reader may not type. */
   readonly promptOf: ((face: TerminalFace) => ReactNode) | null;
   /** Stands in a terminal that has no lines yet. */
   readonly hint: ReactNode;
   readonly vacancy: ReactNode;
-  readonly onChip: (chips: readonly ChipFace[], event: MouseEvent<HTMLElement>) => void;
+  readonly onChip: (chips: readonly ChipContent[], event: MouseEvent<HTMLElement>) => void;
 }
 
 interface Props {
@@ -33,89 +33,73 @@ interface Props {
 
 export function Terminals(props: Props) {
   const { scene, controls } = props;
-  const { layout, language, terminals, chips, hiddenChips, vacancy } = scene;
-  const { clients, moreClients } = PICTURE_MESSAGES[language.lang];
-  const messages = TERMINAL_MESSAGES[language.lang];
-  const [first] = chips;
-  const [hidden] = hiddenChips;
-  const labelX = (first?.box.x ?? 0) - widthOf(messages.services, { size: 14 }) - 6;
+  const { marks, menus, chips, terminals, vacancy } = scene.console;
   return (
-    <section aria-label={clients} data-panel="console" tabIndex={-1} className={css["clients"]}>
-      <div className={shared["head"]} style={boxStyle(layout.heads.clients)}>
-        <b>{clients}</b> {controls?.heading}
-        {first?.kind === "service" && labelX > (controls?.headWidth ?? 64) && (
-          <span className={css["label"]} style={{ left: rem(labelX) }}>
-            {messages.services}
-          </span>
-        )}
+    <section
+      aria-label={PICTURE_MESSAGES[scene.language.lang].clients}
+      data-panel="console"
+      tabIndex={-1}
+      className={css["clients"]}
+    >
+      <div className={shared["heading"]}>
+        <Marks of={marks} />
       </div>
-      {chips.map((chip) => (
-        <Chip key={chip.id} chips={[chip]} text={chip.name} label={chip.fault} controls={controls} />
-      ))}
-      {hidden && (
-        <Chip
-          chips={hiddenChips}
-          text={`+${hiddenChips.length}`}
-          label={moreClients(hiddenChips.length)}
-          controls={controls}
-        />
+      {controls && (
+        <div className={shared["menus"]} style={boxStyle(menus)}>
+          {controls.heading}
+        </div>
       )}
+      {chips.map(({ clients, label, box, marks: own }) => (
+        <button
+          key={clients[0]?.id}
+          type="button"
+          className={css["chip"]}
+          style={boxStyle(box)}
+          title={label}
+          aria-label={label}
+          data-chip={clients.length === 1 ? clients[0]?.kind : "more"}
+          disabled={controls === undefined}
+          onClick={(event) => controls?.onChip(clients, event)}
+        >
+          <Marks of={own} within={box} />
+        </button>
+      ))}
       {terminals.map((face) => (
         <Terminal key={face.id} {...props} face={face} />
       ))}
       {vacancy && (
-        <div className={css["vacancy"]} style={boxStyle(vacancy)}>
-          {controls?.vacancy ?? <p>{messages.noTerminal}</p>}
+        <div className={shared["heading"]}>
+          <Marks of={controls?.vacancy ? vacancy.marks : [...vacancy.marks, ...vacancy.note.marks]} />
+        </div>
+      )}
+      {vacancy && controls?.vacancy && (
+        <div className={css["vacancy"]} style={boxStyle(vacancy.box)}>
+          {controls.vacancy}
         </div>
       )}
     </section>
   );
 }
 
-interface ChipProps extends Pick<Props, "controls"> {
-  /** One, or all that a count stands for. */
-  readonly chips: readonly ChipFace[];
-  readonly text: string;
-  readonly label: string;
-}
-
-function Chip({ chips, text, label, controls }: ChipProps) {
-  const [chip] = chips;
-  if (chip === undefined) return null;
-  const name = label === "" ? text : `${text}: ${label}`;
-  return (
-    <button
-      type="button"
-      className={css["chip"]}
-      style={boxStyle(chip.box)}
-      title={name}
-      aria-label={name}
-      data-chip={chips.length === 1 ? chip.kind : "more"}
-      data-faulty={flag(chips.some(({ fault }) => fault !== ""))}
-      disabled={controls === undefined}
-      onClick={(event) => controls?.onChip(chips, event)}
-    >
-      {text}
-    </button>
-  );
-}
-
 function Terminal({ scene, controls, worded, face }: Props & { readonly face: TerminalFace }) {
-  const { name, fault, box, terminal, status, isStalled } = face;
+  const { name, box, marks, menus, terminal, status, statusLine, isStalled } = face;
   const { lines, busy } = terminal;
+  const { head, padding } = TERMINAL_FRAME;
   const isAlone = (scene.view.etcd?.terminals?.size ?? 0) === 0;
-  const sizes = { "--head": rem(TERMINAL_FRAME.head), "--line-height": rem(LINE_HEIGHT) };
+  const sizes = { padding: [head, padding, padding].map(rem).join(" "), "--line-height": rem(LINE_HEIGHT) };
   return (
     <div
       className={css["terminal"]}
       style={{ ...boxStyle(box), ...sizes }}
       data-terminal={name}
-      data-faulty={flag(fault !== "")}
       data-stalled={flag(isStalled)}
       data-large={flag(scene.isRaftCovered)}
     >
       <header>
-        <b>{name}</b> {fault && <em>{fault}</em>} {controls?.menusOf(face)}
+        <Marks of={marks} within={box} />
+        <div className={css["menus"]} style={boxStyle(menus, box)}>
+          {controls?.menusOf(face)}
+        </div>
       </header>
       {lines.length === 0 && controls?.hint}
       <Transcript
@@ -123,7 +107,12 @@ function Terminal({ scene, controls, worded, face }: Props & { readonly face: Te
         label={isAlone ? TERMINAL_MESSAGES[scene.language.lang].output : name}
         isInteractive={Boolean(controls?.promptOf)}
       />
-      {controls?.promptOf?.(face) ?? (status && <p className={css["status"]}>{status}</p>)}
+      {controls?.promptOf?.(face) ??
+        (statusLine && (
+          <p className={css["status"]} style={{ height: rem(statusLine.box.height) }}>
+            <Marks of={statusLine.marks} within={statusLine.box} />
+          </p>
+        ))}
     </div>
   );
 }

@@ -15,6 +15,7 @@ import { type Motion, MotionContext } from "../../../stage/stack/picture/motion.
 import { Picture } from "../../../stage/stack/picture/picture.tsx";
 import { boxStyle, rem } from "../../../stage/stack/picture/style.ts";
 import { Tokens } from "../../../stage/stack/picture/tokens.tsx";
+import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { highlightBox, isInBeat, replayedScene } from "../../../stage/stack/replayed-scene.ts";
 import { terminalCounts, type TerminalScene } from "../../../stage/stack/terminals/scene.ts";
 import { useRoom } from "../../../stage/stack/use-room.ts";
@@ -76,6 +77,7 @@ function useReplayMotion(): Motion {
 function StoryPicture({ room, terminalLayers }: Props & { readonly room: Room }) {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
+  const ruler = useRuler();
   const motion = useReplayMotion();
   const hasHops = useReplayState(({ replay }) => replay.views?.hasHops === true);
   const isAnimated = !useMedia("(prefers-reduced-motion: reduce)") && hasHops;
@@ -84,9 +86,8 @@ function StoryPicture({ room, terminalLayers }: Props & { readonly room: Room })
   const { state } = player;
   const shown = state.chapter.scenes[state.scene];
   const moment = { ...state, scene: shown, playing: isMoving(state) };
-  const { scene, incident } = replayedScene(moment, room, languageOf(strings.lang));
+  const { scene, incident } = replayedScene(moment, room, languageOf(strings.lang), ruler);
   const { layout, view } = scene;
-  const hides = (layer: "lock" | "keys") => (shown?.hides?.includes(layer) ? false : undefined);
   const pointed = highlightBox(scene, highlightAt(shown, captionTime(state)));
   const memberAction: PictureControls["memberAction"] = (id) => {
     const target = targetIn(view, id);
@@ -99,8 +100,7 @@ function StoryPicture({ room, terminalLayers }: Props & { readonly room: Room })
       run: () => void player.dispatch(clickOn(target).command),
     };
   };
-  const layers =
-    "terminals" in scene ? terminalLayers?.(scene, strings.lang) : { clients: hides("lock"), store: hides("keys") };
+  const layers = "console" in scene ? terminalLayers?.(scene, strings.lang) : {};
   return (
     // A slide cannot grow, so there a picture that needs more than its room is scaled down.
     <div className={css["fitted"]} style={{ scale: Math.min(1, room.height / layout.height) }}>

@@ -10,7 +10,7 @@ import { Card } from "../../../external/card.tsx";
 import { externalClientsOf } from "../../../external/clients.ts";
 import { ETCD_MESSAGES } from "../../../panels/etcd/messages.ts";
 import { RequestScenes } from "../../../panels/scenes/request-scenes.tsx";
-import type { ChipFace } from "../../../../stage/stack/terminals/scene.ts";
+import type { ChipContent } from "../../../../stage/stack/terminals/faces.ts";
 import ClientMenu from "../../../store/client-menu.tsx";
 import { LIVE_MESSAGES } from "../messages.ts";
 import { TYPING_MESSAGES } from "./messages.ts";
@@ -18,7 +18,7 @@ import css from "./terminals.module.css";
 
 export interface Opened {
   /** Several are offered as a list. */
-  readonly clients: readonly Pick<ChipFace, "id" | "name" | "kind" | "fault">[];
+  readonly clients: readonly Pick<ChipContent, "id" | "name" | "kind" | "fault">[];
   readonly element: HTMLElement;
   readonly byKey: boolean;
   readonly showsRequest?: boolean;

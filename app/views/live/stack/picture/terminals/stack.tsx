@@ -9,8 +9,10 @@ import { storeHeadline } from "../../../../stage/headline/store-headline.ts";
 import { pathData } from "../../../../stage/stack/picture/geometry.ts";
 import type { Room } from "../../../../stage/stack/picture/layout.ts";
 import { applyOf, boxAt, laneAt } from "../../../../stage/stack/picture/routes.ts";
-import type { Scene, SceneOptions } from "../../../../stage/stack/picture/scene.ts";
+import type { Scene } from "../../../../stage/stack/picture/scene.ts";
+import type { SceneOptions } from "../../../../stage/stack/picture/scene-content.ts";
 import { Sheet } from "../../../../stage/stack/picture/sheet.tsx";
+import { useRuler } from "../../../../stage/stack/picture/use-ruler.ts";
 import { terminalLayout, terminalSceneOf } from "../../../../stage/stack/terminals/scene.ts";
 import { Terminals } from "../../../../stage/stack/terminals/terminals.tsx";
 import { Column, type ColumnProps, MovingPicture } from "../column.tsx";
@@ -58,19 +60,22 @@ interface PictureProps {
 
 function TerminalPicture({ layers, cause, room, typing, hasHints }: PictureProps) {
   const language = useLanguage();
+  const ruler = useRuler();
   const { view, etcd, model } = layers;
   const typed = useTerminalControls(layers, typing, hasHints);
   const latest = terminalsOf(etcd).find(({ id }) => id === typed.options.recent[0]);
   const layout = terminalLayout(room, view, latest);
   const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
   const expectsEntry = hasHints && cause.chain === null && view.status.leader !== null && layout.log.columns > 1;
-  const options = { ...cause, ...typed.options, first, pointed, expectsEntry };
-  const scene = terminalSceneOf({ view, model, layout, language }, etcd, options);
+  const options = { ...cause, ...typed.options, first, pointed, expectsEntry, hasControls: true };
+  const scene = terminalSceneOf({ view, model, layout, language, ruler }, etcd, options);
   return (
     <MovingPicture
       {...{ scene, controls, room }}
       clients={<Terminals scene={scene} controls={typed.controls} worded={(line) => wordedLine(line, language.lang)} />}
-      store={<LiveStore {...{ scene, controls, layers }} hasHint={hasHints} hasVacancy={scene.vacancy !== null} />}
+      store={
+        <LiveStore {...{ scene, controls, layers }} hasHint={hasHints} hasVacancy={scene.console.vacancy !== null} />
+      }
       popups={
         <>
           {popupIn(scene)}

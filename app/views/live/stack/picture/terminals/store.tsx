@@ -15,7 +15,7 @@ import { openingOf, type PictureProps } from "../../../../stage/stack/picture/co
 import type { Point } from "../../../../stage/stack/picture/geometry.ts";
 import { Glyph } from "../../../../stage/stack/picture/glyph.tsx";
 import { StoreList } from "../../../../stage/stack/terminals/key-list.tsx";
-import { keyListOf, type RowFace } from "../../../../stage/stack/terminals/rows.ts";
+import { keyListOf, type RowContent } from "../../../../stage/stack/terminals/rows.ts";
 import { STORE_MESSAGES } from "../../../store/messages.ts";
 import type { LayerProps } from "../../use-layers.ts";
 import { TYPING_MESSAGES } from "./messages.ts";
@@ -38,7 +38,7 @@ export function LiveStore({ layers: { view, etcd, model, following }, hasHint, h
   const { find, noMatch } = STORE_MESSAGES[lang];
   const [showsHistory, setShowsHistory] = useState(false);
   const [query, setQuery] = useState<string | null>(null);
-  const [whole, setWhole] = useState<(Point & { readonly row: RowFace }) | null>(null);
+  const [whole, setWhole] = useState<(Point & { readonly row: RowContent }) | null>(null);
   const found = useKeySearch(etcd, query ?? "", true);
   const store = found === etcd.keys ? model.store : storeOn(view, { ...etcd, keys: found }, model.store.member);
   const list = keyListOf(props.scene, { keys: store.etcd.keys, query: query ?? "", hasHint });

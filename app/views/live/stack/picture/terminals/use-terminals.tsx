@@ -14,7 +14,8 @@ import { EXAMPLE_COMMANDS } from "../../../panels/etcd/example-commands.ts";
 import { ETCD_MESSAGES } from "../../../panels/etcd/messages.ts";
 import { type ConsoleControls, useConsole } from "../../../panels/etcd/use-console.ts";
 import { Glyph } from "../../../../stage/stack/picture/glyph.tsx";
-import type { ChipFace, TerminalFace, TerminalOptions } from "../../../../stage/stack/terminals/scene.ts";
+import type { ChipContent, TerminalFace } from "../../../../stage/stack/terminals/faces.ts";
+import type { TerminalOptions } from "../../../../stage/stack/terminals/scene.ts";
 import type { TerminalControls } from "../../../../stage/stack/terminals/terminals.tsx";
 import type { LayerProps } from "../../use-layers.ts";
 import { TYPING_MESSAGES } from "./messages.ts";
@@ -63,7 +64,7 @@ export function useTerminalControls({ view, etcd }: LayerProps, typing: Typing, 
   });
   const open = (clients: Opened["clients"], { currentTarget: element, detail }: MouseEvent<HTMLElement>): void =>
     setOpened({ clients, element, byKey: detail === 0 });
-  const onChip = (chips: readonly ChipFace[], event: MouseEvent<HTMLElement>): void =>
+  const onChip = (chips: readonly ChipContent[], event: MouseEvent<HTMLElement>): void =>
     chips.length === 1 && chips[0]?.kind === "terminal" ? switchTo(chips[0].id) : open(chips, event);
   const offerIn = ({ id, terminal }: TerminalFace): string => {
     if (typing !== "invited" || isGateway || terminal.lines.length > 0) return "";
@@ -80,7 +81,6 @@ export function useTerminalControls({ view, etcd }: LayerProps, typing: Typing, 
     </>
   );
   const controls: TerminalControls = {
-    headWidth,
     heading: canType && addTerminal && (
       <button
         type="button"

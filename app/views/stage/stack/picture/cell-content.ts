@@ -10,7 +10,7 @@ import { namingOf } from "../naming.ts";
 import { type EntryWords, entryWords, ownWords } from "./entry-words.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 
-export interface CellFace extends EntryWords {
+export interface CellContent extends EntryWords {
   /** The entry's id. */
   readonly id: string;
   readonly index: number;
@@ -24,9 +24,9 @@ export interface CellFace extends EntryWords {
   readonly label: string;
 }
 
-export interface LogFace {
+export interface LogContent {
   readonly id: ProcessId;
-  readonly cells: readonly CellFace[];
+  readonly cells: readonly CellContent[];
   /** The number of columns whose entries are in a snapshot. */
   readonly snapshot: number;
   /** The number of columns up to the log's end. */
@@ -37,14 +37,14 @@ export interface LogFace {
   readonly note: string | undefined;
 }
 
-export function logFaces(view: Mirror, first: number, columns: number, language: Language): LogFace[] {
+export function logContents(view: Mirror, first: number, columns: number, language: Language): LogContent[] {
   const { lang } = language;
   const messages = PICTURE_MESSAGES[lang];
   const naming = namingOf(view, lang);
-  return logRows(view, language, first).map((row): LogFace => {
+  return logRows(view, language, first).map((row): LogContent => {
     const { before, entries, markerAt } = rowLayout({ first, columns, fields: [], rows: [] }, row);
     const applied = view.members.get(row.id)?.applied ?? 0;
-    const cells = entries.map((cell): CellFace => {
+    const cells = entries.map((cell): CellContent => {
       const { index, term, namesTerm } = cell;
       const id = entryId({ index, term });
       const entry = view.etcd?.entries.get(id);
@@ -64,7 +64,7 @@ export function logFaces(view: Mirror, first: number, columns: number, language:
   });
 }
 
-function outcomeOf({ action, counts, isTxn }: EntryView, label: string): CellFace["outcome"] {
+function outcomeOf({ action, counts, isTxn }: EntryView, label: string): CellContent["outcome"] {
   // The store reports no effect of a member's own bookkeeping.
   if (counts === undefined || (action === "other" && !label.startsWith("compact"))) return null;
   if (counts.put + counts.deleted === 0) return "cross";

@@ -9,9 +9,9 @@ import { comingEntry, entryWords } from "./entry-words.ts";
 import { along, clamp, lengthOf, nearestOn, type Point } from "./geometry.ts";
 import type { GlyphName } from "./glyphs.ts";
 import { routeOf } from "./hop-routes.ts";
-import type { TimeSpan } from "./member-faces.ts";
+import type { TimeSpan } from "./marks.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
-import type { Scene } from "./scene.ts";
+import type { SceneContent } from "./scene-content.ts";
 
 interface Words {
   readonly look: "cause" | "expiry" | "vote" | "pre-vote" | "refusal";
@@ -19,7 +19,7 @@ interface Words {
   readonly text: string;
 }
 
-export interface TokenFace extends Words {
+export interface TokenContent extends Words {
   readonly id: number;
   readonly kind: Hop["kind"];
   /** Null for a token that has come to rest. */
@@ -34,12 +34,12 @@ const BEFORE_BREAK = 22;
 const eased = (part: number): number => (1 - Math.cos(Math.PI * clamp(part, 0, 1))) / 2;
 
 /** Where a token is at a time. */
-export function placeOf({ span, pointAt }: TokenFace, at: number): Point {
+export function placeOf({ span, pointAt }: TokenContent, at: number): Point {
   return pointAt(span === null ? 1 : clamp((at - span.from) / (span.to - span.from), 0, 1));
 }
 
-export function tokenFaces(scene: Scene): TokenFace[] {
-  return scene.hops.flatMap((hop): TokenFace | [] => {
+export function tokenContents(scene: SceneContent): TokenContent[] {
+  return scene.hops.flatMap((hop): TokenContent | [] => {
     const route = routeOf(scene, hop);
     if (route === null) return [];
     const { id, kind, start, stop } = hop;
@@ -60,7 +60,7 @@ export function tokenFaces(scene: Scene): TokenFace[] {
   });
 }
 
-function wordsOf(scene: Scene, hop: Hop): Words {
+function wordsOf(scene: SceneContent, hop: Hop): Words {
   const { view, language, hops, store } = scene;
   const messages = PICTURE_MESSAGES[language.lang].hops;
   const { kind } = hop;
@@ -101,7 +101,7 @@ function wordsOf(scene: Scene, hop: Hop): Words {
   }
 }
 
-function newsOf({ view, language }: Scene, legs: readonly Leg[]): string {
+function newsOf({ view, language }: SceneContent, legs: readonly Leg[]): string {
   const messages = PICTURE_MESSAGES[language.lang].hops;
   const { entry } = writeChain(view, legs);
   if (entry === undefined || !isDeletion(legs)) return messages.changed;
@@ -109,7 +109,7 @@ function newsOf({ view, language }: Scene, legs: readonly Leg[]): string {
 }
 
 /** An entry's tile has the words of its cell, also before the entry exists. */
-function tileOf({ view, language }: Scene, { id }: Hop, legs: readonly Leg[]): Words {
+function tileOf({ view, language }: SceneContent, { id }: Hop, legs: readonly Leg[]): Words {
   const cause = legs[0]?.cause;
   const look = cause?.is === "expiry" ? "expiry" : "cause";
   const entry = view.etcd?.entries.get(legs.find((leg) => leg.id === id)?.entry ?? "") ?? comingEntry(view, legs);

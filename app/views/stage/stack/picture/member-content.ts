@@ -19,18 +19,13 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type MemberLook, memberModel } from "../../cluster/model.ts";
 import { STORY_MESSAGES } from "../../words/messages.ts";
 import { type Chain, currentStep, isCommitted } from "../chain.ts";
-import type { GlyphName } from "./glyphs.ts";
+import type { TimeSpan } from "./marks.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
 
 export type Tone = "plain" | "asking" | "danger";
 
-export interface TimeSpan {
-  readonly from: Micros;
-  readonly to: Micros;
-}
-
-export interface MemberFace {
+export interface MemberContent {
   readonly id: ProcessId;
   readonly look: MemberLook | "pre-vote";
   readonly role: string;
@@ -56,20 +51,12 @@ export interface Count {
   readonly tone: Tone;
 }
 
-/** At the disc's corner. */
-export const SIGNS: Partial<Record<MemberFace["look"], GlyphName>> = {
-  leader: "crown",
-  isolated: "crown",
-  down: "cross",
-  paused: "pause",
-};
-
 const RESULT_STAYS: Micros = SECOND;
 
-export function memberFaces(view: Mirror, chain: Chain | null, lang: Lang): MemberFace[] {
+export function memberContents(view: Mirror, chain: Chain | null, lang: Lang): MemberContent[] {
   const messages = PICTURE_MESSAGES[lang];
   const cluster = clusterOf(view);
-  return view.memberIds.flatMap((id): MemberFace | [] => {
+  return view.memberIds.flatMap((id): MemberContent | [] => {
     const member = view.members.get(id);
     if (member === undefined) return [];
     const { look, role, label } = memberModel(member, cluster, STORY_MESSAGES[lang]);
@@ -121,7 +108,7 @@ function tallyOf({ halves, votes }: Candidacy): Ballot[] {
   return ballots.sort((a, b) => order.indexOf(a) - order.indexOf(b));
 }
 
-function noteOf(view: Mirror, member: MemberView, lang: Lang): MemberFace["note"] {
+function noteOf(view: Mirror, member: MemberView, lang: Lang): MemberContent["note"] {
   const messages = PICTURE_MESSAGES[lang];
   const strings = STORY_MESSAGES[lang];
   const { id, votedFor, term, liveness } = member;

@@ -5,11 +5,11 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import type { Hop } from "../hops.ts";
 import type { Box } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
-import type { MemberFace } from "./member-faces.ts";
+import type { MemberContent } from "./member-content.ts";
 import { linkOf, type Route, wireOf } from "./routes.ts";
 
 /** Its path leads from `from` to `to`: the way of a vote, of heartbeats, or the only way that is cut. */
-export interface LinkFace extends Route {
+export interface LinkContent extends Route {
   /** The same for both directions. */
   readonly id: string;
   readonly from: ProcessId;
@@ -21,7 +21,7 @@ export interface LinkFace extends Route {
   readonly hasHeartbeats?: boolean;
 }
 
-type Ends = Pick<LinkFace, "from" | "to" | "look" | "hasTick" | "hasHeartbeats">;
+type Ends = Pick<LinkContent, "from" | "to" | "look" | "hasTick" | "hasHeartbeats">;
 
 /** Up to this many members, every link is drawn. */
 const ALL_LINKS_MAX = 3;
@@ -35,20 +35,20 @@ function cutOf({ cuts }: Mirror, a: ProcessId, b: ProcessId): Ends | null {
 }
 
 /** @param pointed a member whose links are all drawn */
-export function linkFaces(
+export function linkContents(
   view: Mirror,
-  members: readonly MemberFace[],
+  members: readonly MemberContent[],
   hops: readonly Hop[],
   layout: Layout,
   pointed: ProcessId | null,
-): LinkFace[] {
+): LinkContent[] {
   const laneOf = (id: ProcessId): number => view.memberIds.indexOf(id);
   const isElecting = members.some(({ look }) => look === "candidate" || look === "pre-vote");
-  const isMissed = ({ id, look }: MemberFace): boolean =>
+  const isMissed = ({ id, look }: MemberContent): boolean =>
     look === "down" &&
     !isElecting &&
     [...view.members.values()].some((one) => one.leader === id && !isDown(one.liveness));
-  const isWanted = (pair: readonly [MemberFace, MemberFace], { look }: Ends): boolean => {
+  const isWanted = (pair: readonly [MemberContent, MemberContent], { look }: Ends): boolean => {
     const [a, b] = pair;
     const ids = [a.id, b.id];
     const carries = ({ from, to }: Hop): boolean =>
@@ -59,7 +59,7 @@ export function linkFaces(
     return pair.some((one) => ["leader", "isolated", "candidate"].includes(one.look));
   };
   return members.flatMap((lower, i) =>
-    members.slice(0, i).flatMap((upper): LinkFace | [] => {
+    members.slice(0, i).flatMap((upper): LinkContent | [] => {
       const ends = cutOf(view, upper.id, lower.id) ?? directed(view, upper, lower) ?? directed(view, lower, upper);
       const link = ends ?? { from: upper.id, to: lower.id, look: "idle" };
       if (!isWanted([upper, lower], link)) return [];
@@ -69,7 +69,7 @@ export function linkFaces(
 }
 
 /** Null unless the first member gives the link its look. */
-function directed(view: Mirror, sender: MemberFace, receiver: MemberFace): Ends | null {
+function directed(view: Mirror, sender: MemberContent, receiver: MemberContent): Ends | null {
   const ends = { from: sender.id, to: receiver.id };
   if (sender.look === "down" || receiver.look === "down") return { ...ends, look: "down" };
   if (sender.look === "leader" || sender.look === "isolated") {
@@ -84,10 +84,10 @@ function directed(view: Mirror, sender: MemberFace, receiver: MemberFace): Ends 
 }
 
 /** @param places of the clients that have a card or a terminal */
-export function wireFaces(view: Mirror, places: ReadonlyMap<ProcessId, Box>, layout: Layout): LinkFace[] {
+export function wireContents(view: Mirror, places: ReadonlyMap<ProcessId, Box>, layout: Layout): LinkContent[] {
   const cards = [...places.keys()];
   const memberOf = (client: ProcessId): ProcessId | undefined => view.etcd?.connections.get(client)?.member;
-  return [...places].flatMap(([client, place]): LinkFace | [] => {
+  return [...places].flatMap(([client, place]): LinkContent | [] => {
     const member = memberOf(client);
     const lane = view.memberIds.findIndex((id) => id === member);
     if (member === undefined || lane < 0) return [];

@@ -16,18 +16,18 @@ import { isApplied } from "../entry-text.ts";
 import { type KeyModel, type LeaseModel, leaseText } from "../key-model.ts";
 import { STACK_MESSAGES } from "../messages.ts";
 import type { StackModel } from "../stack-model.ts";
-import type { TimeSpan } from "./member-faces.ts";
+import type { TimeSpan } from "./marks.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
 
-export interface LeaseFace {
+export interface LeaseContent {
   readonly lease: LeaseModel | null;
   readonly left: Wordings;
   /** The time over which its bar drains. Null while nobody counts it down. */
   readonly draining: TimeSpan | null;
 }
 
-export interface KeyFace extends KeyModel, LeaseFace {
+export interface KeyContent extends KeyModel, LeaseContent {
   /** Its owner's letter. Empty for a key that is nobody's. */
   readonly letter: string;
   /** Empty for a key that is called after its owner. */
@@ -36,9 +36,9 @@ export interface KeyFace extends KeyModel, LeaseFace {
   readonly label: string;
 }
 
-export interface StoreFace {
+export interface StoreContent {
   readonly form: "queue" | "single" | "plain";
-  readonly keys: readonly KeyFace[];
+  readonly keys: readonly KeyContent[];
   /** For the tab of the bay. */
   readonly holder: Wordings;
   readonly about: Wordings;
@@ -48,13 +48,13 @@ export interface StoreFace {
   readonly comparison: FailedComparison | null;
 }
 
-export function storeFace(view: Mirror, lab: LabView, { keys }: StackModel, language: Language): StoreFace {
+export function storeContent(view: Mirror, lab: LabView, { keys }: StackModel, language: Language): StoreContent {
   const { lang } = language;
   const messages = PICTURE_MESSAGES[lang];
   const form = formOf(view, lab);
   return {
     form,
-    keys: keys.map((key) => keyFace(key, view.at, lang)),
+    keys: keys.map((key) => keyContent(key, view.at, lang)),
     holder: lab.goal === "lead" ? messages.leader : messages.holder,
     about: { queue: messages.queueAbout, single: messages.singleAbout, plain: [""] }[form],
     comparison: form === "single" ? recentComparison(view) : null,
@@ -70,18 +70,18 @@ function recentComparison(view: Mirror): FailedComparison | null {
 }
 
 /** A user's program shows its form only by the keys that it has written. */
-function formOf({ etcd }: Mirror, lab: LabView): StoreFace["form"] {
+function formOf({ etcd }: Mirror, lab: LabView): StoreContent["form"] {
   if (!hasLock(lab) || lab.isHolderUnknown) return "plain";
   const isSingle = lab.lab === "etcd-txn" || lab.lab === "kube-lease" || etcd?.keys.has(lab.lock) === true;
   return isSingle ? "single" : "queue";
 }
 
-export function keyFace(
+export function keyContent(
   key: KeyModel,
   at: Micros,
   lang: Lang,
   nameOf: (id: ProcessId) => string = clientName,
-): KeyFace {
+): KeyContent {
   const stack = STACK_MESSAGES[lang];
   const { name, owner, rank, value, revision, entry, lease } = key;
   const letter = owner === null || (value !== null && lease === null) ? "" : nameOf(owner);
@@ -95,12 +95,12 @@ export function keyFace(
     ...key,
     letter,
     ownName: key.isOwners ? "" : name,
-    ...leaseFace(lease, at, lang),
+    ...leaseContent(lease, at, lang),
     label: `${name}: ${facts.filter(Boolean).join(", ")}`,
   };
 }
 
-export function leaseFace(lease: LeaseModel | null, at: Micros, lang: Lang): LeaseFace {
+export function leaseContent(lease: LeaseModel | null, at: Micros, lang: Lang): LeaseContent {
   const { expiresAt = null, span = null } = lease?.countdown ?? {};
   const draining = expiresAt === null || span === null ? null : { from: expiresAt - span, to: expiresAt };
   return { lease, left: leftOf(lease, at, lang), draining };

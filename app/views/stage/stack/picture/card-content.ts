@@ -10,7 +10,7 @@ import { doingText } from "../next-request.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
 
-export interface CardFace extends ClientModel {
+export interface CardContent extends ClientModel {
   readonly name: string;
   readonly says: Wordings;
   readonly isIdle: boolean;
@@ -24,11 +24,11 @@ export interface CardFace extends ClientModel {
   readonly description: string;
 }
 
-export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientModel[], lang: Lang): CardFace[] {
+export function cardContents(view: Mirror, lab: LabView, cards: readonly ClientModel[], lang: Lang): CardContent[] {
   const messages = PICTURE_MESSAGES[lang];
   const isAnybodyWrong = cards.some(({ card }) => card.isTrue === false);
   const rows = clientRows(lab);
-  return cards.flatMap((model): CardFace | [] => {
+  return cards.flatMap((model): CardContent | [] => {
     const row = rows.find(({ client }) => client.id === model.id);
     if (row === undefined) return [];
     const { client } = row;
@@ -36,7 +36,7 @@ export function cardFaces(view: Mirror, lab: LabView, cards: readonly ClientMode
     const { belief, isTrue } = model.card;
     const hasPadlock = hasLock(lab) && isTrue !== undefined;
     const isIdle = client.state === "not-started" && !isDown(client.liveness);
-    const stamp = (): CardFace["stamp"] => {
+    const stamp = (): CardContent["stamp"] => {
       if (hasPadlock && isAnybodyWrong) return { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) };
       if (isTrue === false) return { isTrue, wordings: [truth, messages.no] };
       const { trouble } = model;

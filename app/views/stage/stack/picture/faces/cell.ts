@@ -1,0 +1,134 @@
+/** A log entry's cell: a verb and a name, on two lines or on one. */
+import { currentStep } from "../../chain.ts";
+import type { CellContent } from "../cell-content.ts";
+import type { Box } from "../geometry.ts";
+import { type Edge, type Figure, type Mark, type Paint, plate } from "../marks.ts";
+import { PICTURE_MESSAGES } from "../messages.ts";
+import { badge, coin, column, type Piece, place, placeIn, row, sign, words } from "../pieces.ts";
+import { boxAt, laneAt } from "../routes.ts";
+import type { SceneContent } from "../scene-content.ts";
+import type { Type } from "../text-fit.ts";
+import type { Tones } from "./tones.ts";
+
+export interface CellFace extends Figure, Omit<CellContent, "verb" | "name" | "glyph"> {
+  readonly term: number;
+  /** Why its edge singles it out. */
+  readonly ring: keyof typeof RINGS | undefined;
+}
+
+const RINGS = { cause: "cause", stuck: "danger", marked: "ink" } as const satisfies Record<string, Paint>;
+
+const SMALL: Type = { size: 13, weight: 500 };
+/** From this height, a cell has larger type. */
+const LARGE_FROM = 58;
+/** From this height, a lane has room for a term's name on the edge of a cell. */
+const TERM_TAG_FROM = 84;
+const RADIUS = { twoLines: 10.4, oneLine: 5.6 };
+/** What the texts leave free of a cell's width. */
+const MARGINS = { verb: 3, name: 6, verbBesideName: 26, tabBesideName: 24 };
+const ONE_LINE = { padding: 4.8, gap: 8 };
+/** The gap between two lines, as a part of the cell's height. */
+const LINE_GAP = 0.06;
+/** A term's tab stands inside the cell. `margins` are its padding and the gap after it. */
+const TAB = { padding: 3, radius: 4, margins: 9 };
+/** A term's tag stands on the cell's upper edge. */
+const TAG = { x: 4.8, y: -2.4, padding: 4.8 };
+/** The outcome's centre is this far inside the upper right corner. A small cell has its verb there. */
+const OUTCOME = { large: { x: 3.2, y: 1.6 }, small: { x: 1.6, y: -2 }, diameter: 16 };
+
+export function cellFace(scene: SceneContent, lane: number, cell: CellContent, tones: Tones): CellFace {
+  const { layout, language, first, ruler } = scene;
+  const { id, index, term, namesTerm, isCommitted, outcome, label } = cell;
+  const box = boxAt(laneAt(layout, lane).cells, index - first);
+  const ink = tones.ink("term-ink");
+  const ring = ringOf(scene, lane, cell);
+  const hasTag = namesTerm && layout.laneHeight >= TERM_TAG_FROM;
+  const tag = words(ruler, hasTag ? PICTURE_MESSAGES[language.lang].term(term) : "", SMALL, ink);
+  const marks = [
+    plate(box, {
+      radius: layout.log.hasTwoLines ? RADIUS.twoLines : RADIUS.oneLine,
+      fill: isCommitted ? tones.fill("term-wash") : "raised",
+      edge: edgeOf(isCommitted, ring),
+    }),
+    ...place(hasTag && badge(tag, { padding: TAG.padding, fill: "raised" }), { x: box.x + TAG.x, y: box.y + TAG.y }),
+    ...textsOf(scene, cell, box, ink, namesTerm && !hasTag),
+    ...outcomeOf(outcome, box),
+  ];
+  return { id, index, term, namesTerm, isCommitted, outcome, label, ring, box, marks };
+}
+
+function ringOf(
+  { chain, members, model }: SceneContent,
+  lane: number,
+  { id, isCommitted }: CellContent,
+): CellFace["ring"] {
+  if (model.marks.entry.has(id)) return "marked";
+  if (members[lane]?.look === "isolated" && !isCommitted) return "stuck";
+  if (chain?.entry?.id !== id) return undefined;
+  const { state, name } = currentStep(chain) ?? {};
+  return (state === "stuck" || state === "failed") && name !== "wakes" ? "stuck" : "cause";
+}
+
+/** An entry that the member does not know to be committed is dashed. */
+function edgeOf(isCommitted: boolean, ring: CellFace["ring"]): Edge | undefined {
+  if (!isCommitted) return { paint: ring === undefined ? "term-ink" : RINGS[ring], width: 2, style: "dashed" };
+  return ring && { paint: RINGS[ring], width: 3, inset: 2 };
+}
+
+/** The name has the first claim on the room, then the term's tab, then the verb, and last the glyph. */
+function textsOf(scene: SceneContent, cell: CellContent, box: Box, ink: Paint, hasTab: boolean): readonly Mark[] {
+  const { ruler, layout, language } = scene;
+  const { name, glyph, term } = cell;
+  const { hasTwoLines } = layout.log;
+  const wished = nameTypeOf(name, box, hasTwoLines);
+  const nameWidth = ruler.roomFor(name, wished);
+
+  // On one line, the name ends in the corner where the outcome stands.
+  const width = box.width - (!hasTwoLines && cell.outcome !== null ? OUTCOME.diameter / 2 : 0);
+
+  const tabWordings = [PICTURE_MESSAGES[language.lang].term(term), String(term)];
+  const tabRoom = hasTwoLines ? box.width - nameWidth - MARGINS.tabBesideName : 0;
+  const tabText = hasTab ? ruler.fit(tabWordings, SMALL, tabRoom) : "";
+  const tabWidth = hasTab ? ruler.roomFor(tabText, SMALL) + TAB.margins : 0;
+  const tab = badge(words(ruler, tabText, SMALL, "raised"), { padding: TAB.padding, radius: TAB.radius, fill: ink });
+
+  const verbRoom = box.width - (hasTwoLines ? MARGINS.verb : nameWidth + tabWidth + MARGINS.verbBesideName);
+  const verb = verbOf(scene, cell, box, verbRoom, ink);
+
+  const nameRoom = width - MARGINS.name - tabWidth - (hasTwoLines ? 0 : verb.width + ONE_LINE.gap);
+  const type = ruler.shrink(name, wished, nameRoom);
+  const hasGlyph = glyph !== null && nameWidth + wished.size + 2 <= nameRoom;
+  const subject = row(
+    0.18 * type.size,
+    hasTab && tab,
+    hasGlyph && sign(glyph, type.size, ink),
+    words(ruler, name, type, ink, { room: nameRoom + 2 }),
+  );
+  if (hasTwoLines) return placeIn(column(LINE_GAP * box.height, verb, subject), box);
+  const inner = { ...box, x: box.x + ONE_LINE.padding, width: width - 2 * ONE_LINE.padding };
+  return [...placeIn(verb, inner, "start"), ...placeIn(subject, inner, "end")];
+}
+
+/** A client's letter is larger than a key's name. */
+function nameTypeOf(name: string, { height }: Box, hasTwoLines: boolean): Type {
+  if (name.length > 2) return { size: 15, weight: 700 };
+  return { size: height >= LARGE_FROM ? 22 : hasTwoLines ? 17 : 14, weight: 700 };
+}
+
+/** The verbs in a row of cells look alike, so the longest one decides their size, and the wording of those for leases. */
+function verbOf({ ruler, language }: SceneContent, cell: CellContent, box: Box, room: number, ink: Paint): Piece {
+  const { revoke } = PICTURE_MESSAGES[language.lang].verbs;
+  const longest = ruler.fit(revoke, SMALL, room);
+  const wordings = cell.glyph === "lease" ? cell.verb.slice(revoke.indexOf(longest)) : cell.verb;
+  const text = ruler.fit(wordings, SMALL, room);
+  const shared = ruler.shrink(longest, { ...SMALL, size: box.height >= LARGE_FROM ? 15 : 13 }, room - 4);
+  return words(ruler, text, ruler.shrink(text, shared, room), ink, { room: box.width });
+}
+
+function outcomeOf(outcome: CellContent["outcome"], { x, y, width, height }: Box): readonly Mark[] {
+  if (outcome === null) return [];
+  const fill = outcome === "cross" ? "danger" : "term-ink";
+  const inset = height >= LARGE_FROM ? OUTCOME.large : OUTCOME.small;
+  const centre = { x: x + width - inset.x, y: y + inset.y };
+  return place(coin(sign(outcome, SMALL.size, "raised"), OUTCOME.diameter, { fill }), centre, "middle");
+}

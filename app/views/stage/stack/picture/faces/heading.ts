@@ -1,0 +1,22 @@
+/** The heading of one of the picture's layers. */
+import type { Box } from "../geometry.ts";
+import type { Figure, Paint } from "../marks.ts";
+import { figure, words } from "../pieces.ts";
+import type { SceneContent } from "../scene-content.ts";
+import type { Type } from "../text-fit.ts";
+
+export interface Heading extends Figure {
+  /** What is left of its row. */
+  readonly rest: Box;
+}
+
+/** For the remarks in a heading's row. */
+export const REMARK: Type = { size: 14 };
+export const HEADING_GAP = 9;
+
+export function headingOf({ ruler, layout }: SceneContent, title: string, box: Box, paint: Paint = "ink"): Heading {
+  const type: Type = { size: layout.isPhone ? 14 : 15, weight: 700 };
+  const heading = figure(words(ruler, title, type, paint), { x: box.x, y: box.y + box.height / 2 });
+  const taken = heading.box.width + HEADING_GAP;
+  return { ...heading, rest: { ...box, x: box.x + taken, width: box.width - taken } };
+}

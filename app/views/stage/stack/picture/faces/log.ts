@@ -1,0 +1,158 @@
+/** The members' logs, on one axis of indexes, and the row under them. */
+import type { ProcessId } from "../../../../../../engine/index.ts";
+import type { LogContent } from "../cell-content.ts";
+import type { Box } from "../geometry.ts";
+import { type Face, type Figure, glyphAt, type Mark, type Paint, plate, squareAt } from "../marks.ts";
+import type { Count, Tone } from "../member-content.ts";
+import { PICTURE_MESSAGES } from "../messages.ts";
+import { column, place, placeIn, words } from "../pieces.ts";
+import { boxAt, countOf, laneAt } from "../routes.ts";
+import type { SceneContent } from "../scene-content.ts";
+import type { Type } from "../text-fit.ts";
+import { type CellFace, cellFace } from "./cell.ts";
+import { headingOf, REMARK } from "./heading.ts";
+import { DOWN, tonesOf } from "./tones.ts";
+
+/** Its own marks stand where it has no entries. */
+export interface LogFace extends Face {
+  readonly id: ProcessId;
+  readonly cells: readonly CellFace[];
+  readonly commitBar: Figure | null;
+  readonly count: Figure | null;
+}
+
+export interface FootFace extends Face {
+  /** The key to the commit bar. */
+  readonly legend: Face;
+  readonly indexes: readonly (Figure & { readonly index: number })[];
+  /** The button that opens the older entries. */
+  readonly older: Figure | null;
+}
+
+const SMALL: Type = { size: 13 };
+const COMMIT_BAR = { width: 3, overhang: 2, radius: 2 };
+const LEGEND = { barHeight: 12.8, gap: 4 };
+/** From this size, the end of a lane has a larger count. */
+const LARGE_COUNT = { width: 80, height: 56 };
+/** The room that the heading leaves for the button of the older entries. */
+const OLDER = { side: 24, glyph: 17.6 };
+
+const COUNT_PAINTS: Readonly<Record<Tone, Paint | null>> = { plain: null, asking: "asking", danger: "danger-ink" };
+
+export function logFace(scene: SceneContent, log: LogContent, lane: number): LogFace {
+  const { layout, members } = scene;
+  const { id, cells, barAt, filled } = log;
+  const tones = members[lane]?.look === "down" ? DOWN : tonesOf(scene);
+  const first = boxAt(laneAt(layout, lane).cells, 0);
+  const gap = layout.log.pitch - first.width;
+  const bar = {
+    x: first.x + (barAt ?? 0) * layout.log.pitch - (gap + COMMIT_BAR.width) / 2,
+    y: first.y - COMMIT_BAR.overhang,
+    width: COMMIT_BAR.width,
+    height: first.height + 2 * COMMIT_BAR.overhang,
+  };
+  const count = countIn(scene, lane);
+  return {
+    id,
+    part: ["log", id],
+    marks: remarkOf(scene, log, first),
+    cells: cells.map((cell) => cellFace(scene, lane, cell, tones)),
+    commitBar: barAt === null ? null : { box: bar, marks: [plate(bar, { fill: tones.fill("ink") })] },
+    count: count && countFace(scene, count, countOf(layout, lane, filled)),
+  };
+}
+
+function remarkOf(scene: SceneContent, { snapshot, note = "" }: LogContent, first: Box): readonly Mark[] {
+  const { ruler, language } = scene;
+  const { pitch, columns } = scene.layout.log;
+  const ink = tonesOf(scene).ink("ink-2");
+  const box = { ...first, width: first.width + ((snapshot || columns) - 1) * pitch };
+  if (snapshot === 0) return placeIn(words(ruler, note, SMALL, ink, { room: box.width }), box, "start");
+  const text = ruler.fit(PICTURE_MESSAGES[language.lang].snapshot, SMALL, box.width - 4);
+  return [
+    plate(box, { radius: 8, fill: "raised", edge: { paint: "line-strong", width: 1.5 } }),
+    ...placeIn(words(ruler, text, SMALL, ink), box),
+  ];
+}
+
+/** While something is followed, each lane ends with its store's revision. A phone has room only for a number of votes. */
+function countIn({ members, view, model, language, layout }: SceneContent, lane: number): Count | null {
+  const { id, count = null, look } = members[lane] ?? {};
+  if (layout.isPhone) return count?.tone === "asking" ? { ...count, what: [] } : null;
+  const revision = id && view.etcd?.members.get(id)?.revision;
+  if (model.followed === null || revision === undefined || look === "down") return count;
+  const { shortRevision, counted } = PICTURE_MESSAGES[language.lang];
+  return count ?? { figure: [shortRevision(revision), String(revision)], what: counted.store, tone: "plain" };
+}
+
+function countFace(scene: SceneContent, { figure, what, tone }: Count, box: Box): Figure {
+  const { ruler, layout } = scene;
+  const tones = tonesOf(scene);
+  const isLarge = box.width > LARGE_COUNT.width && box.height > LARGE_COUNT.height;
+  const number = ruler.fit(figure, { size: 14, weight: 700 }, box.width - 6);
+  const type = ruler.shrink(number, { size: isLarge ? 19 : 15, weight: 700 }, box.width - 10);
+  const unit = layout.log.hasTwoLines ? ruler.fit([...what, ""], SMALL, box.width - 4) : "";
+  const lines = column(
+    0,
+    words(ruler, number, type, COUNT_PAINTS[tone] ?? tones.ink("ink")),
+    words(ruler, unit, SMALL, COUNT_PAINTS[tone] ?? tones.ink("ink-2")),
+  );
+  return { box, marks: placeIn(lines, box) };
+}
+
+export function footFace(scene: SceneContent): FootFace {
+  const { layout, language, ruler, view, hasControls } = scene;
+  const { heads, log, isSide, width } = layout;
+  const messages = PICTURE_MESSAGES[language.lang];
+  const ink = tonesOf(scene).ink("ink");
+  const y = heads.raft.y + heads.raft.height / 2;
+
+  const legendWidth = ruler.roomFor(messages.committed, SMALL) + COMMIT_BAR.width + LEGEND.gap + 1;
+  const legendX = width - Math.max(legendWidth, isSide ? laneAt(layout, 0).tail.width + 5 : 0);
+  const sample = { x: legendX, y: y - LEGEND.barHeight / 2, width: COMMIT_BAR.width, height: LEGEND.barHeight };
+  const legend = [
+    plate(sample, { fill: ink }),
+    ...place(words(ruler, messages.committed, SMALL, "ink-3"), { x: legendX + COMMIT_BAR.width + LEGEND.gap, y }),
+  ];
+
+  // Where the store stands below, a trail crosses this row on its way to the bay.
+  const headWidth = Math.min(log.x - OLDER.side, isSide ? Infinity : boxAt(layout.keys, 0).width - 6);
+  const { marks, rest } = headingOf(scene, messages.raft, { ...heads.raft, width: headWidth }, ink);
+  const about = words(ruler, ruler.fit(messages.raftAbout, REMARK, rest.width - 8), REMARK, "ink-3");
+
+  const hasOlder = hasControls && [...view.members.values()].some(({ lastIndex }) => lastIndex > log.columns);
+  const older = { x: Math.min(log.x, legendX) - 10, y };
+  return {
+    marks: scene.isRaftCovered ? [] : [...marks, ...placeIn(about, rest, "start")],
+    legend: { marks: legend },
+    indexes: isSide ? indexFaces(scene) : [],
+    older: hasOlder
+      ? { box: squareAt(older, OLDER.side), marks: [glyphAt("left", older, OLDER.glyph, "ink-3")] }
+      : null,
+  };
+}
+
+/** While something is followed, an index also names the revision that its entry made. */
+function indexFaces({
+  layout: { heads, log },
+  language,
+  ruler,
+  first,
+  logs,
+  model,
+  view,
+}: SceneContent): FootFace["indexes"] {
+  const { shortRevision } = PICTURE_MESSAGES[language.lang];
+  const entries = model.followed === null ? [] : [...(view.etcd?.entries.values() ?? [])];
+  return Array.from({ length: Math.max(...logs.map(({ filled }) => filled)) }, (_, i) => {
+    const index = first + i;
+    const own = entries.filter((entry) => entry.index === index);
+    const revision = own.find((entry) => entry.revision !== null)?.revision ?? null;
+    const withRevision = revision === null ? [] : [`${index} · ${shortRevision(revision)}`, `${index} · r${revision}`];
+    const bold: Type = { ...SMALL, weight: 700 };
+    const text = ruler.fit([...withRevision, String(index)], bold, log.pitch);
+    const isMarked = own.some(({ id }) => model.marks.entry.has(id));
+    const box = { ...heads.raft, x: log.x + i * log.pitch, width: log.cell.width };
+    return { index, box, marks: placeIn(words(ruler, text, isMarked ? bold : SMALL, isMarked ? "ink" : "ink-3"), box) };
+  });
+}

@@ -1,0 +1,89 @@
+/** A chain's numbered steps on one line. Where their words do not all fit, only the current step has them. */
+import type { Chain } from "../../chain.ts";
+import type { StepModel } from "../../step-text.ts";
+import type { Figure, Paint } from "../marks.ts";
+import { coin, figure, type Piece, row, words } from "../pieces.ts";
+import { type Ruler, SIZE_MIN, type Type } from "../text-fit.ts";
+
+export type Step = Pick<StepModel, "state" | "text">;
+
+/** The steps that have room for their words. */
+export type StepWords = "all" | "current" | "none";
+
+export interface StepFace extends Figure, Step {
+  readonly isCurrent: boolean;
+  /** Null if it has no room for them. */
+  readonly words: Figure | null;
+}
+
+/** The steps are placed from the corner of their own row. */
+export interface StepsFace {
+  readonly width: number;
+  readonly height: number;
+  readonly steps: readonly StepFace[];
+}
+
+export interface StepsLook {
+  readonly kind: Chain["kind"];
+  readonly size: number;
+  readonly words: StepWords;
+  /** A current step that is wider takes two lines. */
+  readonly room: number;
+}
+
+/** In ems. */
+const GAPS = { beforeWords: 0.35, afterWords: 0.65, between: 0.3 };
+const LEADING = 1.45;
+
+const numberTypeOf = (size: number): Type => ({ size: Math.max(SIZE_MIN, 0.85 * size), weight: 600 });
+const diameterOf = (size: number): number => 1.5 * numberTypeOf(size).size;
+
+/** The room that the steps need. Any of them may become the current one, so the choice holds while they advance. */
+export function stepsRoom(ruler: Ruler, steps: readonly Step[], size: number, shown: StepWords): number {
+  const widths = steps.map(({ text }) => ruler.roomFor(text, { size, weight: shown === "all" ? 500 : 700 }));
+  if (shown === "none") return 2 * size * steps.length;
+  if (shown === "current") return Math.max(0, ...widths) + 9 * size;
+  return widths.reduce((sum, width) => sum + width + 3.2 * size, 2 * size);
+}
+
+export function stepsFace(ruler: Ruler, steps: readonly Step[], look: StepsLook): StepsFace {
+  const { kind, size, room } = look;
+  const current = steps.find(({ state }) => state !== "done") ?? steps.at(-1);
+  const diameter = diameterOf(size);
+  const numbersWidth = steps.length * (diameter + GAPS.between * size);
+  const wordsRoom = room - numbersWidth - (GAPS.beforeWords + GAPS.afterWords) * size;
+  const parts = steps.map((step, i) => {
+    const { state, text } = step;
+    const hue = state === "stuck" || state === "failed" ? "danger-ink" : kind === "election" ? "asking" : "cause";
+    const ink = step === current ? hue : state === "to-come" ? "ink-2" : "ink";
+    const hasWords = look.words === "all" || (look.words === "current" && step === current);
+    const type: Type = { size, weight: step === current ? 700 : 400 };
+    const said = hasWords ? words(ruler, text, type, ink, { room: wordsRoom, lines: 2, leading: 1 }) : null;
+    return { step, number: numberOf(ruler, i + 1, size, state === "to-come" ? null : hue, ink), said };
+  });
+  const height = Math.max(
+    look.words === "all" ? LEADING * size : diameter,
+    ...parts.map(({ said }) => said?.height ?? 0),
+  );
+  let x = 0;
+  const faces = parts.map(({ step, number, said }): StepFace => {
+    const start = { x, y: height / 2 };
+    const { box } = figure(row(GAPS.beforeWords * size, number, said), start);
+    x += box.width + (GAPS.between + (said ? GAPS.afterWords : 0)) * size;
+    return {
+      state: step.state,
+      text: step.text,
+      isCurrent: step === current,
+      box,
+      marks: figure(number, start).marks,
+      words: said && figure(said, { ...start, x: start.x + diameter + GAPS.beforeWords * size }),
+    };
+  });
+  return { width: Math.max(0, x - GAPS.between * size), height, steps: faces };
+}
+
+/** @param fill null for a step that is still to come, whose number is hollow */
+function numberOf(ruler: Ruler, n: number, size: number, fill: Paint | null, ink: Paint): Piece {
+  const digit = words(ruler, String(n), numberTypeOf(size), fill === null ? ink : "paper");
+  return coin(digit, diameterOf(size), fill === null ? { edge: { paint: "line-strong", width: 1.5 } } : { fill });
+}

@@ -1,0 +1,40 @@
+/** The lines and the numbers of a cause's trail. */
+import { blend, type Face, type Figure, HALO, type LineMark, type Paint } from "../marks.ts";
+import { coin, figure, words } from "../pieces.ts";
+import { hasSmallDiscs } from "../routes.ts";
+import type { SceneContent } from "../scene-content.ts";
+import { NUMBER_WIDTH, type Strength, type Trail } from "../trail-model.ts";
+
+export interface TrailFace extends Face {
+  /** Its chain's id. */
+  readonly chain: number;
+  readonly marks: readonly LineMark[];
+}
+
+export interface NumberFace extends Figure {
+  readonly n: number;
+}
+
+const PAINTS: Readonly<Record<Strength, Paint>> = {
+  past: blend("cause", "58%", "paper"),
+  now: "cause",
+  failed: "danger",
+};
+const CHANNEL = { is: "line", paint: "paper", width: 9, isBlunt: true } as const;
+
+export function trailFace({ layout }: SceneContent, { id, lines }: Trail): TrailFace {
+  const width = hasSmallDiscs(layout) ? 3.5 : 4.5;
+  const marks = lines.flatMap(({ path, arrows, strength, hasChannel }): LineMark[] => [
+    ...(hasChannel ? [{ ...CHANNEL, path }] : []),
+    { is: "line", path, arrows, width, paint: PAINTS[strength] },
+  ]);
+  return { chain: id, part: ["trail", ""], marks };
+}
+
+export function numberFaces({ ruler }: SceneContent, { numbers }: Trail): NumberFace[] {
+  return numbers.map(({ n, isFailed, ...centre }) => {
+    const digit = words(ruler, String(n), { size: 13, weight: 700 }, "on-strong");
+    const piece = coin(digit, NUMBER_WIDTH, { fill: isFailed ? "danger" : "cause", edge: HALO });
+    return { n, ...figure(piece, centre, "middle") };
+  });
+}

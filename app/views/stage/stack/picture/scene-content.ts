@@ -1,0 +1,140 @@
+/** What the picture has to say at one moment, with several wordings for each text. `scene.ts` turns it into faces. */
+import { type LabView, type Micros, type ProcessId, SECOND } from "../../../../../engine/index.ts";
+import type { Language } from "../../../../i18n/language.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { hasLock } from "../../lock/card-model.ts";
+import type { Chain } from "../chain.ts";
+import { withCards } from "../client-model.ts";
+import type { Hop } from "../hops.ts";
+import type { StackModel } from "../stack-model.ts";
+import { type CardContent, cardContents } from "./card-content.ts";
+import { type LogContent, logContents } from "./cell-content.ts";
+import type { Box } from "./geometry.ts";
+import type { Counts, Layout } from "./layout.ts";
+import { type LinkContent, linkContents, wireContents } from "./link-content.ts";
+import { type MemberContent, memberContents } from "./member-content.ts";
+import { boxAt } from "./routes.ts";
+import { type KeyContent, type StoreContent, storeContent } from "./store-content.ts";
+import type { Ruler } from "./text-fit.ts";
+
+export interface SceneOptions {
+  /** The cause that is strong. Null for none, also if the model has one. */
+  readonly chain: Chain | null;
+  /** The hops that are seen to travel. */
+  readonly hops: readonly Hop[];
+  /** The index in the log's first column. Default: the log ends in the last column. */
+  readonly first?: number;
+  /** The time with its fraction, which places the tokens of a beat. Default: the view's. */
+  readonly clock?: number;
+  readonly pointed?: ProcessId | null;
+  /** The log keeps a column free. */
+  readonly expectsEntry?: boolean;
+  /** The counter's card, or an enlarged terminal, lies over the lanes. */
+  readonly isRaftCovered?: boolean;
+  /** The run is live, so the picture leaves room for menus. */
+  readonly hasControls?: boolean;
+}
+
+export interface SceneContent {
+  readonly view: Mirror;
+  readonly model: StackModel;
+  readonly layout: Layout;
+  readonly language: Language;
+  readonly ruler: Ruler;
+  readonly hasControls: boolean;
+  readonly chain: Chain | null;
+  readonly hops: readonly Hop[];
+  readonly clock: number;
+  readonly first: number;
+  readonly members: readonly MemberContent[];
+  readonly logs: readonly LogContent[];
+  readonly links: readonly LinkContent[];
+  readonly wires: readonly LinkContent[];
+  /** Where each client's messages start. */
+  readonly places: ReadonlyMap<ProcessId, Box>;
+  /** In their places. The other clients have tiles, in the last place. */
+  readonly cards: readonly CardContent[];
+  readonly tiles: readonly CardContent[];
+  readonly store: StoreContent;
+  /** In their places. The last place counts the other keys. */
+  readonly keys: readonly KeyContent[];
+  /** Two believers are no fault of Raft's, so it steps back when they appear. */
+  readonly isRaftFaded: boolean;
+  readonly isRaftCovered: boolean;
+}
+
+const FADE_LASTS: Micros = 2 * SECOND;
+
+export function countsOf({ memberIds }: Mirror, lab: LabView): Counts {
+  const clients = lab.clients.length;
+  // A client that has left a key behind has two.
+  const keys = Math.max(clients, lab.queue.length);
+  return { members: Math.max(1, memberIds.length), clients, keys, hasLongNames: !hasLock(lab) };
+}
+
+export type Moment = Pick<SceneContent, "view" | "model" | "layout" | "language" | "ruler">;
+
+export function lockContent(moment: Moment, lab: LabView, options: SceneOptions): SceneContent {
+  const { view, model, layout, language } = moment;
+  const clients = cardContents(view, lab, model.cards, language.lang);
+  const cards = withCards(clients, layout.cards.length, model.marks.client);
+  const tiles = clients.filter((client) => !cards.includes(client));
+  const places = [...cards, ...tiles].map(({ id }, place) => [id, boxAt(layout.cards, place)] as const);
+  const store = storeContent(view, lab, model, language);
+  const overlap = lab.overlaps.findLast(({ to }) => to === null);
+  return {
+    ...raftContent(moment, options),
+    places: new Map(places),
+    wires: wireContents(view, new Map(places.slice(0, cards.length)), layout),
+    cards,
+    tiles,
+    store,
+    keys: shownKeys(store.keys, layout.keys.length, model.marks.key),
+    isRaftFaded: view.at < (overlap?.from ?? -Infinity) + FADE_LASTS && options.chain === null && view.cuts.size === 0,
+  };
+}
+
+/** The members and their logs, without any client or key. */
+export function raftContent(moment: Moment, options: SceneOptions): SceneContent {
+  const { view, layout, language } = moment;
+  const { chain, hops, pointed = null, isRaftCovered = false, hasControls = false } = options;
+  const first = firstOf(view, layout.log.columns, options);
+  const members = memberContents(view, chain, language.lang);
+  return {
+    ...moment,
+    hasControls,
+    chain,
+    hops,
+    clock: options.clock ?? view.at,
+    first,
+    members,
+    logs: logContents(view, first, layout.log.columns, language),
+    links: linkContents(view, members, hops, layout, pointed),
+    places: new Map(),
+    wires: [],
+    cards: [],
+    tiles: [],
+    store: { form: "plain", keys: [], holder: [], about: [], watchers: "", comparison: null },
+    keys: [],
+    isRaftCovered,
+    isRaftFaded: false,
+  };
+}
+
+/** A window at the log's end makes room for an entry that is on its way there. */
+function firstOf({ members }: Mirror, columns: number, { hops, first: wanted, expectsEntry }: SceneOptions): number {
+  const last = Math.max(0, ...Array.from(members.values(), ({ lastIndex }) => lastIndex));
+  if (wanted !== undefined && wanted + columns <= last) return wanted;
+  const coming = hops.map(({ to }) => (to.is === "cell" ? to.index : 0));
+  return Math.max(columns, expectsEntry ? last + 1 : last, ...coming) - columns + 1;
+}
+
+/** A followed key takes the last place before the count, if it is further back. */
+function shownKeys(keys: readonly KeyContent[], places: number, marked: ReadonlySet<string>): readonly KeyContent[] {
+  if (keys.length <= places) return keys;
+  const last = Math.max(
+    places - 2,
+    keys.findIndex(({ id }) => marked.has(id)),
+  );
+  return keys.filter((_, i) => i < places - 2 || i === last);
+}

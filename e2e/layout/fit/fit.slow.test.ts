@@ -1,0 +1,139 @@
+/** Every text of the whole stack's picture and headline fits: in each hard state, window, language and font. */
+import { describe, expect, it, vi } from "vitest";
+import { stillFaces } from "../../../app/features/export/draw/stack/picture.ts";
+import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
+import { languageOf, loadLang } from "../../../app/i18n/language.ts";
+import { placeIn } from "../../../app/pages/home/still/room.ts";
+import type { Mirror } from "../../../app/shared/view/mirror.ts";
+import { headlineFace } from "../../../app/views/live/stack/picture/headline-face.ts";
+import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
+import { glyphAt, type Mark, plate, type TextMark } from "../../../app/views/stage/stack/picture/marks.ts";
+import { PICTURE_MESSAGES } from "../../../app/views/stage/stack/picture/messages.ts";
+import { place, words } from "../../../app/views/stage/stack/picture/pieces.ts";
+import { ScriptedRun } from "../../../app/views/stage/stack/testing.ts";
+import { type StateName, STATES } from "../states.ts";
+import { fitDefects } from "./defects.ts";
+import { RULERS } from "./fonts.ts";
+import { type Picture, pictureOf, type Setting } from "./pictures.ts";
+
+await Promise.all([loadLang("en"), loadLang("zh-CN")]);
+
+/** Laptops, tablets, embeds and phones. A 1080p slide has a larger root font, and is laid out like the last one. */
+const WINDOWS =
+  "1920x1080 1440x800 1366x650 1280x720 1024x768 1024x650 820x1180 760x640 688x640 640x640 400x800 360x740 980x590"
+    .split(" ")
+    .map((name) => {
+      const [width, height] = name.split("x").map(Number);
+      return { name, ...placeIn({ width: width!, height: height! }) };
+    });
+const IMAGE = { width: 978, height: 376 };
+/** With more members, a narrow picture may scroll. */
+const MANY = new Set<StateName>(["five", "five-partition", "nine", "stuck"]);
+
+/** Keys, values and commands are set in a monospace font, except for a key's name on its card or in a cell. */
+const isWritten = ({ scene: { view } }: Picture) => {
+  const keys = [...view.etcd!.keys.keys()];
+  return ({ type, whole }: TextMark) =>
+    type.isMono === true || keys.some((key) => key.endsWith(whole!) || whole!.includes(key));
+};
+
+function pictureDefects(view: Mirror, setting: Setting, ruler = setting.ruler): string[] {
+  const picture = pictureOf(view, setting);
+  // Tokens are meant to pass over the rest.
+  const faces = stillFaces({ ...picture, scene: { ...picture.scene, hops: [] } });
+  return fitDefects(marksIn(faces), picture.scene.layout, ruler, isWritten(picture));
+}
+
+function headlineDefects(view: Mirror, setting: Setting, { measures }: (typeof WINDOWS)[number]): string[] {
+  const { ruler, room } = setting;
+  const { head } = pictureOf(view, setting);
+  const face = headlineFace(ruler, head, {
+    measures,
+    width: room.width,
+    actions: ["Why?"],
+    suggestion: "",
+    asideWidth: null,
+  });
+  const { title, detail, steps } = face;
+  const hasDetail = steps === null || head.isReason === true;
+  const detailLines = hasDetail ? ruler.wrap(head.detail, detail.type, detail.room).length : 0;
+  const titleHeight = title.lines > 1 ? 2.3 * title.type.size : 1.25 * measures.title;
+  const height = titleHeight + Math.max(detailLines * 1.12 * detail.type.size, steps?.height ?? 0);
+  return [
+    ...(ruler.wrap(head.title, title.type, title.room).length > title.lines ? [`“${head.title}” is cut short`] : []),
+    ...(height > measures.head + 2 ? [`“${head.detail}” reaches into the picture`] : []),
+    ...(steps ? fitDefects(marksIn(steps), { ...room, height: steps.height }, ruler, () => false) : []),
+  ];
+}
+
+it.each(Object.keys(STATES) as StateName[])("%s", async (name) => {
+  const { view } = await ScriptedRun.of(STATES[name]);
+  const found = new Map<string, string[]>();
+  const note = (where: string, defects: string[]) => {
+    for (const defect of defects) found.set(defect, [...(found.get(defect) ?? []), where]);
+  };
+  for (const language of [languageOf("en"), languageOf("zh-CN")])
+    for (const [font, ruler] of Object.entries(RULERS)) {
+      // An image is laid out with estimated widths, and then seen in either font.
+      note(
+        `an image in ${font}`,
+        pictureDefects(view, { room: IMAGE, language, ruler: IMAGE_RULER, hasControls: false }, ruler),
+      );
+      for (const window of WINDOWS) {
+        const { room } = window;
+        const setting = { room, language, ruler, hasControls: true };
+        const where = `${window.name} in ${font}`;
+        note(where, [...pictureDefects(view, setting), ...headlineDefects(view, setting, window)]);
+        note(`a story at ${where}`, pictureDefects(view, { ...setting, hasControls: false }));
+        const mayScroll = room.width < 900 && (MANY.has(name) || view.lab === null);
+        if (!mayScroll && pictureOf(view, setting).scene.layout.height > room.height + 5)
+          note(where, ["the picture scrolls"]);
+      }
+    }
+  expect(
+    [...found].map(([defect, places]) => `${defect}: ${places.slice(0, 3).join(", ")} (${places.length})`),
+  ).toEqual([]);
+});
+
+describe("the check", () => {
+  const ruler = RULERS.Inter;
+  const LONG = "a text that is far too long for the place that it has";
+
+  it.each([
+    ["holder", [LONG], "rest"],
+    ["more", LONG, "nine"],
+    ["oneLock", LONG.repeat(2), "believers"],
+    ["verbs", { ...PICTURE_MESSAGES.en.verbs, put: [LONG] }, "rest"],
+    ["waitsFor", () => [LONG.repeat(2)], "rest"],
+  ] as const)("finds a planted message for %s", async (message, planted, state) => {
+    const { view } = await ScriptedRun.of(STATES[state]);
+    const messages = PICTURE_MESSAGES.en as Record<string, unknown>;
+    vi.spyOn(messages, message, "get").mockReturnValue(planted);
+    const defects = pictureDefects(view, {
+      room: WINDOWS.at(-2)!.room,
+      language: languageOf("en"),
+      ruler,
+      hasControls: true,
+    });
+    vi.restoreAllMocks();
+    expect(defects.join()).toContain(LONG);
+  });
+
+  const text = (x: number, size = 13, room = Infinity) =>
+    place(words(ruler, "hello", { size }, "ink", { room }), { x, y: 20 });
+  const card = plate({ x: 0, y: 0, width: 60, height: 40 }, { radius: 8, fill: "raised" });
+
+  it.each<[string, readonly Mark[]]>([
+    ["", [card, ...text(10)]],
+    ["is too small", text(10, 12)],
+    ["is cut short", text(10, 13, 20)],
+    ["leaves the picture", text(190)],
+    ["crosses the edge of its plate", [card, ...text(45)]],
+    ["is covered", [...text(45), card]],
+    ["overlaps “hello”", [...text(10), ...text(30)]],
+    ["overlaps a sign", [...text(10), glyphAt("key", { x: 20, y: 20 }, 16, "ink")]],
+  ])("reports “%s”", (defect, marks) => {
+    const found = new Set(fitDefects(marks, { width: 200, height: 40 }, ruler, () => false));
+    expect([...found]).toEqual(defect === "" ? [] : [`“hello” ${defect}`]);
+  });
+});

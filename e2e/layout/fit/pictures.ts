@@ -1,0 +1,47 @@
+/** What a paused page shows of a view, computed in Node. */
+import type { Language } from "../../../app/i18n/language.ts";
+import type { Mirror } from "../../../app/shared/view/mirror.ts";
+import { type HeadText, headText } from "../../../app/views/live/stack/picture/head-text.ts";
+import { headlineOf } from "../../../app/views/stage/headline/headline.ts";
+import { shownHops } from "../../../app/views/stage/stack/hops.ts";
+import { incidentOf, isFresh } from "../../../app/views/stage/stack/picture/incident.ts";
+import { layoutOf, type Room } from "../../../app/views/stage/stack/picture/layout.ts";
+import { protectedResource } from "../../../app/views/stage/stack/picture/resource.ts";
+import { sceneOf } from "../../../app/views/stage/stack/picture/scene.ts";
+import { countsOf } from "../../../app/views/stage/stack/picture/scene-content.ts";
+import type { Ruler } from "../../../app/views/stage/stack/picture/text-fit.ts";
+import type { ReplayedScene } from "../../../app/views/stage/stack/replayed-scene.ts";
+import { stackModel } from "../../../app/views/stage/stack/stack-model.ts";
+import { terminalLayout, terminalSceneOf } from "../../../app/views/stage/stack/terminals/scene.ts";
+
+export interface Picture extends ReplayedScene {
+  readonly head: HeadText;
+}
+
+export interface Setting {
+  readonly room: Room;
+  readonly language: Language;
+  readonly ruler: Ruler;
+  readonly hasControls: boolean;
+}
+
+export function pictureOf(view: Mirror, { room, language, ruler, hasControls }: Setting): Picture {
+  const { lab } = view;
+  const etcd = view.etcd!;
+  const model = stackModel(view, language)!;
+  const resource = protectedResource(view);
+  const latest = resource && incidentOf(resource, language.lang);
+  const incident = isFresh(latest, view) ? latest : null;
+  const chain = incident === null ? model.chain : null;
+  const hops = incident === null ? shownHops(view, chain?.id, true) : [];
+  const options = { chain, hops, hasControls, isRaftCovered: incident !== null };
+  const layout = lab === null ? terminalLayout(room, view, undefined) : layoutOf(room, countsOf(view, lab));
+  const moment = { view, model, layout, language, ruler };
+  const scene = lab === null ? terminalSceneOf(moment, etcd, options) : sceneOf(moment, lab, options);
+  const headline = headlineOf(view, language, { chain, incident: incident?.write ?? null });
+  return {
+    scene,
+    incident,
+    head: headText({ layers: { view, etcd, model }, chain, incident, headline }, null, language),
+  };
+}
