@@ -92,8 +92,8 @@ describe("the whole stack", () => {
   it.each([
     [0.8, "wide", "|n1|term 1|leader|n2|term 1|follower|"],
     [0.8, "wide", "|A|token 2|I have the lock.|"],
-    [0.8, "wide", "|put|A|grant|C|put|C|grant|B|put|B|term 1|Raft|"],
-    [0.8, "wide", "|A|rev 2|lease|2.3 s|"],
+    [0.8, "wide", "|grant|1|A|put|A|grant|C|put|C|grant|B|put|B|Raft|"],
+    [0.8, "wide", "|A|revision 2|lease|2.3 s|"],
     [0.05, "wide", "|no-op|"],
     [4.6, "wide", "|A|token 2|paused|I have the lock.|No. It expired"],
     [4.6, "wide", "|no leader|"],
@@ -102,10 +102,10 @@ describe("the whole stack", () => {
     expect(textsAt(stillOf(lock), seconds, FRAMES[frame])).toContain(expected);
   });
 
-  it("counts the clients and keys that do not fit, and has all seven members", () => {
+  it("has tiles for the clients and counts the keys that do not fit, and has all seven members", () => {
     const starts = Array.from({ length: 9 }, (_, i) => (i + 1) / 20);
     const texts = textsAt(stillOf(lockReplay(starts, 0.8, 7)), 0.8).replaceAll("|", " ");
-    expect(texts).toMatch(/n7 .* 6 more clients .* 6 more keys/);
+    expect(texts).toMatch(/n7 .* D E F G H I .* \+6 more/);
   });
 
   it("has the terminal, the plain keys and the put's steps in a run without a lock", () => {

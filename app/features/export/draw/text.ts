@@ -55,14 +55,8 @@ export function text(content: string, x: number, y: number, type: TextStyle): st
 
 /** Breaks text into lines that fit the width: at spaces, between Chinese characters, or inside a word that is too long. */
 export function wrap(content: string, type: Omit<TextStyle, "fill"> & { readonly room: number }): string[] {
-  const words = content.match(/[\u2E80-\u{10FFFF}][，。：；？！、）”]* *|[^ \u2E80-\u{10FFFF}]+ *| +/gu) ?? [];
-  const pieces = words.flatMap((word) => (widthOf(word.trimEnd(), type) > type.room ? Array.from(word) : word));
-  const lines: string[] = [];
-  for (const piece of pieces) {
-    const last = lines.at(-1);
-    if (last === undefined || widthOf((last + piece).trimEnd(), type) > type.room) lines.push(piece);
-    else lines[lines.length - 1] = last + piece;
-  }
+  const { size, bold, mono = false, room } = type;
+  const lines = content === "" ? [] : IMAGE_RULER.wrap(content, { size, weight: bold ? 700 : 400, isMono: mono }, room);
   return lines.map((line) => line.trimEnd());
 }
 

@@ -17,7 +17,7 @@ import {
   pauseLabel,
   stepText,
 } from "./choices.ts";
-import { protectedResource, resourceFace } from "../../stage/stack/picture/resource.ts";
+import { protectedResource, resourceContent } from "../../stage/stack/picture/resource.ts";
 import { entryAt, isAtLastStage, replicationOf } from "./log-facts.ts";
 
 const B = "c2" as ProcessId;
@@ -116,7 +116,7 @@ describe("the lock's settings", () => {
     ["2 stale writes", file],
     ["2 lost", { ...file, counter: {} as never }],
     [null, { ...file, lostUpdates: 0 }],
-  ])("warn of %s (%#)", (text, resource) => expect(resourceFace(resource, "en").news).toBe(text));
+  ])("warn of %s (%#)", (text, resource) => expect(resourceContent(resource, "en").news).toBe(text));
 });
 
 describe("the log layer", () => {

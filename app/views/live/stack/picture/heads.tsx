@@ -7,7 +7,7 @@ import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { REMARK } from "../../../stage/stack/picture/faces/heading.ts";
 import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
-import { protectedResource, resourceFace } from "../../../stage/stack/picture/resource.ts";
+import { protectedResource, resourceContent } from "../../../stage/stack/picture/resource.ts";
 import { flag } from "../../../stage/stack/picture/style.ts";
 import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { memberOptions } from "../choices.ts";
@@ -35,7 +35,7 @@ export function ClientsHead({ room }: { readonly room: number }) {
   const lock = isOwn
     ? messages.ownProgram
     : (find(`lock.name.${lab?.system}`) ?? find(`lab.system.${lab?.system}`) ?? "");
-  const { name = "", news = null, isDamaged, fencing = "" } = resource === null ? {} : resourceFace(resource, lang);
+  const { name = "", news = null, isDamaged, fencing = "" } = resource === null ? {} : resourceContent(resource, lang);
   const state = isOwn ? "" : fencing;
   const free = room - ruler.roomFor(lock, REMARK) - ARROW - 9;
   const nameWidth = ruler.roomFor(name, { ...REMARK, weight: 700 }) + ARROW + 22;

@@ -99,7 +99,7 @@ const EN = {
   more: "more",
   moreKeys: (count: number) => `${count} more keys`,
   moreClients: (count: number) => `${count} more clients`,
-  origin: (rank: string, index: number) => [`${rank}, from entry ${index}`, `entry ${index}`],
+  origin: (key: string, index: number) => [`${key}, from entry ${index}`, `${key}: entry ${index}`],
   hops: {
     gone: (key: string) => `${key} is gone`,
     changed: "it has changed",
@@ -208,7 +208,7 @@ export const PICTURE_MESSAGES = defineMessages({
     more: "更多",
     moreKeys: (count) => `另外 ${count} 个键`,
     moreClients: (count) => `另外 ${count} 个客户端`,
-    origin: (rank, index) => [`${rank}，来自条目 ${index}`, `条目 ${index}`],
+    origin: (key, index) => [`${key}，来自条目 ${index}`, `${key}：条目 ${index}`],
     hops: {
       gone: (key) => `${key}已删除`,
       changed: "它变了",

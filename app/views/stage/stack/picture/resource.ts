@@ -10,7 +10,7 @@ import { PICTURE_MESSAGES } from "./messages.ts";
 export const protectedResource = ({ lab }: Mirror): ResourceView | null =>
   lab !== null && hasLock(lab) ? lab.resource : null;
 
-export interface ResourceFace {
+export interface ResourceContent {
   readonly name: string;
   /** The damage, or else the refusals. Null if there are none. */
   readonly news: string | null;
@@ -18,7 +18,7 @@ export interface ResourceFace {
   readonly fencing: string;
 }
 
-export function resourceFace(resource: ResourceView, lang: Lang): ResourceFace {
+export function resourceContent(resource: ResourceView, lang: Lang): ResourceContent {
   const messages = PICTURE_MESSAGES[lang];
   const { counter, lostUpdates, refused } = resource;
   // A counter loses updates, and a file takes stale writes.

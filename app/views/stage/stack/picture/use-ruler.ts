@@ -5,13 +5,19 @@ import { Ruler } from "./text-fit.ts";
 const SIZE_MEASURED = 100;
 
 let current: Ruler | null = null;
+const listeners = new Set<() => void>();
+
+/** Until a web font has arrived, the canvas measures its fallback. */
+function forgetWidths(): void {
+  current = null;
+  for (const listener of listeners) listener();
+}
 
 function pageRuler(): Ruler {
   const context = new OffscreenCanvas(1, 1).getContext("2d");
   const body = getComputedStyle(document.body);
   const families = { text: body.fontFamily, mono: body.getPropertyValue("--mono") };
-  // Until a web font has arrived, the canvas measures its fallback.
-  document.fonts.addEventListener("loadingdone", () => (current = null), { once: true });
+  document.fonts.addEventListener("loadingdone", forgetWidths);
   return new Ruler((text, { weight = 400, isMono }) => {
     if (context === null) return text.length;
     context.font = `${weight} ${SIZE_MEASURED}px ${isMono ? families.mono : families.text}`;
@@ -19,11 +25,9 @@ function pageRuler(): Ruler {
   });
 }
 
-function subscribe(onChange: () => void): () => void {
-  // The ruler's own listener may come after this one.
-  const notify = (): void => void setTimeout(onChange);
-  document.fonts.addEventListener("loadingdone", notify);
-  return () => document.fonts.removeEventListener("loadingdone", notify);
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
 }
 
 /** The component is drawn again, with a new ruler, when a font has loaded. */

@@ -3,7 +3,7 @@ import type { Box } from "../geometry.ts";
 import type { Face, Mark } from "../marks.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
 import { placeIn, row, words } from "../pieces.ts";
-import { protectedResource, resourceFace } from "../resource.ts";
+import { protectedResource, resourceContent } from "../resource.ts";
 import { boxAt } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import { type BracketFace, bracketFace } from "./bracket.ts";
@@ -36,7 +36,7 @@ export function clientsFace(scene: SceneContent): ClientsFace {
 
 function remarksOf({ view, language: { lang }, ruler }: SceneContent, box: Box): readonly Mark[] {
   const resource = protectedResource(view);
-  const { name = "", news, fencing = "", isDamaged } = resource === null ? {} : resourceFace(resource, lang);
+  const { name = "", news, fencing = "", isDamaged } = resource === null ? {} : resourceContent(resource, lang);
   const state = row(
     ruler.widthOf(" ", REMARK),
     words(ruler, name, { ...REMARK, weight: 700 }, "ink"),

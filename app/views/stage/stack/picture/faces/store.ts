@@ -36,7 +36,8 @@ export function storeFace(scene: SceneContent): StoreFace {
   const heading = headingOf(scene, messages.storeOf(model.store.member ?? ""), head);
 
   const marked = keys.find(({ id }) => model.marks.key.has(id));
-  const origin = marked?.entry === undefined ? null : messages.origin(marked.rank || marked.name, marked.entry);
+  // The remark stands above the second place, whichever key is followed, so it names that key.
+  const origin = marked?.entry === undefined ? null : messages.origin(marked.name, marked.entry);
   const about = origin === null ? store.about : [...origin, ""];
   const aboutType: Type = origin === null ? REMARK : { ...REMARK, weight: 650 };
   const aboutX = Math.max(boxAt(layout.keys, 1).x, heading.rest.x);
