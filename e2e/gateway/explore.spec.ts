@@ -136,7 +136,9 @@ test("two shards plan each fault once between them", ({ installed }) => {
   const planOf = (...flags: string[]): string[] => {
     const { status, results, untried } = explore(installed, "--max-runs", "2", ...flags, "--", ...command);
     expect(status).toBe(0);
-    return [...results.map(({ fault }: { fault: string }) => fault), ...untried];
+    const faults: string[] = [...results.map(({ fault }: { fault: string }) => fault), ...untried];
+    // The length of the short delay follows each clean run's timing.
+    return faults.map((fault) => fault.replace(/by 0\.\d+s$/, "briefly"));
   };
   const shards = ["1/2", "2/2"].map((shard) => planOf("--jobs", "2", "--shard", shard));
   expect(shards.map(({ length }) => length)).not.toContain(0);
