@@ -35,7 +35,7 @@ export function pictureOf(view: Mirror, { room, language, ruler, hasControls }: 
   const chain = incident === null ? model.chain : null;
   const hops = incident === null ? shownHops(view, chain?.id, true) : [];
   const options = { chain, hops, hasControls, isRaftCovered: incident !== null };
-  const layout = lab === null ? terminalLayout(room, view, undefined) : layoutOf(room, countsOf(view, lab));
+  const layout = lab === null ? terminalLayout(room, view, undefined) : layoutOf(room, countsOf(view, lab, chain));
   const moment = { view, model, layout, language, ruler };
   const scene = lab === null ? terminalSceneOf(moment, etcd, options) : sceneOf(moment, lab, options);
   const headline = headlineOf(view, language, { chain, incident: incident?.write ?? null });

@@ -49,6 +49,8 @@ export interface KeyModel {
   readonly rank: string;
   readonly value: string | null;
   readonly holds: boolean;
+  /** Its owner no longer uses it, so it blocks the queue until its lease expires. */
+  readonly isOrphan: boolean;
   /** The key that its owner watches. */
   readonly watches: string | null;
   /** The revision that gave it its rank or its value, and the entry that made that revision. */
@@ -63,7 +65,7 @@ export interface KeyFacts {
   readonly leases: EtcdView["leases"];
   readonly entries: readonly EntryView[];
   /** The lock's queue in the newest store. Null if the keys are not a lock's. */
-  readonly queue: readonly Pick<QueuePlace, "client" | "order" | "watches" | "expiresAt" | "span">[] | null;
+  readonly queue: readonly Pick<QueuePlace, "client" | "order" | "watches" | "remark" | "expiresAt" | "span">[] | null;
   readonly isBehind: boolean;
   readonly hasLeader: boolean;
 }
@@ -102,6 +104,7 @@ export function keyModels(facts: KeyFacts, naming: Naming): KeyModel[] {
         rank: isRanked ? (holds ? messages.holder : messages.place(i + 1)) : heldBy,
         value: queue === null ? key.value : null,
         holds,
+        isOrphan: place?.remark === "orphaned",
         watches: place?.watches ?? null,
         revision,
         entry: entries.findLast((entry) => entry.revision === revision)?.index,

@@ -97,7 +97,8 @@ export function queueCards({ lock, claims, isElection }: Queue, view: Mirror, st
   const queue = claims.map((claim, i) => {
     const ahead = claims[i - 1];
     const watches = ahead === undefined || claim.isOrphan ? null : keyOf(ahead);
-    return { client: claim.client, order: createRevisionOf(claim), watches, expiresAt: null, span: 0 };
+    const remark = claim.isOrphan && ({ remark: "orphaned" } as const);
+    return { client: claim.client, order: createRevisionOf(claim), watches, ...remark, expiresAt: null, span: 0 };
   });
   const stored = storeFacts(store);
   const facts = {

@@ -73,7 +73,7 @@ export function replayedScene(moment: ReplayMoment, room: Room, language: Langua
     );
     return { scene: terminalSceneOf({ view, model, layout, language, ruler }, store, cause), incident };
   }
-  const layout = layoutOf(room, countsOf(view, lab));
+  const layout = layoutOf(room, countsOf(view, lab, chain));
   return { scene: sceneOf({ view, model, layout, language, ruler }, lab, cause, hides), incident };
 }
 

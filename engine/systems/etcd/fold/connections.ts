@@ -1,8 +1,13 @@
-/** Tracks the member that each client talks to. Requests alone do not show it, because renewals use a stream. */
+/** Tracks the members that each client talks to. Requests alone do not show them, because renewals use a stream. */
 import type { ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { TcpSegment, TraceEvent } from "../../../sim/events.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
+import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
 import type { ConnectionView } from "../view.ts";
+
+type Stream = ConnectionView["streams"][number];
+
+const isMember = (id: ProcessId): boolean => id.startsWith("n");
 
 export class ConnectionTracker {
   readonly kept: TrackedMap<ProcessId, ConnectionView>;
@@ -13,15 +18,55 @@ export class ConnectionTracker {
 
   add({ process, event }: TraceEvent): void {
     if (process === null) return;
-    if (event.type === "crashed" || event.type === "panicked" || event.type === "retired") {
-      for (const { id, member } of this.kept.all()) if (id === process || member === process) this.kept.remove(id);
-      return;
+    if (event.type === "crashed" || event.type === "panicked" || event.type === "retired") return this.#onDown(process);
+    if (event.type !== "sent" || event.segment === null || isMember(process) === isMember(event.to)) return;
+    if (isMember(process)) this.#onSegment(event.to, process, event.segment, false);
+    else this.#onSegment(process, event.to, event.segment, true);
+  }
+
+  #onDown(process: ProcessId): void {
+    for (const { id, member } of this.kept.all()) {
+      this.#endStreams(id, (stream) => id === process || stream.member === process);
+      if (id === process || member === process) this.#end(id, member, "broken");
     }
-    if (event.type !== "sent" || event.segment === null || !process.startsWith("c") || !event.to.startsWith("n"))
-      return;
-    const isCurrent = this.kept.get(process)?.member === event.to;
-    if (event.segment.part === "close" && isCurrent) this.kept.remove(process);
-    if (event.segment.part === "data" && !isCurrent && event.lost === null)
-      this.kept.put({ id: process, member: event.to });
+  }
+
+  #onSegment(client: ProcessId, member: ProcessId, segment: TcpSegment, isFromClient: boolean): void {
+    const { part, connection } = segment;
+    if (part === "close" || part === "reset") {
+      this.#endStreams(client, (stream) => stream.connection === connection);
+      return this.#end(client, member, part === "close" && isFromClient ? "closed" : "broken");
+    }
+    if (part !== "data") return;
+    const frame = segment.data as ClientFrame | ServerFrame;
+    switch (frame.type) {
+      case "call":
+      case "send":
+        return this.#use(client, member, []);
+      case "open":
+        return this.#use(client, member, [{ connection, call: frame.call, member }]);
+      case "cancel":
+      case "end":
+      case "error":
+        return this.#endStreams(client, (stream) => stream.connection === connection && stream.call === frame.call);
+      default:
+    }
+  }
+
+  #use(id: ProcessId, member: ProcessId, opened: readonly Stream[]): void {
+    const known = this.kept.get(id);
+    if (known?.member === member && known.state === "open" && opened.length === 0) return;
+    this.kept.put({ id, member, state: "open", streams: [...(known?.streams ?? []), ...opened] });
+  }
+
+  #end(id: ProcessId, member: ProcessId, state: ConnectionView["state"]): void {
+    const known = this.kept.get(id);
+    if (known?.member === member && known.state === "open") this.kept.put({ ...known, state });
+  }
+
+  #endStreams(id: ProcessId, hasEnded: (stream: Stream) => boolean): void {
+    const known = this.kept.get(id);
+    if (known?.streams.some(hasEnded))
+      this.kept.put({ ...known, streams: known.streams.filter((stream) => !hasEnded(stream)) });
   }
 }

@@ -8,6 +8,7 @@ import { readRunState } from "../../../../playback/store/run-state.ts";
 import { Range } from "../../../../shared/ui/field.tsx";
 import { MenuAt } from "../../../../shared/ui/menu.tsx";
 import { PopoverAt } from "../../../../shared/ui/popover.tsx";
+import { connectedMembers } from "../../../stage/stack/connections.ts";
 import FlightPopover from "../../cluster/flight-popover.tsx";
 import ProcessMenu from "../../cluster/process-menu.tsx";
 import { namingOf } from "../../../stage/stack/naming.ts";
@@ -47,11 +48,14 @@ export default function Popups({ opened: { what, opener, ...at }, scene, range, 
       </PopoverAt>
     );
   if (what === "keys" || what === "clients") {
-    const kind = what === "keys" ? "key" : "client";
     const title = what === "keys" ? messages.allKeys : messages.allClients;
     const items =
-      what === "keys" ? store.keys : tiles.map(({ id, name, tile }) => ({ id, label: `${name}: ${tile.description}` }));
-    const entries = items.map(({ id, label }) => ({
+      what === "keys"
+        ? [...store.keys, ...store.leases].map(
+            ({ is, id, label }) => ({ kind: is === "lease" ? is : "key", id, label }) as const,
+          )
+        : tiles.map(({ id, name, tile }) => ({ kind: "client", id, label: `${name}: ${tile.description}` }) as const);
+    const entries = items.map(({ kind, id, label }) => ({
       id,
       title: label,
       onSelect: () => focusOn(player, { followed: { kind, id } }),
@@ -87,15 +91,22 @@ export default function Popups({ opened: { what, opener, ...at }, scene, range, 
   return <ProcessMenu id={what} {...place} onWrite={null} about={about} more={canPause ? [pause, code] : [code]} />;
 }
 
-function MemberFacts({ scene: { view, members, language }, id }: { readonly scene: Scene; readonly id: ProcessId }) {
+function MemberFacts({
+  scene: { view, members, places, language },
+  id,
+}: {
+  readonly scene: Scene;
+  readonly id: ProcessId;
+}) {
   const { panel } = LIVE_MESSAGES[language.lang];
   const member = view.members.get(id);
   if (member === undefined) return id;
   const { leader, term, votedFor, lastIndex, commit, liveness, role, panic } = member;
   const revision = view.etcd?.members.get(id)?.revision;
   const { nameOf } = namingOf(view, language.lang);
-  const connections = [...(view.etcd?.connections.values() ?? [])];
-  const served = connections.flatMap((one) => (one.member === id ? nameOf(one.id) : [])).sort();
+  const served = [...places.keys()]
+    .flatMap((client) => (connectedMembers(view, client).includes(id) ? nameOf(client) : []))
+    .sort();
   const follows = role === "follower" && liveness === "running" && leader !== null;
   const facts = [
     [panel.votedFor, votedFor],

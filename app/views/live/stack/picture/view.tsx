@@ -98,7 +98,7 @@ function LockPicture({ layers, lab, cause, room }: PictureProps) {
   const ruler = useRuler();
   const { view, model } = layers;
   const steps = useRunState(isStepping);
-  const counts = countsOf(view, lab);
+  const counts = countsOf(view, lab, cause.chain);
   const plain = layoutOf(room, counts);
   const footer = steps ? footerHeight(ruler, model.cards, plain.cards[0]?.width ?? 0, language.lang) : 0;
   const layout = steps ? layoutOf(room, { ...counts, footer }) : plain;

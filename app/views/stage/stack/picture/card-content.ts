@@ -6,6 +6,7 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type ClientRow, clientRows, hasLock, watchesOrphan } from "../../lock/card-model.ts";
 import type { Belief } from "../../lock/model.ts";
 import type { ClientModel } from "../client-model.ts";
+import { lostMember } from "../connections.ts";
 import { doingText } from "../next-request.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
@@ -72,8 +73,11 @@ function faultOf(view: Mirror, { id, liveness }: LabClientView, lang: Lang): Wor
   if (isDown(liveness)) return null;
   if (liveness === "paused") return messages.paused;
   const reached = [...view.members.values()].filter((member) => linked(view.cuts, id, member.id));
-  if (reached.length === view.members.size) return null;
-  if (reached.some((member) => member.liveness === "running" && !lacksQuorum(view, member))) return null;
+  const hasWayIn =
+    reached.length === view.members.size ||
+    reached.some((member) => member.liveness === "running" && !lacksQuorum(view, member));
+  const lost = lostMember(view, id);
+  if (hasWayIn) return lost === undefined ? null : messages.disconnected(lost);
   return reached.length === 0 ? messages.cutOff : messages.reachesOnly(reached.map((one) => one.id).join(", "));
 }
 

@@ -79,7 +79,13 @@ function overNetwork(scene: SceneContent, { kind }: Hop, from: Placed, to: Place
 }
 
 function toStore(scene: SceneContent, hop: Hop, member: ProcessId, index: number): Path {
-  return applyOf(scene.layout, Math.max(0, laneOf(scene, member)), index - scene.first, placeOfKey(scene, hop));
+  return applyOf(
+    scene.layout,
+    Math.max(0, laneOf(scene, member)),
+    index - scene.first,
+    placeOfKey(scene, hop),
+    hop.from.is === "store",
+  );
 }
 
 /** A key that is not in the store, or no longer, has the place that its age gives it. */

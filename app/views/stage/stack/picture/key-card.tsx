@@ -20,12 +20,12 @@ interface Props {
   readonly face: KeyFace;
   readonly lang: Lang;
   readonly onFollow?: (() => void) | undefined;
-  /** Set for a key that has been deleted. */
+  /** Set for a key that is leaving the picture. */
   readonly onLeft?: AnimationEventHandler | undefined;
 }
 
-export function KeyCard({ face: { key, state, box, marks, name, facts }, lang, onFollow, onLeft }: Props) {
-  const { id, letter, value, holds, label } = key;
+export function KeyCard({ face: { key, isMarked, box, marks, name, facts }, lang, onFollow, onLeft }: Props) {
+  const { is, id, letter, value, holds, label } = key;
   const body = useFlourish<HTMLDivElement>(null, { ...GROW, isEntrance: onLeft === undefined });
   return (
     <li
@@ -33,9 +33,9 @@ export function KeyCard({ face: { key, state, box, marks, name, facts }, lang, o
       style={slidingStyle(box)}
       aria-label={label}
       aria-hidden={onLeft && true}
-      data-key={letter || key.name}
+      {...{ [`data-${is}`]: letter || key.name }}
       data-holds={flag(holds)}
-      data-marked={flag(state === "marked")}
+      data-marked={flag(isMarked)}
       data-leaving={flag(onLeft !== undefined)}
       onAnimationEnd={onLeft}
     >
@@ -47,7 +47,7 @@ export function KeyCard({ face: { key, state, box, marks, name, facts }, lang, o
           title={value === null ? id : `${id} = ${value}`}
           disabled={onFollow === undefined || onLeft !== undefined}
           aria-label={onFollow && STACK_MESSAGES[lang].follow(key.name)}
-          aria-pressed={onFollow && state === "marked"}
+          aria-pressed={onFollow && isMarked}
           onClick={onFollow}
         >
           <Marks of={name.marks} within={name.box} />

@@ -2,6 +2,7 @@
 import { isDown, linkKey, type ProcessId } from "../../../../../engine/index.ts";
 import { missedHeartbeat } from "../../../../shared/view/heartbeat.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { connectedMembers, lostMember } from "../connections.ts";
 import type { Hop } from "../hops.ts";
 import type { Box } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
@@ -14,7 +15,7 @@ export interface LinkContent extends Route {
   readonly id: string;
   readonly from: ProcessId;
   readonly to: ProcessId;
-  readonly look: "idle" | "wire" | "leads" | "asks" | "votes" | "down" | "cut" | "one-way";
+  readonly look: "idle" | "wire" | "broken" | "leads" | "asks" | "votes" | "down" | "cut" | "one-way";
   /** The vote on it has been counted. */
   readonly hasTick?: boolean;
   /** The trace is delivering heartbeats along it. */
@@ -83,18 +84,21 @@ function directed(view: Mirror, sender: MemberContent, receiver: MemberContent):
   return { from: receiver.id, to: sender.id, look: "votes", hasTick: vote.counted };
 }
 
-/** @param places of the clients that have a card or a terminal */
+/** @param places of the clients that get wires */
 export function wireContents(view: Mirror, places: ReadonlyMap<ProcessId, Box>, layout: Layout): LinkContent[] {
-  const cards = [...places.keys()];
-  const memberOf = (client: ProcessId): ProcessId | undefined => view.etcd?.connections.get(client)?.member;
-  return [...places].flatMap(([client, place]): LinkContent | [] => {
-    const member = memberOf(client);
-    const lane = view.memberIds.findIndex((id) => id === member);
-    if (member === undefined || lane < 0) return [];
-    const sharing = cards.filter((other) => memberOf(other) === member);
+  const wires = [...places].flatMap(([client, place]) => {
+    const connected = connectedMembers(view, client);
+    const lost = lostMember(view, client);
+    return view.memberIds.flatMap((member, lane) =>
+      member === lost || connected.includes(member) ? { client, place, member, lane, isLost: member === lost } : [],
+    );
+  });
+  return wires.map((wire): LinkContent => {
+    const { client, place, member, lane, isLost } = wire;
+    const sharing = wires.filter((other) => other.member === member);
     const apart = Math.min(WIRES_APART, (1.4 * layout.radius) / sharing.length);
-    const { path, breakAt } = wireOf(layout, place, lane, (sharing.indexOf(client) - (sharing.length - 1) / 2) * apart);
-    const ends: Ends = cutOf(view, client, member) ?? { from: client, to: member, look: "wire" };
+    const { path, breakAt } = wireOf(layout, place, lane, (sharing.indexOf(wire) - (sharing.length - 1) / 2) * apart);
+    const ends: Ends = cutOf(view, client, member) ?? { from: client, to: member, look: isLost ? "broken" : "wire" };
     return { ...ends, id: `${client} ${member}`, path: ends.from === client ? path : path.toReversed(), breakAt };
   });
 }

@@ -59,8 +59,8 @@ export function Links({ scene, controls }: PictureProps) {
           </g>
         ))}
       </Sheet>
-      <div className={css["ticks"]}>
-        <Marks of={faces.raft.ticks.marks} />
+      <div className={css["signs"]}>
+        <Marks of={faces.raft.signs.marks} />
       </div>
       {isMoving && all.map((link) => link.hasHeartbeats && <Heartbeat key={link.id} link={link} scene={scene} />)}
     </>

@@ -83,19 +83,22 @@ export function copyOf(layout: Layout, from: number, to: number, column: number,
   return { path: rounded(corners, 9), breakAt: { x: out.x, y: breakAt.y } };
 }
 
-/** From a member's cell to a key's place, around the other members' cells. */
-export function applyOf(layout: Layout, lane: number, column: number, place: number): Path {
+/**
+ * From a member's cell to a key's place, around the other members' cells.
+ * @param isBeside it runs beside the usual line, because an expiry takes this way in both directions
+ */
+export function applyOf(layout: Layout, lane: number, column: number, place: number, isBeside = false): Path {
   const { isSide, lanes, log, keys, stair } = layout;
   const cell = boxAt(laneAt(layout, lane).cells, column);
   const key = boxAt(keys, place);
-  const start = centreOf(cell);
+  const start = { ...centreOf(cell), x: cell.x + cell.width * (isBeside ? 0.2 : 0.5) };
   const outer = isSide ? 0 : lanes.length - 1;
   const { box } = laneAt(layout, outer);
   const edgeY = isSide ? box.y : box.y + box.height;
   // The bay's tab and the store's heading stand above the keys.
   const end = isSide
-    ? { x: key.x + key.width / 2, y: key.y + key.height + 2 }
-    : { x: key.x + key.width - 20, y: key.y - 28 };
+    ? { x: key.x + key.width * (isBeside ? 0.2 : 0.5), y: key.y + key.height + 2 }
+    : { x: key.x + key.width - (isBeside ? 50 : 20), y: key.y - 28 };
   if (lane === outer) return [start, ...upright({ x: start.x, y: edgeY }, end)];
   // The copies run on the column's right.
   const x = cell.x - (log.pitch - cell.width) / 2;

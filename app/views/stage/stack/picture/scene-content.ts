@@ -14,7 +14,7 @@ import type { Counts, Layout } from "./layout.ts";
 import { type LinkContent, linkContents, wireContents } from "./link-content.ts";
 import { type MemberContent, memberContents } from "./member-content.ts";
 import { boxAt } from "./routes.ts";
-import { type KeyContent, type StoreContent, storeContent } from "./store-content.ts";
+import { deletedKeys, type KeyContent, type StoreContent, storeContent } from "./store-content.ts";
 import type { Ruler } from "./text-fit.ts";
 
 export interface SceneOptions {
@@ -56,7 +56,7 @@ export interface SceneContent {
   readonly cards: readonly CardContent[];
   readonly tiles: readonly CardContent[];
   readonly store: StoreContent;
-  /** In their places. The last place counts the other keys. */
+  /** In their places, with a key that has just been deleted and the leases that have none. The last place counts the rest. */
   readonly keys: readonly KeyContent[];
   /** Two believers are no fault of Raft's, so it steps back when they appear. */
   readonly isRaftFaded: boolean;
@@ -65,10 +65,12 @@ export interface SceneContent {
 
 const FADE_LASTS: Micros = 2 * SECOND;
 
-export function countsOf({ memberIds }: Mirror, lab: LabView): Counts {
+export function countsOf(view: Mirror, lab: LabView, chain: Chain | null = null): Counts {
+  const { memberIds, etcd } = view;
+  const deleted = etcd === null ? [] : deletedKeys(view, etcd, chain, "en");
   const clients = lab.clients.length;
   // A client that has left a key behind has two.
-  const keys = Math.max(clients, lab.queue.length);
+  const keys = Math.max(clients, lab.queue.length + deleted.length);
   return { members: Math.max(1, memberIds.length), clients, keys, hasLongNames: !hasLock(lab) };
 }
 
@@ -80,7 +82,7 @@ export function lockContent(moment: Moment, lab: LabView, options: SceneOptions)
   const cards = withCards(clients, layout.cards.length, model.marks.client);
   const tiles = clients.filter((client) => !cards.includes(client));
   const places = [...cards, ...tiles].map(({ id }, place) => [id, boxAt(layout.cards, place)] as const);
-  const store = storeContent(view, lab, model, language);
+  const store = storeContent(view, lab, model, options.chain, language);
   const overlap = lab.overlaps.findLast(({ to }) => to === null);
   return {
     ...raftContent(moment, options),
@@ -89,7 +91,7 @@ export function lockContent(moment: Moment, lab: LabView, options: SceneOptions)
     cards,
     tiles,
     store,
-    keys: shownKeys(store.keys, layout.keys.length, model.marks.key),
+    keys: shownKeys(store, layout.keys.length, model.marks.key),
     isRaftFaded: view.at < (overlap?.from ?? -Infinity) + FADE_LASTS && options.chain === null && view.cuts.size === 0,
   };
 }
@@ -114,7 +116,7 @@ export function raftContent(moment: Moment, options: SceneOptions): SceneContent
     wires: [],
     cards: [],
     tiles: [],
-    store: { form: "plain", keys: [], holder: [], about: [], watchers: "", comparison: null },
+    store: { form: "plain", keys: [], deleted: [], leases: [], holder: [], about: [], watchers: "", comparison: null },
     keys: [],
     isRaftCovered,
     isRaftFaded: false,
@@ -129,12 +131,13 @@ function firstOf({ members }: Mirror, columns: number, { hops, first: wanted, ex
   return Math.max(columns, expectsEntry ? last + 1 : last, ...coming) - columns + 1;
 }
 
-/** A followed key takes the last place before the count, if it is further back. */
-function shownKeys(keys: readonly KeyContent[], places: number, marked: ReadonlySet<string>): readonly KeyContent[] {
-  if (keys.length <= places) return keys;
-  const last = Math.max(
-    places - 2,
-    keys.findIndex(({ id }) => marked.has(id)),
-  );
-  return keys.filter((_, i) => i < places - 2 || i === last);
+/** Where the keys outnumber the places, the first one stays, then a deleted one, and then a followed one. */
+function shownKeys(store: StoreContent, places: number, marked: ReadonlySet<string>): readonly KeyContent[] {
+  const { form, keys, deleted, leases } = store;
+  const all = [...keys];
+  for (const key of deleted) all.splice(all.filter(({ revision }) => revision < key.revision).length, 0, key);
+  if (all.length <= places) return form === "single" ? all : [...all, ...leases].slice(0, places);
+  const wanted = new Set([keys[0], deleted[0], keys.find(({ id }) => marked.has(id)), ...all].filter(Boolean));
+  const chosen = [...wanted].slice(0, places - 1);
+  return all.filter((key) => chosen.includes(key));
 }

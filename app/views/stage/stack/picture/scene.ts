@@ -2,7 +2,7 @@
 import type { LabView } from "../../../../../engine/index.ts";
 import { type ClientsFace, clientsFace } from "./faces/clients.ts";
 import { laneMark } from "./faces/lane.ts";
-import { type BreakFace, breakFace, isCut, type LinkFace, linkFaces, ticksFace } from "./faces/link.ts";
+import { type BreakFace, breakFace, isCut, type LinkFace, linkFaces, signsFace } from "./faces/link.ts";
 import { type FootFace, footFace, type LogFace, logFace } from "./faces/log.ts";
 import { type MemberFace, memberFace } from "./faces/member.ts";
 import { originsFace, type StoreFace, storeFace } from "./faces/store.ts";
@@ -16,7 +16,7 @@ import { trailOf } from "./trail-model.ts";
 export interface RaftFaces {
   readonly lanes: Face;
   readonly links: readonly LinkFace[];
-  readonly ticks: Face;
+  readonly signs: Face;
   readonly origins: Face;
   readonly trail: TrailFace | null;
   readonly members: readonly MemberFace[];
@@ -43,7 +43,7 @@ const BLANK: Face = { marks: [] };
 const HIDDEN: RaftFaces = {
   lanes: BLANK,
   links: [],
-  ticks: BLANK,
+  signs: BLANK,
   origins: BLANK,
   trail: null,
   members: [],
@@ -73,7 +73,7 @@ export function raftFaces(scene: SceneContent, keepsLogs: boolean, label?: Box):
   const raft: RaftFaces = {
     lanes: { marks: members.map((member, lane) => laneMark(scene, member, lane)) },
     links: linkFaces(scene),
-    ticks: ticksFace(scene),
+    signs: signsFace(scene),
     origins: originsFace(scene),
     trail: trail && trailFace(scene, trail),
     members: isRaftCovered ? [] : members.map((member, lane) => memberFace(scene, member, lane)),

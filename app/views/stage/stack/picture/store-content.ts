@@ -1,6 +1,7 @@
 /** What the store's row shows: a queue that ends in the holder's bay, a bay alone, or plain keys. */
 import {
   clientName,
+  type EtcdView,
   type LabView,
   type Micros,
   type ProcessId,
@@ -11,11 +12,13 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { hasLock, NAMED_MAX } from "../../lock/card-model.ts";
+import type { Chain } from "../chain.ts";
 import { type FailedComparison, failedComparisonOf } from "../comparison.ts";
 import { isApplied } from "../entry-text.ts";
-import { type KeyModel, type LeaseModel, leaseText } from "../key-model.ts";
+import { type KeyModel, leaseModel, type LeaseModel, leaseText } from "../key-model.ts";
+import { latestLeader } from "../member-store.ts";
 import { STACK_MESSAGES } from "../messages.ts";
-import type { StackModel } from "../stack-model.ts";
+import { keyCardsOn, type StackModel } from "../stack-model.ts";
 import type { TimeSpan } from "./marks.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
@@ -28,6 +31,8 @@ export interface LeaseContent {
 }
 
 export interface KeyContent extends KeyModel, LeaseContent {
+  /** `deleted`: the shown cause has just deleted it. `lease`: only a lease, which has no key. */
+  readonly is: "key" | "deleted" | "lease";
   /** Its owner's letter. Empty for a key that is nobody's. */
   readonly letter: string;
   /** Empty for a key that is called after its owner. */
@@ -39,6 +44,9 @@ export interface KeyContent extends KeyModel, LeaseContent {
 export interface StoreContent {
   readonly form: "queue" | "single" | "plain";
   readonly keys: readonly KeyContent[];
+  readonly deleted: readonly KeyContent[];
+  /** The leases that have no key. */
+  readonly leases: readonly KeyContent[];
   /** For the tab of the bay. */
   readonly holder: Wordings;
   readonly about: Wordings;
@@ -48,18 +56,67 @@ export interface StoreContent {
   readonly comparison: FailedComparison | null;
 }
 
-export function storeContent(view: Mirror, lab: LabView, { keys }: StackModel, language: Language): StoreContent {
+export function storeContent(
+  view: Mirror,
+  lab: LabView,
+  model: StackModel,
+  chain: Chain | null,
+  language: Language,
+): StoreContent {
+  const { keys, store } = model;
   const { lang } = language;
   const messages = PICTURE_MESSAGES[lang];
   const form = formOf(view, lab);
   return {
     form,
     keys: keys.map((key) => keyContent(key, view.at, lang)),
+    deleted: deletedKeys(view, store.etcd, chain, lang),
+    leases: keylessLeases(view, store.etcd, lang),
     holder: lab.goal === "lead" ? messages.leader : messages.holder,
     about: { queue: messages.queueAbout, single: messages.singleAbout, plain: [""] }[form],
     comparison: form === "single" ? recentComparison(view) : null,
     watchers: form === "single" ? watchersOf(view, keys[0]?.id ?? lab.lock, language) : "",
   };
+}
+
+/** The keys that a cause has deleted from one member's store, as they were just before. */
+export function deletedKeys(view: Mirror, store: EtcdView, chain: Chain | null, lang: Lang): KeyContent[] {
+  const { keys = [], revision } = (chain?.kind === "catch-up" ? undefined : chain?.entry) ?? {};
+  const before = keys.flatMap((id) => {
+    const key = store.keys.get(id);
+    const last = key?.changes.at(-1);
+    const isDeleted = key !== undefined && last?.type === "delete" && last.revision === revision;
+    return isDeleted ? [[id, { ...key, changes: key.changes.slice(0, -1) }] as const] : [];
+  });
+  if (before.length === 0) return [];
+  return keyCardsOn(view, { ...store, keys: new Map(before) }, lang).map((key) => ({
+    ...keyContent(key, view.at, lang),
+    is: "deleted",
+    holds: false,
+    label: `${key.name}: ${PICTURE_MESSAGES[lang].deleted[0]}`,
+  }));
+}
+
+const NO_KEY = {
+  isOwners: true,
+  rank: "",
+  value: null,
+  holds: false,
+  isOrphan: false,
+  watches: null,
+  revision: 0,
+  entry: undefined,
+};
+
+function keylessLeases(view: Mirror, { leases }: EtcdView, lang: Lang): KeyContent[] {
+  return [...leases.values()].flatMap((stored): KeyContent | [] => {
+    const { id, grantedTo: owner, endedAt, keys } = stored;
+    if (endedAt !== null || keys.length > 0 || owner === null) return [];
+    const name = STACK_MESSAGES[lang].leaseOf(clientName(owner));
+    const lease = leaseModel(id, stored, latestLeader(view) !== null);
+    const label = `${name}: ${PICTURE_MESSAGES[lang].keyless.at(-1)}, ${leaseText(lease, view.at, lang, false)[0]}`;
+    return { ...keyContent({ ...NO_KEY, id, name, owner, lease }, view.at, lang), is: "lease", label };
+  });
 }
 
 const COMPARISON_STAYS: Micros = 2 * SECOND;
@@ -90,9 +147,11 @@ export function keyContent(
     stack.revision(revision),
     entry !== undefined && stack.fromEntry(entry),
     `${stack.lease} ${leaseText(lease, at, lang, false)[0]}`,
+    key.isOrphan && PICTURE_MESSAGES[lang].orphaned[0],
   ];
   return {
     ...key,
+    is: "key",
     letter,
     ownName: key.isOwners ? "" : name,
     ...leaseContent(lease, at, lang),

@@ -1,4 +1,4 @@
-/** One member's store. The keys slide towards a fixed bay, and the key in the bay holds the lock. */
+/** One member's store. The keys slide towards a bay, and the key in the bay holds the lock. */
 import { STACK_MESSAGES } from "../messages.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
 import { keyFace } from "./faces/key.ts";
@@ -9,18 +9,21 @@ import { useLeaving } from "./motion.ts";
 import { Marks } from "./paint.tsx";
 import { StoreHeading } from "./store-heading.tsx";
 import css from "./store.module.css";
-import { boxStyle } from "./style.ts";
+import { boxStyle, slidingStyle } from "./style.ts";
 
 export function Store({ face, ...props }: PictureProps & { readonly face: StoreFace }) {
   const { scene, controls } = props;
   const { lang } = scene.language;
   const { bay, between, keys, more } = face;
-  // A key that is deleted leaves from the place that it had.
-  const [deleted, forget] = useLeaving(keys, ({ id }) => scene.store.keys.every((key) => key.id !== id));
+  // A deleted key leaves from the place that it had, once its trail has ended.
+  const [deleted, forget] = useLeaving(
+    keys,
+    ({ id, key }) => key.is !== "lease" && scene.store.keys.every((one) => one.id !== id),
+  );
   return (
     <section aria-label={STACK_MESSAGES[lang].store} data-panel="keys">
       {bay && (
-        <div className={css["bay"]} style={boxStyle(bay.box)} data-bay="">
+        <div className={css["bay"]} style={slidingStyle(bay.box)} data-bay="">
           <Marks of={bay.marks} within={bay.box} />
         </div>
       )}
@@ -34,13 +37,13 @@ export function Store({ face, ...props }: PictureProps & { readonly face: StoreF
             key={key.id}
             face={key}
             lang={lang}
-            onFollow={controls && (() => controls.following.toggle("key", key.id))}
+            onFollow={controls && (() => controls.following.toggle(key.key.is === "lease" ? "lease" : "key", key.id))}
           />
         ))}
         {deleted.map((one) => (
           <KeyCard
             key={one.id}
-            face={keyFace(scene, one.key, one.box, "deleted")}
+            face={keyFace(scene, { ...one.key, is: "deleted", holds: false }, one.box)}
             lang={lang}
             onLeft={() => forget(one)}
           />

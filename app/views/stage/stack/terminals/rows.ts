@@ -5,6 +5,7 @@ import { isApplied } from "../entry-text.ts";
 import { leaseModel, leaseText } from "../key-model.ts";
 import { latestLeader } from "../member-store.ts";
 import { STACK_MESSAGES } from "../messages.ts";
+import { PICTURE_MESSAGES } from "../picture/messages.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
 import { type LeaseContent, leaseContent } from "../picture/store-content.ts";
 import { queueCards, queueName, queuesOf } from "../queues.ts";
@@ -49,8 +50,9 @@ export function keyListOf(source: Source, options: ListOptions = {}): KeyList {
   const { changed, passing } = causeRows(source, keys);
   const queued = queuesOf(store).flatMap((queue): Row[] => [
     { is: "queue", id: queueName(queue, language.lang) },
-    ...queueCards(queue, view, store, language.lang).map(({ id, owner, rank, holds }): Row => {
-      const remark = [owner && etcdClientName(store, owner), rank].filter(Boolean).join(": ");
+    ...queueCards(queue, view, store, language.lang).map(({ id, owner, rank, holds, isOrphan }): Row => {
+      const standing = isOrphan ? PICTURE_MESSAGES[language.lang].orphaned[0] : rank;
+      const remark = [owner && etcdClientName(store, owner), standing].filter(Boolean).join(": ");
       return { is: "key", id, remark, holds };
     }),
   ]);

@@ -14,6 +14,7 @@ import { isTableLine } from "../../console/model.ts";
 import { faultOf, isSimulatedClient } from "../../store/clients.ts";
 import { waitText } from "../../waits/stalls.ts";
 import { waitOf } from "../../waits/waits.ts";
+import { lostMember } from "../connections.ts";
 import type { Box } from "../picture/geometry.ts";
 import { type Counts, type Layout, layoutOf, type Room, TERMINAL_GAP } from "../picture/layout.ts";
 import { wireContents } from "../picture/link-content.ts";
@@ -99,10 +100,14 @@ export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: Termina
   const chips = chipsOf(moment, etcd, others, headWidth);
   const placesOf = (faces: readonly Pick<ChipContent, "id" | "box">[]) =>
     new Map(faces.map(({ id, box }) => [id, box]));
+  // A chip is small, so it has a wire only while it has an open stream, or has lost its member.
+  const wired = chips.chips.filter(
+    ({ id }) => (etcd.connections.get(id)?.streams.length ?? 0) > 0 || lostMember(view, id) !== undefined,
+  );
   const content = {
     ...raftContent(moment, large ? { ...options, chain: null, hops: [], isRaftCovered: true } : options),
     places: placesOf([...terminals, ...chips.chips, ...chips.hiddenChips]),
-    wires: large ? [] : wireContents(view, placesOf(terminals), layout),
+    wires: large ? [] : wireContents(view, placesOf([...terminals, ...wired]), layout),
   };
   const { raft, numbers } = raftFaces(content, layout.isSide);
   return {

@@ -6,6 +6,7 @@ import { usePlayer } from "../../../../../playback/live/use.ts";
 import { Button } from "../../../../../shared/ui/button.tsx";
 import { Masked } from "../../../../../shared/ui/select.tsx";
 import { lazyPanel } from "../../../../boundary/lazy-panel.tsx";
+import { connectedMembers } from "../../../../stage/stack/connections.ts";
 import { Endpoint, useOpenTerminal, useRecent } from "../../../console/controls.tsx";
 import { Prompt, PROMPT_ID, type PromptMemory, usePromptMemory } from "../../../console/prompt.tsx";
 import { ExternalClientList } from "../../../external/client-list.tsx";
@@ -93,7 +94,7 @@ export function useTerminalControls({ view, etcd }: LayerProps, typing: Typing, 
     ),
     menusOf: (face) => (
       <>
-        {canType && <EndpointMenu face={face} member={etcd.connections.get(face.id)?.member} />}
+        {canType && <EndpointMenu face={face} member={connectedMembers(view, face.id)[0]} />}
         <button
           type="button"
           className={css["menu"]}

@@ -1,9 +1,18 @@
 /** A key's card: its name and its revision, above its lease or its value. */
 import { STACK_MESSAGES } from "../../messages.ts";
 import type { Box } from "../geometry.ts";
-import { CARD_EDGE, type Edge, type Face, type Figure, FOLLOWED_EDGE, type Mark, plate } from "../marks.ts";
+import {
+  CARD_EDGE,
+  type Face,
+  type Figure,
+  FOLLOWED_EDGE,
+  type Mark,
+  plate,
+  type PlateLook,
+  VACANT_EDGE,
+} from "../marks.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
-import { LEADING, placeIn, row, sign, words } from "../pieces.ts";
+import { LEADING, type Piece, placeIn, row, sign, words } from "../pieces.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { KeyContent } from "../store-content.ts";
 import type { Type } from "../text-fit.ts";
@@ -12,7 +21,7 @@ import { leaseBar } from "./lease.ts";
 export interface KeyFace extends Figure {
   readonly id: string;
   readonly key: KeyContent;
-  readonly state: "usual" | "marked" | "deleted";
+  readonly isMarked: boolean;
   readonly name: Figure;
   readonly facts: Face;
 }
@@ -29,61 +38,66 @@ const FULL_FROM = { width: 170, height: 88 };
 /** The least size of a button. */
 const TARGET = 24;
 const OWN_NAME: Type = { size: 14, weight: 500 };
+const ALARM: Type = { size: 13, weight: 650 };
 /** The least gap between the texts at the two ends of a row. */
 const APART = 6;
 export const KEY_RADIUS = 13;
 
-const EDGES: Readonly<Record<KeyFace["state"], Edge>> = {
-  usual: CARD_EDGE,
-  marked: FOLLOWED_EDGE,
-  deleted: { paint: "danger", width: 2, inset: 1 },
-};
+/** What is not a key, or no longer, has no solid edge. The bay gives the holder's key its edge. */
+function lookOf({ is, holds, isOrphan }: KeyContent): PlateLook {
+  if (is === "deleted") return { fill: "danger-wash", edge: { paint: "danger", width: 2, style: "dotted" } };
+  if (is === "lease") return { fill: "paper", edge: VACANT_EDGE };
+  if (isOrphan) return { fill: "raised", edge: { paint: "danger", width: 2, style: "dashed" } };
+  return { fill: "raised", edge: holds ? undefined : CARD_EDGE, shadow: "resting" };
+}
 
-export function keyFace(context: Context, key: KeyContent, box: Box, state: KeyFace["state"] = "usual"): KeyFace {
-  const { ruler, language } = context;
-  const { id, letter, ownName, revision, holds } = key;
+export function keyFace(context: Context, key: KeyContent, box: Box, isMarked = false): KeyFace {
+  const { ruler } = context;
+  const { is, id, letter, ownName } = key;
   const sizes = box.width >= FULL_FROM.width && box.height >= FULL_FROM.height ? SIZES.full : SIZES.tight;
   const width = box.width - 2 * sizes.side;
   const height = Math.max(TARGET, letter === "" ? sizes.letter : sizes.letter * LEADING);
   const top = { x: box.x + sizes.side, y: box.y + sizes.top, width, height };
 
   const gap = 0.2 * sizes.letter;
-  const glyph = sign("key", sizes.letter, "ink");
+  const glyph = sign(is === "lease" ? "lease" : "key", sizes.letter, "ink");
   const owner = words(ruler, letter, { size: sizes.letter, weight: 700 }, "ink", { room: width - glyph.width - gap });
   const room = width - row(gap, glyph, owner).width - gap;
   const name = row(gap, glyph, words(ruler, ownName, OWN_NAME, "ink-2", { room }), owner);
 
-  const type = { size: sizes.text };
-  const revisions = [
-    STACK_MESSAGES[language.lang].revision(revision),
-    PICTURE_MESSAGES[language.lang].shortRevision(revision),
-    "",
-  ];
-  const shownRevision = words(ruler, ruler.fit(revisions, type, width - name.width - APART), type, "ink-3");
+  const remark = remarkOf(context, key, { size: sizes.text }, width - name.width - APART);
+  const path = [top.x - 2, top.x + name.width + 4].map((x, i) => ({ x, y: top.y + height * (0.7 - 0.4 * i) }));
+  const strike: Mark[] = is === "deleted" ? [{ is: "line", path, paint: "danger", width: 2.5 }] : [];
 
   const y = top.y + height + sizes.gap;
   const below = { ...top, y, height: box.y + box.height - sizes.bottom - y };
-  // The bay has an edge of its own.
-  const edge = holds && state === "usual" ? undefined : EDGES[state];
   return {
     id,
     key,
-    state,
+    isMarked,
     box,
-    part: ["key", letter || key.name],
-    marks: [plate(box, { radius: KEY_RADIUS, fill: "raised", edge, shadow: "resting" })],
-    name: { box: { ...top, width: Math.max(TARGET, name.width) }, marks: placeIn(name, top, "start") },
-    // A deleted key is drawn as it was when the queue last changed, and its lease of that time is out of date.
-    facts: {
-      marks: [
-        ...placeIn(shownRevision, top, "end"),
-        ...(state === "deleted" ? [] : lowerOf(context, key, sizes, below)),
-      ],
-    },
+    part: [is, letter || key.name],
+    marks: [plate(box, { radius: KEY_RADIUS, ...lookOf(key), ...(isMarked && { edge: FOLLOWED_EDGE }) })],
+    name: { box: { ...top, width: Math.max(TARGET, name.width) }, marks: [...placeIn(name, top, "start"), ...strike] },
+    facts: { marks: [...placeIn(remark, top, "end"), ...lowerOf(context, key, sizes, below)] },
   };
 }
 
+/** It stands beside the name. An orphan's revision matters less than that it is one. */
+function remarkOf({ ruler, language: { lang } }: Context, key: KeyContent, type: Type, room: number): Piece {
+  const { orphaned, keyless, shortRevision } = PICTURE_MESSAGES[lang];
+  if (key.isOrphan) return words(ruler, ruler.fit([...orphaned, ""], ALARM, room + 3), ALARM, "danger-ink");
+  const wordings =
+    key.is === "lease" ? keyless : [STACK_MESSAGES[lang].revision(key.revision), shortRevision(key.revision)];
+  return words(ruler, ruler.fit([...wordings, ""], type, room), type, key.is === "deleted" ? "ink-2" : "ink-3");
+}
+
 function lowerOf({ ruler, language, view }: Context, key: KeyContent, sizes: Sizes, box: Box): readonly Mark[] {
+  if (key.is === "deleted") {
+    const alarm = { ...ALARM, size: sizes.text };
+    const deleted = ruler.fit(PICTURE_MESSAGES[language.lang].deleted, alarm, box.width);
+    return placeIn(words(ruler, deleted, alarm, "danger-ink"), box, "start");
+  }
   const { value, lease, draining, holds } = key;
   if (value !== null && lease === null)
     return placeIn(words(ruler, value, { ...OWN_NAME, isMono: true }, "ink", { room: box.width }), box, "start");

@@ -19,12 +19,24 @@ export interface BreakFace extends Figure {
 type Pen = Pick<LineMark, "paint" | "width" | "dashes" | "dot" | "arrows">;
 
 /** Later looks are drawn over earlier ones. */
-const ORDER: readonly LinkContent["look"][] = ["idle", "down", "asks", "wire", "leads", "one-way", "cut", "votes"];
+const ORDER: readonly LinkContent["look"][] = [
+  "idle",
+  "down",
+  "asks",
+  "wire",
+  "broken",
+  "leads",
+  "one-way",
+  "cut",
+  "votes",
+];
 const CUT: Pen = { paint: blend("danger", "60%", "paper"), width: 2, dashes: [6, 6] };
 const BUTTON_SIDE = 24;
 const BREAK_DIAMETER = { usual: 29.6, small: 24 };
 /** A link has room for a tick if the discs are this far apart. */
 const TICK_FROM = 90;
+
+const BROKEN_SIGN = coin(sign("cross", 12, "danger"), 20, { fill: "paper", edge: { paint: "danger", width: 1.5 } });
 
 export const isCut = ({ look }: LinkContent): boolean => look === "cut" || look === "one-way";
 
@@ -46,17 +58,22 @@ function penOf(scene: SceneContent, { look, path }: LinkContent): Pen {
       isSplit ? { paint: fill("leading"), width: 3.5 } : { paint: blend(fill("leading"), "55%", "paper"), width: 2 },
     asks: () => ({ paint: blend("asking", "30%", "paper"), width: 2 }),
     votes: () => ({ paint: "asking", width: 3.5, arrows: [lengthOf(path) - scene.layout.radius - 5] }),
+    broken: () => ({ ...CUT, dot: 4.5 }),
     cut: () => CUT,
     "one-way": () => CUT,
   };
   return pens[look]();
 }
 
-/** A tick stands on each link whose vote has been counted. */
-export function ticksFace({ links, layout }: SceneContent): Face {
+/** A tick stands on each link whose vote has been counted. A broken wire's sign is hollow, because no click mends it. */
+export function signsFace({ links, wires, layout }: SceneContent): Face {
   const tick = coin(sign("tick", 13, "on-strong"), BUTTON_SIDE, { fill: "asking", edge: HALO });
   const counted = layout.stair.x >= TICK_FROM ? links.filter(({ hasTick }) => hasTick) : [];
-  return { marks: counted.flatMap(({ path }) => place(tick, along(path, lengthOf(path) / 2), "middle")) };
+  const marks = [
+    ...counted.flatMap(({ path }) => place(tick, along(path, lengthOf(path) / 2), "middle")),
+    ...wires.flatMap(({ look, breakAt }) => place(look === "broken" && BROKEN_SIGN, breakAt, "middle")),
+  ];
+  return { marks };
 }
 
 /** An intact link has a button too, which the page shows on demand. So that one is no part of the scene. */

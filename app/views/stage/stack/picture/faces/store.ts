@@ -1,8 +1,8 @@
-/** One member's store. The keys slide towards a fixed bay, and the key in the bay holds the lock. */
+/** One member's store. The keys slide towards a bay, and the key in the bay holds the lock. */
 import type { Box } from "../geometry.ts";
 import { type Face, type Figure, glyphAt, type LineMark, type Mark, plate, VACANT_EDGE } from "../marks.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
-import { column, place, placeIn, row, sign, words } from "../pieces.ts";
+import { column, type Piece, place, placeIn, row, sign, words } from "../pieces.ts";
 import { applyOf, boxAt } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
@@ -28,6 +28,7 @@ const TAB = { tuck: 12.8, radius: 9.6, frame: 32, widthMin: 18 };
 const MENU_ARROW = 18;
 const REMARKS_APART = 14;
 const WATCH_GLYPH = 19.2;
+const LEASE_WIDTH = 84;
 
 export function storeFace(scene: SceneContent): StoreFace {
   const { layout, language, store, keys, model, ruler } = scene;
@@ -40,38 +41,46 @@ export function storeFace(scene: SceneContent): StoreFace {
   const origin = marked?.entry === undefined ? null : messages.origin(marked.name, marked.entry);
   const about = origin === null ? store.about : [...origin, ""];
   const aboutType: Type = origin === null ? REMARK : { ...REMARK, weight: 650 };
-  const aboutX = Math.max(boxAt(layout.keys, 1).x, heading.rest.x);
+  // A deleted key keeps its place for a while, so the bay goes to meet the next one.
+  const bayPlace =
+    keys[0]?.is === "deleted"
+      ? Math.max(
+          0,
+          keys.findIndex(({ is }) => is === "key"),
+        )
+      : 0;
+  const aboutX = Math.max(boxAt(layout.keys, bayPlace + 1).x, heading.rest.x);
   const room = layout.width - aboutX - MENU_ARROW - REMARKS_APART;
   // The status leaves room for the shortest remark.
   const status = statusFace(scene, room - ruler.roomFor(about.at(-2) ?? "", REMARK));
   const remark = ruler.fit(about, aboutType, room - ruler.roomFor(status.text, REMARK));
   const remarkPiece = words(ruler, remark, aboutType, origin === null ? "ink-3" : "ink");
 
-  const count = store.keys.length - keys.length;
+  const count = store.keys.filter((key) => !keys.includes(key)).length;
   return {
     marks: [...heading.marks, ...placeIn(remarkPiece, { ...head, x: aboutX }, "start")],
     status,
-    bay: store.form === "plain" ? null : bayFace(scene, heading.box.width),
-    between: { marks: [...freePlacesOf(scene), ...watchesOf(scene)] },
+    bay: store.form === "plain" ? null : bayFace(scene, bayPlace, heading.box.x + heading.box.width),
+    between: { marks: [...(count === 0 ? freePlacesOf(scene) : []), ...watchesOf(scene)] },
     keys: keys.map((key, i) =>
-      keyFace(scene, key, boxAt(layout.keys, i), model.marks.key.has(key.id) ? "marked" : "usual"),
+      keyFace(scene, key, boxAt(layout.keys, i), model.marks[key.is === "lease" ? "lease" : "key"].has(key.id)),
     ),
     more: count === 0 ? null : { count, ...moreFace(scene, count, boxAt(layout.keys, keys.length)) },
   };
 }
 
 /** The tab stands at the bay's right, beside the heading. */
-function bayFace({ layout, store, keys, ruler }: SceneContent, headingWidth: number): Figure {
-  const box = boxAt(layout.keys, 0);
+function bayFace({ layout, store, keys, ruler }: SceneContent, keyPlace: number, headingEnd: number): Figure {
+  const box = boxAt(layout.keys, keyPlace);
   const isRoomy = box.width >= ROOMY_BAY_FROM;
   const rim = isRoomy ? 5 : 3.5;
-  const isHeld = keys[0]?.holds === true;
+  const isHeld = keys[keyPlace]?.holds === true;
   const outer = { x: box.x - rim, y: box.y - rim, width: box.width + 2 * rim, height: box.height + 2 * rim };
   const marks = [
     plate(outer, { radius: KEY_RADIUS + rim, fill: isHeld ? "keeping" : "line-strong" }),
     plate(box, { radius: KEY_RADIUS, fill: "paper" }),
   ];
-  const room = box.width + rim - headingWidth - 6;
+  const room = box.x + box.width + rim - Math.max(box.x, headingEnd) - 6;
   if (!isHeld || room < TAB.widthMin) return { box, marks };
   const text = ruler.fit(store.holder, { size: 13, weight: 700 }, room - TAB.frame);
   const type = ruler.shrink(text, { size: isRoomy ? 15 : 13, weight: 700 }, room - TAB.frame - 6);
@@ -94,15 +103,27 @@ function bayFace({ layout, store, keys, ruler }: SceneContent, headingWidth: num
 function freePlacesOf(scene: SceneContent): readonly Mark[] {
   const { layout, store, keys, ruler } = scene;
   const vacant = (box: Box): Mark => plate(box, { radius: KEY_RADIUS, edge: VACANT_EDGE });
-  if (store.form !== "single" || keys.length > 1)
-    return store.keys.length > keys.length ? [] : layout.keys.slice(keys.length).map(vacant);
+  if (store.form !== "single" || keys.length > 1) return layout.keys.slice(keys.length).map(vacant);
   const second = boxAt(layout.keys, 1);
   const rest = { ...second, width: layout.width - second.x };
-  const watchers = words(ruler, store.watchers, REMARK, "ink-3", { room: rest.width - 20, lines: 3 });
+  const room = rest.width - 20;
+  const watchers = column(4, words(ruler, store.watchers, REMARK, "ink-3", { room, lines: 2 }), leasesOf(scene, room));
   return [
     ...layout.keys.slice(keys.length, 1).map(vacant),
     ...(store.comparison ? comparisonMarks(scene, store.comparison, rest) : [vacant(rest), ...placeIn(watchers, rest)]),
   ];
+}
+
+/** The waiting clients' leases in one row. Those that have no room are counted. */
+function leasesOf({ store: { leases }, ruler, language }: SceneContent, room: number): Piece | null {
+  if (leases.length === 0) return null;
+  const say = (text: string): Piece => words(ruler, text, { size: 13 }, "ink-2");
+  const count = leases.length * LEASE_WIDTH <= room ? leases.length : Math.floor(room / LEASE_WIDTH - 0.5);
+  const shown = leases
+    .slice(0, count)
+    .map(({ letter, left }) => row(2, sign("lease", 13, "ink-2"), say(`${letter} ${left.at(-1)}`)));
+  const all = row(8, ...shown, count < leases.length && say(`+${leases.length - count}`));
+  return row(8, say(ruler.fit(PICTURE_MESSAGES[language.lang].keylessLeases, { size: 13 }, room - all.width - 8)), all);
 }
 
 /** An arrow points from each key to the one that its owner watches. */
