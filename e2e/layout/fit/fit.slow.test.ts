@@ -7,10 +7,12 @@ import { placeIn } from "../../../app/pages/home/still/room.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
 import { headlineFace } from "../../../app/views/live/stack/picture/headline-face.ts";
 import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
+import { tokenFaces } from "../../../app/views/stage/stack/picture/faces/token.ts";
 import { glyphAt, type Mark, plate, type TextMark } from "../../../app/views/stage/stack/picture/marks.ts";
 import { PICTURE_MESSAGES } from "../../../app/views/stage/stack/picture/messages.ts";
 import { place, words } from "../../../app/views/stage/stack/picture/pieces.ts";
 import { ScriptedRun } from "../../../app/views/stage/stack/testing.ts";
+import { MS } from "../../../engine/index.ts";
 import { type StateName, STATES } from "../states.ts";
 import { fitDefects } from "./defects.ts";
 import { RULERS } from "./fonts.ts";
@@ -39,9 +41,7 @@ const isWritten = ({ scene: { view } }: Picture) => {
 
 function pictureDefects(view: Mirror, setting: Setting, ruler = setting.ruler): string[] {
   const picture = pictureOf(view, setting);
-  // Tokens are meant to pass over the rest.
-  const faces = stillFaces({ ...picture, scene: { ...picture.scene, hops: [] } });
-  return fitDefects(marksIn(faces), picture.scene.layout, ruler, isWritten(picture));
+  return fitDefects(marksIn(stillFaces(picture)), picture.scene.layout, ruler, isWritten(picture));
 }
 
 function headlineDefects(view: Mirror, setting: Setting, { measures }: (typeof WINDOWS)[number]): string[] {
@@ -93,6 +93,38 @@ it.each(Object.keys(STATES) as StateName[])("%s", async (name) => {
   expect(
     [...found].map(([defect, places]) => `${defect}: ${places.slice(0, 3).join(", ")} (${places.length})`),
   ).toEqual([]);
+});
+
+it.each([
+  ["a handover", "run; at 6.072"],
+  ["an election", "run; at 2; crash n1; until timer"],
+  ["an expiry", "run; at 2; pause A; at 8; until copies"],
+  ["a typed put", "run etcd; at 2; type put greeting hello"],
+])("no token of %s covers a text where it starts, pauses or stops", async (_, script) => {
+  const scripted = await ScriptedRun.of(script);
+  const ruler = RULERS["DejaVu Sans"];
+  const found = new Set<string>();
+  const kinds = new Set<string>();
+  for (let i = 0; i < 24; i += 1) {
+    for (const { name, room } of WINDOWS.filter((__, j) => (i + j) % 2 === 0)) {
+      const picture = pictureOf(scripted.view, { room, language: languageOf("en"), ruler, hasControls: true });
+      const { scene } = picture;
+      const below = marksIn(stillFaces({ ...picture, scene: { ...scene, hops: [] } }));
+      const ends = tokenFaces(scene, true).flatMap(({ kind, box, pointAt, id }) => {
+        kinds.add(kind);
+        const arrives = scene.hops.find((hop) => hop.id === id)!.stop === undefined;
+        const points = (arrives ? [0, 1] : [0]).map(pointAt);
+        return points.map(({ x, y }) =>
+          plate({ ...box, x: x - box.width / 2, y: y - box.height / 2 }, { fill: "cause" }),
+        );
+      });
+      const marks = [...below, ...ends, ...marksIn(tokenFaces(scene, false))];
+      for (const defect of fitDefects(marks, scene.layout, ruler, isWritten(picture))) found.add(`${defect}: ${name}`);
+    }
+    await scripted.advance(scripted.view.at + 3 * MS);
+  }
+  expect([...found]).toEqual([]);
+  expect(kinds.size).toBeGreaterThanOrEqual(3);
 });
 
 describe("the check", () => {

@@ -64,21 +64,21 @@ export function drawStack(
     "g",
     { transform: `translate(${inside.x} ${inside.y}) scale(${scale.toFixed(4)}) translate(0 ${top})` },
     head && drawSteps(style, scene, head.steps),
-    paintFaces(style, stillFaces(replayed)),
+    paintFaces(style, stillFaces(replayed, moment.playing)),
     outline && rect(outline, 16, "none", { ...stroke(style.accent, 3), "data-highlighted": highlight }),
   );
   return { shapes, head };
 }
 
 /** All that an image shows of a scene, from the bottom to the top. */
-export function stillFaces({ scene, incident }: ReplayedScene): readonly unknown[] {
+export function stillFaces({ scene, incident }: ReplayedScene, isMoving = false): readonly unknown[] {
   const { numbers, ...layers } = scene.faces;
   const terminals = "console" in scene && [
     scene.console,
     scene.console.terminals.map((face) => stillScreen(scene, face, (line) => wordedLine(line, scene.language.lang))),
     stillList(scene, keyCount(scene.model.store.etcd)),
   ];
-  return [layers, terminals, numbers, incident ? incidentFace(scene, incident) : tokenFaces(scene)];
+  return [layers, terminals, numbers, incident ? incidentFace(scene, incident) : tokenFaces(scene, isMoving)];
 }
 
 function drawSteps(style: DrawStyle, { chain, layout, ruler }: Scene, steps: Head["steps"]): Shapes {

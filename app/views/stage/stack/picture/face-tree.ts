@@ -12,7 +12,11 @@ export function foldFaces<Result>(
   return marks === undefined ? inner : [visit({ ...fields, marks }, inner)];
 }
 
-/** From the bottom to the top. */
-export function marksIn(tree: unknown): readonly Mark[] {
-  return foldFaces<readonly Mark[]>(tree, ({ marks }, inner) => [...marks, ...inner.flat()]).flat();
+/** From the bottom to the top. The page calls this while it moves, so it copies nothing. */
+export function marksIn(tree: unknown, found: Mark[] = []): readonly Mark[] {
+  if (typeof tree !== "object" || tree === null) return found;
+  const { marks } = tree as Partial<Face>;
+  if (marks !== undefined) found.push(...marks);
+  for (const field of Object.values(tree)) if (field !== marks) marksIn(field, found);
+  return found;
 }

@@ -3,7 +3,7 @@ import { linked, type ProcessId } from "../../../../../engine/index.ts";
 import type { Anchor, Hop } from "../hops.ts";
 import { keysOf } from "../write-chain.ts";
 import { centreOf, type Path, type Point, rounded } from "./geometry.ts";
-import { applyOf, boxAt, copyOf, countOf, laneAt, linkOf, type Route, tallyOf, wireOf } from "./routes.ts";
+import { applyOf, boxAt, copyOf, countOf, laneAt, linkOf, type Route, wireOf } from "./routes.ts";
 import type { SceneContent } from "./scene-content.ts";
 
 export interface HopRoute {
@@ -41,8 +41,7 @@ export function routeOf(scene: SceneContent, hop: Hop): HopRoute | null {
     const member = scene.model.store.member ?? from.id;
     return from.is === "cell" && laneOf(scene, member) >= 0 ? { path: toStore(scene, hop, member, from.index) } : null;
   }
-  const route =
-    from.is === "cell" && to.is !== "client" ? withinLog(scene, from, to) : overNetwork(scene, hop, from, to);
+  const route = from.is === "cell" && to.is !== "client" ? withinLog(scene, from, to) : overNetwork(scene, from, to);
   if (route === null) return null;
   return linked(scene.view.cuts, from.id, to.id) ? { path: route.path } : route;
 }
@@ -64,18 +63,13 @@ function withinLog(scene: SceneContent, from: Placed & { is: "cell" }, to: Place
 }
 
 /** Along a wire or a link, and along the lane to or from a cell. */
-function overNetwork(scene: SceneContent, { kind }: Hop, from: Placed, to: Placed): Route | null {
-  const { layout, first, members } = scene;
+function overNetwork(scene: SceneContent, from: Placed, to: Placed): Route | null {
+  const { layout, first } = scene;
   const route = routeBetween(scene, from.id, to.id);
   if (route === null) return null;
   const cellOf = (anchor: Placed): Point[] =>
     anchor.is === "cell" ? [centreOf(boxAt(laneAt(layout, laneOf(scene, anchor.id)).cells, anchor.index - first))] : [];
-  const lane = laneOf(scene, to.id);
-  const tally = members[lane]?.tally ?? [];
-  const hasDots = kind === "vote" && tally.length > 0 && (layout.slotKind === "small" || layout.slotKind === "large");
-  const granted = tally.filter((ballot) => ballot === "granted").length;
-  const dot = hasDots ? [centreOf(boxAt(tallyOf(layout, lane, tally.length), granted))] : [];
-  return { ...route, path: [...cellOf(from), ...route.path, ...cellOf(to), ...dot] };
+  return { ...route, path: [...cellOf(from), ...route.path, ...cellOf(to)] };
 }
 
 function toStore(scene: SceneContent, hop: Hop, member: ProcessId, index: number): Path {

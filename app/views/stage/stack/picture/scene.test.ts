@@ -9,7 +9,7 @@ import { hopOf, hopsOf } from "../hops.ts";
 import { stackModel } from "../stack-model.ts";
 import { ScriptedRun } from "../testing.ts";
 import { bracketFace } from "./faces/bracket.ts";
-import { type Box, distance, endOf, type Point } from "./geometry.ts";
+import { type Box, centreOf, distance, endOf, type Point } from "./geometry.ts";
 import { routeOf } from "./hop-routes.ts";
 import { layoutOf } from "./layout.ts";
 import { memberContents } from "./member-content.ts";
@@ -173,9 +173,9 @@ describe("what travels", () => {
     const { chain } = sceneIn(run.view);
     await run.do("at 9.2");
     for (const width of [336, 366, 500, 656, 960, 1360]) {
-      const scene = { ...sceneIn(run.view, { width, height: 480 }), chain };
+      const scene = sceneOf(sceneIn(run.view, { width, height: 480 }), run.view.lab!, { chain, hops: [] });
       const label = bracketFace(scene)!.label.box;
-      const covering = trailOf(scene, label)?.numbers.map((number) => isIn(number, label, 12));
+      const covering = scene.faces.numbers.map(({ box }) => isIn(centreOf(box), label, 12));
       expect(covering, `${width} px`).toEqual([false, false, false, false, false]);
     }
   });
@@ -198,7 +198,7 @@ describe("what travels", () => {
         const lane = layout.lanes[view.memberIds.indexOf(to.id)];
         const card = layout.cards[scene.cards.findIndex(({ id }) => id === to.id)];
         const target = to.is === "client" ? card : to.is === "cell" ? lane?.cells[to.index - first] : lane?.box;
-        expect(isIn(token.pointAt(1), target!, 1), `${kind} at ${view.at}`).toBe(true);
+        expect(isIn(endOf(token.path), target!, 1), `${kind} at ${view.at}`).toBe(true);
         kinds.add(kind);
       }
       await scripted.advance(view.at + MS);
@@ -221,6 +221,6 @@ describe("what travels", () => {
     const ask = tokenContents(scene).find(({ kind }) => kind === "ask");
     const wire = scene.wires[0]!;
     expect([wire.look, ask?.span]).toEqual(["cut", null]);
-    expect(distance(ask!.pointAt(1), wire.breakAt)).toBeCloseTo(22);
+    expect(distance(endOf(ask!.path), wire.breakAt)).toBeCloseTo(22);
   });
 });

@@ -1,5 +1,6 @@
 /** One moment of the whole stack in one layout: all that the picture draws, as plain data. */
 import type { LabView } from "../../../../../engine/index.ts";
+import { inkIn } from "./clearing.ts";
 import { type ClientsFace, clientsFace } from "./faces/clients.ts";
 import { laneMark } from "./faces/lane.ts";
 import { type BreakFace, breakFace, isCut, type LinkFace, linkFaces, signsFace } from "./faces/link.ts";
@@ -9,9 +10,8 @@ import { originsFace, type StoreFace, storeFace } from "./faces/store.ts";
 import { type NumberFace, numberFaces, type TrailFace, trailFace } from "./faces/trail.ts";
 import type { Box } from "./geometry.ts";
 import type { Face } from "./marks.ts";
-import { hasRoomBesideLogs } from "./routes.ts";
 import { lockContent, type Moment, type SceneContent, type SceneOptions } from "./scene-content.ts";
-import { trailOf } from "./trail-model.ts";
+import { type Trail, trailOf } from "./trail-model.ts";
 
 export interface RaftFaces {
   readonly lanes: Face;
@@ -36,6 +36,8 @@ export interface Faces {
 
 export interface Scene extends SceneContent {
   readonly faces: Faces;
+  /** What a token must not cover. Empty while nothing travels. */
+  readonly obstacles: readonly Box[];
 }
 
 const BLANK: Face = { marks: [] };
@@ -58,19 +60,32 @@ export function sceneOf(moment: Moment, lab: LabView, options: SceneOptions, hid
   const content = hides.includes("lock") ? { ...whole, wires: [], places: new Map() } : whole;
   const clients = hides.includes("lock") ? null : clientsFace(content);
   const store = hides.includes("keys") ? null : storeFace(content);
-  const { raft, numbers } = raftFaces(content, hasRoomBesideLogs(content.layout), clients?.bracket?.label.box);
-  return { ...content, faces: { raft, clients, store, numbers } };
+  const solids = [...(clients?.solids ?? []), ...(store?.solids ?? [])];
+  return withRaft(content, { clients, store }, solids);
 }
 
 /**
- * @param keepsLogs what covers the members leaves their logs in sight
- * @param label a box that no number may cover
+ * Adds the members, their logs and the trail to the other two layers.
+ * @param solids the parts of those layers that nothing may cover, apart from their texts and signs
  */
-export function raftFaces(scene: SceneContent, keepsLogs: boolean, label?: Box): Pick<Faces, "raft" | "numbers"> {
-  const { members, logs, links, wires, isRaftCovered } = scene;
-  if (isRaftCovered && !keepsLogs) return { raft: HIDDEN, numbers: [] };
-  const trail = trailOf(scene, label);
-  const raft: RaftFaces = {
+export function withRaft(
+  content: SceneContent,
+  layers: Pick<Faces, "clients" | "store">,
+  solids: readonly Box[],
+): Scene {
+  const trail = trailOf(content);
+  const raft = raftFaces(content, trail);
+  if (trail === null && content.hops.length === 0)
+    return { ...content, faces: { raft, ...layers, numbers: [] }, obstacles: [] };
+  const taken = [...solids, ...raft.members.map(({ disc }) => disc.box), ...inkIn([raft, layers])];
+  const numbers = trail === null ? [] : numberFaces(content, trail, taken);
+  return { ...content, faces: { raft, ...layers, numbers }, obstacles: [...taken, ...numbers.map(({ box }) => box)] };
+}
+
+function raftFaces(scene: SceneContent, trail: Trail | null): RaftFaces {
+  const { members, logs, links, wires, layout, isRaftCovered } = scene;
+  if (isRaftCovered && !layout.isSide) return HIDDEN;
+  return {
     lanes: { marks: members.map((member, lane) => laneMark(scene, member, lane)) },
     links: linkFaces(scene),
     signs: signsFace(scene),
@@ -81,5 +96,4 @@ export function raftFaces(scene: SceneContent, keepsLogs: boolean, label?: Box):
     foot: footFace(scene),
     breaks: [...links, ...wires].filter(isCut).map((link) => breakFace(scene, link)),
   };
-  return { raft, numbers: trail === null ? [] : numberFaces(scene, trail) };
 }

@@ -1,4 +1,4 @@
-/** What travels: a token for each hop, with its words and its place at any time. */
+/** What travels: a token for each hop, with its words and its way. */
 import type { Leg, Micros } from "../../../../../engine/index.ts";
 import { livenessOf } from "../../../../shared/view/facts.ts";
 import { keyName } from "../entry-text.ts";
@@ -6,7 +6,7 @@ import { type Hop, legsOf } from "../hops.ts";
 import { namingOf } from "../naming.ts";
 import { isDeletion, keysOf, writeChain } from "../write-chain.ts";
 import { comingEntry, entryWords } from "./entry-words.ts";
-import { along, clamp, lengthOf, nearestOn, type Point } from "./geometry.ts";
+import { nearestOn, type Path, upTo } from "./geometry.ts";
 import type { GlyphName } from "./glyphs.ts";
 import { routeOf } from "./hop-routes.ts";
 import type { TimeSpan } from "./marks.ts";
@@ -24,19 +24,14 @@ export interface TokenContent extends Words {
   readonly kind: Hop["kind"];
   /** Null for a token that has come to rest. */
   readonly span: TimeSpan | null;
-  /** @param part of the span, from 0 to 1 */
-  readonly pointAt: (part: number) => Point;
+  /** From the middle of its source to that of its target, or to where it is stopped. */
+  readonly path: Path;
+  /** The part of its journey's time after which it stops, from 0 to 1. */
+  readonly reach: number;
 }
 
 /** A token stops this far before a break, so that both can be seen. */
 const BEFORE_BREAK = 22;
-
-const eased = (part: number): number => (1 - Math.cos(Math.PI * clamp(part, 0, 1))) / 2;
-
-/** Where a token is at a time. */
-export function placeOf({ span, pointAt }: TokenContent, at: number): Point {
-  return pointAt(span === null ? 1 : clamp((at - span.from) / (span.to - span.from), 0, 1));
-}
 
 export function tokenContents(scene: SceneContent): TokenContent[] {
   return scene.hops.flatMap((hop): TokenContent | [] => {
@@ -46,17 +41,13 @@ export function tokenContents(scene: SceneContent): TokenContent[] {
     const { path, breakAt } = route;
     // A beat takes no simulated time, so the playback clock spends one microsecond on it.
     const end: Micros = Math.max(hop.end, start + 1);
-    const length = lengthOf(path);
-    const token = { id, kind, ...wordsOf(scene, hop) };
-    if (stop === undefined)
-      return { ...token, span: { from: start, to: end }, pointAt: (part) => along(path, length * eased(part)) };
+    const token = { id, kind, path, reach: 1, ...wordsOf(scene, hop) };
+    if (stop === undefined) return { ...token, span: { from: start, to: end } };
     const span = scene.view.at < stop.at ? { from: start, to: stop.at } : null;
-    if (breakAt === undefined) {
-      const reached = hop.end > start ? (stop.at - start) / (end - start) : 0;
-      return { ...token, span, pointAt: (part) => along(path, length * eased(part * reached)) };
-    }
+    if (breakAt === undefined)
+      return { ...token, span, reach: hop.end > start ? (stop.at - start) / (end - start) : 0 };
     const toBreak = Math.max(0, nearestOn(path, breakAt).length - (stop.why === "lost" ? 0 : BEFORE_BREAK));
-    return { ...token, span, pointAt: (part) => along(path, toBreak * eased(part)) };
+    return { ...token, span, path: upTo(path, toBreak) };
   });
 }
 

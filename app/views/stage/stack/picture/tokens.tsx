@@ -27,7 +27,7 @@ export function Tokens({ scene }: { readonly scene: Scene }) {
     <div aria-hidden>
       {isMoving &&
         wires.map((wire) => wire.look === "wire" && <Renewal key={wire.id} wire={wire} at={renewalsOf(wire.from)} />)}
-      {tokenFaces(scene).map((token) => (
+      {tokenFaces(scene, isMoving).map((token) => (
         <Token key={token.id} token={token} />
       ))}
     </div>

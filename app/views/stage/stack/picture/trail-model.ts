@@ -2,18 +2,7 @@
 import { entryId, type LegKind } from "../../../../../engine/index.ts";
 import { currentStep, ofKind, type StepName } from "../chain.ts";
 import { type Hop, hopOf } from "../hops.ts";
-import {
-  along,
-  type Box,
-  centreOf,
-  distance,
-  endOf,
-  lengthOf,
-  nearestOn,
-  type Path,
-  type Point,
-  upTo,
-} from "./geometry.ts";
+import { along, endOf, lengthOf, nearestOn, type Path, type Point, upTo } from "./geometry.ts";
 import { routeOf } from "./hop-routes.ts";
 import { countOf, laneAt } from "./routes.ts";
 import type { SceneContent } from "./scene-content.ts";
@@ -43,8 +32,6 @@ export interface Trail {
   readonly numbers: readonly TrailNumber[];
 }
 
-export const NUMBER_WIDTH = 25;
-
 const LEGS: Partial<Record<StepName, readonly LegKind[]>> = {
   asks: ["ask", "forward", "propose"],
   copies: ["copy"],
@@ -56,8 +43,7 @@ const LEGS: Partial<Record<StepName, readonly LegKind[]>> = {
   answers: ["answer"],
 };
 
-/** @param label a box that no number may cover */
-export function trailOf(scene: SceneContent, label?: Box): Trail | null {
+export function trailOf(scene: SceneContent): Trail | null {
   const { chain, view } = scene;
   if (chain === null || chain.kind === "election" || chain.kind === "catch-up") return null;
   const current = currentStep(chain) ?? chain.steps.at(-1);
@@ -77,7 +63,7 @@ export function trailOf(scene: SceneContent, label?: Box): Trail | null {
     const shown = step.name === "asks" ? drawn : arrived.length === 0 ? shortest : arrived;
     const point = numberAt(scene, step.name, shown);
     lines.push(...shown);
-    if (point !== null) numbers.push({ ...clearOf(label, point, numbers), n: i + 1, isFailed });
+    if (point !== null) numbers.push({ ...point, n: i + 1, isFailed });
   }
   return { id: chain.id, lines, numbers };
 }
@@ -102,7 +88,7 @@ function arrowsOf({ layout }: SceneContent, { kind, from, to }: Hop, path: Path)
   const { cell, x } = layout.log;
   const [start, beforeEnd, end] = [path[0], path.at(-2), path.at(-1)];
   if (start === undefined || beforeEnd === undefined || end === undefined) return [];
-  if (kind === "copy") return [length - (beforeEnd.x === end.x ? cell.height : cell.width) / 2 - 2];
+  if (kind === "copy") return [length - (Math.abs(beforeEnd.x - end.x) < 1 ? cell.height : cell.width) / 2 - 2];
   if (to.is === "store") return [length - 1];
   if (from.is === "store") return [length * 0.3];
   if (to.is === "client") return from.is === "member" ? [length - 3] : [start.x - x + 22, length - 3];
@@ -154,17 +140,6 @@ function numberAt(scene: SceneContent, name: StepName, lines: readonly TrailLine
   const outer = laneAt(layout, layout.isSide ? 0 : layout.lanes.length - 1).box;
   const open = path.filter(({ y }) => (layout.isSide ? y <= outer.y : y >= outer.y + outer.height));
   return open.length > 1 ? along(open, lengthOf(open) * part) : along(path, length / 2);
-}
-
-/** A number that would cover the label moves to its nearer side, unless another number stands there. */
-function clearOf(label: Box | undefined, point: Point, others: readonly Point[]): Point {
-  if (label === undefined) return point;
-  const { x, y } = centreOf(label);
-  const reach = (label.width + NUMBER_WIDTH) / 2;
-  if (Math.abs(point.x - x) >= reach || Math.abs(point.y - y) >= (label.height + NUMBER_WIDTH) / 2) return point;
-  const offset = point.x < x ? -reach : reach;
-  const nearer = { x: x + offset, y };
-  return others.some((other) => distance(other, nearer) < NUMBER_WIDTH) ? { x: x - offset, y } : nearer;
 }
 
 /** @param path one that starts at a card */

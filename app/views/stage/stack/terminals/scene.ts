@@ -19,7 +19,7 @@ import type { Box } from "../picture/geometry.ts";
 import { type Counts, type Layout, layoutOf, type Room, TERMINAL_GAP } from "../picture/layout.ts";
 import { wireContents } from "../picture/link-content.ts";
 import { boxAt } from "../picture/routes.ts";
-import { raftFaces, type Scene } from "../picture/scene.ts";
+import { type Scene, withRaft } from "../picture/scene.ts";
 import { type Moment, raftContent, type SceneOptions } from "../picture/scene-content.ts";
 import {
   CHIP_TYPE,
@@ -109,10 +109,9 @@ export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: Termina
     places: placesOf([...terminals, ...chips.chips, ...chips.hiddenChips]),
     wires: large ? [] : wireContents(view, placesOf([...terminals, ...wired]), layout),
   };
-  const { raft, numbers } = raftFaces(content, layout.isSide);
+  const solids = [...boxes, ...layout.keys, layout.heads.clients, layout.heads.store];
   return {
-    ...content,
-    faces: { raft, clients: null, store: null, numbers },
+    ...withRaft(content, { clients: null, store: null }, solids),
     console: consoleFace(content, { ...chips, terminals, vacancy: boxes[shown.length] ?? null, headWidth }),
   };
 }

@@ -15,6 +15,8 @@ import { type TilesFace, tilesFace } from "./tiles.ts";
 export interface ClientsFace extends Face {
   /** A live run has its menus here, in place of the remarks. */
   readonly menus: Box;
+  /** The boxes that nothing may cover. */
+  readonly solids: readonly Box[];
   readonly bracket: BracketFace | null;
   readonly cards: readonly CardFace[];
   readonly tiles: TilesFace | null;
@@ -28,6 +30,7 @@ export function clientsFace(scene: SceneContent): ClientsFace {
   return {
     marks: hasControls ? marks : [...marks, ...remarksOf(scene, rest)],
     menus: rest,
+    solids: [...layout.cards, rest],
     bracket: bracketFace(scene),
     cards: cards.map((card, place) => cardFace(scene, card, boxAt(layout.cards, place))),
     tiles: tiles.length === 0 ? null : tilesFace(scene, boxAt(layout.cards, cards.length)),

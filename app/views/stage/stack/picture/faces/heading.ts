@@ -13,6 +13,8 @@ export interface Heading extends Figure {
 /** For the remarks in a heading's row. */
 export const REMARK: Type = { size: 14 };
 export const HEADING_GAP = 9;
+/** The room that a menu needs after its text. */
+export const MENU_ARROW = 18;
 
 export function headingOf({ ruler, layout }: SceneContent, title: string, box: Box, paint: Paint = "ink"): Heading {
   const type: Type = { size: layout.isPhone ? 14 : 15, weight: 700 };

@@ -7,13 +7,15 @@ import { applyOf, boxAt } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
 import { comparisonMarks } from "./comparison.ts";
-import { headingOf, REMARK } from "./heading.ts";
+import { headingOf, MENU_ARROW, REMARK } from "./heading.ts";
 import { KEY_RADIUS, type KeyFace, keyFace } from "./key.ts";
 import { type StatusFace, statusFace } from "./store-status.ts";
 
 /** Its own marks are the heading's. */
 export interface StoreFace extends Face {
   readonly status: StatusFace;
+  /** The boxes that nothing may cover. */
+  readonly solids: readonly Box[];
   readonly bay: Figure | null;
   /** What stands in the free places, and between the keys. */
   readonly between: Face;
@@ -25,7 +27,6 @@ export interface StoreFace extends Face {
 const ROOMY_BAY_FROM = 170;
 /** The bay's tab reaches this far down behind its key. `frame` is what its padlock and padding take. */
 const TAB = { tuck: 12.8, radius: 9.6, frame: 32, widthMin: 18 };
-const MENU_ARROW = 18;
 const REMARKS_APART = 14;
 const WATCH_GLYPH = 19.2;
 const LEASE_WIDTH = 84;
@@ -60,6 +61,7 @@ export function storeFace(scene: SceneContent): StoreFace {
   return {
     marks: [...heading.marks, ...placeIn(remarkPiece, { ...head, x: aboutX }, "start")],
     status,
+    solids: [...layout.keys.slice(0, keys.length), { ...head, x: layout.width - status.width, width: status.width }],
     bay: store.form === "plain" ? null : bayFace(scene, bayPlace, heading.box.x + heading.box.width),
     between: { marks: [...(count === 0 ? freePlacesOf(scene) : []), ...watchesOf(scene)] },
     keys: keys.map((key, i) =>

@@ -1,14 +1,19 @@
 /** The tokens that travel. The first picture has none, so they are added to a scene by whoever shows them. */
 import type { Hop } from "../../hops.ts";
-import { clamp, type Point } from "../geometry.ts";
+import { clearSpot, inside, obstacleAt } from "../clearing.ts";
+import { along, clamp, distance, lengthOf, mix, type Path, type Point } from "../geometry.ts";
+import type { Room } from "../layout.ts";
 import { type Figure, HALO, type Paint } from "../marks.ts";
-import { badge, coin, figure, row, sign, words } from "../pieces.ts";
+import { badge, coin, figure, type Piece, row, sign, words } from "../pieces.ts";
 import { hasSmallDiscs } from "../routes.ts";
-import type { SceneContent } from "../scene-content.ts";
-import { placeOf, type TokenContent, tokenContents } from "../token-content.ts";
+import type { Scene } from "../scene.ts";
+import { type TokenContent, tokenContents } from "../token-content.ts";
 
 /** Its marks stand where it is at the scene's moment. */
-export interface TokenFace extends Figure, Pick<TokenContent, "id" | "kind" | "span" | "pointAt"> {}
+export interface TokenFace extends Figure, Pick<TokenContent, "id" | "kind" | "span"> {
+  /** @param part of the span, from 0 to 1 */
+  readonly pointAt: (part: number) => Point;
+}
 
 const LOOKS: Readonly<Record<TokenContent["look"], { readonly hue: Paint; readonly isHollow?: boolean }>> = {
   cause: { hue: "cause" },
@@ -25,33 +30,70 @@ const BARE_SIDE = 1.8;
 const ENTRIES: ReadonlySet<Hop["kind"]> = new Set(["ask", "forward", "propose", "copy", "apply"]);
 const ENTRY_RADIUS = 0.65;
 
-export function tokenFaces(scene: SceneContent): TokenFace[] {
-  const { layout, ruler, clock } = scene;
-  const { size, height, padding } = hasSmallDiscs(layout) ? SIZES.small : SIZES.usual;
+/** A token that would have to rest further than this from its way leaves out its words. */
+const ASIDE_MAX = 64;
+/** A token's way is shortened at each end in steps of this many pixels, and by at most this part. */
+const TRIM = { step: 6, most: 0.4 };
+
+const eased = (part: number): number => (1 - Math.cos(Math.PI * clamp(part, 0, 1))) / 2;
+
+/** @param isMoving a token in motion may pass over text, but one that stands still steps aside */
+export function tokenFaces(scene: Scene, isMoving: boolean): TokenFace[] {
+  const { layout, clock } = scene;
+  const taken = [...scene.obstacles];
   return tokenContents(scene).map((token) => {
-    const { id, kind, span, glyph, text } = token;
-    const { hue, isHollow } = LOOKS[token.look];
-    const ink = isHollow ? hue : "on-strong";
-    const look = {
-      fill: isHollow ? "raised" : hue,
-      edge: isHollow ? { ...HALO, paint: hue } : HALO,
-      shadow: "lifted",
-      ...(ENTRIES.has(kind) && { radius: ENTRY_RADIUS * size }),
-    } as const;
-    const content = row(0.3 * size, glyph && sign(glyph, size, ink), words(ruler, text, { size, weight: 650 }, ink));
-    const piece =
-      text === ""
-        ? coin(content, BARE_SIDE * size, look)
-        : badge(content, { ...look, height: height * size, padding: padding * size + HALO.width });
-    // The page has little margin on a phone, and a token must not leave it.
-    const inside = ({ x, y }: Point): Point => ({ x: clamp(x, piece.width / 2, layout.width - piece.width / 2), y });
-    return {
-      ...figure(piece, inside(placeOf(token, clock)), "middle"),
-      id,
-      kind,
-      span,
-      part: ["token", kind],
-      pointAt: (part) => inside(token.pointAt(part)),
-    };
+    const { id, kind, span } = token;
+    const piece = pieceOf(scene, token);
+    const pointAt = journeyOf(scene, token, piece);
+    const point = pointAt(span === null ? 1 : clamp((clock - span.from) / (span.to - span.from), 0, 1));
+    const face = { id, kind, span, pointAt, part: ["token", kind] } as const;
+    if (isMoving && span !== null) return { ...face, ...figure(piece, point, "middle") };
+    const spot = clearSpot(point, piece, taken, layout);
+    const bare = pieceOf(scene, { ...token, text: "" });
+    const resting =
+      spot !== null && distance(spot, point) <= ASIDE_MAX
+        ? figure(piece, spot, "middle")
+        : figure(bare, clearSpot(point, bare, taken, layout) ?? point, "middle");
+    taken.push(resting.box);
+    return { ...face, ...resting };
   });
+}
+
+/** The journey leaves out the ends of the path that lie within the source and the target, and bends to a clear place there. */
+function journeyOf({ obstacles, layout }: Scene, { path, reach }: TokenContent, size: Room): TokenFace["pointAt"] {
+  const length = lengthOf(path);
+  const probe = { width: size.height / 2, height: size.height / 2 };
+  const openingOf = (way: Path): Point & { readonly trim: number } => {
+    let trim = 0;
+    while (trim + TRIM.step < TRIM.most * length && obstacleAt(along(way, trim), probe, obstacles)) trim += TRIM.step;
+    const point = along(way, trim);
+    const spot = clearSpot(point, size, obstacles, layout) ?? point;
+    return { trim, x: spot.x - point.x, y: spot.y - point.y };
+  };
+  const start = openingOf(path);
+  const end = openingOf(path.toReversed());
+  return (part) => {
+    const done = eased(part * reach);
+    const point = along(path, mix(start.trim, length - end.trim, done));
+    const bent = (axis: keyof Point): number => point[axis] + start[axis] * (1 - done) ** 2 + end[axis] * done ** 2;
+    // The page has little margin on a phone, and a token must not leave it.
+    return inside({ x: bent("x"), y: bent("y") }, size, layout);
+  };
+}
+
+function pieceOf({ layout, ruler }: Scene, token: TokenContent): Piece {
+  const { size, height, padding } = hasSmallDiscs(layout) ? SIZES.small : SIZES.usual;
+  const { kind, glyph, text } = token;
+  const { hue, isHollow } = LOOKS[token.look];
+  const ink = isHollow ? hue : "on-strong";
+  const look = {
+    fill: isHollow ? "raised" : hue,
+    edge: isHollow ? { ...HALO, paint: hue } : HALO,
+    shadow: "lifted",
+    ...(ENTRIES.has(kind) && { radius: ENTRY_RADIUS * size }),
+  } as const;
+  const content = row(0.3 * size, glyph && sign(glyph, size, ink), words(ruler, text, { size, weight: 650 }, ink));
+  return text === ""
+    ? coin(content, BARE_SIDE * size, look)
+    : badge(content, { ...look, height: height * size, padding: padding * size + HALO.width });
 }

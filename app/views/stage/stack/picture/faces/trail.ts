@@ -1,9 +1,12 @@
 /** The lines and the numbers of a cause's trail. */
+import { clearSpot } from "../clearing.ts";
+import type { Box } from "../geometry.ts";
 import { blend, type Face, type Figure, HALO, type LineMark, type Paint } from "../marks.ts";
-import { coin, figure, words } from "../pieces.ts";
+import { coin, figure, type Piece, words } from "../pieces.ts";
 import { hasSmallDiscs } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
-import { NUMBER_WIDTH, type Strength, type Trail } from "../trail-model.ts";
+import type { Ruler } from "../text-fit.ts";
+import { type Strength, type Trail } from "../trail-model.ts";
 
 export interface TrailFace extends Face {
   /** Its chain's id. */
@@ -20,6 +23,7 @@ const PAINTS: Readonly<Record<Strength, Paint>> = {
   now: "cause",
   failed: "danger",
 };
+const NUMBER_WIDTH = 25;
 const CHANNEL = { is: "line", paint: "paper", width: 9, isBlunt: true } as const;
 
 export function trailFace({ layout }: SceneContent, { id, lines }: Trail): TrailFace {
@@ -31,10 +35,21 @@ export function trailFace({ layout }: SceneContent, { id, lines }: Trail): Trail
   return { chain: id, part: ["trail", ""], marks };
 }
 
-export function numberFaces({ ruler }: SceneContent, { numbers }: Trail): NumberFace[] {
+export function numberFaces(
+  { ruler, layout }: SceneContent,
+  { numbers }: Trail,
+  obstacles: readonly Box[],
+): NumberFace[] {
+  const taken = [...obstacles];
   return numbers.map(({ n, isFailed, ...centre }) => {
-    const digit = words(ruler, String(n), { size: 13, weight: 700 }, "on-strong");
-    const piece = coin(digit, NUMBER_WIDTH, { fill: isFailed ? "danger" : "cause", edge: HALO });
-    return { n, ...figure(piece, centre, "middle") };
+    const piece = numberPiece(ruler, n, isFailed);
+    const face = figure(piece, clearSpot(centre, piece, taken, layout) ?? centre, "middle");
+    taken.push(face.box);
+    return { n, ...face };
   });
+}
+
+export function numberPiece(ruler: Ruler, n: number, isFailed: boolean): Piece {
+  const digit = words(ruler, String(n), { size: 13, weight: 700 }, "on-strong");
+  return coin(digit, NUMBER_WIDTH, { fill: isFailed ? "danger" : "cause", edge: HALO });
 }
