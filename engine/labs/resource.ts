@@ -5,18 +5,12 @@
  */
 import type { ProcessId } from "../sim/command.ts";
 import type { ConnectionId, Env, Process, ProcessInput } from "../sim/process.ts";
+import type { WriteRequest } from "../trace/lab-view.ts";
 import type { ResourceEvent } from "./events.ts";
 
 export interface ResourceConfig {
   readonly fenced: boolean;
   readonly fencedReads?: boolean;
-}
-
-export interface WriteRequest {
-  readonly type: "resource-write";
-  readonly n: number;
-  readonly value: string;
-  readonly token: string | null;
 }
 
 export interface ReadRequest {

@@ -308,3 +308,11 @@ export const LEASES_SHOWN = 64;
 export const HOLDS_SHOWN = 200;
 export const LISTED_SHOWN = 3;
 export const WRITES_SHOWN = 40;
+
+/** A client's write to the resource, as the trace has it on the wire. */
+export interface WriteRequest {
+  readonly type: "resource-write";
+  readonly n: number;
+  readonly value: string;
+  readonly token: string | null;
+}

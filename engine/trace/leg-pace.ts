@@ -26,6 +26,7 @@ const SECONDS: Readonly<Record<LegKind, number>> = {
   check: 0.6,
   confirmation: 0.6,
   index: 0.6,
+  update: 1,
   "pre-vote-request": 0.6,
   "pre-vote": 0.6,
   "vote-request": 1,
@@ -131,7 +132,7 @@ function spansOf(chain: readonly Leg[], whole: number, setting: Setting): (Span 
   const isTyped = inputOf(chain) !== undefined;
   const cause = chain[0]?.cause;
   const isRejoin = cause?.is === "write" && cause.isRejoin === true && !setting.isStepping;
-  const mayBeLoad = !isTyped && (cause?.is === "write" || cause?.is === "catch-up");
+  const mayBeLoad = !isTyped && (cause?.is === "write" || cause?.is === "update" || cause?.is === "catch-up");
   return decisiveLegs(chain, setting).flatMap((leg) => {
     const { kind, start, end, entry } = leg;
     const isNoOp = cause?.is === "campaign" && entry !== undefined;
@@ -147,6 +148,7 @@ function decisiveLegs(chain: readonly Leg[], { voters, isStepping = false }: Set
   const cause = chain[0]?.cause;
   const arriving = chain.filter(({ stop }) => stop === undefined);
   if (cause?.is === "campaign") return isHopeless(arriving, voters) ? [] : untilCommit(arriving, voters);
+  if (cause?.is === "update") return arriving;
   if (cause?.is === "catch-up") {
     // The leader's first guesses at the end of the follower's log are refused.
     const ack = arriving.findLast(({ kind }) => kind === "ack");

@@ -2,6 +2,7 @@
 import type { Language } from "../../../app/i18n/language.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
 import { type HeadText, headText } from "../../../app/views/live/stack/picture/head-text.ts";
+import { lockNameOf } from "../../../app/views/live/stack/picture/lock-name.ts";
 import { headlineOf } from "../../../app/views/stage/headline/headline.ts";
 import { shownHops } from "../../../app/views/stage/stack/hops.ts";
 import { incidentOf, isFresh } from "../../../app/views/stage/stack/picture/incident.ts";
@@ -34,7 +35,13 @@ export function pictureOf(view: Mirror, { room, language, ruler, hasControls }: 
   const incident = isFresh(latest, view) ? latest : null;
   const chain = incident === null ? model.chain : null;
   const hops = incident === null ? shownHops(view, chain?.id, true) : [];
-  const options = { chain, hops, hasControls, isRaftCovered: incident !== null };
+  const options = {
+    chain,
+    hops,
+    hasControls,
+    hasIncident: incident !== null,
+    lockName: hasControls ? lockNameOf(lab?.lab, language) : "",
+  };
   const layout = lab === null ? terminalLayout(room, view, undefined) : layoutOf(room, countsOf(view, lab, chain));
   const moment = { view, model, layout, language, ruler };
   const scene = lab === null ? terminalSceneOf(moment, etcd, options) : sceneOf(moment, lab, options);

@@ -10,8 +10,9 @@ import {
 import type { Fencing } from "../../../../engine/lock-labs.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
+import { isAtWrite } from "../../../shared/view/paused-holder.ts";
 import type { LockMessages } from "../../stage/lock/messages.ts";
-import { isAtWrite, type StaleWriteStep } from "./stale-write.ts";
+import type { StaleWriteStep } from "./stale-write.ts";
 
 export interface Offer {
   readonly label?: string;

@@ -2,15 +2,9 @@
  * Guides the user through the classic failure: a holder pauses before its write, and fencing then stops that write.
  * With a counter, the same write then comes just after the next holder's read, which only fenced reads stop.
  */
-import type {
-  CounterRead,
-  LabClientView,
-  LabView,
-  ProcessId,
-  ResourceWrite,
-  ResourceView,
-} from "../../../../engine/index.ts";
-import { fencingOf, sampleOf } from "../../../../engine/lock-labs.ts";
+import type { CounterRead, LabView, ProcessId, ResourceView, ResourceWrite } from "../../../../engine/index.ts";
+import { fencingOf } from "../../../../engine/lock-labs.ts";
+import { isAtWrite, laterWriter } from "../../../shared/view/paused-holder.ts";
 
 export type StaleWriteStep =
   | { readonly is: "pause" | "wait"; readonly client: ProcessId }
@@ -21,17 +15,12 @@ export type StaleWriteStep =
   /** `write` lost an increment, because `client` wrote just after `read` with a lower token. */
   | { readonly is: "unseen"; readonly client: ProcessId; readonly write: ResourceWrite; readonly read: CounterRead };
 
-export const isAtWrite = (client: LabClientView, lab: LabView): boolean => sampleOf(client, lab, 0).write === "ready";
-
 /** @param canPause whether a pause can cost a client its lock: the lock must expire, and its holder must write */
 export function staleWriteStep(lab: LabView, canPause: boolean): StaleWriteStep | null {
   const writes = lab.resource?.writes ?? [];
   const paused = lab.clients.find((client) => client.liveness === "paused" && isAtWrite(client, lab));
   if (paused !== undefined) {
-    const since = lab.believed.findLast(({ client }) => client === paused.id)?.from ?? 0;
-    const other = writes.findLast(
-      ({ client, at, fate }) => fate !== "refused" && client !== paused.id && at > since,
-    )?.client;
+    const other = laterWriter(lab, paused.id);
     if (other !== undefined) return { is: "resume", client: paused.id, other };
     return canPause ? { is: "wait", client: paused.id } : null;
   }

@@ -37,7 +37,7 @@ export interface ReplayMoment {
 
 export interface ReplayedScene {
   readonly scene: Scene | TerminalScene;
-  /** Its card lies over the lanes. */
+  /** Its card lies over the logs. */
   readonly incident: Incident | null;
 }
 
@@ -62,7 +62,7 @@ export function replayedScene(moment: ReplayMoment, room: Room, language: Langua
   const chain = isShown && head?.hasChain !== false ? model.chain : null;
   const clock = view.at + (playing || view.isInBeat ? clockAt(timeScale, playbackTime) % 1 : 0);
   const hops = incident === null ? shownHops(view, chain?.id, travels) : [];
-  const cause = { chain, hops, clock, isRaftCovered: incident !== null };
+  const cause = { chain, hops, clock, hasIncident: incident !== null };
   if (lab === null) {
     const store = present(etcd ?? undefined, "a store");
     const [last] = byLastCommand(store);

@@ -5,6 +5,7 @@ import { decodeEnvelope, requestKey } from "../../../replica/envelope.ts";
 import type { EntryShown, RequestKey } from "../../../replica/events.ts";
 import type { MessageId, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
+import type { WriteRequest } from "../../../trace/lab-view.ts";
 import type { Cause } from "../../../trace/leg.ts";
 import { leaseHex } from "../core/api/ids.ts";
 import type { WatchResponse } from "../core/api/messages.ts";
@@ -133,10 +134,16 @@ export class ChainTracker {
     const { segment, body } = sending.sent;
     if (segment === null) return this.#onRaftMessage(sending, body as Message);
     if (segment.part !== "data") return;
-    const frame = segment.data as ClientFrame | ServerFrame;
+    const frame = segment.data as ClientFrame | ServerFrame | WriteRequest;
     if (frame.type === "call") this.#onCall(sending, callId(segment.connection, frame.call), frame);
     else if (frame.type === "answer") this.#onAnswer(sending, callId(segment.connection, frame.call), frame.body);
     else if (frame.type === "message" && "events" in frame.body) this.#onEvents(sending, frame.body as WatchResponse);
+    else if (frame.type === "resource-write") this.#onUpdate(sending, frame);
+  }
+
+  #onUpdate(sending: Sending, { value }: WriteRequest): void {
+    const chain = this.#chains.open({ cause: { is: "update", value }, startedAt: sending.at, subject: sending.from });
+    this.#chains.send("update", sending, chain);
   }
 
   #onRaftMessage(sending: Sending, message: Message): void {

@@ -1,17 +1,17 @@
 /** The menus in the headings of the live picture: the lock, what it protects, and the member whose store is shown. */
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { focusOn } from "../../../../playback/live/stack.ts";
-import { usePlayer, useRunState, useView } from "../../../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
 import { Masked, Select } from "../../../../shared/ui/select.tsx";
 import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
-import { REMARK } from "../../../stage/stack/picture/faces/heading.ts";
-import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
-import { protectedResource, resourceContent } from "../../../stage/stack/picture/resource.ts";
+import { type Flourish, useFlourish } from "../../../stage/stack/picture/motion.ts";
+import { protectedResource } from "../../../stage/stack/picture/resource.ts";
+import type { Scene } from "../../../stage/stack/picture/scene.ts";
 import { flag } from "../../../stage/stack/picture/style.ts";
-import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { memberOptions } from "../choices.ts";
 import type { LayerProps } from "../use-layers.ts";
+import { lockNameOf } from "./lock-name.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
 import { chooseCard } from "./use-incident.ts";
 import css from "./view.module.css";
@@ -22,36 +22,37 @@ const FencingControl = lazyPanel(async () => ({
   default: (await import("../../lock/fencing-control.tsx")).FencingControl,
 }));
 
-const ARROW = 18;
+const useIsOwnProgram = (): boolean => useRunState(({ spec }) => spec.config.lab?.source !== undefined);
+
+export function useLockName(): string {
+  const language = useLanguage();
+  const system = useRunState(({ spec }) => spec.config.lab?.system);
+  return useIsOwnProgram() ? LIVE_MESSAGES[language.lang].ownProgram : lockNameOf(system, language);
+}
+
+const SWELL: Flourish = {
+  keyframes: [{ transform: "scale(1)" }, { transform: "scale(1.12)" }, { transform: "scale(1)" }],
+  options: { duration: 450 },
+};
 
 /** A user's program decides its lock and its fencing by itself. */
-export function ClientsHead({ room }: { readonly room: number }) {
-  const { lang, find } = useLanguage();
-  const ruler = useRuler();
-  const messages = LIVE_MESSAGES[lang];
-  const lab = useRunState(({ spec }) => spec.config.lab);
-  const resource = useView(protectedResource);
-  const isOwn = lab?.source !== undefined;
-  const lock = isOwn
-    ? messages.ownProgram
-    : (find(`lock.name.${lab?.system}`) ?? find(`lab.system.${lab?.system}`) ?? "");
-  const { name = "", news = null, isDamaged, fencing = "" } = resource === null ? {} : resourceContent(resource, lang);
-  const state = isOwn ? "" : fencing;
-  const free = room - ruler.roomFor(lock, REMARK) - ARROW - 9;
-  const nameWidth = ruler.roomFor(name, { ...REMARK, weight: 700 }) + ARROW + 22;
-  // Damage matters more than the lock's name, which is cut short for it.
-  const shownState = news ?? ruler.fit([state, ""], REMARK, free - nameWidth - 6);
-  const chipWidth = resource === null ? 0 : nameWidth + ruler.roomFor(shownState, REMARK) + 6;
+export function ClientsMenus({ scene: { view, head, language } }: { readonly scene: Scene }) {
+  const messages = LIVE_MESSAGES[language.lang];
+  const resource = protectedResource(view);
+  const isOwn = useIsOwnProgram();
+  const lock = useLockName();
+  const swelling = useFlourish<HTMLDivElement>(resource?.writes.at(-1)?.event, SWELL);
+  const { name, state, isDamaged } = head?.chip ?? {};
   const write = resource?.writes.findLast(({ fate }) => fate !== "accepted");
   const chip = (
     <>
       <b>{name}</b>{" "}
       {write ? (
-        <button type="button" title={messages.showCard} onClick={() => chooseCard(write, true)}>
-          {shownState}
+        <button type="button" title={messages.showCard} onClick={() => chooseCard(write, true, view)}>
+          {state}
         </button>
       ) : (
-        <span>{shownState}</span>
+        <span>{(!isOwn || isDamaged) && state}</span>
       )}
     </>
   );
@@ -66,9 +67,9 @@ export function ClientsHead({ room }: { readonly room: number }) {
           </Masked>
         )}
       </div>
-      <span>{ruler.fit([PICTURE_MESSAGES[lang].anyServer, ""], REMARK, free - chipWidth - 9)}</span>
+      <span className={css["remark"]}>{head?.remark?.text}</span>
       {resource && (
-        <div className={css["chip"]} data-damaged={flag(isDamaged)}>
+        <div ref={swelling} className={css["chip"]} data-damaged={flag(isDamaged)}>
           {isOwn ? (
             chip
           ) : (

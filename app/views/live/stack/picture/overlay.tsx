@@ -28,7 +28,7 @@ function LiveIncident({ scene, incident }: PictureProps & { readonly incident: I
   const { close } = CLUSTER_MESSAGES[useLang()];
   return (
     <IncidentCard scene={scene} incident={incident} offer={useGuideButton(true)}>
-      <Button look="quiet" square aria-label={close} onClick={() => chooseCard(incident.write, false)}>
+      <Button look="quiet" square aria-label={close} onClick={() => chooseCard(incident.write, false, scene.view)}>
         <Icon name="close" />
       </Button>
     </IncidentCard>

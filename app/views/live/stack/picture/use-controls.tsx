@@ -19,7 +19,7 @@ import type { Opening, PictureControls } from "../../../stage/stack/picture/cont
 import type { Scene } from "../../../stage/stack/picture/scene.ts";
 import { entryAt } from "../log-facts.ts";
 import type { LayerProps } from "../use-layers.ts";
-import { ClientsHead, StoreHead } from "./heads.tsx";
+import { ClientsMenus, StoreHead } from "./heads.tsx";
 import { LIVE_MESSAGES } from "./messages.ts";
 import type { Opened } from "./popups.tsx";
 import { StepFooter } from "./step-footer.tsx";
@@ -107,7 +107,7 @@ export function useControls(layers: LayerProps, columns: number): Controls {
             <StepFooter id={id} lab={lab} doing={model.cards.find((card) => card.id === id)?.doing ?? { is: "down" }} />
           )
         : null,
-    clientsHead: (room) => <ClientsHead room={room} />,
+    clientsHead: (scene) => <ClientsMenus scene={scene} />,
     storeHead: (text) => <StoreHead {...{ view, model, text }} />,
   };
   const popupIn = (scene: Scene): ReactNode =>

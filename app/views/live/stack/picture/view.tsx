@@ -16,6 +16,7 @@ import { useRoom } from "../../../stage/stack/use-room.ts";
 import { CONTROL_MESSAGES } from "../messages.ts";
 import { Code, showCode, useShowsCode } from "./code-choice.tsx";
 import { type LayerProps, useLayers } from "../use-layers.ts";
+import { useLockName } from "./heads.tsx";
 import type { Typing } from "./terminals/offers.ts";
 import { Bar, type BarParts } from "./bar.tsx";
 import { Column, type ColumnProps, inPixels, MovingPicture } from "./column.tsx";
@@ -77,7 +78,7 @@ function LockStack({ lab, ...props }: ColumnProps & { readonly lab: LabView }) {
   const incident = useIncident();
   const inRaft = useCause(layers);
   // Raft has no part in a stale write.
-  const cause = incident === null ? inRaft : { chain: null, hops: [], isRaftCovered: true };
+  const cause = incident === null ? inRaft : { chain: null, hops: [], hasIncident: true };
   const headline = lockHeadline(layers.view, language, { chain: cause.chain, incident: incident?.write ?? null });
   return (
     <Column {...props} chain={cause.chain} headline={headline} incident={incident}>
@@ -89,7 +90,7 @@ function LockStack({ lab, ...props }: ColumnProps & { readonly lab: LabView }) {
 interface PictureProps {
   readonly layers: LayerProps;
   readonly lab: LabView;
-  readonly cause: Pick<SceneOptions, "chain" | "hops" | "isRaftCovered">;
+  readonly cause: Pick<SceneOptions, "chain" | "hops" | "hasIncident">;
   readonly room: Room;
 }
 
@@ -98,12 +99,19 @@ function LockPicture({ layers, lab, cause, room }: PictureProps) {
   const ruler = useRuler();
   const { view, model } = layers;
   const steps = useRunState(isStepping);
+  const lockName = useLockName();
   const counts = countsOf(view, lab, cause.chain);
   const plain = layoutOf(room, counts);
   const footer = steps ? footerHeight(ruler, model.cards, plain.cards[0]?.width ?? 0, language.lang) : 0;
   const layout = steps ? layoutOf(room, { ...counts, footer }) : plain;
   const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
-  const scene = sceneOf({ view, model, layout, language, ruler }, lab, { ...cause, first, pointed, hasControls: true });
+  const scene = sceneOf({ view, model, layout, language, ruler }, lab, {
+    ...cause,
+    first,
+    pointed,
+    lockName,
+    hasControls: true,
+  });
   return <MovingPicture {...{ scene, controls, room }} popups={popupIn(scene)} />;
 }
 

@@ -17,15 +17,24 @@ export interface CardContent extends ClientModel {
   readonly isIdle: boolean;
   /** It believes that it holds the lock, rightly or not. */
   readonly hasPadlock: boolean;
+  /** Null until fencing matters. */
   readonly token: string | null;
   readonly fault: Wordings | null;
   readonly isPaused: boolean;
+  /** Its stamp says whether it has the lock. */
+  readonly isJudged: boolean;
   readonly stamp: { readonly isTrue: boolean; readonly wordings: Wordings } | null;
   /** All that the card has no room for. */
   readonly description: string;
 }
 
-export function cardContents(view: Mirror, lab: LabView, cards: readonly ClientModel[], lang: Lang): CardContent[] {
+export function cardContents(
+  view: Mirror,
+  lab: LabView,
+  cards: readonly ClientModel[],
+  lang: Lang,
+  showsFencing: boolean,
+): CardContent[] {
   const messages = PICTURE_MESSAGES[lang];
   const isAnybodyWrong = cards.some(({ card }) => card.isTrue === false);
   const rows = clientRows(lab);
@@ -37,8 +46,9 @@ export function cardContents(view: Mirror, lab: LabView, cards: readonly ClientM
     const { belief, isTrue } = model.card;
     const hasPadlock = hasLock(lab) && isTrue !== undefined;
     const isIdle = client.state === "not-started" && !isDown(client.liveness);
+    const isJudged = hasPadlock && isAnybodyWrong;
     const stamp = (): CardContent["stamp"] => {
-      if (hasPadlock && isAnybodyWrong) return { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) };
+      if (isJudged) return { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) };
       if (isTrue === false) return { isTrue, wordings: [truth, messages.no] };
       const { trouble } = model;
       return trouble.length === 0 ? null : { isTrue: false, wordings: [...trouble, messages.stuck] };
@@ -49,9 +59,10 @@ export function cardContents(view: Mirror, lab: LabView, cards: readonly ClientM
       says: isIdle ? [messages.notStarted] : [belief.words, ...shorterThan(belief, lab, row, lang)],
       isIdle,
       hasPadlock,
-      token: hasPadlock && client.token !== null ? messages.token(client.token) : null,
+      token: hasPadlock && showsFencing ? client.token : null,
       fault: faultOf(view, client, lang),
       isPaused: client.liveness === "paused",
+      isJudged,
       stamp: stamp(),
       description: [model.where, truth, doingText(model.doing, lang)].filter(Boolean).join(" · "),
     };
@@ -82,15 +93,11 @@ function faultOf(view: Mirror, { id, liveness }: LabClientView, lang: Lang): Wor
 }
 
 /** Answers a client that says that it has the lock. */
-function verdictOf({ at }: Mirror, lab: LabView, { id, token }: LabClientView, isTrue: boolean, lang: Lang): Wordings {
+function verdictOf({ at }: Mirror, lab: LabView, { id }: LabClientView, isTrue: boolean, lang: Lang): Wordings {
   const messages = PICTURE_MESSAGES[lang];
   if (isTrue) {
     const left = (lab.queue.find(({ client }) => client === id)?.expiresAt ?? at) - at;
-    return [
-      ...(left > 0 ? [messages.yesFor(Math.max(1, Math.round(left / SECOND)))] : []),
-      ...(token === null ? [] : [messages.yesToken(token)]),
-      messages.yes,
-    ];
+    return [...(left > 0 ? [messages.yesFor(Math.max(1, Math.round(left / SECOND)))] : []), messages.yes];
   }
   const { to = null, ending } = lab.held.findLast(({ client }) => client === id) ?? {};
   return ending === "expired" && to !== null ? messages.expired(Math.floor((at - to) / SECOND)) : [messages.no];

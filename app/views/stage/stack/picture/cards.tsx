@@ -31,7 +31,7 @@ export function Cards({ face, ...props }: PictureProps & { readonly face: Client
       </div>
       {controls && (
         <div className={shared["menus"]} style={boxStyle(menus)}>
-          {controls.clientsHead(menus.width)}
+          {controls.clientsHead(scene)}
         </div>
       )}
       {bracket && (

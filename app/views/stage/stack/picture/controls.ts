@@ -48,8 +48,8 @@ export interface PictureControls {
     readonly about: string;
   };
   readonly footerOf: ((id: ProcessId) => ReactNode) | null;
-  /** The parts of the headings that open menus. Each gets the width that it may take. */
-  readonly clientsHead: (room: number) => ReactNode;
+  /** The parts of the headings that open menus. */
+  readonly clientsHead: (scene: Scene) => ReactNode;
   readonly storeHead: (text: string) => ReactNode;
 }
 

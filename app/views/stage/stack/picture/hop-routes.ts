@@ -2,7 +2,7 @@
 import { linked, type ProcessId } from "../../../../../engine/index.ts";
 import type { Anchor, Hop } from "../hops.ts";
 import { keysOf } from "../write-chain.ts";
-import { centreOf, type Path, type Point, rounded } from "./geometry.ts";
+import { centreOf, clamp, type Path, type Point, rounded } from "./geometry.ts";
 import { applyOf, boxAt, copyOf, countOf, laneAt, linkOf, type Route, wireOf } from "./routes.ts";
 import type { SceneContent } from "./scene-content.ts";
 
@@ -36,6 +36,7 @@ export function routeBetween(scene: SceneContent, from: ProcessId, to: ProcessId
 
 export function routeOf(scene: SceneContent, hop: Hop): HopRoute | null {
   const { from, to } = hop;
+  if (to.is === "resource") return "id" in from ? toResource(scene, from.id) : null;
   if (from.is === "store") return to.is === "cell" ? reversed({ path: toStore(scene, hop, to.id, to.index) }) : null;
   if (to.is === "store") {
     const member = scene.model.store.member ?? from.id;
@@ -44,6 +45,16 @@ export function routeOf(scene: SceneContent, hop: Hop): HopRoute | null {
   const route = from.is === "cell" && to.is !== "client" ? withinLog(scene, from, to) : overNetwork(scene, from, to);
   if (route === null) return null;
   return linked(scene.view.cuts, from.id, to.id) ? { path: route.path } : route;
+}
+
+/** A write leaves through the top of its card, and follows the heading to the counter. */
+function toResource({ places, head }: SceneContent, client: ProcessId): HopRoute | null {
+  const card = places.get(client);
+  if (card === undefined || !head?.chip) return null;
+  const { box } = head.chip;
+  const start = { x: card.x + 0.75 * card.width, y: card.y + card.height / 2 };
+  const end = { x: clamp(start.x, box.x, box.x + box.width / 2), y: centreOf(box).y };
+  return { path: rounded([start, { x: start.x, y: end.y }, end], 40) };
 }
 
 type Placed = Exclude<Anchor, { is: "store" }>;

@@ -1,4 +1,4 @@
-/** The counter is not in etcd, so a stale or refused write opens its card over the lanes. */
+/** The counter is not in etcd, so a stale or refused write opens its card over the logs. */
 import type { ReactNode } from "react";
 import { incidentFace } from "./faces/incident.ts";
 import type { Incident } from "./incident.ts";

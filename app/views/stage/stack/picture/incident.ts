@@ -50,7 +50,7 @@ export interface Incident {
 
 export const CARD_STAYS: Micros = 4 * SECOND;
 
-/** Whether its card is open by itself. The card covers the members, so the user's next fault closes it. */
+/** Whether its card is open by itself. The card covers the logs, so the user's next fault closes it. */
 export function isFresh(incident: Incident | null, view: Mirror): boolean {
   if (incident === null) return false;
   const { at, event } = incident.write;

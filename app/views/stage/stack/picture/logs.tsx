@@ -24,7 +24,7 @@ export function Logs(props: PictureProps) {
   const area = { x: layout.log.x, y: top, width: layout.width - layout.log.x, height: layout.heads.raft.y - top - 2 };
   return (
     <>
-      {controls && (
+      {controls && logs.length > 0 && (
         <>
           <div {...controls.log.props} className={css["area"]} style={boxStyle(area)} />
           <p className="sr-only" aria-live="polite">

@@ -1,17 +1,24 @@
 /** What the lock protects, as the chip beside the clients' heading says it. */
-import type { ResourceView } from "../../../../../engine/index.ts";
+import type { LabView, ResourceView } from "../../../../../engine/index.ts";
 import { fencingOf } from "../../../../../engine/lock-labs.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { hasLock } from "../../lock/card-model.ts";
 import { LOCK_MESSAGES } from "../../lock/messages.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
+import type { Wordings } from "./text-fit.ts";
 
 export const protectedResource = ({ lab }: Mirror): ResourceView | null =>
   lab !== null && hasLock(lab) ? lab.resource : null;
 
+/** Tokens solve a problem that a newcomer has not met yet, so they appear only with that problem, or on request. */
+export function fencingMatters({ overlaps, resource }: LabView, isFollowing: boolean): boolean {
+  const { fenced = false, lostUpdates = 0, refused = 0 } = resource ?? {};
+  return isFollowing || fenced || overlaps.length + lostUpdates + refused > 0;
+}
+
 export interface ResourceContent {
-  readonly name: string;
+  readonly name: Wordings;
   /** The damage, or else the refusals. Null if there are none. */
   readonly news: string | null;
   readonly isDamaged: boolean;

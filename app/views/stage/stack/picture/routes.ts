@@ -127,11 +127,22 @@ export function tallyOf(layout: Layout, lane: number, voters: number): Box[] {
   }));
 }
 
-/** Whether the counter's card can cover the members alone. Otherwise it covers their logs too. */
-export const hasRoomBesideLogs = ({ isSide, log }: Layout): boolean => isSide && log.x >= 584;
+/** The place of the counter's card, and the parts that give way to it. */
+export interface Cover {
+  readonly box: Box;
+  readonly hidesLogs: boolean;
+  readonly hidesStore: boolean;
+}
 
-export function incidentBox(layout: Layout): Box {
-  const { y } = laneAt(layout, 0).box;
-  const width = hasRoomBesideLogs(layout) ? layout.log.x - 24 : layout.width;
-  return { x: 0, y, width, height: layout.heads.raft.y + layout.heads.raft.height - y };
+const COVER_MIN = { width: 290, height: 150 };
+
+/** The members stay in sight. Logs that are too small for the card leave it the store's place, alone or as well. */
+export function coverOf(layout: Layout): Cover {
+  const { log, heads, width, height, isSide } = layout;
+  const from = (x: number, y: number, bottom: number): Box => ({ x, y, width: width - x, height: bottom - y });
+  const overLogs = from(log.x - 2, laneAt(layout, 0).box.y, heads.raft.y + (isSide ? heads.raft.height : 0));
+  if (overLogs.width >= COVER_MIN.width && overLogs.height >= COVER_MIN.height)
+    return { box: overLogs, hidesLogs: true, hidesStore: false };
+  const box = isSide ? from(overLogs.x, heads.store.y, height) : from(0, heads.raft.y + 4, height + 4);
+  return { box, hidesLogs: isSide, hidesStore: true };
 }

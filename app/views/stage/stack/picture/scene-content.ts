@@ -9,11 +9,13 @@ import type { Hop } from "../hops.ts";
 import type { StackModel } from "../stack-model.ts";
 import { type CardContent, cardContents } from "./card-content.ts";
 import { type LogContent, logContents } from "./cell-content.ts";
+import { clientsHead, type ClientsHead } from "./faces/clients-head.ts";
 import type { Box } from "./geometry.ts";
 import type { Counts, Layout } from "./layout.ts";
 import { type LinkContent, linkContents, wireContents } from "./link-content.ts";
 import { type MemberContent, memberContents } from "./member-content.ts";
-import { boxAt } from "./routes.ts";
+import { fencingMatters } from "./resource.ts";
+import { boxAt, type Cover, coverOf } from "./routes.ts";
 import { deletedKeys, type KeyContent, type StoreContent, storeContent } from "./store-content.ts";
 import type { Ruler } from "./text-fit.ts";
 
@@ -29,7 +31,11 @@ export interface SceneOptions {
   readonly pointed?: ProcessId | null;
   /** The log keeps a column free. */
   readonly expectsEntry?: boolean;
-  /** The counter's card, or an enlarged terminal, lies over the lanes. */
+  /** The counter's card is open. */
+  readonly hasIncident?: boolean;
+  /** The text of a live run's menu of locks. */
+  readonly lockName?: string;
+  /** An enlarged terminal lies over the lanes. */
   readonly isRaftCovered?: boolean;
   /** The run is live, so the picture leaves room for menus. */
   readonly hasControls?: boolean;
@@ -61,6 +67,10 @@ export interface SceneContent {
   /** Two believers are no fault of Raft's, so it steps back when they appear. */
   readonly isRaftFaded: boolean;
   readonly isRaftCovered: boolean;
+  /** The place of the counter's card, while that is open. */
+  readonly cover: Cover | null;
+  /** Null beside terminals. */
+  readonly head: ClientsHead | null;
 }
 
 const FADE_LASTS: Micros = 2 * SECOND;
@@ -78,7 +88,8 @@ export type Moment = Pick<SceneContent, "view" | "model" | "layout" | "language"
 
 export function lockContent(moment: Moment, lab: LabView, options: SceneOptions): SceneContent {
   const { view, model, layout, language } = moment;
-  const clients = cardContents(view, lab, model.cards, language.lang);
+  const showsFencing = fencingMatters(lab, model.followed !== null);
+  const clients = cardContents(view, lab, model.cards, language.lang, showsFencing);
   const cards = withCards(clients, layout.cards.length, model.marks.client);
   const tiles = clients.filter((client) => !cards.includes(client));
   const places = [...cards, ...tiles].map(({ id }, place) => [id, boxAt(layout.cards, place)] as const);
@@ -86,6 +97,8 @@ export function lockContent(moment: Moment, lab: LabView, options: SceneOptions)
   const overlap = lab.overlaps.findLast(({ to }) => to === null);
   return {
     ...raftContent(moment, options),
+    head: clientsHead(moment, options, showsFencing),
+    cover: options.hasIncident ? coverOf(layout) : null,
     places: new Map(places),
     wires: wireContents(view, new Map(places.slice(0, cards.length)), layout),
     cards,
@@ -120,6 +133,8 @@ export function raftContent(moment: Moment, options: SceneOptions): SceneContent
     keys: [],
     isRaftCovered,
     isRaftFaded: false,
+    cover: null,
+    head: null,
   };
 }
 

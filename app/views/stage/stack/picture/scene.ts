@@ -58,8 +58,8 @@ const HIDDEN: RaftFaces = {
 export function sceneOf(moment: Moment, lab: LabView, options: SceneOptions, hides: readonly string[] = []): Scene {
   const whole = lockContent(moment, lab, options);
   const content = hides.includes("lock") ? { ...whole, wires: [], places: new Map() } : whole;
-  const clients = hides.includes("lock") ? null : clientsFace(content);
-  const store = hides.includes("keys") ? null : storeFace(content);
+  const clients = hides.includes("lock") ? null : content.head && clientsFace(content, content.head);
+  const store = hides.includes("keys") || content.cover?.hidesStore ? null : storeFace(content);
   const solids = [...(clients?.solids ?? []), ...(store?.solids ?? [])];
   return withRaft(content, { clients, store }, solids);
 }
@@ -83,17 +83,17 @@ export function withRaft(
 }
 
 function raftFaces(scene: SceneContent, trail: Trail | null): RaftFaces {
-  const { members, logs, links, wires, layout, isRaftCovered } = scene;
+  const { members, logs, links, wires, layout, cover, isRaftCovered } = scene;
   if (isRaftCovered && !layout.isSide) return HIDDEN;
   return {
     lanes: { marks: members.map((member, lane) => laneMark(scene, member, lane)) },
     links: linkFaces(scene),
     signs: signsFace(scene),
-    origins: originsFace(scene),
+    origins: cover ? BLANK : originsFace(scene),
     trail: trail && trailFace(scene, trail),
     members: isRaftCovered ? [] : members.map((member, lane) => memberFace(scene, member, lane)),
-    logs: logs.map((log, lane) => logFace(scene, log, lane)),
-    foot: footFace(scene),
+    logs: cover?.hidesLogs ? [] : logs.map((log, lane) => logFace(scene, log, lane)),
+    foot: cover?.hidesLogs === false ? null : footFace(scene),
     breaks: [...links, ...wires].filter(isCut).map((link) => breakFace(scene, link)),
   };
 }

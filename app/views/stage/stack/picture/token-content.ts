@@ -83,6 +83,11 @@ function wordsOf(scene: SceneContent, hop: Hop): Words {
     case "answer":
       if (view.lab === null) return { look: "cause", glyph: null, text: messages.answer };
       return { look: "cause", glyph: "key", text: store.form === "queue" && isFirstInQueue ? messages.youAre : "" };
+    case "update": {
+      const cause = legs[0]?.cause;
+      const value = cause?.is === "update" && view.lab?.resource?.counter ? cause.value : "";
+      return { look: "cause", glyph: null, text: `${messages.update} ${value}`.trim() };
+    }
     case "unblock":
       return { look: "cause", glyph: null, text: said(messages.unblock) };
     case "notify":

@@ -15,8 +15,8 @@ const DROP_MAX = 48;
 const ROOMY_FROM_GUTTER = 58;
 const EDGE = { paint: "danger", width: 2 } as const;
 
-export function bracketFace({ cards, layout, language, ruler, isRaftCovered }: SceneContent): BracketFace | null {
-  if (isRaftCovered || cards.every(({ card }) => card.isTrue !== false)) return null;
+export function bracketFace({ cards, layout, language, ruler, cover }: SceneContent): BracketFace | null {
+  if (cover !== null || cards.every(({ card }) => card.isTrue !== false)) return null;
   const believers = cards.flatMap(({ hasPadlock }, place) => (hasPadlock ? boxAt(layout.cards, place) : []));
   const [first] = believers;
   const last = believers.at(-1);

@@ -15,6 +15,7 @@ import {
   type PlateLook,
   squareAt,
 } from "../marks.ts";
+import { PICTURE_MESSAGES } from "../messages.ts";
 import { badge, column, figure, type Piece, place, placeIn, row, sign, words } from "../pieces.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
@@ -54,7 +55,7 @@ const STAMP = { drop: 2.4, clearance: 6.4, margins: 34 };
 
 export function cardFace(scene: SceneContent, client: CardContent, box: Box): CardFace {
   const { layout, model, ruler, hasControls } = scene;
-  const { id, name, hasPadlock, fault, isPaused } = client;
+  const { id, name, hasPadlock } = client;
   const { isTrue } = client.card;
   const body = { ...box, height: box.height - layout.footer };
   const isRoomy = body.width >= ROOMY_FROM.width && body.height >= ROOMY_FROM.height;
@@ -76,8 +77,7 @@ export function cardFace(scene: SceneContent, client: CardContent, box: Box): Ca
   const afterLetter = square.x + side + gap;
   const factsRoom = box.width - 2 * inset - side - (hasPadlock ? sizes.padlockRoom : 6) - (hasControls ? MENU.room : 0);
   const facts = factsOf(scene, client, sizes, factsRoom, `${hue}-ink`);
-  // A fault that has no room beside the letter takes the stamp's place.
-  const stamp = client.stamp ?? (fault && !facts.hasFault && !isPaused ? { isTrue: false, wordings: fault } : null);
+  const stamp = stampFor(scene, client, facts);
 
   const menu = { x: box.x + box.width - inset / 4 - 1.6 - MENU.width / 2, y };
   const below = square.y + side;
@@ -120,19 +120,36 @@ function lookOf({ card: { isDown } }: CardContent, belief: boolean | undefined):
   };
 }
 
+interface Facts {
+  readonly piece: Piece;
+  readonly hasToken: boolean;
+  readonly hasFault: boolean;
+}
+
+/** A fact that has no room beside the letter goes into the stamp. Two believers are told apart by their tokens. */
+function stampFor({ language }: SceneContent, client: CardContent, facts: Facts): CardContent["stamp"] {
+  const messages = PICTURE_MESSAGES[language.lang];
+  const { stamp, token, fault, isPaused, card, isJudged } = client;
+  const usual = stamp ?? (fault && !facts.hasFault && !isPaused ? { isTrue: false, wordings: fault } : null);
+  if (token === null || facts.hasToken || (usual !== null && !isJudged)) return usual;
+  const isTrue = card.isTrue === true;
+  const verdict = isJudged ? [(isTrue ? messages.yesToken : messages.noToken)(token)] : [];
+  return { isTrue, wordings: [...verdict, messages.token(token), `#${token}`] };
+}
+
 /** The token stands above the fault. */
 function factsOf(
-  { ruler }: SceneContent,
+  { ruler, language }: SceneContent,
   { token, fault, isPaused }: CardContent,
   sizes: Sizes,
   room: number,
   tokenPaint: Paint,
-): { readonly piece: Piece; readonly hasFault: boolean } {
+): Facts {
   const lines = sizes === SIZES.roomy && token === null ? 2 : 1;
   // Two lines seldom break in the middle.
   const faultText = ruler.fit([...(fault ?? []), ""], FACT, room * (lines === 2 ? 1.6 : 1));
   const hasFault = faultText !== "";
-  const tokenText = ruler.fit([token ?? "", ""], FACT, room);
+  const tokenText = token === null ? "" : ruler.fit([PICTURE_MESSAGES[language.lang].token(token), ""], FACT, room);
   const typeOf = (text: string): Type => ruler.shrink(text, { ...FACT, size: sizes.fact }, room);
   const piece = column(
     0,
@@ -140,7 +157,7 @@ function factsOf(
     words(ruler, faultText, { ...typeOf(faultText), weight: 650 }, "danger-ink", { room, lines }),
     isPaused && !hasFault && sign("pause", FACT.size, "danger-ink"),
   );
-  return { piece, hasFault };
+  return { piece, hasFault, hasToken: tokenText !== "" };
 }
 
 function saysOf({ ruler }: SceneContent, { says, isIdle, card }: CardContent, wished: Type, box: Box): readonly Mark[] {

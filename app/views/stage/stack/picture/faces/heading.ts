@@ -2,7 +2,7 @@
 import type { Box } from "../geometry.ts";
 import type { Figure, Paint } from "../marks.ts";
 import { figure, words } from "../pieces.ts";
-import type { SceneContent } from "../scene-content.ts";
+import type { Moment } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
 
 export interface Heading extends Figure {
@@ -16,7 +16,7 @@ export const HEADING_GAP = 9;
 /** The room that a menu needs after its text. */
 export const MENU_ARROW = 18;
 
-export function headingOf({ ruler, layout }: SceneContent, title: string, box: Box, paint: Paint = "ink"): Heading {
+export function headingOf({ ruler, layout }: Moment, title: string, box: Box, paint: Paint = "ink"): Heading {
   const type: Type = { size: layout.isPhone ? 14 : 15, weight: 700 };
   const heading = figure(words(ruler, title, type, paint), { x: box.x, y: box.y + box.height / 2 });
   const taken = heading.box.width + HEADING_GAP;

@@ -1,11 +1,11 @@
-/** The counter is not in etcd, so a stale or refused write opens its card over the lanes. */
+/** The counter is not in etcd, so a stale or refused write opens its card over the logs. */
 import { LOCK_MESSAGES } from "../../../lock/messages.ts";
-import { type Box, centreOf, type Point } from "../geometry.ts";
+import { type Box, centreOf, clamp, lengthOf, type Point, rounded } from "../geometry.ts";
 import type { Incident, IncidentRow } from "../incident.ts";
 import { type Face, type Figure, type LineMark, type Mark, type Paint, plate } from "../marks.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
 import { badge, column, place, placeIn, words } from "../pieces.ts";
-import { boxAt, incidentBox } from "../routes.ts";
+import { boxAt, coverOf } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import { SIZE_MIN } from "../text-fit.ts";
 
@@ -24,10 +24,10 @@ export interface IncidentFace extends Face {
 const WIDE_FROM = 560;
 const PADDING = {
   wide: { top: 11.6, right: 34, bottom: 14, left: 10 },
-  narrow: { top: 6.8, right: 14, bottom: 8.4, left: 14 },
+  narrow: { top: 6.8, right: 10, bottom: 5, left: 10 },
 };
 /** A wide card has its header in a column at the left, and a narrow one in a row at the top. */
-const HEADER = { width: 184, gap: 20, height: 24, apart: 6.4, closeButton: 12 };
+const HEADER = { width: 184, gap: 20, height: 27, apart: 6.4, closeButton: 12 };
 const OFFER_HEIGHT = 32;
 /** The columns of a row, in ems, and the gap between them. */
 const COLUMNS = { who: 1.7, what: 6.2, gap: 8 };
@@ -39,7 +39,7 @@ export function incidentFace(scene: SceneContent, incident: Incident, hasOffer =
   const { file, counter } = LOCK_MESSAGES[language.lang];
   const title = view.lab?.resource?.counter ? counter.file : file;
   const hue = write.fate === "refused" ? "keeping" : "danger";
-  const box = incidentBox(layout);
+  const { box, hidesStore } = coverOf(layout);
   const isWide = box.width >= WIDE_FROM;
   const { top, right, bottom, left } = isWide ? PADDING.wide : PADDING.narrow;
   const inner = { x: box.x + left, y: box.y + top, width: box.width - left - right, height: box.height - top - bottom };
@@ -56,7 +56,7 @@ export function incidentFace(scene: SceneContent, incident: Incident, hasOffer =
     fate: write.fate,
     part: ["incident", write.fate],
     offerAt: { x: list.x, y: inner.y + inner.height },
-    marks: arrowOf(scene, incident, box),
+    marks: hidesStore ? [] : arrowOf(scene, incident, box),
     header: {
       marks: [
         plate(box, { radius: 16, fill: "raised", edge: { paint: hue, width: 2.5 }, shadow: "lifted" }),
@@ -76,27 +76,32 @@ export function incidentFace(scene: SceneContent, incident: Incident, hasOffer =
 }
 
 /** A stale write gets through, and a refused one meets a wall. */
-function arrowOf({ layout, cards }: SceneContent, { write }: Incident, { y, width }: Box): LineMark[] {
+function arrowOf({ layout, cards }: SceneContent, { write }: Incident, { x: left, y, width }: Box): LineMark[] {
   const own = cards.findIndex(({ id }) => id === write.client);
   const writer = boxAt(layout.cards, own < 0 ? cards.length : own);
-  const x = Math.min(centreOf(writer).x, width - 20);
-  const start = { x, y: writer.y + writer.height };
-  const end = { x, y: y - 3 };
-  const arrow: LineMark = { is: "line", path: [start, end], paint: "danger", width: 4.5 };
-  if (write.fate === "stale") return [{ ...arrow, arrows: [end.y - start.y] }];
+  const start = { x: centreOf(writer).x, y: writer.y + writer.height };
+  const x = clamp(start.x, left + WALL.width, left + width - WALL.width);
+  const across = (start.y + y) / 2;
+  const way = rounded([start, { ...start, y: across }, { x, y: across }, { x, y: y - 3 }], 10);
+  const arrow: LineMark = { is: "line", path: way, paint: "danger", width: 4.5 };
+  if (write.fate === "stale") return [{ ...arrow, arrows: [lengthOf(way)] }];
   const path = [-1, 1].map((side) => ({ x: x + (side * WALL.width) / 2, y: y - 5 }));
   return [arrow, { is: "line", path, paint: "keeping", width: WALL.thickness }];
 }
 
 function wideHeader(
-  { ruler }: SceneContent,
+  { ruler, language }: SceneContent,
   title: string,
   { value, verdict }: Incident,
   inner: Box,
   ink: Paint,
 ): Mark[] {
   const box = { ...inner, width: HEADER.width };
-  const name = words(ruler, title, { size: 15, weight: 700 }, "ink");
+  const name = column(
+    0,
+    words(ruler, title, { size: 15, weight: 700 }, "ink"),
+    words(ruler, PICTURE_MESSAGES[language.lang].afterWrite, { size: 13 }, "ink-2"),
+  );
   const sentence = words(ruler, verdict, { size: 15 }, ink, { room: box.width - 8, lines: 2 });
   const size = Math.min(72, box.height - name.height - sentence.height - 2 * HEADER.apart);
   const figure = words(ruler, value, ruler.shrink(value, { size, weight: 700 }, box.width - 8), ink);
@@ -106,15 +111,18 @@ function wideHeader(
   ];
 }
 
-/** The three texts share a baseline. */
 function narrowHeader(
-  { ruler }: SceneContent,
+  { ruler, language }: SceneContent,
   title: string,
   { value, verdict }: Incident,
   inner: Box,
   ink: Paint,
 ): Mark[] {
-  const name = words(ruler, title, { size: 13, weight: 700 }, "ink");
+  const name = column(
+    0,
+    words(ruler, title, { size: 13, weight: 700 }, "ink", { leading: 1 }),
+    words(ruler, PICTURE_MESSAGES[language.lang].afterWrite, { size: 13 }, "ink-2", { leading: 1 }),
+  );
   const figure = words(ruler, value, { size: 20, weight: 700 }, ink);
   const figureX = inner.x + name.width + HEADER.apart;
   const sentenceX = figureX + figure.width + HEADER.apart;
@@ -124,11 +132,10 @@ function narrowHeader(
     leading: 1,
   });
   const y = inner.y + figure.height / 2;
-  const lower = y + 2.5;
   return [
-    ...place(name, { x: inner.x, y: lower }),
+    ...place(name, { x: inner.x, y }),
     ...place(figure, { x: figureX, y }),
-    ...place(sentence, { x: sentenceX, y: lower }),
+    ...place(sentence, { x: sentenceX, y }),
   ];
 }
 

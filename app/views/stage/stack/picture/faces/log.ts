@@ -120,12 +120,14 @@ export function footFace(scene: SceneContent): FootFace {
   const { marks, rest } = headingOf(scene, messages.raft, { ...heads.raft, width: headWidth }, ink);
   const about = words(ruler, ruler.fit(messages.raftAbout, REMARK, rest.width - 8), REMARK, "ink-3");
 
-  const hasOlder = hasControls && [...view.members.values()].some(({ lastIndex }) => lastIndex > log.columns);
+  const hasLogs = scene.cover === null;
+  const hasOlder =
+    hasLogs && hasControls && [...view.members.values()].some(({ lastIndex }) => lastIndex > log.columns);
   const older = { x: Math.min(log.x, legendX) - 10, y };
   return {
     marks: scene.isRaftCovered ? [] : [...marks, ...placeIn(about, rest, "start")],
-    legend: { marks: legend },
-    indexes: isSide ? indexFaces(scene) : [],
+    legend: { marks: hasLogs && (isSide || scene.chain === null) ? legend : [] },
+    indexes: hasLogs && isSide ? indexFaces(scene) : [],
     older: hasOlder
       ? { box: squareAt(older, OLDER.side), marks: [glyphAt("left", older, OLDER.glyph, "ink-3")] }
       : null,

@@ -1,0 +1,56 @@
+/** Shares the row above the cards among the heading, a live run's menu of locks, and what the lock protects. */
+import type { Box } from "../geometry.ts";
+import { blend, type Figure } from "../marks.ts";
+import { PICTURE_MESSAGES } from "../messages.ts";
+import { badge, figure, row, words } from "../pieces.ts";
+import { protectedResource, resourceContent } from "../resource.ts";
+import type { Moment, SceneOptions } from "../scene-content.ts";
+import type { Type } from "../text-fit.ts";
+import { type Heading, HEADING_GAP, headingOf, MENU_ARROW, REMARK } from "./heading.ts";
+
+/** A live run shows the words of the chip and the remark in its own menus, and a still paints their marks. */
+export interface ClientsHead {
+  readonly heading: Heading;
+  readonly lockMenu: Box;
+  /** It leads up to the chip's name. */
+  readonly remark: (Figure & { readonly text: string }) | null;
+  readonly chip: (Figure & { readonly name: string; readonly state: string; readonly isDamaged: boolean }) | null;
+}
+
+const NAME: Type = { ...REMARK, weight: 700 };
+const CHIP = { padding: 10, gap: 5 };
+/** The lock's name may be cut short to this width. */
+const LOCK_WIDTH_MIN = 76;
+
+export function clientsHead(moment: Moment, options: SceneOptions, showsFencing: boolean): ClientsHead {
+  const { view, layout, language, ruler } = moment;
+  const { hasControls = false, lockName = "", hops } = options;
+  const { clients, protects } = PICTURE_MESSAGES[language.lang];
+  const heading = headingOf(moment, clients, layout.heads.clients);
+  const { rest } = heading;
+  const arrow = hasControls ? MENU_ARROW : 0;
+  const lockMenu = { ...rest, width: ruler.roomFor(lockName, REMARK) + arrow };
+  const resource = protectedResource(view);
+  if (resource === null) return { heading, lockMenu, remark: null, chip: null };
+
+  const { name: names, news, fencing, isDamaged } = resourceContent(resource, language.lang);
+  const room = rest.width - Math.min(lockMenu.width, LOCK_WIDTH_MIN) - HEADING_GAP - 2 * CHIP.padding - arrow;
+  const stateRoom = room - ruler.roomFor(names.at(-1) ?? "", NAME) - CHIP.gap;
+  const state = news ?? (showsFencing ? ruler.fit([fencing, ""], REMARK, stateRoom) : "");
+  const statePiece = words(ruler, state, REMARK, isDamaged ? "danger-ink" : "ink-2");
+  const name = ruler.fit(names, NAME, room - statePiece.width);
+  const piece = badge(row(CHIP.gap, words(ruler, name, NAME, "ink"), statePiece), {
+    height: rest.height,
+    padding: [CHIP.padding, CHIP.padding + arrow],
+    fill: isDamaged ? "danger-wash" : blend("keeping-wash", "80%", "paper"),
+  });
+  const y = rest.y + rest.height / 2;
+  const chip = { ...figure(piece, { x: rest.x + rest.width, y }, "end"), name, state, isDamaged };
+
+  // The shorter wordings continue the name of the lock, which only a live run has. A write needs the remark's place.
+  const wordings = hasControls ? protects : [protects[0] ?? "", ""];
+  const end = chip.box.x - HEADING_GAP;
+  const text = ruler.fit(wordings, REMARK, end - rest.x - lockMenu.width - HEADING_GAP);
+  const remark = { ...figure(words(ruler, text, REMARK, "ink-3"), { x: end, y }, "end"), text };
+  return { heading, lockMenu, chip, remark: text === "" || hops.some(({ kind }) => kind === "update") ? null : remark };
+}
