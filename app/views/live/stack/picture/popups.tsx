@@ -1,4 +1,4 @@
-/** What a click in the live picture opens: a member's panel, a client's menu, a list, or the log's slider. */
+/** What a click in the live picture opens: a member's panel, a client's menu, a list, the log's slider, or the legend. */
 import type { ComponentProps } from "react";
 import { isDown, type MessageId, type ProcessId } from "../../../../../engine/index.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
@@ -19,6 +19,7 @@ import { pauseBeforeWrite } from "../../lock/guided-offer.ts";
 import { LOCK_MESSAGES } from "../../../stage/lock/messages.ts";
 import { guideStepIn } from "./guide.ts";
 import { showCode } from "./code-choice.tsx";
+import { Legend } from "./legend/legend.tsx";
 import { LIVE_MESSAGES } from "./messages.ts";
 import css from "./popups.module.css";
 
@@ -41,6 +42,7 @@ export default function Popups({ opened: { what, opener, ...at }, scene, range, 
   const { store, cards, tiles } = scene;
   const place = { ...at, onClose };
   if (typeof what === "number") return <FlightPopover message={what} {...place} />;
+  if (what === "legend") return <Legend scene={scene} onClose={onClose} />;
   if (what === "log")
     return (
       <PopoverAt label={PICTURE_MESSAGES[lang].older} {...place}>

@@ -34,7 +34,7 @@ export interface PictureControls {
   readonly linkAction: (link: LinkContent) => Action;
   /** Names the button that opens a member's panel or a client's menu. */
   readonly menuLabel: (name: string) => string;
-  readonly open: (what: ProcessId | "keys" | "clients" | "log", at: Opening) => void;
+  readonly open: (what: ProcessId | "keys" | "clients" | "log" | "legend", at: Opening) => void;
   readonly onPoint: (member: ProcessId | null) => void;
   /** The messages that can be held or dropped now. */
   readonly flights: readonly Flight[];

@@ -1,10 +1,11 @@
 /** The members' logs, on one axis of indexes. */
-import type { AnimationEventHandler } from "react";
+import type { AnimationEventHandler, ReactNode } from "react";
 import { cellAt } from "../../../../shared/view/entries.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
 import type { CellFace } from "./faces/cell.ts";
 import type { FootFace, LogFace } from "./faces/log.ts";
 import css from "./logs.module.css";
+import type { Figure } from "./marks.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import { type Flourish, useFlourish, useLeaving } from "./motion.ts";
 import { Marks } from "./paint.tsx";
@@ -117,22 +118,28 @@ function Cell({ scene, controls, log, cell, onLeft }: CellProps) {
 function Foot({
   scene,
   controls,
-  foot: { marks, older, indexes, legend },
+  foot: { marks, help, older, indexes, legend },
 }: PictureProps & { readonly foot: FootFace }) {
+  const messages = PICTURE_MESSAGES[scene.language.lang];
+  const opener = (what: "legend" | "log", face: Figure | null, label: string): ReactNode =>
+    controls &&
+    face && (
+      <button
+        type="button"
+        style={boxStyle(face.box)}
+        title={label}
+        aria-label={label}
+        aria-haspopup="dialog"
+        onClick={(event) => controls.open(what, openingOf(event))}
+      >
+        <Marks of={face.marks} within={face.box} />
+      </button>
+    );
   return (
     <div className={css["foot"]}>
       <Marks of={marks} />
-      {controls && older && (
-        <button
-          type="button"
-          style={boxStyle(older.box)}
-          aria-label={PICTURE_MESSAGES[scene.language.lang].older}
-          aria-haspopup="dialog"
-          onClick={(event) => controls.open("log", openingOf(event))}
-        >
-          <Marks of={older.marks} within={older.box} />
-        </button>
-      )}
+      {opener("legend", help, messages.help)}
+      {opener("log", older, messages.older)}
       <div aria-hidden>
         {indexes.map(({ index, box, marks: own }) => (
           <span key={index} className={css["sliding"]} style={slidingStyle(box)}>

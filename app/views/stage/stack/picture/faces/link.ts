@@ -36,7 +36,10 @@ const BREAK_DIAMETER = { usual: 29.6, small: 24 };
 /** A link has room for a tick if the discs are this far apart. */
 const TICK_FROM = 90;
 
-const BROKEN_SIGN = coin(sign("cross", 12, "danger"), 20, { fill: "paper", edge: { paint: "danger", width: 1.5 } });
+export const BROKEN_SIGN = coin(sign("cross", 12, "danger"), 20, {
+  fill: "paper",
+  edge: { paint: "danger", width: 1.5 },
+});
 
 export const isCut = ({ look }: LinkContent): boolean => look === "cut" || look === "one-way";
 

@@ -5,12 +5,12 @@ import type { Box } from "../geometry.ts";
 import { type Face, type Figure, glyphAt, type Mark, type Paint, plate, squareAt } from "../marks.ts";
 import type { Count, Tone } from "../member-content.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
-import { column, place, placeIn, words } from "../pieces.ts";
+import { badge, coin, column, figure, type Piece, place, placeIn, row, words } from "../pieces.ts";
 import { boxAt, countOf, laneAt } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
 import { type CellFace, cellFace } from "./cell.ts";
-import { headingOf, REMARK } from "./heading.ts";
+import { HEADING_GAP, headingOf, REMARK } from "./heading.ts";
 import { DOWN, tonesOf } from "./tones.ts";
 
 /** Its own marks stand where it has no entries. */
@@ -25,6 +25,8 @@ export interface FootFace extends Face {
   /** The key to the commit bar. */
   readonly legend: Face;
   readonly indexes: readonly (Figure & { readonly index: number })[];
+  /** The button that explains the marks. */
+  readonly help: Figure | null;
   /** The button that opens the older entries. */
   readonly older: Figure | null;
 }
@@ -85,11 +87,11 @@ function countIn({ members, view, model, language, layout }: SceneContent, lane:
   return count ?? { figure: [shortRevision(revision), String(revision)], what: counted.store, tone: "plain" };
 }
 
-function countFace(scene: SceneContent, { figure, what, tone }: Count, box: Box): Figure {
+function countFace(scene: SceneContent, { figure: figures, what, tone }: Count, box: Box): Figure {
   const { ruler, layout } = scene;
   const tones = tonesOf(scene);
   const isLarge = box.width > LARGE_COUNT.width && box.height > LARGE_COUNT.height;
-  const number = ruler.fit(figure, { size: 14, weight: 700 }, box.width - 6);
+  const number = ruler.fit(figures, { size: 14, weight: 700 }, box.width - 6);
   const type = ruler.shrink(number, { size: isLarge ? 19 : 15, weight: 700 }, box.width - 10);
   const unit = layout.log.hasTwoLines ? ruler.fit([...what, ""], SMALL, box.width - 4) : "";
   const lines = column(
@@ -118,7 +120,9 @@ export function footFace(scene: SceneContent): FootFace {
   // Where the store stands below, a trail crosses this row on its way to the bay.
   const headWidth = Math.min(log.x - OLDER.side, isSide ? Infinity : boxAt(layout.keys, 0).width - 6);
   const { marks, rest } = headingOf(scene, messages.raft, { ...heads.raft, width: headWidth }, ink);
-  const about = words(ruler, ruler.fit(messages.raftAbout, REMARK, rest.width - 8), REMARK, "ink-3");
+  const help = hasControls && !scene.isRaftCovered ? helpPiece(scene, rest.width) : null;
+  const aboutRoom = rest.width - 8 - (help ? help.width + HEADING_GAP : 0);
+  const about = words(ruler, ruler.fit(messages.raftAbout, REMARK, aboutRoom), REMARK, "ink-3");
 
   const hasLogs = scene.cover === null;
   const hasOlder =
@@ -128,10 +132,18 @@ export function footFace(scene: SceneContent): FootFace {
     marks: scene.isRaftCovered ? [] : [...marks, ...placeIn(about, rest, "start")],
     legend: { marks: hasLogs && (isSide || scene.chain === null) ? legend : [] },
     indexes: hasLogs && isSide ? indexFaces(scene) : [],
+    help: help && figure(help, { x: rest.x + about.width + (about.width && HEADING_GAP), y }),
     older: hasOlder
       ? { box: squareAt(older, OLDER.side), marks: [glyphAt("left", older, OLDER.glyph, "ink-3")] }
       : null,
   };
+}
+
+/** Where its words have no room, the question mark stands alone. */
+function helpPiece({ ruler, language }: SceneContent, room: number): Piece {
+  const mark = coin(words(ruler, "?", { ...SMALL, weight: 700 }, "on-strong"), 18, { fill: "cause" });
+  const text = ruler.fit([PICTURE_MESSAGES[language.lang].help, ""], REMARK, room - OLDER.side);
+  return badge(row(4, mark, words(ruler, text, REMARK, "cause")), { height: OLDER.side, padding: 3, radius: 0 });
 }
 
 /** While something is followed, an index also names the revision that its entry made. */

@@ -1,0 +1,59 @@
+/** A small drawing of each mark that the legend explains. */
+import { BROKEN_SIGN } from "../../../../stage/stack/picture/faces/link.ts";
+import { numberPiece } from "../../../../stage/stack/picture/faces/trail.ts";
+import { type Box, centreOf } from "../../../../stage/stack/picture/geometry.ts";
+import type { GlyphName } from "../../../../stage/stack/picture/glyphs.ts";
+import {
+  blend,
+  glyphAt,
+  type LineMark,
+  type Mark,
+  type Paint,
+  plate,
+  squareAt,
+} from "../../../../stage/stack/picture/marks.ts";
+import { placeIn, words } from "../../../../stage/stack/picture/pieces.ts";
+import type { Ruler } from "../../../../stage/stack/picture/text-fit.ts";
+import type { LegendLine } from "./messages.ts";
+
+export const SAMPLE: Box = { x: 0, y: 0, width: 44, height: 28 };
+
+const MIDDLE = centreOf(SAMPLE);
+const DISC = squareAt(MIDDLE, SAMPLE.height);
+const CELL: Box = { ...SAMPLE, x: 4, width: 32 };
+const ACROSS = [2, SAMPLE.width - 2].map((x) => ({ ...MIDDLE, x }));
+const LEVEL = { level: 0.7, draining: null, track: "line" } as const;
+
+const glyph = (name: GlyphName, paint: Paint): Mark => glyphAt(name, MIDDLE, 18, paint);
+const line = (paint: Paint, width = 2): LineMark => ({ is: "line", path: ACROSS, paint, width });
+const dot = (fill: Paint): Mark[] => [line("line"), plate(squareAt(MIDDLE, 9), { fill })];
+const band = (fill: Paint, part?: Partial<Box>): Mark =>
+  plate({ ...SAMPLE, y: 5, height: 18, ...part }, { radius: 4, fill });
+
+export function samplesOf(ruler: Ruler): Partial<Record<LegendLine, readonly Mark[]>> {
+  const holding = band(blend("keeping", "18%", "keeping-wash"));
+  return {
+    counter: [
+      plate(SAMPLE, { fill: "keeping-wash" }),
+      ...placeIn(words(ruler, "+1", { size: 13, weight: 700 }, "ink"), SAMPLE),
+    ],
+    padlock: [glyph("lock", "keeping")],
+    queue: [glyph("left", "ink-3")],
+    lease: [{ is: "bar", box: { ...SAMPLE, y: 10, height: 8 }, paint: "following", ...LEVEL }],
+    deleted: [plate(SAMPLE, { radius: 8, fill: "danger-wash" }), glyph("key", "ink"), line("danger")],
+    orphan: [plate(SAMPLE, { radius: 8, edge: { paint: "danger", width: 2, style: "dashed" } }), glyph("key", "ink")],
+    wire: [{ ...line("line-strong"), dot: 4.5 }],
+    broken: [{ ...line("danger"), dashes: [6, 6] }, ...placeIn(BROKEN_SIGN, SAMPLE)],
+    leader: [plate(DISC, { fill: "leading" }), glyph("crown", "on-leading")],
+    ring: [{ is: "ring", box: DISC, width: 4, paint: "following", ...LEVEL }],
+    heartbeat: dot("leading"),
+    message: dot("ink-3"),
+    dashed: [plate(CELL, { radius: 8, edge: { paint: "term-ink", width: 2, style: "dashed" } })],
+    commit: [plate(CELL, { radius: 8, fill: "term-wash" }), plate({ ...SAMPLE, x: 39, width: 3 }, { fill: "ink" })],
+    trail: [line("cause", 3.5), ...placeIn(numberPiece(ruler, 1, false), SAMPLE)],
+    holds: [holding],
+    leases: [holding],
+    leads: [band("asking", { width: 7 }), band(blend("leading", "30%", "leading-wash"), { x: 8, width: 36 })],
+    stale: [band(blend("danger", "20%", "danger-wash")), band("danger", { x: 22, width: 22, height: 9 })],
+  };
+}
