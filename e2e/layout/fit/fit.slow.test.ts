@@ -22,7 +22,7 @@ await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 
 /** Laptops, tablets, embeds and phones. A 1080p slide has a larger root font, and is laid out like the last one. */
 const WINDOWS =
-  "1920x1080 1440x800 1366x650 1280x720 1024x768 1024x650 820x1180 760x640 688x640 640x640 400x800 360x740 980x590"
+  "1920x1080 1440x800 1366x650 1280x720 1024x768 1024x650 820x1180 768x1024 844x390 720x400 760x640 688x640 640x640 400x800 360x720 980x590"
     .split(" ")
     .map((name) => {
       const [width, height] = name.split("x").map(Number);
@@ -50,7 +50,7 @@ function headlineDefects(view: Mirror, setting: Setting, { measures }: (typeof W
   const face = headlineFace(ruler, head, {
     measures,
     width: room.width,
-    actions: ["Why?"],
+    actions: measures.stepRows > 1 ? ["Why?", "Next stage"] : ["Why?"],
     suggestion: "",
     asideWidth: null,
   });
@@ -59,7 +59,9 @@ function headlineDefects(view: Mirror, setting: Setting, { measures }: (typeof W
   const detailLines = hasDetail ? ruler.wrap(head.detail, detail.type, detail.room).length : 0;
   const titleHeight = title.lines > 1 ? 2.3 * title.type.size : 1.25 * measures.title;
   const height = titleHeight + Math.max(detailLines * 1.12 * detail.type.size, steps?.height ?? 0);
+  const isBare = measures.stepRows > 1 && !head.isReason && steps?.steps.some((step) => step.words === null);
   return [
+    ...(isBare ? ["a step has no words"] : []),
     ...(ruler.wrap(head.title, title.type, title.room).length > title.lines ? [`“${head.title}” is cut short`] : []),
     ...(height > measures.head + 2 ? [`“${head.detail}” reaches into the picture`] : []),
     ...(steps ? fitDefects(marksIn(steps), { ...room, height: steps.height }, ruler, () => false) : []),
@@ -85,7 +87,7 @@ it.each(Object.keys(STATES) as StateName[])("%s", async (name) => {
         const where = `${window.name} in ${font}`;
         note(where, [...pictureDefects(view, setting), ...headlineDefects(view, setting, window)]);
         note(`a story at ${where}`, pictureDefects(view, { ...setting, hasControls: false }));
-        const mayScroll = room.width < 900 && (MANY.has(name) || view.lab === null);
+        const mayScroll = room.width < 900 && MANY.has(name);
         if (!mayScroll && pictureOf(view, setting).scene.layout.height > room.height + 5)
           note(where, ["the picture scrolls"]);
       }

@@ -4,7 +4,7 @@ import { rect, type Shapes, stroke, tag } from "../../../../shared/draw/svg.ts";
 import { keyCount } from "../../../../views/live/panels/etcd/keyspace.ts";
 import { wordedLine } from "../../../../views/live/panels/etcd/shell-messages.ts";
 import { incidentFace } from "../../../../views/stage/stack/picture/faces/incident.ts";
-import { stepsFace, stepsRoom } from "../../../../views/stage/stack/picture/faces/steps.ts";
+import { stepsFace, wordedSteps } from "../../../../views/stage/stack/picture/faces/steps.ts";
 import { tokenFaces } from "../../../../views/stage/stack/picture/faces/token.ts";
 import type { Room } from "../../../../views/stage/stack/picture/layout.ts";
 import type { Scene } from "../../../../views/stage/stack/picture/scene.ts";
@@ -82,8 +82,8 @@ export function stillFaces({ scene, incident }: ReplayedScene, isMoving = false)
 }
 
 function drawSteps(style: DrawStyle, { chain, layout, ruler }: Scene, steps: Head["steps"]): Shapes {
-  const words = stepsRoom(ruler, steps, STEPS_SIZE, "all") <= layout.width ? "all" : "current";
-  const face = stepsFace(ruler, steps, { kind: chain?.kind ?? "write", size: STEPS_SIZE, words, room: layout.width });
+  const look = { kind: chain?.kind ?? "write", size: STEPS_SIZE, words: "current", room: layout.width } as const;
+  const face = stepsFace(ruler, steps, { ...look, ...wordedSteps(ruler, steps, look, 1) });
   return tag(
     "g",
     { transform: `translate(0 ${(-(STEPS_HEIGHT + face.height) / 2 - 2).toFixed(1)})` },

@@ -1,5 +1,11 @@
 /** Shares the headline's room among its title, its sentence or steps, its actions, and what stands at its right. */
-import { type StepsFace, stepsFace, stepsRoom, type StepWords } from "../../../stage/stack/picture/faces/steps.ts";
+import {
+  stepsFace,
+  type StepsFace,
+  stepsRoom,
+  type StepWords,
+  wordedSteps,
+} from "../../../stage/stack/picture/faces/steps.ts";
 import type { Room } from "../../../stage/stack/picture/layout.ts";
 import { type Ruler, SIZE_MIN, type Type } from "../../../stage/stack/picture/text-fit.ts";
 import type { HeadText } from "./head-text.ts";
@@ -51,9 +57,11 @@ export function headlineFace(ruler: Ruler, text: HeadText, room: HeadlineRoom): 
   const reasonWidth = isReason ? ruler.roomFor(detail, lineType) + size : 0;
   const needs = (shown: StepWords): number => actionsWidth + reasonWidth + stepsRoom(ruler, stages ?? [], size, shown);
   // The reason says more than the step that is stuck, so it keeps its words for longer.
-  const words = needs("all") <= width ? "all" : isReason && needs("current") > width ? "none" : "current";
+  const words = isReason && needs("current") > width ? "none" : "current";
+  const worded =
+    stages && wordedSteps(ruler, stages, { size, room: width - actionsWidth - reasonWidth }, measures.stepRows);
   const lineWidth = stages
-    ? needs(words === "all" ? "all" : "current")
+    ? needs(worded ? "all" : "current")
     : actionsWidth + reasonWidth + ruler.roomFor(detail || suggestion, lineType);
 
   const beside = width - (asideWidth ?? 0) - ASIDE_GAP;
@@ -64,7 +72,7 @@ export function headlineFace(ruler: Ruler, text: HeadText, room: HeadlineRoom): 
   const hasActionRow = lines > 2 && titleLines === 1 && stages !== undefined && !isReason;
 
   const kind = chain?.kind ?? "write";
-  const look = { kind, size, words, room: width - (hasActionRow ? 0 : actionsWidth) } as const;
+  const look = { kind, size, words, room: width - (hasActionRow ? 0 : actionsWidth), ...worded } as const;
   const offered = stages ? stepsFace(ruler, stages, look) : null;
   const besideSteps = width - actionsWidth - (offered?.width ?? 0);
   // A long reason on a phone needs the room of the numbers too.

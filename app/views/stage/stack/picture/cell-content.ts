@@ -55,7 +55,10 @@ export function logContents(view: Mirror, first: number, columns: number, langua
       // A member learns an entry's outcome only when it applies it.
       const outcome = entry !== undefined && (index <= applied || isKnown) ? outcomeOf(entry, cell.label) : null;
       const what = (entry && entryText(entry, naming)?.join(" ")) ?? `${words.verb[0]} ${words.name}`.trim();
-      const label = messages.entry(index, what, term, isCommitted ? messages.committed : messages.uncommitted);
+      const said = messages.entry(index, what, term, isCommitted ? messages.committed : messages.uncommitted);
+      // A lock's keys have generated names, which say nothing.
+      const key = view.lab === null && entry?.keys.length === 1 ? entry.keys[0] : undefined;
+      const label = key === undefined || what.includes(key) ? said : `${said} (${key})`;
       return { ...words, id, index, term, namesTerm, isCommitted, outcome, label };
     });
     const filled = before + cells.length;

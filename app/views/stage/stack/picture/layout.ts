@@ -2,24 +2,20 @@
  * The one layout of the whole stack, in pixels at a root font of 16 px. It depends on the room and the counts, and never
  * on the moment, so nothing moves when a fault happens.
  */
-import { type Box, clamp, mix, type Point } from "./geometry.ts";
+import { type Box, clamp, type Point } from "./geometry.ts";
+import { footOf, HEAD, heightsIn, type Rows, snugHeights, totalOf } from "./heights.ts";
 
 export interface Room {
   readonly width: number;
   readonly height: number;
 }
 
-export interface Counts {
-  readonly members: number;
+export interface Counts extends Omit<Rows, "isSide"> {
   readonly clients: number;
   /** The most keys that the store may have. */
   readonly keys: number;
-  /** The height of the button under each client's card. */
-  readonly footer?: number;
   /** The entries name keys, which are longer than a client's letter. */
   readonly hasLongNames?: boolean;
-  /** Terminals take the cards' places, and a list takes those of the keys. `tall`: they get all that the lanes can spare. */
-  readonly terminals?: "usual" | "tall";
 }
 
 /** Where a member's term stands: on its disc's edge, in a coin beside it, or in a badge with a row for a note. */
@@ -64,56 +60,71 @@ export interface LogLayout {
   readonly hasTwoLines: boolean;
 }
 
-export const SIDE_FROM = 896;
+/** From this width, the store stands beside the clients: in any room, and in one that is too low for three rows. */
+const SIDE_FROM = { any: 896, low: 600 };
 export const PHONE_BELOW = 520;
 
-const HEAD = 34;
-const CARD_HEIGHT = { least: 72, most: 112 };
-const GUTTER = { least: 40, most: 68 };
-/** A lane and the gap under it. Lanes get lower than `usual` only once the cards and gutters are at their least. */
-const PITCH = { usual: 54, most: 108 };
-/** Nine lanes do not fit a slide, and a disc needs 24 px to be clicked. So the gaps between the lanes give way. */
-const CROWDED = { members: 9, pitch: 25, gapShare: 0.04 };
-
-/** A terminal is this much higher than a card. */
-const TERMINAL_EXTRA = 110;
+/** From this width, which a window of 768 px leaves, the logs have at least three columns. */
+const THREE_COLUMNS_FROM = 720;
+/** Side by side, the parts of the width that the clients and the gap after them take. */
+const SHARES = {
+  usual: { clients: 0.456, gap: 0.051 },
+  many: { clients: 0.54, gap: 0.035 },
+  narrow: { clients: 0.49, gap: 0.025 },
+};
 const TWO_TERMINALS_FROM = 520;
 export const TERMINAL_GAP = 16;
 
 const times = <Item>(count: number, make: (i: number) => Item): Item[] =>
   Array.from({ length: count }, (_, i) => make(i));
 
+/** The height that a picture of this width asks for. */
+export function snugHeight(width: number, counts: Omit<Rows, "isSide">): number {
+  const rows = { ...counts, isSide: isAlwaysSide(width) };
+  return Math.ceil(totalOf(snugHeights(rows), rows));
+}
+
+export const isAlwaysSide = (width: number): boolean => width >= SIDE_FROM.any;
+
+/** Stepping and further members do not count, because they must not turn the picture around. */
+function isSideIn({ width, height }: Room, { members, terminals }: Counts): boolean {
+  const stacked = { isSide: false, members: Math.min(3, members), ...(terminals && { terminals }) };
+  return isAlwaysSide(width) || (width >= SIDE_FROM.low && height < totalOf(heightsIn(0, stacked), stacked));
+}
+
 /** The result is higher than the room if even the least sizes do not fit. */
 export function layoutOf(room: Room, counts: Counts): Layout {
   const { width } = room;
   const { members, footer = 0 } = counts;
-  const isSide = width >= SIDE_FROM;
+  const isSide = isSideIn(room, counts);
   const isPhone = width < PHONE_BELOW;
-  const across = acrossOf(width, counts);
-  const { topHeight, storeHeight, gutter, pitch, laneHeight, under } = downOf(room, counts);
+  const across = acrossOf(width, isSide, counts);
+  const { top, store: storeHeight, gutter, pitch, lane: laneHeight } = heightsIn(room.height, { ...counts, isSide });
+  const topHeight = top + footer;
+  const under = footOf(isSide);
   const laneTop = HEAD + topHeight + gutter;
   const laneEnd = laneTop + pitch * (members - 1) + laneHeight;
   const keyY = isSide ? HEAD : laneEnd + under + gutter;
 
   const phoneRadius = members > 3 ? 17 : 28;
   const radius = Math.min(
-    isPhone ? phoneRadius : Math.min(42, width / 18),
+    isPhone ? phoneRadius : Math.min(42, width / (isAlwaysSide(width) ? 18 : 24)),
     laneHeight / 2 - (laneHeight >= 64 ? 4 : 0),
   );
-  const slotKind = slotKindOf(width, members, laneHeight);
+  const slotKind = slotKindOf(width, isSide, members, laneHeight);
   const slotWidth = { edge: 0, coin: 30, small: Math.max(84, 19 * members + 6), large: 104 }[slotKind];
   const firstX = isSide ? across.cardWidth / 2 : radius + 4;
   const stairsWidth = isSide ? across.lockWidth - across.cardWidth : width * (isPhone ? 0.33 : 0.42);
   const stepMax = isSide ? Infinity : isPhone ? 2 * radius - 6 : radius + slotWidth + 6;
   const step = members > 1 ? Math.min(stepMax, stairsWidth / (members - 1)) : 0;
 
-  const tail = isPhone ? 22 : width >= 1100 ? 94 : isSide ? 80 : 62;
+  const tail = isPhone ? 22 : width >= 1100 ? 94 : isAlwaysSide(width) ? 80 : 62;
   const logX = Math.max(across.storeX, firstX + step * (members - 1) + radius + slotWidth + 12);
   const log = logOf(logX, width - tail - logX, laneHeight, width, counts);
   const lanes = times(members, (i): LaneLayout => {
     const y = laneTop + i * pitch;
     const disc = { x: firstX + i * step, y: y + laneHeight / 2 };
-    const x = Math.max(0, disc.x - laneHeight / 2);
+    const x = Math.max(0, disc.x - Math.min(laneHeight / 2, radius + 12));
     const cellY = disc.y - log.cell.height / 2;
     return {
       box: { x, y, width: width - x, height: laneHeight },
@@ -148,11 +159,10 @@ export function layoutOf(room: Room, counts: Counts): Layout {
   };
 }
 
-function acrossOf(width: number, { clients, keys, terminals }: Counts) {
-  const isSide = width >= SIDE_FROM;
-  const isMany = clients > 3;
-  const lockWidth = isSide ? width * (isMany ? 0.54 : 0.456) : width;
-  const storeX = isSide ? lockWidth + width * (isMany ? 0.035 : 0.051) : 0;
+function acrossOf(width: number, isSide: boolean, { clients, keys, terminals }: Counts) {
+  const shares = isAlwaysSide(width) ? (clients > 3 ? SHARES.many : SHARES.usual) : SHARES.narrow;
+  const lockWidth = isSide ? width * shares.clients : width;
+  const storeX = isSide ? lockWidth + width * shares.gap : 0;
   const storeWidth = width - storeX;
   const places = clamp(Math.min(clients, Math.floor(lockWidth / 124)), 3, 5);
   const cardGap = lockWidth / places >= 190 ? 16 : 9;
@@ -175,50 +185,24 @@ function acrossOf(width: number, { clients, keys, terminals }: Counts) {
   };
 }
 
-function downOf({ width, height }: Room, { members, footer = 0, terminals }: Counts) {
-  const isSide = width >= SIDE_FROM;
-  const rows = isSide ? 1 : 2;
-  const under = isSide ? 22 : 14;
-  const offered = height - HEAD - under - (terminals ? TERMINAL_EXTRA : footer);
-  const least = rows * (CARD_HEIGHT.least + GUTTER.least) + members * PITCH.usual;
-  const most = rows * (CARD_HEIGHT.most + GUTTER.most) + members * PITCH.most;
-  // The buttons for stepping take their room from the lanes, so that an embed keeps its height.
-  const stackedMin = footer > 0 ? 48 : members > 3 ? 54 : 60;
-  const pitchMin = isSide || members > 5 ? 28 : stackedMin;
-  // Terminals and the list can use any height, so they take what the lanes do not need.
-  const kept =
-    terminals === "tall" ? least + members * Math.max(0, pitchMin + 3 - PITCH.usual) : (least + 3 * most) / 4;
-  const surplus = terminals ? Math.max(0, offered - kept) : 0;
-  const free = offered - surplus;
-  const ease = clamp((free - least) / (most - least), 0, 1);
-  const cardHeight = mix(CARD_HEIGHT.least, CARD_HEIGHT.most, ease);
-  const gutter = mix(GUTTER.least, GUTTER.most, ease);
-  const rest = free - rows * (cardHeight + gutter);
-  const isCrowded = isSide && members >= CROWDED.members && rest / members < pitchMin;
-  const usualGapShare = Math.max(pitchMin, rest / members) >= 50 ? 0.14 : 0.1;
-  const gapShare = isCrowded ? CROWDED.gapShare : usualGapShare;
-  const pitch = clamp(rest / (members - gapShare), isCrowded ? CROWDED.pitch : pitchMin, PITCH.most);
-  const ofList = isSide || terminals === "tall" ? 0 : surplus / 2;
-  const topHeight = cardHeight + (terminals ? TERMINAL_EXTRA + surplus - ofList : footer);
-  const storeHeight = terminals && isSide ? topHeight : cardHeight + ofList;
-  return { topHeight, storeHeight, gutter, pitch, laneHeight: pitch * (1 - gapShare), under };
-}
-
-function slotKindOf(width: number, members: number, laneHeight: number): SlotKind {
+function slotKindOf(width: number, isSide: boolean, members: number, laneHeight: number): SlotKind {
   if (width < PHONE_BELOW && members <= 3) return "edge";
-  if (laneHeight < 44 || members > (width >= SIDE_FROM ? 5 : 3)) return "coin";
-  return laneHeight >= 72 && width >= 760 ? "large" : "small";
+  if (laneHeight < 44 || members > (isAlwaysSide(width) ? 5 : 3) || (isSide && width < THREE_COLUMNS_FROM))
+    return "coin";
+  return laneHeight >= 72 && isAlwaysSide(width) ? "large" : "small";
 }
 
 /** The log takes the space that is left, in whole columns. */
 function logOf(x: number, space: number, laneHeight: number, width: number, { hasLongNames }: Counts): LogLayout {
   const isPhone = width < PHONE_BELOW;
   const hasTwoLines = laneHeight >= 46;
-  const height = hasTwoLines ? Math.min(68, laneHeight * 0.55 + 17) : Math.min(34, laneHeight - 6);
+  const height = hasTwoLines
+    ? Math.min(Math.max(68, laneHeight * 0.62), laneHeight * 0.55 + 17)
+    : Math.min(34, laneHeight - 6);
   const gap = laneHeight >= 64 && !isPhone ? 8 : 4;
-  const stacked = hasLongNames ? 92 : isPhone ? 50 : clamp(height * 1.25, 54, 86);
+  const stacked = hasLongNames ? 92 : isPhone ? 50 : clamp(height * 1.25, 54, isAlwaysSide(width) ? 86 : 66);
   const wish = hasTwoLines ? stacked : hasLongNames ? 136 : 100;
-  const columns = clamp(Math.floor(space / (wish + gap)), 1, width >= 1500 ? 8 : 6);
+  const columns = clamp(Math.floor(space / (wish + gap)), width >= THREE_COLUMNS_FROM ? 3 : 1, width >= 1500 ? 8 : 6);
   const pitch = space / columns;
   return { x, columns, pitch, cell: { width: pitch - gap, height }, hasTwoLines };
 }

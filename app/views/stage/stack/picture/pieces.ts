@@ -29,15 +29,17 @@ interface WordsOptions {
   readonly lines?: number;
   readonly leading?: number;
   readonly isStruck?: boolean;
+  /** Keys often differ only in their ends, so they are shortened in the middle. */
+  readonly isKey?: boolean;
 }
 
 export function words(ruler: Ruler, text: string, type: Type, paint: Paint, options: WordsOptions = {}): Piece {
   if (text === "") return NOTHING;
-  const { room = Infinity, lines: most = 1, leading = LEADING, isStruck } = options;
+  const { room = Infinity, lines: most = 1, leading = LEADING, isStruck, isKey } = options;
   const wrapped = most > 1 ? ruler.wrap(text, type, room) : [text];
   const kept = wrapped.slice(0, Math.min(most, wrapped.length) - 1);
   const rest = wrapped.slice(kept.length).join("");
-  const last = ruler.abridge(rest, type, room);
+  const last = ruler.abridge(rest, type, room, isKey);
   const lines = [...kept, last];
   const width = Math.max(...lines.map((line) => ruler.widthOf(line.trimEnd(), type)));
   const height = lines.length * type.size * leading;

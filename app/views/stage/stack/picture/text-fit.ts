@@ -64,14 +64,21 @@ export class Ruler {
     return { ...type, size: clamp(size, SIZE_MIN, type.size) };
   }
 
-  /** The text, or as much of it as fits before an ellipsis. */
-  abridge(text: string, type: Type, room: number): string {
+  /**
+   * The text, or as much of it as fits with an ellipsis.
+   * @param keepsEnd the ellipsis stands in the middle
+   */
+  abridge(text: string, type: Type, room: number, keepsEnd = false): string {
     if (this.widthOf(text, type) <= room) return text;
     const signs = Array.from(text.slice(0, LENGTH_MAX));
-    const start = (count: number): string => `${signs.slice(0, count).join("")}…`;
+    const last = Array.from(text.slice(-LENGTH_MAX));
+    const shortened = (count: number): string => {
+      const after = keepsEnd ? Math.ceil(count / 2) : 0;
+      return [...signs.slice(0, count - after), "…", ...last.slice(last.length - after)].join("");
+    };
     let count = Math.floor((signs.length * Math.max(0, room)) / this.widthOf(text, type));
-    while (count > 0 && this.widthOf(start(count), type) > room) count -= 1;
-    return start(count);
+    while (count > 0 && this.widthOf(shortened(count), type) > room) count -= 1;
+    return shortened(count);
   }
 
   /** Breaks a text into lines. A word that is too long for a line is broken anywhere. */

@@ -135,7 +135,7 @@ export function rowFace(scene: SceneContent, list: KeyList, listed: Row, place: 
   const hasOpener = hasControls && is === "key" && isCut;
   const opener = { x: columns.revision.x - OPENER.side / 2 - 1.6, y };
   const shownValue = words(ruler, value, MONO, "ink-2", { room: valueRoom - (hasOpener ? OPENER.room : 0) });
-  const shownName = words(ruler, name, MONO, "ink", { room: nameRoom, isStruck: is === "deleted" });
+  const shownName = words(ruler, name, MONO, "ink", { room: nameRoom, isKey: true, isStruck: is === "deleted" });
   return {
     ...common,
     name: { box: columns.key, marks: placeIn(shownName, columns.key, "start") },

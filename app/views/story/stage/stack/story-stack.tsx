@@ -10,7 +10,7 @@ import { deltasUpTo } from "../../../../shared/view/replayed.ts";
 import { clickOn, targetIn } from "../../../stage/faults.ts";
 import type { PictureControls } from "../../../stage/stack/picture/controls.ts";
 import { IncidentCard } from "../../../stage/stack/picture/incident-card.tsx";
-import { layoutOf, type Room } from "../../../stage/stack/picture/layout.ts";
+import { type Room, snugHeight } from "../../../stage/stack/picture/layout.ts";
 import { type Motion, MotionContext } from "../../../stage/stack/picture/motion.ts";
 import { Picture } from "../../../stage/stack/picture/picture.tsx";
 import { boxStyle, rem } from "../../../stage/stack/picture/style.ts";
@@ -51,8 +51,8 @@ export function StoryStack(props: Props) {
   const [measure, { width, height }] = useRoom();
   const members = useReplayState(({ replay }) => replay.servers.length);
   const hasLock = useReplayState(({ replay }) => replay.lab !== undefined);
-  const counts = hasLock ? { members, clients: 3, keys: 3 } : terminalCounts(members);
-  const least = layoutOf({ width: width * 16, height: 0 }, counts).height;
+  const counts = hasLock ? { members } : terminalCounts(members);
+  const least = snugHeight(width * 16, counts);
   return (
     <div className={css["stack"]} style={{ "--least": rem(least) }} data-story-stack="">
       <div ref={measure} className={css["extent"]} />

@@ -102,7 +102,7 @@ function textsOf(scene: SceneContent, cell: CellContent, box: Box, ink: Paint, h
     0.18 * type.size,
     hasTab && tab,
     hasGlyph && sign(glyph, type.size, ink),
-    words(ruler, name, type, ink, { room: nameRoom + 2 }),
+    words(ruler, name, type, ink, { room: nameRoom + 2, isKey: true }),
   );
   if (hasTwoLines) return placeIn(column(LINE_GAP * box.height, verb, subject), box);
   const inner = { ...box, x: box.x + ONE_LINE.padding, width: width - 2 * ONE_LINE.padding };

@@ -31,10 +31,12 @@ type Context = Pick<SceneContent, "view" | "language" | "ruler">;
 const SIZES = {
   full: { top: 10.4, side: 15, bottom: 14.4, gap: 4.8, letter: 26, text: 15, seconds: 18, bar: 13 },
   tight: { top: 6.4, side: 9, bottom: 9, gap: 3.2, letter: 20, text: 13, seconds: 14, bar: 8 },
+  low: { top: 3, side: 9, bottom: 7, gap: 2, letter: 20, text: 13, seconds: 13, bar: 6 },
 };
 type Sizes = (typeof SIZES)["full"];
 
 const FULL_FROM = { width: 170, height: 88 };
+const LOW_BELOW = 70;
 /** The least size of a button. */
 const TARGET = 24;
 const OWN_NAME: Type = { size: 14, weight: 500 };
@@ -54,7 +56,8 @@ function lookOf({ is, holds, isOrphan }: KeyContent): PlateLook {
 export function keyFace(context: Context, key: KeyContent, box: Box, isMarked = false): KeyFace {
   const { ruler } = context;
   const { is, id, letter, ownName } = key;
-  const sizes = box.width >= FULL_FROM.width && box.height >= FULL_FROM.height ? SIZES.full : SIZES.tight;
+  const small = box.height < LOW_BELOW ? SIZES.low : SIZES.tight;
+  const sizes = box.width >= FULL_FROM.width && box.height >= FULL_FROM.height ? SIZES.full : small;
   const width = box.width - 2 * sizes.side;
   const height = Math.max(TARGET, letter === "" ? sizes.letter : sizes.letter * LEADING);
   const top = { x: box.x + sizes.side, y: box.y + sizes.top, width, height };
@@ -63,7 +66,7 @@ export function keyFace(context: Context, key: KeyContent, box: Box, isMarked = 
   const glyph = sign(is === "lease" ? "lease" : "key", sizes.letter, "ink");
   const owner = words(ruler, letter, { size: sizes.letter, weight: 700 }, "ink", { room: width - glyph.width - gap });
   const room = width - row(gap, glyph, owner).width - gap;
-  const name = row(gap, glyph, words(ruler, ownName, OWN_NAME, "ink-2", { room }), owner);
+  const name = row(gap, glyph, words(ruler, ownName, OWN_NAME, "ink-2", { room, isKey: true }), owner);
 
   const remark = remarkOf(context, key, { size: sizes.text }, width - name.width - APART);
   const path = [top.x - 2, top.x + name.width + 4].map((x, i) => ({ x, y: top.y + height * (0.7 - 0.4 * i) }));

@@ -24,7 +24,7 @@ const ALONE_HATCHING: Hatching = { paint: blend("danger", "13%", "paper"), width
 export function laneMark(scene: SceneContent, { look, isAlone }: MemberContent, lane: number): PlateMark {
   const { box } = laneAt(scene.layout, lane);
   const { fill } = tonesOf(scene);
-  const start = box.height / 2;
+  const start = Math.min(box.height / 2, scene.layout.radius + 12);
   const end = Math.min(16, 0.66 * start);
   const radius: Corners = [start, end, end, start];
   if (isAlone) return plate(box, { radius, edge: ALONE_EDGE, hatching: ALONE_HATCHING });

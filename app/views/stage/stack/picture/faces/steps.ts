@@ -1,4 +1,4 @@
-/** A chain's numbered steps on one line. Where their words do not all fit, only the current step has them. */
+/** A chain's numbered steps on one or two rows. Where their words do not all fit, only the current step has them. */
 import type { Chain } from "../../chain.ts";
 import type { StepModel } from "../../step-text.ts";
 import type { Figure, Paint } from "../marks.ts";
@@ -29,25 +29,55 @@ export interface StepsLook {
   readonly words: StepWords;
   /** A current step that is wider takes two lines. */
   readonly room: number;
+  /** The number of steps in the first row. Default: all. */
+  readonly firstRow?: number;
 }
 
 /** In ems. */
 const GAPS = { beforeWords: 0.35, afterWords: 0.65, between: 0.3 };
 const LEADING = 1.45;
+const ROW_GAP = 1;
+/** Steps shrink by at most this much before they take a second row. */
+const SHRINK_MAX = 2;
 
 const numberTypeOf = (size: number): Type => ({ size: Math.max(SIZE_MIN, 0.85 * size), weight: 600 });
 const diameterOf = (size: number): number => 1.5 * numberTypeOf(size).size;
 
-/** The room that the steps need. Any of them may become the current one, so the choice holds while they advance. */
+/** The room that the steps need in one row. Any of them may become the current one, so the choice holds while they advance. */
 export function stepsRoom(ruler: Ruler, steps: readonly Step[], size: number, shown: StepWords): number {
-  const widths = steps.map(({ text }) => ruler.roomFor(text, { size, weight: shown === "all" ? 500 : 700 }));
+  const bold = steps.map(({ text }) => ruler.roomFor(text, { size, weight: 700 }));
   if (shown === "none") return 2 * size * steps.length;
-  if (shown === "current") return Math.max(0, ...widths) + 9 * size;
-  return widths.reduce((sum, width) => sum + width + 3.2 * size, 2 * size);
+  if (shown === "current") return Math.max(0, ...bold) + 9 * size;
+  const plain = steps.map(({ text }) => ruler.widthOf(text, { size }));
+  const frame = diameterOf(size) + (GAPS.beforeWords + GAPS.afterWords + GAPS.between) * size;
+  return plain.reduce(
+    (sum, width) => sum + width + frame,
+    Math.max(0, ...plain.map((width, i) => (bold[i] ?? 0) - width)),
+  );
+}
+
+/** The largest size at which every step has its words, and the length of the first row. Null if there is none. */
+export function wordedSteps(
+  ruler: Ruler,
+  steps: readonly Step[],
+  { size: wished, room }: Pick<StepsLook, "size" | "room">,
+  rows: 1 | 2,
+): Required<Pick<StepsLook, "size" | "words" | "firstRow">> | null {
+  const sizes = Array.from({ length: wished - SIZE_MIN + 1 }, (_, i) => wished - i);
+  const halves = rows === 1 ? [] : [Math.ceil(steps.length / 2), Math.floor(steps.length / 2)];
+  const choices = [
+    ...sizes.slice(0, SHRINK_MAX + 1).map((size) => ({ size, firstRow: steps.length })),
+    ...sizes.flatMap((size) => halves.map((firstRow) => ({ size, firstRow }))),
+  ];
+  const choice = choices.find(({ size, firstRow }) =>
+    [steps.slice(0, firstRow), steps.slice(firstRow)].every((some) => stepsRoom(ruler, some, size, "all") <= room),
+  );
+  return choice === undefined ? null : { ...choice, words: "all" };
 }
 
 export function stepsFace(ruler: Ruler, steps: readonly Step[], look: StepsLook): StepsFace {
-  const { kind, size, room } = look;
+  const { kind, size, room, firstRow = steps.length } = look;
+  const hasTwoRows = firstRow < steps.length;
   const current = steps.find(({ state }) => state !== "done") ?? steps.at(-1);
   const diameter = diameterOf(size);
   const numbersWidth = steps.length * (diameter + GAPS.between * size);
@@ -62,14 +92,17 @@ export function stepsFace(ruler: Ruler, steps: readonly Step[], look: StepsLook)
     return { step, number: numberOf(ruler, i + 1, size, state === "to-come" ? null : hue, ink), said };
   });
   const height = Math.max(
-    look.words === "all" ? LEADING * size : diameter,
+    look.words === "all" && !hasTwoRows ? LEADING * size : diameter,
     ...parts.map(({ said }) => said?.height ?? 0),
   );
   let x = 0;
-  const faces = parts.map(({ step, number, said }): StepFace => {
-    const start = { x, y: height / 2 };
+  let width = 0;
+  const faces = parts.map(({ step, number, said }, i): StepFace => {
+    if (i === firstRow) x = 0;
+    const start = { x, y: height / 2 + (i < firstRow ? 0 : height + ROW_GAP) };
     const { box } = figure(row(GAPS.beforeWords * size, number, said), start);
     x += box.width + (GAPS.between + (said ? GAPS.afterWords : 0)) * size;
+    width = Math.max(width, x - GAPS.between * size);
     return {
       state: step.state,
       text: step.text,
@@ -79,7 +112,7 @@ export function stepsFace(ruler: Ruler, steps: readonly Step[], look: StepsLook)
       words: said && figure(said, { ...start, x: start.x + diameter + GAPS.beforeWords * size }),
     };
   });
-  return { width: Math.max(0, x - GAPS.between * size), height, steps: faces };
+  return { width, height: hasTwoRows ? 2 * height + ROW_GAP : height, steps: faces };
 }
 
 /** @param fill null for a step that is still to come, whose number is hollow */

@@ -1,0 +1,81 @@
+/** Shares the picture's height among its rows. They grow through stages, from the lowest picture to the highest. */
+import { clamp, mix } from "./geometry.ts";
+
+export interface Heights {
+  /** The clients' row, and the store's. */
+  readonly top: number;
+  readonly store: number;
+  /** Between each of those and the lanes. */
+  readonly gutter: number;
+  readonly lane: number;
+  /** A lane and the gap under it. */
+  readonly pitch: number;
+}
+
+export interface Rows {
+  /** The clients stand beside the store. */
+  readonly isSide: boolean;
+  readonly members: number;
+  /** The height of the button under each client's card. */
+  readonly footer?: number;
+  /** Terminals take the cards' places, and a list takes those of the keys. `tall`: they get all that the lanes can spare. */
+  readonly terminals?: "usual" | "tall";
+}
+
+/** The clients' heading. */
+export const HEAD = 34;
+/** The row under the lanes. Above a store, it reaches into the gutter. */
+export const footOf = (isSide: boolean): number => (isSide ? 22 : 14);
+
+/** A disc needs 24 px to be clicked, so at last the gaps between the lanes give way. */
+const CROWDED = { lane: 24, pitch: 25 };
+/** More than any window has. Terminals and the list can use any height. */
+const ENDLESS = 4_000;
+
+const lanesAt = (pitch: number): Pick<Heights, "lane" | "pitch"> => ({
+  pitch,
+  lane: pitch * (pitch >= 50 ? 0.86 : 0.9),
+});
+
+/** The lowest picture that is still easy to use. An embed or a story asks for this much room. */
+export function snugHeights({ isSide, members, footer = 0, terminals }: Rows): Heights {
+  // The buttons for stepping take their room from the lanes, so that an embed keeps its height.
+  const stacked = footer > 0 ? 48 : members > 3 ? 54 : 60;
+  return { top: terminals ? 182 : 72, store: 72, gutter: 40, ...lanesAt(isSide || members > 5 ? 28 : stacked) };
+}
+
+function stagesOf(rows: Rows): readonly [Heights, ...Heights[]] {
+  const { isSide, terminals } = rows;
+  const snug = snugHeights(rows);
+  const lowLanes = { ...snug, ...(isSide ? CROWDED : lanesAt(Math.min(54, snug.pitch))) };
+  const cramped = { ...lowLanes, top: terminals ? 128 : 62, store: 62 };
+  const lowest = isSide ? { ...cramped, top: terminals ? 100 : 62, gutter: 20 } : cramped;
+  const usual = { ...snug, ...lanesAt(Math.max(54, snug.pitch)) };
+  if (terminals === "tall") return [lowest, lowLanes, snug, { ...snug, top: ENDLESS }];
+  if (terminals) {
+    const roomy = { top: 212, store: 102, gutter: 61, ...lanesAt(94.5) };
+    return [lowest, lowLanes, snug, usual, roomy, { ...roomy, top: ENDLESS, store: ENDLESS }];
+  }
+  const roomy = { top: 112, store: 112, gutter: 68, ...lanesAt(108) };
+  return [lowest, lowLanes, snug, usual, roomy, { top: 124, store: 124, gutter: 96, ...lanesAt(176) }];
+}
+
+export function totalOf({ top, store, gutter, lane, pitch }: Heights, { isSide, members, footer = 0 }: Rows): number {
+  return HEAD + top + footer + gutter + pitch * (members - 1) + lane + footOf(isSide) + (isSide ? 0 : gutter + store);
+}
+
+/** The heights between two stages that fill the room, or else those of the nearest stage. */
+export function heightsIn(room: number, rows: Rows): Heights {
+  const stages = stagesOf(rows);
+  const lower = stages.findLast((stage) => totalOf(stage, rows) <= room) ?? stages[0];
+  const upper = stages[stages.lastIndexOf(lower) + 1] ?? lower;
+  const part = clamp((room - totalOf(lower, rows)) / (totalOf(upper, rows) - totalOf(lower, rows) || 1), 0, 1);
+  const of = (name: keyof Heights): number => mix(lower[name], upper[name], part);
+  return {
+    top: of("top"),
+    store: of(rows.isSide ? "top" : "store"),
+    gutter: of("gutter"),
+    lane: of("lane"),
+    pitch: of("pitch"),
+  };
+}
