@@ -4,17 +4,17 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { emptyRunState, type RunState } from "../../../playback/store/run-state.ts";
 import { byId, entryView, etcdMirror, labView, memberView } from "../../../playback/store/testing.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
+import { ScriptedRun } from "../../stage/stack/testing.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import type { LogRow } from "../../stage/log/model.ts";
 import {
-  canHeal,
   commandOfClick,
-  crashLabel,
   followedAfter,
   isPartitionWaiting,
   memberOptions,
   type Offer,
-  pauseLabel,
+  repairLabel,
+  repairsOf,
   stepText,
 } from "./choices.ts";
 import { protectedResource, resourceContent } from "../../stage/stack/picture/resource.ts";
@@ -27,17 +27,13 @@ const CRASH: Offer = { type: "crash", process: N1 };
 const IDLE = emptyRunState("choices");
 
 describe("the fault buttons", () => {
-  it.each<[string, typeof crashLabel, Offer]>([
-    ["Crash the leader", crashLabel, CRASH],
-    ["Crash the leader", crashLabel, null],
-    ["Restart n2", crashLabel, { type: "restart", process: N2 }],
-    ["Pause the holder", pauseLabel, { type: "pause", process: B }],
-    ["Pause the holder", pauseLabel, null],
-    ["Resume B", pauseLabel, { type: "resume", process: B }],
-  ])("read “%s” (%#)", (label, labelOf, offer) => expect(labelOf(offer, "en")).toBe(label));
-
-  it("offer Heal as soon as one link is cut", () => {
-    expect([[], ["n1>n2"]].map((links) => canHeal(etcdMirror({}, { cuts: new Set(links) })))).toEqual([false, true]);
+  it.each([
+    ["at 2", []],
+    ["at 2; cut-one-way n1 n2", ["Heal"]],
+    ["at 2; crash n1; pause n3 A; cut B n2", ["Heal", "Resume A", "Restart n1", "Resume n3"]],
+  ])("after “%s”, the repairs are %j", async (script, labels) => {
+    const { view } = await ScriptedRun.of(`run; ${script}`);
+    expect(repairsOf(view).map((repair) => repairLabel(repair, view, "en"))).toEqual(labels);
   });
 
   it("act on a key press and a first click, but not on further clicks", () => {

@@ -1,5 +1,5 @@
 /** Decides what the whole stack's buttons offer, and what its headers say. */
-import { clientName, type Command, isDown } from "../../../../engine/index.ts";
+import { clientName, type Command } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { RunState } from "../../../playback/store/run-state.ts";
@@ -7,42 +7,43 @@ import { isStepping } from "../../../playback/store/selectors.ts";
 import { confPlaceOf, livenessOf } from "../../../shared/view/facts.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
 import { isAtWrite } from "../../../shared/view/paused-holder.ts";
-import { ACTION_MESSAGES } from "../cluster/action-messages.ts";
 import type { StepNote } from "../debugger/step-note.ts";
-import { commandFor, leaderCrash, targetIn } from "../../stage/faults.ts";
+import { commandFor, targetIn } from "../../stage/faults.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
 import { defaultMember, latestLeader } from "../../stage/stack/member-store.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
 
-/** A fault, or else the repair of an earlier one. Null while there is nobody to apply it to. */
+/** Null while there is nobody to apply it to. */
 export type Offer = Command | null;
 
-/** A member that has been removed from the cluster stays down. */
-export function crashOffer(view: Mirror): Offer {
-  const down = view.memberIds.find((id) => isDown(livenessOf(id)(view)) && confPlaceOf(id)(view) !== "outside");
-  return down === undefined ? leaderCrash(view) : commandFor(targetIn(view, down), "restart");
-}
-
 export function pauseOffer({ lab }: Mirror): Offer {
-  if (lab === null) return null;
+  return commandFor(
+    lab?.clients.find(({ id }) => id === lab.queue[0]?.client),
+    "pause",
+  );
+}
+
+/** What would undo the faults of the moment. Any cut link counts, even in one direction. */
+export function repairsOf(view: Mirror): Command[] {
+  const { lab, cuts, memberIds } = view;
   // A client that is paused just before its write is resumed by the offer that has paused it.
-  const paused = lab.clients.find((client) => client.liveness === "paused" && !isAtWrite(client, lab));
-  const holder = lab.clients.find(({ id }) => id === lab.queue[0]?.client);
-  return commandFor(paused, "resume") ?? commandFor(holder, "pause");
+  const clients = lab?.clients.filter((client) => client.liveness === "paused" && !isAtWrite(client, lab)) ?? [];
+  // A member that has been removed from the cluster stays down.
+  const members = memberIds.filter((id) => livenessOf(id)(view) !== "running" && confPlaceOf(id)(view) !== "outside");
+  const targets = [...clients, ...members.map((id) => targetIn(view, id))];
+  return [
+    ...(cuts.size > 0 ? [{ type: "heal" } as const] : []),
+    ...targets.flatMap((target) => commandFor(target, "restart", "resume") ?? []),
+  ];
 }
 
-/** Any cut link, even in one direction, makes the partition button offer its repair. */
-export const canHeal = ({ cuts }: Mirror): boolean => cuts.size > 0;
-
-export const crashLabel = (offer: Offer, lang: Lang): string =>
-  offer?.type === "restart" ? CONTROL_MESSAGES[lang].restart(offer.process) : ACTION_MESSAGES[lang].crash.leader;
-
-export function pauseLabel(offer: Offer, lang: Lang): string {
-  const { resume, pauseHolder } = CONTROL_MESSAGES[lang];
-  return offer?.type === "resume" ? resume(clientName(offer.process)) : pauseHolder;
+export function repairLabel(repair: Command, { memberIds }: Mirror, lang: Lang): string {
+  const messages = CONTROL_MESSAGES[lang];
+  if (repair.type !== "restart" && repair.type !== "resume") return messages.heal;
+  return messages[repair.type](memberIds.includes(repair.process) ? repair.process : clientName(repair.process));
 }
 
-/** The second half of a double click would undo the first. A key press has no clicks. */
+/** The second half of a double click would hit the next leader, or the next repair. A key press has no clicks. */
 export const commandOfClick = (offer: Offer, clicks: number): Offer => (clicks < 2 ? offer : null);
 
 /** Whether the partition dialog, or a partition that the user has chosen, waits for the engine to start. */
@@ -74,9 +75,3 @@ export function memberOptions(view: Mirror, lang: Lang): { value: string; text: 
 }
 
 export type BarFault = "crash" | "pause" | "partition";
-
-/** The button that is solid: a repair if there is one, and otherwise the crash. */
-export function firstFault(view: Mirror): BarFault {
-  if (canHeal(view)) return "partition";
-  return pauseOffer(view)?.type === "resume" ? "pause" : "crash";
-}

@@ -13,7 +13,8 @@ import {
   memberView,
 } from "../../../playback/store/testing.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
-import { crashOffer, pauseOffer } from "./choices.ts";
+import { leaderCrash } from "../../stage/faults.ts";
+import { pauseOffer, repairsOf } from "./choices.ts";
 import { clientModels } from "../../stage/stack/card-models.ts";
 import { doingText } from "../../stage/stack/next-request.ts";
 import { marksOf } from "../../stage/stack/marks.ts";
@@ -146,16 +147,18 @@ describe("the buttons and the store's header", () => {
   const CRASHED = withMember("n2", { liveness: "crashed" });
   const NO_LEADER = { ...withMember("n1", { role: "follower" }), status: { ...VIEW.status, leader: null } };
 
-  it.each<[string, Mirror, object | null]>([
-    ["a leader", VIEW, { type: "crash", process: N1 }],
-    ["a crashed follower", CRASHED, { type: "restart", process: N2 }],
-    ["a removed member", withMember("n4", { liveness: "crashed" }), { type: "crash", process: N1 }],
-    ["no leader", NO_LEADER, null],
-  ])("the crash button, with %s", (_, view, offer) => expect(crashOffer(view)).toEqual(offer));
+  it.each<[string, Mirror, object | null, object[]]>([
+    ["a leader", VIEW, { type: "crash", process: N1 }, []],
+    ["a crashed follower", CRASHED, { type: "crash", process: N1 }, [{ type: "restart", process: N2 }]],
+    ["a removed member", withMember("n4", { liveness: "crashed" }), { type: "crash", process: N1 }, []],
+    ["no leader", NO_LEADER, null, []],
+  ])("the crash and the repairs, with %s", (_, view, crash, repairs) =>
+    expect([leaderCrash(view), repairsOf(view)]).toEqual([crash, repairs]),
+  );
 
   it.each([
     ["running", "running", { type: "pause", process: B }],
-    ["paused", "running", { type: "resume", process: A }],
+    ["paused", "running", { type: "pause", process: B }],
     ["running", "crashed", null],
   ] as const)("the pause button, if A is %s and the holder B is %s", (a, b, offer) => {
     const clients = [labClientView("c1", { liveness: a }), labClientView("c2", { liveness: b })];

@@ -1,7 +1,8 @@
 /** Decides which controls have a place in the picture's bar, and which are under "More controls". */
 import type { BarFault } from "../choices.ts";
+import type { GuideStage } from "./guide.ts";
 
-export type Tool = BarFault | "guide" | "stepBack" | "stepThrough" | "code";
+export type Tool = BarFault | "stepBack" | "stepThrough" | "code";
 
 export interface ToolNeeds {
   readonly width: number;
@@ -9,35 +10,41 @@ export interface ToolNeeds {
   readonly hasLock: boolean;
   /** The clients are terminals, which have no program to show or step through. */
   readonly hasTerminals?: boolean;
-  /** The fault whose button offers a repair, or else the crash. */
-  readonly first: BarFault;
   readonly isEmbed: boolean;
-  /** The next step towards a lost update is offered. */
-  readonly hasGuide?: boolean;
+  /** The playback controls stand in a row of their own. */
+  readonly hasOwnRow?: boolean;
 }
 
-const ALL_FROM = { playing: 1100, stepping: 1300 };
+const ALL_FROM = { playing: 1240, stepping: 1300 };
+const THREE_FROM = 960;
+const TWO_OFFERS_FROM = 1340;
 
-export function placeTools({
-  width,
-  isStepping,
-  hasLock,
-  hasTerminals,
-  first,
-  isEmbed,
-  hasGuide,
-}: ToolNeeds): Record<"row" | "menu", Tool[]> {
+/** The row does not depend on the moment, so no fault moves a button. */
+export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
+  const { width, isStepping, hasLock, hasTerminals, isEmbed, hasOwnRow } = needs;
   const faults: Tool[] = hasLock ? ["crash", "pause", "partition"] : ["crash", "partition"];
-  const places = isEmbed && width < 800 && width >= 520 ? 1 : 2;
-  if (hasTerminals && places === 1) return { row: [first], menu: faults.filter((one) => one !== first) };
-  if (hasTerminals) return { row: faults, menu: [] };
-  const usual: Tool[] = isStepping ? [...faults, "stepBack", "stepThrough", "code"] : [...faults, "stepThrough"];
-  const isWide = width >= ALL_FROM[isStepping ? "stepping" : "playing"];
-  const urgent: Tool[] = [...(isStepping ? (["stepBack"] as const) : []), first, "crash", "stepThrough"];
-  const kept = [...new Set(urgent)].slice(0, places);
-  const plain = isWide ? usual : usual.filter((one) => kept.includes(one));
-  // The offer is long, so it takes the place of all but the first button and the pause.
-  const beside = usual.filter((one) => one === first || (isWide && one !== "stepThrough" && one !== "partition"));
-  const row: Tool[] = hasGuide ? [...beside, "guide"] : plain;
-  return { row, menu: [...new Set<Tool>([...usual, "code"])].filter((tool) => !row.includes(tool)) };
+  const steps: Tool[] = isStepping ? ["stepBack", "stepThrough", "code"] : ["stepThrough"];
+  const usual = hasTerminals ? faults : [...faults, ...steps];
+  const isWide = hasOwnRow === true || width >= ALL_FROM[isStepping ? "stepping" : "playing"];
+  const isSlim = isEmbed && !isStepping && width < 800 && width >= 520;
+  const urgent: Tool[] = ["crash", isStepping ? "stepBack" : "stepThrough", "pause", "partition"];
+  const kept = urgent.filter((tool) => usual.includes(tool)).slice(0, isSlim ? 1 : width >= THREE_FROM ? 3 : 2);
+  const row = usual.filter((tool) => isWide || kept.includes(tool));
+  const all = new Set<Tool>(hasTerminals ? usual : [...usual, "code"]);
+  return { row, menu: [...all].filter((tool) => !row.includes(tool)) };
+}
+
+/** The next step towards a lost update, or a repair by its place among the repairs. */
+export type MomentOffer = "guide" | number;
+
+/** An invitation to lose an update gives way to a repair, but the later steps of that path come first. */
+export function placeOffers(
+  { width, isStepping, hasOwnRow }: ToolNeeds,
+  repairs: number,
+  guide: GuideStage | null,
+): Record<"row" | "menu", MomentOffer[]> {
+  const all: MomentOffer[] = Array.from({ length: repairs }, (_, place) => place);
+  if (guide !== null) all.splice(guide === "invites" ? 1 : 0, 0, "guide");
+  const places = hasOwnRow === true || (width >= TWO_OFFERS_FROM && !isStepping) ? 2 : 1;
+  return { row: all.slice(0, places), menu: all.slice(places) };
 }

@@ -1,5 +1,5 @@
-/** The bar under the picture: the faults, the playback controls, and a short timeline. */
-import { memo, type ReactNode } from "react";
+/** The bar under the picture: the faults, the playback controls, a short timeline, and what the moment offers. */
+import { memo, type ReactNode, useCallback, useRef } from "react";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useRunState, useStarted, useView } from "../../../../playback/live/use.ts";
 import { awaitsEngine, isStepping } from "../../../../playback/store/selectors.ts";
@@ -8,19 +8,22 @@ import { Notices } from "../../panels/notices.tsx";
 import { hasLock } from "../../../stage/lock/card-model.ts";
 import { flag, rem } from "../../../stage/stack/picture/style.ts";
 import { Transport } from "../../timeline/transport.tsx";
-import { firstFault } from "../choices.ts";
-import { CrashButton, PartitionButton, PauseButton } from "../fault-buttons.tsx";
+import { repairsOf } from "../choices.ts";
+import { CrashButton, PartitionButton, PauseButton, RepairButton } from "../fault-buttons.tsx";
 import { CONTROL_MESSAGES } from "../messages.ts";
 import { More } from "../more.tsx";
 import { CodeButton } from "./code-choice.tsx";
 import { StepBackButton, StepThroughButton } from "../stepping.tsx";
-import { placeTools, type Tool } from "./bar-tools.ts";
+import { type MomentOffer, placeOffers, placeTools, type Tool } from "./bar-tools.ts";
 import css from "./bar.module.css";
-import { hasGuide } from "./guide.ts";
+import { guideStage } from "./guide.ts";
 import { CODE_BESIDE_FROM, type Measures } from "./measures.ts";
 
 const GuideButton = lazyPanel(() => import("./guide-button.tsx"));
 const Bands = lazyPanel(() => import("./bands.tsx"));
+
+const offerButton = (offer: MomentOffer): ReactNode =>
+  offer === "guide" ? <GuideButton key={offer} /> : <RepairButton key={offer} place={offer} />;
 
 /** What the page around the picture adds to the bar, or leaves out. */
 export interface BarParts {
@@ -42,27 +45,35 @@ interface Props extends BarParts {
 
 export const Bar = memo(function Bar(props: Props) {
   const { measures, width, isEmbed = false, canAct = true, transport, hasTimeline = true, branches, more } = props;
-  const { faults } = useMessages(CONTROL_MESSAGES);
+  const { faults, offered } = useMessages(CONTROL_MESSAGES);
   const steps = useRunState(isStepping);
   // Parts that the first picture can do without must not delay the engine's download.
   const isStarting = useRunState(awaitsEngine);
   const started = useStarted() && !isStarting;
-  const first = useView(firstFault);
+  const repairs = useView((view) => repairsOf(view).length);
   const isLock = useView(({ lab }) => lab !== null && hasLock(lab));
-  const { row, menu } = placeTools({
+  const needs = {
     width,
     isStepping: steps,
     hasLock: isLock,
     hasTerminals: useView(({ lab }) => lab === null),
-    first,
     isEmbed,
-    hasGuide: useRunState(hasGuide),
-  });
+    hasOwnRow: measures.kind === "tablet",
+  };
+  const { row, menu } = placeTools(needs);
+  const offers = placeOffers(needs, repairs, useRunState(guideStage));
+  const toolRow = useRef<HTMLDivElement>(null);
+  // An offer vanishes once it is taken, and the focus would be lost with it.
+  const keepFocus = useCallback(
+    (group: HTMLElement) => () => {
+      if (group.contains(document.activeElement)) toolRow.current?.querySelector("button")?.focus();
+    },
+    [],
+  );
   const tools: Record<Tool, ReactNode> = {
-    crash: <CrashButton key="crash" />,
+    crash: <CrashButton key="crash" isPrimary={repairs === 0} />,
     pause: <PauseButton key="pause" />,
     partition: <PartitionButton key="partition" />,
-    guide: <GuideButton key="guide" />,
     stepBack: <StepBackButton key="back" />,
     stepThrough: <StepThroughButton key="step" />,
     code: <CodeButton key="code" byDefault={steps && width >= CODE_BESIDE_FROM} />,
@@ -77,9 +88,10 @@ export const Bar = memo(function Bar(props: Props) {
     >
       <Notices />
       {(canAct || more) && (
-        <div className={css["tools"]} role="group" aria-label={faults}>
+        <div ref={toolRow} className={css["tools"]} role="group" aria-label={faults}>
           {canAct && row.map((tool) => tools[tool])}
           <More>
+            {canAct && offers.menu.map(offerButton)}
             {canAct && menu.map((tool) => tools[tool])}
             {more}
           </More>
@@ -89,6 +101,11 @@ export const Bar = memo(function Bar(props: Props) {
         {transport ?? <Transport isStacked />}
         {hasTimeline && started && <Bands />}
         <div className={css["branches"]}>{started && branches}</div>
+        {canAct && offers.row.length > 0 && (
+          <div ref={keepFocus} className={css["tools"]} role="group" aria-label={offered} data-offers="">
+            {offers.row.map(offerButton)}
+          </div>
+        )}
       </div>
     </div>
   );

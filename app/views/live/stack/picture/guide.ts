@@ -14,11 +14,13 @@ export function guideStepIn(state: RunState): StaleWriteStep | null {
   return staleWriteStep(lab, writes && lab.clients.length > 1 && lab.held.some(({ leases }) => leases !== undefined));
 }
 
+export type GuideStage = "invites" | "continues";
+
 /** The bar invites nobody before the first two believers, and only the counter's card has the finer points. */
-export function hasGuide(state: RunState): boolean {
+export function guideStage(state: RunState): GuideStage | null {
   const step = isStepping(state) ? null : guideStepIn(state);
   const { lab } = shownView(state);
-  if (step?.is === "pause") return lab !== null && lab.overlaps.length > 0;
-  if (step?.is === "stale") return step.write.token !== null && lab?.resource?.fenced === false;
-  return step?.is === "wait" || step?.is === "resume" || step?.is === "unseen";
+  if (step?.is === "pause") return lab !== null && lab.overlaps.length > 0 ? "invites" : null;
+  if (step?.is === "stale") return step.write.token !== null && lab?.resource?.fenced === false ? "invites" : null;
+  return step?.is === "wait" || step?.is === "resume" || step?.is === "unseen" ? "continues" : null;
 }

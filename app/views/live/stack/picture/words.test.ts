@@ -7,7 +7,7 @@ import { localStepsOf } from "../../../stage/stack/next-request.ts";
 import { stackModel } from "../../../stage/stack/stack-model.ts";
 import { ScriptedRun } from "../../../stage/stack/testing.ts";
 import { bandsOf } from "./band-model.ts";
-import { placeTools } from "./bar-tools.ts";
+import { placeOffers, placeTools } from "./bar-tools.ts";
 import { followedText } from "./followed-text.ts";
 import { stepNews } from "./step-news.ts";
 
@@ -103,12 +103,23 @@ it("a band splits while a stale belief stands beside a true one", async () => {
 it.each([
   [{ width: 1366 }, "crash pause partition stepThrough", "code"],
   [{ width: 1366, isStepping: true }, "crash pause partition stepBack stepThrough code", ""],
-  [{ width: 1200, isStepping: true }, "crash stepBack", "pause partition stepThrough code"],
+  [{ width: 1200, isStepping: true }, "crash pause stepBack", "partition stepThrough code"],
   [{ width: 360 }, "crash stepThrough", "pause partition code"],
-  [{ width: 360, first: "partition" }, "crash partition", "pause stepThrough code"],
+  [{ width: 1024 }, "crash pause stepThrough", "partition code"],
   [{ width: 688, isEmbed: true }, "crash", "pause partition stepThrough code"],
-  [{ width: 688, isEmbed: true, first: "pause" }, "pause", "crash partition stepThrough code"],
+  [{ width: 820, hasOwnRow: true }, "crash pause partition stepThrough", "code"],
 ] as const)("the bar of %j has %s", (needs, row, menu) => {
-  const placed = placeTools({ isStepping: false, hasLock: true, first: "crash", isEmbed: false, ...needs });
+  const placed = placeTools({ isStepping: false, hasLock: true, isEmbed: false, ...needs });
   expect([placed.row.join(" "), placed.menu.join(" ")]).toEqual([row, menu]);
+});
+
+it.each([
+  [1440, 2, "invites", [0, "guide"], [1]],
+  [360, 1, "invites", [0], ["guide"]],
+  [360, 1, "continues", ["guide"], [0]],
+] as const)("at %i px, with %i repairs and a guide that %s, the bar offers %j", (width, repairs, guide, row, menu) => {
+  expect(placeOffers({ width, isStepping: false, hasLock: true, isEmbed: false }, repairs, guide)).toEqual({
+    row,
+    menu,
+  });
 });
