@@ -12,7 +12,7 @@ export const STATES = {
   election: "run; at 2; crash n1; until votes",
   expiry: "run; at 2; pause A; at 8; until wakes",
   update: "run; at 6.077",
-  keyless: "run; at 0.135",
+  keyless: "run; at 0.145",
   "all-down": "run; at 2; crash n1 n2 n3; at 2.5",
   believers: "run; at 2; pause A; at 9.2",
   partition: "run; at 5.5; split n1 A; at 6.75",

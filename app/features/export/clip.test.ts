@@ -91,13 +91,13 @@ describe("an image", () => {
 describe("the whole stack", () => {
   it.each([
     [0.8, "wide", "|n1|term 1|leader|n2|term 1|follower|"],
-    [0.8, "wide", "|A|token 2|I have the lock.|"],
+    [0.8, "wide", "|A|I have the lock.|"],
     [0.8, "wide", "|grant|1|A|put|A|grant|C|put|C|grant|B|put|B|Raft|"],
     [0.8, "wide", "|A|revision 2|lease|2.3 s|"],
     [0.05, "wide", "|no-op|"],
     [4.6, "wide", "|A|token 2|paused|I have the lock.|No. It expired"],
     [4.6, "wide", "|no leader|"],
-    [0.8, "narrow", "|A|token 2|I have the lock.|"],
+    [0.8, "narrow", "|A|I have the lock.|"],
   ] as const)("at %s s, %s, says %s", (seconds, frame, expected) => {
     expect(textsAt(stillOf(lock), seconds, FRAMES[frame])).toContain(expected);
   });

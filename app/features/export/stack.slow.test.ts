@@ -16,6 +16,7 @@ import { hopsOf } from "../../views/stage/stack/hops.ts";
 import { cardContents } from "../../views/stage/stack/picture/card-content.ts";
 import { logContents } from "../../views/stage/stack/picture/cell-content.ts";
 import { memberContents } from "../../views/stage/stack/picture/member-content.ts";
+import { fencingMatters } from "../../views/stage/stack/picture/resource.ts";
 import { stackModel } from "../../views/stage/stack/stack-model.ts";
 import { describeStack, playTranscript, ScriptedRun, TRANSCRIPTS } from "../../views/stage/stack/testing.ts";
 import { framesOf, imageAt, lacksHops, plainClip, STILL_SECONDS } from "./clip.ts";
@@ -74,15 +75,15 @@ it.each(TRANSCRIPTS)("$name", async ({ text }) => {
     expect(wordsIn(svg)).toContain(title.replaceAll(/\s/g, " "));
     expect(wordsIn(svg)).toContain(detail.slice(0, 40).replaceAll(/\s/g, " "));
     for (const { name, says, token } of view.lab && cards.length <= 3
-      ? cardContents(view, view.lab, cards, lang)
+      ? cardContents(view, view.lab, cards, lang, fencingMatters(view.lab, false))
       : []) {
       // Only the sentence about an old key is too long for a card.
       expect(partOf(svg, "card", name)).toContain(says[0]!.replace(/^I’m waiting for (?=.*old key)/, ""));
       expect(partOf(svg, "card", name)).toContain(token ?? "");
     }
     // A narrow card has no room for its revision.
-    for (const { revision } of Math.max(cards.length, keys.length) <= 3 ? keys : [])
-      expect(wordsIn(svg)).toMatch(new RegExp(`rev(ision)? ${revision}`));
+    for (const { revision, isOrphan } of Math.max(cards.length, keys.length) <= 3 ? keys : [])
+      expect(wordsIn(svg)).toMatch(isOrphan ? /orphaned|old|已遗弃/ : new RegExp(`rev(ision)? ${revision}`));
     expect(view.lab === null || svg.includes("data-key=")).toBe(view.lab === null || keys.length > 0);
     const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
     // The counter's card covers the logs.
@@ -90,7 +91,7 @@ it.each(TRANSCRIPTS)("$name", async ({ text }) => {
       for (const { verb, name } of cells)
         expect(partOf(svg, "log", id)).toMatch(new RegExp(`(${verb.join("|")}) ${name}`));
     const narrow = imageAt(clip, at, { lang, theme: "dark" }, NARROW);
-    expect(narrow.match(/data-member=/g) ?? []).toHaveLength(narrow.includes("data-incident") ? 0 : view.members.size);
+    expect(narrow.match(/data-member=/g) ?? []).toHaveLength(view.members.size);
     return page;
   });
 });

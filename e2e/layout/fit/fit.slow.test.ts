@@ -7,6 +7,7 @@ import { placeIn } from "../../../app/pages/home/still/room.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
 import { headlineFace } from "../../../app/views/live/stack/picture/headline-face.ts";
 import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
+import { incidentFace } from "../../../app/views/stage/stack/picture/faces/incident.ts";
 import { tokenFaces } from "../../../app/views/stage/stack/picture/faces/token.ts";
 import { glyphAt, type Mark, plate, type TextMark } from "../../../app/views/stage/stack/picture/marks.ts";
 import { PICTURE_MESSAGES } from "../../../app/views/stage/stack/picture/messages.ts";
@@ -22,7 +23,7 @@ await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 
 /** Laptops, tablets, embeds and phones. A 1080p slide has a larger root font, and is laid out like the last one. */
 const WINDOWS =
-  "1920x1080 1440x800 1366x650 1280x720 1024x768 1024x650 820x1180 768x1024 844x390 720x400 760x640 688x640 640x640 400x800 360x720 980x590"
+  "1920x1080 1440x800 1366x650 1280x720 1024x768 1024x650 820x1180 768x1024 844x390 720x400 683x512 760x640 688x640 640x640 400x800 360x720 980x590"
     .split(" ")
     .map((name) => {
       const [width, height] = name.split("x").map(Number);
@@ -41,7 +42,10 @@ const isWritten = ({ scene: { view } }: Picture) => {
 
 function pictureDefects(view: Mirror, setting: Setting, ruler = setting.ruler): string[] {
   const picture = pictureOf(view, setting);
-  return fitDefects(marksIn(stillFaces(picture)), picture.scene.layout, ruler, isWritten(picture));
+  const { scene, incident } = picture;
+  // On a live page, the counter's card also has a button.
+  const faces = incident ? [scene.faces, incidentFace(scene, incident, setting.hasControls)] : stillFaces(picture);
+  return fitDefects(marksIn(faces), picture.scene.layout, ruler, isWritten(picture));
 }
 
 function headlineDefects(view: Mirror, setting: Setting, { measures }: (typeof WINDOWS)[number]): string[] {

@@ -28,6 +28,7 @@ export function shownIn(view: Mirror): Shown {
   const { model } = scene;
   return {
     ...scene,
+    keys: scene.keys.filter(({ is }) => is === "key"),
     title: text.title,
     detail: text.detail,
     isReason: text.isReason === true,

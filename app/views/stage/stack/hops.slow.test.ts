@@ -115,6 +115,8 @@ function isSupported(
         const { events = [] } = (frame?.body ?? {}) as { events?: { kv: { modRevision: number } }[] };
         return applied?.type === "etcd-applied" && events.some(({ kv }) => kv.modRevision === applied.revision);
       }
+      case "update":
+        return frame?.type === "resource-write" && Object(frame).value === Object(cause).value;
       case "forward":
         return message?.type === "ForwardProposal";
       case "index-request":

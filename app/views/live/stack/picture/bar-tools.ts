@@ -1,4 +1,5 @@
 /** Decides which controls have a place in the picture's bar, and which are under "More controls". */
+import { PHONE_BELOW } from "../../../stage/stack/picture/layout.ts";
 import type { BarFault } from "../choices.ts";
 import type { GuideStage } from "./guide.ts";
 
@@ -16,8 +17,12 @@ export interface ToolNeeds {
 }
 
 const ALL_FROM = { playing: 1240, stepping: 1300 };
+const TWO_FROM = { page: 700, embed: 800 };
 const THREE_FROM = 960;
-const TWO_OFFERS_FROM = 1340;
+const TWO_OFFERS_FROM = 1400;
+
+/** Below this width, the bar has smaller buttons, and an offer takes the place of the list of branches. */
+export const AMPLE_FROM = ALL_FROM.playing;
 
 /** The row does not depend on the moment, so no fault moves a button. */
 export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
@@ -26,7 +31,7 @@ export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
   const steps: Tool[] = isStepping ? ["stepBack", "stepThrough", "code"] : ["stepThrough"];
   const usual = hasTerminals ? faults : [...faults, ...steps];
   const isWide = hasOwnRow === true || width >= ALL_FROM[isStepping ? "stepping" : "playing"];
-  const isSlim = isEmbed && !isStepping && width < 800 && width >= 520;
+  const isSlim = !isStepping && width >= PHONE_BELOW && width < (isEmbed ? TWO_FROM.embed : TWO_FROM.page);
   const urgent: Tool[] = ["crash", isStepping ? "stepBack" : "stepThrough", "pause", "partition"];
   const kept = urgent.filter((tool) => usual.includes(tool)).slice(0, isSlim ? 1 : width >= THREE_FROM ? 3 : 2);
   const row = usual.filter((tool) => isWide || kept.includes(tool));

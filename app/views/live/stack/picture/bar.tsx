@@ -14,7 +14,7 @@ import { CONTROL_MESSAGES } from "../messages.ts";
 import { More } from "../more.tsx";
 import { CodeButton } from "./code-choice.tsx";
 import { StepBackButton, StepThroughButton } from "../stepping.tsx";
-import { type MomentOffer, placeOffers, placeTools, type Tool } from "./bar-tools.ts";
+import { AMPLE_FROM, type MomentOffer, placeOffers, placeTools, type Tool } from "./bar-tools.ts";
 import css from "./bar.module.css";
 import { guideStage } from "./guide.ts";
 import { CODE_BESIDE_FROM, type Measures } from "./measures.ts";
@@ -62,6 +62,9 @@ export const Bar = memo(function Bar(props: Props) {
   };
   const { row, menu } = placeTools(needs);
   const offers = placeOffers(needs, repairs, useRunState(guideStage));
+  const isTight = width < AMPLE_FROM;
+  const hasOffers = canAct && offers.row.length > 0;
+  const isCrowded = isTight && hasOffers;
   const toolRow = useRef<HTMLDivElement>(null);
   // An offer vanishes once it is taken, and the focus would be lost with it.
   const keepFocus = useCallback(
@@ -84,6 +87,7 @@ export const Bar = memo(function Bar(props: Props) {
       style={{ minHeight: canAct ? rem(measures.bar) : undefined }}
       data-kind={measures.kind}
       data-stepping={flag(steps)}
+      data-tight={flag(isTight)}
       data-control=""
     >
       <Notices />
@@ -93,6 +97,7 @@ export const Bar = memo(function Bar(props: Props) {
           <More>
             {canAct && offers.menu.map(offerButton)}
             {canAct && menu.map((tool) => tools[tool])}
+            {isCrowded && branches}
             {more}
           </More>
         </div>
@@ -100,8 +105,8 @@ export const Bar = memo(function Bar(props: Props) {
       <div className={css["time"]}>
         {transport ?? <Transport isStacked />}
         {hasTimeline && started && <Bands />}
-        <div className={css["branches"]}>{started && branches}</div>
-        {canAct && offers.row.length > 0 && (
+        <div className={css["branches"]}>{started && !isCrowded && branches}</div>
+        {hasOffers && (
           <div ref={keepFocus} className={css["tools"]} role="group" aria-label={offered} data-offers="">
             {offers.row.map(offerButton)}
           </div>

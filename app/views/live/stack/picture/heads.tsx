@@ -46,7 +46,8 @@ export function ClientsMenus({ scene: { view, head, language } }: { readonly sce
   const write = resource?.writes.findLast(({ fate }) => fate !== "accepted");
   const chip = (
     <>
-      <b>{name}</b>{" "}
+      <b>{name}</b>
+      {write ? " · " : " "}
       {write ? (
         <button type="button" title={messages.showCard} onClick={() => chooseCard(write, true, view)}>
           {state}

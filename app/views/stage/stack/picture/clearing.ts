@@ -4,8 +4,10 @@ import { type Box, clamp, distance, type Point } from "./geometry.ts";
 import type { Room } from "./layout.ts";
 
 /** A search that has tried this many places is far from where it began. */
-const TRIES_MAX = 200;
+const TRIES_MAX = 600;
 const GAP = 1;
+/** Places that are nearer to each other than this count as one. */
+const GRAIN = 2;
 
 /** The boxes of the texts and signs of some faces. */
 export function inkIn(faces: unknown): Box[] {
@@ -43,7 +45,7 @@ export function clearSpot(wanted: Point, size: Room, obstacles: readonly Box[], 
       { ...point, y: box.y + box.height + size.height / 2 + GAP },
     ];
     for (const side of sides.map((one) => inside(one, size, room))) {
-      const name = `${Math.round(side.x)} ${Math.round(side.y)}`;
+      const name = `${Math.round(side.x / GRAIN)} ${Math.round(side.y / GRAIN)}`;
       if (!seen.has(name)) untried.push(side);
       seen.add(name);
     }

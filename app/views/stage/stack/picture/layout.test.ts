@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { rngFor } from "../../../../../engine/base/rng.ts";
 import { along, type Box, centreOf, distance, endOf, nearestOn, type Path, type Point } from "./geometry.ts";
 import { type Layout, layoutOf } from "./layout.ts";
-import { applyOf, copyOf, linkOf, wireOf } from "./routes.ts";
+import { squareAt } from "./marks.ts";
+import { applyOf, copyOf, coverOf, linkOf, wireOf } from "./routes.ts";
 
 const SLACK = 0.01;
 
@@ -60,11 +61,29 @@ it("no two boxes overlap, none is outside, and each is large enough to use", () 
 
 it("the picture is higher than its room only at its least height", () => {
   for (const { name, room, layout, counts } of layouts(300)) {
-    const lowest = layout.isSide && counts.members === 9 ? 25 : 28;
-    const pitches = layout.footer > 0 ? [lowest, 48] : [lowest, 54, 60];
-    const isLeast =
-      layout.cards[0]!.height - layout.footer === (counts.terminals ? 182 : 72) && pitches.includes(layout.stair.y);
+    const top = counts.terminals ? (layout.isSide ? 100 : 128) : 62;
+    const pitches = layout.isSide ? [25] : [28, layout.footer > 0 ? 48 : 54];
+    const isLeast = layout.cards[0]!.height - layout.footer === top && pitches.includes(layout.stair.y);
     expect(layout.height <= room.height + 1 || isLeast, name).toBe(true);
+  }
+});
+
+it("from a window of 768 px, every log has three entries", () => {
+  const wide = [...layouts(600)].filter(({ room }) => room.width >= 736);
+  expect(Math.min(...wide.map(({ layout }) => layout.log.columns))).toBe(3);
+});
+
+it("a tablet's picture fills its height", () => {
+  expect(layoutOf({ width: 788, height: 935 }, { members: 3, clients: 3, keys: 3 }).height).toBe(935);
+});
+
+it("the counter's card covers no member", () => {
+  for (const { name, layout } of layouts(300)) {
+    const members = layout.lanes.flatMap(({ disc, slot }) => [squareAt(disc, 2 * layout.radius), slot]);
+    expect(
+      members.filter((box) => overlap(box, coverOf(layout).box)),
+      name,
+    ).toEqual([]);
   }
 });
 

@@ -1,6 +1,17 @@
 /** The lines between the layout's boxes. Members are given by their lanes, and keys by their places. */
 import { present } from "../../../../../engine/index.ts";
-import { along, type Box, centreOf, clamp, distance, type Path, type Point, rounded, upright } from "./geometry.ts";
+import {
+  along,
+  type Box,
+  centreOf,
+  clamp,
+  distance,
+  mix,
+  type Path,
+  type Point,
+  rounded,
+  upright,
+} from "./geometry.ts";
 import type { LaneLayout, Layout } from "./layout.ts";
 
 export interface Route {
@@ -83,6 +94,9 @@ export function copyOf(layout: Layout, from: number, to: number, column: number,
   return { path: rounded(corners, 9), breakAt: { x: out.x, y: breakAt.y } };
 }
 
+/** A gap between the logs and the store that is lower than this has room only for a curve. */
+const LEVELS_FROM = 54;
+
 /**
  * From a member's cell to a key's place, around the other members' cells.
  * @param isBeside it runs beside the usual line, because an expiry takes this way in both directions
@@ -99,13 +113,21 @@ export function applyOf(layout: Layout, lane: number, column: number, place: num
   const end = isSide
     ? { x: key.x + key.width * (isBeside ? 0.2 : 0.5), y: key.y + key.height + 2 }
     : { x: key.x + key.width - (isBeside ? 50 : 20), y: key.y - 28 };
-  if (lane === outer) return [start, ...upright({ x: start.x, y: edgeY }, end)];
+  const onwardFrom = (x: number): Path => {
+    const from = { x, y: edgeY };
+    if (!isSide && end.y - edgeY < LEVELS_FROM) return upright(from, end);
+    // The two lines cross the gutter at different levels, chosen so that they do not meet.
+    const turnsFirst = x > end.x ? isBeside : !isBeside;
+    const y = mix(edgeY + (isSide ? 0 : layout.heads.raft.height), end.y, turnsFirst ? 0.25 : 0.58);
+    return rounded([from, { x, y }, { x: end.x, y }, end], 12);
+  };
+  if (lane === outer) return [start, ...onwardFrom(start.x)];
   // The copies run on the column's right.
   const x = cell.x - (log.pitch - cell.width) / 2;
   const gapY = start.y + (isSide ? -stair.y : stair.y) / 2;
   const inner = cell.x + cell.width / 5;
   const corners = [start, { x: inner, y: start.y }, { x: inner, y: gapY }, { x, y: gapY }, { x, y: edgeY }];
-  return [...rounded(corners, 7), ...upright({ x, y: edgeY }, end)];
+  return [...rounded(corners, 7), ...onwardFrom(x)];
 }
 
 /** The place of a count of copies or votes: after the last cell of a log. */

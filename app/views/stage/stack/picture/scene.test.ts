@@ -5,9 +5,11 @@ import { ALL_SYSTEMS } from "../../../../../engine/scenario/systems.ts";
 import { languageOf, loadLang } from "../../../../i18n/language.ts";
 import { specOf } from "../../../../playback/live/open-url.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../../shared/view/mirror.ts";
+import { connectedMembers, lostMember } from "../connections.ts";
 import { hopOf, hopsOf } from "../hops.ts";
 import { stackModel } from "../stack-model.ts";
 import { ScriptedRun } from "../testing.ts";
+import { marksIn } from "./face-tree.ts";
 import { bracketFace } from "./faces/bracket.ts";
 import { type Box, centreOf, distance, endOf, type Point } from "./geometry.ts";
 import { routeOf } from "./hop-routes.ts";
@@ -29,7 +31,7 @@ const FIVE = "run servers=5 clients=5";
 function sceneIn(view: Mirror, room = WIDE, pointed: string | null = null): Scene {
   const language = languageOf("en");
   const model = stackModel(view, language)!;
-  const layout = layoutOf(room, countsOf(view, view.lab!));
+  const layout = layoutOf(room, countsOf(view, view.lab!, model.chain));
   const options = { chain: model.chain, hops: hopsOf(view), pointed: pointed as ProcessId };
   return sceneOf({ view, model, layout, language, ruler }, view.lab!, options);
 }
@@ -73,10 +75,15 @@ describe("members and links", () => {
   );
 
   it("a wire moves with its client's connection, which only renewals use", async () => {
-    const wires = async (script: string) => (await sceneAfter(script)).wires.map(({ id }) => id);
+    const wires = async (script: string) =>
+      (await sceneAfter(script)).wires.map(({ id, look }) => (look === "wire" ? id : `${id} ${look}`));
     expect(await wires("run; at 0.9")).toEqual(["c1 n1", "c2 n2", "c3 n3"]);
-    expect(await wires("run; at 0.9; crash n1 B")).toEqual(["c3 n3"]);
-    expect(await wires("run; at 0.9; crash n1; at 5.5")).toEqual([expect.stringMatching(/c1 n[23]/), "c2 n2", "c3 n3"]);
+    expect(await wires("run; at 0.9; crash n1 B")).toEqual(["c1 n1 broken", "c2 n2 broken", "c3 n3"]);
+    expect(await wires("run; at 0.9; crash n1; at 5.5")).toEqual([
+      expect.stringMatching(/c1 n[23]$/),
+      "c2 n2",
+      "c3 n3",
+    ]);
   });
 
   it("a deposed leader is alone with its stuck entry, and so is its client", async () => {
@@ -156,6 +163,81 @@ describe("cards, keys and cells", () => {
   });
 });
 
+const textsOf = (faces: unknown) =>
+  marksIn(faces)
+    .flatMap((mark) => (mark.is === "text" ? mark.lines.join("") : []))
+    .join("|");
+
+describe("what is missing", () => {
+  const places = ({ keys }: Scene) => keys.map(({ is, letter, isOrphan }) => `${isOrphan ? "orphan" : is} ${letter}`);
+
+  it.each([
+    ["a handover", "at 6; until wakes", ["deleted A", "key B", "key C"], 1],
+    ["an expiry", "at 2; pause A; at 8; until wakes", ["deleted A", "key B", "key C"], 1],
+    ["the end of the trail", "at 6.4", ["key B", "key C"], 0],
+    ["a grant", "at 0.145", ["key A", "lease B"], 0],
+    ["a lost quorum", "at 0.5; crash n1 n2; at 12.5; restart n1; at 15", ["orphan A", "key B", "key C", "key A"], 0],
+  ])("the store after %s", async (_, script, expected, bay) => {
+    const scene = await sceneAfter(`run; ${script}`, { width: 944, height: 500 });
+    expect(places(scene)).toEqual(expected);
+    expect(scene.faces.store?.bay?.box).toEqual(scene.layout.keys[bay]);
+  });
+
+  it("a long queue keeps the deleted key and the holder in sight, and counts the rest", async () => {
+    const scene = await sceneAfter("run clients=8; at 6; until wakes", PHONE);
+    expect([places(scene), scene.faces.store?.more?.count]).toEqual([["deleted A", "key B"], 6]);
+  });
+
+  it("each card names the member that it has lost", async () => {
+    const { faces } = await sceneAfter("run; at 2; crash n1 n2 n3; at 2.5");
+    expect(textsOf(faces.clients?.cards)).toMatch(/lost.*n1.*lost.*n2.*lost.*n3/);
+  });
+
+  it("a wire stays cut after its client has given up on it", async () => {
+    const { wires } = await sceneAfter("run; at 1; cut C n1 n2 n3; at 40");
+    expect(wires.filter(({ id }) => id.startsWith("c3")).map(({ look }) => look)).toContain("cut");
+  });
+
+  it("every watch has a wire to its member, and a terminal's ends with its command", async () => {
+    const scripted = await ScriptedRun.of("run etcd; at 5; type get a; at 6");
+    expect([connectedMembers(scripted.view, "c1" as ProcessId), lostMember(scripted.view, "c1" as ProcessId)]).toEqual([
+      [],
+      undefined,
+    ]);
+    for (const line of ["type watch a", "at 7", "crash n2", "at 15"]) await scripted.do(line);
+    const watches = [...scripted.view.etcd!.watches.values()].filter(({ state }) => state !== "cancelled");
+    expect(watches.map(({ client }) => client).sort()).toEqual(["api-1", "c1", "proxy"]);
+    for (const { client, member } of watches) expect(connectedMembers(scripted.view, client)).toContain(member);
+  });
+});
+
+describe("what the lock protects", () => {
+  it.each([
+    ["run; at 1", false],
+    ["run; at 2; pause A; at 7", false],
+    ["run; at 2; pause A; at 9.2", true],
+    ["run fenced=on; at 1", true],
+  ])("“%s” speaks of fencing: %s", async (script, speaks) => {
+    const said = textsOf((await sceneAfter(script)).faces.clients);
+    expect([said.includes("shared counter 0"), /token/.test(said), /fenc/.test(said)]).toEqual([true, speaks, speaks]);
+  });
+
+  it("two believers show both tokens at every width", async () => {
+    const { view } = await ScriptedRun.of("run; at 38; pause A; at 46");
+    const tokens = view.lab!.clients.flatMap(({ believes, token }) => (believes ? token : []));
+    expect(tokens.map((token) => token?.length)).toEqual([2, 2]);
+    for (let width = 296; width < 1400; width += 23) {
+      const said = textsOf(sceneIn(view, { width, height: 480 }).faces.clients?.cards);
+      expect(said.match(/(?<=token |#)\d+/g), `${width} px`).toEqual(tokens);
+    }
+  });
+
+  it("the holder's write travels before the counter changes", async () => {
+    const scene = await sceneAfter("run; at 6.077");
+    expect([tokenContents(scene)[0]?.text, scene.head?.chip?.name]).toEqual(["A writes 1", "shared counter 0"]);
+  });
+});
+
 describe("what travels", () => {
   const isIn = ({ x, y }: Point, box: Box, slack: number) =>
     x >= box.x - slack && x <= box.x + box.width + slack && y >= box.y - slack && y <= box.y + box.height + slack;
@@ -197,7 +279,8 @@ describe("what travels", () => {
         if (stop !== undefined || to.is === "store") continue;
         const lane = layout.lanes[view.memberIds.indexOf(to.id)];
         const card = layout.cards[scene.cards.findIndex(({ id }) => id === to.id)];
-        const target = to.is === "client" ? card : to.is === "cell" ? lane?.cells[to.index - first] : lane?.box;
+        const outside = to.is === "resource" ? scene.head?.chip?.box : card;
+        const target = lane === undefined ? outside : to.is === "cell" ? lane?.cells[to.index - first] : lane?.box;
         expect(isIn(endOf(token.path), target!, 1), `${kind} at ${view.at}`).toBe(true);
         kinds.add(kind);
       }

@@ -1,5 +1,5 @@
 /** What travels: a token for each hop, with its words and its way. */
-import type { Leg, Micros } from "../../../../../engine/index.ts";
+import { clientName, type Leg, type Micros, present } from "../../../../../engine/index.ts";
 import { livenessOf } from "../../../../shared/view/facts.ts";
 import { keyName } from "../entry-text.ts";
 import { type Hop, legsOf } from "../hops.ts";
@@ -84,9 +84,9 @@ function wordsOf(scene: SceneContent, hop: Hop): Words {
       if (view.lab === null) return { look: "cause", glyph: null, text: messages.answer };
       return { look: "cause", glyph: "key", text: store.form === "queue" && isFirstInQueue ? messages.youAre : "" };
     case "update": {
-      const cause = legs[0]?.cause;
+      const { cause, from } = present(legs[0], "a hop has a leg");
       const value = cause?.is === "update" && view.lab?.resource?.counter ? cause.value : "";
-      return { look: "cause", glyph: null, text: `${messages.update} ${value}`.trim() };
+      return { look: "cause", glyph: null, text: messages.update(clientName(from), value).trim() };
     }
     case "unblock":
       return { look: "cause", glyph: null, text: said(messages.unblock) };

@@ -37,7 +37,7 @@ export function clientsHead(moment: Moment, options: SceneOptions, showsFencing:
   const room = rest.width - Math.min(lockMenu.width, LOCK_WIDTH_MIN) - HEADING_GAP - 2 * CHIP.padding - arrow;
   const stateRoom = room - ruler.roomFor(names.at(-1) ?? "", NAME) - CHIP.gap;
   const state = news ?? (showsFencing ? ruler.fit([fencing, ""], REMARK, stateRoom) : "");
-  const statePiece = words(ruler, state, REMARK, isDamaged ? "danger-ink" : "ink-2");
+  const statePiece = words(ruler, news === null ? state : `· ${state}`, REMARK, isDamaged ? "danger-ink" : "ink-2");
   const name = ruler.fit(names, NAME, room - statePiece.width);
   const piece = badge(row(CHIP.gap, words(ruler, name, NAME, "ink"), statePiece), {
     height: rest.height,

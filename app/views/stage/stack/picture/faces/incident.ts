@@ -22,6 +22,7 @@ export interface IncidentFace extends Face {
 }
 
 const WIDE_FROM = 560;
+const LARGE_ROWS_FROM = 100;
 const PADDING = {
   wide: { top: 11.6, right: 34, bottom: 14, left: 10 },
   narrow: { top: 6.8, right: 10, bottom: 5, left: 10 },
@@ -46,7 +47,7 @@ export function incidentFace(scene: SceneContent, incident: Incident, hasOffer =
   const taken = isWide ? { x: HEADER.width + HEADER.gap, y: 0 } : { x: 0, y: HEADER.height };
   const list = { x: inner.x + taken.x, y: inner.y + taken.y, width: inner.width - taken.x };
   const listHeight = inner.height - taken.y - (hasOffer ? OFFER_HEIGHT : 0);
-  const size = isWide ? 17 : 14;
+  const size = isWide && listHeight >= LARGE_ROWS_FROM ? 17 : 14;
   const height = Math.min(1.55 * size, listHeight / rows.length);
   const gap = (listHeight - rows.length * height) / (rows.length + 1);
   return {

@@ -127,12 +127,14 @@ export function footFace(scene: SceneContent): FootFace {
   const hasLogs = scene.cover === null;
   const hasOlder =
     hasLogs && hasControls && [...view.members.values()].some(({ lastIndex }) => lastIndex > log.columns);
-  const older = { x: Math.min(log.x, legendX) - 10, y };
+  const helpX = rest.x + about.width + (about.width && HEADING_GAP);
+  const older = { x: Math.max(helpX + (help?.width ?? 0) + OLDER.side / 2, Math.min(log.x, legendX) - 10), y };
   return {
     marks: scene.isRaftCovered ? [] : [...marks, ...placeIn(about, rest, "start")],
+    // On its way to a store below, a trail would cross the legend.
     legend: { marks: hasLogs && (isSide || scene.chain === null) ? legend : [] },
     indexes: hasLogs && isSide ? indexFaces(scene) : [],
-    help: help && figure(help, { x: rest.x + about.width + (about.width && HEADING_GAP), y }),
+    help: help && figure(help, { x: helpX, y }),
     older: hasOlder
       ? { box: squareAt(older, OLDER.side), marks: [glyphAt("left", older, OLDER.glyph, "ink-3")] }
       : null,

@@ -30,8 +30,8 @@ const BARE_SIDE = 1.8;
 const ENTRIES: ReadonlySet<Hop["kind"]> = new Set(["ask", "forward", "propose", "copy", "apply"]);
 const ENTRY_RADIUS = 0.65;
 
-/** A token that would have to rest further than this from its way leaves out its words. */
-const ASIDE_MAX = 64;
+/** A token that would have to stand further than this from its way leaves out its words. */
+const ASIDE_MAX = { atRest: 64, atEnds: 120 };
 /** A token's way is shortened at each end in steps of this many pixels, and by at most this part. */
 const TRIM = { step: 6, most: 0.4 };
 
@@ -43,15 +43,17 @@ export function tokenFaces(scene: Scene, isMoving: boolean): TokenFace[] {
   const taken = [...scene.obstacles];
   return tokenContents(scene).map((token) => {
     const { id, kind, span } = token;
-    const piece = pieceOf(scene, token);
-    const pointAt = journeyOf(scene, token, piece);
+    const worded = pieceOf(scene, token);
+    const bare = pieceOf(scene, { ...token, text: "" });
+    const journey = journeyOf(scene, token, worded);
+    const piece = journey.aside <= ASIDE_MAX.atEnds ? worded : bare;
+    const { pointAt } = piece === worded ? journey : journeyOf(scene, token, bare);
     const point = pointAt(span === null ? 1 : clamp((clock - span.from) / (span.to - span.from), 0, 1));
     const face = { id, kind, span, pointAt, part: ["token", kind] } as const;
     if (isMoving && span !== null) return { ...face, ...figure(piece, point, "middle") };
     const spot = clearSpot(point, piece, taken, layout);
-    const bare = pieceOf(scene, { ...token, text: "" });
     const resting =
-      spot !== null && distance(spot, point) <= ASIDE_MAX
+      spot !== null && distance(spot, point) <= ASIDE_MAX.atRest
         ? figure(piece, spot, "middle")
         : figure(bare, clearSpot(point, bare, taken, layout) ?? point, "middle");
     taken.push(resting.box);
@@ -59,26 +61,33 @@ export function tokenFaces(scene: Scene, isMoving: boolean): TokenFace[] {
   });
 }
 
+interface Journey extends Pick<TokenFace, "pointAt"> {
+  /** How far from its path it starts or stops. */
+  readonly aside: number;
+}
+
 /** The journey leaves out the ends of the path that lie within the source and the target, and bends to a clear place there. */
-function journeyOf({ obstacles, layout }: Scene, { path, reach }: TokenContent, size: Room): TokenFace["pointAt"] {
+function journeyOf({ obstacles, layout }: Scene, { path, reach }: TokenContent, size: Room): Journey {
   const length = lengthOf(path);
   const probe = { width: size.height / 2, height: size.height / 2 };
-  const openingOf = (way: Path): Point & { readonly trim: number } => {
+  const openingOf = (way: Path): Point & Record<"trim" | "aside", number> => {
     let trim = 0;
     while (trim + TRIM.step < TRIM.most * length && obstacleAt(along(way, trim), probe, obstacles)) trim += TRIM.step;
     const point = along(way, trim);
-    const spot = clearSpot(point, size, obstacles, layout) ?? point;
-    return { trim, x: spot.x - point.x, y: spot.y - point.y };
+    const spot = clearSpot(point, size, obstacles, layout);
+    if (spot === null) return { trim, aside: Infinity, x: 0, y: 0 };
+    return { trim, aside: distance(spot, point), x: spot.x - point.x, y: spot.y - point.y };
   };
   const start = openingOf(path);
   const end = openingOf(path.toReversed());
-  return (part) => {
+  const pointAt = (part: number): Point => {
     const done = eased(part * reach);
     const point = along(path, mix(start.trim, length - end.trim, done));
     const bent = (axis: keyof Point): number => point[axis] + start[axis] * (1 - done) ** 2 + end[axis] * done ** 2;
     // The page has little margin on a phone, and a token must not leave it.
     return inside({ x: bent("x"), y: bent("y") }, size, layout);
   };
+  return { pointAt, aside: Math.max(start.aside, end.aside) };
 }
 
 function pieceOf({ layout, ruler }: Scene, token: TokenContent): Piece {
