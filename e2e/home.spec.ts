@@ -167,11 +167,11 @@ test("a failed download of the engine is reported", async ({ context }) => {
   await expect(page.getByText("Starting…")).toBeHidden();
 });
 
-test("at rest it has at most 195 words", async ({ page }) => {
+test("at rest it has at most 210 words", async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 800 });
   await page.goto("/");
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(0.6);
   await expect(headline(page)).toContainText("A holds the lock. B and C are queued.");
   await page.keyboard.press("Space");
-  expect(await visibleWords(page.locator("body"))).toBeLessThanOrEqual(195);
+  expect(await visibleWords(page.locator("body"))).toBeLessThanOrEqual(210);
 });

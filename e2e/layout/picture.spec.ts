@@ -113,7 +113,7 @@ test.describe(() => {
   test.use({ hasInter: false, viewport: { width: 1440, height: 800 } });
   test("the picture measures its texts again when a font has loaded", async ({ page }) => {
     await page.goto(`/#${await linkTo("rest")}`);
-    const heading = page.locator("[data-text]", { hasText: "one log per server" });
+    const heading = page.locator("[data-text]", { hasText: "has its own log" });
     const before = (await heading.boundingBox())!.width;
     await page.evaluate(async () => {
       const face = new FontFace("Inter", "url(inter.woff2)", { weight: "400 700" });

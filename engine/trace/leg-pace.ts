@@ -63,6 +63,11 @@ interface Span {
   readonly isBeat: boolean;
 }
 
+interface ChainSpan extends Span {
+  readonly mayBeLoad: boolean;
+  readonly isUpdate: boolean;
+}
+
 interface Setting {
   readonly voters: number;
   /** The user chooses every request, so each gets its full time. */
@@ -113,13 +118,15 @@ function timedSpans({ legs, alarms }: Outlook, from: Micros, setting: Setting): 
     return block.length > COMMAND_REQUESTS_MAX ? SHARES.block : 1;
   };
   const chains = all.map((chain) => spansOf(chain, shareOf(chain), setting)).filter((spans) => spans.length > 0);
-  const starts = chains.map(([first]) => first?.start ?? 0);
-  const isLoad = (start: Micros): boolean =>
-    starts.filter((other) => other < start && other > start - SECOND).length >= CHAINS_MAX;
+  const firsts = chains.flatMap(([first]) => first ?? []);
+  // An update passes through no member, so it must not cost a write its time.
+  const isLoad = ({ start, isUpdate }: ChainSpan): boolean =>
+    firsts.filter((other) => (isUpdate || !other.isUpdate) && other.start < start && other.start > start - SECOND)
+      .length >= CHAINS_MAX;
   // A typed command must not wait for the slow motion of a service's write.
   const typedEnd = Math.max(0, ...typed.flat().map(({ start, end }) => end ?? start));
-  const givesWay = (start: Micros): boolean => isLoad(start) || (typedEnd > from && start < typedEnd);
-  const kept = chains.filter(([first]) => first && (setting.isStepping || !first.mayBeLoad || !givesWay(first.start)));
+  const givesWay = (span: ChainSpan): boolean => isLoad(span) || (typedEnd > from && span.start < typedEnd);
+  const kept = chains.filter(([first]) => first && (setting.isStepping || !first.mayBeLoad || !givesWay(first)));
   const held = alarms.map((start) => ({ start, end: start + BEAT, seconds: ALARM_SECONDS, isBeat: true }));
   // A moment that was shown paused has had its beats.
   return [...kept.flat(), ...held]
@@ -127,7 +134,7 @@ function timedSpans({ legs, alarms }: Outlook, from: Micros, setting: Setting): 
     .sort((a, b) => a.start - b.start);
 }
 
-function spansOf(chain: readonly Leg[], whole: number, setting: Setting): (Span & { readonly mayBeLoad: boolean })[] {
+function spansOf(chain: readonly Leg[], whole: number, setting: Setting): ChainSpan[] {
   if (whole === 0) return [];
   const isTyped = inputOf(chain) !== undefined;
   const cause = chain[0]?.cause;
@@ -139,7 +146,9 @@ function spansOf(chain: readonly Leg[], whole: number, setting: Setting): (Span 
     const isOwnAnswer =
       isTyped && (kind === "read" || kind === "answer") && [leg.from, leg.to].includes(chain[0]?.from ?? leg.from);
     const share = whole * (isRejoin ? SHARES.rejoin : isNoOp ? SHARES.noOp : isOwnAnswer ? SHARES.typedAnswer : 1);
-    return end === null ? [] : { start, end, seconds: share * SECONDS[kind], isBeat: isBeat(leg), mayBeLoad };
+    return end === null
+      ? []
+      : { start, end, seconds: share * SECONDS[kind], isBeat: isBeat(leg), mayBeLoad, isUpdate: kind === "update" };
   });
 }
 

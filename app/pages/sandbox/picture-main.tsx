@@ -39,6 +39,7 @@ export default function PictureMain({ isInviting, tools, show }: Props) {
   const ruler = useRuler();
   const aside = {
     width: ruler.roomFor(introduction, { size: 15 }),
+    isTall: true,
     content: (
       <p>
         {introduction} {link}

@@ -310,6 +310,17 @@ describe("the endless queue in the whole stack", () => {
     return [...seconds.keys()].join(", ");
   }
 
+  it("fast-forwards while a paused holder's lease runs out, and no longer", async () => {
+    const { state, secondsUntil, player } = await open(QUEUE);
+    const lab = () => state().view.lab!;
+    await player.dispatch({ type: "pause", process: lab().clients[0]!.id });
+    const left = (lab().queue[0]!.expiresAt! - state().view.at) / 1e6;
+    expect(await secondsUntil(() => state().speedChange === "slowed")).toBeLessThan(0.6 * left);
+    await secondsUntil(() => lab().overlaps.length > 0);
+    const { at } = state().view;
+    expect(await secondsUntil(() => state().view.at > at + 4e6)).toBeGreaterThanOrEqual(4);
+  });
+
   it("opens with a full queue, and hands the lock over at least every 14 s", async () => {
     const { state, secondsUntil, player } = await open(QUEUE);
     const lab = () => state().view.lab!;

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef } from "react";
 import type { QueuePlace } from "../../../engine/index.ts";
-import { leaseLevel } from "../../shared/draw/lanes.ts";
+import { leaseLevel } from "../../shared/draw/lease-level.ts";
 import { onSlowFrame } from "./slow-frames.ts";
 import { usePlayer } from "./use.ts";
 

@@ -3,8 +3,8 @@
  *
  * A band's outline shows what a client believes. Its fill shows how much of the lease is actually left.
  */
-import type { HoldLease, Micros } from "../../../engine/index.ts";
-import { clampedRatio, lengthOf, playbackTimeAt, type TimeScale, type TimeSpan } from "../../../engine/replay.ts";
+import type { Micros } from "../../../engine/index.ts";
+import { lengthOf, playbackTimeAt, type TimeScale, type TimeSpan } from "../../../engine/replay.ts";
 import type { BandKind } from "./band-kinds.ts";
 
 /** A value from 0 to 1 that changes linearly between its breaks, and may jump at them. */
@@ -77,10 +77,4 @@ function fillPolygon({ levelAt, breaks }: Fill, { from, to }: TimeSpan, axis: Ti
     ...times.map((at): [number, number] => [axis.xOf(at), 1 - levelAt(at)]),
     [axis.xOf(to), 1],
   ];
-}
-
-/** The remaining fraction of a lease, from 1 to 0. It is 1 if there is no expiry. */
-export function leaseLevel(lease: Omit<HoldLease, "from"> | undefined, at: Micros): number {
-  const { expiresAt = null, span = null } = lease ?? {};
-  return expiresAt === null || span === null ? 1 : clampedRatio(expiresAt - at, span);
 }

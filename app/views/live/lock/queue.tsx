@@ -11,9 +11,9 @@ import {
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
+import { leaseLevel } from "../../../shared/draw/lease-level.ts";
 import type { LockRow } from "../../../shared/view/lock-facts.ts";
 import { leaderId } from "../../../shared/view/facts.ts";
-import { leaseLevel } from "../../../shared/draw/lanes.ts";
 import { writeText } from "../../../shared/ui/write-text.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";

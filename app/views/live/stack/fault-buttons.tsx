@@ -1,5 +1,5 @@
 /** The three faults that are worth trying first. Each keeps its button, and the repairs have their own. */
-import { type ComponentProps, useState } from "react";
+import { type ComponentProps, use, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
@@ -19,6 +19,7 @@ import {
   repairsOf,
 } from "./choices.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
+import { CloseMore } from "./more.tsx";
 
 const PartitionDialog = lazyPanel(() => import("../cluster/partition-dialog.tsx"));
 
@@ -36,7 +37,12 @@ function useQuestion(fault: BarFault): string | undefined {
 function CommandButton({ command, ...props }: Props) {
   const isBusy = useRunState(isWaiting(command));
   const player = usePlayer();
-  const run = (clicked: Offer): void => void (clicked && player.dispatch(clicked));
+  const closeMore = use(CloseMore);
+  const run = (clicked: Offer): void => {
+    if (clicked === null) return;
+    void player.dispatch(clicked);
+    closeMore?.();
+  };
   return (
     <Button
       {...props}
@@ -70,6 +76,7 @@ export function PauseButton() {
 
 export function PartitionButton() {
   const { partition } = useMessages(CONTROL_MESSAGES);
+  const closeMore = use(CloseMore);
   const [isOpen, setOpen] = useState(false);
   const isBusy = useRunState((state) => isPartitionWaiting(state, isOpen));
   return (
@@ -77,7 +84,7 @@ export function PartitionButton() {
       <Button title={useQuestion("partition")} aria-busy={isBusy} onClick={() => setOpen(true)}>
         {partition}
       </Button>
-      {isOpen && <PartitionDialog onClose={() => setOpen(false)} />}
+      {isOpen && <PartitionDialog onClose={closeMore ?? (() => setOpen(false))} />}
     </>
   );
 }

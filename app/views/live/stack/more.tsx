@@ -1,14 +1,18 @@
 /** The button for the controls that have no room in a row. They open above it. */
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { createContext, type ReactNode, useCallback, useEffect, useRef, useState } from "react";
 import { useMessages } from "../../../i18n/store.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { useReturnFocus } from "../../../shared/ui/focus.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
 import css from "./more.module.css";
 
+/** Closes the list that a control is in. A fault that was chosen there must not stay hidden behind it. */
+export const CloseMore = createContext<(() => void) | null>(null);
+
 export function More({ children }: { readonly children: ReactNode }) {
   const { more } = useMessages(CONTROL_MESSAGES);
   const [isOpen, setOpen] = useState(false);
+  const close = useCallback(() => setOpen(false), []);
   const group = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // A dialog that one of its buttons has opened lives inside it.
@@ -28,7 +32,11 @@ export function More({ children }: { readonly children: ReactNode }) {
       <Button aria-label={more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         ⋯
       </Button>
-      {isOpen && <MoreTools>{children}</MoreTools>}
+      {isOpen && (
+        <MoreTools>
+          <CloseMore value={close}>{children}</CloseMore>
+        </MoreTools>
+      )}
     </div>
   );
 }

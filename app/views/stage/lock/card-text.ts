@@ -1,7 +1,7 @@
 /** Decides what a client's card says: what the client believes, and whether that is true. */
 import { type Account, BELIEFS, clientName, isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
 import { observedBy, type ProgramSnapshot, secondsLeft, servedBy } from "../../../../engine/replay.ts";
-import { observedText } from "../timeline/bands.ts";
+import { observedText } from "../words/observed-text.ts";
 import type { Belief, CardModel, Saying } from "./model.ts";
 
 type Texts<Key extends string, Text = string> = Readonly<Record<Key, Text>>;

@@ -11,7 +11,7 @@ import {
   SECOND,
 } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
-import { leaseLevel } from "../../../shared/draw/lanes.ts";
+import { leaseLevel } from "../../../shared/draw/lease-level.ts";
 import { keyName, namesakeOf, type Naming } from "./entry-text.ts";
 import { STACK_MESSAGES } from "./messages.ts";
 

@@ -9,7 +9,9 @@ import {
   type Span,
 } from "../../../../engine/index.ts";
 import { BAND_LOOKS, type BandKind } from "../../../shared/draw/band-kinds.ts";
-import { type Fill, type LaneBand, leaseLevel } from "../../../shared/draw/lanes.ts";
+import type { Fill, LaneBand } from "../../../shared/draw/lanes.ts";
+import { leaseLevel } from "../../../shared/draw/lease-level.ts";
+import { observedText } from "../words/observed-text.ts";
 import type { LaneMessages } from "./messages.ts";
 
 export interface BandSource {
@@ -75,12 +77,6 @@ function labelOf({ kind, process, from, term = 0, other, text = "" }: Span, { ac
     default:
       return other === undefined ? messages.states[kind] : messages.waitsFor(nameIn(account, other));
   }
-}
-
-/** What an observer has read. If that names clients, it is shown as their names. */
-export function observedText({ clients }: Account, text: string): string {
-  const named = clients.filter(({ id }) => text.split(/\W/).includes(id));
-  return named.length === 0 ? text : named.map(({ name }) => name).join(", ");
 }
 
 /** The parts of a hold that its client does not claim, and a cross if the client lost it. */

@@ -68,8 +68,8 @@ export const Bar = memo(function Bar(props: Props) {
   const toolRow = useRef<HTMLDivElement>(null);
   // An offer vanishes once it is taken, and the focus would be lost with it.
   const keepFocus = useCallback(
-    (group: HTMLElement) => () => {
-      if (group.contains(document.activeElement)) toolRow.current?.querySelector("button")?.focus();
+    (group: HTMLElement | null) => () => {
+      if (group?.contains(document.activeElement)) toolRow.current?.querySelector("button")?.focus();
     },
     [],
   );

@@ -30,6 +30,8 @@ import { noteIn } from "./use-cause.ts";
 export interface Aside {
   /** It is hidden while the headline needs the room. */
   readonly width: number;
+  /** It has two lines, so it reaches down beside the steps. */
+  readonly isTall?: boolean;
   readonly content: ReactNode;
 }
 
@@ -88,7 +90,7 @@ export function PictureHeadline(props: HeadlineProps) {
   const hasNext =
     canAct && entry !== undefined && !isAtLastStage(entry) && (isPaused || model.followed?.id === entry.id);
   const face = headlineFace(ruler, shown, {
-    measures,
+    measures: offered?.isTall ? { ...measures, hasTallAside: true } : measures,
     width,
     actions: [canAct && "Why?", hasNext && nextStage, isFollowing && stopFollowing].flatMap((label) => label || []),
     suggestion: suggestion?.label ?? "",

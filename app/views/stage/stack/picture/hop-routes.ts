@@ -15,8 +15,6 @@ export interface HopRoute {
 const laneOf = ({ view }: SceneContent, id: ProcessId | undefined): number =>
   view.memberIds.findIndex((one) => one === id);
 
-const reversed = (route: HopRoute): HopRoute => ({ ...route, path: route.path.toReversed() });
-
 /** The route from a client to a member, or between two members. Null if either is not in the picture. */
 export function routeBetween(scene: SceneContent, from: ProcessId, to: ProcessId): Route | null {
   const { layout, places, wires } = scene;
@@ -37,7 +35,7 @@ export function routeBetween(scene: SceneContent, from: ProcessId, to: ProcessId
 export function routeOf(scene: SceneContent, hop: Hop): HopRoute | null {
   const { from, to } = hop;
   if (to.is === "resource") return "id" in from ? toResource(scene, from.id) : null;
-  if (from.is === "store") return to.is === "cell" ? reversed({ path: toStore(scene, hop, to.id, to.index) }) : null;
+  if (from.is === "store") return to.is === "cell" ? fromStore(scene, hop, to) : null;
   if (to.is === "store") {
     const member = scene.model.store.member ?? from.id;
     return from.is === "cell" && laneOf(scene, member) >= 0 ? { path: toStore(scene, hop, member, from.index) } : null;
@@ -81,6 +79,14 @@ function overNetwork(scene: SceneContent, from: Placed, to: Placed): Route | nul
   const cellOf = (anchor: Placed): Point[] =>
     anchor.is === "cell" ? [centreOf(boxAt(laneAt(layout, laneOf(scene, anchor.id)).cells, anchor.index - first))] : [];
   return { ...route, path: [...cellOf(from), ...route.path, ...cellOf(to)] };
+}
+
+/** An expiry begins in the leader's store. While another member's store is shown, it starts at the leader itself. */
+function fromStore(scene: SceneContent, hop: Hop, cell: Anchor & { is: "cell" }): HopRoute | null {
+  const { id, index } = cell;
+  if (scene.model.store.member === id) return { path: toStore(scene, hop, id, index).toReversed() };
+  const route = overNetwork(scene, { is: "member", id }, cell);
+  return route && { path: route.path };
 }
 
 function toStore(scene: SceneContent, hop: Hop, member: ProcessId, index: number): Path {

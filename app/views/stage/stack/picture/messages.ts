@@ -3,7 +3,7 @@ import { defineMessages } from "../../../../i18n/messages.ts";
 const EN = {
   clients: "Clients",
   protects: ["The lock protects the", "protects the", "protects", ""],
-  counter: (value: number) => [`shared counter ${value}`, `counter ${value}`],
+  counter: (value: number) => [`shared counter: ${value}`, `counter: ${value}`],
   file: ["shared file", "file"],
   afterWrite: "after this write",
   fencing: { off: "no fencing", writes: "fenced", reads: "reads fenced" },
@@ -132,7 +132,7 @@ export const PICTURE_MESSAGES = defineMessages({
   zh: {
     clients: "客户端",
     protects: ["这把锁保护的是", "保护", ""],
-    counter: (value) => [`共享计数器 ${value}`, `计数器 ${value}`],
+    counter: (value) => [`共享计数器：${value}`, `计数器：${value}`],
     file: ["共享文件", "文件"],
     afterWrite: "这次写入之后",
     fencing: { off: "无 fencing", writes: "有 fencing", reads: "读写 fencing" },

@@ -1,23 +1,21 @@
 /** What the picture has to say at one moment, with several wordings for each text. `scene.ts` turns it into faces. */
 import { type LabView, type Micros, type ProcessId, SECOND } from "../../../../../engine/index.ts";
-import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { hasLock } from "../../lock/card-model.ts";
 import type { Chain } from "../chain.ts";
 import { withCards } from "../client-model.ts";
 import type { Hop } from "../hops.ts";
-import type { StackModel } from "../stack-model.ts";
 import { type CardContent, cardContents } from "./card-content.ts";
 import { type LogContent, logContents } from "./cell-content.ts";
 import { clientsHead, type ClientsHead } from "./faces/clients-head.ts";
 import type { Box } from "./geometry.ts";
-import type { Counts, Layout } from "./layout.ts";
+import type { Counts } from "./layout.ts";
 import { type LinkContent, linkContents, wireContents } from "./link-content.ts";
 import { type MemberContent, memberContents } from "./member-content.ts";
+import type { Moment } from "./moment.ts";
 import { fencingMatters } from "./resource.ts";
 import { boxAt, type Cover, coverOf } from "./routes.ts";
 import { deletedKeys, type KeyContent, type StoreContent, storeContent } from "./store-content.ts";
-import type { Ruler } from "./text-fit.ts";
 
 export interface SceneOptions {
   /** The cause that is strong. Null for none, also if the model has one. */
@@ -41,12 +39,7 @@ export interface SceneOptions {
   readonly hasControls?: boolean;
 }
 
-export interface SceneContent {
-  readonly view: Mirror;
-  readonly model: StackModel;
-  readonly layout: Layout;
-  readonly language: Language;
-  readonly ruler: Ruler;
+export interface SceneContent extends Moment {
   readonly hasControls: boolean;
   readonly chain: Chain | null;
   readonly hops: readonly Hop[];
@@ -83,8 +76,6 @@ export function countsOf(view: Mirror, lab: LabView, chain: Chain | null = null)
   const keys = Math.max(clients, lab.queue.length + deleted.length);
   return { members: Math.max(1, memberIds.length), clients, keys, hasLongNames: !hasLock(lab) };
 }
-
-export type Moment = Pick<SceneContent, "view" | "model" | "layout" | "language" | "ruler">;
 
 export function lockContent(moment: Moment, lab: LabView, options: SceneOptions): SceneContent {
   const { view, model, layout, language } = moment;

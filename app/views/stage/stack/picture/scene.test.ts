@@ -219,7 +219,7 @@ describe("what the lock protects", () => {
     ["run fenced=on; at 1", true],
   ])("“%s” speaks of fencing: %s", async (script, speaks) => {
     const said = textsOf((await sceneAfter(script)).faces.clients);
-    expect([said.includes("shared counter 0"), /token/.test(said), /fenc/.test(said)]).toEqual([true, speaks, speaks]);
+    expect([said.includes("shared counter: 0"), /token/.test(said), /fenc/.test(said)]).toEqual([true, speaks, speaks]);
   });
 
   it("two believers show both tokens at every width", async () => {
@@ -234,7 +234,7 @@ describe("what the lock protects", () => {
 
   it("the holder's write travels before the counter changes", async () => {
     const scene = await sceneAfter("run; at 6.077");
-    expect([tokenContents(scene)[0]?.text, scene.head?.chip?.name]).toEqual(["A writes 1", "shared counter 0"]);
+    expect([tokenContents(scene)[0]?.text, scene.head?.chip?.name]).toEqual(["A writes 1", "shared counter: 0"]);
   });
 });
 
@@ -297,6 +297,12 @@ describe("what travels", () => {
       return scene.layout.keys.findIndex((box) => isIn(end, box, 3));
     };
     expect([await placeOf("run; at 6; until wakes"), await placeOf("run; at 0.28")]).toEqual([0, 2]);
+  });
+
+  it("an expiry does not start in the store of a member that is cut off", async () => {
+    const scene = await sceneAfter("run; at 2; pause A; split n3; at 8; until copies");
+    const model = stackModel(scene.view, scene.language, { member: "n3" as ProcessId })!;
+    expect(trailOf({ ...scene, model })?.lines[0]?.path[0]).toEqual(scene.layout.lanes[0]!.disc);
   });
 
   it("a request stops before the break in its wire", async () => {

@@ -10,7 +10,8 @@ import { originsFace, type StoreFace, storeFace } from "./faces/store.ts";
 import { type NumberFace, numberFaces, type TrailFace, trailFace } from "./faces/trail.ts";
 import type { Box } from "./geometry.ts";
 import type { Face } from "./marks.ts";
-import { lockContent, type Moment, type SceneContent, type SceneOptions } from "./scene-content.ts";
+import type { Moment } from "./moment.ts";
+import { lockContent, type SceneContent, type SceneOptions } from "./scene-content.ts";
 import { type Trail, trailOf } from "./trail-model.ts";
 
 export interface RaftFaces {

@@ -18,9 +18,10 @@ import { lostMember } from "../connections.ts";
 import type { Box } from "../picture/geometry.ts";
 import { type Counts, type Layout, layoutOf, type Room, TERMINAL_GAP } from "../picture/layout.ts";
 import { wireContents } from "../picture/link-content.ts";
+import type { Moment } from "../picture/moment.ts";
 import { boxAt } from "../picture/routes.ts";
 import { type Scene, withRaft } from "../picture/scene.ts";
-import { type Moment, raftContent, type SceneOptions } from "../picture/scene-content.ts";
+import { raftContent, type SceneOptions } from "../picture/scene-content.ts";
 import {
   CHIP_TYPE,
   type ChipContent,

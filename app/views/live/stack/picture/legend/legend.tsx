@@ -40,7 +40,7 @@ function linesOf({ view, store }: Scene, { lab, etcd }: RunConfig): readonly (re
   return [
     ["services", when(Boolean(etcd?.services), "proxy", "servers", "forgetful")],
     ["clients", clients],
-    ["raft", ["leader", "ring", "heartbeat", "message", "dashed", "commit"]],
+    ["raft", ["leader", "ring", "heartbeat", "message", "term", "dashed", "commit", "outcome"]],
     ["time", time],
   ];
 }

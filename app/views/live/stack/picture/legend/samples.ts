@@ -12,7 +12,7 @@ import {
   plate,
   squareAt,
 } from "../../../../stage/stack/picture/marks.ts";
-import { placeIn, words } from "../../../../stage/stack/picture/pieces.ts";
+import { badge, coin, placeIn, sign, words } from "../../../../stage/stack/picture/pieces.ts";
 import type { Ruler } from "../../../../stage/stack/picture/text-fit.ts";
 import type { LegendLine } from "./messages.ts";
 
@@ -48,6 +48,11 @@ export function samplesOf(ruler: Ruler): Partial<Record<LegendLine, readonly Mar
     ring: [{ is: "ring", box: DISC, width: 4, paint: "following", ...LEVEL }],
     heartbeat: dot("leading"),
     message: dot("ink-3"),
+    term: [
+      plate(CELL, { radius: 8, fill: "term-wash" }),
+      ...placeIn(badge(words(ruler, "1", { size: 13 }, "raised"), { padding: 3, radius: 4, fill: "term-ink" }), CELL),
+    ],
+    outcome: placeIn(coin(sign("cross", 13, "raised"), 16, { fill: "danger" }), SAMPLE),
     dashed: [plate(CELL, { radius: 8, edge: { paint: "term-ink", width: 2, style: "dashed" } })],
     commit: [plate(CELL, { radius: 8, fill: "term-wash" }), plate({ ...SAMPLE, x: 39, width: 3 }, { fill: "ink" })],
     trail: [line("cause", 3.5), ...placeIn(numberPiece(ruler, 1, false), SAMPLE)],

@@ -1,10 +1,11 @@
 /** Shares the row above the cards among the heading, a live run's menu of locks, and what the lock protects. */
+import type { Hop } from "../../hops.ts";
 import type { Box } from "../geometry.ts";
 import { blend, type Figure } from "../marks.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
+import type { Moment } from "../moment.ts";
 import { badge, figure, row, words } from "../pieces.ts";
 import { protectedResource, resourceContent } from "../resource.ts";
-import type { Moment, SceneOptions } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
 import { type Heading, HEADING_GAP, headingOf, MENU_ARROW, REMARK } from "./heading.ts";
 
@@ -17,12 +18,18 @@ export interface ClientsHead {
   readonly chip: (Figure & { readonly name: string; readonly state: string; readonly isDamaged: boolean }) | null;
 }
 
+interface Options {
+  readonly hasControls?: boolean;
+  readonly lockName?: string;
+  readonly hops: readonly Hop[];
+}
+
 const NAME: Type = { ...REMARK, weight: 700 };
 const CHIP = { padding: 10, gap: 5 };
 /** The lock's name may be cut short to this width. */
 const LOCK_WIDTH_MIN = 76;
 
-export function clientsHead(moment: Moment, options: SceneOptions, showsFencing: boolean): ClientsHead {
+export function clientsHead(moment: Moment, options: Options, showsFencing: boolean): ClientsHead {
   const { view, layout, language, ruler } = moment;
   const { hasControls = false, lockName = "", hops } = options;
   const { clients, protects } = PICTURE_MESSAGES[language.lang];

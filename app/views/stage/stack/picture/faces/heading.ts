@@ -1,8 +1,8 @@
 /** The heading of one of the picture's layers. */
 import type { Box } from "../geometry.ts";
 import type { Figure, Paint } from "../marks.ts";
+import type { Moment } from "../moment.ts";
 import { figure, words } from "../pieces.ts";
-import type { Moment } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
 
 export interface Heading extends Figure {

@@ -132,7 +132,7 @@ function narrowHeader(
     lines: 2,
     leading: 1,
   });
-  const y = inner.y + figure.height / 2;
+  const y = inner.y + name.height / 2;
   return [
     ...place(name, { x: inner.x, y }),
     ...place(figure, { x: figureX, y }),
