@@ -99,7 +99,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "The servers have granted it to another client",
       "The servers have revoked it",
       "A and B both think they hold the lock",
-      "The holder’s lease expired, and it did not notice",
+      "An earlier holder’s lease expired, and it did not notice",
       "The lock had expired",
       "A waiter mistook a timeout for its turn",
       "One of the clients was not in the queue at all",

@@ -139,11 +139,11 @@ export const LOCK_RULES: readonly Rule[] = [
       isSameSet(truth.believers, listed(all)) && (word === "both") === (truth.believers.size === 2),
   ],
   [
-    /The holder’s lease expired, and it did not notice/,
+    /An earlier holder’s lease expired, and it did not notice/,
     ({ truth }) => [...truth.believers].some((who) => truth.hasExpired(who)),
   ],
   [
-    /(?:The holder’s key was deleted, and it did not notice|The lock had expired|Another client had overwritten the value)/,
+    /(?:An earlier holder’s key was deleted, and it did not notice|The lock had expired|Another client had overwritten the value)/,
     isWrong,
   ],
   [/(?:A waiter mistook [\w’ ]+ for its turn|A waiter misread its position in the queue)/, isWrong],

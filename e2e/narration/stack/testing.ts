@@ -112,7 +112,7 @@ export class Watched {
     const { view, truth } = this;
     const { lab, etcd, at } = view;
     if (lab === null) return;
-    const faces = cardContents(view, lab, stackModel(view, languageOf("en", true))!.cards, "en");
+    const faces = cardContents(view, lab, stackModel(view, languageOf("en"))!.cards, "en", true);
     for (const { id, liveness, believes, state } of lab.clients) {
       const who = clientName(id);
       const { stamp, fault } = faces.find((face) => face.id === id)!;

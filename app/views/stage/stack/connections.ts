@@ -1,5 +1,5 @@
 /** The members to which a client is connected, and the one that it has lost. */
-import { isDown, linked, type ProcessId, terminalsOf } from "../../../../engine/index.ts";
+import { linked, type ProcessId, terminalsOf } from "../../../../engine/index.ts";
 import { livenessOf } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
@@ -8,9 +8,7 @@ export function connectedMembers(view: Mirror, client: ProcessId): ProcessId[] {
   const connection = view.etcd?.connections.get(client);
   if (connection === undefined) return [];
   const { member, state, streams } = connection;
-  const members = new Set([...(state === "open" ? [member] : []), ...streams.map((stream) => stream.member)]);
-  // A client may send on a connection before it hears of its member's crash.
-  return [...members].filter((id) => !isDown(livenessOf(id)(view)));
+  return [...new Set([...(state === "open" ? [member] : []), ...streams.map((stream) => stream.member)])];
 }
 
 /** A connection that a fault has ended is missed until its client uses another, or needs none any more. */

@@ -33,6 +33,9 @@ export class ConnectionTracker {
 
   #onSegment(client: ProcessId, member: ProcessId, segment: TcpSegment, isFromClient: boolean): void {
     const { part, connection } = segment;
+    const known = this.kept.get(client);
+    if (known?.resets?.[member] === connection) return;
+    if (part === "reset" && known) this.kept.put({ ...known, resets: { ...known.resets, [member]: connection } });
     if (part === "close" || part === "reset") {
       this.#endStreams(client, (stream) => stream.connection === connection);
       return this.#end(client, member, part === "close" && isFromClient ? "closed" : "broken");
@@ -56,7 +59,7 @@ export class ConnectionTracker {
   #use(id: ProcessId, member: ProcessId, opened: readonly Stream[]): void {
     const known = this.kept.get(id);
     if (known?.member === member && known.state === "open" && opened.length === 0) return;
-    this.kept.put({ id, member, state: "open", streams: [...(known?.streams ?? []), ...opened] });
+    this.kept.put({ ...known, id, member, state: "open", streams: [...(known?.streams ?? []), ...opened] });
   }
 
   #end(id: ProcessId, member: ProcessId, state: ConnectionView["state"]): void {

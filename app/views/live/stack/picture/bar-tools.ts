@@ -30,10 +30,12 @@ export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
   const faults: Tool[] = hasLock ? ["crash", "pause", "partition"] : ["crash", "partition"];
   const steps: Tool[] = isStepping ? ["stepBack", "stepThrough", "code"] : ["stepThrough"];
   const usual = hasTerminals ? faults : [...faults, ...steps];
-  const isWide = hasOwnRow === true || width >= ALL_FROM[isStepping ? "stepping" : "playing"];
+  const isWide = (hasOwnRow === true && !isStepping) || width >= ALL_FROM[isStepping ? "stepping" : "playing"];
   const isSlim = !isStepping && width >= PHONE_BELOW && width < (isEmbed ? TWO_FROM.embed : TWO_FROM.page);
   const urgent: Tool[] = ["crash", isStepping ? "stepBack" : "stepThrough", "pause", "partition"];
-  const kept = urgent.filter((tool) => usual.includes(tool)).slice(0, isSlim ? 1 : width >= THREE_FROM ? 3 : 2);
+  const kept = urgent
+    .filter((tool) => usual.includes(tool))
+    .slice(0, isSlim ? 1 : hasOwnRow || width >= THREE_FROM ? 3 : 2);
   const row = usual.filter((tool) => isWide || kept.includes(tool));
   const all = new Set<Tool>(hasTerminals ? usual : [...usual, "code"]);
   return { row, menu: [...all].filter((tool) => !row.includes(tool)) };

@@ -31,10 +31,10 @@ export const inside = ({ x, y }: Point, { width, height }: Room, room: Room): Po
 
 /** Tries the four sides of each obstacle in the way, nearest first. Null if no place nearby is clear. */
 export function clearSpot(wanted: Point, size: Room, obstacles: readonly Box[], room: Room): Point | null {
-  const untried = [inside(wanted, size, room)];
+  const untried = [{ point: inside(wanted, size, room), away: 0 }];
   const seen = new Set<string>();
   for (let tries = 0; tries < TRIES_MAX; tries += 1) {
-    const point = untried.sort((a, b) => distance(b, wanted) - distance(a, wanted)).pop();
+    const point = untried.sort((a, b) => b.away - a.away).pop()?.point;
     if (point === undefined) break;
     const box = obstacleAt(point, size, obstacles);
     if (box === undefined) return point;
@@ -46,7 +46,7 @@ export function clearSpot(wanted: Point, size: Room, obstacles: readonly Box[], 
     ];
     for (const side of sides.map((one) => inside(one, size, room))) {
       const name = `${Math.round(side.x / GRAIN)} ${Math.round(side.y / GRAIN)}`;
-      if (!seen.has(name)) untried.push(side);
+      if (!seen.has(name)) untried.push({ point: side, away: distance(side, wanted) });
       seen.add(name);
     }
   }

@@ -73,6 +73,8 @@ const SHARES = {
   narrow: { clients: 0.49, gap: 0.025 },
 };
 const TWO_TERMINALS_FROM = 520;
+/** A high lane reaches at most this far beyond its disc. */
+export const LANE_RIM = 12;
 export const TERMINAL_GAP = 16;
 
 const times = <Item>(count: number, make: (i: number) => Item): Item[] =>
@@ -124,7 +126,7 @@ export function layoutOf(room: Room, counts: Counts): Layout {
   const lanes = times(members, (i): LaneLayout => {
     const y = laneTop + i * pitch;
     const disc = { x: firstX + i * step, y: y + laneHeight / 2 };
-    const x = Math.max(0, disc.x - Math.min(laneHeight / 2, radius + 12));
+    const x = Math.max(0, disc.x - Math.min(laneHeight / 2, radius + LANE_RIM));
     const cellY = disc.y - log.cell.height / 2;
     return {
       box: { x, y, width: width - x, height: laneHeight },

@@ -198,6 +198,11 @@ describe("what is missing", () => {
     expect(wires.filter(({ id }) => id.startsWith("c3")).map(({ look }) => look)).toContain("cut");
   });
 
+  it("a client that has not heard of its member's crash does not mend the connection by using it", async () => {
+    const { view } = await ScriptedRun.of("run; at 1; cut C n3; crash n3; at 1.5; restart n3; at 2.4");
+    expect([connectedMembers(view, "c3" as ProcessId), lostMember(view, "c3" as ProcessId)]).toEqual([[], "n3"]);
+  });
+
   it("every watch has a wire to its member, and a terminal's ends with its command", async () => {
     const scripted = await ScriptedRun.of("run etcd; at 5; type get a; at 6");
     expect([connectedMembers(scripted.view, "c1" as ProcessId), lostMember(scripted.view, "c1" as ProcessId)]).toEqual([

@@ -9,7 +9,7 @@ import { useLeaving } from "./motion.ts";
 import { Marks } from "./paint.tsx";
 import { StoreHeading } from "./store-heading.tsx";
 import css from "./store.module.css";
-import { boxStyle, slidingStyle } from "./style.ts";
+import { boxStyle, flag, slidingStyle } from "./style.ts";
 
 export function Store({ face, ...props }: PictureProps & { readonly face: StoreFace }) {
   const { scene, controls } = props;
@@ -23,7 +23,12 @@ export function Store({ face, ...props }: PictureProps & { readonly face: StoreF
   return (
     <section aria-label={STACK_MESSAGES[lang].store} data-panel="keys">
       {bay && (
-        <div className={css["bay"]} style={slidingStyle(bay.box)} data-bay="">
+        <div
+          className={css["bay"]}
+          style={slidingStyle(bay.box)}
+          data-bay=""
+          data-at-once={flag(keys[0]?.key.is === "deleted")}
+        >
           <Marks of={bay.marks} within={bay.box} />
         </div>
       )}

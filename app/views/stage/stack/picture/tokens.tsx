@@ -23,10 +23,13 @@ export function Tokens({ scene }: { readonly scene: Scene }) {
       0,
       ...leases.map(({ grantedTo, by, renewedAt }) => (grantedTo === client && by === "keep-alive" ? renewedAt : 0)),
     );
+  // A client may have several wires, and has just sent its renewal along one.
+  const isInUse = ({ look, from, to }: LinkContent): boolean =>
+    look === "wire" && view.etcd?.connections.get(from)?.member === to;
   return (
     <div aria-hidden>
       {isMoving &&
-        wires.map((wire) => wire.look === "wire" && <Renewal key={wire.id} wire={wire} at={renewalsOf(wire.from)} />)}
+        wires.map((wire) => isInUse(wire) && <Renewal key={wire.id} wire={wire} at={renewalsOf(wire.from)} />)}
       {tokenFaces(scene, isMoving).map((token) => (
         <Token key={token.id} token={token} />
       ))}

@@ -1,4 +1,5 @@
 /** The band behind a member and its log. */
+import { LANE_RIM } from "../layout.ts";
 import { blend, type Corners, type Edge, type Hatching, type Paint, plate, type PlateMark } from "../marks.ts";
 import type { MemberContent } from "../member-content.ts";
 import { laneAt } from "../routes.ts";
@@ -24,7 +25,7 @@ const ALONE_HATCHING: Hatching = { paint: blend("danger", "13%", "paper"), width
 export function laneMark(scene: SceneContent, { look, isAlone }: MemberContent, lane: number): PlateMark {
   const { box } = laneAt(scene.layout, lane);
   const { fill } = tonesOf(scene);
-  const start = Math.min(box.height / 2, scene.layout.radius + 12);
+  const start = Math.min(box.height / 2, scene.layout.radius + LANE_RIM);
   const end = Math.min(16, 0.66 * start);
   const radius: Corners = [start, end, end, start];
   if (isAlone) return plate(box, { radius, edge: ALONE_EDGE, hatching: ALONE_HATCHING });

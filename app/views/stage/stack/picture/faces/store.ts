@@ -43,13 +43,8 @@ export function storeFace(scene: SceneContent): StoreFace {
   const about = origin === null ? store.about : [...origin, ""];
   const aboutType: Type = origin === null ? REMARK : { ...REMARK, weight: 650 };
   // A deleted key keeps its place for a while, so the bay goes to meet the next one.
-  const bayPlace =
-    keys[0]?.is === "deleted"
-      ? Math.max(
-          0,
-          keys.findIndex(({ is }) => is === "key"),
-        )
-      : 0;
+  const firstKey = keys.findIndex(({ is }) => is === "key");
+  const bayPlace = Math.max(0, firstKey);
   const aboutX = Math.max(boxAt(layout.keys, bayPlace + 1).x, heading.rest.x);
   const room = layout.width - aboutX - MENU_ARROW - REMARKS_APART;
   // The status leaves room for the shortest remark.
