@@ -75,7 +75,7 @@ test("on the etcd page, a phone shows a put's key, a watch has a wire, and the s
   page,
 }) => {
   await openPaused(page, linkAfter("run etcd; at 6; type put greeting hello; at 6.3"));
-  await atEachSize(page, sizes([360, 720], [844, 390], [1440, 800]), async () => {
+  await atEachSize(page, sizes([1440, 800], [844, 390], [360, 720]), async () => {
     await expectSeen(page.locator("[data-key=greeting], [data-entry]"), "the new key");
   });
   await button(page, /^\+ watch/).click();
