@@ -93,7 +93,8 @@ test("every dialog returns the focus to the button that opened it", async ({ pag
   }
   await open("Partition…");
   await dialog.getByRole("button", { name: "Partition", exact: true }).press("Enter");
-  await expect(button(page, "Heal")).toBeFocused();
+  await expect(button(page, "Heal")).toBeVisible();
+  await expect(button(page, "Partition…")).toBeFocused();
   const menu = page.locator("[data-menu=site] > summary");
   await menu.press("Enter");
   await button(page, /^Help.*/).press("Enter");

@@ -68,9 +68,13 @@ test("Space pauses after a click on a fault's button, but presses a button that 
   await expect(button(page, "Play")).toBeVisible();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
   await page.keyboard.press("Tab");
-  await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Space");
+  await button(page, "Resume A").click();
+  await expect(button(page, "Resume A")).toBeHidden();
+  await button(page, "Restart n1").click();
   await expect(member(page, "n1")).not.toHaveAccessibleName(/crashed/);
+  await page.keyboard.press("Space");
+  await expect(button(page, "Play")).toBeHidden();
 });
 
 test("under reduced motion it opens paused, the engine changes no pixel, and a visit leaves no trace", async ({

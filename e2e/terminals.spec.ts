@@ -174,6 +174,8 @@ test("an embed that takes commands shows the prompt, the output, the key and the
   await expect(button(page, "Stop")).toHaveCount(0);
   await expectSeen(page.locator("#console-line, [data-latest], [data-key=z], [data-member]"), "700 px");
   await page.setViewportSize({ width: 688, height: 600 });
+  await expectSeen(page.locator("#console-line, [data-key=z], [data-member]"), "600 px");
+  await page.setViewportSize({ width: 560, height: 520 });
   await expect(page.locator("[data-scrolls]")).toBeVisible();
   await expectSeen(page.locator("#console-line"), "600 px");
 });

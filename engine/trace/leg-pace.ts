@@ -26,7 +26,7 @@ const SECONDS: Readonly<Record<LegKind, number>> = {
   check: 0.6,
   confirmation: 0.6,
   index: 0.6,
-  update: 0.8,
+  update: 0.6,
   "pre-vote-request": 0.6,
   "pre-vote": 0.6,
   "vote-request": 1,

@@ -66,10 +66,10 @@ export const Bar = memo(function Bar(props: Props) {
   const hasOffers = canAct && offers.row.length > 0;
   const isCrowded = isTight && hasOffers;
   const toolRow = useRef<HTMLDivElement>(null);
-  // An offer vanishes once it is taken, and the focus would be lost with it.
+  // An offer vanishes once it is taken, and the keyboard's focus with it. After a mouse click, Space must still pause.
   const keepFocus = useCallback(
     (group: HTMLElement | null) => () => {
-      if (group?.contains(document.activeElement)) toolRow.current?.querySelector("button")?.focus();
+      if (group?.querySelector(":focus-visible")) toolRow.current?.querySelector("button")?.focus();
     },
     [],
   );
