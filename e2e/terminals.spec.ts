@@ -177,5 +177,5 @@ test("an embed that takes commands shows the prompt, the output, the key and the
   await expectSeen(page.locator("#console-line, [data-key=z], [data-member]"), "600 px");
   await page.setViewportSize({ width: 560, height: 520 });
   await expect(page.locator("[data-scrolls]")).toBeVisible();
-  await expectSeen(page.locator("#console-line"), "600 px");
+  await expectSeen(page.locator("#console-line"), "520 px");
 });
