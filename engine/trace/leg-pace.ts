@@ -26,6 +26,7 @@ const SECONDS: Readonly<Record<LegKind, number>> = {
   check: 0.6,
   confirmation: 0.6,
   index: 0.6,
+  update: 0.6,
   "pre-vote-request": 0.6,
   "pre-vote": 0.6,
   "vote-request": 1,
@@ -60,6 +61,11 @@ interface Span {
   readonly end: Micros;
   readonly seconds: number;
   readonly isBeat: boolean;
+}
+
+interface ChainSpan extends Span {
+  readonly mayBeLoad: boolean;
+  readonly isUpdate: boolean;
 }
 
 interface Setting {
@@ -112,13 +118,15 @@ function timedSpans({ legs, alarms }: Outlook, from: Micros, setting: Setting): 
     return block.length > COMMAND_REQUESTS_MAX ? SHARES.block : 1;
   };
   const chains = all.map((chain) => spansOf(chain, shareOf(chain), setting)).filter((spans) => spans.length > 0);
-  const starts = chains.map(([first]) => first?.start ?? 0);
-  const isLoad = (start: Micros): boolean =>
-    starts.filter((other) => other < start && other > start - SECOND).length >= CHAINS_MAX;
+  const firsts = chains.flatMap(([first]) => first ?? []);
+  // An update passes through no member, so it must not cost a write its time.
+  const isLoad = ({ start, isUpdate }: ChainSpan): boolean =>
+    firsts.filter((other) => (isUpdate || !other.isUpdate) && other.start < start && other.start > start - SECOND)
+      .length >= CHAINS_MAX;
   // A typed command must not wait for the slow motion of a service's write.
   const typedEnd = Math.max(0, ...typed.flat().map(({ start, end }) => end ?? start));
-  const givesWay = (start: Micros): boolean => isLoad(start) || (typedEnd > from && start < typedEnd);
-  const kept = chains.filter(([first]) => first && (setting.isStepping || !first.mayBeLoad || !givesWay(first.start)));
+  const givesWay = (span: ChainSpan): boolean => isLoad(span) || (typedEnd > from && span.start < typedEnd);
+  const kept = chains.filter(([first]) => first && (setting.isStepping || !first.mayBeLoad || !givesWay(first)));
   const held = alarms.map((start) => ({ start, end: start + BEAT, seconds: ALARM_SECONDS, isBeat: true }));
   // A moment that was shown paused has had its beats.
   return [...kept.flat(), ...held]
@@ -126,19 +134,21 @@ function timedSpans({ legs, alarms }: Outlook, from: Micros, setting: Setting): 
     .sort((a, b) => a.start - b.start);
 }
 
-function spansOf(chain: readonly Leg[], whole: number, setting: Setting): (Span & { readonly mayBeLoad: boolean })[] {
+function spansOf(chain: readonly Leg[], whole: number, setting: Setting): ChainSpan[] {
   if (whole === 0) return [];
   const isTyped = inputOf(chain) !== undefined;
   const cause = chain[0]?.cause;
   const isRejoin = cause?.is === "write" && cause.isRejoin === true && !setting.isStepping;
-  const mayBeLoad = !isTyped && (cause?.is === "write" || cause?.is === "catch-up");
+  const mayBeLoad = !isTyped && (cause?.is === "write" || cause?.is === "update" || cause?.is === "catch-up");
   return decisiveLegs(chain, setting).flatMap((leg) => {
     const { kind, start, end, entry } = leg;
     const isNoOp = cause?.is === "campaign" && entry !== undefined;
     const isOwnAnswer =
       isTyped && (kind === "read" || kind === "answer") && [leg.from, leg.to].includes(chain[0]?.from ?? leg.from);
     const share = whole * (isRejoin ? SHARES.rejoin : isNoOp ? SHARES.noOp : isOwnAnswer ? SHARES.typedAnswer : 1);
-    return end === null ? [] : { start, end, seconds: share * SECONDS[kind], isBeat: isBeat(leg), mayBeLoad };
+    return end === null
+      ? []
+      : { start, end, seconds: share * SECONDS[kind], isBeat: isBeat(leg), mayBeLoad, isUpdate: kind === "update" };
   });
 }
 
@@ -147,6 +157,7 @@ function decisiveLegs(chain: readonly Leg[], { voters, isStepping = false }: Set
   const cause = chain[0]?.cause;
   const arriving = chain.filter(({ stop }) => stop === undefined);
   if (cause?.is === "campaign") return isHopeless(arriving, voters) ? [] : untilCommit(arriving, voters);
+  if (cause?.is === "update") return arriving;
   if (cause?.is === "catch-up") {
     // The leader's first guesses at the end of the follower's log are refused.
     const ack = arriving.findLast(({ kind }) => kind === "ack");

@@ -7,10 +7,13 @@ import { placeIn } from "../../../app/pages/home/still/room.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
 import { headlineFace } from "../../../app/views/live/stack/picture/headline-face.ts";
 import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
+import { incidentFace } from "../../../app/views/stage/stack/picture/faces/incident.ts";
+import { tokenFaces } from "../../../app/views/stage/stack/picture/faces/token.ts";
 import { glyphAt, type Mark, plate, type TextMark } from "../../../app/views/stage/stack/picture/marks.ts";
 import { PICTURE_MESSAGES } from "../../../app/views/stage/stack/picture/messages.ts";
 import { place, words } from "../../../app/views/stage/stack/picture/pieces.ts";
 import { ScriptedRun } from "../../../app/views/stage/stack/testing.ts";
+import { MS } from "../../../engine/index.ts";
 import { type StateName, STATES } from "../states.ts";
 import { fitDefects } from "./defects.ts";
 import { RULERS } from "./fonts.ts";
@@ -20,7 +23,7 @@ await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 
 /** Laptops, tablets, embeds and phones. A 1080p slide has a larger root font, and is laid out like the last one. */
 const WINDOWS =
-  "1920x1080 1440x800 1366x650 1280x720 1024x768 1024x650 820x1180 760x640 688x640 640x640 400x800 360x740 980x590"
+  "1920x1080 1440x800 1366x650 1280x720 1024x768 1024x650 820x1180 768x1024 844x390 720x400 683x512 760x640 688x640 640x640 400x800 360x720 980x590"
     .split(" ")
     .map((name) => {
       const [width, height] = name.split("x").map(Number);
@@ -39,8 +42,9 @@ const isWritten = ({ scene: { view } }: Picture) => {
 
 function pictureDefects(view: Mirror, setting: Setting, ruler = setting.ruler): string[] {
   const picture = pictureOf(view, setting);
-  // Tokens are meant to pass over the rest.
-  const faces = stillFaces({ ...picture, scene: { ...picture.scene, hops: [] } });
+  const { scene, incident } = picture;
+  // On a live page, the counter's card also has a button.
+  const faces = incident ? [scene.faces, incidentFace(scene, incident, setting.hasControls)] : stillFaces(picture);
   return fitDefects(marksIn(faces), picture.scene.layout, ruler, isWritten(picture));
 }
 
@@ -50,7 +54,7 @@ function headlineDefects(view: Mirror, setting: Setting, { measures }: (typeof W
   const face = headlineFace(ruler, head, {
     measures,
     width: room.width,
-    actions: ["Why?"],
+    actions: measures.stepRows > 1 ? ["Why?", "Next stage"] : ["Why?"],
     suggestion: "",
     asideWidth: null,
   });
@@ -59,7 +63,9 @@ function headlineDefects(view: Mirror, setting: Setting, { measures }: (typeof W
   const detailLines = hasDetail ? ruler.wrap(head.detail, detail.type, detail.room).length : 0;
   const titleHeight = title.lines > 1 ? 2.3 * title.type.size : 1.25 * measures.title;
   const height = titleHeight + Math.max(detailLines * 1.12 * detail.type.size, steps?.height ?? 0);
+  const isBare = measures.stepRows > 1 && !head.isReason && steps?.steps.some((step) => step.words === null);
   return [
+    ...(isBare ? ["a step has no words"] : []),
     ...(ruler.wrap(head.title, title.type, title.room).length > title.lines ? [`“${head.title}” is cut short`] : []),
     ...(height > measures.head + 2 ? [`“${head.detail}” reaches into the picture`] : []),
     ...(steps ? fitDefects(marksIn(steps), { ...room, height: steps.height }, ruler, () => false) : []),
@@ -85,7 +91,7 @@ it.each(Object.keys(STATES) as StateName[])("%s", async (name) => {
         const where = `${window.name} in ${font}`;
         note(where, [...pictureDefects(view, setting), ...headlineDefects(view, setting, window)]);
         note(`a story at ${where}`, pictureDefects(view, { ...setting, hasControls: false }));
-        const mayScroll = room.width < 900 && (MANY.has(name) || view.lab === null);
+        const mayScroll = room.width < 900 && MANY.has(name);
         if (!mayScroll && pictureOf(view, setting).scene.layout.height > room.height + 5)
           note(where, ["the picture scrolls"]);
       }
@@ -93,6 +99,38 @@ it.each(Object.keys(STATES) as StateName[])("%s", async (name) => {
   expect(
     [...found].map(([defect, places]) => `${defect}: ${places.slice(0, 3).join(", ")} (${places.length})`),
   ).toEqual([]);
+});
+
+it.each([
+  ["a handover", "run; at 6.072"],
+  ["an election", "run; at 2; crash n1; until timer"],
+  ["an expiry", "run; at 2; pause A; at 8; until copies"],
+  ["a typed put", "run etcd; at 2; type put greeting hello"],
+])("no token of %s covers a text where it starts, pauses or stops", async (_, script) => {
+  const scripted = await ScriptedRun.of(script);
+  const ruler = RULERS["DejaVu Sans"];
+  const found = new Set<string>();
+  const kinds = new Set<string>();
+  for (let i = 0; i < 24; i += 1) {
+    for (const { name, room } of WINDOWS.filter((__, j) => (i + j) % 2 === 0)) {
+      const picture = pictureOf(scripted.view, { room, language: languageOf("en"), ruler, hasControls: true });
+      const { scene } = picture;
+      const below = marksIn(stillFaces({ ...picture, scene: { ...scene, hops: [] } }));
+      const ends = tokenFaces(scene, true).flatMap(({ kind, box, pointAt, id }) => {
+        kinds.add(kind);
+        const arrives = scene.hops.find((hop) => hop.id === id)!.stop === undefined;
+        const points = (arrives ? [0, 1] : [0]).map(pointAt);
+        return points.map(({ x, y }) =>
+          plate({ ...box, x: x - box.width / 2, y: y - box.height / 2 }, { fill: "cause" }),
+        );
+      });
+      const marks = [...below, ...ends, ...marksIn(tokenFaces(scene, false))];
+      for (const defect of fitDefects(marks, scene.layout, ruler, isWritten(picture))) found.add(`${defect}: ${name}`);
+    }
+    await scripted.advance(scripted.view.at + 3 * MS);
+  }
+  expect([...found]).toEqual([]);
+  expect(kinds.size).toBeGreaterThanOrEqual(3);
 });
 
 describe("the check", () => {

@@ -4,7 +4,7 @@ import { rect, type Shapes, stroke, tag } from "../../../../shared/draw/svg.ts";
 import { keyCount } from "../../../../views/live/panels/etcd/keyspace.ts";
 import { wordedLine } from "../../../../views/live/panels/etcd/shell-messages.ts";
 import { incidentFace } from "../../../../views/stage/stack/picture/faces/incident.ts";
-import { stepsFace, stepsRoom } from "../../../../views/stage/stack/picture/faces/steps.ts";
+import { stepsFace, wordedSteps } from "../../../../views/stage/stack/picture/faces/steps.ts";
 import { tokenFaces } from "../../../../views/stage/stack/picture/faces/token.ts";
 import type { Room } from "../../../../views/stage/stack/picture/layout.ts";
 import type { Scene } from "../../../../views/stage/stack/picture/scene.ts";
@@ -64,26 +64,26 @@ export function drawStack(
     "g",
     { transform: `translate(${inside.x} ${inside.y}) scale(${scale.toFixed(4)}) translate(0 ${top})` },
     head && drawSteps(style, scene, head.steps),
-    paintFaces(style, stillFaces(replayed)),
+    paintFaces(style, stillFaces(replayed, moment.playing)),
     outline && rect(outline, 16, "none", { ...stroke(style.accent, 3), "data-highlighted": highlight }),
   );
   return { shapes, head };
 }
 
 /** All that an image shows of a scene, from the bottom to the top. */
-export function stillFaces({ scene, incident }: ReplayedScene): readonly unknown[] {
+export function stillFaces({ scene, incident }: ReplayedScene, isMoving = false): readonly unknown[] {
   const { numbers, ...layers } = scene.faces;
   const terminals = "console" in scene && [
     scene.console,
     scene.console.terminals.map((face) => stillScreen(scene, face, (line) => wordedLine(line, scene.language.lang))),
     stillList(scene, keyCount(scene.model.store.etcd)),
   ];
-  return [layers, terminals, numbers, incident ? incidentFace(scene, incident) : tokenFaces(scene)];
+  return [layers, terminals, numbers, incident ? incidentFace(scene, incident) : tokenFaces(scene, isMoving)];
 }
 
 function drawSteps(style: DrawStyle, { chain, layout, ruler }: Scene, steps: Head["steps"]): Shapes {
-  const words = stepsRoom(ruler, steps, STEPS_SIZE, "all") <= layout.width ? "all" : "current";
-  const face = stepsFace(ruler, steps, { kind: chain?.kind ?? "write", size: STEPS_SIZE, words, room: layout.width });
+  const look = { kind: chain?.kind ?? "write", size: STEPS_SIZE, words: "current", room: layout.width } as const;
+  const face = stepsFace(ruler, steps, { ...look, ...wordedSteps(ruler, steps, look, 1) });
   return tag(
     "g",
     { transform: `translate(0 ${(-(STEPS_HEIGHT + face.height) / 2 - 2).toFixed(1)})` },

@@ -34,7 +34,7 @@ export interface PictureControls {
   readonly linkAction: (link: LinkContent) => Action;
   /** Names the button that opens a member's panel or a client's menu. */
   readonly menuLabel: (name: string) => string;
-  readonly open: (what: ProcessId | "keys" | "clients" | "log", at: Opening) => void;
+  readonly open: (what: ProcessId | "keys" | "clients" | "log" | "legend", at: Opening) => void;
   readonly onPoint: (member: ProcessId | null) => void;
   /** The messages that can be held or dropped now. */
   readonly flights: readonly Flight[];
@@ -48,8 +48,8 @@ export interface PictureControls {
     readonly about: string;
   };
   readonly footerOf: ((id: ProcessId) => ReactNode) | null;
-  /** The parts of the headings that open menus. Each gets the width that it may take. */
-  readonly clientsHead: (room: number) => ReactNode;
+  /** The parts of the headings that open menus. */
+  readonly clientsHead: (scene: Scene) => ReactNode;
   readonly storeHead: (text: string) => ReactNode;
 }
 

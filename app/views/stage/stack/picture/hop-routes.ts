@@ -2,8 +2,8 @@
 import { linked, type ProcessId } from "../../../../../engine/index.ts";
 import type { Anchor, Hop } from "../hops.ts";
 import { keysOf } from "../write-chain.ts";
-import { centreOf, type Path, type Point, rounded } from "./geometry.ts";
-import { applyOf, boxAt, copyOf, countOf, laneAt, linkOf, type Route, tallyOf, wireOf } from "./routes.ts";
+import { centreOf, clamp, type Path, type Point, rounded } from "./geometry.ts";
+import { applyOf, boxAt, copyOf, countOf, laneAt, linkOf, type Route, wireOf } from "./routes.ts";
 import type { SceneContent } from "./scene-content.ts";
 
 export interface HopRoute {
@@ -14,8 +14,6 @@ export interface HopRoute {
 
 const laneOf = ({ view }: SceneContent, id: ProcessId | undefined): number =>
   view.memberIds.findIndex((one) => one === id);
-
-const reversed = (route: HopRoute): HopRoute => ({ ...route, path: route.path.toReversed() });
 
 /** The route from a client to a member, or between two members. Null if either is not in the picture. */
 export function routeBetween(scene: SceneContent, from: ProcessId, to: ProcessId): Route | null {
@@ -36,15 +34,25 @@ export function routeBetween(scene: SceneContent, from: ProcessId, to: ProcessId
 
 export function routeOf(scene: SceneContent, hop: Hop): HopRoute | null {
   const { from, to } = hop;
-  if (from.is === "store") return to.is === "cell" ? reversed({ path: toStore(scene, hop, to.id, to.index) }) : null;
+  if (to.is === "resource") return "id" in from ? toResource(scene, from.id) : null;
+  if (from.is === "store") return to.is === "cell" ? fromStore(scene, hop, to) : null;
   if (to.is === "store") {
     const member = scene.model.store.member ?? from.id;
     return from.is === "cell" && laneOf(scene, member) >= 0 ? { path: toStore(scene, hop, member, from.index) } : null;
   }
-  const route =
-    from.is === "cell" && to.is !== "client" ? withinLog(scene, from, to) : overNetwork(scene, hop, from, to);
+  const route = from.is === "cell" && to.is !== "client" ? withinLog(scene, from, to) : overNetwork(scene, from, to);
   if (route === null) return null;
   return linked(scene.view.cuts, from.id, to.id) ? { path: route.path } : route;
+}
+
+/** A write leaves through the top of its card, and follows the heading to the counter. */
+function toResource({ places, head }: SceneContent, client: ProcessId): HopRoute | null {
+  const card = places.get(client);
+  if (card === undefined || !head?.chip) return null;
+  const { box } = head.chip;
+  const start = { x: card.x + 0.75 * card.width, y: card.y + card.height / 2 };
+  const end = { x: clamp(start.x, box.x, box.x + box.width / 2), y: centreOf(box).y };
+  return { path: rounded([start, { x: start.x, y: end.y }, end], 40) };
 }
 
 type Placed = Exclude<Anchor, { is: "store" }>;
@@ -64,22 +72,31 @@ function withinLog(scene: SceneContent, from: Placed & { is: "cell" }, to: Place
 }
 
 /** Along a wire or a link, and along the lane to or from a cell. */
-function overNetwork(scene: SceneContent, { kind }: Hop, from: Placed, to: Placed): Route | null {
-  const { layout, first, members } = scene;
+function overNetwork(scene: SceneContent, from: Placed, to: Placed): Route | null {
+  const { layout, first } = scene;
   const route = routeBetween(scene, from.id, to.id);
   if (route === null) return null;
   const cellOf = (anchor: Placed): Point[] =>
     anchor.is === "cell" ? [centreOf(boxAt(laneAt(layout, laneOf(scene, anchor.id)).cells, anchor.index - first))] : [];
-  const lane = laneOf(scene, to.id);
-  const tally = members[lane]?.tally ?? [];
-  const hasDots = kind === "vote" && tally.length > 0 && (layout.slotKind === "small" || layout.slotKind === "large");
-  const granted = tally.filter((ballot) => ballot === "granted").length;
-  const dot = hasDots ? [centreOf(boxAt(tallyOf(layout, lane, tally.length), granted))] : [];
-  return { ...route, path: [...cellOf(from), ...route.path, ...cellOf(to), ...dot] };
+  return { ...route, path: [...cellOf(from), ...route.path, ...cellOf(to)] };
+}
+
+/** An expiry begins in the leader's store. While another member's store is shown, it starts at the leader itself. */
+function fromStore(scene: SceneContent, hop: Hop, cell: Anchor & { is: "cell" }): HopRoute | null {
+  const { id, index } = cell;
+  if (scene.model.store.member === id) return { path: toStore(scene, hop, id, index).toReversed() };
+  const route = overNetwork(scene, { is: "member", id }, cell);
+  return route && { path: route.path };
 }
 
 function toStore(scene: SceneContent, hop: Hop, member: ProcessId, index: number): Path {
-  return applyOf(scene.layout, Math.max(0, laneOf(scene, member)), index - scene.first, placeOfKey(scene, hop));
+  return applyOf(
+    scene.layout,
+    Math.max(0, laneOf(scene, member)),
+    index - scene.first,
+    placeOfKey(scene, hop),
+    hop.from.is === "store",
+  );
 }
 
 /** A key that is not in the store, or no longer, has the place that its age gives it. */

@@ -1,6 +1,17 @@
 /** The lines between the layout's boxes. Members are given by their lanes, and keys by their places. */
 import { present } from "../../../../../engine/index.ts";
-import { along, type Box, centreOf, clamp, distance, type Path, type Point, rounded, upright } from "./geometry.ts";
+import {
+  along,
+  type Box,
+  centreOf,
+  clamp,
+  distance,
+  mix,
+  type Path,
+  type Point,
+  rounded,
+  upright,
+} from "./geometry.ts";
 import type { LaneLayout, Layout } from "./layout.ts";
 
 export interface Route {
@@ -83,26 +94,40 @@ export function copyOf(layout: Layout, from: number, to: number, column: number,
   return { path: rounded(corners, 9), breakAt: { x: out.x, y: breakAt.y } };
 }
 
-/** From a member's cell to a key's place, around the other members' cells. */
-export function applyOf(layout: Layout, lane: number, column: number, place: number): Path {
+/** A gap between the logs and the store that is lower than this has room only for a curve. */
+const LEVELS_FROM = 54;
+
+/**
+ * From a member's cell to a key's place, around the other members' cells.
+ * @param isBeside it runs beside the usual line, because an expiry takes this way in both directions
+ */
+export function applyOf(layout: Layout, lane: number, column: number, place: number, isBeside = false): Path {
   const { isSide, lanes, log, keys, stair } = layout;
   const cell = boxAt(laneAt(layout, lane).cells, column);
   const key = boxAt(keys, place);
-  const start = centreOf(cell);
+  const start = { ...centreOf(cell), x: cell.x + cell.width * (isBeside ? 0.2 : 0.5) };
   const outer = isSide ? 0 : lanes.length - 1;
   const { box } = laneAt(layout, outer);
   const edgeY = isSide ? box.y : box.y + box.height;
   // The bay's tab and the store's heading stand above the keys.
   const end = isSide
-    ? { x: key.x + key.width / 2, y: key.y + key.height + 2 }
-    : { x: key.x + key.width - 20, y: key.y - 28 };
-  if (lane === outer) return [start, ...upright({ x: start.x, y: edgeY }, end)];
+    ? { x: key.x + key.width * (isBeside ? 0.2 : 0.5), y: key.y + key.height + 2 }
+    : { x: key.x + key.width - (isBeside ? 50 : 20), y: key.y - 28 };
+  const onwardFrom = (x: number): Path => {
+    const from = { x, y: edgeY };
+    if (!isSide && end.y - edgeY < LEVELS_FROM) return upright(from, end);
+    // The two lines cross the gutter at different levels, chosen so that they do not meet.
+    const turnsFirst = x > end.x ? isBeside : !isBeside;
+    const y = mix(edgeY + (isSide ? 0 : layout.heads.raft.height), end.y, turnsFirst ? 0.25 : 0.58);
+    return rounded([from, { x, y }, { x: end.x, y }, end], 12);
+  };
+  if (lane === outer) return [start, ...onwardFrom(start.x)];
   // The copies run on the column's right.
   const x = cell.x - (log.pitch - cell.width) / 2;
   const gapY = start.y + (isSide ? -stair.y : stair.y) / 2;
   const inner = cell.x + cell.width / 5;
   const corners = [start, { x: inner, y: start.y }, { x: inner, y: gapY }, { x, y: gapY }, { x, y: edgeY }];
-  return [...rounded(corners, 7), ...upright({ x, y: edgeY }, end)];
+  return [...rounded(corners, 7), ...onwardFrom(x)];
 }
 
 /** The place of a count of copies or votes: after the last cell of a log. */
@@ -124,11 +149,22 @@ export function tallyOf(layout: Layout, lane: number, voters: number): Box[] {
   }));
 }
 
-/** Whether the counter's card can cover the members alone. Otherwise it covers their logs too. */
-export const hasRoomBesideLogs = ({ isSide, log }: Layout): boolean => isSide && log.x >= 584;
+/** The place of the counter's card, and the parts that give way to it. */
+export interface Cover {
+  readonly box: Box;
+  readonly hidesLogs: boolean;
+  readonly hidesStore: boolean;
+}
 
-export function incidentBox(layout: Layout): Box {
-  const { y } = laneAt(layout, 0).box;
-  const width = hasRoomBesideLogs(layout) ? layout.log.x - 24 : layout.width;
-  return { x: 0, y, width, height: layout.heads.raft.y + layout.heads.raft.height - y };
+const COVER_MIN = { width: 290, height: 150 };
+
+/** The members stay in sight. Logs that are too small for the card leave it the store's place, alone or as well. */
+export function coverOf(layout: Layout): Cover {
+  const { log, heads, width, height, isSide } = layout;
+  const from = (x: number, y: number, bottom: number): Box => ({ x, y, width: width - x, height: bottom - y });
+  const overLogs = from(log.x - 2, laneAt(layout, 0).box.y, heads.raft.y + (isSide ? heads.raft.height : 0));
+  if (overLogs.width >= COVER_MIN.width && overLogs.height >= COVER_MIN.height)
+    return { box: overLogs, hidesLogs: true, hidesStore: false };
+  const box = isSide ? from(overLogs.x, heads.store.y, height) : from(0, heads.raft.y + 4, height + 4);
+  return { box, hidesLogs: isSide, hidesStore: true };
 }

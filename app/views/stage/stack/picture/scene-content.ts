@@ -1,21 +1,21 @@
 /** What the picture has to say at one moment, with several wordings for each text. `scene.ts` turns it into faces. */
 import { type LabView, type Micros, type ProcessId, SECOND } from "../../../../../engine/index.ts";
-import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { hasLock } from "../../lock/card-model.ts";
 import type { Chain } from "../chain.ts";
 import { withCards } from "../client-model.ts";
 import type { Hop } from "../hops.ts";
-import type { StackModel } from "../stack-model.ts";
 import { type CardContent, cardContents } from "./card-content.ts";
 import { type LogContent, logContents } from "./cell-content.ts";
+import { clientsHead, type ClientsHead } from "./faces/clients-head.ts";
 import type { Box } from "./geometry.ts";
-import type { Counts, Layout } from "./layout.ts";
+import type { Counts } from "./layout.ts";
 import { type LinkContent, linkContents, wireContents } from "./link-content.ts";
 import { type MemberContent, memberContents } from "./member-content.ts";
-import { boxAt } from "./routes.ts";
-import { type KeyContent, type StoreContent, storeContent } from "./store-content.ts";
-import type { Ruler } from "./text-fit.ts";
+import type { Moment } from "./moment.ts";
+import { fencingMatters } from "./resource.ts";
+import { boxAt, type Cover, coverOf } from "./routes.ts";
+import { deletedKeys, type KeyContent, type StoreContent, storeContent } from "./store-content.ts";
 
 export interface SceneOptions {
   /** The cause that is strong. Null for none, also if the model has one. */
@@ -29,18 +29,17 @@ export interface SceneOptions {
   readonly pointed?: ProcessId | null;
   /** The log keeps a column free. */
   readonly expectsEntry?: boolean;
-  /** The counter's card, or an enlarged terminal, lies over the lanes. */
+  /** The counter's card is open. */
+  readonly hasIncident?: boolean;
+  /** The text of a live run's menu of locks. */
+  readonly lockName?: string;
+  /** An enlarged terminal lies over the lanes. */
   readonly isRaftCovered?: boolean;
   /** The run is live, so the picture leaves room for menus. */
   readonly hasControls?: boolean;
 }
 
-export interface SceneContent {
-  readonly view: Mirror;
-  readonly model: StackModel;
-  readonly layout: Layout;
-  readonly language: Language;
-  readonly ruler: Ruler;
+export interface SceneContent extends Moment {
   readonly hasControls: boolean;
   readonly chain: Chain | null;
   readonly hops: readonly Hop[];
@@ -56,40 +55,47 @@ export interface SceneContent {
   readonly cards: readonly CardContent[];
   readonly tiles: readonly CardContent[];
   readonly store: StoreContent;
-  /** In their places. The last place counts the other keys. */
+  /** In their places, with a key that has just been deleted and the leases that have none. The last place counts the rest. */
   readonly keys: readonly KeyContent[];
   /** Two believers are no fault of Raft's, so it steps back when they appear. */
   readonly isRaftFaded: boolean;
   readonly isRaftCovered: boolean;
+  /** The place of the counter's card, while that is open. */
+  readonly cover: Cover | null;
+  /** Null beside terminals. */
+  readonly head: ClientsHead | null;
 }
 
 const FADE_LASTS: Micros = 2 * SECOND;
 
-export function countsOf({ memberIds }: Mirror, lab: LabView): Counts {
+export function countsOf(view: Mirror, lab: LabView, chain: Chain | null = null): Counts {
+  const { memberIds, etcd } = view;
+  const deleted = etcd === null ? [] : deletedKeys(view, etcd, chain, "en");
   const clients = lab.clients.length;
   // A client that has left a key behind has two.
-  const keys = Math.max(clients, lab.queue.length);
+  const keys = Math.max(clients, lab.queue.length + deleted.length);
   return { members: Math.max(1, memberIds.length), clients, keys, hasLongNames: !hasLock(lab) };
 }
 
-export type Moment = Pick<SceneContent, "view" | "model" | "layout" | "language" | "ruler">;
-
 export function lockContent(moment: Moment, lab: LabView, options: SceneOptions): SceneContent {
   const { view, model, layout, language } = moment;
-  const clients = cardContents(view, lab, model.cards, language.lang);
+  const showsFencing = fencingMatters(lab, model.followed !== null);
+  const clients = cardContents(view, lab, model.cards, language.lang, showsFencing);
   const cards = withCards(clients, layout.cards.length, model.marks.client);
   const tiles = clients.filter((client) => !cards.includes(client));
   const places = [...cards, ...tiles].map(({ id }, place) => [id, boxAt(layout.cards, place)] as const);
-  const store = storeContent(view, lab, model, language);
+  const store = storeContent(view, lab, model, options.chain, language);
   const overlap = lab.overlaps.findLast(({ to }) => to === null);
   return {
     ...raftContent(moment, options),
+    head: clientsHead(moment, options, showsFencing),
+    cover: options.hasIncident ? coverOf(layout) : null,
     places: new Map(places),
     wires: wireContents(view, new Map(places.slice(0, cards.length)), layout),
     cards,
     tiles,
     store,
-    keys: shownKeys(store.keys, layout.keys.length, model.marks.key),
+    keys: shownKeys(store, layout.keys.length, model.marks.key),
     isRaftFaded: view.at < (overlap?.from ?? -Infinity) + FADE_LASTS && options.chain === null && view.cuts.size === 0,
   };
 }
@@ -114,10 +120,12 @@ export function raftContent(moment: Moment, options: SceneOptions): SceneContent
     wires: [],
     cards: [],
     tiles: [],
-    store: { form: "plain", keys: [], holder: [], about: [], watchers: "", comparison: null },
+    store: { form: "plain", keys: [], deleted: [], leases: [], holder: [], about: [], watchers: "", comparison: null },
     keys: [],
     isRaftCovered,
     isRaftFaded: false,
+    cover: null,
+    head: null,
   };
 }
 
@@ -129,12 +137,13 @@ function firstOf({ members }: Mirror, columns: number, { hops, first: wanted, ex
   return Math.max(columns, expectsEntry ? last + 1 : last, ...coming) - columns + 1;
 }
 
-/** A followed key takes the last place before the count, if it is further back. */
-function shownKeys(keys: readonly KeyContent[], places: number, marked: ReadonlySet<string>): readonly KeyContent[] {
-  if (keys.length <= places) return keys;
-  const last = Math.max(
-    places - 2,
-    keys.findIndex(({ id }) => marked.has(id)),
-  );
-  return keys.filter((_, i) => i < places - 2 || i === last);
+/** Where the keys outnumber the places, the first one stays, then a deleted one, and then a followed one. */
+function shownKeys(store: StoreContent, places: number, marked: ReadonlySet<string>): readonly KeyContent[] {
+  const { form, keys, deleted, leases } = store;
+  const all = [...keys];
+  for (const key of deleted) all.splice(all.filter(({ revision }) => revision < key.revision).length, 0, key);
+  if (all.length <= places) return form === "single" ? all : [...all, ...leases].slice(0, places);
+  const wanted = new Set([keys[0], deleted[0], keys.find(({ id }) => marked.has(id)), ...all].filter(Boolean));
+  const chosen = [...wanted].slice(0, places - 1);
+  return all.filter((key) => chosen.includes(key));
 }

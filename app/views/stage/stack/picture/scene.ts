@@ -1,22 +1,23 @@
 /** One moment of the whole stack in one layout: all that the picture draws, as plain data. */
 import type { LabView } from "../../../../../engine/index.ts";
+import { inkIn } from "./clearing.ts";
 import { type ClientsFace, clientsFace } from "./faces/clients.ts";
 import { laneMark } from "./faces/lane.ts";
-import { type BreakFace, breakFace, isCut, type LinkFace, linkFaces, ticksFace } from "./faces/link.ts";
+import { type BreakFace, breakFace, isCut, type LinkFace, linkFaces, signsFace } from "./faces/link.ts";
 import { type FootFace, footFace, type LogFace, logFace } from "./faces/log.ts";
 import { type MemberFace, memberFace } from "./faces/member.ts";
 import { originsFace, type StoreFace, storeFace } from "./faces/store.ts";
 import { type NumberFace, numberFaces, type TrailFace, trailFace } from "./faces/trail.ts";
 import type { Box } from "./geometry.ts";
 import type { Face } from "./marks.ts";
-import { hasRoomBesideLogs } from "./routes.ts";
-import { lockContent, type Moment, type SceneContent, type SceneOptions } from "./scene-content.ts";
-import { trailOf } from "./trail-model.ts";
+import type { Moment } from "./moment.ts";
+import { lockContent, type SceneContent, type SceneOptions } from "./scene-content.ts";
+import { type Trail, trailOf } from "./trail-model.ts";
 
 export interface RaftFaces {
   readonly lanes: Face;
   readonly links: readonly LinkFace[];
-  readonly ticks: Face;
+  readonly signs: Face;
   readonly origins: Face;
   readonly trail: TrailFace | null;
   readonly members: readonly MemberFace[];
@@ -36,6 +37,8 @@ export interface Faces {
 
 export interface Scene extends SceneContent {
   readonly faces: Faces;
+  /** What a token must not cover. Empty while nothing travels. */
+  readonly obstacles: readonly Box[];
 }
 
 const BLANK: Face = { marks: [] };
@@ -43,7 +46,7 @@ const BLANK: Face = { marks: [] };
 const HIDDEN: RaftFaces = {
   lanes: BLANK,
   links: [],
-  ticks: BLANK,
+  signs: BLANK,
   origins: BLANK,
   trail: null,
   members: [],
@@ -56,30 +59,42 @@ const HIDDEN: RaftFaces = {
 export function sceneOf(moment: Moment, lab: LabView, options: SceneOptions, hides: readonly string[] = []): Scene {
   const whole = lockContent(moment, lab, options);
   const content = hides.includes("lock") ? { ...whole, wires: [], places: new Map() } : whole;
-  const clients = hides.includes("lock") ? null : clientsFace(content);
-  const store = hides.includes("keys") ? null : storeFace(content);
-  const { raft, numbers } = raftFaces(content, hasRoomBesideLogs(content.layout), clients?.bracket?.label.box);
-  return { ...content, faces: { raft, clients, store, numbers } };
+  const clients = hides.includes("lock") ? null : content.head && clientsFace(content, content.head);
+  const store = hides.includes("keys") || content.cover?.hidesStore ? null : storeFace(content);
+  const solids = [...(clients?.solids ?? []), ...(store?.solids ?? [])];
+  return withRaft(content, { clients, store }, solids);
 }
 
 /**
- * @param keepsLogs what covers the members leaves their logs in sight
- * @param label a box that no number may cover
+ * Adds the members, their logs and the trail to the other two layers.
+ * @param solids the parts of those layers that nothing may cover, apart from their texts and signs
  */
-export function raftFaces(scene: SceneContent, keepsLogs: boolean, label?: Box): Pick<Faces, "raft" | "numbers"> {
-  const { members, logs, links, wires, isRaftCovered } = scene;
-  if (isRaftCovered && !keepsLogs) return { raft: HIDDEN, numbers: [] };
-  const trail = trailOf(scene, label);
-  const raft: RaftFaces = {
+export function withRaft(
+  content: SceneContent,
+  layers: Pick<Faces, "clients" | "store">,
+  solids: readonly Box[],
+): Scene {
+  const trail = trailOf(content);
+  const raft = raftFaces(content, trail);
+  if (trail === null && content.hops.length === 0)
+    return { ...content, faces: { raft, ...layers, numbers: [] }, obstacles: [] };
+  const taken = [...solids, ...raft.members.map(({ disc }) => disc.box), ...inkIn([raft, layers])];
+  const numbers = trail === null ? [] : numberFaces(content, trail, taken);
+  return { ...content, faces: { raft, ...layers, numbers }, obstacles: [...taken, ...numbers.map(({ box }) => box)] };
+}
+
+function raftFaces(scene: SceneContent, trail: Trail | null): RaftFaces {
+  const { members, logs, links, wires, layout, cover, isRaftCovered } = scene;
+  if (isRaftCovered && !layout.isSide) return HIDDEN;
+  return {
     lanes: { marks: members.map((member, lane) => laneMark(scene, member, lane)) },
     links: linkFaces(scene),
-    ticks: ticksFace(scene),
-    origins: originsFace(scene),
+    signs: signsFace(scene),
+    origins: cover ? BLANK : originsFace(scene),
     trail: trail && trailFace(scene, trail),
     members: isRaftCovered ? [] : members.map((member, lane) => memberFace(scene, member, lane)),
-    logs: logs.map((log, lane) => logFace(scene, log, lane)),
-    foot: footFace(scene),
+    logs: cover?.hidesLogs ? [] : logs.map((log, lane) => logFace(scene, log, lane)),
+    foot: cover?.hidesLogs === false ? null : footFace(scene),
     breaks: [...links, ...wires].filter(isCut).map((link) => breakFace(scene, link)),
   };
-  return { raft, numbers: trail === null ? [] : numberFaces(scene, trail) };
 }

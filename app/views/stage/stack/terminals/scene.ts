@@ -14,12 +14,14 @@ import { isTableLine } from "../../console/model.ts";
 import { faultOf, isSimulatedClient } from "../../store/clients.ts";
 import { waitText } from "../../waits/stalls.ts";
 import { waitOf } from "../../waits/waits.ts";
+import { lostMember } from "../connections.ts";
 import type { Box } from "../picture/geometry.ts";
 import { type Counts, type Layout, layoutOf, type Room, TERMINAL_GAP } from "../picture/layout.ts";
 import { wireContents } from "../picture/link-content.ts";
+import type { Moment } from "../picture/moment.ts";
 import { boxAt } from "../picture/routes.ts";
-import { raftFaces, type Scene } from "../picture/scene.ts";
-import { type Moment, raftContent, type SceneOptions } from "../picture/scene-content.ts";
+import { type Scene, withRaft } from "../picture/scene.ts";
+import { raftContent, type SceneOptions } from "../picture/scene-content.ts";
 import {
   CHIP_TYPE,
   type ChipContent,
@@ -99,15 +101,18 @@ export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: Termina
   const chips = chipsOf(moment, etcd, others, headWidth);
   const placesOf = (faces: readonly Pick<ChipContent, "id" | "box">[]) =>
     new Map(faces.map(({ id, box }) => [id, box]));
+  // A chip is small, so it has a wire only while it has an open stream, or has lost its member.
+  const wired = chips.chips.filter(
+    ({ id }) => (etcd.connections.get(id)?.streams.length ?? 0) > 0 || lostMember(view, id) !== undefined,
+  );
   const content = {
     ...raftContent(moment, large ? { ...options, chain: null, hops: [], isRaftCovered: true } : options),
     places: placesOf([...terminals, ...chips.chips, ...chips.hiddenChips]),
-    wires: large ? [] : wireContents(view, placesOf(terminals), layout),
+    wires: large ? [] : wireContents(view, placesOf([...terminals, ...wired]), layout),
   };
-  const { raft, numbers } = raftFaces(content, layout.isSide);
+  const solids = [...boxes, ...layout.keys, layout.heads.clients, layout.heads.store];
   return {
-    ...content,
-    faces: { raft, clients: null, store: null, numbers },
+    ...withRaft(content, { clients: null, store: null }, solids),
     console: consoleFace(content, { ...chips, terminals, vacancy: boxes[shown.length] ?? null, headWidth }),
   };
 }
