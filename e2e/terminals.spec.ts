@@ -130,7 +130,8 @@ test.describe(() => {
     await expect(page.getByRole("heading", { name: "Write a key, and watch it travel." })).toBeVisible();
     await expect(page.locator("[data-row=key]")).toHaveCount(6);
     await button(page, "Run").click();
-    await expect(page.locator("[data-token][data-kind=copy]").first()).toBeAttached(SLOWED);
+    // An assertion may look only once a second, and a copy travels for less than that.
+    await page.waitForFunction(() => document.querySelector("[data-token][data-kind=copy]") !== null);
     await expect(page.locator("[data-key=greeting][data-changed]")).toContainText("hello", SLOWED);
     await expect(page.locator("[data-step-number]")).toHaveText(["1", "2", "3", "4"]);
     await button(page, "+ watch greeting").click();
