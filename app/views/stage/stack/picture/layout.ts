@@ -38,7 +38,7 @@ export interface Layout extends Room {
   readonly heads: Readonly<Record<"clients" | "store" | "raft", Box>>;
   readonly cards: readonly Box[];
   readonly footer: number;
-  /** The first is the holder's bay. Beside terminals, the only one is the list's. */
+  /** The places of the queue, oldest first. Beside terminals, the only one is the list's. */
   readonly keys: readonly Box[];
   readonly keyGap: number;
   /** The space between a row of cards and the lanes. */
