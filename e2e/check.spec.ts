@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { sample, shape } from "../engine/harness/own-locks/samples.ts";
 import { ROOT } from "../scripts/lib/files.mjs";
 import type { Report } from "../app/cli/check/report.ts";
-import { hashIn, shareLink } from "./cluster.ts";
+import { expectLoadedHash } from "./cluster.ts";
 import { expect, type Installed, test } from "./installed.ts";
 import { dropFile, editor } from "./own-lock/editor.ts";
 import { printedAddress } from "./program.ts";
@@ -39,7 +39,7 @@ test("the guide's lock is violated between its check and its set, and its run fi
   await dropFile(page, saved);
   await expect(editor(page)).toContainText('await redis.get("job")');
   await expect(page.getByText("This code is its author’s")).toBeVisible();
-  expect(hashIn(await shareLink(page))).toBe((JSON.parse(saved) as { hash: string }).hash);
+  await expectLoadedHash(page, (JSON.parse(saved) as { hash: string }).hash);
 
   const server = spawn(process.execPath, [installed.program, "open", "run.json", "--port", "0", "--no-open"], {
     cwd: installed.folder,

@@ -132,6 +132,11 @@ export function hashIn(link: string): string {
   return typeof body === "object" && body !== null && "hash" in body ? String(body.hash) : "";
 }
 
+/** A run is shown from its start while it loads, so its hash is right only once it has reached its position. */
+export async function expectLoadedHash(page: Page, hash: string): Promise<void> {
+  await expect.poll(async () => hashIn(await shareLink(page))).toBe(hash);
+}
+
 export async function pause(root: Root): Promise<void> {
   await root.getByRole("button", { name: "Pause", exact: true }).click();
   await expect(root.getByRole("button", { name: "Play", exact: true })).toBeVisible();

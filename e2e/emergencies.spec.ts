@@ -2,6 +2,8 @@
 import type { Page } from "@playwright/test";
 import { FAST } from "./clock.ts";
 import {
+  currentLeader,
+  expectLoadedHash,
   hashIn,
   leader,
   member,
@@ -9,7 +11,6 @@ import {
   openCluster,
   openPanel,
   shareLink,
-  currentLeader,
   virtualTime,
 } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
@@ -63,7 +64,7 @@ test("a lost majority is restored from a snapshot and grows again, and a link sh
   await page.goto(link);
   await expect(page.getByRole("log")).toContainText(/2379\s*a\s*kept/);
   await expect(page.getByRole("button", { name: "Play", exact: true }).last()).toBeVisible();
-  expect(hashIn(await shareLink(page))).toBe(hashIn(link));
+  await expectLoadedHash(page, hashIn(link));
 });
 
 for (const [subject, open] of [

@@ -1,7 +1,7 @@
 /** What Share saves, opened again by the browser itself. */
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { hashIn, shareLink } from "./cluster.ts";
+import { expectLoadedHash, hashIn } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 async function saved(page: Page, row: string, name: string): Promise<Buffer> {
@@ -87,5 +87,5 @@ test("a story is exported as images, a video and a run file that opens as the sa
   expect(String(await saved(page, "Image of this moment", "SVG"))).toContain("n2 leads term");
   await open(page, file.subarray(0, 200));
   await expect(page.getByText(/The file is truncated.*The current run is unchanged/)).toBeVisible();
-  expect(hashIn(await shareLink(page))).toBe(hash);
+  await expectLoadedHash(page, hash);
 });

@@ -1,19 +1,20 @@
 import type { Page } from "@playwright/test";
 import {
+  currentLeader,
+  expectLoadedHash,
   hashIn,
   leader,
   logRows,
   member,
   members,
   openCluster,
+  openPanel,
   pause,
   progressOf,
   SEED,
   shareLink,
   virtualTime,
-  currentLeader,
   write,
-  openPanel,
 } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { section } from "./header.ts";
@@ -126,7 +127,7 @@ test("a shared link replays to the same hash", { tag: "@quick" }, async ({ page,
   const at = await virtualTime(page);
   await expect.poll(() => virtualTime(other)).toBe(at);
   await expect(other.getByRole("alert").filter({ hasText: "differs" })).toHaveCount(0);
-  expect(hashIn(await shareLink(other))).toBe(hashIn(link));
+  await expectLoadedHash(other, hashIn(link));
 });
 
 test("step back undoes a step forward, and playback then repeats the same events", async ({ page }) => {

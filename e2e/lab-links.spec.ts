@@ -1,6 +1,6 @@
 /** A lock lab from a link: its story, its seed, its moment and the tab that was open; in a page, from a disk, in a frame. */
 import type { Page } from "@playwright/test";
-import { hashIn, member, pause, SEED, shareLink, virtualTime, openPanel } from "./cluster.ts";
+import { expectLoadedHash, hashIn, member, openPanel, pause, SEED, shareLink, virtualTime } from "./cluster.ts";
 import { EMBED_FILE, expect, openSandboxed, test } from "./harness.ts";
 import { pickLock } from "./lock-picker.ts";
 import { section } from "./header.ts";
@@ -30,7 +30,7 @@ test("a lab link restores the position and the listing, and the run continues id
   const at = await virtualTime(page);
   await expect.poll(() => virtualTime(other)).toBe(at);
   await expect(other.getByRole("alert").filter({ hasText: "differs" })).toHaveCount(0);
-  expect(hashIn(await shareLink(other))).toBe(hashIn(link));
+  await expectLoadedHash(other, hashIn(link));
   await openPanel(other, "Lock");
   await expect(other.getByText("“Disconnected” is an event too (program from an article)")).toBeVisible();
   await expect(other.getByText("A and B both think they hold the lock")).toBeVisible();

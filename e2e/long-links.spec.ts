@@ -3,7 +3,7 @@ import { SUBJECT_SPECS } from "../app/playback/live/subjects.ts";
 import { encodeLink } from "../app/shared/link/link.ts";
 import { runFileOf, type RunRecording, SECOND } from "../engine/index.ts";
 import { Run } from "../engine/scenario/run.ts";
-import { hashIn, leader, shareLink, virtualTime } from "./cluster.ts";
+import { expectLoadedHash, leader, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 async function addressOf(recording: RunRecording): Promise<string> {
@@ -52,5 +52,5 @@ test("a long run can be used and cancelled while it loads, from its story's page
   await page.goto(await addressOf({ spec: run.spec, commands: [], n, at, hash: run.hash }));
   await expect.poll(() => virtualTime(page)).toBe(2_000);
   await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
-  expect(hashIn(await shareLink(page))).toBe(run.hash);
+  await expectLoadedHash(page, run.hash);
 });

@@ -18,7 +18,7 @@ import {
 } from "../engine/index.ts";
 import { REGISTER_ONLY } from "../engine/scenario/registry.ts";
 import { createCoordinator } from "../engine/worker/coordinator.ts";
-import { hashIn, pause, shareLink, virtualTime, openPanel } from "./cluster.ts";
+import { expectLoadedHash, openPanel, pause, shareLink, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { variantOf } from "./tiers.ts";
 
@@ -69,7 +69,7 @@ async function threeWays(page: Page, span: number): Promise<void> {
   await other.goto(played);
   const at = await virtualTime(page);
   await expect.poll(() => virtualTime(other)).toBe(at);
-  expect(hashIn(await shareLink(other))).toBe(inNode.hash);
+  await expectLoadedHash(other, inNode.hash);
 }
 
 /** Plays the run in this thread, with a command every so often; those that make no sense then are not recorded. */

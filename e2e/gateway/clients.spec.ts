@@ -1,7 +1,7 @@
 /** Real clients against both forms of the gateway. */
 import { mkdirSync, readFileSync } from "node:fs";
 import { LOCKSTEP } from "../../engine/harness/gateway/launch.ts";
-import { hashIn, leader, shareLink } from "../cluster.ts";
+import { expectLoadedHash, leader } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { type Ended, installed, test } from "./fixtures.ts";
 import { chooseInMenu } from "../header.ts";
@@ -79,7 +79,7 @@ test("the Go lock survives a leader crash, and the printed link replays that on 
   await page.goto(/replay: (\S+)/.exec(done.output)?.[1] ?? "");
   await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
   await expect(page.getByText("From the recording")).toBeVisible();
-  expect(hashIn(await shareLink(page))).toBe(JSON.parse(readFileSync(runFile(), "utf8")).hash);
+  await expectLoadedHash(page, JSON.parse(readFileSync(runFile(), "utf8")).hash);
 });
 
 test("lockstep etcd exits with its command's exit code, or reports the error", { tag: "@quick" }, async ({ start }) => {

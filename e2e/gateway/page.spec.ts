@@ -7,7 +7,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { filesIn } from "../../bin/server.mjs";
 import { TestGrpcClient } from "../../engine/harness/gateway/client.ts";
 import { ROOT } from "../../scripts/lib/files.mjs";
-import { hashIn, leader, openPanel, shareLink } from "../cluster.ts";
+import { expectLoadedHash, hashIn, leader, openPanel } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { test } from "./fixtures.ts";
 import { chooseInMenu } from "../header.ts";
@@ -97,7 +97,7 @@ test("time advances without frames; a shared run warns, masks values, and replay
   await page.goto(link.replace("/#", "/gateway.html#"));
   await expect(page.getByText("From the recording")).toBeVisible();
   await expect(new TestGrpcClient(gateway.endpoints[0] ?? "").call("KV/Range", { key: "pin" })).rejects.toThrow();
-  expect(hashIn(await shareLink(page))).toBe(hashIn(link));
+  await expectLoadedHash(page, hashIn(link));
 });
 
 test("the Embed dialog keeps its masking ticked, and its snippet has no values", async ({ page, gateway }) => {
