@@ -2,7 +2,7 @@
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
 import type { ConsoleInput } from "../../../../sim/command.ts";
 import type { LaunchResult } from "../../../../sim/launch.ts";
-import { type Env, predates, type Process, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
+import { type Env, type Process, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
 import { nearest } from "../../../../sim/timers.ts";
 import { areBytes, type Bytes, fromText } from "../api/bytes.ts";
 import type { Variables } from "../shell/expand.ts";
@@ -14,6 +14,7 @@ import { Starter, type StarterState } from "./server/starter.ts";
 import type { ConsoleConfig, ConsoleEvent } from "./console-types.ts";
 import { type Machine, Session, type SessionState } from "./session.ts";
 import { Terminal, type TerminalMessage, type TerminalState } from "./terminal.ts";
+import { engineRulesOf } from "../shell/engine-rules.ts";
 
 interface Saved {
   readonly rng: RngState;
@@ -109,10 +110,11 @@ export class Console implements Process {
   #newParts(rng: Rng, files: Files): Parts {
     const config = this.#config;
     const env = this.#env;
+    const rules = engineRulesOf(env);
     const article =
-      predates(11, env) || config.endpoints === null ? null : new Article(config.addresses, config.endpoints);
+      !rules.mapsAddresses || config.endpoints === null ? null : new Article(config.addresses, config.endpoints);
     const stamp = { mono: 0, wall: 0, awake: 0 };
-    const machine = { config, env, files, rng, article, stamp, incarnation: 0, clients: 0 };
+    const machine = { config, env, rules, files, rng, article, stamp, incarnation: 0, clients: 0 };
     const session = new Session(machine, {
       write: this.#write,
       say: this.#say,
@@ -129,7 +131,7 @@ export class Console implements Process {
   }
 
   #onInput(input: ConsoleInput, stamp: Stamp): void {
-    const { session, terminal } = this.#parts;
+    const { machine, session, terminal } = this.#parts;
     const { shell, run } = session;
     switch (input.do) {
       case "run":
@@ -138,7 +140,7 @@ export class Console implements Process {
           session.start("etcdctl", input.args, piped(input.stdin, shell.keyboard), shell.variables, false);
         return;
       case "line":
-        shell.enter(`${input.text}\n`, { isMovable: !predates(11, this.#env), isTyped: true });
+        shell.enter(`${input.text}\n`, { isMovable: machine.rules.movesTypedLines, isTyped: true });
         return run?.onStdin(stamp);
       case "paste":
       case "submit":

@@ -3,7 +3,7 @@ import { assert } from "../../../../base/assert.ts";
 import type { Rng } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
-import { type ConnectionId, type Env, predates, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
+import { type ConnectionId, type Env, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
 import type { Variables } from "../shell/expand.ts";
 import type { Files } from "../shell/files.ts";
@@ -20,11 +20,13 @@ import { isServer } from "./server/start.ts";
 import { TrackedOut } from "./tracked-out.ts";
 import { typedIntoTxn } from "./transcript.ts";
 import { type Tool, toolsOf } from "./tree/index.ts";
+import type { EngineRules } from "../shell/engine-rules.ts";
 
 /** What all sessions of a console share. */
 export interface Machine {
   readonly config: ConsoleConfig;
   readonly env: Env;
+  readonly rules: EngineRules;
   readonly files: Files;
   readonly rng: Rng;
   /** Null if addresses and certificates are taken literally. */
@@ -75,7 +77,7 @@ export class Session {
     this.#output = output;
     this.#depth = depth;
     this.#out = new TrackedOut(machine.env.out, machine.env.id);
-    this.shell = new Shell(this.#tools(), output, machine.files, machine.env);
+    this.shell = new Shell(this.#tools(), output, machine.files, machine.rules);
   }
 
   /** The command takes a while, but ends by itself. */
@@ -208,10 +210,10 @@ export class Session {
   }
 
   #host(): CtlHost {
-    const { env, rng, files, config, article } = this.#machine;
+    const { env, rules, rng, files, config, article } = this.#machine;
     const { byShell, variables } = this.#started;
     const { say } = this.#output;
-    const canSpawn = !predates(11, env) && this.#depth < NESTED_MAX;
+    const canSpawn = rules.spawnsPrograms && this.#depth < NESTED_MAX;
     return {
       id: env.id,
       rng,

@@ -3,7 +3,7 @@
  * terminal that is free. Each terminal tells the others which watch it runs, and what it has learnt about an article.
  */
 import type { ProcessId } from "../../../../sim/command.ts";
-import { predates } from "../../../../sim/process.ts";
+import type { EngineRules } from "../shell/engine-rules.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
 import { quoteWord } from "../shell/grammar.ts";
 import type { MovedLines } from "../shell/shell.ts";
@@ -49,8 +49,7 @@ export class Terminal {
   readonly #id: ProcessId;
   /** The run's terminals in order, including this one. */
   readonly #all: readonly ProcessId[];
-  /** Up to engine version 10, terminals only pass lines on. */
-  readonly #isEngine10: boolean;
+  readonly #rules: EngineRules;
 
   constructor(machine: Machine, session: Session, say: (notice: ConsoleMessage) => void) {
     this.#machine = machine;
@@ -58,7 +57,7 @@ export class Terminal {
     this.#say = say;
     this.#id = machine.env.id;
     this.#all = machine.config.terminals ?? [this.#id];
-    this.#isEngine10 = predates(11, machine.env);
+    this.#rules = machine.rules;
   }
 
   greet(): void {
@@ -69,12 +68,10 @@ export class Terminal {
   advance(): void {
     const session = this.#session;
     const article = this.#machine.article?.state;
-    if (this.#isEngine10) session.advance();
-    else
-      do session.advance(() => this.#skipRepeats());
-      while (this.#interruptIfPasted());
+    do session.advance(() => this.#skipRepeats());
+    while (this.#rules.readsPastedInterrupt && this.#interruptIfPasted());
     if (this.#machine.article?.state !== article) this.#tell("changed");
-    if (!this.#isEngine10 && this.#isBusy && session.shell.code === null) this.#onBlocked();
+    if (this.#rules.sharesNews && this.#isBusy && session.shell.code === null) this.#onBlocked();
     if (this.#isOccupied) this.passOn();
   }
 
@@ -87,10 +84,10 @@ export class Terminal {
 
   /** If no other terminal is left, the lines return to the first one. */
   passOn(tried: Handover["tried"] = [this.#id]): void {
-    if (!this.#isEngine10) this.#skipRepeats();
+    this.#skipRepeats();
     const lines = this.#session.shell.takeMovable();
     if (lines === null) return;
-    const message: Handover = { lines, tried, ...(!this.#isEngine10 && { news: this.#news() }) };
+    const message: Handover = { lines, tried, ...(this.#rules.sharesNews && { news: this.#news() }) };
     this.#machine.env.out.forward?.([...this.#all.filter((id) => !tried.includes(id)), tried[0]], message);
   }
 
@@ -106,7 +103,7 @@ export class Terminal {
   /** Later lines cannot run here, and no command reads them. */
   get #isOccupied(): boolean {
     const { isBlocking, isLasting, shell, run } = this.#session;
-    if (isBlocking || this.#isEngine10 || !isLasting) return isBlocking;
+    if (isBlocking || !this.#rules.hasBackground || !isLasting) return isBlocking;
     // A second `lock` is there to contend with the first.
     return shell.isInBackground || (run?.name === "lock" && shell.upcoming()?.args.includes("lock") === true);
   }
@@ -127,8 +124,8 @@ export class Terminal {
   #onHandover({ lines, tried }: Handover): void {
     const [first] = tried;
     if (first === this.#id) {
-      this.#say({ rule: this.#isEngine10 ? "no-terminal" : "parked", figures: { most: this.#all.length } });
-      if (!this.#isEngine10) this.#park([...this.state.parked, lines]);
+      this.#say({ rule: this.#rules.parksLines ? "parked" : "no-terminal", figures: { most: this.#all.length } });
+      if (this.#rules.parksLines) this.#park([...this.state.parked, lines]);
       // A command may have ended while the lines were on their way.
       if (!this.#isBusy) this.#unpark();
       return;
@@ -195,7 +192,7 @@ export class Terminal {
 
   #tell(reason: "started" | "changed" | "freed"): void {
     const others = this.#all.filter((id) => id !== this.#id);
-    if (!this.#isEngine10) this.#machine.env.out.forward?.(others, { news: this.#news(), reason }, "each");
+    if (this.#rules.sharesNews) this.#machine.env.out.forward?.(others, { news: this.#news(), reason }, "each");
   }
 
   #emit(event: ConsoleEvent): void {

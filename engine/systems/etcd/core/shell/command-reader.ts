@@ -15,6 +15,7 @@ import {
   pasteFormatOf,
   stripFences,
 } from "./transcript.ts";
+import type { EngineRules } from "./engine-rules.ts";
 
 export interface ReaderOutput {
   readonly say: (notice: ConsoleMessage) => void;
@@ -40,11 +41,13 @@ export class CommandReader {
   /** The lines of an incomplete command. */
   open = "";
   readonly #recognizer: CommandRecognizer;
+  readonly #rules: EngineRules;
   readonly #screen: ReaderOutput;
   readonly #leases: LeaseIds;
 
   constructor(recognizer: CommandRecognizer, screen: ReaderOutput, leases: LeaseIds) {
     this.#recognizer = recognizer;
+    this.#rules = recognizer.rules;
     this.#screen = screen;
     this.#leases = leases;
   }
@@ -62,7 +65,8 @@ export class CommandReader {
       }
       const line = text.slice(0, text.indexOf("\n") + 1);
       const length = commandAt(line, look, this.#recognizer, usedIn(entry));
-      if (!this.#recognizer.isEngine10 && INTERRUPT.test(line)) this.typed.keep({ text: text.replace(INTERRUPT, "") });
+      if (this.#rules.readsPastedInterrupt && INTERRUPT.test(line))
+        this.typed.keep({ text: text.replace(INTERRUPT, "") });
       else if (length === null) this.#leaveOut(entry, line);
       else {
         const steps = this.#command(stripContinuationPrompts(text.slice(length), this.#parse), look);
@@ -110,16 +114,16 @@ export class CommandReader {
       .drop()
       .split("\n")
       .filter((line) => line.trim() !== "").length;
-    const lines = this.#recognizer.isEngine10 || chunk === null ? all : this.commandsIn(chunk);
+    const lines = !this.#rules.countsOnlyCommands || chunk === null ? all : this.commandsIn(chunk);
     if (lines > 0) this.#screen.say({ rule: lines === 1 ? "rest-one" : "rest", figures: { lines } });
   }
 
-  #parse = (text: string): Read => readCommand(text, this.#recognizer.isEngine10);
+  #parse = (text: string): Read => readCommand(text, this.#rules);
 
   #leaveOut({ text, isSkipReported }: InputChunk, line: string): void {
     this.typed.keep({ text: text.slice(line.length) });
     this.#leases.onSkippedLine(line);
-    if (!this.#recognizer.isEngine10 && looksLikeCommand(line)) {
+    if (this.#rules.skipsLackingPrograms && looksLikeCommand(line)) {
       const [name = "", ...args] = line.trim().split(/\s+/);
       return this.#screen.say(
         this.#recognizer.knows(name)

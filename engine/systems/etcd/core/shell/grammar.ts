@@ -3,6 +3,7 @@
  * and here-documents. Loops and conditions are rejected with a specific message instead of being misinterpreted.
  */
 import { isInvisible, isSpace } from "./pasted-characters.ts";
+import { CURRENT_RULES, type EngineRules } from "./engine-rules.ts";
 
 /** A segment of a word. Spaces in a `quoted` segment do not split the word. */
 export type WordPart =
@@ -82,12 +83,9 @@ export const COMPOUND: ReadonlySet<string> = new Set(
   "for while until if case select function do done then else elif fi esac { } [[ !".split(" "),
 );
 
-/**
- * Parses one command, which may span several lines. `text` must end with a newline.
- * @param isEngine10 refuses `$(…)` and `&`
- */
-export function readCommand(text: string, isEngine10 = false): Read {
-  const reader = new Reader(text, isEngine10);
+/** Parses one command, which may span several lines. `text` must end with a newline. */
+export function readCommand(text: string, rules: EngineRules = CURRENT_RULES): Read {
+  const reader = new Reader(text, rules);
   try {
     const steps = reader.command();
     return { type: "steps", steps, length: reader.at };
@@ -121,15 +119,15 @@ class Reader {
   /** Here-documents whose bodies begin after the current line. */
   #pendingHereDocuments: HereDocument[] = [];
 
-  readonly #isEngine10: boolean;
+  readonly #rules: EngineRules;
   /** The number of substitutions around the text. */
   readonly #depth: number;
   /** The text ends at an unquoted `)`. */
   #isInParentheses = false;
 
-  constructor(text: string, isEngine10: boolean, depth = 0) {
+  constructor(text: string, rules: EngineRules, depth = 0) {
     this.#text = text;
-    this.#isEngine10 = isEngine10;
+    this.#rules = rules;
     this.#depth = depth;
   }
 
@@ -149,7 +147,7 @@ class Reader {
       if (joint !== ";") this.#skipToContinuation(joint);
     }
     if (this.#text[this.at] === "&") {
-      if (this.#isEngine10) throw new Refused("background", "&");
+      if (!this.#rules.hasBackground) throw new Refused("background", "&");
       if (steps.length === 0) throw new Refused("sign", "&");
       const first = steps.findLastIndex((step) => step.after === ";");
       steps = steps.map((step, i) => (i < first ? step : { ...step, isBackground: true }));
@@ -276,7 +274,7 @@ class Reader {
         const text = keepsTabs ? body : body.replace(/^\t+/gm, "");
         return isQuoted
           ? [{ type: "text", text, quoted: true }]
-          : new Reader(text, this.#isEngine10, this.#depth).#expandable(null);
+          : new Reader(text, this.#rules, this.#depth).#expandable(null);
       }
       start = end + 1;
     }
@@ -353,7 +351,7 @@ class Reader {
   #backticks(quoted: boolean): WordPart {
     const end = this.#text.indexOf("`", this.at + 1);
     // A lone backtick is more often a slip in copying than the start of several lines.
-    if (this.#isEngine10 || end < 0) throw new Refused("substitution", "`");
+    if (!this.#rules.hasSubstitutions || end < 0) throw new Refused("substitution", "`");
     const { steps } = this.#substitution(`${this.#text.slice(this.at + 1, end)}\n)`, 0);
     this.at = end;
     return { type: "command", steps, quoted };
@@ -362,7 +360,7 @@ class Reader {
   /** Parses the commands from `start` up to their closing parenthesis. */
   #substitution(text: string, start: number): { readonly steps: readonly ShellPipeline[]; readonly end: number } {
     if (this.#depth >= NESTED_MAX) throw new Refused("nested", "$(…)");
-    const inner = new Reader(text, false, this.#depth + 1);
+    const inner = new Reader(text, this.#rules, this.#depth + 1);
     inner.#isInParentheses = true;
     inner.at = start;
     const steps: ShellPipeline[] = [];
@@ -377,8 +375,8 @@ class Reader {
   /** Parses a variable reference or a literal `$`, and stops on its last character. */
   #dollar(quoted: boolean): WordPart {
     const rest = this.#text.slice(this.at, this.at + 200);
-    if (!this.#isEngine10 && rest.startsWith("$((")) throw new Refused("substitution", "$((…))");
-    if (!this.#isEngine10 && rest.startsWith("$(")) {
+    if (this.#rules.hasSubstitutions && rest.startsWith("$((")) throw new Refused("substitution", "$((…))");
+    if (this.#rules.hasSubstitutions && rest.startsWith("$(")) {
       const { steps, end } = this.#substitution(this.#text, this.at + 2);
       this.at = end;
       return { type: "command", steps, quoted };

@@ -2,6 +2,7 @@
 import type { Bytes } from "../api/bytes.ts";
 import { literal, readCommand, type ShellPipeline, type SimpleCommand, type Word, type WordPart } from "./grammar.ts";
 import { type MessageParams, type Rule, type ConsoleMessage } from "./messages.ts";
+import type { EngineRules } from "./engine-rules.ts";
 
 export interface Job {
   readonly steps: readonly ShellPipeline[];
@@ -93,13 +94,13 @@ const ALIASES_NESTED_MAX = 8;
 const STAGES_MAX = 64;
 
 /** Expands the alias that the running command begins with. Null if there is none. An alias never expands in itself. */
-export function withAlias(job: Job, aliases: ReadonlyMap<string, string>): Job | null {
+export function withAlias(job: Job, aliases: ReadonlyMap<string, string>, rules: EngineRules): Job | null {
   const { assigned = [], words = [], redirections = [], aliased = [] } = pipeOf(job)[job.stage] ?? {};
   const [[part, ...others] = [], ...args] = words;
   const name = part?.type === "text" && !part.quoted && others.length === 0 ? part.text : "";
   const text = aliases.get(name);
   if (text === undefined || aliased.includes(name)) return null;
-  const read = readCommand(`${text}\n`);
+  const read = readCommand(`${text}\n`, rules);
   const [first, second] = read.type === "steps" ? read.steps : [];
   if (first === undefined || second !== undefined)
     throw new Refused("unsupported", { what: `alias ${name}='${text}'` });

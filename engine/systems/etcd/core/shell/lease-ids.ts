@@ -4,6 +4,7 @@
  * with the latest ID.
  */
 import type { ConsoleMessage } from "./messages.ts";
+import type { EngineRules } from "./engine-rules.ts";
 
 const GRANTED = /^[\s#]*lease ([\da-f]{1,16}) granted with TTL\(\d+s\)\s*$/;
 const NOT_FOUND = /requested lease not found|already expired|expired or revoked/;
@@ -26,9 +27,9 @@ export class LeaseIds {
   /** Called before a command runs. Returns the arguments to use, and a notice if an ID was replaced. */
   start(
     args: readonly string[],
-    isEngine10: boolean,
+    rules: EngineRules,
   ): { readonly args: readonly string[]; readonly notice: ConsoleMessage | null } {
-    const at = positionOfId(args, isEngine10);
+    const at = positionOfId(args, rules);
     const id = args[at]?.replace("--lease=", "");
     const { granted, aliases } = this.state;
     const [, alias] = aliases.findLast(([pasted]) => pasted === id) ?? [];
@@ -76,9 +77,10 @@ export class LeaseIds {
 }
 
 /** The index of the lease ID among the arguments; -1 if there is none. */
-function positionOfId(args: readonly string[], isEngine10: boolean): number {
+function positionOfId(args: readonly string[], rules: EngineRules): number {
   // etcdctl accepts the beginning of a command's name.
-  const names = (name: string, arg = ""): boolean => (isEngine10 ? arg === name : arg !== "" && name.startsWith(arg));
+  const names = (name: string, arg = ""): boolean =>
+    rules.knowsShortenedLeaseCommands ? arg !== "" && name.startsWith(arg) : arg === name;
   const verb = args.findIndex(
     (arg, i) => names("lease", args[i - 1]) && ["revoke", "timetolive", "keep-alive"].some((name) => names(name, arg)),
   );

@@ -6,7 +6,6 @@
  * tool's error the paste goes on, as in bash, unless its next lines were that tool's input.
  */
 import type { Micros } from "../../../../base/units.ts";
-import { type Env, predates } from "../../../../sim/process.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { CommandReader, type ReaderOutput } from "./command-reader.ts";
 import { textOf, UnsetVariable, stripWrappers, type Variables, expandWords, WRAPPERS } from "./expand.ts";
@@ -41,6 +40,7 @@ import type { ConsoleMessage } from "./messages.ts";
 import { isProgram, MADE_TEXT_MAX, runProgram, sleepSpan } from "./programs.ts";
 import { Stdin } from "./stdin.ts";
 import { INTERRUPT, LEADS_INPUT } from "./transcript.ts";
+import { CURRENT_RULES, type EngineRules } from "./engine-rules.ts";
 
 export const PASTED_LINES_MAX = 10_000;
 /** A step of a filter counts as this many characters of `MADE_TEXT_MAX`. */
@@ -101,9 +101,7 @@ export class Shell {
   readonly #files: Files;
   readonly #leases = new LeaseIds();
   readonly #input: CommandReader;
-  readonly #isEngine8: boolean;
-  /** Up to engine version 10, there are no substitutions, filters or aliases, and an unknown program ends a paste. */
-  readonly #isEngine10: boolean;
+  readonly #rules: EngineRules;
   #variables = new Map<string, string>();
   #aliases = new Map<string, string>();
   /** The characters that variables and programs have produced in this call of `runQueued`. */
@@ -120,18 +118,16 @@ export class Shell {
   #isDetached = false;
   #code = 0;
 
-  constructor(tools: Tools, screen: ShellOutput, files: Files, env: Pick<Env, "engine"> = {}) {
+  constructor(tools: Tools, screen: ShellOutput, files: Files, rules: EngineRules = CURRENT_RULES) {
     this.#tools = tools;
     this.#screen = screen;
     this.#files = files;
-    this.#isEngine8 = predates(9, env);
-    this.#isEngine10 = predates(11, env);
+    this.#rules = rules;
     const recognizer = {
       knows: this.#recognizer,
       isSubcommand: (word: string) => tools.toolFor(word, false) !== null,
       isAlias: (word: string) => this.#aliases.has(word),
-      isEngine8: this.#isEngine8,
-      isEngine10: this.#isEngine10,
+      rules,
     };
     this.#input = new CommandReader(recognizer, screen, this.#leases);
   }
@@ -207,7 +203,7 @@ export class Shell {
   /** Removes the unread lines of pastes. Null if they hold no command, as with the output at a transcript's end. */
   takeMovable(): MovedLines | null {
     const hasCommand = (chunk: InputChunk): boolean =>
-      (chunk.look === null && this.#isEngine10) || this.#input.commandsIn(chunk) > 0;
+      (chunk.look === null && !this.#rules.countsOnlyCommands) || this.#input.commandsIn(chunk) > 0;
     const chunks = this.#input.typed.takeMovable().filter(hasCommand);
     if (chunks.length === 0) return null;
     const aliases = this.#aliases.size > 0 && { aliases: [...this.#aliases] };
@@ -222,7 +218,7 @@ export class Shell {
     if (steps === "interrupt") return { args: steps, skip };
     let job = jobOf(steps);
     try {
-      for (let next: Job | null = job; next !== null; next = withAlias(job, this.#aliases)) job = next;
+      for (let next: Job | null = job; next !== null; next = withAlias(job, this.#aliases, this.#rules)) job = next;
     } catch {
       return null;
     }
@@ -276,7 +272,7 @@ export class Shell {
   }
 
   keyboard = (): ReturnType<InputBuffer["take"]> => {
-    const taken = this.#input.typed.take(this.#isEngine10 ? undefined : INTERRUPT);
+    const taken = this.#input.typed.take(this.#rules.readsPastedInterrupt ? INTERRUPT : undefined);
     this.#isReading = taken === null;
     if (taken !== null && taken.text !== "") this.#screen.echo("command", taken.text);
     return taken;
@@ -308,8 +304,7 @@ export class Shell {
 
   /** Routes a tool's output to the screen, a pipe or a file. */
   print(stream: "stdout" | "stderr", text: Bytes): void {
-    // Engine version 8 does not track granted lease IDs, so it never replaces or suggests one.
-    if (!this.#isEngine8) this.#leases.onOutput(text);
+    if (this.#rules.tracksLeaseIds) this.#leases.onOutput(text);
     this.#route(this.#job, this.#captured.length, stream, text);
   }
 
@@ -322,7 +317,7 @@ export class Shell {
     );
     const subshell = job?.subshell;
     if (own?.to === "stderr-as-stdout") {
-      if (!this.#isEngine8) this.#leases.onOutput(text);
+      if (this.#rules.tracksLeaseIds) this.#leases.onOutput(text);
       this.#route(job, depth, "stdout", text);
     } else if (own !== undefined && "append" in own) this.#append(own, text);
     else if (job !== null && stream === "stdout" && stage !== pipe.length - 1) {
@@ -341,7 +336,7 @@ export class Shell {
 
   /** A command such as `watch` never ends, so its filters get each piece at once. Null if they must wait for the end. */
   #streamed(job: Job, text: Bytes): Bytes | null {
-    if (this.#isEngine10 || !this.#isRunning) return null;
+    if (!this.#rules.hasFilters || !this.#isRunning) return null;
     const [source = [], ...filters] = pipeOf(job)
       .slice(job.stage)
       .map((simple) => expandWords(simple, (name) => this.#lookUp(name) ?? (name ? "" : null)));
@@ -366,7 +361,7 @@ export class Shell {
     const job = this.#job;
     const hint = this.#leases.end();
     if (hint !== null) this.#screen.say(hint);
-    if (wasWrong && (this.#isEngine10 || mayReadLines(job))) return this.#discardPaste();
+    if (wasWrong && (!this.#rules.goesOnAfterToolError || mayReadLines(job))) return this.#discardPaste();
     if (job === null) return;
     const isLast = job.stage + 1 >= (job.steps[job.step]?.pipe.length ?? 0);
     this.#job = isLast
@@ -404,7 +399,8 @@ export class Shell {
     word === "sleep" ||
     [BUILTINS, WRAPPERS, COMPOUND].some((words) => words.has(word)) ||
     SHELLS.test(word) ||
-    (!this.#isEngine10 && (isFilter(word) || ALIAS_BUILTINS.has(word) || this.#aliases.has(word)));
+    (this.#rules.hasFilters && isFilter(word)) ||
+    (this.#rules.hasAliases && (ALIAS_BUILTINS.has(word) || this.#aliases.has(word)));
 
   // ── running ──
 
@@ -432,7 +428,7 @@ export class Shell {
   /** As in bash, an unset variable in an assignment is empty. */
   #valueOrEmpty = (name: string): string | null => {
     const value = this.#valueOf(name);
-    if (value !== null || this.#isEngine10 || name === "") return value;
+    if (value !== null || !this.#rules.assignsUnsetAsEmpty || name === "") return value;
     this.#screen.say({ rule: "unset-empty", figures: { name } });
     return "";
   };
@@ -448,10 +444,10 @@ export class Shell {
     if (job.subshell !== undefined && (this.#made += COMMAND_COST) > MADE_TEXT_MAX) throw new Refused("too-much-work");
     // A substitution or an earlier stage has changed the exit code since the pipeline was chosen.
     const simple = step.pipe[job.stage];
-    const hasBegun = !this.#isEngine10 && (job.stage > 0 || simple?.isSubstituted === true);
+    const hasBegun = this.#rules.hasSubstitutions && (job.stage > 0 || simple?.isSubstituted === true);
     const isWanted = hasBegun || step.after === ";" || (step.after === "&&") === (this.#code === 0);
     if (!isWanted || simple === undefined) return this.#skipStep(job);
-    const aliased = withAlias(job, this.#aliases);
+    const aliased = withAlias(job, this.#aliases, this.#rules);
     const inner = nextSubstitution(simple);
     if (aliased !== null) this.#job = aliased;
     else if (inner !== undefined) this.#enterSubshell(job, "substitution", inner, {});
@@ -488,7 +484,7 @@ export class Shell {
 
   #wordsOf(simple: SimpleCommand): readonly string[] {
     const [first = [], ...others] = simple.words;
-    if (this.#isEngine10 || literal(first) !== "export") return expandWords(simple, this.#valueOf);
+    if (!this.#rules.assignsUnsetAsEmpty || literal(first) !== "export") return expandWords(simple, this.#valueOf);
     return ["export", ...others.map((word) => this.#assignedValue(word))];
   }
 
@@ -511,8 +507,8 @@ export class Shell {
       return this.#runShell(job, args[args.indexOf("-c") + 1] ?? "", { ...assigned, ...env });
     const hint = this.#tools.has(name) ? null : this.#tools.releaseHint(name, args);
     if (hint !== null) throw new Refused(hint.rule, hint.figures);
-    if (!this.#isEngine10 && ALIAS_BUILTINS.has(name)) return this.#alias(name, args);
-    if (!this.#isEngine10 && isFilter(name)) {
+    if (this.#rules.hasAliases && ALIAS_BUILTINS.has(name)) return this.#alias(name, args);
+    if (this.#rules.hasFilters && isFilter(name)) {
       const { stdout, code } = this.#filter([name, ...args], stdin ?? "");
       this.print("stdout", stdout);
       return this.onExit(code, false);
@@ -521,7 +517,7 @@ export class Shell {
       this.#builtin(name, args);
       return this.onExit(0, false);
     }
-    if (name === "sleep" || (!this.#isEngine10 && name.endsWith("bin/sleep"))) return this.#sleep(args);
+    if (name === "sleep" || (this.#rules.spawnsPrograms && name.endsWith("bin/sleep"))) return this.#sleep(args);
     if (isProgram(name)) {
       const { stdout, error } = runProgram([name, ...args], all, { stdin: stdin ?? "", files: this.#files });
       this.#countText(stdout);
@@ -556,7 +552,7 @@ export class Shell {
   }
 
   #startTool(tool: string, typed: readonly string[], piped: Bytes | null, env: Variables): void {
-    const { args, notice } = this.#leases.start(typed, this.#isEngine10);
+    const { args, notice } = this.#leases.start(typed, this.#rules);
     if (notice !== null) this.#screen.say(notice);
     this.#isRunning = true;
     const entry = this.#input.typed.first;
@@ -573,8 +569,8 @@ export class Shell {
     for (const [i, simple] of pipe.entries()) {
       const name = literal(simple.words[0] ?? []);
       const isKnown = name === null || this.#recognizer(name);
-      if (this.#isEngine10 && i > 0 && !isKnown) throw new Refused("not-found", { name });
-      if (this.#isEngine10 || isKnown || (i === 0 && !startsWithLacking(`${name} -`))) continue;
+      if (!this.#rules.skipsLackingPrograms && i > 0 && !isKnown) throw new Refused("not-found", { name });
+      if (!this.#rules.skipsLackingPrograms || isKnown || (i === 0 && !startsWithLacking(`${name} -`))) continue;
       return expandWords(simple, (one) => this.#lookUp(one) ?? "");
     }
     return null;
@@ -586,7 +582,7 @@ export class Shell {
     const look = this.#input.typed.first?.look;
     const isProgramName =
       startsWithLacking(`${name} -`) || WRAPPERS.has(name) || look === "prompts" || pipeOf(job).length > 1;
-    if (this.#isEngine10 || !isProgramName || LEADS_INPUT.test(words.join(" ")))
+    if (!this.#rules.skipsLackingPrograms || !isProgramName || LEADS_INPUT.test(words.join(" ")))
       throw new Refused("not-found", { name });
     const notice = lackingNotice(name, args);
     if (job.subshell?.is === "substitution") throw new Refused(notice.rule, notice.figures);
@@ -621,14 +617,14 @@ export class Shell {
   #runShell(job: Job, text: string, env: Variables): void {
     const steps: ShellPipeline[] = [];
     for (let left = `${text}\n`; left !== ""; ) {
-      const read = readCommand(left, this.#isEngine10);
+      const read = readCommand(left, this.#rules);
       if (read.type === "refused") throw new Refused(read.why, { sign: read.sign });
-      if (read.type === "open" || (this.#isEngine10 && job.nested >= NESTED_MAX))
+      if (read.type === "open" || (!this.#rules.hasSubshells && job.nested >= NESTED_MAX))
         throw new Refused("sign", { sign: "sh -c" });
       for (const step of read.steps) steps.push(step);
       left = left.slice(read.length);
     }
-    if (this.#isEngine10) this.#job = jobOf([...steps, ...job.steps.slice(job.step + 1)], job.nested + 1);
+    if (!this.#rules.hasSubshells) this.#job = jobOf([...steps, ...job.steps.slice(job.step + 1)], job.nested + 1);
     else this.#enterSubshell(job, "command", steps, env);
   }
 

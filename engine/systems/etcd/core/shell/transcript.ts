@@ -6,16 +6,14 @@ import { WRAPPERS } from "./expand.ts";
 import { isFilter } from "./filters/index.ts";
 import type { PasteFormat } from "./input-buffer.ts";
 import { startsWithLacking } from "./lacking.ts";
+import type { EngineRules } from "./engine-rules.ts";
 
 export interface CommandRecognizer {
   /** Whether a line's first word names a program that can run here. */
   readonly knows: (word: string) => boolean;
   /** Whether a word is a tool's subcommand, since the tool's name may be omitted. */
   readonly isSubcommand: (word: string) => boolean;
-  /** Engine version 8 recognizes fewer prompts and less output. */
-  readonly isEngine8: boolean;
-  /** Up to engine version 10, a transcript's commands all need a prompt, and other programs count as output. */
-  readonly isEngine10: boolean;
+  readonly rules: EngineRules;
   readonly isAlias: (word: string) => boolean;
 }
 
@@ -52,7 +50,7 @@ const firstWord = (text: string): string => /^[^\s;|&<>]*/.exec(text)?.[0] ?? ""
 function isCommand(text: string, reader: CommandRecognizer): boolean {
   const bare = text.replace(/^(?:(?:sudo|env|export|set)\s+(?:-\w+\s+)*)?(?:[A-Za-z_]\w*=\S*\s*)*/, "");
   if (bare === "") return text !== "";
-  if (!reader.isEngine10 && startsWithLacking(bare)) return true;
+  if (reader.rules.skipsLackingPrograms && startsWithLacking(bare)) return true;
   return reader.knows(firstWord(bare)) || (bare !== text && reader.knows(firstWord(text)));
 }
 
@@ -99,12 +97,12 @@ function firstPrefix(
   for (const [sign, isPrompt] of [
     ...AMBIGUOUS_PREFIXES,
     ...(root ? ROOT : []),
-    ...(reader.isEngine8 ? [] : CUSTOM_PROMPT),
+    ...(reader.rules.knowsCustomPrompts ? CUSTOM_PROMPT : []),
   ]) {
     const found = sign.exec(rest)?.[0].length ?? 0;
     if (found === 0) continue;
     const after = rest.slice(found);
-    if (sign === ROOT[0]?.[0] && !reader.isEngine10 && isProse(after, reader)) continue;
+    if (sign === ROOT[0]?.[0] && reader.rules.tellsCommentsFromRootPrompts && isProse(after, reader)) continue;
     const inner = prefixOf(after, root);
     if (isCommand(after.slice(inner.length), reader))
       return { length: start + found + inner.length, isPrompt: isPrompt || inner.isPrompt };
@@ -171,11 +169,11 @@ function hasBareCommand(lines: readonly string[], reader: CommandRecognizer): bo
 
 /** Detects output that resembles a command without its tool name, such as a lease message or a key named `lock`. */
 function isOutput(command: string, look: PasteFormat, reader: CommandRecognizer): boolean {
-  const { isSubcommand, isEngine8, isEngine10 } = reader;
-  if (isEngine8 || look === "line") return false;
-  if (!isEngine10 && look === "names" && /^etcd.*\s/.test(command) && TOOL_OUTPUT.test(command)) return true;
-  if (!isEngine10 && look === "names" && isFilter(command.trim())) return true;
-  return LEASE_OUTPUT.test(command) || (look === "names" && isSubcommand(command.trim()));
+  if (!reader.rules.knowsLookalikeOutput || look === "line") return false;
+  if (reader.rules.knowsToolOutput && look === "names" && /^etcd.*\s/.test(command) && TOOL_OUTPUT.test(command))
+    return true;
+  if (reader.rules.hasFilters && look === "names" && isFilter(command.trim())) return true;
+  return LEASE_OUTPUT.test(command) || (look === "names" && reader.isSubcommand(command.trim()));
 }
 
 /** Where each variable is last used. A paste is read from its start, so the positions count from its end. */
@@ -190,12 +188,14 @@ export function pasteFormatOf(text: string, reader: CommandRecognizer): PasteFor
   const lines = text.split("\n").filter((line) => line.trim() !== "");
   if (lines.length < 2) return "line";
   if (lines.some((line) => linePrefix(line, reader, false).isPrompt)) return "prompts";
-  if (lines.some((line) => NAMED.test(line) || (!reader.isEngine8 && isWrapped(line)))) return "names";
+  if (lines.some((line) => NAMED.test(line) || (reader.rules.knowsWrappedTools && isWrapped(line)))) return "names";
   const namesTool = (line: string): boolean =>
     /^\s*(?:alias |\w+=).*etcd[cu]tl\b/.test(line) || reader.isAlias(firstWord(line));
-  if (!reader.isEngine10 && lines.some(namesTool)) return "names";
+  if (reader.rules.hasAliases && lines.some(namesTool)) return "names";
   const hasRoot = lines.some((line) => line.includes("#") && linePrefix(line, reader, true).isPrompt);
-  return hasRoot && (reader.isEngine10 || !hasBareCommand(lines, reader)) ? "root-prompts" : "plain";
+  return hasRoot && (!reader.rules.tellsCommentsFromRootPrompts || !hasBareCommand(lines, reader))
+    ? "root-prompts"
+    : "plain";
 }
 
 /** Lines after these are a command's input. If such a line were skipped, both txn branches would run as commands. */
@@ -212,7 +212,12 @@ function isLeftOut(command: string, look: PasteFormat, isPrompt: boolean, reader
 export function commandAt(line: string, look: PasteFormat, reader: CommandRecognizer, isUsed: IsUsed): number | null {
   const { length, isPrompt } = linePrefix(line, reader, look === "line" || look === "root-prompts");
   const command = line.slice(length);
-  if (look === "prompts" && !reader.isEngine10 && !command.startsWith("#") && isSureCommand(command, reader, isUsed))
+  if (
+    look === "prompts" &&
+    reader.rules.runsUnpromptedCommands &&
+    !command.startsWith("#") &&
+    isSureCommand(command, reader, isUsed)
+  )
     return length;
   return command.trim() === "" || isLeftOut(command, look, isPrompt, reader) ? null : length;
 }

@@ -1,0 +1,54 @@
+/**
+ * A stored run replays by the rules of the engine that recorded it. This table names each rule of the console that has
+ * changed, with the first engine that has it.
+ */
+import { type Env, predates } from "../../../../sim/process.ts";
+
+const FIRST_ENGINE = {
+  /** A pasted lease ID is replaced by the one that was granted here. */
+  tracksLeaseIds: 9,
+  knowsCustomPrompts: 9,
+  /** `docker exec box etcdctl …` shows that a paste names its tool in each command. */
+  knowsWrappedTools: 9,
+  /** `lease … granted` and a key named `lock` are output, although they begin like commands. */
+  knowsLookalikeOutput: 9,
+
+  hasSubstitutions: 11,
+  hasBackground: 11,
+  hasFilters: 11,
+  hasAliases: 11,
+  /** `sh -c` has its own variables, and can be a part of a pipeline. */
+  hasSubshells: 11,
+  /** `lock` and `watch` can run programs that take time. */
+  spawnsPrograms: 11,
+  /** In an assignment or an `export`, an unset variable is empty. */
+  assignsUnsetAsEmpty: 11,
+  /** A program such as `curl` is named and skipped, and the paste goes on. */
+  skipsLackingPrograms: 11,
+  goesOnAfterToolError: 11,
+  readsPastedInterrupt: 11,
+  /** In a transcript, a line that is surely a command needs no prompt. */
+  runsUnpromptedCommands: 11,
+  /** The tools' versions and usage are output, although they begin with a tool's name. */
+  knowsToolOutput: 11,
+  tellsCommentsFromRootPrompts: 11,
+  /** Pasted output does not count among the lines that are left. */
+  countsOnlyCommands: 11,
+  knowsShortenedLeaseCommands: 11,
+  /** An article's addresses are given to members, and its certificates are ignored. */
+  mapsAddresses: 11,
+  /** Terminals tell each other about their watches and addresses, and report a command that blocks. */
+  sharesNews: 11,
+  /** Lines for which no terminal is free wait for one. */
+  parksLines: 11,
+  movesTypedLines: 11,
+} as const;
+
+export type EngineRules = Readonly<Record<keyof typeof FIRST_ENGINE, boolean>>;
+
+export function engineRulesOf(env: Pick<Env, "engine">): EngineRules {
+  const entries = Object.entries(FIRST_ENGINE).map(([rule, engine]) => [rule, !predates(engine, env)]);
+  return Object.fromEntries(entries) as EngineRules;
+}
+
+export const CURRENT_RULES: EngineRules = engineRulesOf({});
