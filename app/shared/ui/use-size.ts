@@ -16,9 +16,22 @@ export function useSize(): readonly [RefCallback<HTMLElement>, Size | null] {
       setSize((before) => (before?.width === width && before.height === height ? before : { width, height }));
     };
     measure();
-    const observer = new ResizeObserver(measure);
+    let reported: Size | undefined;
+    let frame = 0;
+    // WebKit can report a size from an unfinished layout. It then raises an error if the element is still observed when
+    // that layout settles, so each change is followed by a frame without observation.
+    const observer = new ResizeObserver(([entry]) => {
+      measure();
+      if (entry?.contentRect.width === reported?.width && entry?.contentRect.height === reported?.height) return;
+      reported = entry?.contentRect;
+      observer.unobserve(element);
+      frame = requestAnimationFrame(() => observer.observe(element));
+    });
     observer.observe(element);
-    return () => observer.disconnect();
+    return () => {
+      cancelAnimationFrame(frame);
+      observer.disconnect();
+    };
   }, []);
   return [ref, size];
 }
