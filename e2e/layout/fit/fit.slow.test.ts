@@ -18,6 +18,7 @@ import { type StateName, STATES } from "../states.ts";
 import { fitDefects } from "./defects.ts";
 import { RULERS } from "./fonts.ts";
 import { type Picture, pictureOf, type Setting } from "./pictures.ts";
+import { isAtLastStage } from "../../../app/views/live/stack/log-facts.ts";
 
 await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 
@@ -54,7 +55,12 @@ function headlineDefects(view: Mirror, setting: Setting, { measures }: (typeof W
   const face = headlineFace(ruler, head, {
     measures,
     width: room.width,
-    actions: measures.stepRows > 1 ? ["Why?", "Next stage"] : ["Why?"],
+    actions:
+      measures.stepRows > 1 ||
+      (head.entry !== undefined && !isAtLastStage(head.entry)) ||
+      (head.stages !== undefined && !head.isReason)
+        ? ["Why?", "Next stage"]
+        : ["Why?"],
     suggestion: "",
     asideWidth: null,
   });

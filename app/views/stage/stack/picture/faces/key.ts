@@ -82,7 +82,7 @@ export function keyFace(context: Context, key: KeyContent, box: Box, isMarked = 
     part: [is, letter || key.name],
     marks: [plate(box, { radius: KEY_RADIUS, ...lookOf(key), ...(isMarked && { edge: FOLLOWED_EDGE }) })],
     name: { box: { ...top, width: Math.max(TARGET, name.width) }, marks: [...placeIn(name, top, "start"), ...strike] },
-    facts: { marks: [...placeIn(remark, top, "end"), ...lowerOf(context, key, sizes, below)] },
+    facts: { marks: [...placeIn(remark, top, "end"), ...lowerOf(context, key, sizes, below, remark.width > 0)] },
   };
 }
 
@@ -95,7 +95,13 @@ function remarkOf({ ruler, language: { lang } }: Context, key: KeyContent, type:
   return words(ruler, ruler.fit([...wordings, ""], type, room), type, key.is === "deleted" ? "ink-2" : "ink-3");
 }
 
-function lowerOf({ ruler, language, view }: Context, key: KeyContent, sizes: Sizes, box: Box): readonly Mark[] {
+function lowerOf(
+  { ruler, language, view }: Context,
+  key: KeyContent,
+  sizes: Sizes,
+  box: Box,
+  hasRemark: boolean,
+): readonly Mark[] {
   if (key.is === "deleted") {
     const alarm = { ...ALARM, size: sizes.text };
     const deleted = ruler.fit(PICTURE_MESSAGES[language.lang].deleted, alarm, box.width);
@@ -105,9 +111,11 @@ function lowerOf({ ruler, language, view }: Context, key: KeyContent, sizes: Siz
   if (value !== null && lease === null)
     return placeIn(words(ruler, value, { ...OWN_NAME, isMono: true }, "ink", { room: box.width }), box, "start");
   const type = { size: sizes.text };
-  const text = ruler.fit(key.left, { size: 13 }, box.width);
+  // On a narrow card, that a lease has no key matters more than its seconds, which its bar shows too.
+  const wordings = key.is === "lease" && !hasRemark ? PICTURE_MESSAGES[language.lang].keyless : key.left;
+  const text = ruler.fit(wordings, { size: 13 }, box.width);
   const left =
-    draining === null
+    draining === null || wordings !== key.left
       ? words(ruler, text, type, "ink-3")
       : words(ruler, text, { size: sizes.seconds, weight: 700 }, "ink");
   const label = row(

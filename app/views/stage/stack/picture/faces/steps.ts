@@ -80,9 +80,17 @@ export function stepsFace(ruler: Ruler, steps: readonly Step[], look: StepsLook)
   const hasTwoRows = firstRow < steps.length;
   const current = steps.find(({ state }) => state !== "done") ?? steps.at(-1);
   const diameter = diameterOf(size);
-  const numbersWidth = steps.length * (diameter + GAPS.between * size);
-  const wordsRoom = room - numbersWidth - (GAPS.beforeWords + GAPS.afterWords) * size;
-  const parts = steps.map((step, i) => {
+  const roomBeside = (numbers: number): number =>
+    room - numbers * (diameter + GAPS.between * size) - (GAPS.beforeWords + GAPS.afterWords) * size;
+  const currentLines = ruler.wrap(current?.text ?? "", { size, weight: 700 }, roomBeside(steps.length));
+  // Beside a phone's buttons, the current step's words may need the room of the other numbers.
+  const isAlone =
+    look.words === "current" &&
+    (currentLines.length > 2 ||
+      currentLines.some((line) => ruler.roomFor(line, { size, weight: 700 }) > roomBeside(steps.length)));
+  const wordsRoom = roomBeside(isAlone ? 1 : steps.length);
+  const parts = steps.flatMap((step, i) => {
+    if (isAlone && step !== current) return [];
     const { state, text } = step;
     const hue = state === "stuck" || state === "failed" ? "danger-ink" : kind === "election" ? "asking" : "cause";
     const ink = step === current ? hue : state === "to-come" ? "ink-2" : "ink";
