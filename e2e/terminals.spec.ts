@@ -108,6 +108,33 @@ test("a tutorial's Run buttons drive the cluster beside it, and the reader can t
   expect(refusals).toEqual(["terminal", "text", "no-console", "no-console"]);
 });
 
+const SCRIPT = `COLOR=red
+COLOR="dark blue"
+etcdctl user add dana
+for i in 1 2; do
+  COUNT=$i
+done
+etcdctl put c $COUNT
+etcdctl put c "$COLOR"
+timeout 0.2 etcdctl watch c
+echo "code $? for $(etcdctl get c --print-value-only)"`;
+const SCRIPT_RESULT = /entered this one.*User dana created.*skipped whole.*\$COUNT comes from.*code 124 for dark blue/s;
+
+test("a pasted script goes on after a password prompt, a loop and a timeout", async ({ page }) => {
+  await page.goto("/?sandbox=etcd&stack&services=0&speed=10");
+  await paste(page, SCRIPT);
+  await expect(page.getByRole("log")).toContainText(SCRIPT_RESULT);
+});
+
+test("that script gives the same result through run", async ({ page, hosts }) => {
+  await page.goto(`${hosts.site}examples/tutorial/index.html`);
+  await expect(page.frameLocator("iframe").getByRole("log")).toBeAttached(SLOWED);
+  await page
+    .locator("lockstep-story")
+    .evaluate((cluster: HTMLElementTagNameMap["lockstep-story"], text) => cluster.run(text), SCRIPT);
+  await expect(page.frameLocator("iframe").getByRole("log")).toContainText(SCRIPT_RESULT, SLOWED);
+});
+
 test("the menu of endpoints follows the typed variable, and a link keeps it", async ({ page }) => {
   await page.goto("/?sandbox=etcd&services=0&speed=10");
   await paste(page, "ETCDCTL_ENDPOINTS=n2:2379\nput k 1");

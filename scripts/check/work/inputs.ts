@@ -31,7 +31,8 @@ const SHELL = words(
     String.raw`
   $a $ a= a§=b␣ $env:a= sudo␣ env␣ export␣ unset␣ sh␣-c␣ docker␣exec␣ echo␣ printf␣ %s cat␣ mkdir␣ sleep␣ true
   >f§␣ >>f␣ etcdctl␣ etcdctl put␣a␣b¶ get␣ lease␣ revoke␣ txn¶ txn␣-i¶ compares:¶ success␣requests␣ failure␣requests:¶
-  value("a")␣=␣"b"¶ --a --prefix␣ -w␣ --lease= --endpoints= a:1, “ —`,
+  value("a")␣=␣"b"¶ --a --prefix␣ -w␣ --lease= --endpoints= a:1, “ —
+  for␣a␣in␣ do¶ done¶ if␣ then␣ fi¶ a()␣ $1 timeout␣1␣ date␣+ user␣add␣a¶ Password:¶ SUCCESS¶`,
 ).concat("\u001b[", "\u001b]", "\u0004", "\u200b", "\t");
 const SHELL_FRAMES = frames(`… … …¶x a=x¶… etcdctl␣… put␣… put␣a␣"…" echo␣… printf␣… cat␣<<E¶…¶E lease␣revoke␣… txn¶…¶¶¶
   txn␣-i¶compares:¶… get␣a␣--endpoints=… get␣a␣--dial-timeout=… get␣a␣--rev=… watch␣-i¶… sleep␣… etcd␣… member␣add␣a␣--peer-urls=…`);

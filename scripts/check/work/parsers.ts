@@ -14,12 +14,13 @@ import { completions, toolFor } from "../../../engine/systems/etcd/core/ctl/comp
 import { Console } from "../../../engine/systems/etcd/core/ctl/console.ts";
 import { typedIntoTxn } from "../../../engine/systems/etcd/core/ctl/transcript.ts";
 import { Files } from "../../../engine/systems/etcd/core/shell/files.ts";
-import { Shell, type Tools } from "../../../engine/systems/etcd/core/shell/shell.ts";
+import { Shell } from "../../../engine/systems/etcd/core/shell/shell.ts";
 import { SqlError } from "../../../engine/systems/postgres/core/errors.ts";
 import { parse } from "../../../engine/systems/postgres/core/sql/parser.ts";
 import { Machine } from "../../../engine/systems/redis/core/lua/machine.ts";
 import { compile } from "../../../engine/systems/redis/core/lua/parser.ts";
 import { LuaSyntaxError, LuaTable } from "../../../engine/systems/redis/core/lua/value.ts";
+import type { Tools } from "../../../engine/systems/etcd/core/shell/tools.ts";
 
 const RELEASE = "3.7.4";
 const CLIENT = "c1" as ProcessId;
@@ -53,6 +54,8 @@ const PARSERS = {
       releaseHint: () => null,
       start: () => shell.onExit(0, false),
       sleep: () => shell.onExit(0, false),
+      isEndless: () => false,
+      clock: () => ({ awake: 0, wall: 0 }),
       typedInto: typedIntoTxn,
       preset: () => null,
     };

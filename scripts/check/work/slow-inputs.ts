@@ -18,6 +18,9 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["printf ", "E\n", ""],
   ],
   "pasted transcripts": [
+    ["for i in ", "\n", ""],
+    ["", "txn\ncompares:\n", ""],
+    ["", "if a; then\n", ""],
     ["", "§% ", "\nput a b"],
     ["", "$", " ", " ", "x"],
     ["", "\\\n$", ""],

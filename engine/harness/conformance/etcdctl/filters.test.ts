@@ -104,7 +104,7 @@ it("jq keeps an id's digits", async () => {
   expect((await Reader.of(`echo '{"ID":7587888471234567891}' | jq .ID`)).printed["t1"]).toBe("7587888471234567891\n");
 });
 
-it.each(["jq 'keys'", "jq '.a | length'", "awk '/a/'", "wc -w", "grep -r a", String.raw`grep '\(a\)\1'`])(
+it.each(["jq 'keys'", "jq '.a | length'", "awk 'NR==1'", "wc -w", "grep -r a", String.raw`grep '\(a\)\1'`])(
   "refuses %s by name",
   async (filter) => {
     const { notices } = await Reader.of(`echo {} | ${filter}`);

@@ -23,7 +23,7 @@ describe.each(RELEASES)("pasted at etcdctl %s", (release) => {
     ["panics over a compare", `txn -i\nvalue("k") == "1"\n${BRANCHES}`, "Unknown result op"],
     ["gets no client", `txn --endpoints=\n${BRANCHES}`, "no available endpoints"],
     ["is for a program that is not here", `ectl txn <<EOF\n${BRANCHES}\nEOF\netcdctl get a`, "ectl: not found"],
-    ["has lost its first line", `mod("k") > "0"\n${BRANCHES}\netcdctl get a`, "nothing more of the pasted text ran"],
+    ["has lost its first line", `mod("k") > "0"\n${BRANCHES}\netcdctl get a`, "taken for its input"],
     ["lacks its last empty line", `txn <<EOF\n${BRANCHES}EOF`, "ends with an empty line"],
     ["has curly quotes", `txn <<EOF\nmod(“k”) > “0”\n${BRANCHES}\nEOF`, 'Type " if you mean that'],
   ])("a transaction that %s runs neither branch", async (_, text, cause) => {
@@ -63,7 +63,10 @@ describe.each(RELEASES)("pasted at etcdctl %s", (release) => {
     ["set a 1", "API 2"],
     ["sleep soon", "number of seconds"],
   ])("%s is refused with its cause", async (line, cause) => {
-    expect(await pasted(release, `${line}\nput b 1`)).toMatchObject({ keys: [], told: expect.stringContaining(cause) });
+    expect(await pasted(release, `${line}\nput b 1`)).toMatchObject({
+      keys: ["b"],
+      told: expect.stringContaining(cause),
+    });
   });
 });
 

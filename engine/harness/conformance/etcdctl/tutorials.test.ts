@@ -75,7 +75,7 @@ it.each<[string, string, string, string[]]>([
     "x b\n",
     ["unset-empty B", "unset-empty D"],
   ],
-  ["a mistake", "etcdctl get $X\n# a comment\netcdctl put a 1\nOK", "", ["unset X", "rest-one 1"]],
+  ["a mistake", "etcdctl get $X\n# a comment\netcdctl put a 1\nOK", "OK\n", ["unset X", "output"]],
   ["a lease's id", `ID=$(etcdctl lease grant 30 | awk '{print $2}')\netcdctl put s on --lease=$ID`, "OK\n", []],
   [
     "a revision",
@@ -95,15 +95,15 @@ it.each<[string, string, string, string[]]>([
     "a filter that we lack",
     "etcdctl put a 1 | sed s/a/b/\netcdctl get a | grep -P a\netcdctl put b 1",
     "OK\n",
-    ["lacking sed", "unsupported grep -P"],
+    ["lacking sed", "perl-pattern"],
   ],
-  ["a result that we lack", "D=$(date)\netcdctl put a $D", "", ["not-found date", "rest-one 1"]],
+  ["a result that we lack", "D=$(uuidgen)\netcdctl put a $D", "", ["not-found uuidgen", "needs-skipped $D"]],
 ])("%s", async (_, block, printed, notices) => {
   const reader = await Reader.of(block);
   expect([reader.printed["t1"] ?? "", reader.notices]).toEqual([printed, notices]);
 });
 
-it.each(["n12:2379", "10.1.2.300:2379", "10.1.2.3", "host:99999", ":2379", "ftp://a:1"])(
+it.each(["n12:2379", "10.1.2.300:2379", "10.1.2.3", "host:99999", ":port", "ftp://a:1"])(
   "refuses the address %s",
   async (address) => {
     const reader = await Reader.of(`put a 1 --command-timeout=0.5s --endpoints=${address}`);
@@ -175,6 +175,12 @@ describe("terminals", () => {
     expect(reader.printed).toMatchObject({ t1: "PUT\na\n1\n", t2: "OK\n" });
   });
 
+  it("run waiting pastes in their order", async () => {
+    const reader = await Reader.of("watch a\nwatch b\nwatch c\nwatch d\necho first", "echo second");
+    await reader.send({ do: "interrupt" });
+    expect(reader.printed).toEqual({ t1: "first\nsecond\n" });
+  });
+
   it("agree on addresses and aliases", async () => {
     const reader = await Reader.of(
       "alias e=etcdctl\ne watch a --endpoints=b:1\ne put a 1 --endpoints=a:1,b:1",
@@ -205,7 +211,7 @@ describe("terminals", () => {
 
 it.each([
   [`echo ${"$(echo ".repeat(9)}${")".repeat(9)}`, /^nested/],
-  [`A='sh -c "$A"; sh -c "$A"'; sh -c "$A"`, /^nested/],
+  [`export A='sh -c "$A"; sh -c "$A"'; sh -c "$A"`, /^nested/],
   [`${Array.from({ length: 10 }, (_, i) => `alias a${i}=a${i + 1}`).join("; ")}\na0`, /^too-deep/],
   [`echo ${"$(true)".repeat(101)}`, /^too-much-work/],
   [`A=a; ${"A=$A$A; ".repeat(14)}echo $A | grep -Eo '(a*)*b|a'`, /^too-much-work/],

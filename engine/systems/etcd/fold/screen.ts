@@ -53,6 +53,8 @@ export class ConsoleScreen {
       case "console-output":
         // These answer a command that did not run, and must be in sight.
         if (/^(?:parked|no-terminal|watch-running)$/.test(event.said?.rule ?? "")) this.#set({ lastCommand: id });
+        if (event.said?.rule === "runs-without" && event.said.figures["name"] === "ETCDCTL_ENDPOINTS")
+          this.#set({ endpoints: undefined });
         return this.#write(event.stream, toText(event.text), event.said);
       case "console-exit":
         return this.#set({ busy: false, code: event.code, blocksSince: undefined });

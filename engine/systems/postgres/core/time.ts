@@ -1,4 +1,5 @@
 /** Timestamps as text, in UTC and ISO style. The engine may not use `Date`. */
+import { calendarDate, daysUntil } from "../../../base/calendar.ts";
 import { fail, unsupported } from "./errors.ts";
 
 const SECOND = 1_000_000;
@@ -17,22 +18,12 @@ export function clockFrom(text: string): bigint {
   return BigInt(Math.round((hours * 3_600 + minutes * 60 + seconds) * SECOND)) * (text.startsWith("-") ? -1n : 1n);
 }
 
-/** Days from 1970-01-01 to the first of the month. Years start in March here, so that a leap day comes last. */
-function daysUntil(year: number, month: number): number {
-  const [y, m] = month < 3 ? [year - 1, month + 9] : [year, month - 3];
-  return (
-    365 * y + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400) + Math.floor((153 * m + 2) / 5) - 719_468
-  );
-}
-
 export function instantText(micros: bigint): string {
   const clock = ((micros % DAY) + DAY) % DAY;
   const days = Number((micros - clock) / DAY);
-  let [year, month] = [1971 + Math.floor(days / 365.2425), 12];
-  while (daysUntil(year, 1) > days) year -= 1;
-  while (daysUntil(year, month) > days) month -= 1;
+  const { year, month, day } = calendarDate(days);
   if (year < 1 || year > 9_999) unsupported("years before 1 and after 9999");
-  const date = `${String(year).padStart(4, "0")}-${twoDigits(month)}-${twoDigits(days - daysUntil(year, month) + 1)}`;
+  const date = `${String(year).padStart(4, "0")}-${twoDigits(month)}-${twoDigits(day)}`;
   return `${date} ${clockText(clock)}`;
 }
 

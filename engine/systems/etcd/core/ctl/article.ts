@@ -1,15 +1,28 @@
-/** A tutorial names its author's machines and certificates. This lets the members here stand in for them. */
+/** A tutorial names its author's machines, certificates and passwords. This lets ours stand in for them. */
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
+import { SUPPLIED_PASSWORD } from "../shell/pasted-input.ts";
 
 /** All terminals share this, so that an address means one member, and each thing is said once. */
 export interface ArticleState {
   /** In order of appearance. */
   readonly addresses: readonly (readonly [address: string, member: ProcessId])[];
   readonly hasCertificates: boolean;
+  readonly passwords?: readonly UserPassword[];
+}
+
+/** A password that was set at this console. */
+interface UserPassword {
+  readonly user: string;
+  readonly password: string;
+  /** If the console has supplied it, the password that the article uses for this user. */
+  readonly pasted?: string;
+  /** Counts the changes, so that terminals agree on the latest. */
+  readonly version: number;
 }
 
 const ADDRESSES_MAX = 200;
+const PASSWORDS_MAX = 200;
 const LOOPBACK = "127.0.0.1:2379";
 
 export class Article {
@@ -23,9 +36,40 @@ export class Article {
     this.#members = endpoints.split(",").flatMap((endpoint) => known[endpoint] ?? []);
   }
 
-  merge({ addresses, hasCertificates }: ArticleState): void {
+  merge({ addresses, hasCertificates, passwords = [] }: ArticleState): void {
     const all = [...new Map([...addresses, ...this.state.addresses])];
-    this.state = { addresses: all, hasCertificates: hasCertificates || this.state.hasCertificates };
+    this.state = { ...this.state, addresses: all, hasCertificates: hasCertificates || this.state.hasCertificates };
+    for (const one of passwords) if (one.version > (this.#entryOf(one.user)?.version ?? 0)) this.#keep(one);
+  }
+
+  passwordOf(user: string): string | null {
+    return this.#entryOf(user)?.password ?? null;
+  }
+
+  onPassword(user: string, password: string): void {
+    this.#keep({ user, password, version: (this.#entryOf(user)?.version ?? 0) + 1 });
+  }
+
+  /**
+   * An article hides a password at its prompt, and shows it in a later command. So the first one that it shows for a
+   * user stands for the password that the console has supplied.
+   */
+  loginPassword(user: string, pasted: string, say: (notice: ConsoleMessage) => void): string {
+    const entry = this.#entryOf(user);
+    if (entry?.password !== SUPPLIED_PASSWORD || pasted === entry.password || (entry.pasted ?? pasted) !== pasted)
+      return pasted;
+    if (entry.pasted === undefined) this.#keep({ ...entry, pasted, version: entry.version + 1 });
+    say({ rule: "password-replaced", figures: { user } });
+    return entry.password;
+  }
+
+  #entryOf(user: string): UserPassword | undefined {
+    return this.state.passwords?.find((one) => one.user === user);
+  }
+
+  #keep(entry: UserPassword): void {
+    const others = this.state.passwords?.filter(({ user }) => user !== entry.user) ?? [];
+    this.state = { ...this.state, passwords: [...others, entry].slice(-PASSWORDS_MAX) };
   }
 
   onCertificates(say: (notice: ConsoleMessage) => void): void {

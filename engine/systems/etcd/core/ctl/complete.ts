@@ -56,6 +56,15 @@ export function releaseHint(
     : null;
 }
 
+/** Whether etcdctl runs with these arguments until it is stopped. */
+export function isEndless(args: readonly string[], release: EtcdRelease): boolean {
+  const found = resolve(etcdctlOf(release), args);
+  if (found.type !== "run") return false;
+  const name = found.path.at(-1)?.name;
+  if (name === "lock") return found.flags.words.length === 1;
+  return name === "watch" || name === "elect" || (name === "keep-alive" && found.flags.values["once"] !== true);
+}
+
 /** The same command for etcdutl, which calls no member and so has no flags for that. */
 function etcdutlLine(args: readonly string[]): string {
   const isClientFlag = (arg = ""): boolean =>

@@ -221,15 +221,26 @@ describe("a console", () => {
     expect([fixture.stderr, fixture.code]).toEqual(["Error: context deadline exceeded\n", 2]);
   });
 
-  it("variables assigned on their own line persist, and setting the matching flag too is an error", () => {
+  it("exported variables persist, and setting the matching flag too is an error", () => {
     const fixture = new ConsoleFixture();
-    fixture.line("ETCDCTL_WRITE_OUT=json");
+    fixture.line("export ETCDCTL_WRITE_OUT=json");
     fixture.line("get k");
     fixture.answer(create(RangeResponse, { header }));
     expect(fixture.stdout).toBe('{"header":{"cluster_id":7,"member_id":8,"revision":3,"raft_term":2}}\n');
     fixture.line("get k -w fields");
     expect(fixture.code).toBe(1);
     expect(fixture.stderr).toContain('conflicting environment variable "ETCDCTL_WRITE_OUT"');
+  });
+
+  it("a timeout, exported variables and refused ones survive a checkpoint", () => {
+    const fixture = new ConsoleFixture();
+    fixture.line("export A=1; B=$1; timeout 1 sleep 9; echo $?; printenv A; echo $B");
+    const checkpoint = structuredClone(fixture.console.checkpoint());
+    fixture.console = fixture.make();
+    fixture.console.restore(checkpoint);
+    fixture.pass(SECOND);
+    expect(fixture.stdout).toBe("124\n1\n");
+    expect(fixture.stderr).toContain("$B comes from a line that was skipped");
   });
 
   it("a half-typed transaction completes identically after resuming from a checkpoint", () => {

@@ -46,7 +46,7 @@ export class Console implements Process {
     this.#config = config;
     this.#env = env;
     this.#emit = env.out.emit;
-    this.#parts = this.#newParts(env.rng, new Files());
+    this.#parts = this.#newParts(env.rng);
     this.#starter = new Starter(env.out, {
       say: this.#say,
       print: (text, byShell) =>
@@ -57,6 +57,7 @@ export class Console implements Process {
 
   step(input: ProcessInput, stamp: Stamp): void {
     const { machine, session, terminal } = this.#parts;
+    const passwords = machine.article?.state.passwords;
     machine.stamp = stamp;
     if (input.type === "boot") {
       machine.incarnation = input.incarnation;
@@ -66,7 +67,7 @@ export class Console implements Process {
     } else if (input.type !== "message") session.on(input);
     else if (typeof input.message === "object") terminal.onMessage(input.from, input.message as TerminalMessage);
     else this.#starter.onLaunchResult(input.from, input.message as LaunchResult, machine.files);
-    terminal.advance();
+    terminal.advance(passwords);
     const { lines, isOpen } = session.shell.waiting;
     if (lines !== this.#waiting.lines || isOpen !== this.#waiting.isOpen) {
       this.#waiting = { lines, isOpen };
@@ -96,7 +97,7 @@ export class Console implements Process {
 
   restore(checkpoint: unknown): void {
     const saved = checkpoint as Saved;
-    this.#parts = this.#newParts(rngFromState(saved.rng), new Files(saved.files));
+    this.#parts = this.#newParts(rngFromState(saved.rng), saved.files);
     const { machine, session, terminal } = this.#parts;
     machine.incarnation = saved.incarnation;
     machine.clients = saved.clients;
@@ -107,10 +108,11 @@ export class Console implements Process {
     this.#waiting = saved.waiting;
   }
 
-  #newParts(rng: Rng, files: Files): Parts {
+  #newParts(rng: Rng, stored?: Saved["files"]): Parts {
     const config = this.#config;
     const env = this.#env;
     const rules = engineRulesOf(env);
+    const files = new Files(rules, stored);
     const article =
       !rules.mapsAddresses || config.endpoints === null ? null : new Article(config.addresses, config.endpoints);
     const stamp = { mono: 0, wall: 0, awake: 0 };
@@ -137,7 +139,13 @@ export class Console implements Process {
       case "run":
         if (input.args[0] === "etcd") return this.#startServer(input.args, {}, false);
         if (run === null)
-          session.start("etcdctl", input.args, piped(input.stdin, shell.keyboard), shell.variables, false);
+          session.start(
+            "etcdctl",
+            input.args,
+            piped(input.stdin, shell.keyboard),
+            shell.environmentFor(input.args),
+            false,
+          );
         return;
       case "line":
         shell.enter(`${input.text}\n`, { isMovable: machine.rules.movesTypedLines, isTyped: true });
@@ -145,6 +153,8 @@ export class Console implements Process {
       case "paste":
       case "submit":
         shell.enter(`${input.text}\n`, { isMovable: true });
+        // Later commands need the user that this one adds, so they must not overtake it in another terminal.
+        if (shell.wantsPassword && machine.rules.siftsPastedInput) return run?.onStdin(stamp);
         return input.do === "submit" && shell.wantsInput ? terminal.passOn() : run?.onStdin(stamp);
       case "type":
         shell.enter(input.text, { isTyped: true });

@@ -17,8 +17,8 @@ import type { EtcdRelease } from "../releases.ts";
 import type { Files } from "../shell/files.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
 import { findLookalikeInLine, plainSpaces } from "../shell/pasted-characters.ts";
-import { needsShell } from "../shell/shell.ts";
-import type { Stdin } from "../shell/stdin.ts";
+import type { Signal } from "../shell/job.ts";
+import type { Stdin, Wanted } from "../shell/stdin.ts";
 import type { FlagValues } from "./cobra/flags.ts";
 import type { Format, Printable } from "./format/printable.ts";
 import { render } from "./format/render.ts";
@@ -74,12 +74,20 @@ export interface CtlCommand<S = unknown> {
   readonly isBlocking?: (ctl: Ctl, state: S) => boolean;
   /** Whether it waits for a lock under which it will run a program. */
   readonly isQueued?: (ctl: Ctl, state: S) => boolean;
-  /** Overrides the handling of Ctrl-C. Returning null exits at once. */
-  readonly interrupt?: (ctl: Ctl, state: S) => S | null;
+  /** Overrides the handling of Ctrl-C and of `timeout`. Returning null exits at once. */
+  readonly interrupt?: (ctl: Ctl, state: S, signal: Signal) => S | null;
 }
 
 /** Erases the state type. The runner only ever passes a command its own state. */
 export const command = <S>(of: CtlCommand<S>): CtlCommand => of as CtlCommand;
+
+export interface ArticleHooks {
+  readonly onCertificates: () => void;
+  readonly onPassword: (user: string, password: string) => void;
+  readonly passwordOf: (user: string) => string | null;
+  /** The password to send in place of the given one. */
+  readonly loginPassword: (user: string, given: string) => string;
+}
 
 export interface CtlEnvironment {
   readonly tool: Tool;
@@ -87,9 +95,9 @@ export interface CtlEnvironment {
   /** Shows a hint to the user. Null if the command was not typed at the shell. */
   readonly say: ((message: ConsoleMessage) => void) | null;
   /** Set if the command may come from an article, whose certificates and folders do not exist here. */
-  readonly article: { readonly onCertificates: () => void } | null;
-  /** Starts a program that takes time. Null if there can be none. */
-  readonly spawn: ((args: readonly string[], env: Readonly<Record<string, string>>) => void) | null;
+  readonly article: ArticleHooks | null;
+  /** Starts a program in a shell of its own, if that shell has it. Returns whether it did. */
+  readonly spawn: (args: readonly string[], env: Readonly<Record<string, string>>) => boolean;
   readonly sleep: (span: Micros) => void;
   readonly isAsleep: () => boolean;
   /** The unparsed arguments, including flags. */
@@ -184,10 +192,7 @@ export class Ctl {
 
   /** @returns whether the program has started. The command then receives a `program-exit` outcome. */
   spawn(args: readonly string[], env: Readonly<Record<string, string>>): boolean {
-    const { spawn } = this.#environment;
-    if (spawn === null || !needsShell(args[0] ?? "")) return false;
-    spawn(args, env);
-    return true;
+    return this.#environment.spawn(args, env);
   }
 
   get article(): CtlEnvironment["article"] {
@@ -229,7 +234,8 @@ export class Ctl {
   }
 
   /** Reads the next line of input as a command. Normalizes pasted spaces and warns of lookalikes, as the shell does. */
-  commandLine(): Bytes | null {
+  commandLine(wanted: Wanted): Bytes | null {
+    this.stdin.wanted = wanted;
     const line = this.stdin.line();
     if (line === null || this.#environment.say === null) return line;
     const plain = plainSpaces(toText(line));

@@ -38,6 +38,7 @@ import { Ctl, type CtlCommand, type CtlEnvironment, type CtlOutcome, Exit, EXIT 
 import { explain } from "./explain.ts";
 import { toolRulesOf } from "./rules.ts";
 import { type Tool, treeOf } from "./tree/index.ts";
+import type { Signal } from "../shell/job.ts";
 
 /** The services that an invocation needs from its process. */
 export interface CtlHost
@@ -48,6 +49,7 @@ export interface CtlHost
   readonly out: Out;
   /** The default for `--endpoints`; null keeps the tool's own default. */
   readonly endpoints: string | null;
+  readonly asksFirstEndpoint: boolean;
   /** Returns a unique number for each client in this process, to keep connection names distinct. */
   readonly number: () => number;
 }
@@ -118,8 +120,14 @@ export class CtlInvocation {
     this.#path = path;
     this.#given = found.flags.changed;
     this.#command = present(COMMANDS[tool][pathText(path.slice(1))], "each command of the tree has a program");
+    // Other commands may use any member, so that they survive a crash. These act on each endpoint.
+    const asksFirst =
+      host.asksFirstEndpoint &&
+      /^(?:endpoint|defrag)$/.test(path[1]?.name ?? "") &&
+      found.flags.values["cluster"] !== true;
+    const endpoints = asksFirst ? host.endpoints?.split(",")[0] : host.endpoints;
     const preset: Readonly<Record<string, string>> =
-      host.endpoints === null ? {} : { ETCDCTL_ENDPOINTS: host.endpoints };
+      typeof endpoints === "string" ? { ETCDCTL_ENDPOINTS: endpoints } : {};
     const flags = tool === "etcdctl" ? withEnvironment(path, found.flags, { ...preset, ...host.env }) : found.flags;
     const sleepMicros = (span: Micros): void => {
       this.#sleepsUntil = this.#now + span;
@@ -207,7 +215,7 @@ export class CtlInvocation {
     this.#settle(stamp);
   }
 
-  interrupt(stamp: Stamp): void {
+  interrupt(stamp: Stamp, signal: Signal): void {
     this.#guard(stamp, () => {
       const phase = this.#phase;
       const ctl = this.#ctl;
@@ -215,7 +223,7 @@ export class CtlInvocation {
         throw new Exit(EXIT.signalled);
       if (this.#client !== null) this.#deliver(this.#client.on({ type: "wake" }, stamp), stamp);
       if (this.#phase.at !== "program") return;
-      const state = this.#command.interrupt(ctl, this.#phase.state);
+      const state = this.#command.interrupt(ctl, this.#phase.state, signal);
       if (state === null) throw new Exit(EXIT.signalled);
       this.#phase = { at: "program", state };
       this.#settle(stamp);
@@ -296,6 +304,8 @@ export class CtlInvocation {
   }
 
   #password(name: string, stamp: Stamp): void {
+    const known = this.#host.article?.passwordOf(name) ?? null;
+    this.stdin.wanted = { is: "password", prompt: "login", user: name, known };
     const line = this.stdin.lastLine();
     if (line === null) return;
     this.#ctl?.print("\n");
@@ -303,7 +313,8 @@ export class CtlInvocation {
   }
 
   /** Creates the client. clientv3 requests a token only if it has both a user name and a password. */
-  #connect({ name, password }: CtlCredentials, stamp: Stamp): void {
+  #connect({ name, password: given }: CtlCredentials, stamp: Stamp): void {
+    const password = given && (this.#host.article?.loginPassword(name, given) ?? given);
     const user = name === "" || password === null || password === "" ? null : { name, password };
     const [ctl, command] = [this.#ctl, this.#command];
     assert(ctl !== null && command !== null, "who connects is a command");

@@ -8,12 +8,15 @@ import { running } from "../../../../sim/timers.ts";
 import type { Variables } from "../shell/expand.ts";
 import type { Files } from "../shell/files.ts";
 import { NESTED_MAX } from "../shell/grammar.ts";
-import { Shell, type ShellOutput, type Tools } from "../shell/shell.ts";
+import { needsShell } from "../shell/commands.ts";
+import type { Signal } from "../shell/job.ts";
+import { Shell } from "../shell/shell.ts";
+import type { ShellOutput, Tools } from "../shell/tools.ts";
 import type { Stdin } from "../shell/stdin.ts";
 import type { Article } from "./article.ts";
-import { releaseHint, toolFor } from "./complete.ts";
+import { isEndless, releaseHint, toolFor } from "./complete.ts";
 import type { ConsoleConfig } from "./console-types.ts";
-import { EXIT } from "./ctl.ts";
+import { type ArticleHooks, EXIT } from "./ctl.ts";
 import { toolRulesOf } from "./rules.ts";
 import { type CtlHost, CtlInvocation } from "./run.ts";
 import { isServer } from "./server/start.ts";
@@ -82,10 +85,15 @@ export class Session {
 
   /** The command takes a while, but ends by itself. */
   get isLasting(): boolean {
+    if (this.shell.isLimited && this.#waitsForSignal) return true;
     return this.#sleepsUntil !== null || this.#child?.isLasting === true || this.run?.isQueued === true;
   }
 
   get isBlocking(): boolean {
+    return this.#waitsForSignal && !this.shell.isLimited;
+  }
+
+  get #waitsForSignal(): boolean {
     return this.run?.isBlocking === true || this.#child?.isBlocking === true;
   }
 
@@ -124,11 +132,11 @@ export class Session {
     if (isChilds || !("connection" in input)) child?.on(input);
   }
 
-  /** Ctrl-C reaches the command's program too. */
-  interrupt(): void {
+  /** A signal reaches the command's program too. */
+  interrupt(signal: Signal = "interrupt"): void {
     if (this.#sleepsUntil !== null) this.onProgramExit(EXIT.signalled);
     this.#endChild();
-    this.run?.interrupt(this.#machine.stamp);
+    this.run?.interrupt(this.#machine.stamp, signal);
   }
 
   /** Reports the exit of a program that is not a `CtlInvocation`, such as `sleep`. */
@@ -141,6 +149,8 @@ export class Session {
   /** When a command has exited, starts the next one. */
   advance(mayRead?: () => boolean): void {
     const { stamp } = this.#machine;
+    const signal = this.shell.expire();
+    if (signal !== null) this.interrupt(signal);
     if (this.#sleepsUntil !== null && this.#sleepsUntil <= stamp.awake) this.onProgramExit(EXIT.success);
     for (;;) {
       this.#reportRefusedConnections();
@@ -159,7 +169,11 @@ export class Session {
   }
 
   timers(): readonly Micros[] {
-    return [...(this.run?.timers() ?? running([this.#sleepsUntil])), ...(this.#child?.timers() ?? [])];
+    return [
+      ...(this.run?.timers() ?? running([this.#sleepsUntil])),
+      ...(this.#child?.timers() ?? []),
+      ...this.shell.timers(),
+    ];
   }
 
   #advanceChild(run: CtlInvocation): void {
@@ -189,7 +203,7 @@ export class Session {
     this.#started.byShell ? this.shell.print(stream, text) : this.#output.write(stream, text);
 
   #tools(): Tools {
-    const { config, article } = this.#machine;
+    const { config, article, rules } = this.#machine;
     const { release, endpoints } = config;
     const { startServer } = this.#output;
     return {
@@ -203,7 +217,9 @@ export class Session {
         this.#output.onStart?.(["sleep"]);
         this.#sleepsUntil = this.#machine.stamp.awake + span;
       },
-      typedInto: typedIntoTxn,
+      isEndless: (args) => isEndless(args, release),
+      clock: () => this.#machine.stamp,
+      typedInto: (args, text) => typedIntoTxn(args, text, rules),
       // Tutorials set these variables to the members' addresses.
       preset: (name) => (/ENDPOINTS?$/.test(name) ? (endpoints ?? "127.0.0.1:2379") : null),
     };
@@ -222,13 +238,30 @@ export class Session {
       files,
       env: variables,
       endpoints: config.endpoints,
+      asksFirstEndpoint: rules.asksFirstEndpoint,
       release: config.release,
       resolve: (endpoint) => this.#resolve(endpoint),
       write: this.#write,
       say: byShell ? say : null,
-      article: byShell && article !== null ? { onCertificates: () => article.onCertificates(say) } : null,
-      spawn: canSpawn ? (args, own) => this.#newChild().shell.runDetached(args, own) : null,
+      article: byShell && article !== null ? this.#hooksOf(article) : null,
+      spawn: (args, own) => {
+        const starts = canSpawn && needsShell(args[0] ?? "", rules);
+        if (starts) this.#newChild().shell.runDetached(args, own);
+        return starts;
+      },
       number: () => this.#nextClientNumber(),
+    };
+  }
+
+  #hooksOf(article: Article): ArticleHooks {
+    const { say } = this.#output;
+    return {
+      onCertificates: () => article.onCertificates(say),
+      onPassword: (user, password) => {
+        if (this.#machine.rules.siftsPastedInput) article.onPassword(user, password);
+      },
+      passwordOf: (user) => article.passwordOf(user),
+      loginPassword: (user, given) => (this.shell.isPasted ? article.loginPassword(user, given, say) : given),
     };
   }
 
@@ -243,8 +276,9 @@ export class Session {
   }
 
   /** Resolves an endpoint, with or without a scheme. One that nobody has refuses the connection at once. */
-  #resolve(endpoint: string): ProcessId {
-    const { config, env, article } = this.#machine;
+  #resolve(given: string): ProcessId {
+    const { config, env, article, rules } = this.#machine;
+    const endpoint = rules.knowsBarePorts && /^:\d+$/.test(given) ? `127.0.0.1${given}` : given;
     const { byShell, isHintShown } = this.#started;
     const isArticles = byShell && article !== null;
     // A URL's path is ignored.

@@ -64,13 +64,16 @@ export class Terminal {
     this.#tell("started");
   }
 
-  /** Runs what can run here, and passes on the rest. */
-  advance(): void {
+  /**
+   * Runs what can run here, and passes on the rest.
+   * @param passwords those that the console knew before this input
+   */
+  advance(passwords: ArticleState["passwords"]): void {
     const session = this.#session;
     const article = this.#machine.article?.state;
     do session.advance(() => this.#skipRepeats());
     while (this.#rules.readsPastedInterrupt && this.#interruptIfPasted());
-    if (this.#machine.article?.state !== article) this.#tell("changed");
+    if (this.#machine.article?.state !== article || article?.passwords !== passwords) this.#tell("changed");
     if (this.#rules.sharesNews && this.#isBusy && session.shell.code === null) this.#onBlocked();
     if (this.#isOccupied) this.passOn();
   }
@@ -105,7 +108,10 @@ export class Terminal {
     const { isBlocking, isLasting, shell, run } = this.#session;
     if (isBlocking || !this.#rules.hasBackground || !isLasting) return isBlocking;
     // A second `lock` is there to contend with the first.
-    return shell.isInBackground || (run?.name === "lock" && shell.upcoming()?.args.includes("lock") === true);
+    return (
+      shell.isInBackground ||
+      (run?.name === "lock" && !shell.isLimited && shell.upcoming()?.args.includes("lock") === true)
+    );
   }
 
   get #isBusy(): boolean {
@@ -123,7 +129,7 @@ export class Terminal {
 
   #onHandover({ lines, tried }: Handover): void {
     const [first] = tried;
-    if (first === this.#id) {
+    if (first === this.#id || (this.#rules.parksInOrder && this.state.parked.length > 0)) {
       this.#say({ rule: this.#rules.parksLines ? "parked" : "no-terminal", figures: { most: this.#all.length } });
       if (this.#rules.parksLines) this.#park([...this.state.parked, lines]);
       // A command may have ended while the lines were on their way.

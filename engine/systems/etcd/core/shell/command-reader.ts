@@ -1,5 +1,5 @@
 /** Reads commands from what was typed or pasted, and leaves out prompts and output. */
-import { type Read, readCommand, type ShellPipeline } from "./grammar.ts";
+import { type Read, readCommand } from "./grammar.ts";
 import { END, InputBuffer, type InputChunk, type PasteFormat } from "./input-buffer.ts";
 import { Refused } from "./job.ts";
 import { lackingNotice, looksLikeCommand } from "./lacking.ts";
@@ -8,19 +8,33 @@ import type { ConsoleMessage } from "./messages.ts";
 import { findLookalike } from "./pasted-characters.ts";
 import {
   commandAt,
-  type CommandRecognizer,
   INTERRUPT,
   type IsUsed,
+  kindOfLine,
   lastUsesIn,
+  type LineKind,
   pasteFormatOf,
+  SHOWS_TEXT,
   stripFences,
 } from "./transcript.ts";
 import type { EngineRules } from "./engine-rules.ts";
+import { TXN_RESULT } from "./printed.ts";
+import type { CommandRecognizer } from "./recognizer.ts";
+import { type ParseRefusal, readRefusedLine } from "./refusals.ts";
+import type { ShellPipeline } from "./syntax.ts";
+import type { ShellOutput } from "./tools.ts";
+import { type Bytes, fromText } from "../api/bytes.ts";
 
-export interface ReaderOutput {
-  readonly say: (notice: ConsoleMessage) => void;
-  /** Echoes input: a complete command at the prompt, or a line read by a running or incomplete command. */
-  readonly echo: (to: "prompt" | "command", text: string) => void;
+/** The next line of a paste, as a running command finds it. */
+export interface PastedLine {
+  /** This line and the one after it, trimmed. */
+  readonly text: string;
+  readonly next: string;
+  readonly kind: LineKind;
+  /** It was pasted after the running command, and not with it. */
+  readonly isNewPaste: boolean;
+  readonly isAlone: boolean;
+  readonly skip: () => void;
 }
 
 /** What the unread text begins with, apart from output and comments. `skip` removes it. */
@@ -35,17 +49,20 @@ type LookedChunk = InputChunk & { readonly look: PasteFormat };
 const QUOTES = new Set(["'", '"']);
 /** A look ahead reads at most this many lines of a paste. */
 const LOOKED_AHEAD = 200;
+const OUTPUT_KEPT = 4_000;
 
 export class CommandReader {
   typed = new InputBuffer();
   /** The lines of an incomplete command. */
   open = "";
+  /** The start of what the last command has printed here. A transcript shows the same lines after that command. */
+  lastOutput: Bytes = "";
   readonly #recognizer: CommandRecognizer;
   readonly #rules: EngineRules;
-  readonly #screen: ReaderOutput;
+  readonly #screen: ShellOutput;
   readonly #leases: LeaseIds;
 
-  constructor(recognizer: CommandRecognizer, screen: ReaderOutput, leases: LeaseIds) {
+  constructor(recognizer: CommandRecognizer, screen: ShellOutput, leases: LeaseIds) {
     this.#recognizer = recognizer;
     this.#rules = recognizer.rules;
     this.#screen = screen;
@@ -67,12 +84,56 @@ export class CommandReader {
       const length = commandAt(line, look, this.#recognizer, usedIn(entry));
       if (this.#rules.readsPastedInterrupt && INTERRUPT.test(line))
         this.typed.keep({ text: text.replace(INTERRUPT, "") });
-      else if (length === null) this.#leaveOut(entry, line);
+      else if (length === null || this.#isOutput(entry, line, length)) this.#leaveOut(entry, line);
       else {
         const steps = this.#command(stripContinuationPrompts(text.slice(length), this.#parse), look);
         if (steps !== null) return steps;
       }
     }
+  }
+
+  /** A script may `echo` its next command, so of the shell's own programs only lines such as `ID=7` count. */
+  onOutput(text: Bytes, isTool: boolean): void {
+    const start = text.slice(0, Math.max(0, OUTPUT_KEPT - this.lastOutput.length));
+    this.lastOutput += isTool ? start : (start.match(/^\w+=.*\n/gm)?.join("") ?? "");
+  }
+
+  /** Null if the next line is typed, incomplete or a `^C`. */
+  pastedLine(): PastedLine | null {
+    const chunk = this.typed.unread();
+    if (chunk === null || chunk.isTyped === true || INTERRUPT.test(chunk.text)) return null;
+    const line = firstLine(chunk.text);
+    const rest = chunk.text.slice(line.length + 1);
+    if (line === chunk.text || line.includes(END)) return null;
+    // The text must stay as it is, because it may be a value.
+    const look = chunk.look ?? chunk.inputLook ?? this.#looked(chunk).look;
+    if (chunk.look === null) this.typed.keep({ inputLook: look });
+    return {
+      text: line.trim(),
+      next: firstLine(rest).trim(),
+      kind: kindOfLine(stripFences(line, this.#rules), look, this.#recognizer),
+      isNewPaste: chunk.look === null,
+      isAlone: look === "line",
+      skip: () => this.typed.keep({ text: rest }),
+    };
+  }
+
+  /** Drops the lines that a command would have read, up to its result or the next sure command. */
+  skipInput(): void {
+    const chunk = this.typed.first;
+    if (chunk === null) return;
+    const looked = this.#looked(chunk);
+    let { text } = looked;
+    let lines = 0;
+    while (text !== "") {
+      const line = firstLine(text);
+      const isCommand = kindOfLine(line, looked.look, this.#recognizer) === "sure" && !line.startsWith("watch ");
+      if (isCommand || TXN_RESULT.test(line)) break;
+      if (line.trim() !== "") lines += 1;
+      text = text.slice(line.length + 1);
+    }
+    this.typed.keep({ ...looked, text });
+    if (lines > 0) this.#screen.say({ rule: "input-skipped", figures: { lines } });
   }
 
   upcoming(): Upcoming | null {
@@ -120,6 +181,17 @@ export class CommandReader {
 
   #parse = (text: string): Read => readCommand(text, this.#rules);
 
+  /** Whether a line that reads like a command is JSON, a shown file, or what the last command has printed here too. */
+  #isOutput({ text, look, isInShownText }: LookedChunk, line: string, commandStart: number): boolean {
+    if (!this.#rules.parsesPastedLines || look === "line") return false;
+    if (/^\s*\{\s*(?:["'}]|\.\.\.|\w+:)/.test(text)) return true;
+    if (isInShownText && line.slice(0, commandStart).trim() === "") return true;
+    const wasPrinted = (start: string): boolean => `\n${this.lastOutput}`.includes(`\n${fromText(start)}`);
+    const [assignment] = /^\w+=/.exec(line) ?? [];
+    if (assignment !== undefined) return look.endsWith("prompts") && wasPrinted(assignment);
+    return look !== "plain" && !/etcd[cu]tl\s/.test(line) && wasPrinted(line);
+  }
+
   #leaveOut({ text, isSkipReported }: InputChunk, line: string): void {
     this.typed.keep({ text: text.slice(line.length) });
     this.#leases.onSkippedLine(line);
@@ -131,15 +203,32 @@ export class CommandReader {
           : lackingNotice(name, args),
       );
     }
+    const rule = this.#rules.parsesPastedLines ? this.#whyLeftOut(line.trim()) : null;
+    if (rule !== null) return this.#screen.say({ rule, figures: { line: line.trim() } });
     if (isSkipReported === true || /^\s*(?:#|$)/.test(line)) return;
     this.typed.keep({ isSkipReported: true });
     this.#screen.say({ rule: "output", figures: {} });
   }
 
+  /** Null unless the line has a call of a tool, which must not vanish among the output. */
+  #whyLeftOut(line: string): ConsoleMessage["rule"] | null {
+    const found = /(?<![^\s#/])etcd[cu]tl\s+(\S+)/.exec(line);
+    if (found === null) return null;
+    const { 1: word = "", index } = found;
+    if (!word.startsWith("--") && !this.#recognizer.isSubcommand(word)) return null;
+    if (line.startsWith("#")) return /^#\s*(?:\w+=\S*\s+)?\S*$/.test(line.slice(0, index)) ? "commented" : null;
+    return index === 0 ? "unprompted" : "not-command";
+  }
+
   #looked(chunk: InputChunk): LookedChunk {
     if (chunk.look !== null) return { ...chunk, look: chunk.look };
-    const text = stripFences(chunk.text);
-    return { ...chunk, text, look: pasteFormatOf(text, this.#recognizer), lastUses: lastUsesIn(text) };
+    const text = stripFences(chunk.text, this.#rules);
+    return {
+      ...chunk,
+      text,
+      look: chunk.inputLook ?? pasteFormatOf(text, this.#recognizer),
+      lastUses: lastUsesIn(text),
+    };
   }
 
   /** The input chunk that holds the next line. Its paste format is detected once. */
@@ -165,14 +254,20 @@ export class CommandReader {
   #command(text: string, look: PasteFormat): readonly ShellPipeline[] | null {
     const all = this.open + text;
     const read = this.#parse(all);
+    if (this.#rules.parsesPastedLines && look.endsWith("prompts"))
+      this.typed.keep({ isInShownText: SHOWS_TEXT.test(firstLine(text)) });
+    if (read.type !== "steps" || read.steps.length > 0) this.lastOutput = "";
     if (read.type === "refused") {
+      if (this.#rules.goesOnAfterRefusal) return this.#refusedCommand(text, look, read);
       this.#echo(text.slice(0, text.indexOf("\n") + 1));
       this.typed.keep({ text: text.slice(text.indexOf("\n") + 1) });
       throw new Refused(read.why, { sign: read.sign });
     }
     if (read.type === "open") {
       this.#echo(text);
-      if (this.open === "" && QUOTES.has(read.open)) this.#screen.say({ rule: "open", figures: { sign: read.open } });
+      const takesPaste = this.#rules.parsesPastedLines && look !== "line";
+      if (this.open === "" && (QUOTES.has(read.open) || takesPaste))
+        this.#screen.say({ rule: "open", figures: { sign: read.open } });
       this.typed.keep({ text: "" });
       this.open = all;
       return null;
@@ -191,10 +286,27 @@ export class CommandReader {
     return read.steps;
   }
 
+  /** A loop that is entered line by line stays open until its end, so that its body does not run. */
+  #refusedCommand(text: string, look: PasteFormat, refusal: ParseRefusal): readonly ShellPipeline[] | null {
+    const all = this.open + text;
+    const isReported = this.#parse(this.open).type === "refused";
+    const { steps, length, awaited } = readRefusedLine(all, refusal, isReported, this.#rules);
+    const taken = all.slice(this.open.length, length);
+    const staysOpen = awaited !== null && (look === "line" || isReported);
+    if (taken !== "") this.#echo(taken);
+    this.typed.keep({ text: text.slice(taken.length) });
+    this.open = staysOpen ? all : "";
+    if (awaited !== null && !isReported)
+      this.#screen.say({ rule: staysOpen ? "skipping" : "unended", figures: { sign: refusal.sign, awaited } });
+    return staysOpen ? null : steps;
+  }
+
   #echo(text: string): void {
     this.#screen.echo(this.open === "" ? "prompt" : "command", text);
   }
 }
+
+const firstLine = (text: string): string => /^[^\n]*/.exec(text)?.[0] ?? "";
 
 function usedIn({ text, lastUses }: InputChunk): IsUsed {
   return (name) => (lastUses?.[name] ?? Infinity) <= text.length;

@@ -42,6 +42,32 @@ const FIRST_ENGINE = {
   /** Lines for which no terminal is free wait for one. */
   parksLines: 11,
   movesTypedLines: 11,
+
+  /** The parser finds a pasted line's program, after assignments of any form or in a variable. */
+  parsesPastedLines: 12,
+  /** A running command gets no pasted prompt, result or command as its input. */
+  siftsPastedInput: 12,
+  /** A refused command is skipped, and the variables that it would set are marked. */
+  goesOnAfterRefusal: 12,
+  /** Forms such as `{1..3}`, `$1` and `set -e` are refused, and not taken literally or ignored. */
+  refusesOtherForms: 12,
+  /** `${NAME:-default}`, `~`, `$?`, word splitting and the order of assignments are those of bash. */
+  expandsLikeBash: 12,
+  /** A program gets only the variables that are exported. */
+  needsExport: 12,
+  /** `sudo` and `env` run the program that follows their options, and `timeout` limits it. */
+  parsesWrappers: 12,
+  hasExit: 12,
+  /** Programs and filters refuse the options that they lack. There are `date`, `printf '%x'` and awk's patterns. */
+  hasStrictPrograms: 12,
+  /** Filters get pieces only from a subcommand that never ends, and their exit code counts. */
+  streamsBySubcommand: 12,
+  /** `defrag` and the `endpoint` commands ask only the first default endpoint. */
+  asksFirstEndpoint: 12,
+  /** A paste waits behind the lines that wait in another terminal. */
+  parksInOrder: 12,
+  /** `:2379`, which etcd's guide to maintenance uses, is the loopback address. */
+  knowsBarePorts: 12,
 } as const;
 
 export type EngineRules = Readonly<Record<keyof typeof FIRST_ENGINE, boolean>>;

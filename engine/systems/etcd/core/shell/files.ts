@@ -3,11 +3,17 @@
  * file or was created explicitly, in which case its name is stored with a trailing slash.
  */
 import type { Bytes } from "../api/bytes.ts";
+import { CURRENT_RULES, type EngineRules } from "./engine-rules.ts";
+
+export const HOME = "/home/user";
 
 export class Files {
+  /** The console's working directory is also its home directory. This matches the names for it. */
+  readonly #home: RegExp;
   readonly #files: Map<string, Bytes>;
 
-  constructor(files: Iterable<readonly [string, Bytes]> = [["/tmp/", ""]]) {
+  constructor(rules: EngineRules = CURRENT_RULES, files: Iterable<readonly [string, Bytes]> = [["/tmp/", ""]]) {
+    this.#home = new RegExp(`^(?:~${rules.expandsLikeBash ? `|${HOME}` : ""})(?=/|$)`);
     this.#files = new Map(files);
   }
 
@@ -19,27 +25,27 @@ export class Files {
   }
 
   hasFolder(path: string): boolean {
-    return clean(path) === "" || this.#within(path).length > 0;
+    return this.#clean(path) === "" || this.#within(path).length > 0;
   }
 
   isEmptyFolder(path: string): boolean {
-    return this.#within(path).join() === `${clean(path)}/`;
+    return this.#within(path).join() === `${this.#clean(path)}/`;
   }
 
   makeFolder(path: string): void {
-    this.#files.set(`${clean(path)}/`, "");
+    this.#files.set(`${this.#clean(path)}/`, "");
   }
 
   #within(folder: string): readonly string[] {
-    return [...this.#files.keys()].filter((name) => name.startsWith(`${clean(folder)}/`));
+    return [...this.#files.keys()].filter((name) => name.startsWith(`${this.#clean(folder)}/`));
   }
 
   read(path: string): Bytes | null {
-    return this.#files.get(clean(path)) ?? null;
+    return this.#files.get(this.#clean(path)) ?? null;
   }
 
   write(path: string, content: Bytes): void {
-    this.#files.set(clean(path), content);
+    this.#files.set(this.#clean(path), content);
   }
 
   names(): readonly string[] {
@@ -49,13 +55,12 @@ export class Files {
   checkpoint(): readonly (readonly [string, Bytes])[] {
     return [...this.#files];
   }
-}
 
-/** Normalizes a path. The console's working directory is also its home directory. */
-function clean(path: string): string {
-  return path
-    .replace(/^~(?=\/|$)/, ".")
-    .split("/")
-    .filter((part, at) => part !== "." && (part !== "" || at === 0))
-    .join("/");
+  #clean(path: string): string {
+    return path
+      .replace(this.#home, ".")
+      .split("/")
+      .filter((part, at) => part !== "." && (part !== "" || at === 0))
+      .join("/");
+  }
 }

@@ -4,48 +4,28 @@
  */
 import { isInvisible, isSpace } from "./pasted-characters.ts";
 import { CURRENT_RULES, type EngineRules } from "./engine-rules.ts";
-
-/** A segment of a word. Spaces in a `quoted` segment do not split the word. */
-export type WordPart =
-  | { readonly type: "text"; readonly text: string; readonly quoted: boolean }
-  /** `otherwise` is the default in `${NAME:-otherwise}`. */
-  | { readonly type: "variable"; readonly name: string; readonly otherwise: string | null; readonly quoted: boolean }
-  | { readonly type: "command"; readonly steps: readonly ShellPipeline[]; readonly quoted: boolean };
-export type Word = readonly WordPart[];
-
-export type Redirection =
-  /** A here-document or a here-string. */
-  | { readonly to: "stdin"; readonly from: "text"; readonly text: Word }
-  | { readonly to: "stdin"; readonly from: "file"; readonly name: Word }
-  | { readonly to: "stdout" | "stderr" | "both"; readonly name: Word; readonly append: boolean }
-  /** `2>&1` */
-  | { readonly to: "stderr-as-stdout" };
-
-/** One program with its arguments. `assigned` holds the variable assignments that precede it. */
-export interface SimpleCommand {
-  readonly assigned: readonly (readonly [name: string, value: Word])[];
-  readonly words: readonly Word[];
-  readonly redirections: readonly Redirection[];
-  /** The aliases from which the command was expanded. */
-  readonly aliased?: readonly string[];
-  /** A `$(…)` in it has run. */
-  readonly isSubstituted?: true;
-}
-
-/** Commands joined by pipes. */
-export interface ShellPipeline {
-  /** The operator that links this pipeline to the previous one. */
-  readonly after: ";" | "&&" | "||";
-  readonly pipe: readonly SimpleCommand[];
-  /** Its list ends in `&`. */
-  readonly isBackground?: true;
-}
+import {
+  literal,
+  type Redirection,
+  type ShellPipeline,
+  type SimpleCommand,
+  type Word,
+  type WordPart,
+} from "./syntax.ts";
 
 /** Limits nested `$(…)` and `sh -c`, because a variable can contain the line that expands it. */
 export const NESTED_MAX = 8;
 
 /** A line continuation between words: Windows' `^` or backtick, or a backslash whose newline was lost in copying. */
 const LINE_CONTINUATION = /^(?:[\^`] *\n(?=[ \t-])|\\[ \u00a0]+(?=--))/;
+
+const OTHER_DESCRIPTOR = /^(?:\d+<|(?![12]>)\d+>|[12]>&1\w+|1>&(?!2)|2>&(?![1-]))/;
+const ADDRESS_PLACEHOLDER = /^<\p{L}[\p{L}\d_.:,/-]*>/u;
+/** Positional parameters, and the variables that bash computes. */
+const SPECIAL_PARAMETER =
+  /^\$(?:[\d@#$!*[-]|\{\d+\}|\{?(?:_|RANDOM|SECONDS|LINENO|PPID|PWD|E?UID|HOSTNAME|PIPESTATUS|BASH\w*|EPOCH\w+)\b\}?)/;
+/** Any `${…}` but a name, or a name with a plain default. */
+const OTHER_EXPANSION = /^\$\{(?![A-Za-z_]\w*(?::?-[^{}"'$`\\~]*)?\})[^}\n]*\}/;
 
 export type UnsupportedSyntax =
   | "background"
@@ -96,15 +76,17 @@ export function readCommand(text: string, rules: EngineRules = CURRENT_RULES): R
   }
 }
 
-/** The text of a word, or null if it contains a variable. */
-export function literal(word: Word): string | null {
-  let text = "";
-  for (const part of word) {
-    if (part.type !== "text") return null;
-    text += part.text;
-  }
-  return text;
+/** The start of a line, which shows whether it is a command. */
+export interface Lead {
+  /** The names in its leading assignments. */
+  readonly assigned: readonly string[];
+  /** The word after them. Null if there is none, or if the line cannot be read so far. */
+  readonly program: Word | null;
+  /** The text from that word on. */
+  readonly rest: string;
 }
+
+export const readLead = (line: string, rules: EngineRules): Lead => new Reader(line, rules).lead();
 
 interface HereDocument {
   readonly tag: string;
@@ -131,12 +113,30 @@ class Reader {
     this.#depth = depth;
   }
 
+  lead(): Lead {
+    const assigned: string[] = [];
+    try {
+      for (;;) {
+        this.#skipBlanks();
+        const rest = this.#text.slice(this.at);
+        const [, name] = /^([A-Za-z_]\w*)(?:\[\w+\])?\+?=/.exec(rest) ?? [];
+        if (name !== undefined) assigned.push(name);
+        const program = this.#word();
+        if (name === undefined) return { assigned, program, rest };
+      }
+    } catch (thrown) {
+      if (thrown instanceof Open || thrown instanceof Refused) return { assigned, program: null, rest: "" };
+      throw thrown;
+    }
+  }
+
   command(): readonly ShellPipeline[] {
     let steps: ShellPipeline[] = [];
     let after: ShellPipeline["after"] = ";";
     for (;;) {
       const pipe = this.#pipe();
       if (pipe.length > 0) steps.push({ after, pipe });
+      else if (this.#rules.refusesOtherForms && this.#text[this.at] === "&") throw new Refused("sign", "&");
       const joint = /^(?:&&|\|\||;)/.exec(this.#text.slice(this.at, this.at + 2))?.[0] as
         | ShellPipeline["after"]
         | undefined;
@@ -153,7 +153,9 @@ class Reader {
       steps = steps.map((step, i) => (i < first ? step : { ...step, isBackground: true }));
       this.at += 1;
       this.#skipBlanks();
-      if (this.#text[this.at] !== "\n") return steps;
+      const hasMore = this.#text[this.at] !== "\n";
+      if (hasMore) this.#refuseInHereDocumentLine("&");
+      if (hasMore) return steps;
     }
     if (this.#isInParentheses && this.#text[this.at] === ")") return steps;
     if (this.#text[this.at] === "\n") this.at += 1;
@@ -177,8 +179,21 @@ class Reader {
 
   /** A command may continue on the next line after `|`, `&&` or `||`. */
   #skipToContinuation(joint: string): void {
-    while (this.at < this.#text.length && /\s/.test(this.#text[this.at] as string)) this.at += 1;
-    if (this.at >= this.#text.length) throw new Open(joint);
+    const { refusesOtherForms } = this.#rules;
+    for (; ; this.at += 1) {
+      if (refusesOtherForms) this.#skipBlanks();
+      if (this.at >= this.#text.length) throw new Open(joint);
+      const letter = this.#text.charAt(this.at);
+      if (letter === "\n") this.#refuseInHereDocumentLine(joint);
+      if (refusesOtherForms && "&;)".includes(letter)) throw new Refused("sign", joint + letter);
+      if (!/\s/.test(letter)) return;
+    }
+  }
+
+  /** A here-document's body is read only where its command and its line end together. */
+  #refuseInHereDocumentLine(sign: string): void {
+    if (this.#rules.refusesOtherForms && this.#pendingHereDocuments.length > 0)
+      throw new Refused("sign", `<< … ${sign}`);
   }
 
   /** Parses a simple command; null if there is none. */
@@ -198,10 +213,9 @@ class Reader {
       const assignment = words.length === 0 ? assignmentOf(word) : null;
       if (assignment !== null) assigned.push(assignment);
       else words.push(word);
+      if (this.#rules.goesOnAfterRefusal) refuseReservedWord(words[0]);
     }
-    const [first] = words;
-    const name = first?.length === 1 && first[0]?.type === "text" && !first[0].quoted ? first[0].text : "";
-    if (COMPOUND.has(name)) throw new Refused("compound", name);
+    refuseReservedWord(words[0]);
     return assigned.length + words.length + redirections.length === 0 ? null : { assigned, words, redirections };
   }
 
@@ -232,6 +246,8 @@ class Reader {
   }
 
   #redirection(): Redirection | null {
+    this.#refuse("sign", OTHER_DESCRIPTOR);
+    this.#refuse("placeholder", ADDRESS_PLACEHOLDER);
     const sign = /^(?:<<<|<<-?|<(?![(&])|&>>?|[12]?>>?(?![(&])|2>&1|1?>&2|>&(?!\s*[\d-]))/.exec(
       this.#text.slice(this.at, this.at + 4),
     )?.[0];
@@ -252,6 +268,12 @@ class Reader {
     if (sign.startsWith("<<")) return this.#queueHereDocument(word, sign === "<<");
     const to = sign.includes("&") ? "both" : sign.startsWith("2") ? "stderr" : "stdout";
     return { to, name: word, append: sign.endsWith(">>") };
+  }
+
+  /** Refuses a form that begins here, and that would otherwise be misread. */
+  #refuse(why: UnsupportedSyntax, form: RegExp): void {
+    const [found] = form.exec(this.#text.slice(this.at, this.at + 80)) ?? [];
+    if (found !== undefined && this.#rules.refusesOtherForms) throw new Refused(why, found);
   }
 
   #queueHereDocument(word: Word, keepsTabs: boolean): Redirection {
@@ -318,6 +340,11 @@ class Reader {
       } else if (letter === "`") {
         flush();
         parts.push(this.#backticks(false));
+      } else if (letter === "~" && this.#rules.expandsLikeBash && isTildePrefix(parts, bare)) {
+        if (/^~[\w+-]/.test(this.#text.slice(this.at, this.at + 2))) throw new Refused("substitution", "~NAME");
+        const isHome = /^[\s/:;|&<>)]?$/.test(this.#text.charAt(this.at + 1));
+        flush();
+        parts.push(isHome ? HOME : { type: "text", text: letter, quoted: true });
       } else if (letter === "(" || letter === ")") throw new Refused("parentheses", letter);
       else if (!isInvisible(letter)) bare += letter;
     }
@@ -352,6 +379,8 @@ class Reader {
     const end = this.#text.indexOf("`", this.at + 1);
     // A lone backtick is more often a slip in copying than the start of several lines.
     if (!this.#rules.hasSubstitutions || end < 0) throw new Refused("substitution", "`");
+    if (this.#rules.refusesOtherForms && /\\(?:[\\$"]|$)/.test(this.#text.slice(this.at, end)))
+      throw new Refused("substitution", "`…\\…`");
     const { steps } = this.#substitution(`${this.#text.slice(this.at + 1, end)}\n)`, 0);
     this.at = end;
     return { type: "command", steps, quoted };
@@ -381,6 +410,8 @@ class Reader {
       this.at = end;
       return { type: "command", steps, quoted };
     }
+    this.#refuse("substitution", SPECIAL_PARAMETER);
+    this.#refuse("substitution", OTHER_EXPANSION);
     const braced = /^\$\{(\w+)(?::?-([^}"'$`]*))?\}/.exec(rest);
     const plain = /^\$([A-Za-z_]\w*|\?)/.exec(rest);
     if (braced === null && plain === null) {
@@ -390,8 +421,22 @@ class Reader {
     }
     const [all, name = "", otherwise = null] = (braced ?? plain) as RegExpExecArray;
     this.at += all.length - 1;
-    return { type: "variable", name, otherwise, quoted };
+    const replacesEmpty = this.#rules.expandsLikeBash && all.startsWith(`\${${name}:`);
+    return { type: "variable", name, otherwise, quoted, ...(replacesEmpty && { replacesEmpty }) };
   }
+}
+
+const HOME: WordPart = { type: "variable", name: "HOME", otherwise: null, quoted: true };
+
+/** A tilde is special at the start of a word, and of each path in an assignment. */
+function isTildePrefix([first]: Word, bare: string): boolean {
+  if (first === undefined && (bare === "" || /^[A-Za-z_]\w*=$/.test(bare))) return true;
+  return bare.endsWith(":") && assignmentOf([first ?? { type: "text", text: bare, quoted: false }]) !== null;
+}
+
+function refuseReservedWord([first, second]: Word = []): void {
+  if (second === undefined && first?.type === "text" && !first.quoted && COMPOUND.has(first.text))
+    throw new Refused("compound", first.text);
 }
 
 /** Parses `NAME=value`. The name must be unquoted. */

@@ -12,8 +12,12 @@ export interface InputChunk {
   readonly text: string;
   /** The detected paste format; null until the shell has classified the text. */
   readonly look: PasteFormat | null;
+  /** The format of a paste that a running command began to read before the shell did. */
+  readonly inputLook?: PasteFormat;
   /** Set with `look`: how far from the text's end each variable is last used. */
   readonly lastUses?: Readonly<Record<string, number>>;
+  /** Its last command was one such as `cat FILE`, so all lines up to the next prompt are output. */
+  readonly isInShownText?: boolean;
   /** The user has been notified that some of its lines were skipped. */
   readonly isSkipReported?: true;
   /** It may go on in another terminal. */
@@ -60,6 +64,12 @@ export class InputBuffer {
     return this.#entries[0] ?? null;
   }
 
+  /** Moves past the chunks that are exhausted, except the last one. */
+  unread(): InputChunk | null {
+    while (this.first?.text === "" && this.#entries.length > 1) this.drop();
+    return this.first;
+  }
+
   /** Updates the first chunk's remaining text or metadata. */
   keep(left: Partial<InputChunk>): void {
     const [first, ...others] = this.#entries;
@@ -86,8 +96,7 @@ export class InputBuffer {
    * @param stop matches a line that is no input
    */
   take(stop?: RegExp): { readonly text: string; readonly ended: boolean } | null {
-    while (this.first?.text === "" && this.#entries.length > 1) this.drop();
-    const text = this.first?.text ?? "";
+    const text = this.unread()?.text ?? "";
     const at = text.search(LINE_END);
     if (at < 0 || stop?.test(text)) return null;
     const ended = text[at] === END;

@@ -1,6 +1,10 @@
 /** The command line that a shell is running, and the rewrites that come before a command starts. */
+import type { Micros } from "../../../../base/units.ts";
 import type { Bytes } from "../api/bytes.ts";
-import { literal, readCommand, type ShellPipeline, type SimpleCommand, type Word, type WordPart } from "./grammar.ts";
+import { textOf, type ValueOf } from "./expand.ts";
+import { readCommand } from "./grammar.ts";
+import type { ScopeState } from "./scope.ts";
+import { literal, type ShellPipeline, type SimpleCommand, type Word, type WordPart } from "./syntax.ts";
 import { type MessageParams, type Rule, type ConsoleMessage } from "./messages.ts";
 import type { EngineRules } from "./engine-rules.ts";
 
@@ -17,11 +21,20 @@ export interface Job {
 }
 
 /** The job is part of another one's command, and its variables end with it. */
-interface Subshell {
-  /** `$(…)` becomes a word of that command, and `sh -c` is that command. */
+export interface Subshell {
+  /** `$(…)` becomes a word of that command, and `sh -c` or `timeout` is that command. */
   readonly is: "substitution" | "command";
   readonly outer: Job;
-  readonly variables: Readonly<Record<string, string>>;
+  readonly scope: ScopeState;
+  readonly limit?: TimeLimit;
+}
+
+export type Signal = "interrupt" | "terminated";
+
+export interface TimeLimit {
+  /** In awake time. */
+  readonly until: Micros;
+  readonly signal: Signal;
 }
 
 export class Refused {
@@ -41,9 +54,20 @@ export const jobOf = (steps: readonly ShellPipeline[], nested = 0): Job => ({
 
 export const pipeOf = (job: Job | null): readonly SimpleCommand[] => job?.steps[job.step]?.pipe ?? [];
 
+/** The job and those around it, the outermost last. */
+export const chainOf = (job: Job | null | undefined): readonly Job[] =>
+  job ? [job, ...chainOf(job.subshell?.outer)] : [];
+
+export const atStep = (job: Job, step: number): Job => ({ ...job, step, stage: 0, piped: null });
+
+export const unsupported = (what: string): Refused => new Refused("unsupported", { what });
+
 /** Replaces the running command. */
 export function withCommands(job: Job, ...commands: readonly SimpleCommand[]): Job {
-  const pipe = pipeOf(job).toSpliced(job.stage, 1, ...commands);
+  return withPipe(job, pipeOf(job).toSpliced(job.stage, 1, ...commands));
+}
+
+function withPipe(job: Job, pipe: readonly SimpleCommand[]): Job {
   return { ...job, steps: job.steps.map((step, i) => (i === job.step ? { ...step, pipe } : step)) };
 }
 
@@ -63,18 +87,52 @@ function mapParts(
   };
 }
 
+/** The parts of a command, in the order in which they are expanded. */
+export function partsOf(simple: SimpleCommand): readonly WordPart[] {
+  const parts: WordPart[] = [];
+  mapParts(simple, (part) => {
+    parts.push(part);
+    return part;
+  });
+  return parts;
+}
+
+/**
+ * bash starts a pipeline's commands together. Here they run in turn, while exit codes and subshells change the
+ * variables, so the values are fixed first.
+ */
+export function withFixedValues(job: Job, valueOf: ValueOf): Job {
+  let isChanged = false;
+  function fixed(part: WordPart): WordPart {
+    const value = part.type === "variable" ? valueOf(part.name) : null;
+    if (value === null) return part;
+    isChanged = true;
+    return { type: "variable", name: "", otherwise: textOf([part], () => value), quoted: part.quoted };
+  }
+  const fixedCode = (part: WordPart): WordPart => (part.type === "variable" && part.name === "?" ? fixed(part) : part);
+  // An assignment may use the one before it.
+  const pipe = pipeOf(job).map((simple) => ({
+    ...mapParts({ ...simple, assigned: [] }, fixed),
+    assigned: simple.assigned.map(([name, value]) => [name, value.map(fixedCode)] as const),
+  }));
+  return isChanged ? withPipe(job, pipe) : job;
+}
+
+/** The assignments that the next `$(…)` can see, because it stands in a later one. */
+export function assignedBeforeSubstitution({ assigned, words }: SimpleCommand): SimpleCommand["assigned"] {
+  const substitutes = (word: Word): boolean => word.some(({ type }) => type === "command");
+  const at = assigned.findIndex(([, value]) => substitutes(value));
+  return words.some(substitutes) || at < 0 ? [] : assigned.slice(0, at);
+}
+
 /** Each substitution rewrites its whole command, so the work grows with the square of their number. */
 const SUBSTITUTIONS_MAX = 100;
 
 /** The commands of the first `$(…)` that has not run yet. */
 export function nextSubstitution(simple: SimpleCommand): readonly ShellPipeline[] | undefined {
-  const all: (readonly ShellPipeline[])[] = [];
-  mapParts(simple, (part) => {
-    if (part.type === "command") all.push(part.steps);
-    return part;
-  });
+  const all = partsOf(simple).filter((part) => part.type === "command");
   if (all.length > SUBSTITUTIONS_MAX) throw new Refused("too-much-work");
-  return all[0];
+  return all[0]?.steps;
 }
 
 /** Puts the output in the place of the first `$(…)`, as a variable without a name, so that it is split like one. */
@@ -102,8 +160,7 @@ export function withAlias(job: Job, aliases: ReadonlyMap<string, string>, rules:
   if (text === undefined || aliased.includes(name)) return null;
   const read = readCommand(`${text}\n`, rules);
   const [first, second] = read.type === "steps" ? read.steps : [];
-  if (first === undefined || second !== undefined)
-    throw new Refused("unsupported", { what: `alias ${name}='${text}'` });
+  if (first === undefined || second !== undefined) throw unsupported(`alias ${name}='${text}'`);
   if (aliased.length >= ALIASES_NESTED_MAX || pipeOf(job).length + first.pipe.length > STAGES_MAX)
     throw new Refused("too-deep", { what: "alias", most: ALIASES_NESTED_MAX });
   const commands = first.pipe.map((simple, i, { length }) => ({

@@ -1,5 +1,6 @@
 /** Programs that tutorials use and the console lacks, and the etcdctl commands that do the same. */
 import type { ConsoleMessage } from "./messages.ts";
+import type { EngineRules } from "./engine-rules.ts";
 
 /** None of these is likely to begin a line of output. */
 const PROGRAMS: ReadonlySet<string> = new Set(
@@ -10,8 +11,18 @@ const PROGRAMS: ReadonlySet<string> = new Set(
 /** These are also likely keys or values, so they count only with an argument that a sentence would not have. */
 const NEEDS_SIGN = /^(?:http|sort|less|kill|wait|jobs|touch|brew)$/;
 
-export function startsWithLacking(line: string): boolean {
+/** These count only with an argument too. */
+const MORE_PROGRAMS =
+  /^(?:source|\.|\[|test|read|declare|local|readonly|let|eval|trap|seq|tr|uniq|find|diff|hostname|expr|xxd|service|su)$/;
+
+/** Whether a program only prepares the author's machine, so that the commands after its `&&` make sense without it. */
+export const onlyPrepares = (name: string): boolean =>
+  /^(?:cd|rm|touch|chown|chmod|tar|unzip|ln|apt|apt-get|yum|dnf|brew)$/.test(name);
+
+export function startsWithLacking(line: string, rules: EngineRules): boolean {
   const [, name = "", operand = ""] = /^\s*(\S*)\s*(\S*)/.exec(line) ?? [];
+  if (rules.parsesPastedLines && /^\s*(?:which|source)\s+\S+\s*$/.test(line)) return true;
+  if (rules.parsesPastedLines && MORE_PROGRAMS.test(name)) return /^[-$"'\d]|[/.=]\w|^[A-Z_]+$|^etcd/.test(operand);
   return PROGRAMS.has(name) && (!NEEDS_SIGN.test(name) || /^[-%$]|[/:]/.test(operand));
 }
 

@@ -52,6 +52,34 @@ export const CONSOLE_MESSAGES = {
   "watch-running": "This watch is already running here.",
   parked: "All {most} terminals are busy or stopped. The remaining lines run once a command ends.",
   "no-tls": "{address}: the members here speak plain http, without certificates.",
+  "compound-skipped": "{sign}: the console has no loops, conditions or functions, so this statement was skipped whole.",
+  skipping: "The console does not support {sign} here, so it skips all lines up to {awaited}. Ctrl-C ends that.",
+  unended: "The console does not support {sign} here. Its {awaited} is missing, so the rest of the paste was skipped.",
+  "list-skipped": "The commands that were joined to that one were skipped too.",
+  "input-skipped": "The lines after that command were taken for its input, and skipped too ({lines}).",
+  "input-ended": "The paste has no more input for this command, so the console ended it, as Ctrl-D would.",
+  "needs-skipped": "{name} comes from a line that was skipped, so this command was skipped too.",
+  "unset-or-skipped":
+    "${name} is not set, so this command was skipped. It may come from the source or eval that was skipped.",
+  commented: "This line was taken for a comment, because other commands have another prompt: {line}",
+  "runs-without": "${name} comes from a line that was skipped, so this command runs without it.",
+  "not-exported": "{name} is not exported, so this command does not see it. Use: export {name}",
+  "unset-in-script": "${name} is not set inside sh -c, which sees only exported variables. Use: export {name}=…",
+  "not-command": "This line does not begin with a command, so it was skipped: {line}",
+  braces: "A shell would expand {sign} into several words, which the console cannot. Write them out, or use quotes.",
+  wildcard: "A shell would expand {sign} into file names, which the console cannot. Write the name, or use quotes.",
+  redirection: "The console cannot redirect to or from '{name}'. Name one ordinary file, or /dev/null.",
+  "not-text": "$(…) printed bytes that are not text, which the console cannot put into a command.",
+  "perl-pattern": "The console does not support grep -P. Use grep -oE, or pick a word with awk '{print $2}'.",
+  "endless-pipe":
+    "The console does not support {name} after a command that never ends. Begin the line with: timeout 10",
+  "own-shell": "The console opens no further {name}. The next commands run in this shell.",
+  untimed: "time is not available here, so the command runs without being measured.",
+  exited: "exit set the code {code}. The terminal stays open.",
+  "password-supplied": "The paste has no password for {user}, so the console entered this one: {password}",
+  "password-repeated": "The paste has no password here, so the console entered the one that {user} was given.",
+  "password-replaced":
+    "The console chose the password of {user}, so this command uses that in place of the pasted one.",
 } as const;
 
 export type Rule = keyof typeof CONSOLE_MESSAGES;

@@ -1,14 +1,12 @@
-/** The console's small built-in programs, available at the prompt and in `lock … PROGRAM` and `watch … -- PROGRAM`. */
-import { type Bytes, fromText } from "../api/bytes.ts";
-import { quote } from "../go/quote.ts";
-import type { Files } from "./files.ts";
+/** The console's programs that end at once. They run at the prompt, and under `lock` and `watch`. */
 import { HOUR, type Micros, SECOND } from "../../../../base/units.ts";
-
-export interface ProgramResult {
-  readonly stdout: Bytes;
-  /** The error that Go's exec would report; null on success. */
-  readonly error: string | null;
-}
+import { type Bytes, fromText } from "../api/bytes.ts";
+import { date } from "./date.ts";
+import type { EngineRules } from "./engine-rules.ts";
+import type { Variables } from "./expand.ts";
+import type { Files } from "./files.ts";
+import { type Filtered, optionsOf, Unsupported } from "./filters/filter.ts";
+import { echo, printf } from "./printf.ts";
 
 /**
  * The most characters that variables and programs may produce before the console next waits. Without a limit, forty
@@ -16,105 +14,108 @@ export interface ProgramResult {
  */
 export const MADE_TEXT_MAX = 64_000_000;
 
-const tooLong = (name: string): ProgramResult => ({
-  stdout: "",
-  error: `${name}: the output is longer than ${MADE_TEXT_MAX} characters`,
-});
-
-const PROGRAMS = ["echo", "printf", "cat", "mkdir", "env", "printenv", "true", "false"];
-const plainName = (name: string) => name.replace(/^(\/usr)?\/bin\//, "");
-
-export const isProgram = (name: string): boolean => PROGRAMS.includes(plainName(name));
-
-/** The inputs available to `cat`. */
 export interface Readable {
-  readonly stdin: Bytes;
+  /** Null for the keyboard, which only the tools can read. */
+  readonly stdin: Bytes | null;
   readonly files: Files;
 }
 
-/** @param args the program name, followed by its arguments */
-export function runProgram(
-  args: readonly string[],
-  env: () => Readonly<Record<string, string>>,
-  from?: Readable,
-): ProgramResult {
-  const [name = "", ...rest] = args;
-  switch (plainName(name)) {
-    case "printf":
-      return printf(rest);
-    case "cat":
-      return cat(rest, from);
-    case "mkdir":
-      // Always behaves like `mkdir -p`, because the directories of a real machine do not exist here.
-      for (const path of rest) if (!path.startsWith("-")) from?.files.makeFolder(path);
-      return { stdout: "", error: null };
-    case "echo":
-      return { stdout: fromText(echo(rest)), error: null };
-    case "printenv":
-    case "env":
-      return printenv(rest, env());
-    case "true":
-      return { stdout: "", error: null };
-    case "false":
-      return { stdout: "", error: "exit status 1" };
-    default:
-      return { stdout: "", error: notFound(name) };
+export interface ProgramContext extends Readable {
+  readonly env: () => Variables;
+  readonly wallClock: Micros;
+}
+
+type Program = (args: readonly string[], context: ProgramContext) => Filtered;
+
+const PROGRAMS: ReadonlyMap<string, Program> = new Map(
+  Object.entries<Program>({
+    echo: (args) => ({ stdout: echo(args) }),
+    printf: (args) => concatenated("printf", printf(args)),
+    date: (args, { wallClock }) => ({ stdout: fromText(date(args, wallClock)) }),
+    true: () => ({ stdout: "" }),
+    false: () => ({ stdout: "", code: 1 }),
+    cat,
+    mkdir,
+    printenv,
+    env: (args, context) => {
+      if (args.length > 0) throw new Unsupported(args[0] ?? "");
+      return printenv([], context);
+    },
+  }),
+);
+
+export const plainName = (name: string): string => name.replace(/^(\/usr)?\/bin\//, "");
+
+export const isProgram = (name: string, rules: EngineRules): boolean =>
+  PROGRAMS.has(plainName(name)) && (rules.hasStrictPrograms || plainName(name) !== "date");
+
+/** @returns the result, or the words for a form that the console lacks */
+export function runProgram([name = "", ...args]: readonly string[], context: ProgramContext): Filtered | Unsupported {
+  try {
+    return PROGRAMS.get(plainName(name))?.(args, context) ?? new Unsupported(name);
+  } catch (thrown) {
+    if (thrown instanceof Unsupported) return new Unsupported(`${name} ${thrown.what}`);
+    throw thrown;
   }
 }
 
-function notFound(name: string): string {
-  if (name.includes("/")) return `fork/exec ${name}: no such file or directory`;
-  return `exec: ${quote(name)}: executable file not found in $PATH`;
+/** Null if there is no such file. */
+export function readInput(path: string, { stdin, files }: Readable): Bytes | null {
+  if (path !== "-") return path === "/dev/null" ? "" : files.read(path);
+  if (stdin === null) throw new Unsupported("without a pipe or a file");
+  return stdin;
 }
 
-/** Supports the coreutils options `-n`, `-e` and `-E`. */
-function echo(words: readonly string[]): string {
-  let newline = true;
-  let escapes = false;
-  let first = 0;
-  for (; first < words.length && /^-[neE]+$/.test(words[first] as string); first += 1) {
-    const option = words[first] as string;
-    if (option.includes("n")) newline = false;
-    if (option.includes("e")) escapes = true;
-    if (option.includes("E")) escapes = false;
-  }
-  const text = words.slice(first).join(" ");
-  const plain = escapes ? unescaped(text) : text;
-  return newline ? `${plain}\n` : plain;
-}
-
-const unescaped = (text: string): string =>
-  text.replace(/\\([nt\\])/g, (_, c: string) => ({ n: "\n", t: "\t", "\\": "\\" })[c] ?? "");
-
-/** Supports `%s`, `%d` and `%%`. The format is reused while arguments remain. */
-function printf([format = "", ...words]: readonly string[]): ProgramResult {
-  let [text, used] = ["", 0];
-  for (;;) {
-    text += unescaped(format).replace(/%([sdi%])/g, (_, kind: string) =>
-      kind === "%" ? "%" : (words[(used += 1) - 1] ?? (kind === "s" ? "" : "0")),
-    );
-    if (text.length > MADE_TEXT_MAX) return tooLong("printf");
-    if (used === 0 || used >= words.length) return { stdout: fromText(text), error: null };
-  }
-}
-
-function cat(names: readonly string[], from: Readable | undefined): ProgramResult {
+function concatenated(name: string, pieces: Iterable<Bytes>): Filtered {
   let stdout = "";
-  for (const name of names.length === 0 ? ["-"] : names) {
-    const content = name === "-" ? (from?.stdin ?? "") : (from?.files.read(name) ?? null);
-    if (content === null) return { stdout, error: `cat: ${name}: No such file or directory` };
-    stdout += content;
-    if (stdout.length > MADE_TEXT_MAX) return tooLong("cat");
+  for (const piece of pieces) {
+    stdout += piece;
+    if (stdout.length > MADE_TEXT_MAX)
+      return { stdout: "", code: 1, error: `${name}: the output is longer than ${MADE_TEXT_MAX} characters` };
   }
-  return { stdout, error: null };
+  return { stdout };
 }
 
-function printenv(names: readonly string[], env: Readonly<Record<string, string>>): ProgramResult {
-  const lines = names.length === 0 ? Object.entries(env).map(([name, value]) => `${name}=${value}`) : [];
-  for (const name of names) if (env[name] !== undefined) lines.push(env[name]);
-  if (lines.reduce((sum, { length }) => sum + length, 0) > MADE_TEXT_MAX) return tooLong("printenv");
-  const missing = names.some((name) => env[name] === undefined);
-  return { stdout: fromText(lines.map((line) => `${line}\n`).join("")), error: missing ? "exit status 1" : null };
+const failures = (errors: readonly string[]): Partial<Filtered> =>
+  errors.length === 0 ? {} : { code: 1, error: errors.join("\n") };
+
+function cat(args: readonly string[], context: ProgramContext): Filtered {
+  const { words } = optionsOf(args, "");
+  const paths = words.length === 0 ? ["-"] : words;
+  const stdinAt = paths.indexOf("-");
+  const contents = paths.map((path, i) => (path === "-" && i > stdinAt ? "" : readInput(path, context)));
+  const errors = paths
+    .filter((_, i) => contents[i] === null)
+    .map((path) => `cat: ${path}: ${context.files.hasFolder(path) ? "Is a directory" : "No such file or directory"}`);
+  return {
+    ...failures(errors),
+    ...concatenated(
+      "cat",
+      contents.map((content) => content ?? ""),
+    ),
+  };
+}
+
+/** This always creates the parents, because the directories of a real machine do not exist here. */
+function mkdir(args: readonly string[], { files }: ProgramContext): Filtered {
+  const { given, words } = optionsOf(args, "pm:", { parents: "p" });
+  const errors = words.length === 0 ? ["mkdir: missing operand"] : [];
+  for (const path of words)
+    if (files.read(path) === null && (given.has("p") || !files.hasFolder(path))) files.makeFolder(path);
+    else errors.push(`mkdir: cannot create directory '${path}': File exists`);
+  return { stdout: "", ...failures(errors) };
+}
+
+function printenv(args: readonly string[], context: ProgramContext): Filtered {
+  const { words } = optionsOf(args, "");
+  const env = new Map(Object.entries(context.env()));
+  const lines =
+    words.length === 0 ? [...env].map((entry) => entry.join("=")) : words.flatMap((name) => env.get(name) ?? []);
+  const result = concatenated(
+    "printenv",
+    lines.map((line) => `${line}\n`),
+  );
+  return { code: Number(lines.length < words.length), ...result, stdout: fromText(result.stdout) };
 }
 
 const UNITS: Readonly<Record<string, Micros>> = { "": SECOND, s: SECOND, m: 60 * SECOND, h: HOUR, d: 24 * HOUR };

@@ -29,6 +29,8 @@ class ShellFixture {
         toolFor: (word, loosely) => toolFor(word, loosely, "3.7.4"),
         sleep: () => {},
         releaseHint: () => null,
+        isEndless: () => false,
+        clock: () => ({ awake: 0, wall: 0 }),
         typedInto: typedIntoTxn,
         preset: (name) => (name === "ENDPOINTS" ? "n1:2379,n2:2379" : null),
         start: (_, args, stdin, env) => {
@@ -53,6 +55,7 @@ class ShellFixture {
   #tool(args: readonly string[], stdin: Stdin): void {
     if (args[0] === "txn")
       for (let parts = 0; parts < 3; ) {
+        stdin.wanted = { is: "txn", part: parts };
         const line = stdin.line();
         if (line === null) break;
         if (line === "") parts += 1;
@@ -120,7 +123,6 @@ describe("a pasted line runs as intended", () => {
     "sudo ETCDCTL_API=3 etcdctl put a 1",
     "ETCDCTL_API=3 etcdctl put a 1",
     "env ETCDCTL_API=3 etcdctl put a 1",
-    "time etcdctl put a 1",
     "docker exec -it etcd /usr/local/bin/etcdctl put a 1",
     "kubectl exec -n kube-system etcd-0 -- etcdctl put a 1",
     'docker exec etcd /bin/sh -c "export ETCDCTL_API=3 && etcdctl put a 1"',
@@ -298,30 +300,35 @@ describe("a transaction runs as one command, however it is written", () => {
   });
 });
 
-describe("a line that cannot run is explained, and the rest of the paste is skipped", () => {
+describe("a line that cannot run is explained, and the paste goes on", () => {
   it.each([
-    ["put a $(date)", "not-found"],
+    ["put a $(uuidgen)", "not-found"],
     ["put a $((1 + 1))", "substitution"],
     ["put a `date", "substitution"],
-    ['mod("k") > "0"', "parentheses"],
-    ["for i in 1 2; do", "compound"],
+    ["put a (b)", "parentheses"],
+    ["for i in 1 2; do put a $i; done", "compound-skipped"],
     ["put <key> <value>", "placeholder"],
     ["| put a", "sign"],
     ["put a $nothing", "unset"],
     ["put a < nowhere", "no-file"],
   ])("%j", (line, rule) => {
-    const fixture = pasted(`${line}\nput b 2\nput c 3`);
-    expect([fixture.ran, fixture.said, fixture.figures.at(-1)]).toEqual([[], [rule, "rest"], { lines: 2 }]);
-    expect(fixture.paste("put d 4").ran).toEqual([["put", "d", "4"]]);
+    const fixture = pasted(`${line}\nput b 2`);
+    expect([fixture.ran, fixture.said]).toEqual([[["put", "b", "2"]], [rule]]);
   });
 
-  it("including a line that the tool itself cannot parse", () => {
+  it("a loop that is entered line by line is skipped whole, with one notice", () => {
+    const fixture = new ShellFixture();
+    for (const line of ["for i in 1 2", "do", "put a 1", "done", "put b 2"]) fixture.paste(line);
+    expect([fixture.ran, fixture.said]).toEqual([[["put", "b", "2"]], ["skipping"]]);
+  });
+
+  it("the input of a command that the tool cannot parse does not run", () => {
     const fixture = pasted("txn --wrong\n\nput b 2");
     expect([fixture.read, fixture.said]).toEqual([["put b 2"], []]);
     expect(pasted("watch -i --wrong\nput b 2").ran).toEqual([["watch", "-i", "--wrong"]]);
   });
 
-  it("but not after a tool's error, if the next lines are not its input", () => {
+  it("after a tool's error, the next lines run if they are not its input", () => {
     expect(pasted("get --wrong\nput b 2").ran.at(-1)).toEqual(["put", "b", "2"]);
   });
 

@@ -5,18 +5,42 @@ export interface StdinState {
   readonly buffer: Bytes;
   readonly ended: boolean;
   readonly isTerminal: boolean;
+  readonly hasCommandsNext?: boolean;
 }
 
-/** Returns the next typed line, and whether input has ended. Unread lines are left for the next reader. */
-export type Keyboard = () => { readonly text: string; readonly ended: boolean } | null;
+export interface WantedPassword {
+  readonly is: "password";
+  /** `new` and `again` are the two prompts for a new password, and `line` reads one without a prompt. */
+  readonly prompt: "login" | "new" | "again" | "line";
+  readonly user: string;
+  /** The right answer, if the console knows it. */
+  readonly known: string | null;
+}
+
+/** What a command reads. A paste mixes that with prompts, results and further commands. */
+export type Wanted =
+  | WantedPassword
+  | { readonly is: "value" | "watch" }
+  | { readonly is: "txn"; readonly part: number };
+
+/**
+ * Returns the next line, and whether input has ended. Unread lines are left for the next reader. Returns `command` if
+ * the next line is for a shell, and null if there is none.
+ */
+export type Keyboard = (wanted: Wanted) => { readonly text: string; readonly ended: boolean } | "command" | null;
 
 export class Stdin {
+  /** A command sets this each time before it reads. */
+  wanted: Wanted = { is: "value" };
+  /** The paste goes on with commands, which need another terminal. */
+  hasCommandsNext: boolean;
   #buffer: Bytes;
   #ended: boolean;
   /** Null for piped input, which is complete from the start. */
   readonly #keyboard: Keyboard | null;
 
-  constructor({ buffer, ended }: Omit<StdinState, "isTerminal">, keyboard: Keyboard | null) {
+  constructor({ buffer, ended, hasCommandsNext = false }: Omit<StdinState, "isTerminal">, keyboard: Keyboard | null) {
+    this.hasCommandsNext = hasCommandsNext;
     this.#buffer = buffer;
     this.#ended = ended;
     this.#keyboard = keyboard;
@@ -71,13 +95,19 @@ export class Stdin {
   }
 
   checkpoint(): StdinState {
-    return { buffer: this.#buffer, ended: this.#ended, isTerminal: this.isTerminal };
+    return {
+      buffer: this.#buffer,
+      ended: this.#ended,
+      isTerminal: this.isTerminal,
+      hasCommandsNext: this.hasCommandsNext,
+    };
   }
 
   /** Reads from the keyboard, and returns whether it had any input. */
   #readKeyboard(): boolean {
-    const typed = this.#ended ? null : (this.#keyboard?.() ?? null);
-    if (typed === null) return false;
+    const typed = this.#ended ? null : (this.#keyboard?.(this.wanted) ?? null);
+    this.hasCommandsNext = typed === "command";
+    if (typed === null || typed === "command") return false;
     this.#buffer += fromText(typed.text);
     this.#ended = typed.ended;
     return true;

@@ -2,20 +2,13 @@
  * Extracts the commands from text pasted from documentation, by removing prompts, list numbers, code fences and program
  * output line by line.
  */
-import { WRAPPERS } from "./expand.ts";
+import { WRAPPERS } from "./wrappers.ts";
 import { isFilter } from "./filters/index.ts";
 import type { PasteFormat } from "./input-buffer.ts";
-import { startsWithLacking } from "./lacking.ts";
+import { looksLikeCommand, startsWithLacking } from "./lacking.ts";
+import { PASSWORD_PROMPT, RESULT } from "./printed.ts";
+import { beginsCommand, type CommandRecognizer, isSureBySyntax, usesShellSyntax } from "./recognizer.ts";
 import type { EngineRules } from "./engine-rules.ts";
-
-export interface CommandRecognizer {
-  /** Whether a line's first word names a program that can run here. */
-  readonly knows: (word: string) => boolean;
-  /** Whether a word is a tool's subcommand, since the tool's name may be omitted. */
-  readonly isSubcommand: (word: string) => boolean;
-  readonly rules: EngineRules;
-  readonly isAlias: (word: string) => boolean;
-}
 
 /** How a transcript shows Ctrl-C. The next prompt may follow on the same line. */
 export const INTERRUPT = /^[ \t]*\^C(?=[^\w]|\w[\w.-]*@|$)/;
@@ -48,9 +41,10 @@ const firstWord = (text: string): string => /^[^\s;|&<>]*/.exec(text)?.[0] ?? ""
 
 /** Whether a line starts with a command that can run here, after any variable assignments and `sudo`. */
 function isCommand(text: string, reader: CommandRecognizer): boolean {
+  if (reader.rules.parsesPastedLines) return beginsCommand(text, reader);
   const bare = text.replace(/^(?:(?:sudo|env|export|set)\s+(?:-\w+\s+)*)?(?:[A-Za-z_]\w*=\S*\s*)*/, "");
   if (bare === "") return text !== "";
-  if (reader.rules.skipsLackingPrograms && startsWithLacking(bare)) return true;
+  if (reader.rules.skipsLackingPrograms && startsWithLacking(bare, reader.rules)) return true;
   return reader.knows(firstWord(bare)) || (bare !== text && reader.knows(firstWord(text)));
 }
 
@@ -120,11 +114,24 @@ function isProse(text: string, { isSubcommand }: CommandRecognizer): boolean {
 const FENCE = /^\s*(?:```|~~~)[\w ]*$|^(\s+)/gm;
 
 /** Strips code fences and backticks around commands, and converts PowerShell variables and paths to POSIX form. */
-export function stripFences(text: string): string {
+export function stripFences(text: string, rules: EngineRules): string {
+  if (!rules.parsesPastedLines) return withoutMarkup(text, rules);
+  // A here-document is data, so it stays as it is.
+  let tag: string | undefined;
+  const lines = text.split("\n").map((line) => {
+    const isData = tag !== undefined;
+    if (!isData) tag = /(?<!<)<<-?\s*['"\\]?([A-Za-z_]\w*)/.exec(line)?.[1];
+    else if (line.replace(/^>/, "").trim() === tag) tag = undefined;
+    return isData ? line : withoutMarkup(line, rules);
+  });
+  return lines.join("\n");
+}
+
+function withoutMarkup(text: string, { needsExport }: EngineRules): string {
   return text
     .replace(FENCE, "$1")
     .replace(/^([^\S\n]*)`([^`\n]+)`[ \t]*$/gm, "$1$2")
-    .replace(/^([^\S\n]*(?:PS [^>\n]*>\s*)?)\$env:(\w+)\s*=\s*/gm, "$1$2=")
+    .replace(/^([^\S\n]*(?:PS [^>\n]*>\s*)?)\$env:(\w+)\s*=\s*/gm, needsExport ? "$1export $2=" : "$1$2=")
     .replace(/(^|[\s>])\.\\(?=\w)/gm, "$1./");
 }
 
@@ -147,10 +154,12 @@ export type IsUsed = (name: string) => boolean;
 /** Whether a line is a command even among lines of output. */
 function isSureCommand(line: string, reader: CommandRecognizer, isUsed: IsUsed): boolean {
   if (TOOL_OUTPUT.test(line)) return false;
+  if (reader.rules.parsesPastedLines && isSureBySyntax(line, reader)) return true;
   const [, name] = ASSIGNMENT.exec(line) ?? [];
   // A value such as `mode=fast` looks like an assignment.
   if (name !== undefined) return name === name.toUpperCase() || isUsed(name);
-  const isLacking = startsWithLacking(line.replace(/^sudo\s+/, "")) || /^(?:docker|kubectl)\s+[a-z-]/.test(line);
+  const isLacking =
+    startsWithLacking(line.replace(/^sudo\s+/, ""), reader.rules) || /^(?:docker|kubectl)\s+[a-z-]/.test(line);
   const isAliased = reader.isAlias(firstWord(line)) && /\s\S/.test(line);
   return NAMED.test(line) || isWrapped(line) || /^(?:export|alias)\s+[\w-]+=/.test(line) || isLacking || isAliased;
 }
@@ -173,6 +182,8 @@ function isOutput(command: string, look: PasteFormat, reader: CommandRecognizer)
   if (reader.rules.knowsToolOutput && look === "names" && /^etcd.*\s/.test(command) && TOOL_OUTPUT.test(command))
     return true;
   if (reader.rules.hasFilters && look === "names" && isFilter(command.trim())) return true;
+  const isDialogue = RESULT.test(command.trim()) || PASSWORD_PROMPT.test(command.trim());
+  if (reader.rules.siftsPastedInput && isDialogue) return true;
   return LEASE_OUTPUT.test(command) || (look === "names" && reader.isSubcommand(command.trim()));
 }
 
@@ -183,14 +194,33 @@ export function lastUsesIn(text: string): Readonly<Record<string, number>> {
   );
 }
 
+/** A command whose output is a file or a list of variables, which may read like commands. */
+export const SHOWS_TEXT =
+  /^(?:sudo )?(?:(?:cat|less|more|vim?|nano) +[\w~-]*[./][\w./-]+|env|printenv|history) *(?:\| *grep .*)?$/;
+
+/** One bare command makes each `#` a comment, so output that only looks like one is replaced by plain output. */
+function withoutLookalikes(lines: readonly string[]): readonly string[] {
+  let command = "";
+  return lines.map((line) => {
+    const isRoots = /^#\s/.test(line);
+    if (isRoots) command = line.slice(1).trim();
+    if (command === "" || isRoots) return line;
+    const isValue = /^echo\s|^etcdctl\s.*\bget\s/.test(command) && /^\w+=\S*$/.test(line);
+    return isValue || SHOWS_TEXT.test(command) || TOOL_OUTPUT.test(line.trimStart()) ? "OK" : line;
+  });
+}
+
 /** Detects the format of pasted text. */
 export function pasteFormatOf(text: string, reader: CommandRecognizer): PasteFormat {
-  const lines = text.split("\n").filter((line) => line.trim() !== "");
-  if (lines.length < 2) return "line";
-  if (lines.some((line) => linePrefix(line, reader, false).isPrompt)) return "prompts";
+  const all = text.split("\n").filter((line) => line.trim() !== "");
+  if (all.length < 2) return "line";
+  const lines = reader.rules.parsesPastedLines ? withoutLookalikes(all) : all;
+  if (all.some((line) => linePrefix(line, reader, false).isPrompt)) return "prompts";
   if (lines.some((line) => NAMED.test(line) || (reader.rules.knowsWrappedTools && isWrapped(line)))) return "names";
   const namesTool = (line: string): boolean =>
-    /^\s*(?:alias |\w+=).*etcd[cu]tl\b/.test(line) || reader.isAlias(firstWord(line));
+    /^\s*(?:alias |\w+=).*etcd[cu]tl\b/.test(line) ||
+    reader.isAlias(firstWord(line)) ||
+    (reader.rules.parsesPastedLines && /^\s*"?\$\{?[A-Za-z_]\S*\s+\S/.test(line));
   if (reader.rules.hasAliases && lines.some(namesTool)) return "names";
   const hasRoot = lines.some((line) => line.includes("#") && linePrefix(line, reader, true).isPrompt);
   return hasRoot && (!reader.rules.tellsCommentsFromRootPrompts || !hasBareCommand(lines, reader))
@@ -205,6 +235,7 @@ export const LEADS_INPUT = /<<-?\s*['"\w]|\stxn(?:\s+-\S+)*\s*$|^\w+\(".*"\) |^s
 function isLeftOut(command: string, look: PasteFormat, isPrompt: boolean, reader: CommandRecognizer): boolean {
   if (look === "prompts" || look === "root-prompts") return !isPrompt;
   if (isOutput(command, look, reader)) return true;
+  if (reader.rules.parsesPastedLines && usesShellSyntax(command, reader)) return false;
   return look === "names" && !command.startsWith("#") && !LEADS_INPUT.test(command) && !isCommand(command, reader);
 }
 
@@ -219,5 +250,26 @@ export function commandAt(line: string, look: PasteFormat, reader: CommandRecogn
     isSureCommand(command, reader, isUsed)
   )
     return length;
+  if (look === "root-prompts" && reader.rules.parsesPastedLines) {
+    const sign = /^#\s*/.exec(command)?.[0].length ?? 0;
+    const after = command.slice(sign);
+    const isPrompted =
+      sign > 0 && (SHOWS_TEXT.test(after.trim()) || (isCommand(after, reader) && /\s[-+|$>]/.test(after)));
+    if (!isProse(after, reader) && (isPrompted || isSureCommand(after, reader, isUsed))) return length + sign;
+  }
   return command.trim() === "" || isLeftOut(command, look, isPrompt, reader) ? null : length;
+}
+
+/** A `likely` command, such as `put a 1`, could also be a transaction's request. A `sure` one is only for a shell. */
+export type LineKind = "sure" | "likely" | "other";
+
+export function kindOfLine(line: string, look: PasteFormat, reader: CommandRecognizer): LineKind {
+  const start = commandAt(line, look, reader, () => false);
+  const command = line.slice(start ?? 0);
+  if (start === null || command.startsWith("#")) return "other";
+  if (isSureCommand(command, reader, () => false)) return "sure";
+  const word = firstWord(command);
+  const isKnown = isCommand(command, reader) || usesShellSyntax(command, reader) || looksLikeCommand(command);
+  if (word.includes("(") || !(isKnown || look.endsWith("prompts"))) return "other";
+  return /^(?:get|put|del)$/.test(word) || !/\s\S/.test(command) ? "likely" : "sure";
 }

@@ -3,7 +3,7 @@ import type { RangeResponse } from "../../api/messages.ts";
 import type { EtcdTicket } from "../../client/channel.ts";
 import { command, type Ctl, EXIT, type CtlOutcome } from "../ctl.ts";
 import { SESSION_TTL } from "../../concurrency/client.ts";
-import { runProgram } from "../../shell/programs.ts";
+import { runOlderProgram } from "../../shell/older-programs.ts";
 
 /**
  * The phases of `lock`:
@@ -69,7 +69,7 @@ export const lock = command<State>({
   isBlocking: (ctl, { pc, task }) =>
     ctl.words.length === 1 && (pc === "hold" || (pc === "lock" && ctl.concurrency.isQueued(task))),
   isQueued: (ctl, { pc, task }) => ctl.words.length > 1 && pc === "lock" && ctl.concurrency.isQueued(task),
-  interrupt: (ctl, state) => {
+  interrupt: (ctl, state, signal) => {
     switch (state.pc) {
       case "session":
         return null;
@@ -81,7 +81,7 @@ export const lock = command<State>({
       case "hold":
         return { ...state, pc: "release", task: ctl.concurrency.unlock(state.task) };
       case "run":
-        return { ...state, pc: "release", error: "signal: interrupt", task: ctl.concurrency.unlock(state.task) };
+        return { ...state, pc: "release", error: `signal: ${signal}`, task: ctl.concurrency.unlock(state.task) };
       case "release":
         return state;
     }
@@ -97,7 +97,7 @@ function readLockKey(ctl: Ctl, state: State, { key }: AcquiredLock): State {
 function run(ctl: Ctl, state: State, { key, ownRevision, task }: AcquiredLock): State {
   const env = { ...ctl.env, ETCD_LOCK_KEY: key, ETCD_LOCK_REV: String(ownRevision) };
   if (ctl.spawn(ctl.words.slice(1), env)) return { ...state, pc: "run", task };
-  const ran = runProgram(ctl.words.slice(1), () => env);
+  const ran = runOlderProgram(ctl.words.slice(1), () => env);
   ctl.print(ran.stdout);
   return { ...state, pc: "release", error: ran.error, task: ctl.concurrency.unlock(task) };
 }

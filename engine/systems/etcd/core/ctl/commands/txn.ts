@@ -43,7 +43,7 @@ function prompt(ctl: Ctl, part: number): void {
 function read(ctl: Ctl, from: State): State {
   let state = from;
   while (state.part < 3 && !state.stuck && !ctl.isAsleep) {
-    const line = ctl.commandLine();
+    const line = ctl.commandLine({ is: "txn", part: state.part });
     if (line === null) return ctl.stdin.ended ? failAtEof(ctl) : state;
     state = consumeLine(
       ctl,

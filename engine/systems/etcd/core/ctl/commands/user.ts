@@ -17,7 +17,7 @@ function requireArgs(ctl: Ctl, count: number, missing: string): readonly string[
 
 /** The state of a command that prompts for a password twice and then makes a call. */
 interface PasswordState {
-  readonly pc: "first" | "second" | "line" | "call";
+  readonly pc: "new" | "again" | "line" | "call";
   readonly user: string;
   readonly password: string;
   readonly ticket: EtcdTicket | null;
@@ -40,16 +40,17 @@ function passwordCommand(of: PasswordCommandSpec): CtlCommand {
   });
   const read = (ctl: Ctl, state: PasswordState): PasswordState => {
     if (state.pc === "call") return state;
+    ctl.stdin.wanted = { is: "password", prompt: state.pc, user: state.user, known: state.password || null };
     const line = ctl.stdin.lastLine();
     if (line === null) return state;
     const typed = toText(line);
     // Reads one word from standard input, as Go's Scanf does.
     if (state.pc === "line") return call(ctl, state.user, /^\S*/.exec(typed)?.[0] ?? "");
     ctl.print("\n");
-    if (state.pc === "first") {
+    if (state.pc === "new") {
       if (typed === "") return ctl.fail(EXIT.badArgs, "empty password");
       ctl.promptPassword(`Type password of ${state.user} again for confirmation: `);
-      return read(ctl, { ...state, pc: "second", password: typed });
+      return read(ctl, { ...state, pc: "again", password: typed });
     }
     if (typed !== state.password) return ctl.fail(EXIT.badArgs, "given passwords are different");
     return call(ctl, state.user, typed);
@@ -66,12 +67,13 @@ function passwordCommand(of: PasswordCommandSpec): CtlCommand {
       if (known !== null) return call(ctl, known.user, known.password);
       const interactive = ctl.bool("interactive");
       if (interactive) ctl.promptPassword(`Password of ${user}: `);
-      return read(ctl, { pc: interactive ? "first" : "line", user, password: "", ticket: null });
+      return read(ctl, { pc: interactive ? "new" : "line", user, password: "", ticket: null });
     },
     on: (ctl, state, outcome) => {
       if (outcome.type === "input") return read(ctl, state);
       if (outcome.type === "failed" && outcome.ticket === state.ticket) return ctl.fail(EXIT.error, outcome.error);
       if (outcome.type !== "answer" || outcome.ticket !== state.ticket) return state;
+      ctl.article?.onPassword(state.user, state.password);
       const { header } = outcome.body as { readonly header: null };
       ctl.show({ type: "auth-change", action: of.action, user: state.user, header });
       return ctl.exit();

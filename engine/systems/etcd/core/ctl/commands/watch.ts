@@ -10,7 +10,7 @@ import { localFlags } from "../cobra/command.ts";
 import { parseFlags } from "../cobra/flags.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
 import { quote, quoteBytes } from "../../go/quote.ts";
-import { runProgram } from "../../shell/programs.ts";
+import { runOlderProgram } from "../../shell/older-programs.ts";
 import * as keys from "../tree/keys.ts";
 import { argify } from "./txn-input.ts";
 
@@ -60,7 +60,8 @@ export const watch = command<State>({
     const watching = begin(ctl, asked);
     return typeof watching === "string" ? ctl.fail(EXIT.badArgs, watching) : { watches: [watching] };
   },
-  isBlocking: (ctl, { isCreated }) => isCreated === true && !ctl.bool("interactive"),
+  isBlocking: (ctl, { isCreated = false, watches }) =>
+    ctl.bool("interactive") ? ctl.stdin.hasCommandsNext && (isCreated || watches.length === 0) : isCreated,
   on: (ctl, state, outcome) => {
     if (outcome.type === "watch-created") return { ...state, isCreated: true };
     const { programs = [] } = state;
@@ -127,7 +128,7 @@ function begin(
 function readLines(ctl: Ctl, from: State): State {
   let state = from;
   for (;;) {
-    const line = ctl.commandLine();
+    const line = ctl.commandLine({ is: "watch" });
     if (line === null) break;
     state = onLine(ctl, state, line);
   }
@@ -200,7 +201,7 @@ function printEvents(
 function runPrograms(ctl: Ctl, runs: readonly ProgramRun[]): readonly ProgramRun[] {
   for (const [i, { program, env }] of runs.entries()) {
     if (ctl.spawn(program, { ...ctl.env, ...env })) return runs.slice(i);
-    const ran = runProgram(program, () => ({ ...ctl.env, ...env }));
+    const ran = runOlderProgram(program, () => ({ ...ctl.env, ...env }));
     ctl.print(ran.stdout);
     if (ran.error !== null) failProgram(ctl, program, ran.error);
   }

@@ -4,6 +4,8 @@ import type { Bytes } from "../../api/bytes.ts";
 export interface FilterContext {
   /** The named files, or else standard input. */
   readonly read: (names: readonly string[]) => Bytes;
+  /** See `hasStrictPrograms`. */
+  readonly isStrict: boolean;
   /** Counts work, and throws once there has been too much. */
   readonly spend: (steps: number) => void;
 }

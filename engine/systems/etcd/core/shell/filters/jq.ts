@@ -15,8 +15,8 @@ const STEP = new RegExp(
   "gy",
 );
 
-export const jq: Filter = (args, { read, spend }) => {
-  const { given, words } = optionsOf(args, "rcMC", { "raw-output": "r", "compact-output": "c" });
+export const jq: Filter = (args, { read, spend, isStrict }) => {
+  const { given, words } = optionsOf(args, isStrict ? "rcM" : "rcMC", { "raw-output": "r", "compact-output": "c" });
   const [path = ".", ...files] = words;
   const tokens = (toText(read(files)).match(TOKEN) ?? []).toReversed();
   const lines: string[] = [];

@@ -1,14 +1,16 @@
-/** `head`, `tail`, `wc -l`, `cut`, `base64`, and the `awk` program that prints fields. */
+/** `head`, `tail`, `wc -l`, `cut` and `base64`. */
 import { base64 as encode, decodeGroup } from "../../api/base64.ts";
 import { fromText } from "../../api/bytes.ts";
 import { type Filter, joinLines, linesOf, optionsOf, Unsupported } from "./filter.ts";
 
 /** @param select gets the count with its sign */
 function partOfInput(select: (items: readonly string[], count: string) => readonly string[]): Filter {
-  return (args, { read }) => {
+  return (args, { read, isStrict }) => {
     const spelledOut = args.map((arg, i) => (i === 0 ? arg.replace(/^-(?=\d)/, "-n") : arg));
     const { given, words } = optionsOf(spelledOut, "n:c:", { lines: "n", bytes: "c" });
     const count = (given.get("c") ?? given.get("n"))?.at(-1) ?? "10";
+    if (isStrict && (given.size > 1 || /^-00+$/.test(count) || words[0]?.startsWith("+")))
+      throw new Unsupported(args.join(" "));
     if (!/^[-+]?\d+$/.test(count)) throw new Unsupported(`with the count ${count}`);
     return { stdout: select(read(words).split(given.has("c") ? "" : /(?<=\n)/), count).join("") };
   };
@@ -27,7 +29,7 @@ export const wc: Filter = (args, { read }) => {
   return { stdout: `${[read(words).split("\n").length - 1, ...words.map(fromText)].join(" ")}\n` };
 };
 
-export const cut: Filter = (args, { read }) => {
+export const cut: Filter = (args, { read, isStrict }) => {
   const { given, words } = optionsOf(args, "d:f:c:b:s", { delimiter: "d", fields: "f", characters: "c" });
   const list = (given.get("f") ?? given.get("c") ?? given.get("b"))?.at(-1) ?? "";
   const delimiter = given.has("f") ? fromText(given.get("d")?.at(-1) ?? "\t") : "";
@@ -36,6 +38,10 @@ export const cut: Filter = (args, { read }) => {
   const ranges = list.split(",").map((range) => /^(?!-?$)([1-9]\d*)?(-?)([1-9]\d*)?$/.exec(range));
   if (ranges.includes(null)) return failure("you must specify a list of bytes, characters, or fields");
   if (ranges.length > 100) throw new Unsupported("with over 100 ranges");
+  const lists = ["f", "c", "b"].flatMap((letter) => given.get(letter) ?? []);
+  const lacksDelimiter = (given.has("d") || given.has("s")) && /^\n?$/.test(delimiter);
+  const decreases = ranges.some((range) => Number(range?.[1]) > Number(range?.[3]));
+  if (isStrict && (lists.length > 1 || lacksDelimiter || decreases)) throw new Unsupported(args.join(" "));
   const isChosen = (_: string, i: number): boolean =>
     ranges.some((range) => {
       const [, first = 1, dash, last = dash ? Infinity : first] = range ?? [];
@@ -48,8 +54,9 @@ export const cut: Filter = (args, { read }) => {
   return { stdout: joinLines(lines) };
 };
 
-export const base64: Filter = (args, { read }) => {
+export const base64: Filter = (args, { read, isStrict }) => {
   const { given, words } = optionsOf(args, "dDw:", { decode: "d", wrap: "w" });
+  if (isStrict && given.get("w")?.some((width) => !/^\d{1,6}$/.test(width))) throw new Unsupported(args.join(" "));
   const input = read(words);
   if (!given.has("d") && !given.has("D")) {
     const width = Math.trunc(Number(given.get("w")?.at(-1) ?? 76));
@@ -63,22 +70,4 @@ export const base64: Filter = (args, { read }) => {
   const valid = bad < 0 ? groups : [...groups.slice(0, bad), /^[A-Za-z\d+/]{2,3}/.exec(groups[bad] ?? "")?.[0] ?? ""];
   const stdout = valid.map((group) => decodeGroup(group)).join("");
   return bad < 0 ? { stdout } : { stdout, code: 1, error: "base64: invalid input" };
-};
-
-export const awk: Filter = (args, { read, spend }) => {
-  const { given, words } = optionsOf(args, "F:");
-  const [program = "", ...files] = words;
-  const [, list] = /^\{print((?:\$(?:\d+|NF),?)*);?\}$/.exec(program.replaceAll(/\s/g, "")) ?? [];
-  if (list === undefined) throw new Unsupported(`'${program}'`);
-  const separator = fromText(given.get("F")?.at(-1) ?? " ").replace("\\t", "\t");
-  if (separator.length !== 1 && /^$|[\\[(|*+?.^$]/.test(separator)) throw new Unsupported(`-F '${separator}'`);
-  const lines = linesOf(read(files)).map((line) => {
-    const fields = separator === " " ? (line.match(/[^ \t]+/g) ?? []) : line.split(separator);
-    return (list || "$0").replaceAll(/,|\$(\d+|NF)/g, (_, place?: string) => {
-      const value = place === undefined ? " " : [line, ...fields].at(place === "NF" ? -1 : Number(place));
-      spend(fields.length + (value?.length ?? 0));
-      return value ?? "";
-    });
-  });
-  return { stdout: joinLines(lines) };
 };

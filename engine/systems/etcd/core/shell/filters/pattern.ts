@@ -12,6 +12,7 @@ export type Pattern = (line: string, from: ReadonlySet<number>) => ReadonlySet<n
 export interface Dialect {
   readonly syntax: "basic" | "extended" | "fixed";
   readonly ignoresCase: boolean;
+  readonly isStrict: boolean;
   readonly spend: (steps: number) => void;
 }
 
@@ -41,9 +42,10 @@ const ANCHORS: Readonly<Record<string, (line: string, at: number) => boolean>> =
 const TOKEN = /\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\\?\{\d*,?\d*\\?\}|\\?[^]/g;
 const escaped = (letter: string): string => `\\x${letter.charCodeAt(0).toString(16).padStart(2, "0")}`;
 
-export function compile(source: string, { syntax, ignoresCase, spend }: Dialect): Pattern {
+export function compile(source: string, { syntax, ignoresCase, isStrict, spend }: Dialect): Pattern {
   if (source.length > LIMITS.length) throw new Unsupported(`with a pattern of over ${LIMITS.length} characters`);
   const tokens = syntax === "fixed" ? source.split("").map(escaped) : tokensOf(source, syntax);
+  if (isStrict && syntax !== "fixed" && isDoubtful(source, syntax, tokens)) throw new Unsupported(`'${source}'`);
   const where =
     (holds: (line: string, at: number) => boolean, width: number): Pattern =>
     (line, from) => {
@@ -79,6 +81,26 @@ export function compile(source: string, { syntax, ignoresCase, spend }: Dialect)
       new Set(branches.flatMap((branch) => [...branch.reduce((ends, part) => part(line, ends), from)]));
   }
   return choice(0);
+}
+
+export const positionsIn = (line: string): number[] => Array.from({ length: line.length + 1 }, (_, at) => at);
+
+export const matchesIn = (line: string, pattern: Pattern): boolean =>
+  pattern(line, new Set(positionsIn(line))).size > 0;
+
+/** Whether POSIX leaves the pattern undefined, or GNU gives it a meaning that this matcher lacks. */
+function isDoubtful(source: string, syntax: Dialect["syntax"], tokens: readonly string[]): boolean {
+  const count = (wanted: string): number => tokens.filter((token) => token === wanted).length;
+  const isOther = (token: string): boolean =>
+    (syntax === "basic" && token === "\\{") ||
+    /^\\[B`']?$|^\[\^?\]$|^\[:.*:\]$|.\[[.=]/.test(token) ||
+    [...token.matchAll(/\[:(\w+):\]/g)].some(([, name = ""]) => !Object.hasOwn(CLASSES, name));
+  const isBadRepeat = (token: string, i: number): boolean => {
+    const [least, most = 0] = boundsOf(token) ?? [];
+    const before = tokens[i - 1] ?? "(";
+    return least !== undefined && (least > most || token === "{}" || /^[(|]$/.test(before) || before in ANCHORS);
+  };
+  return (source.match(TOKEN) ?? []).some(isOther) || tokens.some(isBadRepeat) || count("(") !== count(")");
 }
 
 /** Rewrites both dialects as one: an operator stands bare, and a literal is a hexadecimal escape. */

@@ -1,0 +1,34 @@
+/** The `awk` programs that print fields: `{print $2}`, `/pattern/ {print $2}` and `/pattern/`. */
+import { fromText } from "../../api/bytes.ts";
+import { type Filter, joinLines, linesOf, optionsOf, Unsupported } from "./filter.ts";
+import { compile, matchesIn } from "./pattern.ts";
+
+const PATTERN_AND_ACTION = /^\s*\/((?:[^\\/\n]|\\.)+)\/[ \t]*(\{[^]*)?$/;
+/** awk does not read these as grep does, and its versions disagree on some. */
+const OTHER_PATTERN = /\\[\w<>]|(?<!\\)\{|\[[^[\]]*\\/;
+/** Without its spaces and line breaks, such an action would mean something else. */
+const OTHER_ACTION = /\w\s+\w|,\s*[;}]|\n[ \t]*[$,]/;
+
+export const awk: Filter = (args, { read, spend, isStrict }) => {
+  const { given, words } = optionsOf(args, "F:");
+  const [program = "", ...files] = words;
+  const [, source, afterPattern = "{print}"] = (isStrict && PATTERN_AND_ACTION.exec(program)) || [];
+  const action = source === undefined ? program : afterPattern;
+  const [, list] = /^\{print((?:\$(?:\d+|NF),?)*);?\}$/.exec(action.replaceAll(/\s/g, "")) ?? [];
+  if (list === undefined || OTHER_PATTERN.test(source ?? "") || (isStrict && OTHER_ACTION.test(action)))
+    throw new Unsupported(`'${program}'`);
+  const separator = fromText(given.get("F")?.at(-1) ?? " ").replace("\\t", "\t");
+  if (separator.length !== 1 && /^$|[\\[(|*+?.^$]/.test(separator)) throw new Unsupported(`-F '${separator}'`);
+  const dialect = { syntax: "extended", ignoresCase: false, isStrict, spend } as const;
+  const pattern = source === undefined ? null : compile(fromText(source), dialect);
+  const chosen = linesOf(read(files)).filter((line) => pattern === null || matchesIn(line, pattern));
+  const lines = chosen.map((line) => {
+    const fields = separator === " " ? (line.match(/[^ \t]+/g) ?? []) : line.split(separator);
+    return (list || "$0").replaceAll(/,|\$(\d+|NF)/g, (_, place?: string) => {
+      const value = place === undefined ? " " : [line, ...fields].at(place === "NF" ? -1 : Number(place));
+      spend(fields.length + (value?.length ?? 0));
+      return value ?? "";
+    });
+  });
+  return { stdout: joinLines(lines) };
+};

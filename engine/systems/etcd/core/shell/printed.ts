@@ -1,0 +1,14 @@
+/** The lines of etcdctl's dialogues, as a transcript shows them. etcd's own manual puts a `#` before its output. */
+
+export const TXN_HEADINGS: readonly RegExp[] = [
+  /^#?\s*compares:/,
+  /^#?\s*success requests\b.*:/,
+  /^#?\s*failure requests\b.*:/,
+];
+export const TXN_RESULT = /^#?\s*(?:SUCCESS|FAILURE)\b/;
+export const TXN_REQUEST = /^(?:get|put|del)\s/;
+export const COMMENT = /^(?:#|\/\/)/;
+/** The group is what the author wrote after the prompt. */
+export const PASSWORD_PROMPT = /^#?\s*(?:Password(?: of \S+?)?|Type password of \S+ again for confirmation)[:：](.*)$/i;
+/** The result of a command that has read from the keyboard. */
+export const RESULT = /^(?:OK|SUCCESS|FAILURE|User \S+ created|Password updated|Error: .*)$/;
