@@ -85,6 +85,20 @@ export const PASTE_CASES: Readonly<Record<string, readonly PasteCase[]>> = {
       notices: ["open <<EOF"],
     },
     {
+      name: "marked output, and Ctrl-C in words",
+      blocks: [
+        [
+          "etcdctl lease grant 60 >/dev/null",
+          "> lease 694d granted with TTL(60s)",
+          "etcdctl watch a",
+          "Ctrl+C",
+          "etcdctl put a 1 --lease=694d",
+        ].join("\n"),
+      ],
+      printed: { t1: "OK\n" },
+      notices: ["output", "lease-replaced 694d 72c7000100000001"],
+    },
+    {
       name: "mixed prompts",
       blocks: ["$ etcdctl put a 1\n# etcdctl put b 2"],
       printed: { t1: "OK\n" },
@@ -140,6 +154,28 @@ export const PASTE_CASES: Readonly<Record<string, readonly PasteCase[]>> = {
         t1: "Password of root: \nType password of root again for confirmation: \nUser root created\nAuthentication Enabled\nOK\nError: etcdserver: authentication failed, invalid user ID or password\n",
       },
       notices: ["password-supplied root lockstep", "output", "password-replaced root"],
+    },
+    {
+      name: "a password that is shown to be wrong",
+      blocks: [
+        [
+          "$ etcdctl user add root --interactive=false",
+          "$ etcdctl auth enable",
+          "$ etcdctl --user root:wrong put a 1",
+          "Error: etcdserver: authentication failed, invalid user ID or password",
+          "$ etcdctl --user root:s3 put a 2",
+        ].join("\n"),
+      ],
+      printed: {
+        t1: "User root created\nAuthentication Enabled\nError: etcdserver: authentication failed, invalid user ID or password\nOK\n",
+      },
+      notices: ["password-supplied root lockstep", "output", "password-replaced root"],
+    },
+    {
+      name: "a transaction that ends at a prompt",
+      blocks: ["$ txn\n\nput a 1\n\n$ get a"],
+      printed: { t1: "SUCCESS\n\nOK\na\n1\n" },
+      notices: [],
     },
     {
       name: "a password beside its prompt",
@@ -487,6 +523,12 @@ export const PASTE_CASES: Readonly<Record<string, readonly PasteCase[]>> = {
       blocks: ['source env.sh\nP=$PREFIX\netcdctl del "$P" --prefix'],
       printed: {},
       notices: ["lacking source", "unset-or-skipped PREFIX", "needs-skipped $P"],
+    },
+    {
+      name: "without a value that a skipped file replaces",
+      blocks: ["echo K=new > env.sh\nK=old\n. env.sh\netcdctl put a $K"],
+      printed: {},
+      notices: ["lacking .", "needs-skipped $K"],
     },
     {
       name: "without a stale file or exit code",

@@ -5,16 +5,16 @@ import type { LaunchResult } from "../../../../sim/launch.ts";
 import { type Env, type Process, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
 import { nearest } from "../../../../sim/timers.ts";
 import { areBytes, type Bytes, fromText } from "../api/bytes.ts";
+import { engineRulesOf } from "../shell/engine-rules.ts";
 import type { Variables } from "../shell/expand.ts";
 import { Files } from "../shell/files.ts";
 import { type ConsoleMessage, formatMessage } from "../shell/messages.ts";
 import { type Keyboard, Stdin } from "../shell/stdin.ts";
 import { Article, type ArticleState } from "./article.ts";
-import { Starter, type StarterState } from "./server/starter.ts";
 import type { ConsoleConfig, ConsoleEvent } from "./console-types.ts";
+import { Starter, type StarterState } from "./server/starter.ts";
 import { type Machine, Session, type SessionState } from "./session.ts";
 import { Terminal, type TerminalMessage, type TerminalState } from "./terminal.ts";
-import { engineRulesOf } from "../shell/engine-rules.ts";
 
 interface Saved {
   readonly rng: RngState;

@@ -20,6 +20,7 @@ import { type ClientOutcome, EtcdClient } from "../client/client.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
 import { tokenCall } from "../client/policy.ts";
 import { Concurrency } from "../concurrency/client.ts";
+import type { Signal } from "../shell/job.ts";
 import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
 import { type Path, pathText, resolve } from "./cobra/command.ts";
 import { COMMANDS } from "./commands/index.ts";
@@ -38,7 +39,6 @@ import { Ctl, type CtlCommand, type CtlEnvironment, type CtlOutcome, Exit, EXIT 
 import { explain } from "./explain.ts";
 import { toolRulesOf } from "./rules.ts";
 import { type Tool, treeOf } from "./tree/index.ts";
-import type { Signal } from "../shell/job.ts";
 
 /** The services that an invocation needs from its process. */
 export interface CtlHost

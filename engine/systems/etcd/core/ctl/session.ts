@@ -5,14 +5,15 @@ import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import { type ConnectionId, type Env, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
+import { needsShell } from "../shell/commands.ts";
+import type { EngineRules } from "../shell/engine-rules.ts";
 import type { Variables } from "../shell/expand.ts";
 import type { Files } from "../shell/files.ts";
 import { NESTED_MAX } from "../shell/grammar.ts";
-import { needsShell } from "../shell/commands.ts";
 import type { Signal } from "../shell/job.ts";
 import { Shell } from "../shell/shell.ts";
-import type { ShellOutput, Tools } from "../shell/tools.ts";
 import type { Stdin } from "../shell/stdin.ts";
+import type { ShellOutput, Tools } from "../shell/tools.ts";
 import type { Article } from "./article.ts";
 import { isEndless, releaseHint, toolFor } from "./complete.ts";
 import type { ConsoleConfig } from "./console-types.ts";
@@ -23,7 +24,6 @@ import { isServer } from "./server/start.ts";
 import { TrackedOut } from "./tracked-out.ts";
 import { typedIntoTxn } from "./transcript.ts";
 import { type Tool, toolsOf } from "./tree/index.ts";
-import type { EngineRules } from "../shell/engine-rules.ts";
 
 /** What all sessions of a console share. */
 export interface Machine {
@@ -261,7 +261,7 @@ export class Session {
         if (this.#machine.rules.siftsPastedInput) article.onPassword(user, password);
       },
       passwordOf: (user) => article.passwordOf(user),
-      loginPassword: (user, given) => (this.shell.isPasted ? article.loginPassword(user, given, say) : given),
+      loginPassword: (user, given) => (this.shell.expectsLogin ? article.loginPassword(user, given, say) : given),
     };
   }
 

@@ -4,8 +4,8 @@
  */
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { EngineRules } from "../shell/engine-rules.ts";
-import type { ConsoleMessage } from "../shell/messages.ts";
 import { quoteWord } from "../shell/grammar.ts";
+import type { ConsoleMessage } from "../shell/messages.ts";
 import type { MovedLines } from "../shell/shell.ts";
 import type { ArticleState } from "./article.ts";
 import type { ConsoleEvent } from "./console-types.ts";

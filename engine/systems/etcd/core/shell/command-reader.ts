@@ -1,4 +1,6 @@
 /** Reads commands from what was typed or pasted, and leaves out prompts and output. */
+import { type Bytes, fromText } from "../api/bytes.ts";
+import type { EngineRules } from "./engine-rules.ts";
 import { type Read, readCommand } from "./grammar.ts";
 import { END, InputBuffer, type InputChunk, type PasteFormat } from "./input-buffer.ts";
 import { Refused } from "./job.ts";
@@ -6,6 +8,11 @@ import { lackingNotice, looksLikeCommand } from "./lacking.ts";
 import type { LeaseIds } from "./lease-ids.ts";
 import type { ConsoleMessage } from "./messages.ts";
 import { findLookalike } from "./pasted-characters.ts";
+import { TXN_RESULT } from "./printed.ts";
+import type { CommandRecognizer } from "./recognizer.ts";
+import { type ParseRefusal, readRefusedLine } from "./refusals.ts";
+import type { ShellPipeline } from "./syntax.ts";
+import type { ShellOutput } from "./tools.ts";
 import {
   commandAt,
   INTERRUPT,
@@ -17,13 +24,6 @@ import {
   SHOWS_TEXT,
   stripFences,
 } from "./transcript.ts";
-import type { EngineRules } from "./engine-rules.ts";
-import { TXN_RESULT } from "./printed.ts";
-import type { CommandRecognizer } from "./recognizer.ts";
-import { type ParseRefusal, readRefusedLine } from "./refusals.ts";
-import type { ShellPipeline } from "./syntax.ts";
-import type { ShellOutput } from "./tools.ts";
-import { type Bytes, fromText } from "../api/bytes.ts";
 
 /** The next line of a paste, as a running command finds it. */
 export interface PastedLine {
@@ -194,7 +194,7 @@ export class CommandReader {
 
   #leaveOut({ text, isSkipReported }: InputChunk, line: string): void {
     this.typed.keep({ text: text.slice(line.length) });
-    this.#leases.onSkippedLine(line);
+    this.#leases.onSkippedLine(this.#rules.parsesPastedLines ? line.replace(/^>/, "") : line);
     if (this.#rules.skipsLackingPrograms && looksLikeCommand(line)) {
       const [name = "", ...args] = line.trim().split(/\s+/);
       return this.#screen.say(

@@ -173,8 +173,10 @@ export class Commands {
     // `member add` prints the new member's variables without `export`, as lines for its settings file.
     if (tool === "etcd") return { ...variables, ...call.own };
     const env = this.#environment(call);
+    if (tool !== "etcdctl") return env;
     for (const name of [...Object.keys(variables), ...refused]) {
-      if (!/^ETCDCTL_(?:ENDPOINTS|USER|PASSWORD|WRITE_OUT|\w+_TIMEOUT|WATCH_\w+)$/.test(name) || name in env) continue;
+      if (!/^ETCDCTL_(?:ENDPOINTS|USER|PASSWORD|WRITE_OUT|COMMAND_TIMEOUT|WATCH_\w+)$/.test(name) || name in env)
+        continue;
       const flag = name.replace("ETCDCTL_", "--").replaceAll("_", "-").toLowerCase();
       if (!call.args.some((arg) => arg.startsWith(flag)))
         screen.say({ rule: name in variables ? "not-exported" : "runs-without", figures: { name } });

@@ -1,6 +1,6 @@
 /** Shell variable expansion and word splitting. */
-import type { SimpleCommand, Word, WordPart } from "./syntax.ts";
 import { CURRENT_RULES, type EngineRules } from "./engine-rules.ts";
+import type { SimpleCommand, Word, WordPart } from "./syntax.ts";
 
 export type Variables = Readonly<Record<string, string>>;
 

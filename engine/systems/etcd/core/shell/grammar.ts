@@ -2,8 +2,8 @@
  * A parser for a subset of the POSIX shell: words, quotes, variables, command substitution, lists, pipes, redirections
  * and here-documents. Loops and conditions are rejected with a specific message instead of being misinterpreted.
  */
-import { isInvisible, isSpace } from "./pasted-characters.ts";
 import { CURRENT_RULES, type EngineRules } from "./engine-rules.ts";
+import { isInvisible, isSpace } from "./pasted-characters.ts";
 import {
   literal,
   type Redirection,

@@ -1,12 +1,12 @@
 /** The command line that a shell is running, and the rewrites that come before a command starts. */
 import type { Micros } from "../../../../base/units.ts";
 import type { Bytes } from "../api/bytes.ts";
+import type { EngineRules } from "./engine-rules.ts";
 import { textOf, type ValueOf } from "./expand.ts";
 import { readCommand } from "./grammar.ts";
+import { type MessageParams, type Rule, type ConsoleMessage } from "./messages.ts";
 import type { ScopeState } from "./scope.ts";
 import { literal, type ShellPipeline, type SimpleCommand, type Word, type WordPart } from "./syntax.ts";
-import { type MessageParams, type Rule, type ConsoleMessage } from "./messages.ts";
-import type { EngineRules } from "./engine-rules.ts";
 
 export interface Job {
   readonly steps: readonly ShellPipeline[];

@@ -1,6 +1,6 @@
 /** Programs that tutorials use and the console lacks, and the etcdctl commands that do the same. */
-import type { ConsoleMessage } from "./messages.ts";
 import type { EngineRules } from "./engine-rules.ts";
+import type { ConsoleMessage } from "./messages.ts";
 
 /** None of these is likely to begin a line of output. */
 const PROGRAMS: ReadonlySet<string> = new Set(

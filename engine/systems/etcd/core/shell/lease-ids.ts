@@ -3,8 +3,8 @@
  * that was just granted here, later commands use the new ID and print a notice. Otherwise, a failed command gets a hint
  * with the latest ID.
  */
-import type { ConsoleMessage } from "./messages.ts";
 import type { EngineRules } from "./engine-rules.ts";
+import type { ConsoleMessage } from "./messages.ts";
 
 const GRANTED = /^[\s#]*lease ([\da-f]{1,16}) granted with TTL\(\d+s\)\s*$/;
 const NOT_FOUND = /requested lease not found|already expired|expired or revoked/;

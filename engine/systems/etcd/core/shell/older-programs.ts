@@ -4,8 +4,8 @@
  * shell has started, which is usually one that does not exist.
  */
 import { type Bytes, fromText } from "../api/bytes.ts";
-import { MADE_TEXT_MAX, plainName, type Readable } from "./programs.ts";
 import { quote } from "../go/quote.ts";
+import { MADE_TEXT_MAX, plainName, type Readable } from "./programs.ts";
 
 export interface ProgramResult {
   readonly stdout: Bytes;

@@ -64,6 +64,7 @@ export function usesShellSyntax(text: string, reader: CommandRecognizer): boolea
   const [name = ""] = first;
   if (/^[({!]/.test(line)) return reader.knows(name) && first.length > 1;
   if (!PROGRAM_NAME.test(name)) return false;
+  if (name.startsWith("./") && first.length > 1) return true;
   return others.some(([word = ""]) => reader.knows(word)) || first.some((word) => /\$\{?[A-Za-z_]/.test(word));
 }
 

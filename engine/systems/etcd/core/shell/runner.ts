@@ -263,8 +263,13 @@ export class Runner {
 
   /** A program that only prepares the machine, such as `cd`, counts as done. Any other has a result that we lack. */
   #skipLacking(job: Job, words: readonly string[]): void {
-    const { rules, input, screen, values } = this.#parts;
+    const { rules, input, screen, values, files } = this.#parts;
     const [name = "", ...args] = words;
+    if (rules.goesOnAfterRefusal && (name === "source" || name === ".")) {
+      const script = files.read(args[0] ?? "") ?? "";
+      values.countText(script);
+      for (const [, variable = ""] of script.matchAll(/^[ \t]*(?:export +)?(\w+)=/gm)) values.scope.refuse(variable);
+    }
     const look = input.typed.first?.look;
     const isProgramName =
       startsWithLacking(`${name} -`, rules) || WRAPPERS.has(name) || look === "prompts" || pipeOf(job).length > 1;

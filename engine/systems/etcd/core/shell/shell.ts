@@ -24,6 +24,7 @@ import { Values } from "./values.ts";
 import { stripWrappers } from "./wrappers.ts";
 
 export const PASTED_LINES_MAX = 10_000;
+const SHOWN_ERROR_MAX = 1_000;
 
 /** Pasted lines on their way to another terminal, with the variables and lease IDs that they may name. */
 export interface MovedLines extends ScopeState {
@@ -96,8 +97,11 @@ export class Shell {
     return this.#runner.limits.length > 0;
   }
 
-  get isPasted(): boolean {
-    return this.#input.typed.first?.isTyped !== true;
+  /** The running command was pasted, and its article does not show that the login fails. */
+  get expectsLogin(): boolean {
+    const { text = "", isTyped = false } = this.#input.typed.first ?? {};
+    const [shown = ""] = text.slice(0, SHOWN_ERROR_MAX).split(/etcdctl\s/);
+    return !isTyped && !shown.includes("authentication failed");
   }
 
   environmentFor(args: readonly string[]): Variables {

@@ -2,13 +2,13 @@
  * Extracts the commands from text pasted from documentation, by removing prompts, list numbers, code fences and program
  * output line by line.
  */
-import { WRAPPERS } from "./wrappers.ts";
+import type { EngineRules } from "./engine-rules.ts";
 import { isFilter } from "./filters/index.ts";
 import type { PasteFormat } from "./input-buffer.ts";
 import { looksLikeCommand, startsWithLacking } from "./lacking.ts";
 import { PASSWORD_PROMPT, RESULT } from "./printed.ts";
 import { beginsCommand, type CommandRecognizer, isSureBySyntax, usesShellSyntax } from "./recognizer.ts";
-import type { EngineRules } from "./engine-rules.ts";
+import { WRAPPERS } from "./wrappers.ts";
 
 /** How a transcript shows Ctrl-C. The next prompt may follow on the same line. */
 export const INTERRUPT = /^[ \t]*\^C(?=[^\w]|\w[\w.-]*@|$)/;
@@ -122,7 +122,7 @@ export function stripFences(text: string, rules: EngineRules): string {
     const isData = tag !== undefined;
     if (!isData) tag = /(?<!<)<<-?\s*['"\\]?([A-Za-z_]\w*)/.exec(line)?.[1];
     else if (line.replace(/^>/, "").trim() === tag) tag = undefined;
-    return isData ? line : withoutMarkup(line, rules);
+    return isData ? line : withoutMarkup(line.replace(/^<?Ctrl ?[-+] ?C>? *$/i, "^C"), rules);
   });
   return lines.join("\n");
 }
@@ -243,6 +243,9 @@ function isLeftOut(command: string, look: PasteFormat, isPrompt: boolean, reader
 export function commandAt(line: string, look: PasteFormat, reader: CommandRecognizer, isUsed: IsUsed): number | null {
   const { length, isPrompt } = linePrefix(line, reader, look === "line" || look === "root-prompts");
   const command = line.slice(length);
+  // Some articles mark output with `>`, and a list in YAML may hold assignments.
+  const isMarked = look !== "line" && (LEASE_OUTPUT.test(command) || /^\s*- \w+=\S*\s*$/.test(line));
+  if (reader.rules.parsesPastedLines && isMarked) return null;
   if (
     look === "prompts" &&
     reader.rules.runsUnpromptedCommands &&
@@ -271,5 +274,6 @@ export function kindOfLine(line: string, look: PasteFormat, reader: CommandRecog
   const word = firstWord(command);
   const isKnown = isCommand(command, reader) || usesShellSyntax(command, reader) || looksLikeCommand(command);
   if (word.includes("(") || !(isKnown || look.endsWith("prompts"))) return "other";
+  if (look.endsWith("prompts") && /[^\s>]/.test(line.slice(0, start))) return "sure";
   return /^(?:get|put|del)$/.test(word) || !/\s\S/.test(command) ? "likely" : "sure";
 }

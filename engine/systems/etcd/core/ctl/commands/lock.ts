@@ -1,9 +1,9 @@
 /** `etcdctl lock`: holds a lock until Ctrl-C, or while a program runs. */
 import type { RangeResponse } from "../../api/messages.ts";
 import type { EtcdTicket } from "../../client/channel.ts";
-import { command, type Ctl, EXIT, type CtlOutcome } from "../ctl.ts";
 import { SESSION_TTL } from "../../concurrency/client.ts";
 import { runOlderProgram } from "../../shell/older-programs.ts";
+import { command, type Ctl, EXIT, type CtlOutcome } from "../ctl.ts";
 
 /**
  * The phases of `lock`:

@@ -6,11 +6,11 @@ import { type Bytes, FROM_KEY, fromText, prefixEnd, toText } from "../../api/byt
 import type { EtcdError } from "../../api/errors.ts";
 import { type Event, type ResponseHeader, WatchResponse } from "../../api/messages.ts";
 import { create } from "../../api/proto.ts";
+import { quote, quoteBytes } from "../../go/quote.ts";
+import { runOlderProgram } from "../../shell/older-programs.ts";
 import { localFlags } from "../cobra/command.ts";
 import { parseFlags } from "../cobra/flags.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
-import { quote, quoteBytes } from "../../go/quote.ts";
-import { runOlderProgram } from "../../shell/older-programs.ts";
 import * as keys from "../tree/keys.ts";
 import { argify } from "./txn-input.ts";
 
