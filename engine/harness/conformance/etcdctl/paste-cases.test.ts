@@ -27,6 +27,11 @@ it("a typed password never stands for the one that the console has supplied", as
   expect(reader.printed["t1"]).toMatch(/authentication failed.*\nOK\n$/);
 });
 
+it("nothing stands for a password that the user chose, even if the console would supply the same", async () => {
+  const reader = await Reader.of("user add root:lockstep\nauth enable", "put a 1 --user root:guess");
+  expect([reader.printed["t1"], reader.notices]).toEqual([expect.stringContaining("authentication failed"), []]);
+});
+
 it("a timeout ends its command at its time", async () => {
   const reader = await Reader.of("timeout 2 etcdctl watch a\necho after");
   await reader.wait(0.99 * SECOND);

@@ -1,7 +1,6 @@
 /** A tutorial names its author's machines, certificates and passwords. This lets ours stand in for them. */
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
-import { SUPPLIED_PASSWORD } from "../shell/pasted-input.ts";
 
 /** All terminals share this, so that an address means one member, and each thing is said once. */
 export interface ArticleState {
@@ -15,6 +14,7 @@ export interface ArticleState {
 interface UserPassword {
   readonly user: string;
   readonly password: string;
+  readonly isSupplied: boolean;
   /** If the console has supplied it, the password that the article uses for this user. */
   readonly pasted?: string;
   /** Counts the changes, so that terminals agree on the latest. */
@@ -46,8 +46,8 @@ export class Article {
     return this.#entryOf(user)?.password ?? null;
   }
 
-  onPassword(user: string, password: string): void {
-    this.#keep({ user, password, version: (this.#entryOf(user)?.version ?? 0) + 1 });
+  onPassword(user: string, password: string, isSupplied: boolean): void {
+    this.#keep({ user, password, isSupplied, version: (this.#entryOf(user)?.version ?? 0) + 1 });
   }
 
   /**
@@ -56,8 +56,7 @@ export class Article {
    */
   loginPassword(user: string, pasted: string, say: (notice: ConsoleMessage) => void): string {
     const entry = this.#entryOf(user);
-    if (entry?.password !== SUPPLIED_PASSWORD || pasted === entry.password || (entry.pasted ?? pasted) !== pasted)
-      return pasted;
+    if (entry?.isSupplied !== true || pasted === entry.password || (entry.pasted ?? pasted) !== pasted) return pasted;
     if (entry.pasted === undefined) this.#keep({ ...entry, pasted, version: entry.version + 1 });
     say({ rule: "password-replaced", figures: { user } });
     return entry.password;

@@ -83,7 +83,7 @@ export const command = <S>(of: CtlCommand<S>): CtlCommand => of as CtlCommand;
 
 export interface ArticleHooks {
   readonly onCertificates: () => void;
-  readonly onPassword: (user: string, password: string) => void;
+  readonly onPassword: (user: string, password: string, isSupplied: boolean) => void;
   readonly passwordOf: (user: string) => string | null;
   /** The password to send in place of the given one. */
   readonly loginPassword: (user: string, given: string) => string;

@@ -257,8 +257,8 @@ export class Session {
     const { say } = this.#output;
     return {
       onCertificates: () => article.onCertificates(say),
-      onPassword: (user, password) => {
-        if (this.#machine.rules.siftsPastedInput) article.onPassword(user, password);
+      onPassword: (user, password, isSupplied) => {
+        if (this.#machine.rules.siftsPastedInput) article.onPassword(user, password, isSupplied);
       },
       passwordOf: (user) => article.passwordOf(user),
       loginPassword: (user, given) => (this.shell.expectsLogin ? article.loginPassword(user, given, say) : given),

@@ -6,7 +6,7 @@ import type { Keyboard, Wanted, WantedPassword } from "./stdin.ts";
 import { INTERRUPT } from "./transcript.ts";
 
 /** The password that the console enters where a paste has none. */
-export const SUPPLIED_PASSWORD = "lockstep";
+const SUPPLIED_PASSWORD = "lockstep";
 
 type Taken = ReturnType<Keyboard>;
 
@@ -76,7 +76,7 @@ function passwordFrom(wanted: WantedPassword, reader: CommandReader, { say }: Sh
   if (known === null) say({ rule: "password-supplied", figures: { user, password: SUPPLIED_PASSWORD } });
   else if (prompt === "login" || (!repeatsOwn && shown === undefined))
     say({ rule: "password-repeated", figures: { user } });
-  return entered(known ?? SUPPLIED_PASSWORD);
+  return known === null ? { text: `${SUPPLIED_PASSWORD}\n`, ended: false, isSupplied: true } : entered(known);
 }
 
 /** A word after the command may also be its output, such as a key. */

@@ -27,13 +27,17 @@ export type Wanted =
  * Returns the next line, and whether input has ended. Unread lines are left for the next reader. Returns `command` if
  * the next line is for a shell, and null if there is none.
  */
-export type Keyboard = (wanted: Wanted) => { readonly text: string; readonly ended: boolean } | "command" | null;
+export type Keyboard = (
+  wanted: Wanted,
+) => { readonly text: string; readonly ended: boolean; readonly isSupplied?: true } | "command" | null;
 
 export class Stdin {
   /** A command sets this each time before it reads. */
   wanted: Wanted = { is: "value" };
   /** The paste goes on with commands, which need another terminal. */
   hasCommandsNext: boolean;
+  /** The console has made up the line that was just read, because a paste had no password. */
+  isSupplied = false;
   #buffer: Bytes;
   #ended: boolean;
   /** Null for piped input, which is complete from the start. */
@@ -110,6 +114,7 @@ export class Stdin {
     if (typed === null || typed === "command") return false;
     this.#buffer += fromText(typed.text);
     this.#ended = typed.ended;
+    this.isSupplied = typed.isSupplied === true;
     return true;
   }
 }

@@ -20,6 +20,7 @@ interface PasswordState {
   readonly pc: "new" | "again" | "line" | "call";
   readonly user: string;
   readonly password: string;
+  readonly isSupplied?: boolean;
   readonly ticket: EtcdTicket | null;
 }
 
@@ -44,16 +45,17 @@ function passwordCommand(of: PasswordCommandSpec): CtlCommand {
     const line = ctl.stdin.lastLine();
     if (line === null) return state;
     const typed = toText(line);
+    const isSupplied = state.isSupplied ?? ctl.stdin.isSupplied;
     // Reads one word from standard input, as Go's Scanf does.
-    if (state.pc === "line") return call(ctl, state.user, /^\S*/.exec(typed)?.[0] ?? "");
+    if (state.pc === "line") return { ...call(ctl, state.user, /^\S*/.exec(typed)?.[0] ?? ""), isSupplied };
     ctl.print("\n");
     if (state.pc === "new") {
       if (typed === "") return ctl.fail(EXIT.badArgs, "empty password");
       ctl.promptPassword(`Type password of ${state.user} again for confirmation: `);
-      return read(ctl, { ...state, pc: "again", password: typed });
+      return read(ctl, { ...state, pc: "again", password: typed, isSupplied });
     }
     if (typed !== state.password) return ctl.fail(EXIT.badArgs, "given passwords are different");
-    return call(ctl, state.user, typed);
+    return { ...call(ctl, state.user, typed), isSupplied };
   };
   return command<PasswordState>({
     needs: "client",
@@ -73,7 +75,7 @@ function passwordCommand(of: PasswordCommandSpec): CtlCommand {
       if (outcome.type === "input") return read(ctl, state);
       if (outcome.type === "failed" && outcome.ticket === state.ticket) return ctl.fail(EXIT.error, outcome.error);
       if (outcome.type !== "answer" || outcome.ticket !== state.ticket) return state;
-      ctl.article?.onPassword(state.user, state.password);
+      ctl.article?.onPassword(state.user, state.password, state.isSupplied === true);
       const { header } = outcome.body as { readonly header: null };
       ctl.show({ type: "auth-change", action: of.action, user: state.user, header });
       return ctl.exit();
