@@ -16,6 +16,18 @@ it.each<[string, string, string, string[]]>([
     ["output"],
   ],
   ["a comment that names etcdctl", "# etcdctl talks to this member\nexport A=1\necho $A", "1\n", []],
+  [
+    "a comment that names a program",
+    "# env\netcdctl put a 1\n# history\netcdctl get a\n# etcdctl del a",
+    "OK\na\n1\n",
+    [],
+  ],
+  [
+    "a script's input under a lock",
+    `lock l -- sh -c 'echo a | sh -c "true; cat"'`,
+    "Error: exit status 1\n",
+    ["unsupported cat without a pipe or a file"],
+  ],
   ["a command in a comment", "# etcdctl put a 1\nexport A=1\nget a", "", []],
   ["root prompts", "# etcdctl put a 1\nOK\n# etcdctl get a\na\ndel a", "OK\na\n1\n", ["output"]],
   [
@@ -211,7 +223,6 @@ describe("terminals", () => {
 
 it.each([
   [`echo ${"$(echo ".repeat(9)}${")".repeat(9)}`, /^nested/],
-  [`export A='sh -c "$A"; sh -c "$A"'; sh -c "$A"`, /^nested/],
   [`${Array.from({ length: 10 }, (_, i) => `alias a${i}=a${i + 1}`).join("; ")}\na0`, /^too-deep/],
   [`echo ${"$(true)".repeat(101)}`, /^too-much-work/],
   [`A=a; ${"A=$A$A; ".repeat(14)}echo $A | grep -Eo '(a*)*b|a'`, /^too-much-work/],
@@ -220,6 +231,11 @@ it.each([
   const reader = await Reader.of(line, "echo alive");
   expect(reader.notices).toEqual(notice === null ? [] : [matching(notice)]);
   expect(reader.printed["t1"]).toMatch(/alive\n$/);
+});
+
+it("a script that starts itself twice does not hang the page", async () => {
+  const reader = await Reader.of(`export A='sh -c "$A"; sh -c "$A"'; sh -c "$A"`, "echo alive");
+  expect([reader.notices, reader.printed]).toEqual([["nested sh -c", "list-skipped"], { t1: "alive\n" }]);
 });
 
 /** A real etcd 3.7.4 gave these results after `kill -9`: the same ids and revision, the lease, and no uncommitted put. */

@@ -53,7 +53,7 @@ const FIRST_ENGINE = {
   refusesOtherForms: 12,
   /** `${NAME:-default}`, `~`, `$?`, word splitting and the order of assignments are those of bash. */
   expandsLikeBash: 12,
-  /** A program gets only the variables that are exported. */
+  /** A program gets only the variables that are exported, and `sh -c` gets no aliases. */
   needsExport: 12,
   /** `sudo` and `env` run the program that follows their options, and `timeout` limits it. */
   parsesWrappers: 12,

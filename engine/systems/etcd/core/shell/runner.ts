@@ -140,19 +140,26 @@ export class Runner {
     const aliased = hasAliases ? withAlias(job, aliases, rules) : null;
     const inner = nextSubstitution(simple);
     if (aliased !== null) return this.#goTo(aliased);
-    const isChecked = job.stage === 0 && (inner === undefined || rules.refusesOtherForms);
+    const checksPrograms = job.stage === 0 && (inner === undefined || rules.refusesOtherForms);
     if (rules.refusesOtherForms && !hasBegun) refuseOtherSyntax(job);
-    const lacking = isChecked ? this.#parts.commands.lackingIn(step) : null;
+    const lacking = checksPrograms ? this.#parts.commands.lackingIn(step) : null;
     if (lacking !== null) return this.#skipLacking(job, lacking);
-    const outlives = step.pipe.length > 1 || simple.redirections.length > 0 || inner !== undefined;
-    const needsFixing = rules.expandsLikeBash && outlives && (!hasBegun || simple.aliased !== undefined);
+    const readsValuesLater = step.pipe.length > 1 || simple.redirections.length > 0 || inner !== undefined;
+    const needsFixing = rules.expandsLikeBash && readsValuesLater && (!hasBegun || simple.aliased !== undefined);
     const fixed = needsFixing ? withFixedValues(job, values.read) : job;
     if (fixed !== job) {
       values.spend(job.steps.length);
       this.#goTo(fixed);
-    } else if (inner === undefined)
-      this.#follow(job, this.#parts.commands.run(job, simple, job.piped ?? (this.state.isDetached ? "" : null)));
+    } else if (inner === undefined) this.#follow(job, this.#parts.commands.run(job, simple, this.#inputOf(job)));
     else this.#substitute(job, simple, inner);
+  }
+
+  /** Only a script's first program gets its input. That input must not pass for empty in the later ones. */
+  #inputOf(job: Job): Bytes | null {
+    const hasInput = (one: Job): boolean =>
+      one.piped !== null || pipeOf(one)[one.stage]?.redirections.some(({ to }) => to === "stdin") === true;
+    const isLost = this.#parts.rules.refusesOtherForms && chainOf(job).some(hasInput);
+    return job.piped ?? (this.state.isDetached && !isLost ? "" : null);
   }
 
   #goTo(job: Job | null): void {
@@ -181,7 +188,7 @@ export class Runner {
       case "tool":
         if (rules.streamsBySubcommand && tools.isEndless(outcome.args)) router.openLivePipe(job);
         this.state.isRunning = true;
-        return startTool(outcome);
+        return startTool(this.state.isDetached ? { ...outcome, stdin: outcome.stdin ?? "" } : outcome);
     }
   }
 
@@ -300,8 +307,7 @@ export class Runner {
     if (isOverLimit) return input.discard();
     this.#goTo(atStep(job, end));
     const leavesScript = chain.slice(0, -1).some(({ step, steps }) => step + 1 < steps.length);
-    if (skipped.length > 1 || (leavesScript && notice?.rule !== "nested"))
-      screen.say({ rule: "list-skipped", figures: {} });
+    if (skipped.length > 1 || leavesScript) screen.say({ rule: "list-skipped", figures: {} });
     if (hadInput) input.skipInput();
   }
 

@@ -196,17 +196,19 @@ export function lastUsesIn(text: string): Readonly<Record<string, number>> {
 
 /** A command whose output is a file or a list of variables, which may read like commands. */
 export const SHOWS_TEXT =
-  /^(?:sudo )?(?:(?:cat|less|more|vim?|nano) +[\w~-]*[./][\w./-]+|env|printenv|history) *(?:\| *grep .*)?$/;
+  /^(?:sudo )?(?:(?:cat|less|more|vim?|nano) +[\w~-]*[./][\w./-]+|env|printenv) *(?:\| *grep .*)?$/;
 
 /** One bare command makes each `#` a comment, so output that only looks like one is replaced by plain output. */
 function withoutLookalikes(lines: readonly string[]): readonly string[] {
   let command = "";
   return lines.map((line) => {
-    const isRoots = /^#\s/.test(line);
-    if (isRoots) command = line.slice(1).trim();
-    if (command === "" || isRoots) return line;
-    const isValue = /^echo\s|^etcdctl\s.*\bget\s/.test(command) && /^\w+=\S*$/.test(line);
-    return isValue || SHOWS_TEXT.test(command) || TOOL_OUTPUT.test(line.trimStart()) ? "OK" : line;
+    const hasHashSign = /^#\s/.test(line);
+    if (hasHashSign) command = line.slice(1).trim();
+    if (command === "" || hasHashSign) return line;
+    // `# env` may also be a comment above a script's settings.
+    const printsValues = /^(?:echo|env|printenv)\b|^etcdctl\s.*\bget\s/.test(command);
+    const isShown = printsValues ? /^\w+=\S*$/.test(line) : SHOWS_TEXT.test(command);
+    return isShown || TOOL_OUTPUT.test(line.trimStart()) ? "OK" : line;
   });
 }
 
