@@ -64,7 +64,7 @@ export function SandboxHeader({ onHelp, onReturn, tools }: Props & { readonly to
   const onAnnotate = isConnected ? undefined : annotate;
   const onSection = (section: Section | "home"): boolean => {
     if (section === "home") return session.returnHome();
-    if (section === current && section !== "etcd") onReturn?.();
+    if (section === current && section !== "etcd" && (onReturn || !session.isViewingCase)) onReturn?.();
     else if (section === "raft" || section === "etcd" || section === "labs") void session.switchTo(section);
     else return false;
     return true;

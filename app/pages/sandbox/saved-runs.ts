@@ -9,8 +9,11 @@ import { writeStored } from "../../shared/storage.ts";
 /** The editor's run is kept apart from the lock sandbox's, so that the user can return to either. */
 export type Slot = SandboxKind | "editor";
 
-/** `stack` has the run that the user has left for a lock without layers, so that Back returns to it. */
-type Place = Slot | "stack";
+/**
+ * `stack` has the run that the user has left for a lock without layers, so that Back returns to it. A case that was only
+ * viewed has a place of its own too, so that it survives a reload without replacing its sandbox's last run.
+ */
+export type Place = Slot | "stack" | `${Slot}-case`;
 
 type Reason = Extract<Problem, { kind: "saved-run" }>["why"];
 

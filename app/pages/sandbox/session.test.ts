@@ -258,9 +258,11 @@ describe("the home page", () => {
   it.each([
     ["", {}, false],
     ["", { isEdited: true }, true],
-    ["", { story: "lease" }, true],
+    ["", { story: undefined }, true],
     ["", { isEdited: true, goal: {} }, false],
-    ["?story=lock-queue", {}, true],
+    ["?story=lock-queue", {}, false],
+    ["?story=lock-queue", { isEdited: true }, true],
+    ["?story=three-clients-counter", {}, true],
   ])("at “%s” after %j replaces the lock sandbox's last run: %s", async (url, part, isSaved) => {
     saveLock();
     await start(url);
@@ -283,6 +285,34 @@ describe("the home page", () => {
   });
 });
 
+describe("a case that was only viewed", () => {
+  it.each([
+    ["labs", LOCK.config],
+    ["raft", DEFAULT_CONFIG],
+    ["etcd", { ...DEFAULT_CONFIG, system: "etcd" }],
+  ] as const)("is left for the last run of %s, and Back continues it", async (kind, config) => {
+    saveRun(kind, { key: "old", file: "earlier run", playing: false }, false);
+    const session = await start("?story=lease");
+    change({ spec: { seed: 1, config } });
+    change({ revision: 9 });
+    await vi.advanceTimersByTimeAsync(0);
+    const entry: HistoryEntry = history.state;
+    await session.switchTo(kind);
+    visit("?story=lease", entry);
+    await session.openEntry();
+    expect([entry.sandbox, calls]).toEqual([kind, ["story", "earlier run", "saved"]]);
+  });
+
+  it("does not replace the run from whose panel it was opened", async () => {
+    saveLock();
+    await start("?sandbox=locks");
+    await player.openStory("lease");
+    await vi.advanceTimersByTimeAsync(0);
+    expect(history.state.runKey).not.toBe("old");
+    expect([loadRun("labs")?.key, loadRun("labs-case")?.key]).toEqual(["old", history.state.runKey]);
+  });
+});
+
 describe("the user", () => {
   it.each([
     ["", "", "lock-queue"],
@@ -298,7 +328,7 @@ describe("the user", () => {
     ["etcd", "open", "?sandbox=etcd&stack", ["story", "new"]],
   ] as const)("switches to %s from a lock that is %s, and arrives at %s", async (kind, status, after, opened) => {
     const session = await start("?story=lease&stack");
-    change({ status });
+    change({ status, isEdited: true });
     await session.switchTo(kind);
     expect([path(), calls]).toEqual([after, opened]);
   });
