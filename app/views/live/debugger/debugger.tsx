@@ -1,5 +1,6 @@
 /** The lock sandbox's listing. As a debugger, it also has breakpoints, the variables and the Step buttons. */
 import { type ReactNode, useEffect, useState } from "react";
+import { clientName, type LabClientView } from "../../../../engine/index.ts";
 import { LANGUAGES } from "../../../../engine/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
@@ -13,9 +14,9 @@ import { Listing } from "./listing.tsx";
 import { DEBUGGER_MESSAGES } from "./messages.ts";
 import { languageOf, linesOf } from "./position.ts";
 import { sentenceOf } from "./report.ts";
-import { useSelectedClient } from "./selection.ts";
+import { listedClient, useSelectedClient } from "./selection.ts";
 import { closeDebugger, followRun, restart, setLanguage, stepBack, useSession } from "./session.ts";
-import { CLIENTS_SHOWN, pageOf, StepButtons } from "./step-buttons.tsx";
+import { pageOf, StepButtons } from "./step-buttons.tsx";
 import { useClients } from "./use-clients.ts";
 import { Variables } from "./variables.tsx";
 
@@ -39,9 +40,7 @@ export function Debugger({ isOpen, onOpen, children }: Props) {
   const { language: wanted, report } = useSession();
   const [notesChoice, setNotesChoice] = useState<boolean | null>(null);
   const [isExpanded, setExpanded] = useState(false);
-  // Until the user chooses, the listing follows the holder, unless that would replace the Step buttons.
-  const holder = clients.length > CLIENTS_SHOWN ? undefined : clients.find(({ believes }) => believes);
-  const selected = clients.find(({ id }) => id === selectedId) ?? holder ?? clients[0];
+  const selected = listedClient(clients, selectedId);
   if (selected === undefined) return null;
 
   const program = listingId(selected);
@@ -64,6 +63,7 @@ export function Debugger({ isOpen, onOpen, children }: Props) {
         <p className={css["caption"]}>
           <b>{words.languages[language]}</b> {words.letters}
         </p>
+        <ProgramButtons clients={clients} shown={program} />
         {empty}
         <Listing clients={clients} selected={selected} language={language} showsNotes={false} isWatching />
         <div className={css["toolbar"]}>
@@ -132,5 +132,29 @@ export function Debugger({ isOpen, onOpen, children }: Props) {
       </section>
       <StepButtons {...page} selected={selected} />
     </>
+  );
+}
+
+/** Chooses the listing where the clients run different programs. */
+function ProgramButtons({ clients, shown }: { readonly clients: readonly LabClientView[]; readonly shown: string }) {
+  const words = useMessages(DEBUGGER_MESSAGES);
+  const programs = [...new Set(clients.map(listingId))];
+  if (programs.length < 2) return null;
+  return (
+    <div className={css["programs"]}>
+      {programs.map((program) => {
+        const ids = clients.filter((client) => listingId(client) === program).map(({ id }) => id);
+        return (
+          <button
+            key={program}
+            type="button"
+            aria-pressed={program === shown}
+            onClick={() => useSelectedClient.setState(ids[0] ?? null, true)}
+          >
+            {words.programOf(ids.map(clientName))}
+          </button>
+        );
+      })}
+    </div>
   );
 }

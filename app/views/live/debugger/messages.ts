@@ -25,6 +25,7 @@ export const DEBUGGER_MESSAGES = defineMessages({
     debugger: "Debugger",
     open: "Step through it",
     close: "Close the debugger",
+    programOf: (names: readonly string[]) => `Program of ${names.join(", ")}`,
     letters: "Letters mark each client’s line",
     language: "Language",
     languages: { pseudo: "Pseudo-code", go: "Go", java: "Java", typescript: "TypeScript", cli: "Shell" },
@@ -84,6 +85,7 @@ export const DEBUGGER_MESSAGES = defineMessages({
   zh: {
     open: "单步执行",
     close: "关闭调试器",
+    programOf: (names) => `${names.join("、")} 的程序`,
     letters: "字母标出各客户端所在的行",
     debugger: "调试器",
     language: "语言",

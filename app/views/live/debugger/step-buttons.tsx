@@ -6,11 +6,9 @@ import { usePlayer } from "../../../playback/live/use.ts";
 import css from "./debugger.module.css";
 import { DEBUGGER_MESSAGES, type DebuggerMessages } from "./messages.ts";
 import type { Position } from "./position.ts";
-import { useSelectedClient } from "./selection.ts";
+import { CLIENTS_SHOWN, useSelectedClient } from "./selection.ts";
 import { stepClient } from "./session.ts";
 import { usePositionOf, useSourceText } from "./use-clients.ts";
-
-export const CLIENTS_SHOWN = 3;
 
 interface Props {
   readonly clients: readonly LabClientView[];

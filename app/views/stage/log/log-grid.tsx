@@ -5,7 +5,7 @@ import { termHue } from "../../../shared/draw/term-hue.ts";
 import "../../../shared/ui/css.ts";
 import css from "./log.module.css";
 import { LOG_MESSAGES } from "./messages.ts";
-import { type LogCursor, type LogModel, type LogRow, rowLayout } from "./model.ts";
+import { type LogCursor, type LogModel, type LogRow, rowLayout, shortChange } from "./model.ts";
 
 interface Props {
   readonly model: LogModel;
@@ -129,7 +129,9 @@ function Row({ model, row, cursor, onPoint, headOf }: Props & { readonly row: Lo
                 {term}
               </small>
             ) : null}{" "}
-            <b title={label === "" ? undefined : label}>{kind === "no-op" ? <span>{messages.noOp}</span> : label}</b>
+            <b title={label === "" ? undefined : label} data-short={kind === "config" ? shortChange(label) : undefined}>
+              {kind === "write" ? label : <span>{kind === "no-op" ? messages.noOp : label}</span>}
+            </b>
           </div>
           {isCommitted ? null : <span className="sr-only">{messages.uncommitted}</span>}
         </td>

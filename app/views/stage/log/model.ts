@@ -80,3 +80,11 @@ export function rowLayout({ first, columns, namesEveryTerm = false }: LogModel, 
   const hasMarker = row.role !== "down" && committed >= 0 && committed <= columns;
   return { before, entries, after: columns - before - entries.length, markerAt: hasMarker ? committed : null };
 }
+
+/** Abbreviates a membership change for a narrow cell: "add learner n4" becomes "+n4". */
+export function shortChange(label: string): string {
+  return label
+    .replaceAll(/add \w+ /g, "+")
+    .replaceAll("remove ", "−")
+    .replaceAll(",", "");
+}

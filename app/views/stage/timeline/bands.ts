@@ -69,6 +69,7 @@ function labelOf({ kind, process, from, term = 0, other, text = "" }: Span, { ac
       return subject === "store" || subject === "register" ? text : messages.holder[subject](name);
     case "stale-holder":
       if (subject === "version") return messages.outdated;
+      if (subject === "lead" || subject === "listing") return messages.withoutLock[subject].lost(name);
       return account.holds.some((hold) => hold.client === process && hold.from <= from)
         ? messages.staleHolder(name)
         : messages.falseHolder(name);
@@ -80,7 +81,10 @@ function labelOf({ kind, process, from, term = 0, other, text = "" }: Span, { ac
 }
 
 /** The parts of a hold that its client does not claim, and a cross if the client lost it. */
-function holdBands(hold: Hold, allClaims: readonly LaneBand[], { end, messages }: BandSource): LaneBand[] {
+function holdBands(hold: Hold, allClaims: readonly LaneBand[], { account, end, messages }: BandSource): LaneBand[] {
+  const { subject } = account;
+  const kept =
+    subject === "lead" || subject === "listing" ? messages.withoutLock[subject].kept : messages.states.listed;
   const { from, ending = "released", event: began } = hold;
   const [to, fill] = [hold.to ?? end, leaseFill(hold)];
   const lost = ending === "released" ? [] : [markAt("failure", to, messages.endings[ending])];
@@ -88,7 +92,7 @@ function holdBands(hold: Hold, allClaims: readonly LaneBand[], { end, messages }
   const claims = allClaims.filter((band) => covers(hold, band.from));
   const parts = [...claims, null].flatMap((next, i): LaneBand[] => {
     const part = { from: claims[i - 1]?.to ?? from, to: next?.from ?? to };
-    const label = next === null && claims.length > 0 ? messages.states.listed : "";
+    const label = next === null && claims.length > 0 ? kept : "";
     return part.from < part.to ? [{ ...part, kind: "listed", began, fill, label }] : [];
   });
   return [...parts, ...lost];

@@ -20,6 +20,11 @@ const EN = {
   },
   staleHolder: (who: string) => `${who}: stale holder`,
   falseHolder: (who: string) => `${who}: not the holder`,
+  /** Without a lock there is no holder. `lost` is a client's false belief, and `kept` is a key that outlives its use. */
+  withoutLock: {
+    lead: { lost: (who: string) => `${who}: not in charge`, kept: "still elected" },
+    listing: { lost: (who: string) => `${who}: not listed`, kept: "still listed" },
+  },
   outdated: "out of date",
   sees: (what: string) => `sees ${what}`,
   lease: "lease",
@@ -80,6 +85,10 @@ const ZH: typeof EN = {
   },
   staleHolder: (who) => `${who}：过期的持有者`,
   falseHolder: (who) => `${who}：并非持有者`,
+  withoutLock: {
+    lead: { lost: (who) => `${who}：并不是主`, kept: "仍记为主" },
+    listing: { lost: (who) => `${who}：不在列表中`, kept: "仍在列表中" },
+  },
   outdated: "读到的已过时",
   sees: (what) => `看到 ${what}`,
   lease: "租约",

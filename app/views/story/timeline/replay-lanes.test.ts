@@ -31,3 +31,17 @@ it("a user's captions keep the lanes of the file and the servers, if something h
   expect(mainLanes()).toEqual(["A", "B"]);
   expect(mainLanes({ from: 0, moment: { isAuthored: true } })).toEqual(["A", "B", "file", "n1–3"]);
 });
+
+it.each(["service-discovery", "failure-detection", "job-election"])(
+  "%s has no lock, so no band names a holder",
+  (id) => {
+    const story = present(
+      NARRATED_STORIES.find((each) => each.id === id),
+      id,
+    );
+    const labels = replayLanes(recordReplay(ALL_SYSTEMS, story), "en").flatMap(({ bands }) =>
+      bands.map(({ label }) => label),
+    );
+    expect(labels.join()).not.toContain("holder");
+  },
+);

@@ -34,7 +34,7 @@ export const EN = {
   "labstory.getset-drops-ttl.about": "B takes over and crashes before its own EXPIRE, so the key no longer has a TTL.",
   "labstory.slow-client-clock": "A client’s clock is behind",
   "labstory.slow-client-clock.about":
-    "A is dead, and B takes over late, by its slow clock. The deadline that B writes is already past foreverybody else.",
+    "A is dead, and B takes over late, by its slow clock. The deadline that B writes is already past for everybody else.",
   "labstory.fast-client-clock": "A client’s clock is ahead",
   "labstory.fast-client-clock.about": "B considers A’s lock expired too early, and takes it.",
   "labstory.holder-ends-redis-timestamp": "Clean shutdown: Redis timestamp",
