@@ -13,7 +13,10 @@ async function membersOn(page: Page) {
   const members = await page.locator("[data-member]").evaluateAll((elements) =>
     elements.map((element) => {
       const { x, y, width, height } = (element.querySelector("circle") ?? element).getBoundingClientRect();
-      const lines = [...element.querySelectorAll("b, span, small, text")].map((line) => line.textContent);
+      // A small circle abbreviates its term.
+      const lines = [...element.querySelectorAll("b, span, small, text")].map((line) =>
+        line.textContent.replace(/^term /, "t"),
+      );
       return { id: element.getAttribute("data-member"), x: x + width / 2, y: y + height / 2, lines };
     }),
   );

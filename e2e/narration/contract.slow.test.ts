@@ -87,7 +87,7 @@ function readLanes(lanes: readonly TimelineLane[], at: Micros) {
   };
 }
 
-/** A replay does not record votes that were cast, and a live run shows those that were counted in its tally. */
+/** A replay counts a candidate's votes in its note, whereas a live run has a separate tally. */
 const membersOf = (cluster: ClusterState) =>
   cluster.members.map((member) => ({ ...memberModel(member, cluster, STRINGS), note: null }));
 

@@ -43,7 +43,7 @@ function isRecorded(fact: Fact, replay: Replay): boolean {
   if ("who" in fact && ![...servers, ...programs].some(({ id }) => id === fact.who)) return false;
   if (programs.length > CARDS_MAX && OMITTED_IN_A_CROWD.has(fact.is)) return false;
   if (NEED_A_FILE.has(fact.is)) return hasFile(replay);
-  if (fact.is === "voted" || fact.is === "next-index" || fact.is === "match-index") return isDetailed(replay);
+  if (fact.is === "next-index" || fact.is === "match-index") return isDetailed(replay);
   if (fact.is === "sent") return isOnStage(fact, replay);
   if (fact.is === "call") return account.requests.length > 0;
   if (fact.is in STORE_EVALUATORS) return store !== undefined;

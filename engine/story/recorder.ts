@@ -5,6 +5,7 @@
 import type { Micros } from "../base/units.ts";
 import { accountIn } from "../systems/all/account.ts";
 import type { Fold, ViewSample } from "../scenario/fold/fold.ts";
+import { cellOf } from "../scenario/fold/logs.ts";
 import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { onClock } from "../trace/account.ts";
@@ -29,6 +30,7 @@ const CARRIED_MAX = 3;
 const ROUTINE_MESSAGES_MAX = 8_000;
 
 export class ReplayRecorder {
+  readonly #isDetailed: boolean;
   readonly #startsAt: Micros;
   readonly #servers: ServersRecorder;
   readonly #programs: ProgramsRecorder;
@@ -46,6 +48,7 @@ export class ReplayRecorder {
    *   Such a run can be of any length and has no claims to check, so only what the stage can show is recorded.
    */
   constructor(startsAt: Micros, own?: TimeSpan, isDetailed = false) {
+    this.#isDetailed = isDetailed;
     this.#own = own;
     this.#startsAt = startsAt;
     this.#servers = new ServersRecorder(
@@ -90,6 +93,7 @@ export class ReplayRecorder {
       messages: [...this.#messages.values()],
       cluster: this.#cluster,
       refusals: this.#refusals,
+      ...(this.#isDetailed && { isDetailed: true }),
     };
   }
 
@@ -129,7 +133,10 @@ export class ReplayRecorder {
   #labelsIn({ figures, entryCount }: Flight, log: TracedLog | undefined): string {
     if (log === undefined) return "";
     const named = this.#own === undefined ? entryCount : Math.min(entryCount, CARRIED_MAX);
-    const labels = Array.from({ length: named }, (_, i) => log.at(Number(figures["prevIndex"]) + 1 + i)?.label || "·");
+    const labels = Array.from({ length: named }, (_, i) => {
+      const entry = log.at(Number(figures["prevIndex"]) + 1 + i);
+      return entry === undefined ? "…" : cellOf(entry).label || "·";
+    });
     return [...labels, ...(named < entryCount ? [`+${entryCount - named}`] : [])].join(" ");
   }
 }

@@ -24,9 +24,8 @@ export interface ClusterState extends Cluster {
 export interface MemberState extends Pick<MemberView, "id" | "liveness" | "role" | "term" | "commit"> {
   /** Set for a server that holds no elections. */
   readonly host?: HostRole | undefined;
-  /** The votes that a candidate has counted. A live run shows them in its tally instead. */
+  /** The votes that a candidate or a new leader has received. A live run shows them in its tally instead. */
   readonly votes?: number;
-  /** Only a detailed replay records it. */
   readonly votedFor?: ProcessId | null;
 }
 

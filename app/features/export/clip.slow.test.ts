@@ -66,6 +66,42 @@ const textsOf = (svg: string): string[] =>
   );
 const highlightsIn = (svg: string) => Array.from(svg.matchAll(/data-highlighted="(\w+)"/g), ([, name]) => name);
 
+describe("a lesson's members", () => {
+  const sceneImage = (id: string, scene: number): string => {
+    const clip = storyClip(id);
+    return imageAt(clip, stillOf(clip, scene - 1), LIGHT);
+  };
+
+  it.each(["log-replication", "fair-lock", "one-put"])("%s has one crown, and each member's term", (id) => {
+    const svg = sceneImage(id, 2);
+    expect(svg.match(/data-glyph="crown"/g)).toHaveLength(1);
+    expect(textsOf(svg).filter((text) => /^(t|term )1$/.test(text)).length).toBeGreaterThanOrEqual(3);
+  });
+
+  it("names a membership change in flight, which is not a no-op", () => {
+    expect(storyClip("add-a-member").replay.messages.map(({ carries }) => carries)).toContain("add voter n4");
+  });
+
+  it.each([
+    ["first-election", 4, "voted n5"],
+    ["first-election", 5, "voted n5"],
+    ["first-election", 5, "3 of 5 votes"],
+    ["figure-7", 2, "t8"],
+    ["figure-7", 2, "voted n1"],
+    ["figure-8-paper", 2, "voted n5"],
+  ])("%s, scene %i shows “%s”", (id, scene, text) => {
+    expect(textsOf(sceneImage(id, scene))).toContain(text);
+  });
+
+  it.each([
+    ["first-election", 5, /^(·|no-op)$/],
+    ["log-replication", 1, /^voted|of 3 votes/],
+    ["log-replication", 3, /^voted|of 3 votes/],
+  ])("%s, scene %i does not show %s", (id, scene, pattern) => {
+    expect(textsOf(sceneImage(id, scene)).filter((text) => pattern.test(text))).toEqual([]);
+  });
+});
+
 describe("golden images", () => {
   const GOLDEN: Readonly<Record<string, () => Promise<string> | string>> = {
     "story-two-owners": () => imageAt(storyClip("pause-open-write"), inMicros(21), LIGHT),

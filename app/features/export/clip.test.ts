@@ -135,14 +135,14 @@ describe("the whole stack", () => {
 
 describe("opened members", () => {
   it.each([
-    [0.05, "wide", "|$ etcdctl put shop/open yes|n2 · follower|API server|gRPC|idle|↓ propose|Raft|in memory|1|"],
-    [0.05, "wide", "|n3 · follower|API server|gRPC|a client is waiting|"],
+    [0.05, "wide", "|$ etcdctl put shop/open yes|n2 · follower|t1|API server|gRPC|idle|↓ propose|Raft|in memory|1|"],
+    [0.05, "wide", "|n3 · follower|t1|API server|gRPC|a client is waiting|"],
     [0.05, "wide", "|fwd|"],
-    [0.04, "wide", "|n3 · follower|↓ call|"],
-    [0.135, "wide", "|$ etcdctl put shop/open yes|OK|n2 · crashed|API server|gRPC|stopped|"],
+    [0.04, "wide", "|n3 · follower|t1|↓ call|"],
+    [0.135, "wide", "|$ etcdctl put shop/open yes|OK|n2 · crashed|t1|API server|gRPC|stopped|"],
     [0.135, "wide", "|WAL|on disk|1|2 ✓ durable|apply, once committed ↓|MVCC store|on disk*|rev 2: shop/open = yes|"],
     [0.135, "wide", "|* In etcd, a bbolt file."],
-    [0.135, "narrow", "|$ etcdctl put shop/open yes|OK|n1|leader|n2|crashed|n3|crashed|n3 · crashed|"],
+    [0.135, "narrow", "|$ etcdctl put shop/open yes|OK|n1|leader|t1|n2|crashed|t1|n3|crashed|t1|n3 · crashed|"],
     [0.135, "narrow", "|* In etcd, a bbolt file."],
   ] as const)("at %s s, %s, say %s", (seconds, frame, expected) => {
     expect(textsAt(membersClip(), seconds, FRAMES[frame])).toContain(expected);

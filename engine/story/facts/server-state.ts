@@ -53,3 +53,23 @@ export function activeLeader(replay: Replay, at: Micros): ServerSnapshot | null 
   const [leader] = spansAt(replay.account, at, "leader");
   return serversAt(replay, at).find(({ id }) => id === leader?.process) ?? null;
 }
+
+/** The number of votes, its own included, that have reached a server since its last vote request. */
+export function votesReceived(id: ProcessId, replay: Replay, at: Micros): number {
+  const askedAt = replay.messages.findLast(
+    (message) => message.kind === "vote-request" && message.from === id && message.at <= at,
+  )?.at;
+  const termOf = (server: ProcessId, when: Micros): number | undefined =>
+    serversAt(replay, when).find((one) => one.id === server)?.term;
+  const granted = replay.messages.filter(
+    (message) =>
+      message.kind === "vote-granted" &&
+      message.to === id &&
+      !message.lost &&
+      message.at > (askedAt ?? at) &&
+      message.at + message.duration <= at &&
+      // A late pre-vote has the same kind, but its sender is still in the previous term.
+      termOf(message.from, message.at) === termOf(id, at),
+  );
+  return new Set(granted.map(({ from }) => from)).size + 1;
+}

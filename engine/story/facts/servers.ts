@@ -7,7 +7,15 @@ import type { FlightKind, MemberRole, RegisterCall } from "../../trace/view.ts";
 import { type LogTail, type Replay, type ServerSample, valueAt } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";
 import { hostsAt } from "./program-state.ts";
-import { activeLeader, cellAt, confAt, reachableFrom, serversAt, type ServerSnapshot } from "./server-state.ts";
+import {
+  activeLeader,
+  cellAt,
+  confAt,
+  reachableFrom,
+  serversAt,
+  type ServerSnapshot,
+  votesReceived,
+} from "./server-state.ts";
 
 export type ServerFact =
   /** No leader reaches a quorum; a quorum is connected; no link is cut; all logs are equal. */
@@ -74,18 +82,7 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
   votes: (fact, replay, at) => matchingServers(fact, replay, at).some(({ votes }) => votes === fact.count),
   elected({ votes }, replay, at) {
     const id = activeLeader(replay, at)?.id;
-    const askedAt = replay.messages.findLast(
-      (message) => message.kind === "vote-request" && message.from === id && message.at <= at,
-    )?.at;
-    const granted = replay.messages.filter(
-      (message) =>
-        message.kind === "vote-granted" &&
-        message.to === id &&
-        !message.lost &&
-        message.at > (askedAt ?? at) &&
-        message.at + message.duration <= at,
-    );
-    return id !== undefined && granted.length + 1 === votes;
+    return id !== undefined && votesReceived(id, replay, at) === votes;
   },
   reaches: (fact, replay, at) =>
     matchingServers(fact, replay, at).some((server) => reachableFrom(server, replay, at).length === fact.count),
@@ -166,7 +163,7 @@ function possibleVotes(candidate: ServerSnapshot, replay: Replay, at: Micros): n
     .filter((log) => (lastTermOf(own) - lastTermOf(log) || lastIndexOf(own) - lastIndexOf(log)) >= 0).length;
 }
 
-export const isDetailed = ({ servers }: Replay): boolean => servers[0]?.samples[0]?.[1].votedFor !== undefined;
+export const isDetailed = (replay: Replay): boolean => replay.isDetailed === true;
 
 /** What the leader of the highest term knows of a follower's log. */
 export function progressAt(

@@ -57,8 +57,8 @@ export class ServersRecorder {
     const tracks = this.#servers.get(id) ?? { id, samples: [], log: [], timer: [] };
     this.#servers.set(id, tracks);
     const votes = Object.values(ballots ?? {}).filter((ballot) => ballot === "granted").length;
-    const details = this.#isDetailed && { votedFor, ...(progress && { progress: { ...progress } }) };
-    const sample = { liveness, role, term, votes, commit, value, ...details };
+    const details = this.#isDetailed && progress && { progress: { ...progress } };
+    const sample = { liveness, role, term, votes, votedFor, commit, value, ...details };
     const firstAt = this.#firstAt ?? now;
     if (tracks.samples.length === 0 && now > firstAt) tracks.samples.push([firstAt, { ...sample, isAbsent: true }]);
     appendIfChanged(tracks.samples, now, sample);

@@ -9,8 +9,8 @@ import { busiestAt, replayFacts, rowOf } from "../../../views/story/stage/member
 import { clientTraffic, type Wire, wiresOf } from "../../../views/story/stage/members/wires.ts";
 import type { ImageFrame } from "./frame.ts";
 import type { StageFrame } from "./highlight.ts";
+import { drawCrown, drawTerm, memberColors } from "./member-look.ts";
 import { drawServerRow } from "./server-row.ts";
-import { DISCS } from "./servers.ts";
 import type { DrawStyle } from "./style.ts";
 import { text, twoLines, widthOf } from "./text.ts";
 
@@ -71,17 +71,22 @@ function drawCommand(style: DrawStyle, { replay, at }: StageFrame, box: Rect): S
 
 function drawMember(style: DrawStyle, moment: StageFrame, server: ServerSnapshot, box: Rect): Shapes {
   const { replay, at } = moment;
-  const { look, role } = memberModel(server, clusterAt(replay, at), style.strings);
-  const [edge, , word, dashes] = DISCS[look] ?? ["line-strong", "raised", "ink"];
+  const member = memberModel(server, clusterAt(replay, at), style.strings);
+  const { edge, fill, ink, dashes } = memberColors(style, member.look);
   const left = box.x + PADDING;
   const right = box.x + box.width - PADDING;
   const yOf = (share: number): number => box.y + share * box.height;
   const head = { size: 13, bold: true };
+  const name = `${server.id} · ${member.role}`;
+  const chip: Rect = { x: left, y: yOf(0.052) - 8.5, width: widthOf(name, head) + 12, height: 17 };
   return tag(
     "g",
     { "data-inside": server.id },
-    rect(box, 10, style.raised, stroke(style[edge], 1.4, dashes)),
-    text(`${server.id} · ${role}`, left, yOf(0.052), { ...head, fill: style[word] }),
+    rect(box, 10, style.raised, stroke(edge, 1.4, dashes)),
+    rect(chip, 8.5, fill),
+    text(name, left + chip.width / 2, yOf(0.052), { ...head, fill: ink, anchor: "middle" }),
+    drawCrown(style, member, { x: box.x + 2, y: box.y + 2 }),
+    drawTerm(style, member, { x: left + chip.width + 11, y: yOf(0.052) }),
     text(clientTraffic(server, moment, style.lang), right, yOf(0.052), { ...head, fill: style.accent, anchor: "end" }),
     // Committed entries are applied from Raft's memory, so their line passes the WAL by.
     path(`M${right - 4} ${yOf(ROWS.raft[0] + ROWS.raft[1])}V${yOf(ROWS.store[0] - 0.05)}`, stroke(style["ink-2"], 1)),

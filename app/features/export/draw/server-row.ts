@@ -4,27 +4,30 @@ import { clusterAt, hostsAt } from "../../../../engine/replay.ts";
 import { cellOf, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import { memberModel } from "../../../views/stage/cluster/model.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
-import { DISCS } from "./servers.ts";
+import { drawCrown, drawTerm, memberColors } from "./member-look.ts";
 import type { DrawStyle } from "./style.ts";
 import { text } from "./text.ts";
 
 export function drawServerRow(style: DrawStyle, moment: StageFrame, box: Rect): Shapes {
-  return serversOf(style, moment).map(({ id, look, role, owner }, i, { length }) => {
+  return serversOf(style, moment).map((member, i, { length }) => {
+    const { id, look, role, owner } = member;
     const cell = cellOf(box, i, length, 1, 6);
-    const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
+    const { edge, fill, ink, dashes } = memberColors(style, look);
     const x = cell.x + cell.width / 2;
     const type = { anchor: "middle", room: cell.width - 4 } as const;
     return tag(
       "g",
       { "data-member": id },
-      rect(cell, 10, style[wash], stroke(style[edge], 1.4, dashes)),
+      rect(cell, 10, fill, stroke(edge, 1.4, dashes)),
       text(owner === undefined ? id : `${id} · ${owner}`, x, cell.y + 15, {
         ...type,
         size: 14,
-        fill: style.ink,
+        fill: ink,
         bold: true,
       }),
-      text(role, x, cell.y + 31, { ...type, size: 11, fill: style[word] }),
+      text(role, x, cell.y + 31, { ...type, size: 11, fill: ink }),
+      drawCrown(style, member, { x: cell.x + 5, y: cell.y + 2 }),
+      drawTerm(style, member, { x: cell.x + cell.width - 8, y: cell.y + 2 }),
       drawHighlight(style, moment, id, cell, 10, 3),
     );
   });

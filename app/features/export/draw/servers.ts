@@ -1,13 +1,12 @@
 /** Draws the ring of servers, with their links and messages, for exported images. */
 import { type MemberState } from "../../../../engine/index.ts";
-import { memberModel } from "../../../views/stage/cluster/model.ts";
+import { hasCrown } from "../../../views/stage/cluster/model.ts";
 import {
   clampedRatio,
   reachableFrom,
   type ReplayMessage,
   serversAt,
   type ServerSnapshot,
-  clusterAt,
 } from "../../../../engine/replay.ts";
 import { circle, cross, path, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import type { Point } from "../../../views/stage/cluster/ring.ts";
@@ -18,13 +17,14 @@ import {
   isVisible,
   linkBetween,
   type ReplayFrame,
+  serverModel,
   timerLeft,
   visibleMessages,
 } from "../../../views/story/stage/server-state.ts";
-import type { ColorToken } from "../../../shared/styles/color-tokens.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
+import { drawCrown, drawTerm, memberColors } from "./member-look.ts";
 import type { DrawnRing } from "./rings.ts";
-import { type DrawStyle, HATCHING } from "./style.ts";
+import type { DrawStyle } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 
 /** With more messages than this, there is no room for labels. */
@@ -38,12 +38,15 @@ export function drawServers(style: DrawStyle, moment: StageFrame, box: Rect, dra
     ({ kind }) => moment.replay.lab === undefined || (kind !== "request" && kind !== "response"),
   );
   const notes = servers.flatMap((server) => {
-    const { note, look } = memberModel(server, clusterAt(moment.replay, moment.at), style.strings);
+    const { note, look } = serverModel(server, moment, style.strings);
     const { x, y } = ring.placeOf(server.id);
-    return note === null ? [] : { ...pillAt(note, x, y + radius + 1), color: style[DISCS[look]?.[2] ?? "ink-2"] };
+    return note === null
+      ? []
+      : { ...pillAt(note, x, y + radius + 1), color: look === "isolated" ? style.danger : style.asking };
   });
   const taken = [
     ...servers.map(({ id }) => ({ ...ring.placeOf(id), halfWidth: 0, halfHeight: 0, radius })),
+    ...servers.flatMap(({ id, role }) => (role === "leader" ? signOf(ring.placeOf(id), radius) : [])),
     ...notes,
     ...drawn.labels.map(shapeOf),
   ];
@@ -64,6 +67,11 @@ export function drawServers(style: DrawStyle, moment: StageFrame, box: Rect, dra
 
 function shapeOf({ x, y, width, height }: Rect): Shape {
   return { x: x + width / 2, y: y + height / 2, halfWidth: width / 2, halfHeight: height / 2, radius: 0 };
+}
+
+/** The place of a member's crown, or of the sign that it has stopped. */
+function signOf({ x, y }: Point, r: number): Shape {
+  return { x: x - r * 0.8, y: y - r * 0.8, halfWidth: 0, halfHeight: 0, radius: Math.max(8, r / 3) };
 }
 
 function linkPath(ring: Ring, a: MemberState, b: MemberState, from = 0, to = 1): string {
@@ -101,56 +109,53 @@ function drawHeartbeats(
   );
 }
 
-export const DISCS: Readonly<
-  Record<string, readonly [edge: ColorToken, wash: ColorToken, word: ColorToken, dashes?: string]>
-> = {
-  leader: ["leading", "leading-wash", "leading-ink"],
-  candidate: ["asking", "asking-wash", "asking"],
-  isolated: ["danger", "danger-wash", "danger", "5 3"],
-  learner: ["following", "raised", "ink-2", "1 4"],
-  down: ["mark", "paper", "ink-2", "3 4"],
-  paused: ["mark", "paper", "ink-2", "3 4"],
-};
-
-/** Below this radius, a circle has room for one line under its name: a follower's term, or else the role. */
+/** Below this radius, a circle has room for one line under its name, so its term stands on its edge. */
 const THREE_LINES_RADIUS = 26;
 
 function drawServer(style: DrawStyle, server: ServerSnapshot, { x, y }: Point, r: number, moment: StageFrame): Shapes {
-  const { look, role, term } = memberModel(server, clusterAt(moment.replay, moment.at), style.strings);
-  const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
-  const left = look === "leader" ? 1 : timerLeft(server, moment);
-  const type = { size: Math.max(8, r * 0.3), fill: style[word], anchor: "middle", room: r * 1.6 } as const;
-  const name = { ...type, size: Math.max(11, r * 0.44), fill: style.ink, bold: true };
+  const member = serverModel(server, moment, style.strings);
+  const { look, role } = member;
+  const { edge, fill, ink, dashes } = memberColors(style, look);
+  const left = timerLeft(server, moment);
+  const type = { size: Math.max(8, r * 0.3), fill: ink, anchor: "middle", room: r * 1.6 } as const;
+  const name = { ...type, size: Math.max(11, r * 0.44), bold: true };
+  const sign = signOf({ x, y }, r);
   return tag(
     "g",
     { "data-member": server.id },
     circle(x, y, r, style.paper, stroke(style.line, 2.5)),
     circle(0, 0, r, "none", {
-      ...stroke(style[edge], 2.5, `${Math.round(2 * Math.PI * r * left)} 999`),
+      ...stroke(edge, 2.5, `${Math.round(2 * Math.PI * r * left)} 999`),
       transform: `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(-90)`,
     }),
-    circle(x, y, r - 3.5, look === "isolated" ? HATCHING : style[wash], stroke(style[edge], 1.2, dashes)),
+    circle(x, y, hasCrown(look) ? r + 1 : r - 3.5, fill, stroke(edge, 1.2, dashes)),
     r < THREE_LINES_RADIUS
-      ? [text(server.id, x, y - r * 0.26, name), text(look === "follower" ? (term ?? "") : role, x, y + r * 0.24, type)]
+      ? [
+          text(server.id, x, y - r * 0.26, name),
+          text(role, x, y + r * 0.24, type),
+          drawTerm(style, member, { ...sign, x: x + r * 0.8 }),
+        ]
       : [
           text(server.id, x, y - r * 0.4, name),
-          text(role, x, y + r * 0.05, { ...type, bold: true }),
-          text(term ?? "", x, y + r * 0.42, { ...type, size: r * 0.28 }),
+          text(role, x, y, { ...type, bold: true }),
+          drawTerm(style, member, { x, y: y + r * 0.42 }, r * 0.28),
         ],
-    look === "down" && cross(x + r * 0.8, y - r * 0.8, 5, style.danger),
-    look === "paused" && path(`M${x + r * 0.8 - 2} ${y - r * 0.8 - 5}v10m4 0v-10`, stroke(style.danger, 2)),
+    drawCrown(style, member, sign, sign.radius),
+    look === "down" && cross(sign.x, sign.y, 5, style.danger),
+    look === "paused" && path(`M${sign.x - 2} ${sign.y - 5}v10m4 0v-10`, stroke(style.danger, 2)),
     drawHighlight(style, moment, server.id, { x: x - r, y: y - r, width: 2 * r, height: 2 * r }, r, 5),
   );
 }
 
-function drawMessage(style: DrawStyle, sent: ReplayMessage, ring: Ring, { at }: ReplayFrame): Shapes {
+function drawMessage(style: DrawStyle, sent: ReplayMessage, ring: Ring, { replay, at }: ReplayFrame): Shapes {
   const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.duration));
   if (point === null) return null;
   const { x, y, angle } = point;
-  if (sent.kind === "heartbeat") return circle(x, y, 3.5, style.leading);
+  const hasEntry = entryIn(sent, replay, style.lang) !== undefined;
+  if (sent.kind === "heartbeat" || (sent.kind === "append" && !hasEntry)) return circle(x, y, 3.5, style.leading);
   const color = sent.kind.endsWith("refused") ? "danger" : /granted|ok/.test(sent.kind) ? "keeping" : "asking";
   const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${Math.round((angle * 180) / Math.PI)})`;
-  return path("M-7-6 7 0-7 6-3 0Z", { fill: style[sent.carries === undefined ? color : "accent"], transform });
+  return path("M-7-6 7 0-7 6-3 0Z", { fill: style[hasEntry ? "accent" : color], transform });
 }
 
 /** As on the stage, the label slides along its link to a free place, which it adds to `taken`. Without one it is left out. */
@@ -163,7 +168,7 @@ function drawLabel(
   taken: Shape[],
 ): Shapes {
   const point = ring.between(message.from, message.to, clampedRatio(at - message.at, message.duration));
-  const entry = entryIn(message, replay);
+  const entry = entryIn(message, replay, style.lang);
   const content = entry ?? (style.strings.trips as Readonly<Record<string, string>>)[message.kind];
   if (point === null || content === undefined) return null;
   const lift = entry === undefined ? 14 : 0;

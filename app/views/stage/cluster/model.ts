@@ -13,6 +13,9 @@ import type { MemberStrings } from "./strings.ts";
 /** `isolated` is a leader that cannot reach a quorum. */
 export type MemberLook = "follower" | "learner" | "candidate" | "leader" | "isolated" | "paused" | "down";
 
+/** An isolated leader keeps its crown, because it still believes that it leads. */
+export const hasCrown = (look: MemberLook): boolean => look === "leader" || look === "isolated";
+
 export interface MemberModel {
   readonly id: ProcessId;
   readonly look: MemberLook;
@@ -20,6 +23,7 @@ export interface MemberModel {
   readonly role: string;
   /** Null for a server that holds no elections. */
   readonly term: string | null;
+  readonly termNumber: number;
   /** A short remark on the member's edge, such as its vote. */
   readonly note: string | null;
   /** The accessible name. */
@@ -38,7 +42,7 @@ export function memberModel(member: MemberState, cluster: ClusterState, strings:
     ? [role, term && strings.lastIn(term)]
     : [strings.roles[state], half, term, liveness === "paused" && role];
   const note = look === "isolated" ? strings.lostQuorum : (half ?? voteText(member, cluster, strings));
-  return { id, look, role, term, note, label: strings.label(id, details.filter(Boolean)) };
+  return { id, look, role, term, termNumber: member.term, note, label: strings.label(id, details.filter(Boolean)) };
 }
 
 /** A learner is shown as one even before it has learned that itself. */
@@ -57,7 +61,8 @@ function lookOf(member: MemberState, cluster: ClusterState): MemberLook {
 }
 
 function voteText({ role, liveness, votes, votedFor }: MemberState, { conf }: ClusterState, strings: MemberStrings) {
-  if (role === "candidate" && liveness === "running" && votes) return strings.votes(votes, conf.voters.length);
+  if ((role === "candidate" || role === "leader") && liveness === "running" && votes)
+    return strings.votes(votes, conf.voters.length);
   return role === "follower" && !isDown(liveness) && votedFor ? strings.votedFor(votedFor) : null;
 }
 

@@ -54,7 +54,8 @@ function placeAll(): void {
 function obstaclesIn(stage: Element): Shape[] {
   return [...stage.querySelectorAll("*")].flatMap((element) => {
     const isCircle = element instanceof SVGCircleElement;
-    const isText = element.firstChild instanceof Text && !requests.has(element as HTMLElement);
+    const isText =
+      (element.firstChild instanceof Text || element.matches("[data-term]")) && !requests.has(element as HTMLElement);
     if (!isCircle && !isText) return [];
     const shape = shapeOf(element);
     return isCircle ? { ...shape, halfWidth: 0, halfHeight: 0, radius: shape.halfWidth } : shape;

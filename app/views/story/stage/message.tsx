@@ -10,12 +10,13 @@ import { entryIn } from "./server-state.ts";
 let placer: Promise<typeof import("./label-placement.ts")> | undefined;
 
 export function Message({ message: sent, ring }: { readonly message: ReplayMessage; readonly ring: Ring }) {
-  const labels: Readonly<Record<string, string>> = useStoryStrings().trips;
+  const { trips, lang } = useStoryStrings();
+  const labels: Readonly<Record<string, string>> = trips;
   const { at, replay } = useReplayFrame();
   const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.duration));
   if (point === null || (replay.programs.length > 0 && (sent.kind === "request" || sent.kind === "response")))
     return null;
-  const entry = entryIn(sent, replay);
+  const entry = entryIn(sent, replay, lang);
   return (
     <span
       className={css["message"]}

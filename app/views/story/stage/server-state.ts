@@ -1,7 +1,8 @@
 /** Derives how servers and messages appear at one moment, for both the stage and exported images. */
-import { isDown, type Micros, cutsAt, linked } from "../../../../engine/index.ts";
+import { isDown, type Micros, cutsAt, linked, MS } from "../../../../engine/index.ts";
 import {
   clampedRatio,
+  clusterAt,
   entryAt,
   type Replay,
   type ReplayMessage,
@@ -9,8 +10,14 @@ import {
   type ServerSnapshot,
   type TimeScale,
   valueAt,
+  votesReceived,
 } from "../../../../engine/replay.ts";
+import type { Lang } from "../../../i18n/lang.ts";
 import { shorten } from "../../../shared/shorten.ts";
+import { memberModel, type MemberModel } from "../../stage/cluster/model.ts";
+import { LOG_MESSAGES } from "../../stage/log/messages.ts";
+import type { StoryStrings } from "../../stage/words/strings.ts";
+import { showsLogs } from "./cluster/models.ts";
 
 export interface ReplayFrame {
   readonly replay: Replay;
@@ -41,11 +48,41 @@ export function visibleMessages(moment: ReplayFrame): ReplayMessage[] {
 }
 
 const ENTRY_LENGTH_MAX = 20;
+/** A replay records each no-op entry as a dot. */
+const ONLY_NO_OPS = /^[· ]+$/;
 
 /** The label of the entry in a message. Lock entries get a symbol, because the table beside them explains them. */
-export function entryIn({ carries }: ReplayMessage, { programs, store }: Replay): string | undefined {
+export function entryIn({ carries }: ReplayMessage, replay: Replay, lang: Lang): string | undefined {
   if (carries === undefined) return undefined;
-  return programs.length > 0 ? "≡" : store === undefined ? shorten(carries, ENTRY_LENGTH_MAX) : carries.split(" ")[0];
+  if (replay.programs.length > 0) return "≡";
+  const label = replay.store === undefined ? shorten(carries, ENTRY_LENGTH_MAX) : carries.split(" ")[0];
+  if (!ONLY_NO_OPS.test(label ?? "")) return label;
+  // Without the logs, nothing on the stage would explain a no-op.
+  return showsLogs(replay, []) ? LOG_MESSAGES[lang].noOp : undefined;
+}
+
+/** An election's votes stay on show for this long after the win. */
+const RESULT_STAYS = 100 * MS;
+
+/** Votes and their count are shown only around an election that the user sees, because they explain nothing later. */
+export function serverModel(
+  server: ServerSnapshot,
+  { replay, timeScale, at }: ReplayFrame,
+  strings: StoryStrings,
+): MemberModel {
+  const spans = replay.account.spans.filter(({ term }) => term === server.term);
+  const win = spans.find(({ kind }) => kind === "leader" || kind === "stale-leader");
+  const shownFrom = timeScale[0]?.from ?? 0;
+  const recordedFrom = replay.cluster[0]?.[0] ?? 0;
+  const isOver = win !== undefined && (win.from <= shownFrom || at >= win.from + RESULT_STAYS);
+  // A replay that starts during a campaign lacks some of its replies.
+  const isComplete = spans.some(
+    ({ kind, process, from }) => kind === "candidate" && process === server.id && from > recordedFrom,
+  );
+  const votes = server.role === "leader" && isComplete && !isOver ? votesReceived(server.id, replay, at) : server.votes;
+  // A challenge's solution can depend on a vote long after it was cast.
+  const votedFor = isOver && replay.protocol === undefined ? null : server.votedFor;
+  return memberModel({ ...server, votes, votedFor }, clusterAt(replay, at), strings);
 }
 
 export function linkBetween(

@@ -1,5 +1,4 @@
 /** The animated servers, small inside the lock's capsule or filling the stage. A click crashes or restarts one. */
-import { memberModel } from "../../stage/cluster/model.ts";
 import { type ProcessId, sidesOf } from "../../../../engine/index.ts";
 import { clusterAt, reachableFrom, serversAt, type ServerSnapshot, targetOf } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
@@ -12,7 +11,7 @@ import { Sides } from "./cluster/sides.tsx";
 import { Message } from "./message.tsx";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
-import { isVisible, linkBetween, timerLeft, visibleMessages } from "./server-state.ts";
+import { isVisible, linkBetween, serverModel, timerLeft, visibleMessages } from "./server-state.ts";
 import { useHighlight } from "./use-highlight.ts";
 
 /** With more messages than this, labels would overlap. */
@@ -104,13 +103,13 @@ export function Server({
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const moment = useReplayFrame();
-  const { replay, at, pending } = moment;
+  const { at, pending } = moment;
   const highlighted = useHighlight();
   const { id } = server;
   const { x, y = 0 } = ring?.placeOf(id) ?? {};
   return (
     <MemberButton
-      member={memberModel(server, clusterAt(replay, at), strings)}
+      member={serverModel(server, moment, strings)}
       timer={timerLeft(server, moment)}
       small={small}
       data-highlighted={highlighted(id)}

@@ -1,4 +1,5 @@
 /** The picture's small signs, as SVG paths around the origin of a square. */
+import { CROWN } from "../../cluster/crown.ts";
 
 export interface GlyphShape {
   readonly line?: string;
@@ -14,7 +15,7 @@ export const GLYPHS = {
   key: { line: "M-.4 0a4.6 4.6 0 1 0-9.2 0 4.6 4.6 0 1 0 9.2 0H9.5V4.5M5.2 0V3.5" },
   lease: { line: "M7.4 1.5a7.4 7.4 0 1 0-14.8 0 7.4 7.4 0 1 0 14.8 0M0 1.5V-2.7M-2.6-9.3H2.6" },
   lock: { line: "M-4.6-2V-5a4.6 4.6 0 0 1 9.2 0V-2", fill: "M-5-2.5H5q3 0 3 3v6q0 3-3 3H-5q-3 0-3-3v-6q0-3 3-3Z" },
-  crown: { fill: "M-9 7-10.8-5-4.5 0 0-8 4.5 0 10.8-5 9 7Z" },
+  crown: { fill: CROWN },
   tick: { line: "M-6.5.3-2 4.8 6.5-4.7", width: 3.2 },
   cross: { line: "M-5-5 5 5M5-5-5 5", width: 3.2 },
   pause: { fill: "M-6-7h4.4V7H-6ZM1.6-7H6V7H1.6Z" },
