@@ -98,11 +98,11 @@ test("the first challenge works by keyboard, and the budget holds on the stage t
   await expect(button(page, "Crash… No faults left")).toBeFocused();
   await page.getByTitle("Crash n4").click();
   await expect(page.getByRole("status").filter({ hasText: "No faults left" })).toBeVisible();
-  await page.getByTitle("Bring n1 back").click();
+  await page.getByTitle("Restart n1").click();
   await expect(page.getByText("This challenge does not offer that action")).toBeVisible();
   await expectAccessible(page);
   await page.getByRole("slider").press("End");
-  await region(page, "Solved").getByRole("link", { name: "Next" }).press("Enter");
+  await button(page, /^Next (lesson|challenge):/).press("Enter");
   await expect(page).toHaveURL(/story=split-vote/);
 });
 

@@ -10,15 +10,14 @@ test("the stage shows a key's three numbers, a comparison's actual value and the
   await expect(row("mod_revision")).toHaveText(["2", "3", "4", "6"]);
   await expect(row("version")).toHaveText(["1", "2", "3", "1"]);
 
-  const transaction = page.getByRole("group", { name: "The latest transaction" });
+  const store = page.locator("[data-panel=keys]");
   await page.goto("/story/transaction-lock/?scene=3");
-  await expect(transaction).toContainText(/If create_revision\("lock"\) = 0.*Then put lock.*Else get lock/);
-  await expect(transaction).toContainText("For B it was 2, so Else ran.");
+  await expect(store).toContainText(
+    /If create_revision\("lock"\) = 0.*is 2.*Then put "lock".*for A.*Else get "lock".*for B/,
+  );
   await page.goto("/story/transaction-lock/?scene=7");
-  await expect(transaction).toContainText("For B it was 0 (no key), so Then ran.");
+  await expect(store).toContainText(/Then.*ran for B.*Else/);
 
   await page.goto("/story/fair-lock/?scene=4");
-  await expect(page.getByRole("list", { name: "The queue" }).locator("code")).toHaveText(
-    Array(3).fill(/^lock\/\w{8}$/),
-  );
+  await expect(store.locator("[data-key]")).toContainText(Array(3).fill(/lock\/\w{8}/));
 });

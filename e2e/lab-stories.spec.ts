@@ -19,7 +19,7 @@ test("the user crashes the primary, and five servers lose the lock as well", asy
 });
 
 for (const [id, says] of [
-  ["failure-detection", "But B has crashed."],
+  ["failure-detection", /Crashed.*I see B.*Wrong/],
   ["thundering-herd", "49 wake-ups"],
 ] as const)
   test(`${id} shows its key text on a phone, without overflow or axe violations`, async ({ page }) => {

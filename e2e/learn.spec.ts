@@ -2,6 +2,7 @@
 import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
 import { section } from "./header.ts";
+import { nextButton } from "./lesson.ts";
 
 const link = (page: Page, name: string | RegExp) => page.getByRole("main").getByRole("link", { name });
 
@@ -12,7 +13,7 @@ test("a finished story is ticked, and Next and Continue lead to the same step", 
     .first()
     .click();
   await page.getByRole("slider").press("End");
-  await expect(link(page, /^Next: .* Step 3 of/)).toHaveAttribute("href", /crash-the-leader/);
+  await expect(nextButton(page)).toHaveText("Next lesson: Leader failover");
   await expect.poll(() => page.evaluate(() => localStorage.getItem("lockstep.progress"))).toContain("first-election");
   await section(page, "Learn").click();
   await expect(link(page, /^Continue Leader failover/)).toHaveAttribute("href", /crash-the-leader/);

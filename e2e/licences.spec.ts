@@ -1,4 +1,5 @@
 import { expect, test } from "./harness.ts";
+import { openScenes } from "./lesson.ts";
 
 const EVERYWHERE = [
   /Apache License\s+Version 2\.0, January 2004/,
@@ -9,6 +10,7 @@ const EVERYWHERE = [
 
 test("the page links to notices that say where MPL-2.0 source is", async ({ page }) => {
   await page.goto("/story/lease/?autoplay=0");
+  await openScenes(page);
   const href = await page.getByRole("link", { name: "Licences" }).getAttribute("href");
   const text = await (await page.request.get(href ?? "")).text();
   const mpl = /^mediabunny [\d.]+ \(MPL-2\.0\)\nSource code: .*https:.*\n\nMozilla Public License/m;

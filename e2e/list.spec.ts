@@ -63,7 +63,7 @@ test("under a path prefix, language and theme carry over to a case and to a stor
   await page.locator(".all-steps").first().click();
   await page.locator('.course a[href*="/figure-8"]').click();
   await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
-  await expect(page.getByRole("heading", { level: 1 })).toContainText("多数派");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("Raft 论文图 8");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
   await expect(page.locator('meta[property="og:description"]')).toHaveAttribute("content", /Figure 8/);
 });

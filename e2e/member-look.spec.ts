@@ -31,3 +31,10 @@ test("a card names a line only while its own program is listed", async ({ page }
   await page.getByRole("button", { name: "Program of A" }).click();
   await expect(page.getByText("line 4", { exact: true })).toHaveCount(0);
 });
+
+test("a published setting's card has its value and its watchers", async ({ page }) => {
+  await page.goto("/?story=configuration");
+  await expect(page.getByRole("listitem").filter({ hasText: "watched by" })).toContainText(
+    /value \S*\d.*watched by B, C/,
+  );
+});

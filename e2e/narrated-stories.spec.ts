@@ -2,6 +2,7 @@
 import type { Locator } from "@playwright/test";
 import { member, shareLink } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { openScenes } from "./lesson.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
@@ -20,6 +21,7 @@ test("a partition has two sides; the user heals it, and the minority's entry is 
     .first()
     .click();
   await expect(copies).toHaveCount(0);
+  await openScenes(page);
   await expect(page.getByRole("link", { name: /two majorities/ })).toHaveAttribute("href", /story=two-majorities/);
 });
 

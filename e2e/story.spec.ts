@@ -4,13 +4,13 @@ import type { Page } from "@playwright/test";
 import { REAL_TIME } from "./clock.ts";
 import { leader, member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { chooseFault, nextButton, openScenes, sceneOf as scene } from "./lesson.ts";
 
 // The quick tier's site has no page for each story.
 const FIRST_STORY = "/?story=pause-open-write";
 
 test.use({ frameClock: REAL_TIME });
 
-const scene = (page: Page) => page.locator("[aria-current=step]");
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).first();
 const file = (page: Page) => page.getByRole("group", { name: "the file" });
 const toTheEnd = (page: Page) => page.getByRole("slider").press("End");
@@ -52,7 +52,6 @@ test("two clients claim the lock, an update is lost, fencing prevents that, and 
   await openStill(page);
   await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
   await expect(button(page, "Play")).toBeVisible();
-  await expect(page.getByText("a TypeScript implementation of etcd")).toBeVisible();
   await toTheEnd(page);
   await expect(file(page)).toContainText("B’s update lost");
   await button(page, "Make the file refuse A").click();
@@ -69,10 +68,10 @@ test("two clients claim the lock, an update is lost, fencing prevents that, and 
 
 test("a story reports when the user leaves the script, and offers a way back", async ({ page }) => {
   await openStill(page);
-  await page.getByRole("slider").fill("130");
+  await page.getByRole("slider").fill("150");
   await page.keyboard.press("l");
   await expect(page.getByRole("status")).toContainText("Your action changes the ending");
-  await button(page, "back to scene 3").click();
+  await button(page, "go to scene 3").click();
   await expect(scene(page)).toContainText("The lease expires.");
   await page.keyboard.press("PageDown");
   await expect(scene(page)).toContainText("A resumes");
@@ -82,6 +81,7 @@ test("a story reports when the user leaves the script, and offers a way back", a
 
 test("a click on a slowed or fast-forwarded segment sets it to normal speed", async ({ page }) => {
   await openStill(page);
+  await expect(await openScenes(page)).toContainText("a TypeScript implementation of etcd");
   await button(page, /^fast-forward/).click();
   await expect(button(page, /^fast-forward/)).toBeHidden();
   await button(page, "Use auto speed").click();
@@ -90,8 +90,8 @@ test("a click on a slowed or fast-forwarded segment sets it to normal speed", as
 
 test("the user solves a turn in their own way, and can share that position as a link", async ({ page }) => {
   await openStill(page, "/?story=crash-the-leader");
-  await page.keyboard.press("ArrowRight");
-  await button(page, "Pause it").click();
+  await nextButton(page).click();
+  await chooseFault(page, "Pause n5");
   await expect(page.getByText("Done, your own way. You paused n5.")).toBeVisible();
   await button(page, "Share").click();
   await page.goto(await page.getByRole("textbox", { name: "Link", exact: true }).inputValue());

@@ -3,12 +3,12 @@ import { AxeBuilder } from "@axe-core/playwright";
 import type { FrameLocator, Page } from "@playwright/test";
 import { member, shareLink } from "./cluster.ts";
 import { expect, test } from "./embed/host.ts";
+import { chooseFault, sceneOf as scene } from "./lesson.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 const WRONG = "That was not the answer.";
 const button = (root: Page | FrameLocator, name: string | RegExp) => root.getByRole("button", { name }).first();
-const scene = (page: Page) => page.locator("[aria-current=step]");
 const toTheEnd = (page: Page) => page.getByRole("slider").press("End");
 
 async function openScene(page: Page, story: string, n: number): Promise<void> {
@@ -18,13 +18,14 @@ async function openScene(page: Page, story: string, n: number): Promise<void> {
 
 test("the expected action is not enough: a turn is done when its outcome is on screen", async ({ page }) => {
   await openScene(page, "redis-lock", 3);
-  await button(page, "Reconnect").click();
+  await button(page, "Heal").click();
   await expect(scene(page)).toContainText("You reconnected n2.");
   await toTheEnd(page);
   await button(page, "Crash the primary").click();
   await expect(scene(page)).toContainText("You crashed n1.");
+  await button(page, /^Next/).click();
+  await expect(scene(page)).toContainText("It knows that the lock is A’s.");
   await toTheEnd(page);
-  await expect(page.getByText("It knows that the lock is A’s.")).toBeVisible();
   await expect(scene(page)).toContainText("A has the lock.");
   await expect(page.getByRole("status")).toContainText(WRONG);
   await expect(page.getByText("✓")).toBeHidden();
@@ -37,11 +38,10 @@ test("the expected action is not enough: a turn is done when its outcome is on s
 
 test("a wrong answer is played out, and Try again brings back the question with Hint and Show me", async ({ page }) => {
   await openScene(page, "kubernetes-lease", 3);
-  const heading = page.getByRole("heading", { level: 1 });
-  await expect(heading).toContainText("both in charge");
+  await expect(page.getByRole("banner")).toContainText("both in charge");
   await expect(page).toHaveTitle(/^Kubernetes leader election .* · Two pods, both in charge · Lockstep$/);
-  await button(page, "Isolate A").click();
-  await expect(heading).toHaveText("Kubernetes leader election (Lease, client-go)");
+  await chooseFault(page, "Isolate A");
+  await expect(page.getByRole("banner")).not.toContainText("both in charge");
   await expect(page).toHaveTitle("Kubernetes leader election (Lease, client-go) · Lockstep");
   await expect(page.getByRole("status")).toContainText(WRONG);
   await toTheEnd(page);

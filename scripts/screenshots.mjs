@@ -90,7 +90,7 @@ const SCREENSHOTS = {
     await page.goto("/?story=pause-open-write&autoplay=0");
     await page.getByRole("button", { name: "Annotate", includeHidden: true }).dispatchEvent("click");
     await page.locator("[role=slider]").nth(2).click();
-    await page.getByRole("combobox").first().selectOption("A");
+    await page.getByRole("combobox", { name: "Highlight" }).selectOption("A");
     await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
   },
   async "report-card"(page) {

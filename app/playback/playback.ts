@@ -84,7 +84,7 @@ export interface RunView {
 
 export type Topic =
   | { readonly kind: "lost-write" | "refused-write" | "violation" | "refused-vote" | "no-leader" | "expiry" }
-  | { readonly kind: "leader" | "holder"; readonly process: ProcessId };
+  | { readonly kind: "leader" | "holder" | "elected"; readonly process: ProcessId };
 
 export interface RunInfo {
   /** What a link stores about the page, including the story's id. */

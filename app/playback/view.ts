@@ -44,8 +44,11 @@ export function topicOf(
   const leader = leaderAt(account, at);
   if (holdsElections && leader === undefined && spansAt(account, at, "stale-leader").length === 0)
     return { kind: "no-leader" };
+  // The answers about holders and expiries speak of a lock, which a registry does not have.
+  if (account.subject === "listing") return leader === undefined ? null : { kind: "leader", process: leader.process };
   const holder = holdAt(account, at)?.client;
-  if (holder && spansAt(account, at, "holder").length > 0) return { kind: "holder", process: holder };
+  if (holder && spansAt(account, at, "holder").length > 0)
+    return { kind: account.subject === "lead" ? "elected" : "holder", process: holder };
   if (account.holds.some(({ ending, to }) => ending === "expired" && (to ?? at) <= at)) return { kind: "expiry" };
   if (account.subject !== "register" && account.subject !== "store") return null;
   if (account.events.some((event) => event.what === "truncated" && event.at <= at)) return { kind: "lost-write" };

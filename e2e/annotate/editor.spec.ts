@@ -6,6 +6,7 @@ import { atEachSize, expectCleanLayout } from "../layout/check.ts";
 import { CORPUS } from "../links/corpus.ts";
 import { addSuggested, button, download, marksOf, setTime } from "./editor.ts";
 import { chooseInMenu } from "../header.ts";
+import { openScenes } from "../lesson.ts";
 
 const fragmentOf = (name: string): string =>
   /#.*/.exec(CORPUS.find((link) => link.name === name)?.address ?? "")?.[0] ?? "";
@@ -50,7 +51,8 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
 
   await button(page, "Done editing").click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(MARKUP);
-  await expect(page.getByRole("list", { name: "Scenes" }).getByRole("button")).toHaveText(["1Before", `2${MARKUP}`]);
+  await openScenes(page);
+  await expect(page.getByRole("list", { name: "Scenes" }).getByRole("button")).toHaveText(["1 Before", `2 ${MARKUP}`]);
   await expect(page.getByText("These captions came with the run.")).toBeVisible();
   await button(page, /^Present/).click();
   await expect(page.locator("[data-stands='1']")).toContainText("Caption not written by Lockstep");
@@ -80,8 +82,10 @@ test("a built-in story is a starting point, and its file opens again or names it
   );
   writeFileSync(path, text.replace("Who takes over?", "Wer übernimmt?"));
   await openFile(page, path);
+  await openScenes(page);
   await expect(button(page, "3 Wer übernimmt?")).toBeVisible();
   await page.reload();
+  await openScenes(page);
   await button(page, "3 Wer übernimmt?").click();
   await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
   await chooseInMenu(page, "Take over");

@@ -49,7 +49,7 @@ const linkOf = (name: string): string => `#s=${RELEASED_RUNS.find((run) => run.n
 
 test("a link plays as a story, and opens in the editor", async ({ page }) => {
   await page.goto(`/${linkOf("lock-fair-pause-story")}`);
-  await expect(page.getByRole("heading", { name: "An outage, captioned" })).toBeVisible();
+  await expect(page.getByRole("heading", { level: 1, name: "An outage, captioned" })).toBeVisible();
   await page.goto(`/?annotate${linkOf("lock-fair-pause-story")}`);
   await expect(page.getByLabel("Your title")).toHaveValue("An outage, captioned");
   await page.goto(`/?play${linkOf("e9-raft-two-crashes")}`);
@@ -79,7 +79,7 @@ test("the catalogue keeps its query, a story its scene, and the player its param
   await expect(page.locator('.rows [data-id="lost-heartbeat-published"]')).toBeVisible();
   await expect(page.locator('.rows [data-id="lost-heartbeat-mended"]')).toHaveCount(0);
   await page.goto("/?story=first-election&scene=3&autoplay=0");
-  await expect(page.locator("[aria-current=step]").first()).toContainText("3");
+  await expect(page.locator("[data-position]")).toContainText("Scene 3 of");
   await page.goto("/player.html#story=lease&start=now&lang=zh-CN&theme=dark");
   await expect(page.locator("html[lang=zh-CN][data-theme=dark]")).toBeAttached();
   await expect(page.getByRole("button", { name: "暂停", exact: true })).toBeVisible();

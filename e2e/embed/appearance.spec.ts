@@ -80,8 +80,8 @@ test("a site that hosts only lockstep.js and embed.html still plays", async ({ c
 test("story URLs open with trailing punctuation, or with an escaped #", async ({ context, baseURL }) => {
   const page = await context.newPage();
   for (const [path, title] of [
-    ["?story=figure-8).", /A majority had it/],
-    ["story/figure-8/).", /A majority had it/],
+    ["?story=figure-8).", /^Commit rule/],
+    ["story/figure-8/).", /^Commit rule/],
     ["embed.html#story=figure-8.", /A majority had it/],
     [`%23s=${storyLink("e8-raft-futures", OUTAGE)}`, OUTAGE.title],
   ] as const) {

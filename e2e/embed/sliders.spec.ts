@@ -11,6 +11,7 @@ import { openPanel } from "../cluster.ts";
 import { eventsOf, expect, test as withHosts } from "./host.ts";
 import { serveMkDocs } from "./mkdocs.ts";
 import { variantOf } from "../tiers.ts";
+import { openScenes } from "../lesson.ts";
 
 const test = mergeTests(withHosts, withPackage);
 const sentence = (where: Page | FrameLocator) => where.getByRole("status").filter({ hasText: /\S/ });
@@ -19,6 +20,7 @@ const boxOf = async (locator: Locator) => present(await locator.boundingBox(), "
 
 test("a story leads to its slider, whose picture and sentence follow the keyboard", async ({ page }) => {
   await page.goto("/story/pause-open-write/");
+  await openScenes(page);
   await page.getByRole("link", { name: "How long a pause is too long?" }).click();
   await expect(sentence(page)).toHaveText(/^B’s update is lost: A resumes 3\ss after/);
   await expect(page.getByText("No. It expired 3 s ago.")).toBeVisible();
@@ -63,7 +65,17 @@ test("an embed needs no engine until it is dragged, and keeps its height", async
       .filter((path) => path.includes("/player/"))
       .map((path) => /player\/([^.]+)/.exec(path)?.[1] ?? path)
       .sort(),
-  ).toEqual(["control-pause", "d3-array", "d3-scale", "here", "main", "slider"]);
+  ).toEqual([
+    "control-pause",
+    "d3-array",
+    "d3-scale",
+    "drawing",
+    "drawing-stack",
+    "drawing-terminals",
+    "here",
+    "main",
+    "slider",
+  ]);
   const track = await boxOf(pause(frame));
   await page.mouse.move(track.x + track.width * 0.73, track.y + 22);
   await page.mouse.down();

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { expect, type Installed, test } from "../installed.ts";
 import { variantOf } from "../tiers.ts";
+import { openScenes } from "../lesson.ts";
 
 test.skip(process.platform === "win32", "Windows cannot pause a process");
 
@@ -35,7 +36,7 @@ test(
     await whileOpen(installed, "found.json", async (url) => {
       await page.goto(url);
       await expect(page.getByText(/alice (called|was working).* and was paused for /)).toBeVisible();
-      await expect(page.getByText("alice changed /guests/list after losing /guests/lock.")).toBeVisible();
+      await expect(await openScenes(page)).toContainText("alice changed /guests/list after losing /guests/lock.");
       await expect(page.getByText("alice: stale holder")).toBeVisible();
       await page.reload();
       await expect(page.getByText("bob acquired /guests/lock.")).toBeVisible();
@@ -57,8 +58,9 @@ test("a run file without captions gets scenes from its first fault on, also in U
   writeFileSync(join(installed.folder, "my run.json"), `\ufeff${text}`, "utf16le");
   await whileOpen(installed, "my run.json", async (url) => {
     await page.goto(url);
-    await expect(page.getByText("alice is paused.")).toBeVisible();
-    await expect(page.getByText("alice changed /guests/list after losing /guests/lock.")).toBeVisible();
+    const scenes = await openScenes(page);
+    await expect(scenes).toContainText("alice is paused.");
+    await expect(scenes).toContainText("alice changed /guests/list after losing /guests/lock.");
   });
 });
 

@@ -1,5 +1,6 @@
 /** Checks the layout and the highlights of stories that are made from arbitrary runs. */
 import { expect, test } from "../harness.ts";
+import { nextButton } from "../lesson.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";
 import { OWN_RUNS, playUrl } from "./own-runs.ts";
 
@@ -18,10 +19,10 @@ for (const lang of ["en", "zh-CN"])
     }, async ({ page }) => {
       const run = make();
       await page.goto(await playUrl(run, lang));
-      const scenes = page.locator("main ol > li > button");
-      await expect(page.locator("[aria-current=step]")).toBeVisible();
+      const scenes = page.locator("[data-bands] button");
+      await expect(nextButton(page)).toBeVisible();
       for (const [i, scene] of (await scenes.all()).entries()) {
-        // A phone hides the other scenes, so they cannot receive a real click.
+        // Crowded marks are hidden, so they cannot receive a real click.
         await scene.dispatchEvent("click");
         if (run.story.captions !== undefined) await expect(page.locator("[data-highlighted]")).toHaveCount(1);
         await atEachSize(page, SIZES, () => expectCleanLayout(page, `${name}, scene ${i + 1}`));

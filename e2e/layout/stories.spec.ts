@@ -7,11 +7,12 @@ import type { Page } from "@playwright/test";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import type { StoryScript } from "../../engine/story/story-data.ts";
 import { expect, test } from "../harness.ts";
+import { nextButton, openScenes, sceneOf } from "../lesson.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-const LAPTOP = { width: 1366, height: 700 };
+const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 844 };
 const ENGLISH_SIZES = [LAPTOP, { width: 1920, height: 1080 }, { width: 768, height: 1024 }, PHONE];
 
@@ -24,15 +25,26 @@ for (const { id, script } of NARRATED_STORIES)
     await page.goto(`/?story=${id}`);
     await visitScenes(page, script, async (frame) => {
       if (frame === "poster") await expectAccessible(page, 1280, "light");
-      await atEachSize(page, ENGLISH_SIZES, () => expectCleanLayout(page, `${id} ${frame}`));
+      await atEachSize(page, ENGLISH_SIZES, () => expectFit(page, `${id} ${frame}`));
       await switchLanguage(page, "zh-CN");
-      await atEachSize(page, [PHONE, LAPTOP], () => expectCleanLayout(page, `${id} ${frame} zh-CN`));
+      await atEachSize(page, [PHONE, LAPTOP], () => expectFit(page, `${id} ${frame} zh-CN`));
       if (frame === "poster") await expectAccessible(page, 320, "dark");
       await switchLanguage(page, "en");
     });
+    await openScenes(page);
+    await expectAccessible(page, 1280, "light");
+    // On a wider screen the drawer is meant to cover the stage.
+    await atEachSize(page, [PHONE], () => expectCleanLayout(page, `${id} drawer`));
   });
 
-/** A real click would take the focus, and with it the keys that step through the story. */
+async function expectFit(page: Page, moment: string): Promise<void> {
+  await expectCleanLayout(page, moment);
+  if (page.viewportSize()?.width !== LAPTOP.width) return;
+  const height = await page.locator("#root > *").evaluate((root) => root.scrollHeight);
+  expect.soft(height, `${moment} must not scroll`).toBe(LAPTOP.height);
+}
+
+/** A real click would scroll a phone's page to its top. */
 async function switchLanguage(page: Page, lang: string): Promise<void> {
   await page.locator(`header button[lang=${lang}]`).dispatchEvent("click");
   await expect(page.locator("html")).toHaveAttribute("lang", lang);
@@ -50,32 +62,30 @@ async function expectAccessible(page: Page, width: number, colorScheme: "light" 
 
 /** Steps through the story as a reader would, and answers each turn with "Show me". */
 async function visitScenes(page: Page, script: StoryScript, visit: (frame: string) => Promise<void>): Promise<void> {
-  const current = page.locator("[aria-current=step]:not([data-layout=stack] *)");
-  const showMe = current.getByRole("button", { name: /^(Show me|演示给我看)$/ });
-  const shownScene = (): number => Number(new URL(page.url()).searchParams.get("scene") ?? 1);
-  const visited = new Set<number>();
-  await expect(current).toBeVisible();
+  const position = page.locator("[data-position]");
+  const showMe = sceneOf(page).getByRole("button", { name: "Show me" });
+  const visited = new Set<string>();
+  await expect(position).toBeVisible();
   await visit("poster");
-  // A phone hides the other scenes, so they cannot receive a real click.
-  await page.locator("main ol > li > button").first().dispatchEvent("click");
+  await page.getByRole("button", { name: /^Scene 1:/ }).click();
   for (;;) {
     await expect(page.getByRole("status").locator("p")).toHaveCount(0);
-    await visit(`scene ${await current.locator("button > :first-child").first().textContent()}`);
-    visited.add(shownScene());
+    const scene = /\d+(?= of \d+$|$)/.exec(await position.innerText())?.[0] ?? "";
+    await visit(`scene ${scene}`);
+    visited.add(scene);
     if (await showMe.isVisible()) {
       await showMe.click();
       await expect(showMe).toBeHidden();
       continue;
     }
-    if (await current.evaluate((item) => item.nextElementSibling === null)) {
+    const onward = await nextButton(page).innerText();
+    if (!onward.startsWith("Next:")) {
       await page.getByRole("slider").press("End");
-      await page.getByRole("slider").blur();
-      await visit(`end of scene ${shownScene()}`);
-      if (shownScene() === script.scenes.length) break;
+      await visit(`end of scene ${scene}`);
+      if (!onward.startsWith("Next chapter")) break;
     }
-    const before = await current.textContent();
-    await page.keyboard.press("PageDown");
-    await expect(current).not.toHaveText(before ?? "");
+    await nextButton(page).click();
+    await expect(nextButton(page)).not.toHaveText(onward);
   }
   expect(visited.size).toBe(script.scenes.length);
 }

@@ -2,9 +2,9 @@
 import { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly } from "../../app/playback/replay/state.ts";
 import { cacheReplays, type RecordReplay, replayAtStop } from "../../app/playback/replay/stops.ts";
-import { EN } from "../../app/views/stage/words/en.ts";
+import { ENGLISH } from "../../app/views/stage/words/strings.ts";
 import { clickOn } from "../../app/views/stage/faults.ts";
-import { buttonsAt, showsServers } from "../../app/views/story/stage/actions.ts";
+import { faultOffers } from "../../app/views/story/controls/fault-offers.ts";
 import { isEqual } from "../../engine/base/share.ts";
 import type { Command, Coordinator, Micros } from "../../engine/index.ts";
 import { openTurn, playbackTimeAt, type ScriptedStory, serversAt } from "../../engine/replay.ts";
@@ -44,10 +44,10 @@ export class Explorer {
   /** The buttons that are enabled, and a click on each server. The key L repeats the first button. */
   get availableCommands(): Command[] {
     const { story, state } = this.player;
-    const { replay, at, chapter, scene } = state;
-    const buttons = buttonsAt(EN, story.script, replay, at, showsServers(chapter.scenes[scene], replay));
+    const { replay, at } = state;
+    const { main, repair, menu } = faultOffers({ strings: ENGLISH, replay, at }, story.script);
     const all = [
-      ...buttons.flatMap(([, command]) => command ?? []),
+      ...[...main, repair, ...menu].flatMap((offer) => offer?.[1] ?? []),
       ...serversAt(replay, at).map((server) => clickOn(server).command),
     ];
     return all.filter((command, i) => all.findIndex((other) => isEqual(other, command)) === i);

@@ -2,15 +2,13 @@
 import type { Micros } from "../base/units.ts";
 import type { Headings } from "./headings.ts";
 import type { RecordedAction, TimeSpan } from "./replay.ts";
-import type { StoryScene, StoryScript, UserTurn } from "./story-data.ts";
+import type { PictureHints, StoryScene, StoryScript, UserTurn } from "./story-data.ts";
 
 /** A scene with its time span resolved and its placeholders filled in. */
 export interface ShownScene
   extends TimeSpan,
-    Pick<
-      StoryScene,
-      "title" | "text" | "claims" | "show" | "hides" | "showsEveryWrite" | "caption" | "note" | "moment"
-    > {
+    PictureHints,
+    Pick<StoryScene, "title" | "text" | "claims" | "show" | "caption" | "note" | "moment"> {
   /** Its index in the script, or null for an aside. */
   readonly index: number | null;
   /** The time of the still frame that is shown when the user steps from scene to scene. */

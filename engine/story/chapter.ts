@@ -3,13 +3,14 @@
  * Generated scenes (asides) narrate the rest of the run.
  */
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
+import { callSpans } from "./call-spans.ts";
 import { violatedAt, witnessedAt } from "./claims.ts";
 import { activeLeader, firstAt, holdsAt, isCampaigning, serversAt } from "./facts.ts";
 import { headingsOf } from "./headings.ts";
 import type { Aside } from "./aside.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import { hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
-import type { Localized, SceneTime, StoryScene, StoryScript, UserTurn } from "./story-data.ts";
+import type { Localized, PictureHints, SceneTime, StoryScene, StoryScript, UserTurn } from "./story-data.ts";
 import { targetOf } from "./turn.ts";
 import { type Chapter, chapterOf, type EvaluatedTurn, type ShownScene } from "./chapter-data.ts";
 import { hopSpans } from "./views-replay.ts";
@@ -18,7 +19,8 @@ export * from "./chapter-data.ts";
 
 interface PlacedScene
   extends Aside,
-    Pick<StoryScene, "caption" | "note" | "still" | "moment" | "hides" | "showsEveryWrite">,
+    Pick<StoryScene, "caption" | "note" | "still" | "moment">,
+    PictureHints,
     Pick<ShownScene, "index" | "turn"> {
   /** When its `eventually` claims have all come true. */
   readonly trueAt?: Micros;
@@ -47,7 +49,7 @@ export function layOut(script: StoryScript, index: number, replay: Replay): Chap
   const tail = isAsking ? 1 : tailOf(script);
   const outcomes = own.flatMap((scene) => [scene.trueAt ?? 0, scene.turn?.doneAt ?? 0]);
   const to = Math.round(Math.min(replay.endsAt, Math.max(planned, (narrated.at(-1)?.at ?? 0) + tail, ...outcomes)));
-  const all = keepingStack([
+  const all = keepingStack(script.scenes[sceneIndexes[0] ?? 0], [
     ...leadInScenes(script, sceneIndexes[0] ?? 0, replay, narrated[0]?.at ?? to),
     ...narrated.flatMap((scene, i) => withStatusAsides(scene, narrated[i + 1]?.at ?? to + 1, replay)),
   ]);
@@ -187,6 +189,8 @@ function toShownScene(
   {
     hides,
     showsEveryWrite,
+    dimsRaft,
+    storeOf,
     at,
     title,
     text,
@@ -224,6 +228,8 @@ function toShownScene(
     show,
     index,
     ...(moment && { moment }),
+    ...(dimsRaft && { dimsRaft }),
+    ...(storeOf && { storeOf }),
     ...(hides && { hides }),
     ...(showsEveryWrite && { showsEveryWrite }),
     ...(caption !== undefined && { caption: both(caption) }),
@@ -241,15 +247,16 @@ function slowMotionSpans({ at, pace = [] }: PlacedScene, replay: Replay): Chapte
 }
 
 /** An aside keeps the stack of the scripted scene before it, so that a user's action does not replace the picture. */
-function keepingStack(scenes: readonly PlacedScene[]): PlacedScene[] {
-  let scripted = scenes.find(({ index }) => index !== null);
+function keepingStack(first: StoryScene | undefined, scenes: readonly PlacedScene[]): PlacedScene[] {
+  let scripted: Pick<StoryScene, "show"> | undefined = first;
   return scenes.map((scene) => {
     if (scene.index !== null) scripted = scene;
     return scripted?.show === "stack" ? { ...scene, show: "stack" } : scene;
   });
 }
 
-function slowHops(scene: ShownScene, { views }: Replay): Chapter["slowed"] {
+function slowHops(scene: ShownScene, { views, programs }: Replay): Chapter["slowed"] {
+  if (scene.dimsRaft) return callSpans(programs, scene);
   return scene.show === "stack" && views !== undefined ? hopSpans(views, scene, scene.showsEveryWrite) : [];
 }
 

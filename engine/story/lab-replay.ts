@@ -1,7 +1,6 @@
 /** The lock-lab part of a replay. It has the same shape for every backing system. */
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { Comparison, DecidingComparison, TxnView } from "../systems/etcd/view.ts";
 import type { LabClientView, HostRole, SessionView, VersionedRow } from "../trace/lab-view.ts";
 import type { Track } from "./track.ts";
 
@@ -17,14 +16,6 @@ export interface LabReplay {
   /** The servers of a system without leader election. Empty for Raft-based systems. */
   readonly hosts: Track<readonly HostSample[]>;
   readonly row: Track<VersionedRow | null>;
-}
-
-/** A client's transaction on etcd. It has one sample when it is sent, and one with its result. */
-export interface TxnSample extends Pick<TxnView, "success" | "failure"> {
-  readonly at: Micros;
-  readonly client: ProcessId;
-  readonly comparison: Comparison;
-  readonly result?: Pick<DecidingComparison, "actual"> & { readonly succeeded: boolean };
 }
 
 export interface HostSample {
@@ -70,5 +61,8 @@ export interface ClientServerMessage {
   readonly duration: Micros;
   /** The first word of a request, or null for a response. */
   readonly requestName: string | null;
+  readonly server: ProcessId;
+  /** The message in short, such as "get lock/*" or "OK". */
+  readonly summary: string;
   readonly lost?: true;
 }

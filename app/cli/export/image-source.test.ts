@@ -86,6 +86,6 @@ describe("a run without captions", () => {
 describe("a built-in story", () => {
   it("is drawn at its poster frame", async () => {
     const { clip, span } = await found("one-put", { still: true });
-    expect([clip.opensMembers, span.to]).toEqual([true, 65 * MS]);
+    expect([clip.staging?.opensMembers, span.to]).toEqual([true, 65 * MS]);
   });
 });

@@ -25,8 +25,7 @@ export async function captureSpan(playback: Playback, span: TimeSpan, lang: Lang
   const [replay] = await Promise.all([playback.replay(span), narration ?? loadLang(lang)]);
   if (narration === undefined) return plainClip(await titleOf(playback, lang), replay, span, seconds);
   const { heading: title, timeScale, scenes } = narration;
-  const { paperNames, detail, opensMembers } = bundle?.story.script.staging ?? {};
-  return { title, replay, timeScale, scenes, paperNames, detail, ...(opensMembers && { opensMembers }) };
+  return { title, replay, timeScale, scenes, staging: bundle?.story.script.staging };
 }
 
 /** An image of the current position. */

@@ -13,6 +13,10 @@ import { computeInPage } from "../../playback/testing.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
 import { rangeOf, withEdge, withoutCaption } from "./draft.ts";
 import { Editor, secondsAt } from "./editor.ts";
+import { loadViewsFor } from "../../views/story/lazy-views.ts";
+
+// The page loads the drawing before it opens the editor.
+await loadViewsFor(ETCD);
 
 async function open(run: Partial<StorySource> = {}, compute = computeInPage) {
   const spec = { seed: 7, config: DEFAULT_CONFIG };

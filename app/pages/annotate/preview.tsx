@@ -2,12 +2,9 @@
 import { isCaptionDue } from "../../../engine/replay.ts";
 import { captionTime } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import "../../shared/ui/css.ts";
-import { usePalette } from "../../shared/ui/palette.ts";
-import { useSize } from "../../shared/ui/use-size.ts";
 import { useCodeViews } from "../../views/story/lazy-views.ts";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
-import { Stage } from "../../views/story/stage/stage.tsx";
+import { FittedStage } from "../../views/story/stage/fitted-stage.tsx";
 import { useTalkStrings } from "../talk/messages.ts";
 import { useEditor, useEditorState } from "./editor.ts";
 import { leaveFor } from "./leave.ts";
@@ -34,30 +31,14 @@ export function Preview() {
       <div className={css["card"]}>
         <h3>{strings.of(title)}</h3>
         <small>{count(index + 1, scenes.length)}</small>
-        <ScaledStage />
+        <div className={css["room"]} inert>
+          <FittedStage />
+        </div>
         <p className={css["caption"]}>
           <b>{isDue && scene ? strings.of(scene.title) : null}</b> {isDue && scene ? strings.of(scene.text) : null}
         </p>
         {code && <code.StoryCode />}
       </div>
     </section>
-  );
-}
-
-/** The least room in which the stage's parts do not overlap, in pixels at a 16 px root font. */
-const STAGE_MIN = { width: 832, height: 416 };
-
-/** The editor leaves less room than a story's page, so the stage may be scaled down. On a narrow screen it reflows. */
-function ScaledStage() {
-  const [measure, room] = useSize();
-  const { scale } = usePalette();
-  const fit =
-    room === null ? 1 : Math.min(1, room.width / (STAGE_MIN.width * scale), room.height / (STAGE_MIN.height * scale));
-  return (
-    <div ref={measure} className={css["room"]} inert>
-      <div className={css["stage"]} style={{ "--fit": fit || 1 }}>
-        <Stage />
-      </div>
-    </div>
   );
 }

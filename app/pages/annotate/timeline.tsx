@@ -16,7 +16,7 @@ import { useEditor, useEditorState } from "./editor.ts";
 import { Marks } from "./marks.tsx";
 import { useEditorStrings } from "./messages.ts";
 import css from "./timeline.module.css";
-import { Transport } from "./transport.tsx";
+import { Toolbar } from "./toolbar.tsx";
 
 /** In pixels. */
 const TICK_GAP = 80;
@@ -34,7 +34,7 @@ export function EditorTimeline() {
   const width = size?.width || 1;
   return (
     <section className={css["timeline"]} aria-label={strings.time}>
-      <Transport />
+      <Toolbar />
       <div ref={measure} className={css["chart"]}>
         <Marks axis={axis} width={width} />
         <div className={css["lanes"]}>

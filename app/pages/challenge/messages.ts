@@ -5,7 +5,6 @@ const faults = (count: number): string => (count === 1 ? "1 fault" : `${count} f
 
 const EN = {
   kinds: { break: "Break it", fix: "Fix it" },
-  step: (number: number, of: number) => `Step ${number} of ${of}`,
   back: "Back to the course",
   authors: "An author’s challenge",
   fingerprint: "Fingerprint",
@@ -63,7 +62,6 @@ const EN = {
   solved: "Solved",
   solvedWith: (count: number, best: number) =>
     `with ${faults(count)}${count < best ? ", fewer than any known solution" : count === best ? ", the best known" : ""}`,
-  next: "Next",
   solutionLink: "Link to this solution",
   challengeLink: "Link to this challenge",
   share: "Share this challenge",
@@ -116,7 +114,6 @@ export const CHALLENGE_MESSAGES = defineMessages({
   en: EN,
   zh: {
     kinds: { break: "搞坏它", fix: "修好它" },
-    step: (number, of) => `第 ${number} 课，共 ${of} 课`,
     back: "回到课程",
     authors: "作者自编的挑战",
     fingerprint: "指纹",
@@ -174,7 +171,6 @@ export const CHALLENGE_MESSAGES = defineMessages({
     solved: "已解决",
     solvedWith: (count, best) =>
       `用了 ${count} 个故障${count < best ? "，比任何已知解法都少" : count === best ? "，追平已知最少" : ""}`,
-    next: "下一课",
     solutionLink: "这个解法的链接",
     challengeLink: "这个挑战的链接",
     share: "分享这个挑战",

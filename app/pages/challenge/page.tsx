@@ -1,7 +1,6 @@
 /** The site's page around a challenge: the course, sharing, the author's controls, and the verdict on a link. */
 import { type ComponentType, useEffect, useMemo, useState } from "react";
-import { COURSE } from "virtual:stories";
-import { challengeStepId, pathOfStep } from "../../../engine/replay.ts";
+import { challengeStepId } from "../../../engine/replay.ts";
 import { localize } from "../../i18n/messages.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
@@ -13,7 +12,9 @@ import { siteUrl } from "../../shared/url/site.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import { Header } from "../../views/header/header.tsx";
+import { StepButtons } from "../../views/story/controls/transport.tsx";
 import page from "../../views/story/page.module.css";
+import { COURSE_MESSAGES, courseSteps, placeOf } from "../course/course.tsx";
 import { AUTHOR_MESSAGES, AuthorPanel, type OpenFile, RecordSolution } from "./author.tsx";
 import { AuthorsByline } from "./byline.tsx";
 import css from "./challenge.module.css";
@@ -60,8 +61,9 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
   const { challenge, source } = named;
   const messages = useMessages(CHALLENGE_MESSAGES);
   const authorMessages = useMessages(AUTHOR_MESSAGES);
+  const lang = useLang();
   const isOfCourse = typeof source === "string";
-  const place = isOfCourse ? COURSE.indexOf(challengeStepId(source)) + 1 : 0;
+  const place = isOfCourse ? placeOf(challengeStepId(source)) : 0;
   const authorsSolution = file && challenge.solution;
   const saved = useMemo(() => savedAttempt(named), [named]);
   const board = useBoard(named, firstBoard(linked, authorsSolution, saved), saved);
@@ -69,7 +71,7 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
   // A file without a solution may be an author's draft, or the copy that a student was given.
   const [isAuthor, setIsAuthor] = useState(authorsSolution !== undefined);
   const [dialog, setDialog] = useState<"share" | "embed" | null>(null);
-  usePageTitle(localize(challenge.title, useLang()));
+  usePageTitle(localize(challenge.title, lang));
 
   // If the URL kept a link's answer, a reload would put it in place of the player's own.
   const hasLeftLink = linked !== null && origin !== "link";
@@ -103,7 +105,7 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
   );
   const byline = isOfCourse ? (
     <>
-      <span>{messages.step(place, COURSE.length)}</span> <a href={siteUrl("stories/")}>{messages.back}</a>
+      <span>{COURSE_MESSAGES[lang].step(place)}</span> <a href={siteUrl("stories/")}>{messages.back}</a>
     </>
   ) : (
     <AuthorsByline source={source} />
@@ -120,9 +122,6 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
   const sharedSolution = isAuthor ? undefined : solution;
   const onward = (
     <>
-      {place > 0 && (
-        <a href={siteUrl(pathOfStep(COURSE[place]))}>{place < COURSE.length ? messages.next : messages.back}</a>
-      )}
       {canRecord && <RecordSolution {...{ named, file, solution }} />}
       {sharedSolution !== undefined && <Button onClick={share}>{messages.solutionLink}</Button>}
     </>
@@ -130,6 +129,11 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
   return (
     <div className={`${page["page"]} ${css["page"]}`}>
       <Header current="learn" menu={menu} onShare={share} />
+      {place > 0 && (
+        <nav className={css["course"]} aria-label={COURSE_MESSAGES[lang].course}>
+          <StepButtons steps={courseSteps(place, lang)} />
+        </nav>
+      )}
       <CourseSolutionContext value={isOfCourse ? courseSolution : null}>
         <Attempt opened={board.opened} {...board.events} {...{ byline, notice, onward }} />
       </CourseSolutionContext>

@@ -13,6 +13,7 @@ import type { Mark } from "../../sdk/protocol.ts";
 import { type NamedChallenge, readChallengeFile } from "../../shared/challenge/file.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
+import { loadViewsFor } from "../../views/story/lazy-views.ts";
 import page from "../../views/story/page.module.css";
 import { BreakBoard } from "../challenge/break/board.tsx";
 import { useChallenge, useChallengeValue } from "../challenge/break/use.ts";
@@ -44,7 +45,10 @@ export async function challengeContent({ challenge: id, file, link = "", src }: 
   }
   const compute: Compute = (task) => task(engine.coordinator);
   const checked = typeof source === "string" ? challenge : await withoutFailingSolution(challenge, compute);
-  const player = await createChallengePlayback(checked, compute, reportAction);
+  const [player] = await Promise.all([
+    createChallengePlayback(checked, compute, reportAction),
+    loadViewsFor(checked.plot),
+  ]);
   return new ChallengeContent(player, named.value);
 }
 

@@ -1,10 +1,8 @@
-/** The components around an embed's stage: title, error messages, play button and link to the full page. */
-import { type ReactNode, useCallback, useLayoutEffect, useRef, useState, useSyncExternalStore } from "react";
+/** The components around an embed's stage: title, error messages and link to the full page. */
+import { type ReactNode, useCallback, useState, useSyncExternalStore } from "react";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { classes } from "../../shared/ui/css.ts";
-import { Icon } from "../../shared/ui/icon.tsx";
 import { usePageTitle } from "../../shared/ui/use-page-title.ts";
-import { useSize } from "../../shared/ui/use-size.ts";
 import page from "../../views/story/page.module.css";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { useTalkStrings } from "../talk/messages.ts";
@@ -13,8 +11,7 @@ import css from "./frame.module.css";
 import { useEmbedStrings } from "./messages.ts";
 import { PresentLink } from "./present-link.tsx";
 import type { PauseReason } from "./content.ts";
-import { emit, play, useFrame, useShows } from "./state.ts";
-import { canType } from "./options.ts";
+import { emit, useFrame, useShows } from "./state.ts";
 import { Printable } from "./printable.tsx";
 
 export function useTitle(): string {
@@ -83,96 +80,6 @@ export function Card({ isStory, isControl, isAuthored, hasCode, isSelfHosted, ha
       {hasCode && !isSelfHosted ? <p className={css["author"]}>{authorsCode}</p> : null}
       {children}
     </main>
-  );
-}
-
-interface ViewportProps {
-  readonly grows?: boolean;
-  readonly isStack?: boolean;
-  /** Default: the stage is inert unless the reader may act on it. */
-  readonly inert?: boolean;
-  /** In pixels: the height that a stage that grows asks for. */
-  readonly height?: number;
-  readonly children: ReactNode;
-}
-
-/** The width and the language for which any viewport last asked for a height. */
-let lastFrame = "";
-
-/** Scales the stage down if the frame is too small, and reports the height that it needs to the host page. */
-export function StageViewport({ grows = false, isStack = false, inert: isInert, height, children }: ViewportProps) {
-  const [measureRoom, room] = useSize();
-  const [measureStage, stage] = useSize();
-  const { started, options } = useFrame();
-  const { lang } = useStoryStrings();
-  const roomElement = useRef<HTMLDivElement>(null);
-  const measuredFor = useRef("");
-  useLayoutEffect(() => {
-    if (room === null || stage === null || room.width === 0) return;
-    // Once the run has started, the height is fixed for each width, because the text below the frame would jump.
-    const layout = `${room.width} ${lang}`;
-    if (started && measuredFor.current === layout) return;
-    // The state may be older than the host's last resize.
-    const roomHeight = roomElement.current?.clientHeight ?? room.height;
-    // If the text alone overflows the frame, the result is too small, and is corrected after the host has resized it.
-    if (roomHeight > 0) measuredFor.current = layout;
-    const needed = innerHeight - roomHeight + stage.height;
-    const asked = useFrame.getState().wantedHeight ?? 0;
-    // A lock's picture replaces the viewport of its poster, and must not shrink the frame under the reader's pointer.
-    const frame = `${innerWidth} ${lang}`;
-    const wantedHeight = started && lastFrame === frame ? Math.max(asked, needed) : needed;
-    lastFrame = frame;
-    if (Math.abs(wantedHeight - asked) > 1) useFrame.setState({ wantedHeight });
-  }, [room, stage, started, lang]);
-  const scale =
-    room === null || stage === null ? 1 : Math.min(1, room.height / stage.height, room.width / stage.width) || 1;
-  const inert = isInert ?? (!started || (options.act ?? "all") !== "all");
-  return (
-    // Keyboard users have the play button.
-    <div
-      ref={roomElement}
-      className={css["room"]}
-      role="presentation"
-      onClick={started ? undefined : () => void play()}
-    >
-      <div ref={measureRoom} className={css["extent"]} />
-      <div
-        ref={measureStage}
-        className={grows ? css["gauge"] : css["scaled"]}
-        data-stack={isStack ? "" : undefined}
-        data-typing={canType(options) ? "" : undefined}
-        style={{ scale, height }}
-        inert={inert}
-      >
-        {grows ? null : children}
-      </div>
-      {grows ? (
-        <div className={css["grown"]} inert={inert}>
-          {children}
-        </div>
-      ) : null}
-    </div>
-  );
-}
-
-/** @param label the text beside the icon on a poster */
-export function PlayButton({ playing, label }: { readonly playing: boolean; readonly label?: string }) {
-  const [strings, embedStrings, title] = [useStoryStrings(), useEmbedStrings(), useTitle()];
-  const { started, show, options } = useFrame();
-  if ((!useShows("play") || options.act === "none") && started) return null;
-  const invitation = label ?? strings.play;
-  return (
-    <button
-      type="button"
-      className={css["play"]}
-      aria-label={started ? (playing ? strings.pause : strings.play) : embedStrings.play(title)}
-      onClick={() => (playing ? show?.playback.pause() : void play())}
-    >
-      <i>
-        <Icon name={playing ? "pause" : "play"} size={20} />
-      </i>
-      {started ? null : invitation}
-    </button>
   );
 }
 

@@ -12,7 +12,7 @@ import { subjectOf, writtenStory } from "../../playback/store/selectors.ts";
 import { leaderKind, leaderOrPrimary } from "../../shared/view/facts.ts";
 import { usePlaybackValue } from "../../playback/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { ACTION_MESSAGES } from "../../views/live/cluster/action-messages.ts";
+import { FAULT_MESSAGES } from "../../views/stage/fault-messages.ts";
 import { Header } from "../../views/header/header.tsx";
 import { HEADER_MESSAGES } from "../../views/header/messages.ts";
 import type { Section } from "../../views/header/site-header.tsx";
@@ -120,7 +120,7 @@ function RunItems({
 }) {
   const messages = useMessages(FRAME_MESSAGES);
   const header = useMessages(HEADER_MESSAGES);
-  const actionMessages = useMessages(ACTION_MESSAGES);
+  const faultMessages = useMessages(FAULT_MESSAGES);
   const { diagram } = useMessages(WHY_MESSAGES);
   const [player, session, askWhy] = [usePlayer(), useSession(), useAskWhy()];
   const drawer = usePanelState((state) => state.drawer);
@@ -146,7 +146,7 @@ function RunItems({
       </button>
       {kind === "none" ? null : (
         <button type="button" disabled={!hasLeader} aria-keyshortcuts="L" onClick={() => crashLeader(player)}>
-          {actionMessages.crash[kind]}
+          {faultMessages.crashOf[kind]}
         </button>
       )}
       <button type="button" onClick={() => void runAgain(player)}>

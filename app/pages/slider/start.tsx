@@ -16,6 +16,7 @@ import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { ControlSlider, Experiment } from "../../views/slider/index.ts";
 import { Header } from "../../views/header/header.tsx";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
+import { Transport } from "../../views/story/controls/transport.tsx";
 import page from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
@@ -60,7 +61,6 @@ function ControlPage({ player, badValue }: { readonly player: ControlPlayback; r
   const [strings, messages] = [useStoryStrings(), useMessages(MESSAGES)];
   const [{ topic, title }, { values, story, downtimes }] = [player.story.script, player.control];
   const { value } = present(values[useReplayState(({ chapter }) => chapter.first)], "a value");
-  const playing = useReplayState((state) => state.playing);
   usePageTitle(topicAndTitle(topic, title, strings.lang));
   useEffect(() => {
     // Browsers limit how often a page may replace its URL, so this waits until the slider rests.
@@ -95,12 +95,10 @@ function ControlPage({ player, badValue }: { readonly player: ControlPlayback; r
           </div>
         )}
         <ControlSlider player={player} />
-        <p className={css["actions"]}>
-          <button type="button" className={page["button"]} onClick={() => (playing ? player.pause() : player.play())}>
-            {playing ? strings.pause : strings.play}
-          </button>
+        <div className={css["actions"]}>
+          <Transport />
           <a href={siteUrl(`?story=${story}`)}>{messages.back}</a>
-        </p>
+        </div>
       </main>
     </div>
   );

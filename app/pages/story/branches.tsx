@@ -11,7 +11,7 @@ export const InlineComparison = lazy<ComponentType<{ readonly branch: number }>>
   import("../../features/branches/inline-comparison.tsx").catch(() => ({ default: LoadFailed })),
 );
 
-function LoadFailed() {
+export function LoadFailed() {
   const playback = usePlayback();
   useEffect(() => {
     playback.compare(undefined);
@@ -20,11 +20,8 @@ function LoadFailed() {
   return null;
 }
 
-/** @param onlyIfEdited for a story whose next chapter is its "What if" */
-export function BranchButtons({ onlyIfEdited }: { readonly onlyIfEdited: boolean }) {
-  const isDue = usePlaybackValue(
-    (playback) => (!onlyIfEdited && playback.position().isOver) || playback.info().isEdited,
-  );
+export function BranchButtons() {
+  const isDue = usePlaybackValue((playback) => playback.position().isOver || playback.info().isEdited);
   // Without a boundary here, the result of the user's action would wait for the buttons to load.
   return <Suspense>{isDue && <WhatIfButtons />}</Suspense>;
 }

@@ -6,8 +6,7 @@ import { HEADER_MESSAGES } from "../../views/header/messages.ts";
 import { useStoryStrings } from "../../views/stage/words/strings.ts";
 import { loadStoryLang } from "./language.ts";
 
-export function StoryHeader() {
-  const strings = useStoryStrings();
+export function StoryHeader({ children }: { readonly children?: ReactNode }) {
   const player = useReplayPlayback();
   const [dialog, setDialog] = useState<ReactNode>(null);
   const messages = useMessages(HEADER_MESSAGES);
@@ -31,12 +30,7 @@ export function StoryHeader() {
     void import("../handoff/annotate.ts").then(({ annotateStory }) => annotateStory(player)).catch(fail);
   const menu = (
     <>
-      <button
-        type="button"
-        onClick={() => void import("./history.ts").then(({ takeOver }) => takeOver(player)).catch(fail)}
-      >
-        {strings.takeOver}
-      </button>
+      <TakeOver />
       <button type="button" onClick={annotate}>
         {messages.annotate}
       </button>
@@ -48,8 +42,25 @@ export function StoryHeader() {
   );
   return (
     <>
-      <Header menu={menu} loadLang={loadStoryLang} onShare={() => void open("share").catch(fail)} />
+      <Header
+        current={player.info().bundle?.own ? undefined : "learn"}
+        menu={menu}
+        loadLang={loadStoryLang}
+        onShare={() => void open("share").catch(fail)}
+      >
+        {children}
+      </Header>
       {dialog}
     </>
+  );
+}
+
+export function TakeOver() {
+  const player = useReplayPlayback();
+  const run = async (): Promise<void> => await (await import("./history.ts")).takeOver(player);
+  return (
+    <button type="button" onClick={() => void run().catch((error: unknown) => player.reportError(error))}>
+      {useStoryStrings().takeOver}
+    </button>
   );
 }

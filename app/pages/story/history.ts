@@ -1,18 +1,19 @@
 /** Keeps the scene in the URL and the reader's actions in the history entry, so that reload and Back return to them. */
-import { COURSE } from "virtual:stories";
 import * as v from "valibot";
 import { CommandSchema, integer } from "../../../engine/index.ts";
 import { stepOfStory } from "../../../engine/replay.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
-import { sceneIndex } from "../../playback/replay/state.ts";
+import { sceneEntry, sceneIndex } from "../../playback/replay/state.ts";
 import { finishSteps } from "../../shared/progress.ts";
 import { currentEntry, updateEntry } from "../../shared/url/history.ts";
 import { queryParam, setQuery } from "../../shared/url/location.ts";
 import { ownStory, siteUrl } from "../../shared/url/site.ts";
+import { placeOf } from "../course/course.tsx";
 
 const PlaceSchema = v.object({
   at: integer(0),
   actions: v.array(v.object({ at: integer(0), command: CommandSchema })),
+  isTurnSkipped: v.optional(v.boolean()),
 });
 
 export async function keepPlace(player: ReplayPlayback): Promise<void> {
@@ -20,10 +21,13 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
   const place = v.safeParse(PlaceSchema, currentEntry().place);
   if (scene in player.story.script.scenes) {
     const { playing } = player.state;
-    await player.open(scene);
-    if (place.success && place.output.actions.length > 0) await player.redo(place.output.actions);
+    await (place.success ? player.open(scene) : player.reach(scene));
+    if (place.success && place.output.actions.length > 0)
+      await player.redo(place.output.actions, place.output.isTurnSkipped);
     if (place.success) await player.seek(place.output.at);
     if (place.success || !playing) player.pause();
+    // A paused scene shows the frame that its text describes.
+    if (!place.success && !playing) player.scrub(sceneEntry(player.state, player.state.scene, false));
   }
   keepProgress(player);
   let saved = "";
@@ -31,7 +35,9 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
     const { state } = player;
     // The poster is not a place that the reader has reached.
     const now =
-      state.posterAge === null ? `${sceneIndex(state)} ${state.replay.userActions.length} ${state.playing}` : "";
+      state.posterAge === null
+        ? `${sceneIndex(state)} ${state.replay.userActions.length} ${state.playing} ${state.isTurnSkipped}`
+        : "";
     if (now === saved || now === "") return;
     saved = now;
     savePlace(player);
@@ -42,7 +48,7 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
 function keepProgress(player: ReplayPlayback): void {
   const { id, script } = player.story;
   const step = stepOfStory(id);
-  let isDone = !COURSE.includes(step);
+  let isDone = placeOf(step) === 0;
   const check = (): void => {
     if (isDone || player.state.posterAge !== null || sceneIndex(player.state) !== script.scenes.length - 1) return;
     isDone = true;
@@ -58,7 +64,9 @@ function savePlace(player: ReplayPlayback): void {
   // A URL with neither a story nor a scene is the home page's.
   const namesStory = ownStory() !== undefined || queryParam("story") !== null;
   setQuery({ scene: isAtStart && namesStory ? "" : String(sceneIndex(state) + 1) });
-  updateEntry({ place: { at: player.position().at, actions: state.replay.userActions } });
+  updateEntry({
+    place: { at: player.position().at, actions: state.replay.userActions, isTurnSkipped: state.isTurnSkipped },
+  });
 }
 
 /** Continues the story from the current moment in the sandbox. */

@@ -4,8 +4,8 @@ import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts"
 import { queryParam } from "../../shared/url/location.ts";
 import { LANG_PARAMETER } from "../../shared/url/site.ts";
 import { formatInstant, useStoryStrings } from "../../views/stage/words/strings.ts";
-import css from "../../views/story/page.module.css";
 import { TurnControls } from "../../views/story/turn-controls.tsx";
+import css from "./head.module.css";
 
 /** Notices about a wrong answer, a departure from the script or a failure, each with a button to continue. */
 export function Notices() {
@@ -27,7 +27,7 @@ export function Notices() {
       {lacks ? <p>{strings.onlyOther}</p> : null}
       {leftOut === undefined ? null : <p>{strings.leftOut(formatInstant(strings, leftOut.at, 2))}</p>}
       {isWrong ? (
-        <p className={css["wrong"]}>
+        <p>
           {strings.notTheAnswer} <TurnControls />
         </p>
       ) : null}

@@ -1,97 +1,68 @@
-/** The chapter's scenes, with the current one highlighted. */
-import { useEffect, useRef } from "react";
-import { isSuggestedAction, type EvaluatedTurn } from "../../../engine/replay.ts";
-import { isAsking, isOver } from "../../playback/replay/state.ts";
+/** All scenes of a story, chapter by chapter. Those that the reader has passed in this chapter also have their text. */
+import type { Localized } from "../../../engine/replay.ts";
+import { oneLine } from "../../i18n/messages.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { useStoryStrings } from "../../views/stage/words/strings.ts";
-import css from "../../views/story/page.module.css";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
-import { TurnControls } from "../../views/story/turn-controls.tsx";
+import { useStoryStrings } from "../../views/stage/words/strings.ts";
+import css from "./drawer.module.css";
+import { LESSON_MESSAGES } from "./messages.ts";
+
+interface Row {
+  readonly index: number | null;
+  readonly title: Localized;
+  readonly text: Localized;
+  /** Its place in the chapter on screen. A scene of another run has none. */
+  readonly place?: number;
+}
+
+/** Only the list scrolls, so the page stays where the reader left it on a phone. */
+function centre(item: HTMLElement | null): void {
+  const list = item?.parentElement;
+  if (item && list) list.scrollTo({ top: item.offsetTop + (item.offsetHeight - list.clientHeight) / 2 });
+}
 
 export function SceneList() {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
-  const { first, scenes } = useReplayState(({ chapter }) => chapter);
+  const { script } = player.story;
+  const { first, scenes, heading } = useReplayState(({ chapter }) => chapter);
   const now = useReplayState(({ scene }) => scene);
-  const begun = useReplayState(({ posterAge }) => posterAge === null);
-  const asks = useReplayState(isAsking);
-  const list = useRef<HTMLOListElement>(null);
-  useEffect(() => {
-    // Only the list scrolls, so the page stays where the reader left it on a phone.
-    const box = list.current;
-    if (box === null) return undefined;
-    // Scroll again when the content below takes some of the list's height.
-    const observer = new ResizeObserver(() => {
-      const item = box.children[now];
-      if (item instanceof HTMLElement)
-        box.scrollTo({ top: item.offsetTop + item.offsetHeight - box.clientHeight * 0.92 });
-    });
-    observer.observe(box);
-    return () => observer.disconnect();
-  }, [now]);
-  const current = scenes[now];
+  const scripted = script.scenes.map((scene, index): Row => ({ ...scene, index }));
+  const shown = scenes.map((scene, place): Row => ({ ...scene, place }));
+  const after = first + shown.filter(({ index }) => index !== null).length;
+  const rows = [...scripted.slice(0, first), ...shown, ...scripted.slice(after)];
+  const headingOf = ({ index, place }: Row): Localized | undefined => {
+    if (place !== undefined || index === first) return place === 0 ? heading : undefined;
+    return index === 0 ? script.title : script.scenes[index ?? 0]?.chapter?.heading;
+  };
   return (
-    <>
-      <ol ref={list} className={css["scenes"]} aria-label={strings.scenes}>
-        {scenes.map((scene, i) => (
-          <li key={`${scene.index} ${scene.from}`} aria-current={i === now ? "step" : undefined}>
+    <ol className={css["scenes"]} aria-label={strings.scenes}>
+      {rows.map((row, i) => {
+        const { index, title, text, place } = row;
+        const above = headingOf(row);
+        const isCurrent = place === now;
+        return (
+          <li
+            key={index ?? `+${i}`}
+            ref={isCurrent ? centre : null}
+            data-elsewhere={place === undefined ? "" : undefined}
+          >
+            {above && <h3>{oneLine(strings.of(above))}</h3>}
             <button
               type="button"
-              className={css["title"]}
-              tabIndex={i === now ? 0 : -1}
-              onClick={() => void player.show(i)}
+              aria-current={isCurrent}
+              onClick={() => void (place === undefined ? player.reach(index ?? 0) : player.show(place))}
             >
-              <SceneNumber n={first + i + 1} present={i === now} />
-              <span>
-                {strings.of(scene.title)} {scene.turn?.doneBy === null ? <mark>{strings.yourTurn}</mark> : null}
-              </span>
+              <SceneNumber n={index === null ? null : index + 1} present={isCurrent} />{" "}
+              {/* Who leads in another run is not known until that run is simulated. */}
+              {place === undefined
+                ? strings.of(title).replace("{leader}", LESSON_MESSAGES[strings.lang].leader)
+                : strings.of(title)}
             </button>
-            {i === now || (i < now && begun) ? <p>{strings.of(scene.text)}</p> : null}
-            {i === now && asks && scene.turn !== undefined ? <Help turn={scene.turn} /> : null}
-            {i < now && scene.turn !== undefined ? <Done turn={scene.turn} /> : null}
+            {place !== undefined && place < now && <p>{strings.of(text)}</p>}
           </li>
-        ))}
-      </ol>
-      <p className="sr-only" aria-live="polite" aria-atomic>
-        {begun && current !== undefined
-          ? `${strings.scene(first + now + 1, strings.of(current.title))} ${strings.of(current.text)}`
-          : ""}
-      </p>
-    </>
-  );
-}
-
-interface TurnProps {
-  readonly turn: EvaluatedTurn;
-}
-
-/** A turn is done once the playhead has reached its outcome. */
-function Done({ turn }: TurnProps) {
-  const strings = useStoryStrings();
-  const { doneAt, doneBy } = turn;
-  const isReached = useReplayState(({ at }) => doneAt !== null && at >= doneAt);
-  const action = useReplayState(
-    ({ replay }) => replay.asides?.ofActions[replay.userActions.findIndex((one) => one === doneBy)]?.[0],
-  );
-  if (!isReached || doneBy === null) return null;
-  return (
-    <p className={css["done"]}>
-      ✓{" "}
-      {isSuggestedAction(turn, doneBy.command)
-        ? strings.done
-        : `${strings.ownWay} ${action ? strings.of(action.title) : ""}`}
-    </p>
-  );
-}
-
-/** The hint appears on request, or when playback reaches the end without an answer. */
-function Help({ turn }: TurnProps) {
-  const strings = useStoryStrings();
-  const isDue = useReplayState((state) => state.isHinted || isOver(state));
-  return (
-    <p className={css["help"]}>
-      <TurnControls className={css["button"]} />
-      <span aria-live="polite">{isDue ? strings.of(turn.hint) : null}</span>
-    </p>
+        );
+      })}
+    </ol>
   );
 }

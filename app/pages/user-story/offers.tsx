@@ -1,10 +1,9 @@
-/** What the story page offers for a user's own story, in place of the next built-in one. */
+/** What the story page offers for a user's own story, which is not part of the course. */
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { ApproximateNotice } from "../../views/story/approximate-notice.tsx";
-import css from "../../views/story/page.module.css";
 import { goTo } from "../handoff/source.ts";
 
 const MESSAGES = defineMessages({
@@ -16,7 +15,7 @@ const MESSAGES = defineMessages({
   zh: {
     present: "演示",
     slides: "每一步一张幻灯片",
-    authored: "以上文字随这次运行一同提供，画面显示的是模拟的实际结果。",
+    authored: "这些文字随这次运行一同提供，画面显示的是模拟的实际结果。",
   },
 });
 
@@ -26,10 +25,10 @@ export function PresentOffer() {
   return (
     <button
       type="button"
-      className={css["offer"]}
+      title={messages.slides}
       onClick={() => void present().catch((error: unknown) => player.reportError(error))}
     >
-      {messages.present} <small>{messages.slides}</small>
+      {messages.present}
     </button>
   );
 }
@@ -41,8 +40,7 @@ export function Byline() {
   ];
   return (
     <>
-      {title || captions.length > 0 ? <p className={css["further"]}>{authored}</p> : null}
-      <ApproximateNotice className={css["further"]} />
+      {title || captions.length > 0 ? authored : null} <ApproximateNotice />
     </>
   );
 }

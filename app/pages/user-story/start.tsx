@@ -30,6 +30,8 @@ export async function startOwn(
   const onProgress = (at: number): void => progress.setState({ loaded: at / SECOND });
   const bundle = run?.ok === true ? await simulateStory(run.value, onProgress, cancel.signal) : run;
   if (bundle?.ok === true) await loadViewsFor(bundle.value.story);
+  // The editor can give any caption the drawing, even if the story has only the picture so far.
+  if (run?.ok === true && queryParam("annotate") !== null) await loadViewsFor({ spec: run.value.spec });
   waiting.unmount();
   if (run?.ok !== true || bundle?.ok !== true) {
     const open = (next: typeof source): void => {

@@ -8,6 +8,7 @@ import { TWO_OWNERS } from "../../../engine/story/scripts/locks/two-owners.ts";
 import { EN } from "../../views/stage/words/en.ts";
 import { cardText } from "../../views/story/stage/card-text.ts";
 import { computeInPage } from "../testing.ts";
+import { backMove, nextMove } from "./moves.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 import { isOver } from "./state.ts";
 
@@ -29,6 +30,14 @@ describe("a story", () => {
     expect(isOver(storyPlayer.state)).toBe(true);
   });
 
+  it("keeps a chosen speed in its next chapter", async () => {
+    const storyPlayer = player();
+    storyPlayer.setRate(2);
+    await storyPlayer.open(4);
+    storyPlayer.pass(1.5);
+    expect(storyPlayer.state.playbackTime).toBe(3);
+  });
+
   it("with reduced motion waits for play, and then starts from the beginning", () => {
     const storyPlayer = player(computeInPage, false);
     storyPlayer.pass(10);
@@ -42,7 +51,7 @@ describe("a story", () => {
     await storyPlayer.show(0);
     const titles = [title(storyPlayer)];
     for (const step of [1, 1, 1, 1, 1, 1, 1, -1, -1, -1, -1, -1, -1, -1]) {
-      await storyPlayer.show(storyPlayer.state.scene + step);
+      await (step > 0 ? nextMove(storyPlayer)?.run : backMove(storyPlayer))?.();
       titles.push(title(storyPlayer));
     }
     expect(titles.slice(0, 8)).toEqual(TWO_OWNERS.script.scenes.map((scene) => scene.title[0]));

@@ -26,6 +26,8 @@ export interface ReplayState {
   /** An index into `chapter.scenes`. */
   readonly scene: number;
   readonly playing: boolean;
+  /** A multiple of the story's own pace. */
+  readonly rate: number;
   /** For how many seconds the poster frame has been shown. Null once the story has started. */
   readonly posterAge: number | null;
   /** The replay that the engine is computing: one with these user actions, or that of another chapter. */
@@ -35,6 +37,8 @@ export interface ReplayState {
   readonly undone: readonly RecordedAction[] | null;
   /** The user has asked for the hint of the unanswered turn. A turn is a scene that asks the user to act. */
   readonly isHinted: boolean;
+  /** The user has gone past the turn, so its answer is the script's. */
+  readonly isTurnSkipped: boolean;
   /** The index of the alternative that is being compared with the run. Moving the playhead ends the comparison. */
   readonly compared: number | undefined;
 }

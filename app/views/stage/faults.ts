@@ -10,6 +10,7 @@ import {
 import type { Lang } from "../../i18n/lang.ts";
 import { leaderOrPrimary, livenessOf } from "../../shared/view/facts.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
+import { FAULT_MESSAGES } from "./fault-messages.ts";
 
 type Links = Readonly<Record<"open" | "cut", readonly LinkEnds[]>>;
 
@@ -102,6 +103,15 @@ export function commandFor(target: FaultTarget | null | undefined, ...names: Fau
 export function clickOn(target: FaultTarget): FaultOffer {
   return offersFor(target, "restart", "resume")[0] ?? offerOf("crash", target);
 }
+
+/** What that click does, in words. */
+export function clickLabel({ id, liveness }: FaultTarget, lang: Lang): string {
+  return FAULT_MESSAGES[lang][liveness === "running" ? "crash" : liveness === "paused" ? "resume" : "restart"](id);
+}
+
+/** The second half of a double click would hit the next leader, or the next repair. A key press has no clicks. */
+export const commandOfClick = (command: Command | null, clicks: number): Command | null =>
+  clicks < 2 ? command : null;
 
 /** The links between one process and others, in both directions. */
 export function linksOf(id: ProcessId, others: readonly ProcessId[]): readonly LinkEnds[] {

@@ -1,12 +1,18 @@
-import type { Story } from "../../../engine/replay.ts";
+import type { Story, StoryScene } from "../../../engine/replay.ts";
 
 export type StagedStory = Pick<Story, "spec" | "hasStack" | "script">;
 
-/** The stages that show several layers at once. Each is a download of its own. */
-export type Layers = "members" | "stack" | "terminals";
+/** The views of a stage. `drawing` shows one layer, and the others several. Each is a download of its own. */
+export type Layers = "drawing" | "members" | "stack" | "terminals";
 
-/** For a story with `hasStack`. The page loads this stage, and the player's build packs it with the story. */
-export function layersOf({ spec, script }: StagedStory): Layers {
+export function layersOf({ spec, script }: StagedStory, show: StoryScene["show"] | undefined): Layers {
   if (script?.staging?.opensMembers) return "members";
+  if (show !== "stack") return "drawing";
   return spec.config.lab ? "stack" : "terminals";
+}
+
+/** The page loads these views, and the player's build packs them with the story. */
+export function allLayersOf(story: StagedStory): Layers[] {
+  const shows = story.script?.scenes.map(({ show }) => show) ?? [undefined];
+  return [...new Set([...shows, ...(story.hasStack ? ["stack" as const] : [])].map((show) => layersOf(story, show)))];
 }

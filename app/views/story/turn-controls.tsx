@@ -2,19 +2,15 @@ import { openTurn, solutionOf } from "../../../engine/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../stage/words/strings.ts";
 
-interface Props {
-  readonly className?: string | undefined;
-}
-
 /** The buttons of an unsolved turn, for the page, embeds and talks. After a wrong answer each of them first undoes it. */
-export function TurnControls({ className }: Props) {
+export function TurnControls() {
   const [strings, player] = [useStoryStrings(), useReplayPlayback()];
   const turn = useReplayState(({ chapter }) => openTurn(chapter)?.turn);
   const canShow = useReplayState(
     ({ replay, at }) => turn !== undefined && (turn.isWrong || solutionOf(turn, replay, at) !== null),
   );
   const button = (label: string, act: () => Promise<void>) => (
-    <button type="button" className={className} onClick={() => void act()}>
+    <button type="button" onClick={() => void act()}>
       {label}
     </button>
   );

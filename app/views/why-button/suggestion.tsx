@@ -16,6 +16,7 @@ const QUESTIONS = {
   "no-leader": { about: "leader" },
   leader: { about: "leader" },
   holder: { about: "holder" },
+  elected: { about: "holder" },
   expiry: { about: "expiry" },
 } as const satisfies Record<Topic["kind"], Question>;
 
@@ -26,7 +27,7 @@ export function useSuggestion(): { readonly question: Question; readonly label: 
   const label = usePlaybackValue((playback) => {
     const topic = playback.topic();
     if (topic === null || !("process" in topic)) return topic && topics[topic.kind];
-    return topic.kind === "holder" ? topics.holder(clientName(topic.process)) : topics.leader(topic.process);
+    return topics[topic.kind](topic.kind === "leader" ? topic.process : clientName(topic.process));
   });
   return kind && { question: QUESTIONS[kind], label };
 }

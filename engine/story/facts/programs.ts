@@ -79,7 +79,9 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   expired: ({ who }, replay, at) => expiredAt(replay, who, at) !== null,
   wrote: ({ who }, { account }, at) =>
     account.writes.findLast((write) => write.at <= at && write.fate !== "refused")?.client === who,
-  refused: ({ who }, replay, at) => isWriteRefused(replay, who, at),
+  refused: ({ who }, replay, at) =>
+    isWriteRefused(replay, who, at) ||
+    (replay.account.reads ?? []).some((read) => read.client === who && read.at <= at && read.value === null),
   before: ({ who, step }, replay, at) => programAt(replay, who, at)?.step === step,
   lease: ({ who, seconds }, replay, at) =>
     Math.abs((programAt(replay, who, at)?.lease?.span ?? 0) - seconds * SECOND) < MS,

@@ -105,7 +105,9 @@ export const LOCKS = {
       text:
         holder === null
           ? undefined
-          : [`The servers list ${nameOf(holder)} as the holder.`, `服务器上记的持有者是 ${nameOf(holder)}。`],
+          : account.subject === "lead"
+            ? [`On the servers, ${nameOf(holder)} is in charge.`, `服务器上记的主是 ${nameOf(holder)}。`]
+            : [`The servers list ${nameOf(holder)} as the holder.`, `服务器上记的持有者是 ${nameOf(holder)}。`],
       claims: [
         { is: "overlap" },
         { is: "believes", who },
@@ -202,12 +204,13 @@ export const LOCKS = {
     highlight: "file",
     related: ["fence-the-read"],
   }),
-  "counter-refused": ({ name, figures: { token, greatest } }) => ({
+  "counter-refused": ({ name, who, figures: { token, greatest } }) => ({
     title: [`The counter refuses ${name}’s request.`, `计数器拒绝了 ${name} 的请求。`],
     text: [
       `It has seen token ${greatest}, and ${name} has ${token}.`,
       `它见过 token ${greatest}，而 ${name} 的是 ${token}。`,
     ],
+    claims: [{ is: "refused", who }],
     rank: "change",
     highlight: "file",
     related: ["fencing-token"],

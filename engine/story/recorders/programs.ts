@@ -119,12 +119,15 @@ export class ProgramsRecorder {
 
   #recordMessage({ id, kind, from, to, sentAt, arrivesAt, lost, figures }: Flight): void {
     if (arrivesAt === null || (kind !== "request" && kind !== "response")) return;
-    const [word = ""] = String(figures["value"] ?? "").split(" ");
+    const summary = String(figures["value"] ?? "");
+    const [word = ""] = summary.split(" ");
     if (FRAMING.test(word)) return;
     (this.#programs.get(from) ?? this.#programs.get(to))?.wire.set(id, {
       at: sentAt - this.#startsAt,
       duration: arrivesAt - sentAt,
       requestName: this.#programs.has(from) ? word : null,
+      server: this.#programs.has(from) ? to : from,
+      summary,
       ...(lost !== null && { lost: true }),
     });
   }

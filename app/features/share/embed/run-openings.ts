@@ -51,7 +51,7 @@ export function openingsOfRun(info: RunInfo, forms: SharedForms, language: Langu
     parameters === null ? [] : [{ id: "sandbox", label: messages.sandbox, title, named: parameters, switches }];
   const sliders = slidersOf(info, title, language);
   // Only a live embed of the whole stack keeps running, so that is offered first.
-  if (info.view.stack === true) return [moment, ...sandbox, played];
+  if (isLive && info.view.stack === true) return [moment, ...sandbox, played];
   if (story === undefined || isOwnStory(info)) return [...sliders, played, moment, ...sandbox];
   if (isLive) return [played, moment, { id: "whole", label: messages.whole, title, named: { story } }, ...sandbox];
   const scene = info.narration.scene + 1;

@@ -4,6 +4,7 @@ import { actionsOf, type BreakChallenge, type Move, movesOf } from "../../../../
 import { isEqual } from "../../../../engine/index.ts";
 import { computeOnWorker } from "../../../playback/engine/loader.ts";
 import { type ChallengePlayback, createChallengePlayback } from "../../../playback/replay/challenge-player.ts";
+import { loadViewsFor } from "../../../views/story/lazy-views.ts";
 import { PlaybackProvider } from "../../playback-provider.tsx";
 import { isClaim } from "../claims.tsx";
 import type { AttemptProps } from "../page.tsx";
@@ -15,7 +16,7 @@ export async function breakAttempt(
   isOfCourse: boolean,
 ): Promise<ComponentType<AttemptProps>> {
   const checked = isOfCourse ? challenge : await withoutFailingSolution(challenge, computeOnWorker);
-  const player = await createChallengePlayback(checked, computeOnWorker);
+  const [player] = await Promise.all([createChallengePlayback(checked, computeOnWorker), loadViewsFor(checked.plot)]);
   return (props) => <Attempt player={player} {...props} />;
 }
 

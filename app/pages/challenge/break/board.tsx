@@ -20,7 +20,7 @@ import { evidenceOf } from "./evidence.ts";
 import { Findings } from "./findings.tsx";
 import { BOARD_MESSAGES } from "./messages.ts";
 import { RuleOn } from "./rule-on.tsx";
-import { Transport } from "./transport.tsx";
+import { TimePanel } from "./time-panel.tsx";
 import { useChallenge, useChallengeValue } from "./use.ts";
 
 interface ProviderProps {
@@ -90,7 +90,7 @@ export function BreakBoard({ onward, Provider = PlainProvider, ...brief }: Board
             <Stage />
           </div>
           <Findings />
-          <Transport />
+          <TimePanel />
         </Provider>
       </div>
     </main>

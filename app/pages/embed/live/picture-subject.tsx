@@ -7,11 +7,13 @@ import { ViewSwitch } from "../../../views/live/sandbox/view-switch.tsx";
 import { heightFor } from "../../../views/live/stack/picture/measures.ts";
 import PictureView from "../../../views/live/stack/picture/view.tsx";
 import { useRuler } from "../../../views/stage/stack/picture/use-ruler.ts";
-import { FullPageLink, PlayButton, StageViewport, useTitle } from "../frame.tsx";
+import { FullPageLink, useTitle } from "../frame.tsx";
 import { canType } from "../options.ts";
 import { useFrame, useShows } from "../state.ts";
 import { fullPagePath } from "./model.ts";
 import css from "./running.module.css";
+import { StageViewport } from "../viewport.tsx";
+import { PlayButton } from "./play-button.tsx";
 
 export default function PictureSubject({ hasTransport }: { readonly hasTransport: boolean }) {
   const player = usePlayer();

@@ -9,8 +9,10 @@ import { Stage } from "../../../views/story/stage/stage.tsx";
 import { RunLanes } from "../../talk/run-lanes.tsx";
 import { Slide } from "../../talk/slide.tsx";
 import css from "../frame.module.css";
-import { Card, FullPageLink, PlayButton, StageViewport } from "../frame.tsx";
+import { Card, FullPageLink } from "../frame.tsx";
 import { useFrame, useShows } from "../state.ts";
+import { StageViewport } from "../viewport.tsx";
+import { Controls } from "./controls.tsx";
 
 export function ControlView({ player }: { readonly player: ControlPlayback }) {
   const { ControlSlider, Experiment } = use(loadSliderViews());
@@ -38,11 +40,11 @@ export function ControlView({ player }: { readonly player: ControlPlayback }) {
 }
 
 function Bar({ player: { control } }: { readonly player: ControlPlayback }) {
-  const { lang } = useStoryStrings();
+  const { lang, play } = useStoryStrings();
   const shown = control.values[useReplayState(({ chapter }) => chapter.first)];
   return (
     <div className={css["bar"]}>
-      <PlayButton playing={useReplayState((state) => state.playing)} />
+      <Controls invitation={play} />
       <FullPageLink path={`?control=${control.name}&value=${shown?.value}&lang=${lang}`} />
     </div>
   );

@@ -6,7 +6,7 @@ import { leaderKind, suggestsCrash } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { leaderCrash } from "../../stage/faults.ts";
-import { ACTION_MESSAGES } from "./action-messages.ts";
+import { FAULT_MESSAGES } from "../../stage/fault-messages.ts";
 import css from "./stage.module.css";
 import { TOOL_MESSAGES } from "./tool-messages.ts";
 
@@ -14,7 +14,7 @@ const PartitionDialog = lazyPanel(() => import("./partition-dialog.tsx"));
 
 export default function StageTools() {
   const messages = useMessages(TOOL_MESSAGES);
-  const actionMessages = useMessages(ACTION_MESSAGES);
+  const faultMessages = useMessages(FAULT_MESSAGES);
   const player = usePlayer();
   const kind = useView(leaderKind);
   const crash = useView(useShallow(leaderCrash));
@@ -30,7 +30,7 @@ export default function StageTools() {
           aria-keyshortcuts="L"
           onClick={() => void (crash && player.dispatch(crash))}
         >
-          {actionMessages.crash[kind]}
+          {faultMessages.crashOf[kind]}
         </Button>
       )}
       <Button onClick={() => setSplitting(true)}>{messages.partition}</Button>

@@ -14,6 +14,7 @@ import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { leaseLevel } from "../../../shared/draw/lease-level.ts";
 import type { LockRow } from "../../../shared/view/lock-facts.ts";
 import { leaderId } from "../../../shared/view/facts.ts";
+import { watcherNames } from "../../../shared/view/watchers.ts";
 import { writeText } from "../../../shared/ui/write-text.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
@@ -62,6 +63,7 @@ export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
             {...{ row, system }}
             place={row.place}
             lock={lab.lock}
+            isListing={isListing}
             isOnCard={carded.includes(row)}
             rank={isListing ? messages.listed : row.holds ? ranks.holder : ranks.place(i + 1)}
             watchesPrevious={row.place.watches === shown[i - 1]?.place?.identity}
@@ -81,6 +83,8 @@ interface EntryProps {
   readonly rank: string;
   readonly watchesPrevious: boolean;
   readonly isOnCard: boolean;
+  /** Its value and its watchers matter, and not its place in a queue. */
+  readonly isListing: boolean;
 }
 
 /** In these systems each client has a key of its own. In the others, one object names its owner. */
@@ -126,7 +130,16 @@ function LostEntry({ lab, row: { client }, system }: Pick<Props, "lab" | "system
   );
 }
 
-const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevious, isOnCard }: EntryProps) {
+const Entry = memo(function Entry({
+  row,
+  place,
+  system,
+  lock,
+  rank,
+  watchesPrevious,
+  isOnCard,
+  isListing,
+}: EntryProps) {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const terms = messages.systems[system];
@@ -155,6 +168,7 @@ const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevi
           <samp title={hasOwnKey ? undefined : identity}>{hasOwnKey ? place.order : identity}</samp>
         </p>
       )}
+      {isListing && <Contents name={place.identity} />}
       <Lease label={terms.lease} place={place} />
       <p className={css["note"]}>
         {place.remark !== undefined
@@ -166,6 +180,22 @@ const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevi
     </li>
   );
 });
+
+function Contents({ name }: { readonly name: string }) {
+  const messages = useMessages(LOCK_MESSAGES);
+  const value = useView(({ etcd }) => etcd?.keys.get(name)?.changes.at(-1)?.value);
+  const watchers = useView((view) => watcherNames(view, name).join(", "));
+  return (
+    <>
+      <p>
+        {messages.value} <samp>{value}</samp>
+      </p>
+      <p>
+        {messages.watchedBy} <samp>{watchers || "–"}</samp>
+      </p>
+    </>
+  );
+}
 
 interface LeaseProps {
   readonly label: string;

@@ -8,7 +8,6 @@ import { ScriptedRun } from "../../stage/stack/testing.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import type { LogRow } from "../../stage/log/model.ts";
 import {
-  commandOfClick,
   followedAfter,
   isPartitionWaiting,
   memberOptions,
@@ -19,6 +18,7 @@ import {
 } from "./choices.ts";
 import { protectedResource, resourceContent } from "../../stage/stack/picture/resource.ts";
 import { entryAt, isAtLastStage, replicationOf } from "./log-facts.ts";
+import { commandOfClick } from "../../stage/faults.ts";
 
 const B = "c2" as ProcessId;
 const N1 = "n1" as ProcessId;

@@ -12,6 +12,7 @@ import { commandFor, targetIn } from "../../stage/faults.ts";
 import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
 import { defaultMember, latestLeader } from "../../stage/stack/member-store.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
+import { FAULT_MESSAGES } from "../../stage/fault-messages.ts";
 
 /** Null while there is nobody to apply it to. */
 export type Offer = Command | null;
@@ -38,13 +39,10 @@ export function repairsOf(view: Mirror): Command[] {
 }
 
 export function repairLabel(repair: Command, { memberIds }: Mirror, lang: Lang): string {
-  const messages = CONTROL_MESSAGES[lang];
+  const messages = FAULT_MESSAGES[lang];
   if (repair.type !== "restart" && repair.type !== "resume") return messages.heal;
   return messages[repair.type](memberIds.includes(repair.process) ? repair.process : clientName(repair.process));
 }
-
-/** The second half of a double click would hit the next leader, or the next repair. A key press has no clicks. */
-export const commandOfClick = (offer: Offer, clicks: number): Offer => (clicks < 2 ? offer : null);
 
 /** Whether the partition dialog, or a partition that the user has chosen, waits for the engine to start. */
 export const isPartitionWaiting = ({ waiting }: RunState, isOpen: boolean): boolean =>

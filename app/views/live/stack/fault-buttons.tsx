@@ -6,18 +6,10 @@ import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
 import { isWaiting } from "../../../playback/store/selectors.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
-import { leaderCrash } from "../../stage/faults.ts";
+import { commandOfClick, leaderCrash } from "../../stage/faults.ts";
 import { hasLock } from "../../stage/lock/card-model.ts";
-import { ACTION_MESSAGES } from "../cluster/action-messages.ts";
-import {
-  type BarFault,
-  commandOfClick,
-  isPartitionWaiting,
-  type Offer,
-  pauseOffer,
-  repairLabel,
-  repairsOf,
-} from "./choices.ts";
+import { FAULT_MESSAGES } from "../../stage/fault-messages.ts";
+import { type BarFault, isPartitionWaiting, type Offer, pauseOffer, repairLabel, repairsOf } from "./choices.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
 import { CloseMore } from "./more.tsx";
 
@@ -55,17 +47,17 @@ function CommandButton({ command, ...props }: Props) {
 }
 
 export function CrashButton({ isPrimary }: { readonly isPrimary: boolean }) {
-  const { crash } = useMessages(ACTION_MESSAGES);
+  const { crashOf } = useMessages(FAULT_MESSAGES);
   const command = useView(useShallow(leaderCrash));
   return (
     <CommandButton command={command} title={useQuestion("crash")} {...(isPrimary && { look: "solid" })}>
-      {crash.leader}
+      {crashOf.leader}
     </CommandButton>
   );
 }
 
 export function PauseButton() {
-  const { pauseHolder } = useMessages(CONTROL_MESSAGES);
+  const { pauseHolder } = useMessages(FAULT_MESSAGES);
   const command = useView(useShallow(pauseOffer));
   return (
     <CommandButton command={command} title={useQuestion("pause")}>

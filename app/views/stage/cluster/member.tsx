@@ -32,12 +32,7 @@ export function MemberButton({ member, timer = 0, timerRef, small, ...button }: 
         <circle ref={timerRef} className={css["timer"]} r="47" pathLength="1" strokeDasharray={`${timer} 1`} />
         <circle className={css["body"]} r={hasCrown(look) ? 48 : 40} />
       </svg>
-      {hasCrown(look) && (
-        <svg className={css["crown"]} viewBox="-17 -17 34 34" data-glyph="crown" aria-hidden>
-          <circle r="16" />
-          <path d={CROWN} />
-        </svg>
-      )}
+      {hasCrown(look) && <Crown />}
       <b>{id}</b> <span>{role}</span>{" "}
       {term && (
         <small data-term={termNumber} style={{ "--term-hue": termHue(termNumber) }}>
@@ -46,5 +41,15 @@ export function MemberButton({ member, timer = 0, timerRef, small, ...button }: 
       )}
       {note && <em>{note}</em>}
     </button>
+  );
+}
+
+/** It sits on the top left corner of its positioned parent. */
+export function Crown() {
+  return (
+    <svg className={css["crown"]} viewBox="-17 -17 34 34" data-glyph="crown" aria-hidden>
+      <circle r="16" />
+      <path d={CROWN} />
+    </svg>
   );
 }

@@ -105,5 +105,5 @@ export function statusText({ lang }: Language, { client, place, holds, watches }
   return state === "waiting" && watches ? messages.cardWaitsFor(clientName(watches)) : messages.states[state];
 }
 
-const isObserver = (program: string): boolean =>
+export const isObserver = (program: string): boolean =>
   DECLARED.some(({ id, observedVariable }) => id === program && observedVariable !== undefined);

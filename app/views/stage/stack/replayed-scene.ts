@@ -1,17 +1,23 @@
 /** The whole stack at one moment of a replay. A story's stage and an exported image both draw the result. */
-import { BEAT, clientName, present, terminalsOf } from "../../../../engine/index.ts";
+import { BEAT, clientName, type Micros, present, terminalsOf } from "../../../../engine/index.ts";
 import {
   BEAT_OVER,
   clockAt,
   type Replay,
   segmentAt,
   type ShownScene,
+  type Staging,
   type TimeScale,
 } from "../../../../engine/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { viewAt } from "../../../shared/view/replayed.ts";
+import { type Chain, currentStep, lastMove } from "./chain.ts";
 import { isFleeting } from "./chains.ts";
 import { shownHops } from "./hops.ts";
+import { additionsOf, lessonFooters } from "./lesson/additions.ts";
+import { callHops } from "./lesson/calls.ts";
+import type { Lesson } from "./lesson/lesson.ts";
+import { revisionTable } from "./lesson/revision-table.ts";
 import type { Box } from "./picture/geometry.ts";
 import { type Incident, incidentOf, isFresh } from "./picture/incident.ts";
 import { layoutOf, type Room } from "./picture/layout.ts";
@@ -22,7 +28,13 @@ import { countsOf } from "./picture/scene-content.ts";
 import type { Ruler } from "./picture/text-fit.ts";
 import type { ShownHead } from "./shown-head.ts";
 import { stackModel } from "./stack-model.ts";
-import { byLastCommand, terminalLayout, type TerminalScene, terminalSceneOf } from "./terminals/scene.ts";
+import {
+  byLastCommand,
+  terminalCounts,
+  terminalLayout,
+  type TerminalScene,
+  terminalSceneOf,
+} from "./terminals/scene.ts";
 
 export interface ReplayMoment {
   readonly replay: Replay;
@@ -30,7 +42,8 @@ export interface ReplayMoment {
   readonly playbackTime: number;
   readonly at: number;
   readonly playing: boolean;
-  readonly scene: Pick<ShownScene, "hides" | "showsEveryWrite"> | undefined;
+  readonly scene: ShownScene | undefined;
+  readonly staging?: Staging | undefined;
   /** For a still of a live page, which has already chosen the cause. */
   readonly head?: ShownHead | undefined;
 }
@@ -49,33 +62,49 @@ export function isInBeat({ timeScale, playbackTime, at, playing }: Omit<ReplayMo
 }
 
 export function replayedScene(moment: ReplayMoment, room: Room, language: Language, ruler: Ruler): ReplayedScene {
-  const { replay, timeScale, playbackTime, at, playing, head } = moment;
-  const { hides = [], showsEveryWrite = head?.showsEveryWrite } = moment.scene ?? {};
+  const { replay, timeScale, playbackTime, at, playing, head, staging = {} } = moment;
+  const { hides = [], showsEveryWrite = head?.showsEveryWrite, dimsRaft = false, storeOf } = moment.scene ?? {};
   const view = viewAt(replay, at, isInBeat(moment));
   const { lab, etcd } = view;
-  const model = present(stackModel(view, language, { showsEveryWrite }), "a run on etcd");
+  const model = present(stackModel(view, language, { showsEveryWrite, member: storeOf }), "a run on etcd");
   const resource = protectedResource(view);
   const latest = resource && incidentOf(resource, language.lang);
   const incident = isFresh(latest, view) ? latest : null;
   const travels = !playing || segmentAt(timeScale, playbackTime).speedChange === "slow";
   const isShown = model.chain !== null && incident === null && (travels || !isFleeting(model.chain, view.at));
-  const chain = isShown && head?.hasChain !== false ? model.chain : null;
+  const lesson: Lesson = { replay, staging, at, since: (replay.views?.origin ?? 0) + (moment.scene?.from ?? 0) };
+  // A user's caption is about one moment, so it keeps the trail that has led there.
+  const isStale = moment.scene !== undefined && !moment.scene.moment && hasEndedBefore(model.chain, lesson.since);
+  const chain = isShown && !isStale && !dimsRaft && head?.hasChain !== false ? model.chain : null;
   const clock = view.at + (playing || view.isInBeat ? clockAt(timeScale, playbackTime) % 1 : 0);
-  const hops = incident === null ? shownHops(view, chain?.id, travels) : [];
-  const cause = { chain, hops, clock, hasIncident: incident !== null };
+  const hops = incident
+    ? []
+    : dimsRaft
+      ? callHops(lesson, travels, language.lang)
+      : shownHops(view, chain?.id, travels);
+  const cause = { chain, hops, clock, hasIncident: incident !== null, isRaftFaded: dimsRaft };
+  const footers = lessonFooters(lesson, room.width);
   if (lab === null) {
     const store = present(etcd ?? undefined, "a store");
     const [last] = byLastCommand(store);
-    const layout = terminalLayout(
-      room,
-      view,
-      terminalsOf(store).find(({ id }) => id === last),
-    );
-    return { scene: terminalSceneOf({ view, model, layout, language, ruler }, store, cause), incident };
+    const hasTable = staging.detail === "revision-table";
+    const layout = hasTable
+      ? layoutOf(room, { ...terminalCounts(view.memberIds.length), ...footers })
+      : terminalLayout(
+          room,
+          view,
+          terminalsOf(store).find(({ id }) => id === last),
+        );
+    const scene = terminalSceneOf({ view, model, layout, language, ruler }, store, cause);
+    return { scene: hasTable ? { ...scene, table: revisionTable(lesson, scene) } : scene, incident };
   }
-  const layout = layoutOf(room, countsOf(view, lab, chain));
-  return { scene: sceneOf({ view, model, layout, language, ruler }, lab, cause, hides), incident };
+  const layout = layoutOf(room, { ...countsOf(view, lab, chain), ...footers });
+  const options = { ...cause, additions: additionsOf(lesson) };
+  return { scene: sceneOf({ view, model, layout, language, ruler }, lab, options, hides), incident };
 }
+
+const hasEndedBefore = (chain: Chain | null, time: Micros): boolean =>
+  chain !== null && currentStep(chain) === undefined && lastMove(chain.legs) < time;
 
 /** The box of the part that a caption points at. The names are those of `highlightsOf`. */
 export function highlightBox({ layout, view, places }: Scene, name: string | undefined): Box | null {

@@ -187,7 +187,7 @@ function changeText({ legs, entry }: Chain, view: Mirror, owner: string | null, 
   if (count > 1) return messages.keysChange(count);
   if (isDone ? entry.action !== "put" : isDeletion(legs)) return messages.deleted(isInQueue ? owner : null);
   const isNew = (view.etcd?.keys.get(keys[0] ?? "")?.changes.at(-1)?.version ?? 0) <= (isDone ? 1 : 0);
-  return isInQueue && isNew && owner !== null ? messages.joins(owner) : messages.written;
+  return isInQueue && view.lab?.goal === "lock" && isNew && owner !== null ? messages.joins(owner) : messages.written;
 }
 
 function wakingText(isStuck: boolean, { legs }: Chain, view: Mirror, { lang, list }: Language): string {
@@ -197,7 +197,7 @@ function wakingText(isStuck: boolean, { legs }: Chain, view: Mirror, { lang, lis
   const ids = [...new Set((reached.length > 0 ? reached : waking).map(({ to }) => to))];
   const names = ids.length > NAMED_MAX ? messages.clients(ids.length) : list(ids.map(namingOf(view, lang).nameOf));
   if (isStuck) return messages.wakesStuck(ids.length === 1 ? names : null);
-  const isWatch = view.lab === null && ofKind(legs, "unblock").length === 0;
+  const isWatch = (view.lab === null || view.lab.goal === "listing") && ofKind(legs, "unblock").length === 0;
   if (ids.length === 0) return isWatch ? messages.nextFires : messages.nextWakes;
   return (isWatch ? messages.fires : messages.wakes)(names, ids.length);
 }

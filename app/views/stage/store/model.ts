@@ -55,8 +55,8 @@ export interface KeyGroup {
 
 export interface WatchRow {
   readonly id: string;
-  /** A key, a prefix that ends in "*", or a range. Null if it is unknown. */
-  readonly target: string | null;
+  /** A key, a prefix that ends in "*", or a range. */
+  readonly target: string;
   readonly isCancelled: boolean;
   /** Null until the watch has started. */
   readonly firstRevision: number | null;

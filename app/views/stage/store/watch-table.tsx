@@ -16,7 +16,7 @@ export function WatchTable({ model: { axis, watches }, onCard }: Props) {
   const messages = useMessages(GRID_MESSAGES);
   return (
     <table>
-      {watches.some(({ target }) => target !== null) ? <caption>{messages.watches}</caption> : null}
+      {watches.length > 0 ? <caption>{messages.watches}</caption> : null}
       <Columns headings={[messages.keys, messages.events, messages.watcher]} />
       <tbody>
         {watches.map((watch) => (
@@ -42,7 +42,6 @@ export function WatchTable({ model: { axis, watches }, onCard }: Props) {
 
 function Target({ target }: Pick<WatchRow, "target">) {
   const messages = useMessages(GRID_MESSAGES);
-  if (target === null) return <b className={css["name"]}>{messages.watch}</b>;
   const isPrefix = target.endsWith("*");
   return (
     <span className={css["name"]} title={target}>

@@ -24,10 +24,7 @@ export const LAB_EN = {
   woken: (count: number) => `wake-ups: ${count}`,
   line: "The queue",
   keeps: (who: string | null): string => (who === null ? "has no lock" : `has ${who}’s lock`),
-  crashPrimary: "Crash the primary",
   crashServer: "Crash a server",
-  freeze: (who: string) => `Pause ${who}`,
-  cutOff: (who: string) => `Isolate ${who}`,
   which: "Choosing a lock",
   /** Overrides of the lock strings, for each kind of goal. */
   prizes: {

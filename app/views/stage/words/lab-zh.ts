@@ -25,10 +25,7 @@ export const LAB_ZH: typeof LAB_EN = {
   woken: (count) => `被唤醒 ${count} 次`,
   line: "队列",
   keeps: (who) => (who === null ? "没有锁" : `存有 ${who} 的锁`),
-  crashPrimary: "让主节点宕机",
   crashServer: "让一台服务器宕机",
-  freeze: (who) => `让 ${who} 停顿`,
-  cutOff: (who) => `隔离 ${who}`,
   which: "如何选择锁",
   prizes: {
     lock: { says: {} },

@@ -48,16 +48,6 @@ export function StoryCode(props: Props) {
   return position && <Listing {...props} {...position} />;
 }
 
-/** For a page: the code shares the stage's grid area. */
-export function BelowStage({ children }: { readonly children: ReactNode }) {
-  return (
-    <div className={css["below"]}>
-      {children}
-      <StoryCode rows={4} />
-    </div>
-  );
-}
-
 /** For a slide, which has no height to spare: the code shares the lanes' grid area. */
 export function BesideLanes({ label, children }: Pick<Props, "label"> & { readonly children: ReactNode }) {
   return (

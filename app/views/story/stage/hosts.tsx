@@ -4,7 +4,8 @@ import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
-import { clickOn } from "../../stage/faults.ts";
+import { Crown } from "../../stage/cluster/member.tsx";
+import { clickLabel, clickOn } from "../../stage/faults.ts";
 import css from "./hosts.module.css";
 import sessionCss from "./sessions.module.css";
 import { useHighlight } from "./use-highlight.ts";
@@ -35,9 +36,10 @@ export function Hosts() {
             data-highlighted={highlighted(id)}
             data-link={from && (isCut ? "cut" : "whole")}
             aria-label={`${id}: ${description.filter(Boolean).join(", ")}`}
-            title={runs ? strings.crash(id) : strings.bringBack(id)}
+            title={clickLabel(host, strings.lang)}
             onClick={() => void player.dispatch(clickOn(host).command)}
           >
+            {runs && role === "primary" && <Crown />}
             <b>{id}</b>
             <i
               data-owner={owner}

@@ -1,6 +1,7 @@
 import { isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
-import { type Replay, servedBy, type ProgramReplay, type Staging, valueAt } from "../../../../engine/replay.ts";
+import { type Replay, servedBy, type ProgramReplay, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { programSteps } from "../../stage/lock/program-steps.ts";
 import { useStoryStrings, type StoryStrings } from "../../stage/words/strings.ts";
 import { stringsFor } from "../../stage/words/prizes.ts";
 import css from "./programs.module.css";
@@ -11,6 +12,7 @@ interface Line {
 }
 
 const ROWS = 3;
+const MARKS = { done: "✓", now: "→", "to-come": "·" } as const;
 
 /** A client's program as a short checklist, which marks the current step and where the client was paused. */
 export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
@@ -22,7 +24,7 @@ export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
       ? [{ mark: "→", text: strings.lab.looksOn }]
       : own === undefined
         ? defaultLines(strings, program, replay, at)
-        : scriptedLines(strings, own, program, at);
+        : programSteps(own, program, at).map(({ state, text }) => ({ mark: MARKS[state], text: strings.of(text) }));
   const frozen = spansAt(replay.account, at, "paused").find(({ process }) => process === program.id);
   // The current microsecond counts, so that the last frame of a pause shows its whole length.
   const shown =
@@ -56,22 +58,4 @@ function defaultLines(strings: StoryStrings, { id, samples }: ProgramReplay, rep
     { mark: got ? "✓" : here, text: strings.getLock },
     { mark: write === undefined ? (got ? here : "·") : write.fate === "refused" ? "✕" : "✓", text: strings.writeFile },
   ];
-}
-
-/** A step that no line lists counts as part of the previous line. */
-function scriptedLines(
-  strings: StoryStrings,
-  lines: NonNullable<Staging["lines"]>,
-  { samples }: ProgramReplay,
-  at: Micros,
-): Line[] {
-  const { state, step } = valueAt(samples, at);
-  const passed = samples
-    .filter(([from]) => from <= at)
-    .map(([, sample]) => lines.findIndex(({ steps }) => steps.includes(sample.step ?? "")));
-  const here = state === "done" ? lines.length : (passed.findLast((line) => line >= 0) ?? -1);
-  return lines.map((line, i) => ({
-    mark: i < here ? "✓" : i === here && step !== null ? "→" : "·",
-    text: strings.of(line.text),
-  }));
 }

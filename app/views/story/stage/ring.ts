@@ -13,7 +13,7 @@ export interface Ring {
 /** Half the minimum touch target. */
 const RADIUS_MIN = 22;
 /** The ring's maximum aspect ratio, unless the box is so flat that it needs the full width. */
-const ASPECT_MAX = 1.7;
+const ASPECT_MAX = { large: 3, small: 1.7 };
 const FLAT = 110;
 
 /** The share of a large ring's smaller side that a server's radius takes. */
@@ -21,16 +21,20 @@ const shareOf = (count: number): number => (count > 5 ? 0.11 - (count - 6) * 0.0
 
 export function ringOf(ids: readonly string[], { width, height }: Size, large: boolean): Ring {
   const count = ids.length;
-  const isRow = height < 4 * RADIUS_MIN;
+  // A slide has large text, so the few servers in a strip take all of its height.
+  const isStrip = large && count <= 3 && width > 4 * height && height < 6 * RADIUS_MIN;
+  const isRow = isStrip || height < 4 * RADIUS_MIN;
   const share = large ? shareOf(count) : count > 3 ? 0 : 0.21;
-  const radius = Math.max(RADIUS_MIN, Math.min(width, height) * share);
+  // A ring that has the whole stage leaves its servers more room between them.
+  const side = large && count > 3 && width > 2 * height ? 1.15 * height : Math.min(width, height);
+  const radius = Math.max(RADIUS_MIN, isStrip ? height / 2 : side * share);
   const tall = height - 2 * radius;
   const spread = (points: readonly Point[], wide: number): Point[] =>
     points.map(({ x, y }) => ({ x: width / 2 + x * wide, y: height / 2 + (isRow ? 0 : y) * tall }));
   const full = width - 2 * radius;
   const ring = spread(
     isRow && !(large && count === 3) ? inRows(count, count) : ringPoints(count),
-    isRow || (large && tall < FLAT) ? full : Math.min(full, tall * ASPECT_MAX),
+    isRow || (large && tall < FLAT) ? full : Math.min(full, tall * ASPECT_MAX[large ? "large" : "small"]),
   );
   const isTight =
     count > (large ? 5 : 3) &&

@@ -5,7 +5,7 @@ import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
 import { useStoryStrings } from "../../stage/words/strings.ts";
-import { clickOn } from "../../stage/faults.ts";
+import { clickLabel, clickOn } from "../../stage/faults.ts";
 import { ringOrder } from "./cluster/partition.ts";
 import { Sides } from "./cluster/sides.tsx";
 import { Message } from "./message.tsx";
@@ -114,7 +114,7 @@ export function Server({
       small={small}
       data-highlighted={highlighted(id)}
       data-low={ring && y > ring.middle ? "" : undefined}
-      title={server.liveness === "running" ? strings.crash(id) : strings.bringBack(id)}
+      title={clickLabel(server, strings.lang)}
       aria-busy={
         pending === "chapter" ? undefined : pending?.some((action) => action.at > at && targetOf(action.command) === id)
       }

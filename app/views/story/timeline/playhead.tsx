@@ -1,14 +1,26 @@
 /** The playhead and its invisible slider. Both lie over the lanes, on the story page and in embeds and talks. */
-import { lengthOf } from "../../../../engine/replay.ts";
+import { lengthOf, type TimeScale } from "../../../../engine/replay.ts";
+import type { ReplayState } from "../../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { formatInstant, useStoryStrings } from "../../stage/words/strings.ts";
+import { rescaled } from "./even-scale.ts";
 import css from "./playhead.module.css";
 
-export function Slider({ steps }: { readonly steps: number }) {
+interface Props {
+  /** The time scale that the timeline is drawn in. Default: that of playback. */
+  readonly scale?: TimeScale;
+}
+
+function partPassed({ playbackTime, timeScale }: ReplayState, scale: TimeScale = timeScale): number {
+  return rescaled(playbackTime, timeScale, scale) / lengthOf(scale);
+}
+
+export function Slider({ steps, scale }: Props & { readonly steps: number }) {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
-  const length = useReplayState(({ timeScale }) => lengthOf(timeScale));
-  const step = useReplayState(({ playbackTime }) => Math.round((steps * playbackTime) / length));
+  const timeScale = useReplayState((state) => state.timeScale);
+  const drawn = scale ?? timeScale;
+  const step = useReplayState((state) => Math.round(steps * partPassed(state, scale)));
   return (
     <input
       type="range"
@@ -19,16 +31,16 @@ export function Slider({ steps }: { readonly steps: number }) {
       aria-valuetext={formatInstant(strings, player.state.at, 3)}
       onChange={({ target }) => {
         player.pause();
-        player.scrub((target.valueAsNumber / steps) * length);
+        player.scrub(rescaled((target.valueAsNumber / steps) * lengthOf(drawn), drawn, timeScale));
       }}
     />
   );
 }
 
 /** Dims the timeline after the playhead, or hides it while the story waits for the reader. */
-export function Playhead({ waits = false }: { readonly waits?: boolean }) {
+export function Playhead({ waits = false, scale }: Props & { readonly waits?: boolean }) {
   const strings = useStoryStrings();
-  const passed = useReplayState(({ playbackTime, timeScale }) => playbackTime / lengthOf(timeScale));
+  const passed = useReplayState((state) => partPassed(state, scale));
   return (
     <div className={css["window"]} aria-hidden>
       <div className={css["ahead"]} data-waits={waits ? "" : undefined} style={{ translate: `${100 * passed}%` }}>

@@ -1,101 +1,29 @@
-/** A story's timeline: the play button, the simulated time, and the chapter's lanes with the playhead. */
+/** A story's full timeline: the chapter's lanes, its changes of speed and the playhead. */
 import { type Micros, MS, SECOND } from "../../../../engine/index.ts";
-import { lengthOf, segmentAt, type TimeScale, type TimeSpan } from "../../../../engine/replay.ts";
+import { type TimeScale, type TimeSpan } from "../../../../engine/replay.ts";
 import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
-import { Icon } from "../../../shared/ui/icon.tsx";
-import WhySuggestion from "../../why-button/suggestion.tsx";
 import { formatInstant, formatSpan, useStoryStrings } from "../../stage/words/strings.ts";
-import { SceneNumber } from "../../stage/timeline/scene-number.tsx";
 import { Lanes } from "./lanes.tsx";
 import { Playhead, Slider } from "./playhead.tsx";
+import { SceneMarks } from "./scene-marks.tsx";
 import css from "./timeline.module.css";
 
 export function Timeline() {
   const strings = useStoryStrings();
-  return (
-    <section className={css["time"]} aria-label={strings.time}>
-      <Transport />
-      <div className={css["chart"]}>
-        <Slider steps={400} />
-        <SpeedSegments />
-        <Lanes />
-        <Playhead waits={useReplayState(isAsking)} />
-        <SceneMarks />
-      </div>
-    </section>
-  );
-}
-
-function Transport() {
-  const strings = useStoryStrings();
-  const player = useReplayPlayback();
-  const playing = useReplayState((state) => state.playing);
-  const opens = useReplayState((state) => state.playing && state.posterAge !== null);
-  const hasNormalSpeed = useReplayState((state) => state.atBaseSpeed.length > 0);
-  const { from, to, lasts, speedChange } = useReplayState(({ timeScale, playbackTime }) =>
-    segmentAt(timeScale, playbackTime),
-  );
-  // Show only the digits that change slowly enough to read.
-  const shown = useReplayState(({ at }) => formatInstant(strings, at, to - from < (lasts * SECOND) / 5 ? 3 : 1));
-  return (
-    <div className={css["transport"]}>
-      <button
-        type="button"
-        className={css["play"]}
-        aria-label={playing ? strings.pause : strings.play}
-        aria-keyshortcuts="Space"
-        onClick={() => player.toggle()}
-      >
-        <Icon name={playing ? "pause" : "play"} />
-      </button>
-      <b role="timer">{shown}</b>
-      {opens ? (
-        <span>{strings.howCome}</span>
-      ) : (
-        <span data-speed={speedChange}>{speedChange === null ? null : strings.speedChanges[speedChange]}</span>
-      )}
-      {hasNormalSpeed ? (
-        <button type="button" className={css["again"]} onClick={() => player.setBaseSpeed([])}>
-          {strings.bendAgain}
-        </button>
-      ) : null}
-      <WhySuggestion />
-    </div>
-  );
-}
-
-function SceneMarks() {
-  const strings = useStoryStrings();
-  const player = useReplayPlayback();
-  const { first, scenes } = useReplayState(({ chapter }) => chapter);
   const timeScale = useReplayState((state) => state.timeScale);
-  const now = useReplayState(({ scene }) => scene);
+  const { scenes } = useReplayState(({ chapter }) => chapter);
+  const timesWith = (digits: number): string[] => scenes.map(({ from }) => formatInstant(strings, from, digits));
+  // Scenes may be milliseconds apart, and their times must still differ.
+  const digits = [1, 2].find((few) => new Set(timesWith(few)).size === scenes.length) ?? 3;
   return (
-    <div className={css["marks"]}>
-      {scenes.map(({ index, from, title }, i) => (
-        <div
-          key={`${index} ${from}`}
-          style={{ width: `${(100 * lengthOf(timeScale.filter(({ scene }) => scene === i))) / lengthOf(timeScale)}%` }}
-        >
-          <button
-            type="button"
-            tabIndex={-1}
-            aria-label={strings.scene(first + i + 1, strings.of(title))}
-            onClick={() => void player.show(i)}
-          >
-            <SceneNumber n={first + i + 1} present={i === now} />
-          </button>
-          <small>
-            {formatInstant(
-              strings,
-              from,
-              player.story.script.speed < 0.025 ? 3 : player.story.script.speed < 1 ? 2 : 1,
-            )}
-          </small>
-        </div>
-      ))}
+    <div className={css["chart"]}>
+      <Slider steps={400} />
+      <SpeedSegments />
+      <Lanes />
+      <Playhead waits={useReplayState(isAsking)} />
+      <SceneMarks scale={timeScale} times={timesWith(digits)} />
     </div>
   );
 }

@@ -18,6 +18,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
     etcdctl(4_000, `lease keep-alive --once ${LEASE}`),
   ]),
   endsAt: 28,
+  hasStack: true,
   id: "lease-and-leader",
   script: {
     category: "etcd",
@@ -26,6 +27,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
     topic: ["Leases and leader changes", "租约与领导者切换"],
     poster: 6,
     speed: 0.5,
+    staging: { detail: "revision-table" },
     scenes: [
       {
         when: { is: "typed", text: "grant" },
@@ -35,7 +37,8 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "租约是 etcd 维护的一个倒计时。这个键绑定了一个 10 秒的租约。租约到期，键就跟着消失。",
         ],
         claims: [{ is: "lease-set", by: "grant", seconds: 10 }, KEY_EXISTS],
-        show: "servers",
+        show: "stack",
+        still: 0.6,
       },
       {
         when: { is: "typed", text: "keep-alive" },
@@ -45,7 +48,8 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "只有领导者在自己的内存里计时。续约不写日志，所以跟随者都不知道还剩多少时间。",
         ],
         claims: [{ is: "lease-set", by: "keep-alive", seconds: 10 }, always(KEY_EXISTS)],
-        show: "servers",
+        show: "stack",
+        still: { is: "printed", lines: [`lease ${LEASE} keepalived with TTL(10)`] },
       },
       {
         when: 7,
@@ -55,7 +59,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "不会再有人续约了。这个键会提前消失、准时消失，还是推迟消失？",
         ],
         claims: [always(HAS_LEADER), always(KEY_EXISTS)],
-        show: "servers",
+        show: "stack",
         turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
         until: 10,
       },
@@ -67,7 +71,8 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "让租约过期也是一次写入，同样需要领导者和多数派。另外两台开始选举。",
         ],
         claims: [{ is: "asks" }, always(LEADERLESS), always(LEADER_STOPPED), always(QUORUM), always(KEY_EXISTS)],
-        show: "servers",
+        show: "stack",
+        still: { is: "asks" },
       },
       {
         when: { is: "lease-set", by: "leader-change", seconds: 11 },
@@ -77,17 +82,18 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "它不知道还剩多少，于是给足 10 秒，再加一个选举超时，一共 11 秒。",
         ],
         claims: [always(HAS_LEADER), always(KEY_EXISTS)],
-        show: "servers",
+        show: "stack",
+        still: HAS_LEADER,
       },
       {
         when: { is: "key", key: "worker", value: null },
         title: ["The key expires late.", "这个键推迟消失了。"],
         text: [
-          "A leader change extends a lease. So a crashed client’s key, or its lock, can stay well past its TTL.",
-          "领导者切换会让租约变长。所以客户端死掉之后，它的键或它的锁可能会多留好一阵。",
+          "It was due at 14 s, but a leader change extends a lease. So a crashed client’s key, or its lock, can stay well past its TTL.",
+          "它本该在第 14 秒到期，但领导者切换会让租约变长。所以客户端死掉之后，它的键或它的锁可能会多留好一阵。",
         ],
         claims: [{ is: "key", key: "worker", value: null, revision: 3 }],
-        show: "servers",
+        show: "stack",
       },
     ],
   },

@@ -20,6 +20,7 @@ export const WATCH: ScriptedStory = {
     heal(1_500),
   ]),
   endsAt: 1.9,
+  hasStack: true,
   id: "watch",
   script: {
     category: "etcd",
@@ -28,6 +29,7 @@ export const WATCH: ScriptedStory = {
     topic: ["Watches and key prefixes", "前缀、监听与配置订阅"],
     poster: 1.4,
     speed: 0.04,
+    staging: { detail: "revision-table" },
     scenes: [
       {
         when: { is: "typed", text: "put" },
@@ -43,7 +45,9 @@ export const WATCH: ScriptedStory = {
             { is: "key", key: "other", value: "1", revision: 4 },
           ),
         ],
-        show: "servers",
+        show: "stack",
+        dimsRaft: true,
+        still: 0.69,
       },
       {
         when: { is: "reaches", who: N3, count: 1 },
@@ -61,7 +65,7 @@ export const WATCH: ScriptedStory = {
           always(isolated(N3)),
           always(QUORUM),
         ],
-        show: "servers",
+        show: "stack",
       },
       {
         when: { is: "typed", text: "watch" },
@@ -74,31 +78,34 @@ export const WATCH: ScriptedStory = {
           all({ is: "watched", revisions: [3] }, { is: "printed", lines: ["PUT", "app/size", "8"] }),
           never({ is: "watched", revisions: [3, 4] }),
         ],
-        show: "servers",
+        show: "stack",
+        storeOf: N3,
       },
       {
         when: 1.35,
         title: ["Silence is not “nothing changed”.", "没有通知，不等于没有变化。"],
         text: [
-          "n3 cannot report changes that it does not have. The mode is already “night”, and the watcher does not know.",
-          "n3 自己都没有的东西，自然无法通知。mode 已经是“night”了，监听的一方却还不知道。",
+          "n3 cannot report changes that it does not have. Its log is two entries short, so its mode is still “day”.",
+          "n3 自己都没有的东西，自然无法通知。它的日志少了两条，所以它的 mode 还是“day”。",
         ],
         claims: [always({ is: "watched", revisions: [3] }), always({ is: "key", key: "app/mode", value: "night" })],
-        show: "servers",
+        show: "stack",
+        storeOf: N3,
       },
       {
         when: { is: "connected" },
         title: ["n3 is back, and catches up.", "n3 回来了，追上了进度。"],
         text: [
-          "The leader sends it the missing entries. The watcher need not ask again.",
-          "领导者把缺的条目发给它。监听的一方不用重新请求。",
+          "The leader sends it the missing entries. The watch carries on by itself.",
+          "领导者把缺的条目发给它。监听会自行继续。",
         ],
         claims: [
           { is: "sent", kind: "append", to: N3 },
           { is: "watched", revisions: [3, 5, 6] },
           always({ is: "typed", text: "watch" }),
         ],
-        show: "servers",
+        show: "stack",
+        storeOf: N3,
       },
       {
         when: { is: "printed", lines: ["DELETE"] },
@@ -108,7 +115,8 @@ export const WATCH: ScriptedStory = {
           "revision 5 和 6 都到了。客户端就是这样订阅配置的。只有当历史已被压缩时，才需要重新读一遍。",
         ],
         claims: [always({ is: "watched", revisions: [3, 5, 6] }), { is: "printed", lines: ["night", "DELETE"] }],
-        show: "servers",
+        show: "stack",
+        storeOf: N3,
         until: 1.85,
       },
     ],

@@ -46,7 +46,7 @@ export const WHOLE_STACK: ScriptedStory = {
         when: 1,
         title: ["The log builds a store.", "日志构成存储。"],
         text: [
-          "An entry counts once two of the three have it. These two give client A a lease, which is a countdown, and a key.",
+          "An entry counts once two of the three have it. These two entries give client A a lease, which is a countdown, and a key.",
           "三台中有两台存下，条目才算数。这两个条目给了客户端 A 一份租约（也就是倒计时）和一个键。",
         ],
         claims: [holds(A)],
@@ -101,8 +101,8 @@ export const WHOLE_STACK: ScriptedStory = {
         when: paused(A),
         title: ["A pauses. Its lease runs out.", "A 停顿，租约到期。"],
         text: [
-          "A paused client cannot renew. Expiry is a log entry too: A’s key stays until two servers have “revoke A’s lease”.",
-          "停顿的客户端无法续约。到期同样是一个日志条目：两台服务器存下“撤销 A 的租约”之后，A 的键才会删除。",
+          "A paused client cannot renew. Expiry is a log entry too: A’s key stays until two servers have the entry that expires its lease.",
+          "停顿的客户端无法续约。到期同样是一个日志条目：两台服务器存下让 A 的租约过期的条目之后，A 的键才会删除。",
         ],
         claims: [always(paused(A)), always(HAS_LEADER), expired(A)],
         still: 13,

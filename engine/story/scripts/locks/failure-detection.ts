@@ -5,7 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
-import { called, expired, holds, labPlot, wronglyBelieves, sees } from "./parts.ts";
+import { called, expired, holds, picturePlot, wronglyBelieves, sees } from "./parts.ts";
 
 function monitored(beatEvery: number): Plot {
   const clients = [who(0), who(0.1), who(0.5, {}, { variant: "follower" })];
@@ -16,7 +16,7 @@ function monitored(beatEvery: number): Plot {
     { ...LONG, ttl: 6 * SECOND, beatFirst: beatEvery, beatEvery },
     { lock: "/alive" },
   );
-  return labPlot(lab, 17, [
+  return picturePlot(lab, 17, [
     doing(3.5, { do: "drop", message: { from: A, request: "keep-alive" } }),
     at(9, { type: "crash", process: B }),
   ]);
@@ -37,7 +37,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
     topic: ["Failure detection with leases", "用租约检测故障"],
     poster: 11,
     speed: 1,
-    staging: { victim: A },
+    staging: { victim: A, detail: "key-names" },
     scenes: [
       {
         when: sees(C, A, B),
@@ -47,7 +47,9 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "A 和 B 各有一个键，租约 6 秒，每 4 秒续约一次。监控方 C 只需监听这些键。",
         ],
         claims: [all({ is: "lease", who: A, seconds: 6 }, { is: "lease", who: B, seconds: 6 }), always(sees(C, A, B))],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
+        still: 0.5475,
       },
       {
         when: LOST,
@@ -57,7 +59,9 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "A 的续约没有送到。下一次在 4 秒之后，租约却只剩 2 秒。",
         ],
         claims: [all({ is: "left", who: A, seconds: 2 }, { is: "renewed", who: B }), never({ is: "renewed", who: A })],
-        show: "lock",
+        show: "stack",
+        still: 4.04,
+        dimsRaft: true,
       },
       {
         when: expired(A),
@@ -67,8 +71,8 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "etcd 删除它的键，并通知 C。而 A 一直在照常工作。",
         ],
         claims: [sees(C, B), always(wronglyBelieves(A)), always(runs(A))],
-        show: "lock",
-        pace: [{ to: sees(C, B), seconds: 3 }],
+        show: "stack",
+        still: sees(C, B),
       },
       {
         when: B_DOWN,
@@ -84,7 +88,9 @@ export const FAILURE_DETECTION: ScriptedStory = {
           always(sees(C, B)),
           always(runs(A)),
         ],
-        show: "lock",
+        show: "stack",
+        still: 9.15,
+        dimsRaft: true,
       },
       {
         when: expired(B),
@@ -94,7 +100,8 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "键消失不代表“已死”，只代表“最近没有消息”。无论怎么处置，都要考虑到它可能还在运行。",
         ],
         claims: [all(sees(C), { is: "woken", who: C, count: 2 }), always(runs(A))],
-        show: "lock",
+        show: "stack",
+        still: sees(C),
       },
       {
         chapter: {
@@ -116,7 +123,9 @@ export const FAILURE_DETECTION: ScriptedStory = {
           always(holds(A)),
           always({ is: "woken", count: 0 }),
         ],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
+        still: 6.0395,
       },
       {
         when: B_DOWN,
@@ -131,7 +140,8 @@ export const FAILURE_DETECTION: ScriptedStory = {
           always(B_DOWN),
           never(all(holds(B), sees(C, A))),
         ],
-        show: "lock",
+        show: "stack",
+        still: sees(C, A),
         until: 17,
       },
     ],

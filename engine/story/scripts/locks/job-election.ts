@@ -5,7 +5,18 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
-import { believes, cut, expired, holds, labPlot, NEVER_TWO, wronglyBelieves, OVERLAP, waits, wrote } from "./parts.ts";
+import {
+  believes,
+  cut,
+  expired,
+  holds,
+  picturePlot,
+  NEVER_TWO,
+  wronglyBelieves,
+  OVERLAP,
+  waits,
+  wrote,
+} from "./parts.ts";
 
 function candidates(ownDeadline: boolean) {
   const lockParams = { ...LONG, ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1.5 * SECOND, ownDeadline };
@@ -18,9 +29,9 @@ const SILENCED = all(believes(A), { is: "any", facts: [CUT_OFF, { is: "frozen", 
 
 export const JOB_ELECTION: ScriptedStory = {
   id: "job-election",
-  ...labPlot(candidates(false), 10),
+  ...picturePlot(candidates(false), 10),
   branches: {},
-  reruns: { deadline: labPlot(candidates(true), 10, [at(2, cut(A, SERVERS))]) },
+  reruns: { deadline: picturePlot(candidates(true), 10, [at(2, cut(A, SERVERS))]) },
   script: {
     category: "etcd",
     title: ["One job,\ntwo leaders", "一个任务，\n两个主"],
@@ -28,7 +39,7 @@ export const JOB_ELECTION: ScriptedStory = {
     topic: ["Leader election for applications", "应用选主"],
     poster: 2,
     speed: 1,
-    staging: { victim: A },
+    staging: { victim: A, detail: "key-names" },
     scenes: [
       {
         when: believes(A),
@@ -38,24 +49,29 @@ export const JOB_ELECTION: ScriptedStory = {
           "任务每 3 秒写一次报表。参选的客户端向 etcd 写入一个带租约的键，最早的键当选，也就是 A。",
         ],
         claims: [all(holds(A), wrote(A), { is: "lease", who: A, seconds: 5 }), always(holds(A))],
-        show: "lock",
+        show: "stack",
+        still: wrote(A),
+        dimsRaft: true,
       },
       {
         when: waits(B),
         title: ["B is on standby.", "B 随时待命。"],
         text: [
-          "It watches A’s key. Servers vote for their leader, but clients only queue. This election is a lock by another name.",
-          "它监听 A 的键。这和服务器选领导者不同，没有人投票：选主其实就是一把锁。",
+          "It watches A’s key. The servers vote for their own leader, but nobody votes here: B takes over when that key is gone.",
+          "它监听 A 的键。这和服务器选领导者不同，没有人投票：那个键一消失，B 就接任。",
         ],
         claims: [all({ is: "watches", who: B, whom: A }, { is: "next", who: B }), always(holds(A)), never(believes(B))],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
+        still: 1.1115,
       },
       {
         when: 3.5,
         title: ["Make both think they are in charge.", "让两个客户端都认为自己是主。"],
         text: ["Do something to A. Not every fault will do.", "对 A 做点什么。不是每种故障都管用。"],
         claims: [always(believes(A)), always(holds(A))],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
         turn: {
           until: SILENCED,
           goal: OVERLAP,
@@ -74,7 +90,9 @@ export const JOB_ELECTION: ScriptedStory = {
           "续约不再送达，租约一点点耗尽。在服务器看来，这和宕机没有两样。",
         ],
         claims: [always(SILENCED), holds(A), expired(A)],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
+        still: 7,
       },
       {
         when: believes(B),
@@ -84,7 +102,8 @@ export const JOB_ELECTION: ScriptedStory = {
           "任何时刻，etcd 都只认一个主。但它无法叫停原来的那个，任务就可能跑两份。",
         ],
         claims: [always(holds(B)), always(wronglyBelieves(A))],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
       },
       {
         chapter: {
@@ -101,7 +120,9 @@ export const JOB_ELECTION: ScriptedStory = {
           "它被隔离了。租约是 5 秒，它从最后一次得到答复的续约发出时算起。",
         ],
         claims: [{ is: "lease", who: A, seconds: 5 }, always(CUT_OFF), always(runs(A))],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
+        still: 4,
       },
       {
         when: not(believes(A)),
@@ -111,8 +132,8 @@ export const JOB_ELECTION: ScriptedStory = {
           "有一小会儿没人跑任务，但从未同时跑。不过停顿的客户端没法叫停自己，所以存储端仍要检查 fencing token。",
         ],
         claims: [all(not(believes(A)), not(believes(B))), believes(B), always(runs(A)), never(believes(A)), NEVER_TWO],
-        show: "lock",
-        pace: [{ to: believes(B), seconds: 5 }],
+        show: "stack",
+        still: 6.6,
       },
     ],
     cases: {

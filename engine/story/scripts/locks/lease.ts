@@ -5,7 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { down, paused, runs } from "../facts.ts";
-import { believes, called, expired, holds, labPlot, NEVER_TWO, wronglyBelieves, waits, wrote } from "./parts.ts";
+import { believes, called, expired, holds, picturePlot, NEVER_TWO, wronglyBelieves, waits, wrote } from "./parts.ts";
 
 const lab = (ttl: number, beatEvery: number) =>
   labOf("etcd-fair", "mended", [who(0), who(1)], { ...LONG, ttl, beatFirst: beatEvery, beatEvery });
@@ -13,10 +13,10 @@ const DEAD: Fact = { is: "down", who: A };
 
 export const LEASE: ScriptedStory = {
   id: "lease",
-  ...labPlot(lab(10 * SECOND, 3 * SECOND), 19, [at(7, { type: "crash", process: A })]),
+  ...picturePlot(lab(10 * SECOND, 3 * SECOND), 19, [at(7, { type: "crash", process: A })]),
   branches: {},
   reruns: {
-    short: labPlot(lab(2 * SECOND, 600 * MS), 6, [
+    short: picturePlot(lab(2 * SECOND, 600 * MS), 6, [
       at(2, { type: "pause", process: A }),
       at(5, { type: "resume", process: A }),
     ]),
@@ -28,17 +28,19 @@ export const LEASE: ScriptedStory = {
     topic: ["Leases and TTL", "租约与 TTL"],
     poster: 11,
     speed: 1,
-    staging: { victim: A },
+    staging: { victim: A, detail: "key-names" },
     scenes: [
       {
         when: believes(A),
         title: ["The lock has a time limit.", "锁是有期限的。"],
         text: [
-          "A gets it for 10 seconds. That is a lease. The green level in its card is the remaining time to live (TTL).",
-          "A 可以用 10 秒，这就是租约。卡片里的绿色水位是剩余的时间。",
+          "A gets it for 10 seconds. Its key has a lease, which the leader counts down. The bar is the remaining time to live (TTL).",
+          "A 可以用 10 秒。它的键带着一份租约，由领导者倒计时。进度条就是剩余的时间（TTL）。",
         ],
         claims: [{ is: "lease", who: A, seconds: 10 }, always(holds(A))],
-        show: "lock",
+        show: "stack",
+        still: 0.09,
+        dimsRaft: true,
       },
       {
         when: called(A, "keep-alive"),
@@ -53,8 +55,9 @@ export const LEASE: ScriptedStory = {
           always(holds(A)),
           always(runs(A)),
         ],
-        show: "lock",
-        pace: [{ to: { is: "renewed", who: A }, seconds: 2 }],
+        show: "stack",
+        dimsRaft: true,
+        still: 6.0075,
       },
       {
         when: DEAD,
@@ -64,7 +67,9 @@ export const LEASE: ScriptedStory = {
           "它来不及释放锁。要是没有租约，B 就得永远等下去。",
         ],
         claims: [{ is: "left", who: A, seconds: 9 }, always(DEAD), always(holds(A)), always(waits(B))],
-        show: "lock",
+        show: "stack",
+        still: 8,
+        dimsRaft: true,
       },
       {
         when: 11,
@@ -74,7 +79,9 @@ export const LEASE: ScriptedStory = {
           "它们收不到 A 的消息。是宕机、变慢，还是断网？从外面看，三者没有区别。",
         ],
         claims: [always(DEAD), always(holds(A)), never(called(A, "keep-alive", 3))],
-        show: "lock",
+        show: "stack",
+        still: 14,
+        dimsRaft: true,
       },
       {
         when: expired(A),
@@ -84,8 +91,8 @@ export const LEASE: ScriptedStory = {
           "服务器自行释放了锁。但有大约 9 秒，谁也没在执行业务。",
         ],
         claims: [all(expired(A), holds(B), wrote(B)), { is: "idled", seconds: 9 }, NEVER_TWO],
-        show: "lock",
-        pace: [{ to: believes(B), seconds: 3 }],
+        show: "stack",
+        still: believes(B),
       },
       {
         chapter: {
@@ -102,7 +109,9 @@ export const LEASE: ScriptedStory = {
           "这样宕机的代价就小了。可 A 并没有宕机，只是停顿了 3 秒。",
         ],
         claims: [{ is: "lease", who: A, seconds: 2 }, all(paused(A), expired(A)), never(DEAD)],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
+        still: 3,
       },
       {
         when: believes(B),
@@ -112,8 +121,9 @@ export const LEASE: ScriptedStory = {
           "现在两个客户端都认为锁在自己手里。租约长，等得久；租约短，误判多。无论多长，都代替不了 fencing token。",
         ],
         claims: [all({ is: "overlap" }, wronglyBelieves(A)), { is: "runs", who: A }, never(DEAD)],
-        show: "lock",
-        pace: [{ to: 5, seconds: 9 }],
+        show: "stack",
+        dimsRaft: true,
+        still: 4.2,
       },
     ],
     cases: {

@@ -13,6 +13,9 @@ export function labPlot(lab: LabConfig, endsAt: number, steps: readonly StorySte
   return { spec, startsAt: lab.warmUp, steps: standardize(steps, STEP_ALIASES), endsAt };
 }
 
+/** The plot of a lesson that shows the picture. */
+export const picturePlot: typeof labPlot = (...parts) => ({ ...labPlot(...parts), hasStack: true });
+
 export function cut(one: ProcessId, others: readonly ProcessId[]): Command {
   return {
     type: "cut",

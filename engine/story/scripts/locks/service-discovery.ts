@@ -5,12 +5,12 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
-import { believes, called, cut, expired, holds, labPlot, wronglyBelieves, sees, waits } from "./parts.ts";
+import { believes, called, cut, expired, holds, picturePlot, wronglyBelieves, sees } from "./parts.ts";
 
 function services(variant: string): Plot {
   const clients = [who(0), who(2), who(1, {}, { variant: "follower" })];
   const lockParams = { ...LONG, ttl: 5 * SECOND, beatFirst: 1.5 * SECOND, beatEvery: 1.5 * SECOND };
-  return labPlot(labOf("etcd-uses", variant, clients, lockParams, { lock: "/services/shop" }), 14, [
+  return picturePlot(labOf("etcd-uses", variant, clients, lockParams, { lock: "/services/shop" }), 14, [
     at(3.5, cut(A, SERVERS)),
     at(10, { type: "heal" }),
   ]);
@@ -30,7 +30,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
     topic: ["Service discovery", "服务发现"],
     poster: 12,
     speed: 1,
-    staging: { victim: A },
+    staging: { victim: A, detail: "key-names" },
     scenes: [
       {
         when: called(A, "put"),
@@ -40,8 +40,8 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "A 是商店服务的一个实例。它把地址写到 /services/shop/ 下，带上 5 秒的租约，并不断续约。",
         ],
         claims: [all(holds(A), { is: "lease", who: A, seconds: 5 })],
-        show: "lock",
-        pace: [{ to: believes(A), seconds: 4 }],
+        show: "stack",
+        still: believes(A),
       },
       {
         when: called(C, "get"),
@@ -51,8 +51,9 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "C 读取这个前缀下所有的键，找到了 A，然后监听这个前缀。",
         ],
         claims: [all(sees(C, A), called(C, "watch"))],
-        show: "lock",
-        pace: [{ to: waits(C), seconds: 4 }],
+        show: "stack",
+        dimsRaft: true,
+        still: 1.0475,
       },
       {
         when: called(B, "put"),
@@ -62,8 +63,8 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "B 一注册，etcd 立刻通知 C。配置订阅也是这样：一方写入，所有监听者都收到通知。",
         ],
         claims: [all(sees(C, A, B), { is: "woken", who: C, count: 1 }, not(called(C, "get", 2)))],
-        show: "lock",
-        pace: [{ to: sees(C, A, B), seconds: 4 }],
+        show: "stack",
+        still: sees(C, A, B),
       },
       {
         when: CUT_OFF,
@@ -73,7 +74,8 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "续约送不到，租约过期，键被删除。C 的列表里只剩 B。到这里，一切都符合预期。",
         ],
         claims: [all(expired(A), sees(C, B)), always(CUT_OFF)],
-        show: "lock",
+        show: "stack",
+        still: sees(C, B),
       },
       {
         when: not(CUT_OFF),
@@ -89,7 +91,9 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           always(sees(C, B)),
           never(CUT_OFF),
         ],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
+        still: 10.5395,
         until: 14,
       },
       {
@@ -107,7 +111,8 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "A 又从列表中消失了。但这一次，它会查看每次续约的答复。",
         ],
         claims: [all(CUT_OFF, wronglyBelieves(A), sees(C, B)), never(holds(A))],
-        show: "lock",
+        show: "stack",
+        still: sees(C, B),
       },
       {
         when: not(believes(A)),
@@ -117,8 +122,8 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "它申请新租约，重新写入键。C 又看到了两个实例。注册是一个循环，不是启动时做一次就完。",
         ],
         claims: [all({ is: "knows", who: A, name: "registered", value: "2" }, sees(C, A, B)), always(runs(A))],
-        show: "lock",
-        pace: [{ to: sees(C, A, B), seconds: 5 }],
+        show: "stack",
+        still: sees(C, A, B),
       },
     ],
     cases: {

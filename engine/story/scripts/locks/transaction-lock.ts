@@ -4,7 +4,7 @@ import { A, B, C, labOf, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
-import { atStep, believes, called, done, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
+import { atStep, believes, called, done, holds, picturePlot, NEVER_TWO, waits, wrote } from "./parts.ts";
 
 const LAB = labOf("etcd-txn", "retry", [who(0.008), who(0), who(3.4)], {
   work: 3 * SECOND,
@@ -16,8 +16,7 @@ const LAB = labOf("etcd-txn", "retry", [who(0.008), who(0), who(3.4)], {
 
 export const TRANSACTION_LOCK: ScriptedStory = {
   id: "transaction-lock",
-  ...labPlot(LAB, 11),
-  hasTransactions: true,
+  ...picturePlot(LAB, 11),
   branches: {},
   script: {
     category: "lock",
@@ -29,9 +28,10 @@ export const TRANSACTION_LOCK: ScriptedStory = {
     staging: {
       detail: "transaction",
       lines: [
-        { text: ["get a lease, renew", "申请租约并续约"], steps: ["grant"] },
-        { text: ["create, or retry", "创建，不成就重试"], steps: ["txn"] },
-        { text: ["work, revoke", "执行业务，撤销租约"], steps: ["work"] },
+        { text: ["get lease", "申请租约"], steps: ["grant"] },
+        { text: ["try txn", "尝试创建"], steps: ["txn"] },
+        { text: ["work", "执行业务"], steps: ["work"] },
+        { text: ["revoke", "撤销租约"], steps: ["revoke"] },
       ],
     },
     scenes: [
@@ -43,8 +43,9 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "谁创建了它，锁就归谁。每个客户端先申请租约，并不断续约。如果 A 和 B 接着先查再写，就可能都发现键不存在。",
         ],
         claims: [all(atStep(A, "grant"), atStep(B, "grant")), always({ is: "free" })],
-        show: "lock",
-        pace: [{ to: called(A, "txn"), seconds: 9 }],
+        show: "stack",
+        dimsRaft: true,
+        still: 0.0385,
       },
       {
         when: called(A, "txn"),
@@ -54,8 +55,9 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "各自发送一个事务：“如果键不存在，就带上我的租约创建它；否则告诉我它是谁的。”不存在的键，create_revision 是 0。",
         ],
         claims: [called(B, "txn"), always({ is: "free" })],
-        show: "lock",
-        pace: [{ to: holds(A), seconds: 9 }],
+        show: "stack",
+        dimsRaft: true,
+        still: 0.0435,
       },
       {
         when: holds(A),
@@ -65,8 +67,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "etcd 逐个执行事务。A 的事务走 then 分支，创建了键；B 的发现键已存在，于是走 else 分支，只读取它。",
         ],
         claims: [all(believes(A), waits(B), { is: "knows", who: B, name: "holder", value: A }), never(believes(B))],
-        show: "lock",
-        pace: [{ to: waits(B), seconds: 7 }],
+        show: "stack",
+        still: all(waits(B), wrote(A)),
       },
       {
         when: 1,
@@ -79,7 +81,9 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           all({ is: "repeats", who: B, word: "txn", seconds: 2 }, waits(B)),
           always({ is: "in-line", count: 1 }),
         ],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
+        still: 2.1045,
       },
       {
         when: { is: "free" },
@@ -89,7 +93,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "A 撤销租约，键随之删除。锁空出来了，却没有人通知 B。",
         ],
         claims: [all(done(A), atStep(B, "pause")), always({ is: "free" }), always({ is: "woken", count: 0 })],
-        show: "lock",
+        show: "stack",
+        still: done(A),
       },
       {
         when: called(C, "txn"),
@@ -99,8 +104,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "B 从一开始就在等，C 一点没等。如果不断有新来的，B 可能永远轮不上。",
         ],
         claims: [all(holds(C), waits(B)), never(called(C, "txn", 2))],
-        show: "lock",
-        pace: [{ to: believes(C), seconds: 4 }],
+        show: "stack",
+        still: believes(C),
       },
       {
         when: believes(B),
@@ -110,7 +115,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "B 试到第五次才拿到锁。竞争不多，或者没抢到就可以不做时，用这种锁正合适。",
         ],
         claims: [all({ is: "served", order: [A, C, B] }, called(B, "txn", 5)), never(called(B, "txn", 6)), NEVER_TWO],
-        show: "lock",
+        show: "stack",
+        dimsRaft: true,
       },
     ],
     cases: {

@@ -106,7 +106,7 @@ export const MINORITY: ScriptedStory = {
         text: ["One side has “b”, the other “c”. Which will stay?", "一边有“b”，一边有“c”。哪个会留下？"],
         claims: [always(copies("b", 2)), always(copies("c", 3)), never(CONNECTED)],
         show: "servers",
-        turn: { until: { is: "connected" }, hint: ["Click “Reconnect”.", "点击“恢复网络”。"], solve: { type: "heal" } },
+        turn: { until: { is: "connected" }, hint: ["Click “Heal”.", "点击“恢复连通”。"], solve: { type: "heal" } },
       },
       {
         when: { is: "connected" },

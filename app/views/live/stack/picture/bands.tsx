@@ -8,7 +8,8 @@ import { accountFor } from "../../../../shared/view/facts.ts";
 import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { hasSameLanes } from "../../timeline/live-lanes.ts";
 import { type Plot, Scrubber, useOpenEnd } from "../../timeline/scrubber.tsx";
-import { bandsOf } from "./band-model.ts";
+import { bandsOf } from "../../../stage/timeline/bar-bands.ts";
+import rowCss from "../../../stage/timeline/bar-bands.module.css";
 import css from "./bar.module.css";
 
 /** A name is shown only up to the playhead, which is noted in steps of this many pixels. */
@@ -40,7 +41,7 @@ const Rows = memo(function Rows({ x, span }: Plot) {
       slivers.set(look, (slivers.get(look) ?? new Set<string>()).add(outline));
     }
     return (
-      <div key={row === 0 ? "holder" : "leader"} className={css["row"]} aria-hidden>
+      <div key={row === 0 ? "holder" : "leader"} className={rowCss["row"]} aria-hidden>
         {boxes
           .filter(({ width }) => width >= SLIVER_BELOW)
           .map(({ from, to, look, wordings, left, width }) => (

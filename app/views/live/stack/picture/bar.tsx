@@ -18,6 +18,7 @@ import { AMPLE_FROM, type MomentOffer, placeOffers, placeTools, type Tool } from
 import css from "./bar.module.css";
 import { guideStage } from "./guide.ts";
 import { CODE_BESIDE_FROM, type Measures } from "./measures.ts";
+import { FAULT_MESSAGES } from "../../../stage/fault-messages.ts";
 
 const GuideButton = lazyPanel(() => import("./guide-button.tsx"));
 const Bands = lazyPanel(() => import("./bands.tsx"));
@@ -45,7 +46,8 @@ interface Props extends BarParts {
 
 export const Bar = memo(function Bar(props: Props) {
   const { measures, width, isEmbed = false, canAct = true, transport, hasTimeline = true, branches, more } = props;
-  const { faults, offered } = useMessages(CONTROL_MESSAGES);
+  const { faults } = useMessages(FAULT_MESSAGES);
+  const { offered } = useMessages(CONTROL_MESSAGES);
   const steps = useRunState(isStepping);
   // Parts that the first picture can do without must not delay the engine's download.
   const isStarting = useRunState(awaitsEngine);

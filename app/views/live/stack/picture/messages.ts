@@ -16,9 +16,6 @@ const EN = {
   viewStore: "View its store",
   allKeys: "All keys",
   allClients: "All clients",
-  holds: (who: string) => `${who} holds`,
-  leases: (count: number) => (count === 1 ? "1 lease" : `${count} leases`),
-  leads: (id: string) => `${id} leads`,
   panel: {
     follows: (id: string, leader: string, term: number) => `${id} follows ${leader} in term ${term}`,
     votedFor: "voted for",
@@ -83,9 +80,6 @@ export const LIVE_MESSAGES = defineMessages({
     viewStore: "查看它的存储",
     allKeys: "所有键",
     allClients: "所有客户端",
-    holds: (who) => `${who} 持有`,
-    leases: (count) => `${count} 个租约`,
-    leads: (id) => `${id} 领导`,
     panel: {
       follows: (id, leader, term) => `${id} 在任期 ${term} 跟随 ${leader}`,
       votedFor: "投给",

@@ -6,7 +6,7 @@ import { accountFor } from "../../../../shared/view/facts.ts";
 import { localStepsOf } from "../../../stage/stack/next-request.ts";
 import { stackModel } from "../../../stage/stack/stack-model.ts";
 import { ScriptedRun } from "../../../stage/stack/testing.ts";
-import { bandsOf } from "./band-model.ts";
+import { bandsOf } from "../../../stage/timeline/bar-bands.ts";
 import { placeOffers, placeTools } from "./bar-tools.ts";
 import { followedText } from "./followed-text.ts";
 import { stepNews } from "./step-news.ts";

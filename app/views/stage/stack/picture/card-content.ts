@@ -3,7 +3,7 @@ import { clientName, isDown, type LabClientView, type LabView, linked, SECOND } 
 import type { Lang } from "../../../../i18n/lang.ts";
 import { lacksQuorum } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { type ClientRow, clientRows, hasLock, watchesOrphan } from "../../lock/card-model.ts";
+import { type ClientRow, clientRows, hasLock, isObserver, watchesOrphan } from "../../lock/card-model.ts";
 import type { Belief } from "../../lock/model.ts";
 import type { ClientModel } from "../client-model.ts";
 import { lostMember } from "../connections.ts";
@@ -51,6 +51,9 @@ export function cardContents(
       if (isJudged) return { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) };
       if (isTrue === false) return { isTrue, wordings: [truth, messages.no] };
       const { trouble } = model;
+      // An observer claims nothing about itself, but what it sees can be wrong.
+      if (isObserver(client.program) && client.state === "waiting" && truth !== "" && trouble.length === 0)
+        return { isTrue: false, wordings: [truth, messages.mistaken] };
       return trouble.length === 0 ? null : { isTrue: false, wordings: [...trouble, messages.stuck] };
     };
     return {

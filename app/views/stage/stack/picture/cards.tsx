@@ -95,6 +95,7 @@ function Card({ scene: { layout, language }, controls, face }: PictureProps & { 
         </button>
       )}
       <Marks of={face.says.marks} within={box} />
+      <Marks of={face.footer.marks} within={box} />
       {controls?.footerOf?.(id)}
       <div className={css["stamp"]}>
         <Marks of={face.stamp.marks} within={box} />

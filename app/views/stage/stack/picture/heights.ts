@@ -15,9 +15,13 @@ export interface Heights {
 export interface Rows {
   /** The clients stand beside the store. */
   readonly isSide: boolean;
+  /** A phone has its notes under the discs, so its lanes cannot give up room. */
+  readonly isPhone?: boolean;
   readonly members: number;
-  /** The height of the button under each client's card. */
+  /** The height of the button or the steps at the foot of each client's card. */
   readonly footer?: number;
+  /** The height of what a lesson adds at the foot of each key. Its lanes give up that room. */
+  readonly keyFooter?: number;
   /** Terminals take the cards' places, and a list takes those of the keys. `tall`: they get all that the lanes can spare. */
   readonly terminals?: "usual" | "tall";
 }
@@ -38,18 +42,25 @@ const lanesAt = (pitch: number): Pick<Heights, "lane" | "pitch"> => ({
 });
 
 /** The lowest picture that is still easy to use. An embed or a story asks for this much room. */
-export function snugHeights({ isSide, members, footer = 0, terminals }: Rows): Heights {
+export function snugHeights({ isSide, members, footer = 0, keyFooter = 0, terminals }: Rows): Heights {
   // The buttons for stepping take their room from the lanes, so that an embed keeps its height.
-  const stacked = footer > 0 ? 48 : members > 3 ? 54 : 60;
-  return { top: terminals ? 182 : 72, store: 72, gutter: 40, ...lanesAt(isSide || members > 5 ? 28 : stacked) };
+  const stacked = keyFooter > 0 ? 54 : footer > 0 ? 48 : members > 3 ? 54 : 60;
+  return {
+    top: terminals ? (keyFooter > 0 ? 150 : 182) : 72,
+    store: 72,
+    gutter: 40,
+    ...lanesAt(isSide || members > 5 ? 28 : stacked),
+  };
 }
 
 function stagesOf(rows: Rows): readonly [Heights, ...Heights[]] {
-  const { isSide, terminals } = rows;
+  const { isSide, isPhone, terminals, keyFooter } = rows;
   const snug = snugHeights(rows);
   const lowLanes = { ...snug, ...(isSide ? CROWDED : lanesAt(Math.min(54, snug.pitch))) };
   const cramped = { ...lowLanes, top: terminals ? 128 : 62, store: 62 };
-  const lowest = isSide ? { ...cramped, top: terminals ? 100 : 62, gutter: 20 } : cramped;
+  const lowest = isSide
+    ? { ...cramped, top: terminals ? 100 : 62, gutter: 20 }
+    : { ...cramped, ...(keyFooter && !isPhone && lanesAt(28)) };
   const usual = { ...snug, ...lanesAt(Math.max(54, snug.pitch)) };
   if (terminals === "tall") return [lowest, lowLanes, snug, { ...snug, top: ENDLESS }];
   if (terminals) {
@@ -60,8 +71,18 @@ function stagesOf(rows: Rows): readonly [Heights, ...Heights[]] {
   return [lowest, lowLanes, snug, usual, roomy, { top: 124, store: 124, gutter: 96, ...lanesAt(176) }];
 }
 
-export function totalOf({ top, store, gutter, lane, pitch }: Heights, { isSide, members, footer = 0 }: Rows): number {
-  return HEAD + top + footer + gutter + pitch * (members - 1) + lane + footOf(isSide) + (isSide ? 0 : gutter + store);
+/** What the footers add to the clients' row and to the store's. Side by side, both rows have one height. */
+export function footersOf({ isSide, terminals, footer = 0, keyFooter = 0 }: Rows): Pick<Heights, "top" | "store"> {
+  if (!isSide || keyFooter === 0) return { top: footer, store: keyFooter };
+  const both = terminals ? 0 : Math.max(footer, keyFooter);
+  return { top: both, store: both };
+}
+
+export function totalOf({ top, store, gutter, lane, pitch }: Heights, rows: Rows): number {
+  const { isSide, members } = rows;
+  const footers = footersOf(rows);
+  const below = isSide ? 0 : gutter + store + footers.store;
+  return HEAD + top + footers.top + gutter + pitch * (members - 1) + lane + footOf(isSide) + below;
 }
 
 /** The heights between two stages that fill the room, or else those of the nearest stage. */

@@ -3,7 +3,7 @@
  * on the moment, so nothing moves when a fault happens.
  */
 import { type Box, clamp, type Point } from "./geometry.ts";
-import { footOf, HEAD, heightsIn, type Rows, snugHeights, totalOf } from "./heights.ts";
+import { footersOf, footOf, HEAD, heightsIn, type Rows, snugHeights, totalOf } from "./heights.ts";
 
 export interface Room {
   readonly width: number;
@@ -38,6 +38,7 @@ export interface Layout extends Room {
   readonly heads: Readonly<Record<"clients" | "store" | "raft", Box>>;
   readonly cards: readonly Box[];
   readonly footer: number;
+  readonly keyFooter: number;
   /** The places of the queue, oldest first. Beside terminals, the only one is the list's. */
   readonly keys: readonly Box[];
   readonly keyGap: number;
@@ -101,8 +102,10 @@ export function layoutOf(room: Room, counts: Counts): Layout {
   const isSide = isSideIn(room, counts);
   const isPhone = width < PHONE_BELOW;
   const across = acrossOf(width, isSide, counts);
-  const { top, store: storeHeight, gutter, pitch, lane: laneHeight } = heightsIn(room.height, { ...counts, isSide });
-  const topHeight = top + footer;
+  const { top, store, gutter, pitch, lane: laneHeight } = heightsIn(room.height, { ...counts, isSide, isPhone });
+  const footers = footersOf({ ...counts, isSide });
+  const topHeight = top + footers.top;
+  const storeHeight = store + footers.store;
   const under = footOf(isSide);
   const laneTop = HEAD + topHeight + gutter;
   const laneEnd = laneTop + pitch * (members - 1) + laneHeight;
@@ -149,6 +152,7 @@ export function layoutOf(room: Room, counts: Counts): Layout {
     },
     cards: across.cards.map((card) => ({ ...card, y: HEAD, height: topHeight })),
     footer,
+    keyFooter: counts.keyFooter ?? 0,
     keys: across.keys.map((key) => ({ ...key, y: keyY, height: storeHeight })),
     keyGap: across.keyGap,
     gutter,

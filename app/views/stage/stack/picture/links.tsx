@@ -112,6 +112,7 @@ export function Breaks({ scene, controls }: PictureProps) {
             data-pointed={flag(id === pointed)}
             data-hint={action?.label}
             aria-label={action?.label}
+            aria-hidden={action === undefined || undefined}
             disabled={action === undefined}
             tabIndex={link === stop ? 0 : -1}
             onFocus={() => setFocused(id)}

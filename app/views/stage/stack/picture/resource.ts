@@ -1,5 +1,5 @@
 /** What the lock protects, as the chip beside the clients' heading says it. */
-import type { LabView, ResourceView } from "../../../../../engine/index.ts";
+import { clientName, type LabView, type ResourceView } from "../../../../../engine/index.ts";
 import { fencingOf } from "../../../../../engine/lock-labs.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
@@ -23,17 +23,20 @@ export interface ResourceContent {
   readonly news: string | null;
   readonly isDamaged: boolean;
   readonly fencing: string;
+  /** Empty for a counter, and for a file that nobody has written. */
+  readonly writer: Wordings;
 }
 
 export function resourceContent(resource: ResourceView, lang: Lang): ResourceContent {
   const messages = PICTURE_MESSAGES[lang];
-  const { counter, lostUpdates, refused } = resource;
+  const { counter, lostUpdates, refused, writer } = resource;
   // A counter loses updates, and a file takes stale writes.
   const damage = (counter ? messages.lost : LOCK_MESSAGES[lang].staleWrites)(lostUpdates);
   return {
     name: counter ? messages.counter(counter.value) : messages.file,
     news: lostUpdates > 0 ? damage : refused > 0 ? messages.refused(refused) : null,
     isDamaged: lostUpdates > 0,
+    writer: writer && !counter ? messages.lastWriter(clientName(writer)) : [],
     fencing: messages.fencing[fencingOf(resource)],
   };
 }

@@ -11,13 +11,24 @@ import { clientsHead, type ClientsHead } from "./faces/clients-head.ts";
 import type { Box } from "./geometry.ts";
 import type { Counts } from "./layout.ts";
 import { type LinkContent, linkContents, wireContents } from "./link-content.ts";
+import type { Mark } from "./marks.ts";
 import { type MemberContent, memberContents } from "./member-content.ts";
 import type { Moment } from "./moment.ts";
 import { fencingMatters } from "./resource.ts";
 import { boxAt, type Cover, coverOf } from "./routes.ts";
 import { deletedKeys, type KeyContent, type StoreContent, storeContent } from "./store-content.ts";
 
+/** What a lesson adds to the picture. It brings these functions, so a live page does not load them. */
+export interface Additions {
+  readonly cardFooter: (scene: SceneContent, client: ProcessId, box: Box) => readonly Mark[];
+  readonly keyFooter: (scene: SceneContent, key: KeyContent, box: Box) => readonly Mark[];
+  /** Takes the places beside a lock's only key. */
+  readonly besideKey?: (scene: SceneContent, box: Box) => readonly Mark[];
+}
+
 export interface SceneOptions {
+  readonly additions?: Additions;
+  readonly isRaftFaded?: boolean;
   /** The cause that is strong. Null for none, also if the model has one. */
   readonly chain: Chain | null;
   /** The hops that are seen to travel. */
@@ -40,6 +51,7 @@ export interface SceneOptions {
 }
 
 export interface SceneContent extends Moment {
+  readonly additions: Additions | undefined;
   readonly hasControls: boolean;
   readonly chain: Chain | null;
   readonly hops: readonly Hop[];
@@ -57,7 +69,7 @@ export interface SceneContent extends Moment {
   readonly store: StoreContent;
   /** In their places, with a key that has just been deleted and the leases that have none. The last place counts the rest. */
   readonly keys: readonly KeyContent[];
-  /** Two believers are no fault of Raft's, so it steps back when they appear. */
+  /** Two believers are no fault of Raft's, so it steps back when they appear. A lesson can ask for that too. */
   readonly isRaftFaded: boolean;
   readonly isRaftCovered: boolean;
   /** The place of the counter's card, while that is open. */
@@ -86,6 +98,7 @@ export function lockContent(moment: Moment, lab: LabView, options: SceneOptions)
   const places = [...cards, ...tiles].map(({ id }, place) => [id, boxAt(layout.cards, place)] as const);
   const store = storeContent(view, lab, model, options.chain, language);
   const overlap = lab.overlaps.findLast(({ to }) => to === null);
+  const isOverlapNew = view.at < (overlap?.from ?? -Infinity) + FADE_LASTS;
   return {
     ...raftContent(moment, options),
     head: clientsHead(moment, options, showsFencing),
@@ -96,7 +109,7 @@ export function lockContent(moment: Moment, lab: LabView, options: SceneOptions)
     tiles,
     store,
     keys: shownKeys(store, layout.keys.length, model.marks.key),
-    isRaftFaded: view.at < (overlap?.from ?? -Infinity) + FADE_LASTS && options.chain === null && view.cuts.size === 0,
+    ...(isOverlapNew && options.chain === null && view.cuts.size === 0 && { isRaftFaded: true }),
   };
 }
 
@@ -108,6 +121,7 @@ export function raftContent(moment: Moment, options: SceneOptions): SceneContent
   const members = memberContents(view, chain, language.lang);
   return {
     ...moment,
+    additions: options.additions,
     hasControls,
     chain,
     hops,
@@ -123,7 +137,7 @@ export function raftContent(moment: Moment, options: SceneOptions): SceneContent
     store: { form: "plain", keys: [], deleted: [], leases: [], holder: [], about: [], watchers: "", comparison: null },
     keys: [],
     isRaftCovered,
-    isRaftFaded: false,
+    isRaftFaded: options.isRaftFaded ?? false,
     cover: null,
     head: null,
   };

@@ -6,11 +6,11 @@ import {
   type Micros,
   type ProcessId,
   SECOND,
-  watchCovers,
 } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { watcherNames } from "../../../../shared/view/watchers.ts";
 import { hasLock, NAMED_MAX } from "../../lock/card-model.ts";
 import type { Chain } from "../chain.ts";
 import { type FailedComparison, failedComparisonOf } from "../comparison.ts";
@@ -71,9 +71,14 @@ export function storeContent(
     form,
     keys: keys.map((key) => keyContent(key, view.at, lang)),
     deleted: deletedKeys(view, store.etcd, chain, lang),
-    leases: keylessLeases(view, store.etcd, lang),
+    // In the order of their grants, they would look like a queue.
+    leases: keylessLeases(view, store.etcd, lang).sort((a, b) => a.letter.localeCompare(b.letter)),
     holder: lab.goal === "lead" ? messages.leader : messages.holder,
-    about: { queue: messages.queueAbout, single: messages.singleAbout, plain: [""] }[form],
+    about: {
+      queue: lab.goal === "lead" ? messages.electionAbout : messages.queueAbout,
+      single: messages.singleAbout,
+      plain: [""],
+    }[form],
     comparison: form === "single" ? recentComparison(view) : null,
     watchers: form === "single" ? watchersOf(view, keys[0]?.id ?? lab.lock, language) : "",
   };
@@ -173,12 +178,9 @@ function leftOf(lease: LeaseModel | null, at: Micros, lang: Lang): Wordings {
   return [messages.seconds((Math.max(0, expiresAt - at) / SECOND).toFixed(1))];
 }
 
-function watchersOf({ etcd }: Mirror, key: string, { lang, list }: Language): string {
+function watchersOf(view: Mirror, key: string, { lang, list }: Language): string {
   const messages = PICTURE_MESSAGES[lang];
-  const watches = [...(etcd?.watches.values() ?? [])].filter(
-    ({ state, target }) => state !== "cancelled" && watchCovers(target, key),
-  );
-  const names = [...new Set(watches.map(({ client }) => clientName(client)))].sort();
+  const names = watcherNames(view, key);
   if (names.length === 0) return messages.noWatchers;
   return messages.watchers(names.length > NAMED_MAX ? messages.manyClients(names.length) : list(names), names.length);
 }

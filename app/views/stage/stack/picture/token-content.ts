@@ -14,7 +14,7 @@ import { PICTURE_MESSAGES } from "./messages.ts";
 import type { SceneContent } from "./scene-content.ts";
 
 interface Words {
-  readonly look: "cause" | "expiry" | "vote" | "pre-vote" | "refusal";
+  readonly look: "cause" | "answer" | "expiry" | "vote" | "pre-vote" | "refusal";
   readonly glyph: GlyphName | null;
   readonly text: string;
 }
@@ -54,7 +54,9 @@ export function tokenContents(scene: SceneContent): TokenContent[] {
 function wordsOf(scene: SceneContent, hop: Hop): Words {
   const { view, language, hops, store } = scene;
   const messages = PICTURE_MESSAGES[language.lang].hops;
-  const { kind } = hop;
+  const { kind, call } = hop;
+  if (call?.isFailure) return { look: "expiry", glyph: "cross", text: call.text };
+  if (call) return { look: kind === "answer" ? "answer" : "cause", glyph: null, text: call.text };
   const legs = legsOf(view).filter(({ chain }) => chain === hop.chain);
   // Only one message of a broadcast has words.
   const willBeHeard = ({ stop, to }: Hop): boolean => !stop && "id" in to && livenessOf(to.id)(view) === "running";

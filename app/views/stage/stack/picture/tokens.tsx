@@ -29,6 +29,7 @@ export function Tokens({ scene }: { readonly scene: Scene }) {
   return (
     <div aria-hidden>
       {isMoving &&
+        !scene.hops.some(({ call }) => call) &&
         wires.map((wire) => isInUse(wire) && <Renewal key={wire.id} wire={wire} at={renewalsOf(wire.from)} />)}
       {tokenFaces(scene, isMoving).map((token) => (
         <Token key={token.id} token={token} />

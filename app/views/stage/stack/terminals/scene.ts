@@ -18,6 +18,7 @@ import { lostMember } from "../connections.ts";
 import type { Box } from "../picture/geometry.ts";
 import { type Counts, type Layout, layoutOf, type Room, TERMINAL_GAP } from "../picture/layout.ts";
 import { wireContents } from "../picture/link-content.ts";
+import type { Face } from "../picture/marks.ts";
 import type { Moment } from "../picture/moment.ts";
 import { boxAt } from "../picture/routes.ts";
 import { type Scene, withRaft } from "../picture/scene.ts";
@@ -37,6 +38,8 @@ import { TERMINAL_MESSAGES } from "./messages.ts";
 export interface TerminalScene extends Scene {
   /** It lies over Raft, and under the trail's numbers. */
   readonly console: ConsoleFace;
+  /** A lesson's table of revisions, which takes the place of the list's rows. */
+  readonly table?: Face;
 }
 
 export interface TerminalOptions extends SceneOptions {

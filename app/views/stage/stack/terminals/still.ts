@@ -51,6 +51,7 @@ export function stillScreen(
  */
 export function stillList(scene: TerminalScene, keyCount: number): readonly Face[] {
   const { layout, language, ruler } = scene;
+  if (scene.table) return [listFace(scene), scene.table];
   const list = keyListOf(scene);
   const { rows, sought, keys } = list;
   const places = Math.floor((boxAt(layout.keys, 0).height - LIST_PADDING) / ROW_HEIGHT);

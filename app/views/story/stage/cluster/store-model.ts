@@ -141,20 +141,16 @@ function leasesAt(replay: Replay, at: Micros) {
   }));
 }
 
-/** A built-in story has one row for all its watches. Of a user's run, the user's latest watches come first. */
+/** The user's latest watches come first. */
 function watchRows(replay: Replay, at: Micros, changes: readonly Change[], limit: number): WatchRow[] {
   const delivered = storeAt(replay, "delivered", at);
   const latest = changes.filter(({ revision }) => revision > (changes.at(-1)?.revision ?? 0) - REVISIONS.plain);
-  const eventsOf = (id?: string) => {
+  const eventsOf = (id: string) => {
     const own = delivered.filter(({ watch, revision }) => watch === id && revision >= (latest[0]?.revision ?? 0));
     const sent = new Set(own.map(({ key, revision }) => `${revision} ${key}`));
     const events = latest.filter(({ key, revision }) => sent.has(`${revision} ${key}`));
     return { events, receivedRevision: events.at(-1)?.revision ?? 0 };
   };
-  if (replay.store?.watches.length === 0) {
-    const row = { id: "watch", target: null, isCancelled: false, ...eventsOf() };
-    return replay.store.delivered.length === 0 ? [] : [{ ...row, firstRevision: row.events[0]?.revision ?? null }];
-  }
   const rank = ({ isBackground, isCancelled }: StoreReplay["watches"][number]): number =>
     2 * Number(!isBackground) + Number(!isCancelled);
   return [...new Map(storeAt(replay, "watches", at).map((watch) => [watch.id, watch])).values()]

@@ -1,5 +1,6 @@
 /** A scene that shows the whole stack. It is the live page's picture, drawn from the replay's views. */
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, use, useMemo } from "react";
+import { createPortal } from "react-dom";
 import { clockAt, segmentAt, targetOf } from "../../../../../engine/replay.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { languageOf } from "../../../../i18n/language.ts";
@@ -7,7 +8,8 @@ import { captionTime, type ReplayState } from "../../../../playback/replay/state
 import { useReplayPlayback, useReplayState } from "../../../../playback/replay/use.ts";
 import { useMedia } from "../../../../shared/ui/use-media.ts";
 import { deltasUpTo } from "../../../../shared/view/replayed.ts";
-import { clickOn, targetIn } from "../../../stage/faults.ts";
+import { clickLabel, clickOn, targetIn } from "../../../stage/faults.ts";
+import { lessonFooters } from "../../../stage/stack/lesson/additions.ts";
 import type { PictureControls } from "../../../stage/stack/picture/controls.ts";
 import { IncidentCard } from "../../../stage/stack/picture/incident-card.tsx";
 import { type Room, snugHeight } from "../../../stage/stack/picture/layout.ts";
@@ -21,6 +23,8 @@ import { terminalCounts, type TerminalScene } from "../../../stage/stack/termina
 import { useRoom } from "../../../stage/stack/use-room.ts";
 import { useStoryStrings } from "../../../stage/words/messages.ts";
 import { highlightAt } from "../highlight.ts";
+import { StepsSlot } from "../steps-slot.ts";
+import { CauseSteps } from "./cause-steps.tsx";
 import css from "./story-stack.module.css";
 
 /** Texts such as a lease's seconds change this often. Web Animations draw the frames in between. */
@@ -49,10 +53,11 @@ interface Props {
 
 export function StoryStack(props: Props) {
   const [measure, { width, height }] = useRoom();
-  const members = useReplayState(({ replay }) => replay.servers.length);
-  const hasLock = useReplayState(({ replay }) => replay.lab !== undefined);
-  const counts = hasLock ? { members } : terminalCounts(members);
-  const least = snugHeight(width * 16, counts);
+  const replay = useReplayState((state) => state.replay);
+  const { staging = {} } = useReplayPlayback().story.script;
+  const members = replay.servers.length;
+  const counts = replay.lab ? { members } : terminalCounts(members);
+  const least = snugHeight(width * 16, { ...counts, ...lessonFooters({ replay, staging }, width * 16) });
   return (
     <div className={css["stack"]} style={{ "--least": rem(least) }} data-story-stack="">
       <div ref={measure} className={css["extent"]} />
@@ -68,7 +73,7 @@ function useReplayMotion(): Motion {
       const { timeScale, playbackTime, replay } = player.state;
       const { from, to, lasts } = segmentAt(timeScale, playbackTime);
       const at = (replay.views?.origin ?? 0) + clockAt(timeScale, playbackTime);
-      return { at, rate: (player.rate * (to - from)) / lasts / 1_000 };
+      return { at, rate: (player.state.rate * (to - from)) / lasts / 1_000 };
     };
     return { clock, subscribe: (listener) => player.subscribe(listener) };
   }, [player]);
@@ -79,19 +84,20 @@ function StoryPicture({ room, terminalLayers }: Props & { readonly room: Room })
   const player = useReplayPlayback();
   const ruler = useRuler();
   const motion = useReplayMotion();
+  const slot = use(StepsSlot);
   const hasHops = useReplayState(({ replay }) => replay.views?.hasHops === true);
   const isAnimated = !useMedia("(prefers-reduced-motion: reduce)") && hasHops;
   useReplayState(({ replay }) => replay);
   useReplayState((state) => occasionOf(state, isAnimated));
   const { state } = player;
   const shown = state.chapter.scenes[state.scene];
-  const moment = { ...state, scene: shown, playing: isMoving(state) };
+  const moment = { ...state, scene: shown, staging: player.story.script.staging, playing: isMoving(state) };
   const { scene, incident } = replayedScene(moment, room, languageOf(strings.lang), ruler);
   const { layout, view } = scene;
   const pointed = highlightBox(scene, highlightAt(shown, captionTime(state)));
   const memberAction: PictureControls["memberAction"] = (id) => {
     const target = targetIn(view, id);
-    const label = (target.liveness === "running" ? strings.crash : strings.bringBack)(id);
+    const label = clickLabel(target, strings.lang);
     const { pending, at } = state;
     return {
       label,
@@ -110,6 +116,7 @@ function StoryPicture({ room, terminalLayers }: Props & { readonly room: Room })
           {pointed && <i className={css["pointed"]} style={boxStyle(pointed)} data-highlighted="" />}
         </Picture>
       </MotionContext>
+      {slot && scene.chain && createPortal(<CauseSteps kind={scene.chain.kind} steps={scene.model.steps} />, slot)}
     </div>
   );
 }

@@ -1,6 +1,8 @@
 /** The whole stack of a run without a lock. A story with a lock does not load these parts. */
 import type { Lang } from "../../../../i18n/lang.ts";
 import { wordedLine } from "../../../live/panels/etcd/shell-messages.ts";
+import { Marks } from "../../../stage/stack/picture/paint.tsx";
+import { boxAt } from "../../../stage/stack/picture/routes.ts";
 import { StoreList } from "../../../stage/stack/terminals/key-list.tsx";
 import { keyListOf } from "../../../stage/stack/terminals/rows.ts";
 import type { TerminalScene } from "../../../stage/stack/terminals/scene.ts";
@@ -9,7 +11,13 @@ import { type Layers, StoryStack as Stack } from "./story-stack.tsx";
 
 const terminalLayers = (scene: TerminalScene, lang: Lang): Layers => ({
   clients: <Terminals scene={scene} worded={(line) => wordedLine(line, lang)} />,
-  store: <StoreList scene={scene} list={keyListOf(scene)} />,
+  store: (
+    <StoreList
+      scene={scene}
+      list={keyListOf(scene)}
+      instead={scene.table && <Marks of={scene.table.marks} within={boxAt(scene.layout.keys, 0)} />}
+    />
+  ),
 });
 
 export function StoryStack() {

@@ -15,7 +15,7 @@ const DROP_MAX = 48;
 const ROOMY_FROM_GUTTER = 58;
 const EDGE = { paint: "danger", width: 2 } as const;
 
-export function bracketFace({ cards, layout, language, ruler, cover }: SceneContent): BracketFace | null {
+export function bracketFace({ view, cards, layout, language, ruler, cover }: SceneContent): BracketFace | null {
   if (cover !== null || cards.every(({ card }) => card.isTrue !== false)) return null;
   const believers = cards.flatMap(({ hasPadlock }, place) => (hasPadlock ? boxAt(layout.cards, place) : []));
   const [first] = believers;
@@ -36,7 +36,12 @@ export function bracketFace({ cards, layout, language, ruler, cover }: SceneCont
   const content = row(
     0.25 * size,
     sign("lock", size, "danger-ink"),
-    words(ruler, PICTURE_MESSAGES[language.lang].oneLock, { size, weight: 650 }, "danger-ink"),
+    words(
+      ruler,
+      PICTURE_MESSAGES[language.lang][view.lab?.goal === "lead" ? "oneJob" : "oneLock"],
+      { size, weight: 650 },
+      "danger-ink",
+    ),
   );
   const padding = [0.45 * size + EDGE.width, 0.6 * size + EDGE.width] as const;
   const label = figure(badge(content, { height, padding, fill: "raised", edge: EDGE }), middle, "middle");

@@ -25,13 +25,14 @@ export interface CardFace extends Figure {
   /** Whether its claim is true. Undefined if it makes none. */
   readonly belief: boolean | undefined;
   readonly isMarked: boolean;
-  /** The card without the button for stepping. */
+  /** The card without its footer. */
   readonly body: Box;
   readonly letter: Figure;
   readonly padlock: Figure | null;
   readonly facts: Face;
   readonly menu: Figure | null;
   readonly says: Face;
+  readonly footer: Face;
   readonly stamp: Face;
 }
 
@@ -102,6 +103,10 @@ export function cardFace(scene: SceneContent, client: CardContent, box: Box): Ca
         }
       : null,
     says: { marks: saysOf(scene, client, { size: saysSize, weight: belief === undefined ? 500 : 650 }, saysBox) },
+    footer: {
+      marks:
+        scene.additions?.cardFooter(scene, id, { ...saysBox, y: body.y + body.height, height: layout.footer }) ?? [],
+    },
     stamp: { marks: stamp === null ? [] : stampOf(scene, stamp, sizes, box) },
   };
 }

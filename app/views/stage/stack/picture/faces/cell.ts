@@ -93,7 +93,9 @@ function textsOf(scene: SceneContent, cell: CellContent, box: Box, ink: Paint, h
   const tab = badge(words(ruler, tabText, SMALL, "raised"), { padding: TAB.padding, radius: TAB.radius, fill: ink });
 
   const verbRoom = box.width - (hasTwoLines ? MARGINS.verb : nameWidth + tabWidth + MARGINS.verbBesideName);
-  const verb = verbOf(scene, cell, box, verbRoom, ink);
+  // In a small cell, the outcome would cover the end of a verb that fills its line.
+  const corner = layout.isPhone && hasTwoLines && cell.outcome !== null ? OUTCOME.diameter / 2 : 0;
+  const verb = verbOf(scene, cell, box, verbRoom - corner, ink);
 
   const nameRoom = width - MARGINS.name - tabWidth - (hasTwoLines ? 0 : verb.width + ONE_LINE.gap);
   const type = ruler.shrink(name, wished, nameRoom);

@@ -40,10 +40,12 @@ export function clientsHead(moment: Moment, options: Options, showsFencing: bool
   const resource = protectedResource(view);
   if (resource === null) return { heading, lockMenu, remark: null, chip: null };
 
-  const { name: names, news, fencing, isDamaged } = resourceContent(resource, language.lang);
+  const { name: names, news, fencing, writer, isDamaged } = resourceContent(resource, language.lang);
   const room = rest.width - Math.min(lockMenu.width, LOCK_WIDTH_MIN) - HEADING_GAP - 2 * CHIP.padding - arrow;
   const stateRoom = room - ruler.roomFor(names.at(-1) ?? "", NAME) - CHIP.gap;
-  const state = news ?? (showsFencing ? ruler.fit([fencing, ""], REMARK, stateRoom) : "");
+  // A live run's chip is the menu of fencing, so there the fencing comes first.
+  const hasFencing = showsFencing && (hasControls || resource.fenced || writer.length === 0);
+  const state = news ?? ruler.fit([...(hasFencing ? [fencing] : writer), ""], REMARK, stateRoom);
   const statePiece = words(ruler, news === null ? state : `· ${state}`, REMARK, isDamaged ? "danger-ink" : "ink-2");
   const name = ruler.fit(names, NAME, room - statePiece.width);
   const piece = badge(row(CHIP.gap, words(ruler, name, NAME, "ink"), statePiece), {
@@ -55,7 +57,7 @@ export function clientsHead(moment: Moment, options: Options, showsFencing: bool
   const chip = { ...figure(piece, { x: rest.x + rest.width, y }, "end"), name, state, isDamaged };
 
   // The shorter wordings continue the name of the lock, which only a live run has. A write needs the remark's place.
-  const wordings = hasControls ? protects : [protects[0] ?? "", ""];
+  const wordings = view.lab?.goal !== "lock" ? [""] : hasControls ? protects : [protects[0] ?? "", ""];
   const end = chip.box.x - HEADING_GAP;
   const text = ruler.fit(wordings, REMARK, end - rest.x - lockMenu.width - HEADING_GAP);
   const remark = { ...figure(words(ruler, text, REMARK, "ink-3"), { x: end, y }, "end"), text };

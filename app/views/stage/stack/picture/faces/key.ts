@@ -53,7 +53,13 @@ function lookOf({ is, holds, isOrphan }: KeyContent): PlateLook {
   return { fill: "raised", edge: holds ? undefined : CARD_EDGE, shadow: "resting" };
 }
 
-export function keyFace(context: Context, key: KeyContent, box: Box, isMarked = false): KeyFace {
+interface Footer {
+  readonly height: number;
+  readonly marksIn: (box: Box) => readonly Mark[];
+}
+
+export function keyFace(context: Context, key: KeyContent, whole: Box, isMarked = false, footer?: Footer): KeyFace {
+  const box = { ...whole, height: whole.height - (footer?.height ?? 0) };
   const { ruler } = context;
   const { is, id, letter, ownName } = key;
   const small = box.height < LOW_BELOW ? SIZES.low : SIZES.tight;
@@ -66,7 +72,11 @@ export function keyFace(context: Context, key: KeyContent, box: Box, isMarked = 
   const glyph = sign(is === "lease" ? "lease" : "key", sizes.letter, "ink");
   const owner = words(ruler, letter, { size: sizes.letter, weight: 700 }, "ink", { room: width - glyph.width - gap });
   const room = width - row(gap, glyph, owner).width - gap;
-  const name = row(gap, glyph, words(ruler, ownName, OWN_NAME, "ink-2", { room, isKey: true }), owner);
+  // The sign gives way where that saves a short name from being cut.
+  const excess = ruler.widthOf(ownName, OWN_NAME) - room;
+  const hasGlyph = ownName === "" || excess <= 0 || excess > glyph.width;
+  const own = words(ruler, ownName, OWN_NAME, "ink-2", { room: hasGlyph ? room : Infinity, isKey: true });
+  const name = row(gap, hasGlyph && glyph, own, owner);
 
   const remark = remarkOf(context, key, { size: sizes.text }, width - name.width - APART);
   const path = [top.x - 2, top.x + name.width + 4].map((x, i) => ({ x, y: top.y + height * (0.7 - 0.4 * i) }));
@@ -78,11 +88,17 @@ export function keyFace(context: Context, key: KeyContent, box: Box, isMarked = 
     id,
     key,
     isMarked,
-    box,
+    box: whole,
     part: [is, letter || key.name],
-    marks: [plate(box, { radius: KEY_RADIUS, ...lookOf(key), ...(isMarked && { edge: FOLLOWED_EDGE }) })],
+    marks: [plate(whole, { radius: KEY_RADIUS, ...lookOf(key), ...(isMarked && { edge: FOLLOWED_EDGE }) })],
     name: { box: { ...top, width: Math.max(TARGET, name.width) }, marks: [...placeIn(name, top, "start"), ...strike] },
-    facts: { marks: [...placeIn(remark, top, "end"), ...lowerOf(context, key, sizes, below, remark.width > 0)] },
+    facts: {
+      marks: [
+        ...placeIn(remark, top, "end"),
+        ...lowerOf(context, key, sizes, below, remark.width > 0),
+        ...(footer?.marksIn({ ...top, y: box.y + box.height, height: footer.height }) ?? []),
+      ],
+    },
   };
 }
 

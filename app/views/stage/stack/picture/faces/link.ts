@@ -55,7 +55,8 @@ function penOf(scene: SceneContent, { look, path }: LinkContent): Pen {
   const isSplit = scene.view.cuts.size > 0;
   const pens: Readonly<Record<typeof look, () => Pen>> = {
     idle: () => ({ paint: fill(isSplit ? "line-strong" : "line"), width: 2 }),
-    wire: () => ({ paint: fill("line-strong"), width: 2, dot: 4.5 }),
+    // A wire is the client's, so it does not fade with Raft.
+    wire: () => ({ paint: "line-strong", width: 2, dot: 4.5 }),
     down: () => ({ paint: fill("line-strong"), width: 2, dashes: [2, 7] }),
     leads: () =>
       isSplit ? { paint: fill("leading"), width: 3.5 } : { paint: blend(fill("leading"), "55%", "paper"), width: 2 },

@@ -60,7 +60,16 @@ export function storeFace(scene: SceneContent): StoreFace {
     bay: store.form === "plain" ? null : bayFace(scene, bayPlace, heading.box.x + heading.box.width),
     between: { marks: [...(count === 0 ? freePlacesOf(scene) : []), ...watchesOf(scene)] },
     keys: keys.map((key, i) =>
-      keyFace(scene, key, boxAt(layout.keys, i), model.marks[key.is === "lease" ? "lease" : "key"].has(key.id)),
+      keyFace(
+        scene,
+        key,
+        boxAt(layout.keys, i),
+        model.marks[key.is === "lease" ? "lease" : "key"].has(key.id),
+        scene.additions && {
+          height: layout.keyFooter,
+          marksIn: (box) => scene.additions?.keyFooter(scene, key, box) ?? [],
+        },
+      ),
     ),
     more: count === 0 ? null : { count, ...moreFace(scene, count, boxAt(layout.keys, keys.length)) },
   };
@@ -105,14 +114,14 @@ function freePlacesOf(scene: SceneContent): readonly Mark[] {
   const rest = { ...second, width: layout.width - second.x };
   const room = rest.width - 20;
   const watchers = column(4, words(ruler, store.watchers, REMARK, "ink-3", { room, lines: 2 }), leasesOf(scene, room));
-  return [
-    ...layout.keys.slice(keys.length, 1).map(vacant),
-    ...(store.comparison ? comparisonMarks(scene, store.comparison, rest) : [vacant(rest), ...placeIn(watchers, rest)]),
-  ];
+  const usual = store.comparison
+    ? comparisonMarks(scene, store.comparison, rest)
+    : [vacant(rest), ...placeIn(watchers, rest)];
+  return [...layout.keys.slice(keys.length, 1).map(vacant), ...(scene.additions?.besideKey?.(scene, rest) ?? usual)];
 }
 
 /** The waiting clients' leases in one row. Those that have no room are counted. */
-function leasesOf({ store: { leases }, ruler, language }: SceneContent, room: number): Piece | null {
+export function leasesOf({ store: { leases }, ruler, language }: SceneContent, room: number): Piece | null {
   if (leases.length === 0) return null;
   const say = (text: string): Piece => words(ruler, text, { size: 13 }, "ink-2");
   const count = leases.length * LEASE_WIDTH <= room ? leases.length : Math.floor(room / LEASE_WIDTH - 0.5);

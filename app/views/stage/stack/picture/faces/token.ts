@@ -17,6 +17,7 @@ export interface TokenFace extends Figure, Pick<TokenContent, "id" | "kind" | "s
 
 const LOOKS: Readonly<Record<TokenContent["look"], { readonly hue: Paint; readonly isHollow?: boolean }>> = {
   cause: { hue: "cause" },
+  answer: { hue: "cause", isHollow: true },
   expiry: { hue: "danger" },
   vote: { hue: "asking" },
   "pre-vote": { hue: "asking", isHollow: true },

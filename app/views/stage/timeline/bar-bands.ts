@@ -1,7 +1,22 @@
-/** The two bands of the picture's bar: who holds the lock or how many leases there are, and who leads. */
-import { type Account, clientName, type Micros, type SpanKind } from "../../../../../engine/index.ts";
-import type { Lang } from "../../../../i18n/lang.ts";
-import { LIVE_MESSAGES } from "./messages.ts";
+/** The two bands of the bar under a stage: who holds the lock or how many leases there are, and who leads. */
+import { type Account, clientName, type Micros, type SpanKind } from "../../../../engine/index.ts";
+import type { Lang } from "../../../i18n/lang.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
+
+const MESSAGES = defineMessages({
+  en: {
+    holds: (who: string) => `${who} holds`,
+    leases: (count: number) => (count === 1 ? "1 lease" : `${count} leases`),
+    leader: (id: string) => `${id} leads`,
+    primary: (id: string) => `${id} is primary`,
+  },
+  zh: {
+    holds: (who) => `${who} 持有`,
+    leases: (count) => `${count} 个租约`,
+    leader: (id) => `${id} 领导`,
+    primary: (id) => `${id} 是主节点`,
+  },
+});
 
 export interface Band {
   readonly from: Micros;
@@ -13,11 +28,16 @@ export interface Band {
 
 /** @param end the time at which open bands end */
 export function bandsOf({ spans, holds, subject }: Account, end: Micros, lang: Lang): readonly [Band[], Band[]] {
-  const messages = LIVE_MESSAGES[lang];
+  const messages = MESSAGES[lang];
   const of = (kind: SpanKind, look: Band["look"]): Band[] =>
     spans.flatMap(({ kind: own, from, to, process }) =>
       own === kind
-        ? { from, to: to ?? end, look, wordings: look === "leads" ? [messages.leads(process), process] : [] }
+        ? {
+            from,
+            to: to ?? end,
+            look,
+            wordings: kind === "leader" || kind === "primary" ? [messages[kind](process), process] : [],
+          }
         : [],
     );
   const held = holds.flatMap(({ client, from, to, isLease }): Band | [] => {
@@ -28,10 +48,10 @@ export function bandsOf({ spans, holds, subject }: Account, end: Micros, lang: L
       from,
       to: to ?? end,
       look: "holds",
-      wordings: subject === "lock" || subject === "lead" ? [messages.holds(name), name] : [],
+      wordings: subject === "lock" ? [messages.holds(name), name] : subject === "lead" ? [name] : [],
     };
   });
-  const leads = of("leader", "leads");
+  const leads = [...of("leader", "leads"), ...of("primary", "leads")];
   // A member that is cut off campaigns in vain while another leads.
   const campaigns = of("candidate", "asks").filter(({ from }) =>
     leads.every((one) => from < one.from || from >= one.to),
@@ -54,7 +74,7 @@ function leaseBands(holds: Account["holds"], end: Micros, lang: Lang): Band[] {
     .flatMap(({ at, by }, i): Band | [] => {
       count += by;
       const to = changes[i + 1]?.at ?? at;
-      return count > 0 && to > at ? { from: at, to, look: "holds", wordings: [LIVE_MESSAGES[lang].leases(count)] } : [];
+      return count > 0 && to > at ? { from: at, to, look: "holds", wordings: [MESSAGES[lang].leases(count)] } : [];
     });
 }
 

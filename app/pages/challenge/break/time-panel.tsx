@@ -7,13 +7,12 @@ import { narrate } from "../../../../engine/narrator.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { isOver } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
-import { Button } from "../../../shared/ui/button.tsx";
-import { Icon } from "../../../shared/ui/icon.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { ChallengeMark } from "../../../shared/ui/challenge-mark.tsx";
 import { useStoryStrings } from "../../../views/stage/words/messages.ts";
 import { formatInstant } from "../../../views/stage/words/strings.ts";
+import { Transport } from "../../../views/story/controls/transport.tsx";
 import { Lanes } from "../../../views/story/timeline/lanes.tsx";
 import { Playhead, Slider } from "../../../views/story/timeline/playhead.tsx";
 import { ticksFor } from "../../../views/live/timeline/scale.ts";
@@ -27,24 +26,19 @@ import { BOARD_MESSAGES } from "./messages.ts";
 import { useChallenge, useChallengeValue, useDictionary } from "./use.ts";
 import { Votes } from "./votes.tsx";
 
-export function Transport() {
+export function TimePanel() {
   const [messages, strings, player] = [useMessages(CHALLENGE_MESSAGES), useStoryStrings(), useChallenge()];
   const [grain, setGrain] = useState<keyof typeof messages.grains>("event");
-  const playing = useReplayState((state) => state.playing);
   const canAskWhy = use(AskWhyContext) !== null;
-  const time = useReplayState(({ at }) => formatInstant(strings, at, 3));
   return (
     <section className={css["time"]} aria-label={strings.time}>
       <div className={css["transport"]}>
-        <Button look="solid" square aria-label={playing ? strings.pause : strings.play} onClick={() => player.toggle()}>
-          <Icon name={playing ? "pause" : "play"} />
-        </Button>
-        <Button square aria-label={messages.stepBack} onClick={() => void player.stepBack(grain)}>
-          <Icon name="back" />
-        </Button>
-        <Button square aria-label={messages.stepOn} onClick={() => void player.step(grain)}>
-          <Icon name="forward" />
-        </Button>
+        <Transport
+          steps={{
+            back: { "aria-label": messages.stepBack, onClick: () => void player.stepBack(grain) },
+            next: { "aria-label": messages.stepOn, onClick: () => void player.step(grain) },
+          }}
+        />
         <Select
           bare
           label={messages.stepBy}
@@ -52,7 +46,6 @@ export function Transport() {
           options={Object.entries(messages.grains).map(([value, text]) => ({ value, text }))}
           onChange={(value) => setGrain(value as typeof grain)}
         />
-        <b role="timer">{time}</b>
       </div>
       {canAskWhy && (
         <div className={css["why"]}>

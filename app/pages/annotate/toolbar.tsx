@@ -1,11 +1,9 @@
 /** The controls above the editor's timeline: playback, the story's start and end, and adding a caption. */
 import { inMicros } from "../../../engine/index.ts";
 import { instantsOf } from "../../../engine/replay.ts";
-import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
+import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { Icon } from "../../shared/ui/icon.tsx";
-import { useStoryStrings } from "../../views/stage/words/messages.ts";
-import { formatInstant } from "../../views/stage/words/strings.ts";
+import { Transport } from "../../views/story/controls/transport.tsx";
 import { type Edge, isFull, rangeOf, withEdge } from "./draft.ts";
 import { secondsAt, useEditor, useEditorState } from "./editor.ts";
 import { TimeField } from "./fields.tsx";
@@ -13,15 +11,10 @@ import { useEditorStrings } from "./messages.ts";
 import { useSuggestions } from "./suggestions.ts";
 import css from "./timeline.module.css";
 
-export function Transport() {
-  const [strings, messages, editor, playback] = [
-    useStoryStrings(),
-    useEditorStrings(),
-    useEditor(),
-    useReplayPlayback(),
-  ];
-  const playing = useReplayState((state) => state.playing);
-  const time = useReplayState(({ at }) => formatInstant(strings, at, playing ? 1 : 3));
+export function Toolbar() {
+  const messages = useEditorStrings();
+  const editor = useEditor();
+  const playback = useReplayPlayback();
   const draft = useEditorState((state) => state.draft);
   const suggestions = useSuggestions();
   /** Steps between captions and notable events. With Shift, it steps through every change on the stage. */
@@ -37,23 +30,14 @@ export function Transport() {
     );
   };
   return (
-    <div className={css["transport"]}>
-      <Button
-        look="solid"
-        square
-        aria-label={playing ? strings.pause : strings.play}
-        aria-keyshortcuts="Space"
-        onClick={() => playback.toggle()}
-      >
-        <Icon name={playing ? "pause" : "play"} />
-      </Button>
-      <Button square aria-label={messages.before} onClick={({ shiftKey }) => step(-1, shiftKey)}>
-        <Icon name="back" />
-      </Button>
-      <Button square aria-label={messages.after} onClick={({ shiftKey }) => step(1, shiftKey)}>
-        <Icon name="forward" />
-      </Button>
-      <b role="timer">{time}</b>
+    <div className={css["toolbar"]}>
+      <Transport
+        play={{ "aria-keyshortcuts": "Space" }}
+        steps={{
+          back: { "aria-label": messages.before, onClick: ({ shiftKey }) => step(-1, shiftKey) },
+          next: { "aria-label": messages.after, onClick: ({ shiftKey }) => step(1, shiftKey) },
+        }}
+      />
       <div className={css["span"]}>
         <EdgeField edge="start" />
         <EdgeField edge="end" />

@@ -1,0 +1,75 @@
+/** A page's place in the course, and the Back and Next that lead to its neighbours. */
+import { COURSE } from "virtual:stories";
+import { challengeStepId, pathOfStep } from "../../../engine/replay.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { defineMessages, localize } from "../../i18n/messages.ts";
+import { readStored, removeStored, writeStored } from "../../shared/storage.ts";
+import { siteUrl } from "../../shared/url/site.ts";
+import type { StepButton, Steps } from "../../views/story/controls/transport.tsx";
+
+export const COURSE_MESSAGES = defineMessages({
+  en: {
+    course: "Course",
+    step: (place: number) => `Step ${place} of ${COURSE.length}`,
+    back: "Back",
+    backTo: (topic: string) => `Back to “${topic}”`,
+    next: "Next: ",
+    lesson: "Next lesson: ",
+    challenge: "Next challenge: ",
+    overview: "The course overview",
+  },
+  zh: {
+    course: "课程",
+    step: (place) => `第 ${place} 课，共 ${COURSE.length} 课`,
+    back: "后退",
+    backTo: (topic) => `回到“${topic}”`,
+    next: "下一步：",
+    lesson: "下一课：",
+    challenge: "下一个挑战：",
+    overview: "课程总览",
+  },
+});
+
+const FOCUS_KEY = "lockstep.focus-next";
+
+/** Counted from 1. It is 0 for a page that is not in the course. */
+export const placeOf = (step: string): number => COURSE.findIndex(({ id }) => id === step) + 1;
+
+/** Beyond either end of the course lies its overview. */
+export const urlAt = (place: number): string => siteUrl(pathOfStep(COURSE[place - 1]?.id));
+
+/** Each step is a page of its own, so a reader who came with the keyboard would have to find Next again. */
+function takeFocus(button: HTMLElement | null): void {
+  if (button === null || readStored("sessionStorage", FOCUS_KEY) !== true) return;
+  removeStored("sessionStorage", FOCUS_KEY);
+  button.focus({ preventScroll: true });
+}
+
+export function nextButton(lead: string, destination: string, onClick: StepButton["onClick"]): StepButton {
+  const children = (
+    <span>
+      <b>{lead}</b>
+      {destination}
+    </span>
+  );
+  return { look: "solid", ref: takeFocus, title: lead + destination, children, onClick };
+}
+
+export function courseSteps(place: number, lang: Lang): Steps {
+  const messages = COURSE_MESSAGES[lang];
+  const before = COURSE[place - 2];
+  const after = COURSE[place];
+  const kind = after === undefined ? "next" : after.id.startsWith(challengeStepId("")) ? "challenge" : "lesson";
+  return {
+    back: {
+      children: messages.back,
+      title: before && messages.backTo(localize(before.topic, lang)),
+      "aria-disabled": before === undefined,
+      onClick: before && (() => location.assign(urlAt(place - 1))),
+    },
+    next: nextButton(messages[kind], after ? localize(after.topic, lang) : messages.overview, ({ currentTarget }) => {
+      if (currentTarget.matches(":focus-visible") && after) writeStored("sessionStorage", FOCUS_KEY, true);
+      location.assign(urlAt(place + 1));
+    }),
+  };
+}

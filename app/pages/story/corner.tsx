@@ -1,0 +1,39 @@
+/** Where the reader is: the topic, the step in the course and the scene. Under them stand the ways out. */
+import type { ReactNode } from "react";
+import { sceneIndex } from "../../playback/replay/state.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
+import { useStoryStrings } from "../../views/stage/words/strings.ts";
+import { COURSE_MESSAGES, urlAt } from "../course/course.tsx";
+import css from "./head.module.css";
+import { TakeOver } from "./header.tsx";
+import { LESSON_MESSAGES } from "./messages.ts";
+
+interface Props {
+  /** In the course, or 0. */
+  readonly place: number;
+  readonly children: ReactNode;
+}
+
+export function Corner({ place, children }: Props) {
+  const { of, lang } = useStoryStrings();
+  const messages = LESSON_MESSAGES[lang];
+  const { topic, scenes } = useReplayPlayback().story.script;
+  const title = useReplayState(({ chapter }) => chapter.title);
+  const position = useReplayState((state) => {
+    const n = sceneIndex(state) + 1;
+    if (state.posterAge !== null) return messages.preview;
+    return state.chapter.scenes[state.scene]?.index === null
+      ? messages.afterScene(n)
+      : messages.scene(n, scenes.length);
+  });
+  return (
+    <div className={css["corner"]}>
+      <h1>{of(place > 0 ? topic : title)}</h1>
+      <p data-position="">{place > 0 ? `${COURSE_MESSAGES[lang].step(place)} · ${position}` : position}</p>
+      <p>
+        <TakeOver /> {place > 0 && <a href={urlAt(place + 1)}>{messages.skip}</a>}
+        {children}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,155 @@
+/** The footers that a lesson gives the picture's cards and keys. */
+import { isDown, type LabClientView, type ProcessId, SECOND } from "../../../../../engine/index.ts";
+import type { ProgramReplay } from "../../../../../engine/replay.ts";
+import { localize } from "../../../../i18n/messages.ts";
+import { watcherNames } from "../../../../shared/view/watchers.ts";
+import { programSteps } from "../../lock/program-steps.ts";
+import type { Box } from "../picture/geometry.ts";
+import type { GlyphName } from "../picture/glyphs.ts";
+import { type Counts, isAlwaysSide } from "../picture/layout.ts";
+import type { Mark, Paint } from "../picture/marks.ts";
+import { type Piece, placeIn, row, sign, words } from "../picture/pieces.ts";
+import type { Additions, SceneContent } from "../picture/scene-content.ts";
+import type { KeyContent } from "../picture/store-content.ts";
+import type { Wordings } from "../picture/text-fit.ts";
+import { namesOf } from "./calls.ts";
+import { type Lesson, NOTE, renewalOf, ROW, STRONG } from "./lesson.ts";
+import { LESSON_WORDS } from "./messages.ts";
+import { transactionMarks } from "./transaction.ts";
+
+/** A card's stamp reaches this far into its footer. */
+const STAMP_ROOM = 9;
+const STEP_ROWS = 3;
+/** From this width of the picture, a card has room for two columns of steps. */
+const ALL_STEPS_FROM = 1_100;
+const GLYPH_ROOM = 16;
+
+interface Note {
+  readonly wordings: Wordings;
+  readonly glyph?: GlyphName;
+  /** Default: a quiet ink. */
+  readonly paint?: Paint;
+}
+
+/** A narrow picture is high already, so its cards show only the current step. */
+export function lessonFooters(
+  { replay, staging: { lines, detail } }: Pick<Lesson, "replay" | "staging">,
+  width: number,
+): Pick<Counts, "footer" | "keyFooter"> {
+  if (replay.lab === undefined) return detail === "revision-table" ? { keyFooter: 3 * ROW } : {};
+  const steps = lines === undefined ? 0 : width >= ALL_STEPS_FROM ? STEP_ROWS : 1;
+  const rows = steps + (detail && (lines || replay.account.subject !== "lock") ? 1 : 0);
+  return { footer: rows && rows * ROW + STAMP_ROOM, keyFooter: detail ? (isAlwaysSide(width) ? 3 : 2) * ROW + 3 : 0 };
+}
+
+export function additionsOf(lesson: Lesson): Additions {
+  return {
+    cardFooter: (scene, client, box) => cardFooter(lesson, scene, client, box),
+    keyFooter: (scene, key, box) => keyFooter(lesson, scene, key, box),
+    ...(lesson.staging.detail === "transaction" && { besideKey: (scene, box) => transactionMarks(lesson, scene, box) }),
+  };
+}
+
+/** The sign gives way before the words do. */
+function notePiece({ ruler }: SceneContent, { wordings, glyph, paint }: Note, room: number): Piece {
+  const type = paint === undefined ? NOTE : STRONG;
+  const text = words(ruler, ruler.fit(wordings, type, room - (glyph ? GLYPH_ROOM : 0)), type, paint ?? "ink-2", {
+    room,
+    isKey: true,
+  });
+  return row(3, glyph && text.width + GLYPH_ROOM <= room && sign(glyph, 13, paint ?? "ink-2"), text);
+}
+
+/** The card's own padding lies above its footer, so the rows begin a little higher. */
+const rowAt = (box: Box, place: number): Box => ({ ...box, y: box.y - 2 + place * ROW, height: ROW });
+
+/** The last is cut short in its middle. */
+const namesFor = (key: string): Wordings => [key, key.replace(/^.*\//, "…/"), key];
+
+function keyFooter(lesson: Lesson, scene: SceneContent, key: KeyContent, box: Box): readonly Mark[] {
+  if (box.height === 0) return [];
+  const { view, model, language } = scene;
+  const { is, id, value, lease } = key;
+  const watchers = is === "key" ? watcherNames(view, id) : [];
+  const stored = model.store.etcd.leases.get(lease?.id ?? "");
+  const ending = stored?.state === "expired" || stored?.state === "revoked" ? stored.state : null;
+  const names = is === "lease" || key.ownName === id ? [] : namesFor(id);
+  const notes: Note[] = [
+    {
+      wordings:
+        value === null ? names : names.slice(0, 2).flatMap((name) => [`${name} = ${value}`, `${name}=${value}`]),
+    },
+    {
+      wordings: watchers.length > 0 ? LESSON_WORDS[language.lang].watchers(watchers.join(", "), watchers.length) : [],
+      glyph: "eye",
+      paint: "cause",
+    },
+    { wordings: ending ? LESSON_WORDS[language.lang].ended[ending] : [], glyph: "lease", paint: "danger-ink" },
+    {
+      wordings: scene.isRaftFaded ? renewalOf(lesson, stored, view.at, language.lang) : [],
+      glyph: "lease",
+      paint: "keeping-ink",
+    },
+  ];
+  // Where the rows run out, the name gives way for as long as the renewal is shown.
+  return notes
+    .filter(({ wordings }) => wordings.length > 0)
+    .slice(-Math.floor(box.height / ROW))
+    .flatMap((note, place) => placeIn(notePiece(scene, note, box.width + 6), rowAt(box, place), "start"));
+}
+
+function cardFooter(lesson: Lesson, scene: SceneContent, id: ProcessId, box: Box): readonly Mark[] {
+  const program = lesson.replay.programs.find((one) => one.id === id);
+  const client = scene.view.lab?.clients.find((one) => one.id === id);
+  if (box.height === 0 || program === undefined || client === undefined || isDown(client.liveness)) return [];
+  const note = lesson.staging.detail && clientNote(lesson, scene, client, program);
+  return [
+    ...stepMarks(lesson, scene, program, box),
+    ...placeIn(note && notePiece(scene, note, box.width + 6), rowAt(box, Math.floor(box.height / ROW) - 1), "start"),
+  ];
+}
+
+function stepMarks({ staging, at }: Lesson, scene: SceneContent, program: ProgramReplay, box: Box): readonly Mark[] {
+  const { ruler, language, layout } = scene;
+  const all = programSteps(staging.lines ?? [], program, at);
+  const steps = layout.width >= ALL_STEPS_FROM ? all : all.filter(({ state }) => state === "now").slice(0, 1);
+  const width = (box.width + 8) / Math.ceil(steps.length / STEP_ROWS);
+  return steps.flatMap(({ text, state }, i) => {
+    const place = { ...rowAt(box, i % STEP_ROWS), x: box.x + Math.floor(i / STEP_ROWS) * width };
+    const isNow = state === "now";
+    const said = words(ruler, localize(text, language.lang), isNow ? STRONG : NOTE, isNow ? "ink" : "ink-2", {
+      room: width - 14,
+    });
+    return [
+      ...placeIn(state !== "to-come" && sign(isNow ? "arrow" : "tick", 11, isNow ? "ink" : "ink-2"), place, "start"),
+      ...placeIn(said, { ...place, x: place.x + 13 }, "start"),
+    ];
+  });
+}
+
+/** The one thing in a client's memory that its next move depends on. */
+function clientNote(
+  { staging, at }: Lesson,
+  { view, language }: SceneContent,
+  client: LabClientView,
+  program: ProgramReplay,
+): Note | null {
+  const messages = LESSON_WORDS[language.lang];
+  const { id, deadline, believes, listed, variables, state } = client;
+  if (program.observedVariable !== null) {
+    const watch = [...(view.etcd?.watches.values() ?? [])].find(
+      (one) => one.client === id && one.state !== "cancelled",
+    );
+    return watch ? { wordings: messages.watches(watch.target), glyph: "eye", paint: "cause" } : null;
+  }
+  if (deadline !== null && believes)
+    return { wordings: messages.deadline((Math.max(0, deadline - view.at) / SECOND).toFixed(1)), paint: "ink" };
+  if (staging.lines === undefined || state === "not-started" || state === "done") return null;
+  if (staging.detail === "transaction") {
+    const tries = program.wire.filter((call) => call.at <= at && call.requestName === "txn").length;
+    return tries > 0 ? { wordings: messages.tries(tries), paint: "cause" } : null;
+  }
+  if (listed) return { wordings: messages.list(namesOf(listed.first)), paint: "cause" };
+  const key = variables.find(({ name }) => name === "key");
+  return key ? { wordings: namesFor(key.value), glyph: "key" } : null;
+}

@@ -1,0 +1,172 @@
+/** One member's store as a table of keys and revisions. Under it stands the lesson's watch, or its lease. */
+import { type KeyView, type LeaseView, watchCovers } from "../../../../../engine/index.ts";
+import { leaseModel } from "../key-model.ts";
+import { latestLeader } from "../member-store.ts";
+import { leaseBar } from "../picture/faces/lease.ts";
+import type { Box } from "../picture/geometry.ts";
+import { blend, type Face, type Mark, type Paint, plate, VACANT_EDGE } from "../picture/marks.ts";
+import { PICTURE_MESSAGES } from "../picture/messages.ts";
+import { badge, type Piece, placeIn, row, sign, words } from "../picture/pieces.ts";
+import { boxAt } from "../picture/routes.ts";
+import type { SceneContent } from "../picture/scene-content.ts";
+import { leaseContent } from "../picture/store-content.ts";
+import type { Wordings } from "../picture/text-fit.ts";
+import { changesIn, type Lesson, renewalOf } from "./lesson.ts";
+import { LESSON_WORDS } from "./messages.ts";
+
+/** An empty store has revision 1. */
+const FIRST_REVISION = 2;
+/** One row has the revisions. The others have three keys and a watch, or one key and its lease. */
+const ROWS = 5;
+const PADDING = 6;
+const LARGE_FROM = { width: 480, height: 130 };
+const PREFIX_WASH = blend("asking-wash", "70%", "raised");
+
+interface Grid {
+  readonly scene: SceneContent;
+  readonly rowAt: (place: number) => Box;
+  /** The part of a row from one revision up to another. */
+  readonly cellAt: (place: number, from: number, to?: number) => Box;
+  readonly say: (wordings: Wordings, room: number, paint: Paint, isStrong?: boolean) => Piece;
+  readonly nameWidth: number;
+}
+
+export function revisionTable(lesson: Lesson, scene: SceneContent): Face {
+  const { model, view, language } = scene;
+  const messages = LESSON_WORDS[language.lang];
+  const { revision, keys, leases } = model.store.etcd;
+  // The columns are those of the whole run, so that none moves while it plays.
+  const last = Math.max(FIRST_REVISION + 1, lesson.replay.store?.changes.at(-1)?.revision ?? 0);
+  const revisions = Array.from({ length: last - FIRST_REVISION + 1 }, (_, i) => FIRST_REVISION + i);
+  const grid = gridOf(scene, revisions.length);
+  const { rowAt, cellAt, say, nameWidth } = grid;
+  const [watch] = changesIn(lesson).flatMap(({ watches }) => watches?.changed ?? []);
+  const [lease] = leases.values();
+  const sorted = [...keys.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
+  const newest = view.etcd?.revision ?? revision;
+  const missing = { ...cellAt(1, revision + 1, newest), height: Math.max(1, sorted.length) * rowAt(1).height - 2 };
+  const watched = sorted.flatMap(({ id }, i) => (watch && watchCovers(watch.target, id) ? i + 1 : []));
+  return {
+    part: ["table", model.store.member ?? ""],
+    marks: [
+      ...[...watched, ...(watch ? [ROWS - 1] : [])].map((place) => {
+        const line = rowAt(place);
+        return plate({ ...line, x: line.x - 3, width: line.width + 6 }, { radius: 0, fill: PREFIX_WASH });
+      }),
+      ...placeIn(say([messages.revision], nameWidth, "ink-2"), rowAt(0), "start"),
+      ...revisions.flatMap((one) =>
+        placeIn(say([String(one)], Infinity, one <= revision ? "ink" : "ink-3", one <= revision), cellAt(0, one)),
+      ),
+      ...sorted.flatMap((key, i) => keyMarks(grid, key, i + 1)),
+      ...(newest > revision
+        ? [
+            plate(missing, { radius: 6, fill: "raised", edge: VACANT_EDGE }),
+            ...placeIn(say(messages.lacks(model.store.member ?? ""), missing.width - 6, "danger-ink", true), missing),
+          ]
+        : []),
+      ...(watch ? watchMarks(grid, watch.target) : lease ? leaseMarks(lesson, grid, lease) : []),
+    ],
+  };
+}
+
+function gridOf(scene: SceneContent, columns: number): Grid {
+  const { ruler, layout } = scene;
+  const box = boxAt(layout.keys, 0);
+  const isLarge = box.width >= LARGE_FROM.width && box.height >= LARGE_FROM.height;
+  const side = isLarge ? 2 * PADDING : PADDING;
+  const width = box.width - 2 * side;
+  const height = Math.min(44, (box.height - 2 * PADDING) / ROWS);
+  const nameWidth = isLarge ? 124 : 70;
+  const pitch = (width - nameWidth) / columns;
+  const rim = height / 10;
+  const rowAt: Grid["rowAt"] = (place) => ({ x: box.x + side, y: box.y + PADDING + place * height, width, height });
+  return {
+    scene,
+    nameWidth,
+    rowAt,
+    cellAt: (place, from, to = from) => ({
+      x: box.x + side + nameWidth + (from - FIRST_REVISION) * pitch,
+      y: rowAt(place).y + rim,
+      width: (to - from + 1) * pitch - 3,
+      height: height - 2 * rim,
+    }),
+    say(wordings, room, paint, isStrong) {
+      const type = { size: isLarge ? 15 : 13, weight: isStrong ? 650 : 400 } as const;
+      return words(ruler, ruler.fit(wordings, type, room), type, paint, { room });
+    },
+  };
+}
+
+/** Each value is a bar, from the revision that wrote it to the last one in which the key had it. */
+function keyMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, { id, changes }: KeyView, place: number): Mark[] {
+  const bars = changes.flatMap(({ type, revision, value, lease }, i) => {
+    const next = changes[i + 1];
+    const cell = cellAt(place, revision);
+    if (type === "delete")
+      return placeIn(say(PICTURE_MESSAGES[scene.language.lang].deleted, cell.width + 4, "danger-ink", true), cell);
+    const bar = cellAt(place, revision, next ? next.revision - 1 : scene.model.store.etcd.revision);
+    const look = next
+      ? ({ fill: "sunk", edge: { paint: "line-strong", width: 1 } } as const)
+      : ({ fill: "accent-wash", edge: { paint: "accent", width: 1.5 } } as const);
+    const content = row(
+      4,
+      say([value], bar.width, next ? "ink-2" : "ink", !next),
+      lease !== null && sign("lease", 14, "ink-2"),
+    );
+    return [plate(bar, { radius: 6, ...look }), ...placeIn(content, cell)];
+  });
+  return [...placeIn(say([id], nameWidth, "ink"), rowAt(place), "start"), ...bars];
+}
+
+/** An event is drawn once it has reached the client. Until the watch begins, its row only names the prefix. */
+function watchMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, target: string): readonly Mark[] {
+  const place = ROWS - 1;
+  const prefix = target.replace(/\*$/, "");
+  const watches = [...(scene.view.etcd?.watches.values() ?? [])];
+  if (watches.length === 0)
+    return placeIn(say(LESSON_WORDS[scene.language.lang].prefix(prefix), Infinity, "ink", true), rowAt(place), "start");
+  const member = watches.at(-1)?.member ?? "";
+  if (member !== scene.model.store.member)
+    return placeIn(
+      say(LESSON_WORDS[scene.language.lang].elsewhere(prefix, member), Infinity, "ink"),
+      rowAt(place),
+      "start",
+    );
+  const events = watches.flatMap(({ delivered, receivedRevision }) =>
+    delivered.filter(({ revision }) => revision <= receivedRevision),
+  );
+  return [
+    ...placeIn(
+      row(4, sign("eye", 15, "asking"), say([`watch ${prefix}`, prefix], nameWidth - 20, "ink", true)),
+      rowAt(place),
+      "start",
+    ),
+    ...events.flatMap(({ type, revision }) => {
+      const cell = cellAt(place, revision);
+      const text = say(type === "put" ? ["PUT"] : ["DELETE", "DEL"], cell.width - 4, "on-strong", true);
+      return placeIn(badge(text, { height: Math.min(24, cell.height), padding: 5, fill: "asking" }), cell);
+    }),
+  ];
+}
+
+function leaseMarks(lesson: Lesson, { scene, rowAt, say }: Grid, lease: LeaseView): Mark[] {
+  const {
+    view,
+    model,
+    language: { lang },
+  } = scene;
+  const messages = LESSON_WORDS[lang];
+  const known = lease.endedAt === null ? lease : ({ ...lease, state: "expiring" } as const);
+  const content = leaseContent(leaseModel(lease.id, known, latestLeader(view) !== null), view.at, lang);
+  const stopped = content.lease?.status === "uncounted" ? messages.uncounted : content.left;
+  const left = content.draining ? messages.counted(content.left[0] ?? "", model.store.member ?? "") : stopped;
+  const middle = rowAt(3);
+  const renewal = say(renewalOf(lesson, lease, view.at, lang), middle.width / 3, "keeping-ink", true);
+  const name = row(4, sign("lease", 14, "ink-2"), say(messages.lease(lease.id, lease.ttl), middle.width - 20, "ink-2"));
+  return [
+    ...placeIn(name, rowAt(2), "start"),
+    ...leaseBar(content, { ...middle, y: middle.y + middle.height / 4, height: middle.height / 2 }, view.at, true),
+    ...placeIn(say(left, middle.width - renewal.width - 8, "ink", true), rowAt(4), "start"),
+    ...placeIn(renewal, rowAt(4), "end"),
+  ];
+}

@@ -1,0 +1,85 @@
+/** The If, Then and Else of the clients' transaction, with who has taken which branch since the key was created. */
+import { comparisonText } from "../../../../../engine/index.ts";
+import { changedNothing } from "../comparison.ts";
+import { KEY_RADIUS } from "../picture/faces/key.ts";
+import { leasesOf } from "../picture/faces/store.ts";
+import type { Box } from "../picture/geometry.ts";
+import { CARD_EDGE, type Mark, type Paint, plate } from "../picture/marks.ts";
+import { column, placeIn, row, sign, words } from "../picture/pieces.ts";
+import { boxAt } from "../picture/routes.ts";
+import type { SceneContent } from "../picture/scene-content.ts";
+import type { Wordings } from "../picture/text-fit.ts";
+import { namesOf } from "./calls.ts";
+import { changesIn, type Lesson } from "./lesson.ts";
+import { LESSON_WORDS } from "./messages.ts";
+
+const LARGE_FROM = 360;
+const GAP = 5;
+
+/** Without the quotes, "get lock" would read as acquiring it. */
+const quoted = (operations: readonly string[]): string =>
+  operations.map((one) => one.replace(/ (.+)/, ' "$1"')).join(", ");
+
+export function transactionMarks(lesson: Lesson, scene: SceneContent, box: Box): readonly Mark[] {
+  const { ruler, language, store, model } = scene;
+  const messages = LESSON_WORDS[language.lang];
+  // All clients send the same transaction, and the lesson shows it before the first of them does.
+  const { txn, target } =
+    changesIn(lesson)
+      .flatMap(({ requests }) => requests?.changed ?? [])
+      .find((one) => one.txn) ?? {};
+  const [comparison] = txn?.comparisons ?? [];
+  if (!txn || !comparison) return [];
+  const [key] = store.keys;
+  const failed = [...model.store.etcd.entries.values()].filter(
+    (one) => one.index > (key?.entry ?? Infinity) && changedNothing(one),
+  );
+  const losers = [...new Set(failed.map(({ client }) => client))];
+
+  const { size, padding } = box.width >= LARGE_FROM ? { size: 15, padding: 14 } : { size: 13, padding: 6 };
+  const strong = { size, weight: 700 } as const;
+  const width = box.width - 2 * padding;
+  const height = (box.height - padding) / 4;
+  const rowAt = (place: number): Box => ({
+    x: box.x + padding,
+    y: box.y + padding / 2 + place * height,
+    width,
+    height,
+  });
+  const line = (place: number, keyword: string, code: string, outcome: Wordings, paint: Paint): readonly Mark[] => {
+    const first = words(ruler, keyword, strong, "ink");
+    const start = row(
+      GAP,
+      first,
+      words(ruler, code, { size }, "ink", { room: width - first.width - GAP, isKey: true }),
+    );
+    const end = words(ruler, ruler.fit(outcome, strong, width - start.width - GAP), strong, paint);
+    return [...placeIn(start, rowAt(place), "start"), ...placeIn(end, rowAt(place), "end")];
+  };
+  const { field, operator, operand } = comparison;
+  const condition = ruler.fit(
+    [comparisonText(comparison), `${field} ${operator} ${operand}`],
+    { size },
+    width - 3 * size,
+  );
+  const bay = boxAt(scene.layout.keys, 0);
+  const absence = column(
+    2,
+    row(GAP, sign("key", 20, "ink-2"), words(ruler, comparison.key, strong, "ink-2")),
+    words(ruler, messages.absent, { size }, "ink-2", { room: bay.width - 10, lines: 2 }),
+  );
+  return [
+    ...placeIn(scene.keys.length === 0 && absence, bay),
+    plate(box, { radius: KEY_RADIUS, fill: "raised", edge: CARD_EDGE }),
+    ...line(0, "If", condition, messages.actual(key?.revision ?? 0), "ink-2"),
+    ...line(
+      1,
+      "Then",
+      quoted(txn.success) + (target?.lease && box.width >= LARGE_FROM ? messages.withLease : ""),
+      key ? messages.ran(namesOf([key.owner])) : [],
+      "keeping-ink",
+    ),
+    ...line(2, "Else", quoted(txn.failure), losers.length > 0 ? messages.ran(namesOf(losers)) : [], "danger-ink"),
+    ...placeIn(leasesOf(scene, width), rowAt(3), "start"),
+  ];
+}

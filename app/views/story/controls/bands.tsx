@@ -1,0 +1,53 @@
+/** The short timeline in a story's bar. It has the two bands of the home page. */
+import { type ReactNode, useMemo } from "react";
+import type { TimeScale } from "../../../../engine/replay.ts";
+import { isAsking } from "../../../playback/replay/state.ts";
+import { useReplayState } from "../../../playback/replay/use.ts";
+import { playbackAxis } from "../../../shared/draw/lanes.ts";
+import { useSize } from "../../../shared/ui/use-size.ts";
+import rowCss from "../../stage/timeline/bar-bands.module.css";
+import { useStoryStrings } from "../../stage/words/strings.ts";
+import { evenScale } from "../timeline/even-scale.ts";
+import { Playhead } from "../timeline/playhead.tsx";
+import css from "./bands.module.css";
+import { storyBands } from "./story-bands.ts";
+
+/** A generous width in pixels of one Latin letter in a band. A Chinese character takes two. */
+const LETTER = 7;
+
+const lettersIn = (text: string): number => text.replaceAll(/\p{sc=Han}/gu, "xx").length;
+
+/** @param children the controls that lie over the bands */
+export function Bands({ children }: { readonly children: (scale: TimeScale) => ReactNode }) {
+  const { lang } = useStoryStrings();
+  const [measure, size] = useSize();
+  const replay = useReplayState((state) => state.replay);
+  const timeScale = useReplayState((state) => state.timeScale);
+  const waits = useReplayState(isAsking);
+  const scale = useMemo(() => evenScale(timeScale), [timeScale]);
+  const rows = useMemo(() => storyBands(replay, lang), [replay, lang]);
+  const { xOf } = playbackAxis(scale, 0, size?.width ?? 0);
+  // While the story waits for the reader, the rest of the replay is not what will happen.
+  const end = useReplayState(({ at }) => (waits ? Math.round(xOf(at)) : Infinity));
+  return (
+    <div ref={measure} className={css["bands"]} data-bands="">
+      {rows.map((bands, row) => (
+        <div key={row} className={rowCss["row"]} aria-hidden>
+          {bands.map(({ from, to, look, wordings }, i) => {
+            const left = xOf(from);
+            const width = Math.min(end, xOf(to)) - left;
+            return (
+              width > 0 && (
+                <span key={i} data-band={look} style={{ left, width: Math.max(2, width - 1) }}>
+                  {wordings.find((text) => (lettersIn(text) + 1.5) * LETTER < width)}
+                </span>
+              )
+            );
+          })}
+        </div>
+      ))}
+      <Playhead scale={scale} />
+      {children(scale)}
+    </div>
+  );
+}

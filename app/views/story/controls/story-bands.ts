@@ -1,0 +1,23 @@
+import { nameIn, spansAt } from "../../../../engine/index.ts";
+import type { Replay } from "../../../../engine/replay.ts";
+import type { Lang } from "../../../i18n/lang.ts";
+import { type Band, bandsOf } from "../../stage/timeline/bar-bands.ts";
+import { LANE_MESSAGES } from "../../stage/timeline/messages.ts";
+
+const FAULTS = ["down", "paused", "isolated", "partitioned"] as const;
+
+/** A story without a lock or a lease would leave the upper band empty, so there it shows the faults. */
+export function storyBands({ account, endsAt }: Replay, lang: Lang): readonly Band[][] {
+  const [holders, leaders] = bandsOf(account, endsAt, lang);
+  if (holders.length > 0) return [holders, leaders];
+  const spans = account.spans.filter(({ kind }) => FAULTS.some((fault) => fault === kind));
+  const changes = [...new Set(spans.flatMap(({ from, to }) => [from, to ?? endsAt]))].sort((a, b) => a - b);
+  const faults = changes.flatMap((from, i): Band | [] => {
+    const texts = FAULTS.flatMap((kind) => {
+      const names = spansAt({ spans }, from, kind).map(({ process }) => nameIn(account, process));
+      return names.length > 0 ? `${names.join(", ")} ${LANE_MESSAGES[lang].states[kind]}` : [];
+    });
+    return texts.length > 0 ? { from, to: changes[i + 1] ?? from, look: "stale", wordings: [texts.join(" · ")] } : [];
+  });
+  return [faults, leaders];
+}

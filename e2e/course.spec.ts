@@ -1,0 +1,113 @@
+/** A lesson's frame, and the one Next button that leads through the course. */
+import type { Page } from "@playwright/test";
+import { NARRATED_STORIES } from "../engine/story/catalog.ts";
+import { courseOf } from "../engine/story/course.ts";
+import { expect, test } from "./harness.ts";
+import { chooseInMenu } from "./header.ts";
+import { nextButton, openScenes, sceneOf } from "./lesson.ts";
+
+const COURSE = courseOf(NARRATED_STORIES);
+const RAFT = COURSE.filter(({ chapter }) => chapter === "raft");
+
+const position = (page: Page) => page.locator("[data-position]");
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+const INPUTS = {
+  mouse: (page: Page) => nextButton(page).click(),
+  touch: (page: Page) => nextButton(page).tap(),
+  keyboard: async (page: Page) => {
+    await expect(nextButton(page)).toBeFocused();
+    await page.keyboard.press("Enter");
+  },
+};
+
+test.use({ contextOptions: { reducedMotion: "reduce" }, viewport: { width: 1366, height: 650 } });
+
+for (const [input, press] of Object.entries(INPUTS))
+  test.describe(input, () => {
+    if (input === "touch") test.use({ hasTouch: true, viewport: { width: 360, height: 640 } });
+    test("Next alone leads from the tour through the Raft chapter", { tag: input === "mouse" ? "@long" : [] }, async ({
+      page,
+    }) => {
+      test.slow();
+      await page.goto("/?story=whole-stack");
+      await nextButton(page).focus();
+      for (const [i, step] of RAFT.entries()) {
+        await expect(page.getByText(`Step ${i + 1} of ${COURSE.length}`)).toBeVisible();
+        const scenes = "story" in step ? step.story.script.scenes : [];
+        for (const n of scenes.keys()) {
+          if (n > 0 || (await position(page).textContent())?.includes("Preview")) await press(page);
+          await expect(position(page)).toContainText(`Scene ${n + 1} of ${scenes.length}`);
+          await expect(sceneOf(page)).not.toContainText("✓");
+        }
+        if ("story" in step) await expect(page).toHaveURL(new RegExp(`scene=${scenes.length}`));
+        const after = COURSE[i + 1]!;
+        await expect(nextButton(page)).toBeInViewport({ ratio: 1 });
+        await expect(nextButton(page)).toHaveText(
+          "story" in after ? `Next lesson: ${after.story.script.topic[0]}` : `Next challenge: ${after.title[0]}`,
+        );
+        await press(page);
+      }
+      await expect(page).toHaveURL(/one-put/);
+      const progress = await page.evaluate(() => JSON.parse(localStorage.getItem("lockstep.progress") ?? ""));
+      expect(progress).toEqual(RAFT.flatMap((step) => ("story" in step ? step.id : [])));
+    });
+  });
+
+test("a skipped turn stays skipped after a reload, and a skipped lesson is not done", async ({ page }) => {
+  await page.goto("/?story=crash-the-leader&scene=2");
+  await button(page, "Next: Skip this turn, and see the answer").click();
+  await expect(page).toHaveURL(/scene=3/);
+  await page.reload();
+  await expect(sceneOf(page)).toContainText("Turn skipped. The story chose “Crash n5”.");
+  await page.getByRole("link", { name: "Skip lesson" }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Log replication");
+  expect(await page.evaluate(() => localStorage.getItem("lockstep.progress"))).toBeNull();
+});
+
+test("the drawer lists every chapter's scenes, and neither it nor a repair moves the frame", async ({ page }) => {
+  const boxes = () =>
+    Promise.all(
+      [page.getByRole("region", { name: "Stage" }), page.locator("[data-bands]")].map((one) => one.boundingBox()),
+    );
+  await page.goto("/?story=log-replication&scene=2");
+  await expect(position(page)).toContainText("Scene 2");
+  const before = await boxes();
+  const drawer = await openScenes(page);
+  await expect(drawer.getByRole("listitem")).toHaveCount(7);
+  await expect(drawer.getByRole("button", { name: "Space-time" })).toBeVisible();
+  await drawer.getByRole("button", { name: "7 The next leader commits it." }).click();
+  await expect(button(page, "Restart n1")).toBeVisible();
+  expect(await boxes()).toEqual(before);
+  await page.keyboard.press("Escape");
+  await expect(drawer).toBeHidden();
+  await expect(button(page, "All scenes")).toBeFocused();
+});
+
+test("scenes that are milliseconds apart have different times", async ({ page }) => {
+  await page.goto("/?story=fair-lock");
+  const times = await (await openScenes(page)).locator("button + small").allTextContents();
+  expect(new Set(times).size).toBe(8);
+});
+
+test("on a phone, a fault brings its caption back into view", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto("/?story=whole-stack&scene=4");
+  await expect(position(page)).toContainText("Scene 4");
+  await button(page, "Pause the holder").click();
+  await expect(page.getByRole("heading", { name: "You paused A." })).toBeInViewport();
+  await expect(button(page, "Try again")).toBeInViewport();
+});
+
+test("Take over keeps a lesson's picture", async ({ page }) => {
+  await page.goto("/?story=fair-lock");
+  await button(page, "Take over").click();
+  await expect(page).toHaveURL(/sandbox/);
+  await expect(page.locator("[data-picture] [data-key]")).toHaveCount(3);
+});
+
+test("a lesson in the picture is embedded by its id", async ({ page }) => {
+  await page.goto("/?story=fair-lock");
+  await chooseInMenu(page, /^Embed/);
+  await expect(page.getByRole("dialog").locator("textarea").first()).toHaveValue(/story="fair-lock"/);
+});

@@ -1,0 +1,217 @@
+/** The lessons in the picture: each still shows what its caption names, and its texts fit every room. */
+import { describe, expect, it } from "vitest";
+import { stillFaces } from "../../../app/features/export/draw/stack/picture.ts";
+import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
+import { languageOf, loadLang } from "../../../app/i18n/language.ts";
+import { tokenFaces } from "../../../app/views/stage/stack/picture/faces/token.ts";
+import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
+import type { TextMark } from "../../../app/views/stage/stack/picture/marks.ts";
+import { replayedScene } from "../../../app/views/stage/stack/replayed-scene.ts";
+import { present, type ProcessId } from "../../../engine/index.ts";
+import { chapterOf, lengthOf } from "../../../engine/replay.ts";
+import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
+import { Explorer } from "../../narration/explore.ts";
+import { fitDefects, textOf } from "./defects.ts";
+import { RULERS } from "./fonts.ts";
+
+await Promise.all([loadLang("en"), loadLang("zh-CN")]);
+
+const LAPTOP = { width: 1302, height: 405 };
+const IMAGE = { width: 978, height: 400 };
+/** Laptops, a slide, embeds and phones. */
+const ROOMS = [
+  LAPTOP,
+  { width: 1376, height: 545 },
+  { width: 920, height: 420 },
+  { width: 646, height: 412 },
+  { width: 600, height: 370 },
+  { width: 366, height: 500 },
+  { width: 336, height: 500 },
+];
+
+/** The most seconds that a lesson may play, and the texts of each still. One after a minus must be absent. */
+const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
+  "fair-lock": [
+    80,
+    "lock/0dd6d05a|lock/476de523|lock/99a9a033|6.0 s|granted",
+    "renewed: 5.97 → 6 s|TTL 6 s",
+    "revision 2|revision 3|revision 4",
+    "last read: A, B, C|B watches it|C watches it",
+    "written by A|renewed: 4.0 → 6 s",
+    "deleted|its lease was revoked|C watches it|B wakes",
+    "last read: B, C|I have the lock.",
+    "lock/99a9a033|-lock/476de523",
+  ],
+  "transaction-lock": [
+    84,
+    "lock|does not exist|A 5.0 s|B 5.0 s",
+    'txn|create_revision("lock") = 0|it is 0 now|put "lock" with lease|get "lock"|-ran for A',
+    "it is 2 now|ran for A|ran for B",
+    "2 tries",
+    "deleted|it is 0 now|-ran for A",
+    "ran for C|-ran for B",
+    "5 tries|ran for B",
+  ],
+  lease: [
+    68,
+    "lock/0dd6d05a|9.9 s",
+    "renewed: 7.0 → 10 s",
+    "Crashed.|8.0 s",
+    "2.0 s",
+    "its lease expired|deleted|I have the lock.",
+    "paused|0.8 s",
+    "one lock",
+  ],
+  watch: [
+    64,
+    "prefix app/|app/mode|app/size|other",
+    "n1’s store|night|deleted",
+    "n3’s store|watch app/|PUT|n3 lacks these|-night",
+    "day|-night|-DELETE",
+    "night|deleted|-n3 lacks these|-DELETE",
+    "DELETE",
+  ],
+  "lease-and-leader": [
+    63,
+    "worker|lease 3498000100000001, TTL 10 s",
+    "renewed: 6.1 → 10 s|-the leader copies",
+    "7.1 s left, in n1’s memory",
+    "no leader counts it down|up",
+    "11.0 s left, in n3’s memory",
+    "deleted|expired",
+  ],
+  "service-discovery": [
+    72,
+    "/services/shop/c1 = c1:80|5.0 s",
+    "C watches it|I see A.|-Wrong",
+    "/services/shop/c2 = c2:80|C’s watch fires",
+    "deleted|I see B.",
+    "no such lease|-/services/shop/c1 = c1:80",
+    "deleted",
+    "/services/shop/c1 = c1:80|I see A, B.",
+  ],
+  "failure-detection": [
+    73,
+    "/alive/c1 = c1:80|/alive/c2 = c2:80|watches /alive/*",
+    "renew: lost|2.0 s",
+    "deleted|C’s watch fires",
+    "Crashed.|I see B.|But B has crashed.|/alive/c2 = c2:80",
+    "deleted",
+    "renewed: 3.0 → 6 s",
+    "deleted|I see A.",
+  ],
+  "job-election": [
+    73,
+    "job/5674000100000001|written by A|leads",
+    "B watches it",
+    "I am in charge.",
+    "1.0 s",
+    "one job",
+    "own deadline: 2.5 s",
+    "-I am in charge.",
+  ],
+};
+
+const playerOf = (id: string) =>
+  new Explorer(
+    present(
+      NARRATED_STORIES.find((story) => story.id === id),
+      id,
+    ),
+  ).player;
+
+function pictureOf(
+  { state, story }: Explorer["player"],
+  room = LAPTOP,
+  language = languageOf("en"),
+  ruler = Object.values(RULERS)[0]!,
+) {
+  const moment = { ...state, scene: state.chapter.scenes[state.scene], staging: story.script.staging };
+  return replayedScene(moment, room, language, ruler);
+}
+
+function textsOf(picture: ReturnType<typeof pictureOf>): string[] {
+  const { chain, model } = picture.scene;
+  const drawn = marksIn(stillFaces(picture)).flatMap((mark) => (mark.is === "text" ? textOf(mark) : []));
+  return [...drawn, ...(chain ? model.steps.map(({ text }) => text) : [])];
+}
+
+/** A key's name and a command may be cut short. */
+const isWritten = ({ type, whole }: TextMark) => type.isMono === true || whole?.includes("/") === true;
+
+describe.each(Object.entries(LESSONS))("%s", (id, [seconds, ...stills]) => {
+  const player = playerOf(id);
+  const { script } = player.story;
+
+  it("shows what each caption names", async () => {
+    expect(stills).toHaveLength(script.scenes.length);
+    for (const [index, still] of stills.entries()) {
+      await player.reach(index);
+      const texts = textsOf(pictureOf(player));
+      const wrong = still.split("|").filter((text) => texts.includes(text.replace(/^-/, "")) === text.startsWith("-"));
+      expect.soft(wrong, `scene ${index + 1}: ${texts.join("|")}`).toEqual([]);
+    }
+  });
+
+  it("fits", async () => {
+    const found = new Map<string, string>();
+    for (const index of script.scenes.keys()) {
+      await player.reach(index);
+      for (const language of [languageOf("en"), languageOf("zh-CN")])
+        for (const [font, ruler] of Object.entries(RULERS))
+          for (const room of [IMAGE, ...ROOMS]) {
+            const picture = pictureOf(player, room, language, room === IMAGE ? IMAGE_RULER : ruler);
+            for (const defect of fitDefects(marksIn(stillFaces(picture)), picture.scene.layout, ruler, isWritten))
+              found.set(defect, `scene ${index + 1} at ${room.width} in ${font}`);
+          }
+    }
+    expect([...found].map((pair) => pair.join(": "))).toEqual([]);
+  });
+
+  it("plays within its time, and speaks of a lock only if it has one", async () => {
+    let length = 0;
+    const said = new Set(script.scenes.flatMap(({ title, text }) => [title[0], text[0]]));
+    for (const last of new Set(script.scenes.map((_, index) => chapterOf(script, index).at(-1)!))) {
+      await player.reach(last);
+      length += lengthOf(player.state.timeScale);
+      for (const { starts, lasts } of player.state.timeScale) {
+        player.scrub(starts + lasts / 2);
+        for (const text of textsOf(pictureOf(player))) said.add(text);
+      }
+    }
+    expect(length).toBeLessThanOrEqual(seconds);
+    const mayName = ["lock", "store"].includes(player.state.replay.account.subject);
+    expect([...said].filter((text) => !mayName && /\b(lock|queue|holder)/.test(text))).toEqual([]);
+  });
+});
+
+it("a dimmed scene has no trail, and its calls travel under their names", async () => {
+  const player = playerOf("fair-lock");
+  await player.reach(3);
+  const names = new Set<string>();
+  player.play();
+  for (await player.show(3); player.state.scene === 3; player.pass(0.1)) {
+    const { scene } = pictureOf(player);
+    expect([scene.isRaftFaded, scene.faces.raft.trail]).toEqual([true, null]);
+    for (const { marks, pointAt } of tokenFaces(scene, true)) {
+      expect(pointAt(0)).not.toEqual(pointAt(1));
+      for (const mark of marks) if (mark.is === "text") names.add(textOf(mark));
+    }
+  }
+  expect([...names]).toEqual(expect.arrayContaining(["get", "A, B, C", "watch", "watching"]));
+});
+
+it("a fault that spoils the first scene keeps the picture", async () => {
+  const player = playerOf("watch");
+  player.scrub(0);
+  await player.dispatch({ type: "crash", process: "n1" as ProcessId });
+  const { missed, scenes } = player.state.chapter;
+  expect([missed[0], ...new Set(scenes.map(({ show }) => show))]).toEqual([0, "stack"]);
+});
+
+it("another member's table does not show the watch as its own", async () => {
+  const player = playerOf("watch");
+  await player.reach(3);
+  await player.dispatch({ type: "crash", process: "n3" as ProcessId });
+  expect(textsOf(pictureOf(player))).toEqual(expect.arrayContaining(["n1’s store", "The watch on app/ went to n3."]));
+});
