@@ -35,16 +35,18 @@ test(
     expect(installed.lockstep("explore", "--out", "found.json", ...example(installed)).status).toBe(1);
     await whileOpen(installed, "found.json", async (url) => {
       await page.goto(url);
-      await expect(page.getByText(/alice (called|was working).* and was paused for /)).toBeVisible();
-      await expect(await openScenes(page)).toContainText("alice changed /guests/list after losing /guests/lock.");
+      const scenes = await openScenes(page);
+      await scenes.getByRole("slider").press("End");
+      await expect(scenes).toContainText(/alice (called|was working).* and was paused for /);
+      await expect(scenes).toContainText("alice changed /guests/list after losing /guests/lock.");
       await expect(page.getByText("alice: stale holder")).toBeVisible();
       await page.reload();
-      await expect(page.getByText("bob acquired /guests/lock.")).toBeVisible();
+      await expect(await openScenes(page)).toContainText("bob acquired /guests/lock.");
 
       // The browser logs the missing file as an error, so this uses a page whose console is not checked.
       const other = await page.context().newPage();
       await other.goto(url);
-      await expect(other.getByText("bob acquired /guests/lock.")).toBeVisible();
+      await expect(await openScenes(other)).toContainText("bob acquired /guests/lock.");
       await other.goto(url.replace(/[0-9a-f]+$/, "0123"));
       await expect(other.getByRole("alert")).toContainText("This URL is from an earlier lockstep open.");
     });
