@@ -2,6 +2,7 @@
  * The registry of all systems. Used by Node, by tests, and by the larger worker bundle that the page loads when a run
  * needs more than the register.
  */
+import { pictureOfLock } from "../labs/catalog.ts";
 import { assertLab, clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
 import { callIn, describeLab } from "../labs/describe.ts";
 import { LabFold } from "../labs/fold/fold.ts";
@@ -57,10 +58,11 @@ function parts(config: RunConfig, saved: PartStates | null, engine?: number): Pa
 
 function labParts(lab: LabConfig, saved: PartStates, engine?: number): Parts {
   const system = systemOf(lab);
+  const ofServers = pictureOfLock(lab.system) && system.folds?.(clusterOf(lab), saved);
   return {
     describe: describeLab(system.describe),
     callIn: (data) => callIn(system, data),
     clients: clientIds(lab),
-    folds: { ...system.folds?.(clusterOf(lab), saved), lab: new LabFold(lab, saved.lab, undefined, engine) },
+    folds: { ...ofServers, lab: new LabFold(lab, saved.lab, undefined, engine) },
   };
 }

@@ -1,6 +1,7 @@
 /** The part of a replay from which the page's own view of any moment is rebuilt. Its times are the simulation's. */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
+import { picturedIn } from "../systems/all/views.ts";
 import { ALARMS, type Leg, type Outlook } from "../trace/leg.ts";
 import { paceLegs } from "../trace/leg-pace.ts";
 import type { Delta } from "../trace/view.ts";
@@ -23,14 +24,18 @@ export interface HopSpan extends TimeSpan {
   readonly isHop: true;
 }
 
+function legsIn(parts: Delta["parts"]): readonly Leg[] {
+  const id = picturedIn(parts);
+  return (id && parts?.[id]?.tables?.legs?.changed) ?? [];
+}
+
 function outlookIn({ deltas }: ViewsReplay): Outlook {
   const legs = new Map<number, Leg>();
   const alarms: Micros[] = [];
   let hasLed = false;
   for (const { parts, notes = [], status } of deltas) {
     // The layers are empty until the first leader, so that election is not worth waiting for.
-    for (const leg of parts?.etcd?.tables?.legs?.changed ?? [])
-      if (hasLed || leg.cause?.is !== "campaign") legs.set(leg.id, leg);
+    for (const leg of legsIn(parts)) if (hasLed || leg.cause?.is !== "campaign") legs.set(leg.id, leg);
     for (const { what, at } of notes) if (ALARMS.has(what)) alarms.push(at);
     hasLed ||= (status?.leader ?? null) !== null || (parts?.etcd?.fields.revision ?? 0) > 1;
   }

@@ -12,12 +12,11 @@ import { languageOf, loadLang } from "../../i18n/language.ts";
 import { viewAt } from "../../shared/view/replayed.ts";
 import { headlineOf } from "../../views/stage/headline/headline.ts";
 import { stated } from "../../views/stage/headline/stated.ts";
+import { etcdStack } from "../../views/stage/stack/etcd/stack.ts";
 import { hopsOf } from "../../views/stage/stack/hops.ts";
 import { cardContents } from "../../views/stage/stack/picture/card-content.ts";
-import { logContents } from "../../views/stage/stack/picture/cell-content.ts";
-import { memberContents } from "../../views/stage/stack/picture/member-content.ts";
+import { memberContents } from "../../views/stage/stack/raft/member-content.ts";
 import { fencingMatters } from "../../views/stage/stack/picture/resource.ts";
-import { stackModel } from "../../views/stage/stack/stack-model.ts";
 import { describeStack, playTranscript, ScriptedRun, TRANSCRIPTS } from "../../views/stage/stack/testing.ts";
 import { framesOf, imageAt, lacksHops, plainClip, STILL_SECONDS } from "./clip.ts";
 import { type ImageFrame, NARROW } from "./draw/frame.ts";
@@ -70,24 +69,24 @@ it.each(TRANSCRIPTS)("$name", async ({ text }) => {
     }
 
     const svg = imageAt(clip, at, { lang, theme: "light" });
-    const { chain, cards, keys } = stackModel(view, language)!;
+    const { chain, cards, keys } = etcdStack(view, language);
     const { title, detail } = stated(headlineOf(view, language, { chain }), lang);
     expect(wordsIn(svg)).toContain(title.replaceAll(/\s/g, " "));
     expect(wordsIn(svg)).toContain(detail.slice(0, 40).replaceAll(/\s/g, " "));
     for (const { name, says, token } of view.lab && cards.length <= 3
-      ? cardContents(view, view.lab, cards, lang, fencingMatters(view.lab, false))
+      ? cardContents(view, view.lab, etcdStack(view, language), lang, fencingMatters(view.lab, false))
       : []) {
       // Only the sentence about an old key is too long for a card.
       expect(partOf(svg, "card", name)).toContain(says[0]!.replace(/^I’m waiting for (?=.*old key)/, ""));
       expect(partOf(svg, "card", name)).toContain(token ?? "");
     }
     // A narrow card has no room for its revision.
-    for (const { revision, isOrphan } of Math.max(cards.length, keys.length) <= 3 ? keys : [])
+    for (const { order: revision, isOrphan } of Math.max(cards.length, keys.length) <= 3 ? keys : [])
       expect(wordsIn(svg)).toMatch(isOrphan ? /orphaned|old|已遗弃/ : new RegExp(`rev(ision)? ${revision}`));
     expect(view.lab === null || svg.includes("data-key=")).toBe(view.lab === null || keys.length > 0);
     const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
     // The counter's card covers the logs.
-    for (const { id, cells } of svg.includes("data-incident") ? [] : logContents(view, last, 1, language))
+    for (const { id, cells } of svg.includes("data-incident") ? [] : etcdStack(view, language).lanes.logs(last, 1))
       for (const { verb, name } of cells)
         expect(partOf(svg, "log", id)).toMatch(new RegExp(`(${verb.join("|")}) ${name}`));
     const narrow = imageAt(clip, at, { lang, theme: "dark" }, NARROW);

@@ -8,10 +8,10 @@ import { languageOf, loadLang } from "../../i18n/language.ts";
 import { defaultLab } from "../../../engine/verify/search/default-search.ts";
 import { fenceBefore, pauseBeforeWrite, resumeAfterRead } from "../../views/live/lock/guided-offer.ts";
 import { type StaleWriteStep, staleWriteStep } from "../../views/live/lock/stale-write.ts";
+import { etcdStack } from "../../views/stage/stack/etcd/stack.ts";
 import { leaseFill } from "../../views/stage/timeline/bands.ts";
 import { currentStep } from "../../views/stage/stack/chain.ts";
-import { chainOf } from "../../views/stage/stack/chains.ts";
-import { stackModel } from "../../views/stage/stack/stack-model.ts";
+import { chainOf } from "../../views/stage/stack/etcd/chains.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import { linkFragment } from "../link.ts";
 import { hasStoppedItself, originOf, shownView, subjectOf } from "../store/selectors.ts";
@@ -370,7 +370,7 @@ describe("the endless queue in the whole stack", () => {
     ]);
     await player.seek(0);
     await player.seek(paused.at);
-    expect(stackModel(shownView(state()), languageOf("en"))).toEqual(stackModel(paused, languageOf("en")));
+    expect(etcdStack(shownView(state()), languageOf("en"))).toEqual(etcdStack(paused, languageOf("en")));
   });
 
   it.each([0.5, 1.3, 2.9, 7.2, 8.6, 14])("shows an election for 4 to 8 s, after a crash at %d s", async (second) => {

@@ -1,5 +1,5 @@
 /** Reads a log entry's cell, or a key's card, and decides whether it is true. */
-import type { CellContent } from "../../../app/views/stage/stack/picture/cell-content.ts";
+import type { CellContent } from "../../../app/views/stage/stack/picture/content.ts";
 import type { TxnRequest } from "../../../engine/systems/etcd/core/api/messages.ts";
 import { letterOf } from "./rule.ts";
 import type { LogEntry, TrueMember, Truth } from "./truth.ts";

@@ -3,6 +3,7 @@ import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
 import { languageOf } from "../../../app/i18n/language.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
 import type { Chain } from "../../../app/views/stage/stack/chain.ts";
+import { storeOf } from "../../../app/views/stage/stack/etcd/member-store.ts";
 import type { Scene } from "../../../app/views/stage/stack/picture/scene.ts";
 import { type TokenContent, tokenContents } from "../../../app/views/stage/stack/picture/token-content.ts";
 import { pictureOf } from "../../layout/fit/pictures.ts";
@@ -34,6 +35,6 @@ export function shownIn(view: Mirror): Shown {
     isReason: text.isReason === true,
     steps: text.stages ?? [],
     tokens: tokenContents(scene),
-    store: { member: model.store.member, revision: model.store.etcd.revision },
+    store: { member: model.store.member, revision: storeOf(view, model.store.member).etcd.revision },
   };
 }

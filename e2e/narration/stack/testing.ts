@@ -5,9 +5,10 @@ import { slowDiskCommand } from "../../../app/playback/store/slowing.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../../app/shared/view/mirror.ts";
 import { linksOf } from "../../../app/views/stage/faults.ts";
 import { hasLock } from "../../../app/views/stage/lock/card-model.ts";
-import { storeOn } from "../../../app/views/stage/stack/member-store.ts";
+import { keyCardsOn } from "../../../app/views/stage/stack/etcd/keys.ts";
+import { storeOn } from "../../../app/views/stage/stack/etcd/member-store.ts";
+import { etcdStack } from "../../../app/views/stage/stack/etcd/stack.ts";
 import { cardContents } from "../../../app/views/stage/stack/picture/card-content.ts";
-import { keyCardsOn, stackModel } from "../../../app/views/stage/stack/stack-model.ts";
 import type { Rng } from "../../../engine/base/rng.ts";
 import {
   clientName,
@@ -112,7 +113,7 @@ export class Watched {
     const { view, truth } = this;
     const { lab, etcd, at } = view;
     if (lab === null) return;
-    const faces = cardContents(view, lab, stackModel(view, languageOf("en"))!.cards, "en", true);
+    const faces = cardContents(view, lab, etcdStack(view, languageOf("en")), "en", true);
     for (const { id, liveness, believes, state } of lab.clients) {
       const who = clientName(id);
       const { stamp, fault } = faces.find((face) => face.id === id)!;
@@ -148,7 +149,7 @@ export class Watched {
         `${member.id} has ${cards.length} keys`,
         cards.map(({ id }) => id).join() === expected.map(({ key }) => key).join(),
       );
-      for (const [i, { id, name, value, revision, entry, holds, lease }] of cards.entries()) {
+      for (const [i, { id, name, value, order: revision, entry, holds, lease }] of cards.entries()) {
         const kv = expected[i];
         const made = [...truth.applied.values()].find(({ changes }) => changes[0]?.main === revision);
         const written = made?.changes.find((change) => change.kv.key === id)?.kv;

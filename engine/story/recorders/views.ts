@@ -5,6 +5,7 @@ import type { RunSpec } from "../../scenario/config.ts";
 import { Fold } from "../../scenario/fold/fold.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import type { TraceEvent } from "../../sim/events.ts";
+import { picturedIn } from "../../systems/all/views.ts";
 import type { Delta, MemberView, ViolationView } from "../../trace/view.ts";
 import type { TimeSpan } from "../track.ts";
 import { HOPS_SPAN_MAX, type ViewsReplay } from "../views-replay.ts";
@@ -87,8 +88,9 @@ export class ViewsRecorder {
 }
 
 function withoutLegs(delta: Delta): Delta {
-  const etcd = delta.parts?.etcd;
-  if (etcd?.tables?.legs === undefined) return delta;
-  const legs = { ...etcd.tables.legs, changed: [] };
-  return { ...delta, parts: { ...delta.parts, etcd: { ...etcd, tables: { ...etcd.tables, legs } } } };
+  const id = picturedIn(delta.parts);
+  const part = id && delta.parts?.[id];
+  if (id === undefined || part?.tables?.legs === undefined) return delta;
+  const legs = { ...part.tables.legs, changed: [] };
+  return { ...delta, parts: { ...delta.parts, [id]: { ...part, tables: { ...part.tables, legs } } } };
 }

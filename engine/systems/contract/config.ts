@@ -80,6 +80,8 @@ export interface SystemInfo {
   readonly raft?: { readonly unchecked: readonly InvariantName[] };
   /** Set if the first server is a primary that the others replicate, and may therefore lag behind. */
   readonly hasPrimary?: true;
+  /** The part of the view from which the whole stack is drawn, and whether that suits a lock that does not say so. */
+  readonly picture?: { readonly part: string; readonly suitsAnyLock: boolean };
 }
 
 /**

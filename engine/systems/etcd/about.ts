@@ -47,4 +47,5 @@ export const ABOUT_ETCD = {
   compatReleases: COMPAT_RELEASES,
   raft: { unchecked: [] },
   switches: ["checkpoints"],
+  picture: { part: "etcd", suitsAnyLock: true },
 } as const satisfies SystemInfo;

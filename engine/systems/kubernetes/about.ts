@@ -6,4 +6,5 @@ export const ABOUT_KUBERNETES = {
   releases: ["1.34.3"],
   raft: { unchecked: [] },
   switches: [],
+  picture: { part: "etcd", suitsAnyLock: true },
 } as const satisfies SystemInfo;

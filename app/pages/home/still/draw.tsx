@@ -12,10 +12,10 @@ import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";
 import { HEADER_MESSAGES } from "../../../views/header/messages.ts";
 import { SiteHeader } from "../../../views/header/site-header.tsx";
 import { FRAME_MESSAGES } from "../../../views/live/sandbox/messages.ts";
+import { etcdStack } from "../../../views/stage/stack/etcd/stack.ts";
 import { layoutOf, type Room } from "../../../views/stage/stack/picture/layout.ts";
 import { type Scene, sceneOf } from "../../../views/stage/stack/picture/scene.ts";
 import { countsOf } from "../../../views/stage/stack/picture/scene-content.ts";
-import { stackModel } from "../../../views/stage/stack/stack-model.ts";
 import { placeIn } from "./room.ts";
 
 /** Two phones, two laptops and a desktop. Each pair differs in the number of entries that its logs show. */
@@ -34,8 +34,8 @@ function sceneIn(window: Room, { update }: Opening): Scene {
   const language = languageOf("en");
   const view = applyDelta(EMPTY_MIRROR, update.delta);
   const lab = present(view.lab, "a lock");
-  const model = present(stackModel(view, language), "a run on etcd");
-  const layout = layoutOf(placeIn(window).room, countsOf(view, lab));
+  const model = etcdStack(view, language);
+  const layout = layoutOf(placeIn(window).room, countsOf(view, lab, model));
   return sceneOf({ view, model, layout, language, ruler: IMAGE_RULER }, lab, { chain: null, hops: [] });
 }
 

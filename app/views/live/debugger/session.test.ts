@@ -4,6 +4,7 @@ import type { DebugResult, LabClientView, LabView, ProcessId } from "../../../..
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { forgetRunState, patchRunState } from "../../../playback/store/run-state.ts";
 import { etcdMirror, labClientView, labView } from "../../../playback/store/testing.ts";
+import { ETCD_PROGRAMS } from "../../stage/stack/etcd/programs.ts";
 import { localStepsOf } from "../../stage/stack/next-request.ts";
 import { positionOf } from "./position.ts";
 import { useSelectedClient } from "./selection.ts";
@@ -58,7 +59,9 @@ afterEach(() => {
 it.each([true, false])("a step selects its client, and is rewound if it is slow (%s)", async (isSlow) => {
   const { player, requests } = playerOf(LAB);
   await stepRequest(player, B, isSlow);
-  expect(requests).toEqual([{ do: "step-request", client: B, local: localStepsOf(LAB), rewinds: isSlow }]);
+  expect(requests).toEqual([
+    { do: "step-request", client: B, local: localStepsOf(LAB, ETCD_PROGRAMS), rewinds: isSlow },
+  ]);
   expect(useSelectedClient.getState()).toBe(B);
 });
 
@@ -104,7 +107,10 @@ it("another click finishes a slow step at once", async () => {
 it("Step back undoes a request, and clears the note", async () => {
   const { player, requests } = playerOf(LAB);
   await undoRequest(player);
-  expect([requests, useStepNote.getState()]).toEqual([[{ do: "undo-request", local: localStepsOf(LAB) }], null]);
+  expect([requests, useStepNote.getState()]).toEqual([
+    [{ do: "undo-request", local: localStepsOf(LAB, ETCD_PROGRAMS) }],
+    null,
+  ]);
 });
 
 it("a run without a lock is not stepped", async () => {

@@ -15,10 +15,10 @@ import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { registerLineSteps } from "../../../playback/live/line-steps.ts";
 import { readRunState, runsStore } from "../../../playback/store/run-state.ts";
 import { listingOf, listingId, programIn } from "../panels/code/listings.ts";
+import { localStepsIn } from "./local-steps.ts";
 import { breakpointKey, type DebuggerView, linesOf, type Position, positionOf } from "./position.ts";
 import { type Report, reportOfLine } from "./report.ts";
 import { useSelectedClient } from "./selection.ts";
-import { localStepsOf } from "../../stage/stack/next-request.ts";
 import { showSlowly } from "./slow-step.ts";
 import { type StepNote, useStepNote } from "./step-note.ts";
 
@@ -130,7 +130,7 @@ export function stepRequest(player: LivePlayback, client: ProcessId, isSlow: boo
     const { status } = positionIn(player, before);
     if (IMMOBILE.has(status) && !(status === "finished" && lab.isEndless)) return;
     const rewinds = isSlow && waiting === 0;
-    const result = await player.debug({ do: "step-request", client, local: localStepsOf(lab), rewinds });
+    const result = await player.debug({ do: "step-request", client, local: localStepsIn(view), rewinds });
     if (result === null) return;
     const note = (kind: StepNote["kind"]): void =>
       useStepNote.setState({ kind, client, before: view, event: readRunState(player.runId).view.n }, true);
@@ -143,8 +143,8 @@ export function stepRequest(player: LivePlayback, client: ProcessId, isSlow: boo
 
 export function undoRequest(player: LivePlayback): Promise<void> {
   return act(player, async () => {
-    const { lab } = readRunState(player.runId).view;
-    if (lab !== null) await player.debug({ do: "undo-request", local: localStepsOf(lab) });
+    const { view } = readRunState(player.runId);
+    if (view.lab !== null) await player.debug({ do: "undo-request", local: localStepsIn(view) });
     useStepNote.setState(null, true);
     passDerivedLines(player);
   });

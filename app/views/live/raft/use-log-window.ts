@@ -41,12 +41,14 @@ interface LogWindow {
  * @param shown the number of indexes in the window
  * @param onChoose called for a click or Enter on an entry
  * @param wanted an index that the window moves to at first, and whenever it changes
+ * @param length the end of the axis, if the caller knows by itself which places have entries
  */
 export function useLogWindow(
   view: Mirror,
   shown: number,
   onChoose: (entry: LogCursor, byTouch: boolean) => void,
   wanted = FAR,
+  length?: number,
 ): LogWindow {
   const messages = useMessages(ENTRY_MESSAGES);
   const player = usePlayer();
@@ -54,7 +56,7 @@ export function useLogWindow(
   const [upTo, setUpTo] = useState(FAR);
   const [lastWanted, setLastWanted] = useState(FAR);
   const ids = view.memberIds;
-  const last = Math.max(0, ...ids.map((id) => view.members.get(id)?.lastIndex ?? 0));
+  const last = length ?? Math.max(0, ...ids.map((id) => view.members.get(id)?.lastIndex ?? 0));
   const end = Math.max(shown, Math.min(last, upTo));
   const first = end - shown + 1;
   const restart = (process: ProcessId): void => {
@@ -63,7 +65,8 @@ export function useLogWindow(
     const command = commandFor(targetIn(view, process), "restart");
     if (command !== null) void player.dispatch(command);
   };
-  const entry = cursor !== null && cursor.index <= (view.members.get(cursor.id)?.lastIndex ?? 0) ? cursor : null;
+  const entry =
+    cursor !== null && cursor.index <= (length ?? view.members.get(cursor.id)?.lastIndex ?? 0) ? cursor : null;
 
   /** At the end of the log, the window follows new entries. */
   const show = (index: number): void => setUpTo(index >= last ? FAR : index);

@@ -1,23 +1,18 @@
 import { describe, expect, it } from "vitest";
 import type { Command, EntryView, ProcessId, ResourceView } from "../../../../engine/index.ts";
+import { languageOf } from "../../../i18n/language.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { emptyRunState, type RunState } from "../../../playback/store/run-state.ts";
 import { byId, entryView, etcdMirror, labView, memberView } from "../../../playback/store/testing.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
+import { etcdStack } from "../../stage/stack/etcd/stack.ts";
 import { ScriptedRun } from "../../stage/stack/testing.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import type { LogRow } from "../../stage/log/model.ts";
-import {
-  followedAfter,
-  isPartitionWaiting,
-  memberOptions,
-  type Offer,
-  repairLabel,
-  repairsOf,
-  stepText,
-} from "./choices.ts";
+import { followedAfter, isPartitionWaiting, type Offer, repairLabel, repairsOf, stepText } from "./choices.ts";
 import { protectedResource, resourceContent } from "../../stage/stack/picture/resource.ts";
-import { entryAt, isAtLastStage, replicationOf } from "./log-facts.ts";
+import { memberOptions } from "./etcd/system.ts";
+import { isAtLastStage, replicationOf } from "./log-facts.ts";
 import { commandOfClick } from "../../stage/faults.ts";
 
 const B = "c2" as ProcessId;
@@ -128,9 +123,11 @@ describe("the log layer", () => {
         ]),
       },
     );
-    const found = (id: ProcessId, index: number) => entryAt(view, { id, index })?.id;
+    const found = (id: ProcessId, index: number) =>
+      etcdStack(view, languageOf("en"))
+        .lanes.logs(index, 1)
+        .find((log) => log.id === id)?.cells[0]?.id;
     expect([found(N1, 4), found(N2, 4), found(N1, 5)]).toEqual(["2/4", "1/4", undefined]);
-    expect(entryAt({ ...view, etcd: null }, { id: N1, index: 4 })).toBeUndefined();
   });
 
   it.each<[EntryView["stage"], boolean, boolean]>([

@@ -1,17 +1,15 @@
 /** Reads from a live run's view what its logs show besides the cells. */
-import { entryId, type EntryView, halvesOf, type ProcessId } from "../../../../engine/index.ts";
-import { cellAt } from "../../../shared/view/entries.ts";
+import { ENTRY_STAGES, halvesOf, type LogEntryView, type ProcessId } from "../../../../engine/index.ts";
+import type { Language } from "../../../i18n/language.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { confOf } from "../../../shared/view/facts.ts";
-import type { LogCursor, LogRow } from "../../stage/log/model.ts";
-import { copiesOf } from "../../stage/stack/log-model.ts";
-
-/** Members may have different entries at one index, so the cell's term decides. */
-export const entryAt = ({ etcd, logs }: Mirror, { id, index }: LogCursor): EntryView | undefined =>
-  etcd?.entries.get(entryId({ index, term: cellAt(logs.get(id), index)?.term ?? 0 }));
+import type { LogRow } from "../../stage/log/model.ts";
+import { logRows } from "../../stage/log/rows.ts";
+import type { StepModel } from "../../stage/stack/chain.ts";
+import { copiesOf, stageLabels } from "../../stage/stack/raft/log-model.ts";
 
 /** Whether the entry has no further stage to step to. */
-export const isAtLastStage = ({ stage, isWatched }: EntryView): boolean =>
+export const isAtLastStage = ({ stage, isWatched }: LogEntryView): boolean =>
   (stage === "applied" && !isWatched) || stage === "told" || stage === "lost";
 
 interface Replication {
@@ -22,7 +20,7 @@ interface Replication {
   readonly holder: ProcessId | undefined;
 }
 
-export function replicationOf(view: Mirror, rows: readonly LogRow[], entry: EntryView): Replication {
+export function replicationOf(view: Mirror, rows: readonly LogRow[], entry: LogEntryView): Replication {
   const voters = new Set(halvesOf(confOf(view)).flat());
   const voting = rows.filter((row) => voters.has(row.id));
   return {
@@ -30,4 +28,14 @@ export function replicationOf(view: Mirror, rows: readonly LogRow[], entry: Entr
     voters: voters.size,
     holder: voting.find((row) => copiesOf(entry, [row], () => entry.index) > 0)?.id,
   };
+}
+
+export function stagesOf(view: Mirror, entry: LogEntryView, language: Language): Pick<StepModel, "state" | "text">[] {
+  const { copies, voters } = replicationOf(view, logRows(view, language, entry.index), entry);
+  const labels = stageLabels(entry, copies, voters, language.lang);
+  const reached = ENTRY_STAGES.findIndex((one) => one === entry.stage);
+  return ENTRY_STAGES.map((one, i) => ({
+    state: i < reached ? ("done" as const) : i === reached ? ("now" as const) : ("to-come" as const),
+    text: labels[one],
+  }));
 }

@@ -14,12 +14,12 @@ import {
 } from "../../../playback/store/testing.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
 import { leaderCrash } from "../../stage/faults.ts";
+import { keyCardsOn } from "../../stage/stack/etcd/keys.ts";
+import { etcdStack } from "../../stage/stack/etcd/stack.ts";
 import { pauseOffer, repairsOf } from "./choices.ts";
-import { clientModels } from "../../stage/stack/card-models.ts";
 import { doingText } from "../../stage/stack/next-request.ts";
-import { marksOf } from "../../stage/stack/marks.ts";
-import { keyCardsOn } from "../../stage/stack/stack-model.ts";
-import { defaultMember, storeOn } from "../../stage/stack/member-store.ts";
+import { marksOf } from "../../stage/stack/etcd/marks.ts";
+import { defaultMember, storeOn } from "../../stage/stack/etcd/member-store.ts";
 
 const [A, B, N1, N2] = ["c1", "c2", "n1", "n2"] as [ProcessId, ProcessId, ProcessId, ProcessId];
 const [OF_A, OF_B] = [
@@ -199,12 +199,7 @@ describe("a client's card", () => {
       { ...STORE, ...etcd },
       { at: SECOND, lab, clients: byId({ id: B, liveness: "running" } as never), ...given },
     );
-    return clientModels(view, lab, {
-      language: languageOf("en"),
-      isStepping: false,
-      source: undefined,
-      ...context,
-    })[0]!;
+    return etcdStack(view, languageOf("en"), context).cards[0]!;
   }
 
   it.each<[string, Parameters<typeof cardOf>, string]>([
@@ -228,8 +223,7 @@ describe("a client's card", () => {
   it("warns of a revocation only the real holder, and not a stale one", () => {
     const clients = [labClientView("c1", { ...HOLDER, standing: "stale-holder" }), labClientView("c2", HOLDER)];
     const lab = { ...LAB, clients };
-    const context = { language: languageOf("en"), isStepping: false, source: undefined };
-    const models = clientModels(etcdMirror({ ...STORE, ...revoking }, { lab }), lab, context);
+    const models = etcdStack(etcdMirror({ ...STORE, ...revoking }, { lab }), languageOf("en")).cards;
     expect(models.map(({ card }) => card.text[1].startsWith("Only until"))).toEqual([false, true]);
   });
 

@@ -10,10 +10,10 @@ import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";
 import { leaderId } from "../../../shared/view/facts.ts";
 import { linksOf } from "../../stage/faults.ts";
 import { headlineOf } from "../../stage/headline/headline.ts";
-import { entryText } from "../../stage/stack/entry-text.ts";
-import { marksOf } from "../../stage/stack/marks.ts";
-import { storeOn } from "../../stage/stack/member-store.ts";
-import { namingOf } from "../../stage/stack/naming.ts";
+import { entryText } from "../../stage/stack/etcd/entry-text.ts";
+import { marksOf } from "../../stage/stack/etcd/marks.ts";
+import { storeOn } from "../../stage/stack/etcd/member-store.ts";
+import { namingOf } from "../../stage/stack/etcd/naming.ts";
 import { slowDiskCommand } from "../../../playback/store/slowing.ts";
 import { liveLanes } from "../timeline/live-lanes.ts";
 

@@ -10,13 +10,14 @@ import { startLab } from "../../../playback/live/start-lab.ts";
 import { startRun } from "../../../playback/live/start.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
 import { isStepping, shownView } from "../../../playback/store/selectors.ts";
+import { ETCD_PROGRAMS } from "../../stage/stack/etcd/programs.ts";
 import { nextRequestOf } from "../../stage/stack/next-request.ts";
 import { stepRequest, undoRequest } from "../debugger/session.ts";
 import { useStepNote } from "../debugger/step-note.ts";
 import { currentStep } from "../../stage/stack/chain.ts";
-import { chainOf } from "../../stage/stack/chains.ts";
-import { entryText } from "../../stage/stack/entry-text.ts";
-import { namingOf } from "../../stage/stack/naming.ts";
+import { chainOf } from "../../stage/stack/etcd/chains.ts";
+import { entryText } from "../../stage/stack/etcd/entry-text.ts";
+import { namingOf } from "../../stage/stack/etcd/naming.ts";
 
 const idOf = (name: string) => `c${"ABC".indexOf(name) + 1}` as ProcessId;
 let runs = 0;
@@ -48,7 +49,7 @@ async function open(hash = "") {
     entries,
     log: () => entries().flatMap((entry) => entryText(entry, namingOf(state().view, "en"))?.join(" ") ?? []),
     next: (name: string, lang: "en" | "zh-CN" = "en") =>
-      nextRequestOf(lab().clients["ABC".indexOf(name)]!, lab(), lang),
+      nextRequestOf(lab().clients["ABC".indexOf(name)]!, lab(), ETCD_PROGRAMS, lang),
     believers: () => lab().clients.flatMap(({ id, believes }) => (believes ? clientName(id) : [])),
     pick: (program: (typeof DECLARED)[number]) => startLab(player, withProgram(state().spec.config.lab!, program)),
     /** Shows a step in slow motion. @returns the seconds for which each of its numbered steps was the current one */

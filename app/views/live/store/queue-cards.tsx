@@ -5,10 +5,10 @@ import { keyFace } from "../../stage/stack/picture/faces/key.ts";
 import { KeyCard } from "../../stage/stack/picture/key-card.tsx";
 import { PICTURE_MESSAGES } from "../../stage/stack/picture/messages.ts";
 import picture from "../../stage/stack/picture/picture.module.css";
-import { keyContent } from "../../stage/stack/picture/store-content.ts";
+import { keyContent } from "../../stage/stack/etcd/store-content.ts";
 import { pointStyle, rem } from "../../stage/stack/picture/style.ts";
 import { useRuler } from "../../stage/stack/picture/use-ruler.ts";
-import { queueCards, queueName, queuesOf } from "../../stage/stack/queues.ts";
+import { queueCards, queueName, queuesOf } from "../../stage/stack/etcd/queues.ts";
 import { useRoom } from "../../stage/stack/use-room.ts";
 import css from "./controls.module.css";
 

@@ -4,8 +4,8 @@ import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { clusterOf, everLed, livenessOf } from "../../../shared/view/facts.ts";
-import { hasChangedLeader } from "../stack/chains.ts";
-import { splitVoteOf } from "../stack/split-vote.ts";
+import { hasChangedLeader } from "../stack/raft/choose-chain.ts";
+import { splitVoteOf } from "../stack/raft/split-vote.ts";
 import { headline } from "./cluster-status.ts";
 import { diskNews, pausedText } from "../waits/stalls.ts";
 

@@ -1,6 +1,7 @@
 /** The headline's rules for a run with lock clients. `lock-headline.ts` gives their order. */
 import { clientName, isDown, type LabView, type Micros } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
+import { entryOf } from "../stack/etcd/write-chain.ts";
 import { RESULT_SHOWN } from "./election-news.ts";
 import { majorityText, stallNews } from "../waits/stalls.ts";
 import { lacksQuorum } from "../../../shared/view/facts.ts";
@@ -8,10 +9,9 @@ import { lastActionAt } from "../../../shared/view/last-action.ts";
 import { queueNews, setbackNews } from "../waits/setbacks.ts";
 import { hasLock } from "../lock/card-model.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
-import { comparisonSentence, failedComparisonOf } from "../stack/comparison.ts";
-import { currentStep } from "../stack/chain.ts";
-import { holdersLease, pendingRevocation } from "../stack/revocation.ts";
-import { isDeletion } from "../stack/write-chain.ts";
+import { comparisonSentence, failedComparisonOf } from "../stack/etcd/comparison.ts";
+import { currentStep, isDeletion } from "../stack/chain.ts";
+import { holdersLease, pendingRevocation } from "../stack/etcd/revocation.ts";
 import { stateText } from "./lock-text.ts";
 import type { Facts, Headline } from "./rule.ts";
 import { catchingUp, hasStopped } from "./step-rules.ts";
@@ -66,7 +66,7 @@ export function setback({ view, language }: LockFacts, rest: () => Headline): He
 }
 
 export function failedAttempt({ view, lab, language, chain }: LockFacts, rest: () => Headline): Headline | null {
-  const comparison = failedComparisonOf(view, chain?.entry);
+  const comparison = failedComparisonOf(view, entryOf(view, chain));
   if (comparison === null) return null;
   const who = clientName(comparison.client);
   const detail = comparisonSentence(comparison, who, language.lang);

@@ -1,7 +1,6 @@
 import type { Lang } from "../../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
-import type { Chain } from "../stack/chain.ts";
-import type { StepModel } from "../stack/step-text.ts";
+import type { Chain, StepModel } from "../stack/chain.ts";
 import type { Headline } from "./rule.ts";
 
 /** A headline's two lines as the whole stack shows them. The first is a whole sentence, or two short ones. */

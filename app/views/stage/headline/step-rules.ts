@@ -1,8 +1,8 @@
 /** The headline's rules that concern the steps under it, in any run on etcd. */
 import type { ProcessId } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
-import { type Chain, currentStep, isCommitted, ofKind } from "../stack/chain.ts";
-import { requestOf, wakingLegs } from "../stack/write-chain.ts";
+import { type Chain, currentStep, isCommitted, ofKind, wakingLegs } from "../stack/chain.ts";
+import { requestOf } from "../stack/etcd/write-chain.ts";
 import { diskNews, memberStall, stallText } from "../waits/stalls.ts";
 import { waitOf } from "../waits/waits.ts";
 import type { Facts, Headline } from "./rule.ts";

@@ -7,7 +7,7 @@ import * as elections from "./election-news.ts";
 import * as stalls from "../waits/stalls.ts";
 import * as clients from "../store/clients.ts";
 import { headlineOf } from "./headline.ts";
-import * as queues from "../stack/queues.ts";
+import * as queues from "../stack/etcd/queues.ts";
 import { ScriptedRun } from "../stack/testing.ts";
 
 /** The numbers are the seconds in which these things happen. The headline is read at 30 s. */

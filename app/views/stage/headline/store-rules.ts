@@ -9,7 +9,7 @@ import { noteText } from "./note-text.ts";
 import { STATUS_MESSAGES } from "./status-messages.ts";
 import { faultOf } from "../store/clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "../store/leases.ts";
-import { queueNews } from "../stack/queues.ts";
+import { queueNews } from "../stack/etcd/queues.ts";
 import type { Facts, Headline } from "./rule.ts";
 import { type Change, changeOf, ownerName } from "./store-change.ts";
 import { STORE_NEWS } from "./store-messages.ts";

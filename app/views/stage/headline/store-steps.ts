@@ -2,11 +2,10 @@
 import { etcdClientName, type RequestView } from "../../../../engine/index.ts";
 import { isAboutStore } from "../../../../engine/narrator.ts";
 import { shorten } from "../../../shared/shorten.ts";
-import { type Chain, currentStep } from "../stack/chain.ts";
-import { isApplied } from "../stack/entry-text.ts";
-import { queueNews } from "../stack/queues.ts";
-import { ownerOf } from "../stack/step-text.ts";
-import { requestOf } from "../stack/write-chain.ts";
+import { type Chain, currentStep, isApplied } from "../stack/chain.ts";
+import { queueNews } from "../stack/etcd/queues.ts";
+import { ownerOf } from "../stack/etcd/step-text.ts";
+import { entryOf, requestOf } from "../stack/etcd/write-chain.ts";
 import type { Headline } from "./rule.ts";
 import { catchingUp } from "./step-rules.ts";
 import { changeOf, ownerName } from "./store-change.ts";
@@ -31,7 +30,9 @@ export function aboutSteps(facts: StoreFacts): Headline | null {
 }
 
 /** Null until the entry is applied, and if it has changed no key and ended no lease. */
-function effectOf({ view, etcd, language }: StoreFacts, { entry, legs }: Chain): Headline | null {
+function effectOf({ view, etcd, language }: StoreFacts, chain: Chain): Headline | null {
+  const { legs } = chain;
+  const entry = entryOf(view, chain);
   if (entry === undefined || !isApplied(entry)) return null;
   const hasEndedLease = entry.action === "revoke" && entry.counts === undefined;
   if (entry.revision === null && !hasEndedLease) return null;
@@ -48,9 +49,10 @@ function effectOf({ view, etcd, language }: StoreFacts, { entry, legs }: Chain):
   return queue !== null && queue.at >= note.at ? queue : changeOf(note, view, etcd, language);
 }
 
-function aboutRequest({ etcd, language }: StoreFacts, chain: Chain, request: RequestView): Headline {
+function aboutRequest({ view, etcd, language }: StoreFacts, chain: Chain, request: RequestView): Headline {
   const messages = STORE_NEWS[language.lang];
-  const { kind, steps, entry } = chain;
+  const { kind, steps } = chain;
+  const entry = entryOf(view, chain);
   const step = currentStep(chain);
   const who = etcdClientName(etcd, request.client);
   const what = shorten(request.label, REQUEST_QUOTED_MAX);

@@ -1,5 +1,5 @@
 /** A cause as numbered steps. Each step's state follows from the legs so far, and never from what has yet to happen. */
-import type { EntryView, Leg, LegKind, Micros } from "../../../../engine/index.ts";
+import { type Leg, type LegKind, type LogEntryView, type Micros, MS } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
 export type StepName =
@@ -32,13 +32,19 @@ export interface ChainStep {
   readonly state: StepState;
 }
 
+export interface StepModel extends ChainStep {
+  readonly text: string;
+}
+
 export interface Chain {
   /** The id of its first leg, or 0 for an election without a candidate. */
   readonly id: number;
   readonly kind: "write" | "expiry" | "read" | "election" | "catch-up";
   readonly steps: readonly ChainStep[];
   readonly legs: readonly Leg[];
-  readonly entry: EntryView | undefined;
+  readonly entry: LogEntryView | undefined;
+  /** Its request was carried out, but its condition was false. */
+  readonly isInVain?: boolean;
 }
 
 /** A chain rests if none of its legs has moved for this many latencies. The Lock API reads twice before it answers. */
@@ -62,10 +68,12 @@ export function isQuiet(legs: readonly Leg[], { at, network }: Mirror): boolean 
   return at >= lastMove(legs) + Math.max(QUIET_MIN, QUIET_TRIPS * network.latencyMax);
 }
 
-export const isCommitted = (entry: EntryView | undefined): boolean =>
+export const isCommitted = (entry: LogEntryView | undefined): boolean =>
   entry?.stage === "committed" || entry?.stage === "applied" || entry?.stage === "told";
 
-export const isPending = (entry: EntryView | undefined): boolean =>
+export const isApplied = ({ stage }: LogEntryView): boolean => stage === "applied" || stage === "told";
+
+export const isPending = (entry: LogEntryView | undefined): boolean =>
   entry?.stage === "proposed" || entry?.stage === "stored";
 
 /** The first step that is not done. */
@@ -81,4 +89,23 @@ export function stepsOf(
     if (reached < 0 || i < reached) return { name, state: "done" };
     return { name, state: i === reached ? stateOf(name) : "to-come" };
   });
+}
+
+/** The watch events, and the answers to blocked calls. */
+export function wakingLegs(legs: readonly Leg[]): Leg[] {
+  return ofKind(legs, "notify", "unblock");
+}
+
+export function isDeletion([first]: readonly Leg[]): boolean {
+  const cause = first?.cause;
+  return cause?.is === "expiry" || (cause?.is === "write" && (cause.action === "delete" || cause.action === "revoke"));
+}
+
+/** A chain that is older than this has ended and lingers, or is slow by itself. */
+const FLEETING: Micros = 50 * MS;
+
+/** At normal speed, a write is over before its steps could be read. */
+export function isFleeting({ kind, isInVain = false, legs: [first] }: Chain, at: Micros): boolean {
+  // A client that polls fails again and again.
+  return kind !== "election" && (isInVain || at - (first?.start ?? 0) < FLEETING);
 }

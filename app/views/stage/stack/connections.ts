@@ -1,24 +1,23 @@
 /** The members to which a client is connected, and the one that it has lost. */
-import { linked, type ProcessId, terminalsOf } from "../../../../engine/index.ts";
+import { linked, type ProcessId, tablesOf } from "../../../../engine/index.ts";
 import { livenessOf } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
 /** The member of its last request comes first, and then those of its streams. */
 export function connectedMembers(view: Mirror, client: ProcessId): ProcessId[] {
-  const connection = view.etcd?.connections.get(client);
+  const connection = tablesOf(view)?.connections.get(client);
   if (connection === undefined) return [];
   const { member, state, streams } = connection;
   return [...new Set([...(state === "open" ? [member] : []), ...streams.map((stream) => stream.member)])];
 }
 
-/** A connection that a fault has ended is missed until its client uses another, or needs none any more. */
+/** A connection that a fault has ended is missed until its client uses another. */
 export function lostMember(view: Mirror, client: ProcessId): ProcessId | undefined {
-  const { etcd, cuts } = view;
-  const connection = etcd?.connections.get(client);
-  if (etcd === null || connection === undefined) return undefined;
+  const { cuts } = view;
+  const connection = tablesOf(view)?.connections.get(client);
+  if (connection === undefined) return undefined;
   const { member, state } = connection;
   if (connectedMembers(view, client).includes(member)) return undefined;
-  if (terminalsOf(etcd).some(({ id, busy }) => id === client && !busy)) return undefined;
   // A client hangs up on a member that does not answer its pings.
   const isSilent = !linked(cuts, client, member) || livenessOf(member)(view) === "paused";
   return state !== "closed" || isSilent ? member : undefined;

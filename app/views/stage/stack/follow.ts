@@ -9,3 +9,5 @@ export interface Following {
   /** Follows a thing, or stops following it. */
   readonly toggle: (kind: Followed["kind"], id: string) => void;
 }
+
+export const NO_MARKS: Marks = { client: new Set(), key: new Set(), lease: new Set(), entry: new Set() };

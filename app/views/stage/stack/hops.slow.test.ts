@@ -22,9 +22,9 @@ import { SUBJECT_SPECS } from "../../../playback/live/subjects.ts";
 import { duringBeat } from "../../../shared/view/beat.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../shared/view/mirror.ts";
 import { type Chain, currentStep, type StepName } from "./chain.ts";
-import { chainOf } from "./chains.ts";
+import { chainOf } from "./etcd/chains.ts";
 import { hopsOf, indexOfEntry, legsOf } from "./hops.ts";
-import { writeChain } from "./write-chain.ts";
+import { writeChain } from "./etcd/write-chain.ts";
 
 const SEEDS = Number(process.env["HOPS_SEEDS"] ?? 1);
 const specOf = (id: string): RunSpec => storyNamed(id)!.spec;

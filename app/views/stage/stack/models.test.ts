@@ -11,17 +11,11 @@ import {
 } from "../../../playback/store/testing.ts";
 import type { LogRow } from "../log/model.ts";
 import { type ClientModel, withCards } from "./client-model.ts";
-import { entryText, keyName, type Naming } from "./entry-text.ts";
-import {
-  type KeyFacts,
-  type KeyModel,
-  keyModels,
-  type LeaseModel,
-  leaseText,
-  levelOf,
-  storeFacts,
-} from "./key-model.ts";
-import { copiesOf, stageLabels } from "./log-model.ts";
+import { entryText, keyName, type Naming } from "./etcd/entry-text.ts";
+import { type KeyFacts, keyModels, storeFacts } from "./etcd/keys.ts";
+import { ETCD_PROGRAMS } from "./etcd/programs.ts";
+import { type KeyModel, type LeaseModel, leaseText, levelOf } from "./key-model.ts";
+import { copiesOf, stageLabels } from "./raft/log-model.ts";
 import { doingOf, doingText, localStepsOf } from "./next-request.ts";
 
 const [A, B] = ["A", "B"] as [ProcessId, ProcessId];
@@ -113,7 +107,7 @@ describe("the keys' cards", () => {
       QUEUE,
       { queue: [place(A, 2), place(B, 3, "job/a")] },
       [
-        { name: "A’s key", rank: "holder", holds: true, value: null, watches: null, revision: 2, entry: 8 },
+        { name: "A’s key", rank: "holder", holds: true, value: null, watches: null, order: 2, entry: 8 },
         { owner: B, rank: "2nd", holds: false, watches: "job/a", entry: undefined, lease: null },
       ],
     ],
@@ -133,7 +127,7 @@ describe("the keys' cards", () => {
       [{ rank: "holder" }, { rank: "2nd" }],
     ],
     ["an empty queue", QUEUE, { queue: [] }, [{ holds: false }, { holds: false, owner: null }]],
-    ["plain values", QUEUE.slice(2, 4), {}, [{ rank: "", value: "v", revision: 5, entry: 9 }, { id: "other/job" }]],
+    ["plain values", QUEUE.slice(2, 4), {}, [{ rank: "", value: "v", order: 5, entry: 9 }, { id: "other/job" }]],
     ["a single key", [keyView("job", {})], { queue: [place(A, 2)] }, [{ rank: "held by A", lease: null }]],
     ["a key of no client", [keyView("job", {})], { queue: [place(null, 2)] }, [{ rank: "", holds: true }]],
     [
@@ -212,7 +206,7 @@ describe("the clients' cards", () => {
     [at("check", { usesCounter: true }), {}, "next: write the counter"],
     [at("write", { usesCounter: true }), {}, "next: write the counter"],
   ])("say what a client does (%#)", (client, lab, text) =>
-    expect(doingText(doingOf(client, labView(lab), "en"), "en")).toBe(text),
+    expect(doingText(doingOf(client, labView(lab), ETCD_PROGRAMS, "en"), "en")).toBe(text),
   );
 
   it.each([
@@ -241,13 +235,18 @@ describe("the clients' cards", () => {
     ["kube-lease-published", "cancel stopped", "exit"],
   ])("word %s at %s", (program, steps, phrase) => {
     for (const step of steps.split(" ")) {
-      expect(doingText(doingOf(at(step, { program }), labView(), "en"), "en")).toBe(`next: ${phrase}`);
-      expect(doingText(doingOf(at(step, { program }), labView(), "zh-CN"), "zh-CN")).toMatch(/^下一步：\p{sc=Han}/u);
+      expect(doingText(doingOf(at(step, { program }), labView(), ETCD_PROGRAMS, "en"), "en")).toBe(`next: ${phrase}`);
+      expect(doingText(doingOf(at(step, { program }), labView(), ETCD_PROGRAMS, "zh-CN"), "zh-CN")).toMatch(
+        /^下一步：\p{sc=Han}/u,
+      );
     }
   });
 
   it("step over the work only where it decides on another increment", () => {
-    const steps = localStepsOf(labView({ clients: [labClientView("c1"), labClientView("c2", { usesCounter: true })] }));
+    const steps = localStepsOf(
+      labView({ clients: [labClientView("c1"), labClientView("c2", { usesCounter: true })] }),
+      ETCD_PROGRAMS,
+    );
     expect(Object.values(steps).map((some) => some.filter((step) => ["begin", "put", "work"].includes(step)))).toEqual([
       ["begin"],
       ["begin", "work"],

@@ -11,8 +11,8 @@ import {
 } from "../../../../engine/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { viewAt } from "../../../shared/view/replayed.ts";
-import { type Chain, currentStep, lastMove } from "./chain.ts";
-import { isFleeting } from "./chains.ts";
+import { type Chain, currentStep, isFleeting, lastMove } from "./chain.ts";
+import { etcdStack } from "./etcd/stack.ts";
 import { shownHops } from "./hops.ts";
 import { additionsOf, lessonFooters } from "./lesson/additions.ts";
 import { callHops } from "./lesson/calls.ts";
@@ -27,7 +27,6 @@ import { type Scene, sceneOf } from "./picture/scene.ts";
 import { countsOf } from "./picture/scene-content.ts";
 import type { Ruler } from "./picture/text-fit.ts";
 import type { ShownHead } from "./shown-head.ts";
-import { stackModel } from "./stack-model.ts";
 import {
   byLastCommand,
   terminalCounts,
@@ -66,7 +65,7 @@ export function replayedScene(moment: ReplayMoment, room: Room, language: Langua
   const { hides = [], showsEveryWrite = head?.showsEveryWrite, dimsRaft = false, storeOf } = moment.scene ?? {};
   const view = viewAt(replay, at, isInBeat(moment));
   const { lab, etcd } = view;
-  const model = present(stackModel(view, language, { showsEveryWrite, member: storeOf }), "a run on etcd");
+  const model = etcdStack(view, language, { showsEveryWrite, member: storeOf });
   const resource = protectedResource(view);
   const latest = resource && incidentOf(resource, language.lang);
   const incident = isFresh(latest, view) ? latest : null;
@@ -98,7 +97,7 @@ export function replayedScene(moment: ReplayMoment, room: Room, language: Langua
     const scene = terminalSceneOf({ view, model, layout, language, ruler }, store, cause);
     return { scene: hasTable ? { ...scene, table: revisionTable(lesson, scene) } : scene, incident };
   }
-  const layout = layoutOf(room, { ...countsOf(view, lab, chain), ...footers });
+  const layout = layoutOf(room, { ...countsOf(view, lab, model, chain), ...footers });
   const options = { ...cause, additions: additionsOf(lesson) };
   return { scene: sceneOf({ view, model, layout, language, ruler }, lab, options, hides), incident };
 }

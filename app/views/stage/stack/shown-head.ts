@@ -4,7 +4,7 @@
  */
 import type { Micros } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
-import type { StepModel } from "./step-text.ts";
+import type { StepModel } from "./chain.ts";
 
 export interface Head {
   readonly title: string;

@@ -24,11 +24,9 @@ import { linksOf } from "../faults.ts";
 import { headlineOf } from "../headline/headline.ts";
 import { statedSteps } from "../headline/stated.ts";
 import { currentStep } from "./chain.ts";
-import { chainOf } from "./chains.ts";
+import { chainOf } from "./etcd/chains.ts";
+import { etcdStack } from "./etcd/stack.ts";
 import { leaseText } from "./key-model.ts";
-import { logContents } from "./picture/cell-content.ts";
-import { memberContents } from "./picture/member-content.ts";
-import { stackModel } from "./stack-model.ts";
 import { keyListOf, rowContent } from "./terminals/rows.ts";
 
 const HOME = storyNamed("lock-queue")!.spec.config.lab!;
@@ -142,14 +140,14 @@ export const TRANSCRIPTS = readdirSync(FOLDER).map((name) => {
 /** What the whole stack says: its headline, steps, cards, keys, and the end of each log. */
 export function describeStack(view: Mirror, lang: Lang): string[] {
   const language = languageOf(lang);
-  const model = stackModel(view, language)!;
+  const model = etcdStack(view, language);
   const { cards, keys, chain, steps } = model;
   const source = { view, model, language, chain };
   const list = keyListOf(source);
   const rows = list.rows.map((row) => `${list.changed.has(row.id) ? "→" : "-"} ${rowContent(row, list, source).label}`);
   const headline = headlineOf(view, language, { chain });
-  const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
-  const members = memberContents(view, chain, lang);
+  const { last } = model.lanes;
+  const members = model.lanes.members(chain);
   const queue = keys
     .slice(0, 3)
     .map(({ name, rank, lease }) => `${name}, ${rank}, ${leaseText(lease, view.at, lang, true)[0]}`);
@@ -162,9 +160,9 @@ export function describeStack(view: Mirror, lang: Lang): string[] {
       .slice(0, 3)
       .map(({ id, card, where }) => `${clientName(id)}: ${[...card.text, where && `(${where})`].join(" ")}`),
     ...(view.lab === null ? rows : [`keys: ${queue.join("; ")}`]),
-    ...logContents(view, last - 1, 2, language).map(({ id, cells }, i) => {
-      const words = cells.map(({ index, isCommitted, verb, name, outcome }) =>
-        `${index}${isCommitted ? "" : "?"} ${verb[0]} ${name} ${outcome === null ? "" : OUTCOMES[outcome]}`.trim(),
+    ...model.lanes.logs(last - 1, 2).map(({ id, cells }, i) => {
+      const words = cells.map(({ index, isSolid, verb, name, outcome }) =>
+        `${index}${isSolid ? "" : "?"} ${verb[0]} ${name} ${outcome === null ? "" : OUTCOMES[outcome]}`.trim(),
       );
       return `${id} ${members[i]?.role}: ${words.join(", ")}`;
     }),

@@ -6,13 +6,11 @@ import {
   eventsOf,
   id,
   lease,
-  N1,
-  N2,
-  N3,
   PLAIN,
   ProbedCluster,
   type ProbeStream,
 } from "../../../harness/conformance/etcd/probe.ts";
+import { N1, N2, N3 } from "../../../scenario/stories/story.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { type Bytes, toArray } from "../core/api/bytes.ts";
 import { leaseHex, memberHex, NO_LEASE } from "../core/api/ids.ts";

@@ -3,6 +3,7 @@ import { languageOf } from "../../../../i18n/language.ts";
 import { rect, type Shapes, stroke, tag } from "../../../../shared/draw/svg.ts";
 import { keyCount } from "../../../../views/live/panels/etcd/keyspace.ts";
 import { wordedLine } from "../../../../views/live/panels/etcd/shell-messages.ts";
+import { storeOf } from "../../../../views/stage/stack/etcd/member-store.ts";
 import { incidentFace } from "../../../../views/stage/stack/picture/faces/incident.ts";
 import { stepsFace, wordedSteps } from "../../../../views/stage/stack/picture/faces/steps.ts";
 import { tokenFaces } from "../../../../views/stage/stack/picture/faces/token.ts";
@@ -76,7 +77,7 @@ export function stillFaces({ scene, incident }: ReplayedScene, isMoving = false)
   const terminals = "console" in scene && [
     scene.console,
     scene.console.terminals.map((face) => stillScreen(scene, face, (line) => wordedLine(line, scene.language.lang))),
-    stillList(scene, keyCount(scene.model.store.etcd)),
+    stillList(scene, keyCount(storeOf(scene.view, scene.model.store.member).etcd)),
   ];
   return [layers, terminals, numbers, incident ? incidentFace(scene, incident) : tokenFaces(scene, isMoving)];
 }

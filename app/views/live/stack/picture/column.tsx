@@ -19,7 +19,7 @@ const Overlay = lazyPanel(() => import("./overlay.tsx"));
 export const inPixels = ({ width, height }: Room): Room => ({ width: width * 16, height: height * 16 });
 
 /** What the page decides about its column. */
-export type ColumnProps = Pick<HeadlineProps, "layers" | "measures" | "width" | "aside" | "canAct">;
+export type StackProps = Pick<HeadlineProps, "measures" | "width" | "aside" | "canAct">;
 
 export function Column({ children, ...props }: HeadlineProps & { readonly children: (room: Room) => ReactNode }) {
   const [measure, all] = useRoom();

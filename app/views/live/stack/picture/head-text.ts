@@ -1,17 +1,19 @@
 /** Chooses what the live picture's headline says. The rules know only the run, and not what the user steps or follows. */
+import { clientName } from "../../../../../engine/index.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Headline } from "../../../stage/headline/rule.ts";
 import { stated, statedSteps } from "../../../stage/headline/stated.ts";
 import { type Chain, currentStep } from "../../../stage/stack/chain.ts";
+import { doingText } from "../../../stage/stack/next-request.ts";
 import type { Incident } from "../../../stage/stack/picture/incident.ts";
 import type { StepNote } from "../../debugger/step-note.ts";
+import type { FollowedText } from "../live-system.ts";
 import type { LayerProps } from "../use-layers.ts";
-import { type FollowedText, followedText } from "./followed-text.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
 import { type StepNews, stepNews } from "./step-news.ts";
 
 export interface HeadFacts {
-  readonly layers: Pick<LayerProps, "view" | "etcd" | "model">;
+  readonly layers: Pick<LayerProps, "system" | "view" | "model">;
   readonly chain: Chain | null;
   /** Its rows take the place of a chain's steps. */
   readonly incident: Incident | null;
@@ -39,7 +41,8 @@ interface Known extends HeadFacts {
 const RULES: readonly ((known: Known) => HeadText | null)[] = [alarm, followed, lastStep];
 
 export function headText(facts: HeadFacts, note: StepNote | null, language: Language): HeadText {
-  const news = note?.kind === "done" ? stepNews(note.before, facts.layers.view, note.client, language.lang) : null;
+  const news =
+    note?.kind === "done" ? stepNews(facts.layers.system, { ...note, after: facts.layers.view }, language.lang) : null;
   const known = { ...facts, language, news, usual: usualText(facts, language) };
   return RULES.reduce<HeadText | null>((found, rule) => found ?? rule(known), null) ?? known.usual;
 }
@@ -66,8 +69,12 @@ function alarm({ headline: { topic }, incident, news, usual }: Known): HeadText 
     : { title: usual.title, detail: news.did, isAlarm: topic === "alarm" };
 }
 
-function followed({ layers: { view, etcd, model }, language }: Known): HeadText | null {
-  return followedText(view, etcd, model, language);
+function followed({ layers: { system, view, model }, language }: Known): HeadText | null {
+  const client = model.cards.find(({ id }) => model.followed?.kind === "client" && id === model.followed.id);
+  if (client === undefined) return system.followedText(view, model, language);
+  const [belief, truth] = client.card.text;
+  const detail = [doingText(client.doing, language.lang), client.where, truth].filter(Boolean).join(" · ");
+  return { title: LIVE_MESSAGES[language.lang].followed.client(clientName(client.id), belief), detail };
 }
 
 function lastStep({ chain, headline, language, news, usual }: Known): HeadText | null {

@@ -1,7 +1,7 @@
 /** What is true now in one line. Under it stand the steps of the cause that the picture shows, or else one sentence. */
 import { type ReactNode, useEffect } from "react";
 import type { Question } from "../../../../../engine/explain.ts";
-import type { EntryView } from "../../../../../engine/index.ts";
+import type { LogEntryView } from "../../../../../engine/index.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { focusOn } from "../../../../playback/live/stack.ts";
 import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
@@ -45,7 +45,7 @@ export interface HeadlineProps extends HeadFacts {
 
 /** A request that is stuck before it has an entry is explained by what has happened to the member that it went to. */
 function questionOf(
-  entry: EntryView | undefined,
+  entry: LogEntryView | undefined,
   holder: string | undefined,
   stuck: Chain | undefined,
 ): Question | null {
@@ -98,7 +98,7 @@ export function PictureHeadline(props: HeadlineProps) {
   });
   const holder = entry && view.memberIds.find((id) => cellAt(view.logs.get(id), entry.index)?.term === entry.term);
   const question = questionOf(entry, holder, isReason ? chain : undefined) ?? suggestion?.question;
-  const step = (one: EntryView): void => {
+  const step = (one: LogEntryView): void => {
     // A newer entry may be proposed on the way, and must not take this one's place.
     focusOn(player, { followed: { kind: "entry", id: one.id } });
     void player.step(`stage:${one.id}`);

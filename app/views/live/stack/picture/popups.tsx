@@ -1,6 +1,6 @@
 /** What a click in the live picture opens: a member's panel, a client's menu, a list, the log's slider, or the legend. */
-import type { ComponentProps } from "react";
-import { isDown, type MessageId, type ProcessId } from "../../../../../engine/index.ts";
+import type { ComponentProps, ComponentType, ReactNode } from "react";
+import type { MessageId, ProcessId } from "../../../../../engine/index.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { focusOn } from "../../../../playback/live/stack.ts";
 import { usePlayer } from "../../../../playback/live/use.ts";
@@ -11,7 +11,6 @@ import { PopoverAt } from "../../../../shared/ui/popover.tsx";
 import { connectedMembers } from "../../../stage/stack/connections.ts";
 import FlightPopover from "../../cluster/flight-popover.tsx";
 import ProcessMenu from "../../cluster/process-menu.tsx";
-import { namingOf } from "../../../stage/stack/naming.ts";
 import type { Opening, PictureControls } from "../../../stage/stack/picture/controls.ts";
 import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
 import type { Scene } from "../../../stage/stack/picture/scene.ts";
@@ -19,7 +18,7 @@ import { pauseBeforeWrite } from "../../lock/guided-offer.ts";
 import { LOCK_MESSAGES } from "../../../stage/lock/messages.ts";
 import { guideStepIn } from "./guide.ts";
 import { showCode } from "./code-choice.tsx";
-import { Legend } from "./legend/legend.tsx";
+import { Legend, type LegendGroup } from "./legend/legend.tsx";
 import { LIVE_MESSAGES } from "./messages.ts";
 import css from "./popups.module.css";
 
@@ -28,21 +27,30 @@ export interface Opened extends Opening {
   readonly opener: HTMLElement | null;
 }
 
-interface Props {
+export interface PopupProps {
   readonly opened: Opened;
   readonly scene: Scene;
   readonly range: ComponentProps<typeof Range> | null;
   readonly onClose: () => void;
 }
 
-export default function Popups({ opened: { what, opener, ...at }, scene, range, onClose }: Props) {
+export interface ServerMenuProps extends Opening, Pick<PopupProps, "scene" | "onClose"> {
+  readonly id: ProcessId;
+}
+
+interface Props extends PopupProps {
+  readonly ServerMenu: ComponentType<ServerMenuProps>;
+  readonly legend: readonly LegendGroup[];
+}
+
+export function Popups({ opened: { what, opener, ...at }, scene, range, onClose, ServerMenu, legend }: Props) {
   const { lang } = useLanguage();
   const player = usePlayer();
   const messages = LIVE_MESSAGES[lang];
   const { store, cards, tiles } = scene;
   const place = { ...at, onClose };
   if (typeof what === "number") return <FlightPopover message={what} {...place} />;
-  if (what === "legend") return <Legend scene={scene} onClose={onClose} />;
+  if (what === "legend") return <Legend groups={legend} scene={scene} onClose={onClose} />;
   if (what === "log")
     return (
       <PopoverAt label={PICTURE_MESSAGES[lang].older} {...place}>
@@ -65,18 +73,7 @@ export default function Popups({ opened: { what, opener, ...at }, scene, range, 
     return <MenuAt label={title} {...{ title, entries }} {...place} returnTo={opener} />;
   }
   const client = [...cards, ...tiles].find(({ id }) => id === what);
-  if (client === undefined) {
-    const viewStore = { id: "store", title: messages.viewStore, onSelect: () => focusOn(player, { member: what }) };
-    return (
-      <ProcessMenu
-        id={what}
-        {...place}
-        onWrite={null}
-        about={<MemberFacts scene={scene} id={what} />}
-        more={[viewStore]}
-      />
-    );
-  }
+  if (client === undefined) return <ServerMenu id={what} scene={scene} {...place} />;
   const about = (
     <div className={css["about"]}>
       <b>{messages.followed.client(client.name, client.card.text[0])}</b> <div>{client.description}</div>
@@ -93,32 +90,29 @@ export default function Popups({ opened: { what, opener, ...at }, scene, range, 
   return <ProcessMenu id={what} {...place} onWrite={null} about={about} more={canPause ? [pause, code] : [code]} />;
 }
 
-function MemberFacts({
-  scene: { view, members, places, language },
+interface FactsProps extends Pick<ServerMenuProps, "scene" | "id"> {
+  /** Default: the server's accessible name. */
+  readonly title?: string | undefined;
+  readonly facts: readonly (readonly [name: string, value: ReactNode])[];
+  /** Default: the clients that it serves. */
+  readonly remark?: string | undefined;
+}
+
+/** The head of a server's panel. */
+export function ServerFacts({
+  scene: { view, model, members, places, language },
   id,
-}: {
-  readonly scene: Scene;
-  readonly id: ProcessId;
-}) {
-  const { panel } = LIVE_MESSAGES[language.lang];
-  const member = view.members.get(id);
-  if (member === undefined) return id;
-  const { leader, term, votedFor, lastIndex, commit, liveness, role, panic } = member;
-  const revision = view.etcd?.members.get(id)?.revision;
-  const { nameOf } = namingOf(view, language.lang);
+  title,
+  facts,
+  remark,
+}: FactsProps) {
+  const { serves, servesNobody } = LIVE_MESSAGES[language.lang].panel;
   const served = [...places.keys()]
-    .flatMap((client) => (connectedMembers(view, client).includes(id) ? nameOf(client) : []))
+    .flatMap((client) => (connectedMembers(view, client).includes(id) ? model.nameOf(client) : []))
     .sort();
-  const follows = role === "follower" && liveness === "running" && leader !== null;
-  const facts = [
-    [panel.votedFor, votedFor],
-    [panel.lastEntry, lastIndex],
-    [panel.committed, isDown(liveness) ? null : commit],
-    [panel.storeAt, revision && PICTURE_MESSAGES[language.lang].shortRevision(revision)],
-  ] as const;
   return (
     <div className={css["about"]}>
-      <b>{follows ? panel.follows(id, leader, term) : members.find((one) => one.id === id)?.label}</b>
+      <b>{title ?? members.find((one) => one.id === id)?.label}</b>
       <div className={css["facts"]}>
         {facts.map(([name, value]) => (
           <div key={name}>
@@ -126,7 +120,7 @@ function MemberFacts({
           </div>
         ))}
       </div>
-      <div>{panic?.message ?? (served.length === 0 ? panel.servesNobody : panel.serves(language.list(served)))}</div>
+      <div>{remark ?? (served.length === 0 ? servesNobody : serves(language.list(served)))}</div>
     </div>
   );
 }

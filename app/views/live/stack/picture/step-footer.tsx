@@ -6,7 +6,7 @@ import { useStepNote } from "../../debugger/step-note.ts";
 import { faultLabel, offersFor } from "../../../stage/faults.ts";
 import type { ClientModel } from "../../../stage/stack/client-model.ts";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
-import { type Doing, doingText, nextRequestOf } from "../../../stage/stack/next-request.ts";
+import { type Doing, doingText, nextRequestOf, type ProgramWords } from "../../../stage/stack/next-request.ts";
 import { Glyph } from "../../../stage/stack/picture/glyph.tsx";
 import { flag } from "../../../stage/stack/picture/style.ts";
 import type { Ruler } from "../../../stage/stack/picture/text-fit.ts";
@@ -18,6 +18,7 @@ interface Props {
   readonly id: ProcessId;
   readonly lab: LabView;
   readonly doing: Doing;
+  readonly programs: ProgramWords;
 }
 
 /** The height of the button, with one line for the request and with two. */
@@ -33,7 +34,7 @@ export function footerHeight(ruler: Ruler, cards: readonly ClientModel[], cardWi
 }
 
 /** The button that runs a client's next request. A client that is paused or down has its repair there. */
-export function StepFooter({ id, lab, doing }: Props) {
+export function StepFooter({ id, lab, doing, programs }: Props) {
   const lang = useLang();
   const player = usePlayer();
   const isLast = useStepNote((note) => note?.client === id);
@@ -50,7 +51,7 @@ export function StepFooter({ id, lab, doing }: Props) {
       data-last={flag(isLast)}
       title={doingText(doing, lang)}
       aria-label={label}
-      aria-disabled={repair === undefined && nextRequestOf(client, lab, lang) === null}
+      aria-disabled={repair === undefined && nextRequestOf(client, lab, programs, lang) === null}
       onClick={() => (repair ? void player.dispatch(repair.command) : stepOf(player, id))}
     >
       <b>

@@ -6,8 +6,7 @@ import { isMoving, isStepping, shownView } from "../../../../playback/store/sele
 import { useMedia } from "../../../../shared/ui/use-media.ts";
 import { lastAction } from "../../../../shared/view/last-action.ts";
 import { type StepNote, useStepNote } from "../../debugger/step-note.ts";
-import { type Chain, currentStep, lastMove } from "../../../stage/stack/chain.ts";
-import { isFleeting } from "../../../stage/stack/chains.ts";
+import { type Chain, currentStep, isFleeting, lastMove } from "../../../stage/stack/chain.ts";
 import { type Hop, shownHops } from "../../../stage/stack/hops.ts";
 import type { LayerProps } from "../use-layers.ts";
 

@@ -5,26 +5,23 @@ import { useLanguage } from "../../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
 import { isMoving, isStepping, isWaiting } from "../../../../playback/store/selectors.ts";
 import { readRunState } from "../../../../playback/store/run-state.ts";
+import { laneIds } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
+import { indexOfEntry } from "../../../stage/stack/hops.ts";
+import type { CellContent } from "../../../stage/stack/picture/content.ts";
 import { flightTitle } from "../../cluster/flight-labels.ts";
 import { ACTION_MESSAGES } from "../../cluster/action-messages.ts";
 import { useSelectedClient } from "../../debugger/selection.ts";
-import { describeEntry } from "../../raft/log-entries.ts";
 import { useLogWindow } from "../../raft/use-log-window.ts";
 import { clickOn, commandFor, faultLabel, targetIn } from "../../../stage/faults.ts";
 import type { LogCursor } from "../../../stage/log/model.ts";
-import { namingOf } from "../../../stage/stack/naming.ts";
 import type { Opening, PictureControls } from "../../../stage/stack/picture/controls.ts";
 import type { Scene } from "../../../stage/stack/picture/scene.ts";
-import { entryAt } from "../log-facts.ts";
 import type { LayerProps } from "../use-layers.ts";
 import { ClientsMenus, StoreHead } from "./heads.tsx";
 import { LIVE_MESSAGES } from "./messages.ts";
 import type { Opened } from "./popups.tsx";
 import { StepFooter } from "./step-footer.tsx";
-
-const Popups = lazyPanel(() => import("./popups.tsx"));
 
 /** A message that is stalled at a cut would only pile up there. The list of messages has those too. */
 const isOnItsWay = ({ lost, from, to }: Flight, { cuts }: Mirror): boolean =>
@@ -39,7 +36,7 @@ interface Controls {
 }
 
 export function useControls(layers: LayerProps, columns: number): Controls {
-  const { view, etcd, model, following } = layers;
+  const { system, view, model, following } = layers;
   const { lab } = view;
   const language = useLanguage();
   const { lang } = language;
@@ -51,15 +48,18 @@ export function useControls(layers: LayerProps, columns: number): Controls {
   useRunState(({ waiting }) => waiting);
   const [opened, setOpened] = useState<Opened | null>(null);
   const [pointed, setPointed] = useState<ProcessId | null>(null);
-  const marked = [...etcd.entries.values()].findLast(({ id }) => model.marks.entry.has(id));
+  const marked = [...model.marks.entry].map(indexOfEntry).at(-1);
+  const cellUnder = ({ id, index }: LogCursor): CellContent | undefined =>
+    model.lanes.logs(index, 1).find((log) => log.id === id)?.cells[0];
   const follow = (cursor: LogCursor): void => {
-    const entry = entryAt(view, cursor);
+    const entry = cellUnder(cursor);
     if (entry !== undefined) following.toggle("entry", entry.id);
   };
-  const { first, cursor, gridProps, range } = useLogWindow(view, columns, follow, marked?.index);
+  const { first, cursor, gridProps, range } = useLogWindow(view, columns, follow, marked, model.lanes.last);
+  const cell = cursor && cellUnder(cursor);
   const { onPointerUp: _, ...logProps } = gridProps;
   const run = (command: Command | null) => (): void => void (command && player.dispatch(command));
-  const nameOf = (id: ProcessId): string => (view.memberIds.includes(id) ? id : namingOf(view, lang).nameOf(id));
+  const nameOf = (id: ProcessId): string => (laneIds(view).includes(id) ? id : model.nameOf(id));
   const open = (what: Opened["what"], at: Opening): void => {
     const client = lab?.clients.find(({ id }) => id === what);
     if (client !== undefined) useSelectedClient.setState(client.id, true);
@@ -96,21 +96,23 @@ export function useControls(layers: LayerProps, columns: number): Controls {
     log: {
       props: logProps,
       cursor,
-      about:
-        cursor === null
-          ? ""
-          : [describeEntry(language, view, cursor.id, cursor.index), ...(entryAt(view, cursor)?.keys ?? [])].join(" "),
+      about: cursor === null ? "" : (system.describeCell?.(view, cursor, cell?.id, language) ?? cell?.label ?? ""),
     },
     footerOf:
       steps && lab
         ? (id) => (
-            <StepFooter id={id} lab={lab} doing={model.cards.find((card) => card.id === id)?.doing ?? { is: "down" }} />
+            <StepFooter
+              programs={system.programs}
+              id={id}
+              lab={lab}
+              doing={model.cards.find((card) => card.id === id)?.doing ?? { is: "down" }}
+            />
           )
         : null,
     clientsHead: (scene) => <ClientsMenus scene={scene} />,
-    storeHead: (text) => <StoreHead {...{ view, model, text }} />,
+    storeHead: (text) => <StoreHead {...layers} text={text} />,
   };
   const popupIn = (scene: Scene): ReactNode =>
-    opened && <Popups key={opened.what} {...{ opened, scene, range }} onClose={() => setOpened(null)} />;
+    opened && <system.Popups key={opened.what} {...{ opened, scene, range }} onClose={() => setOpened(null)} />;
   return { controls, first, pointed, popupIn };
 }

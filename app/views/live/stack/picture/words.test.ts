@@ -3,12 +3,13 @@ import type { ProcessId } from "../../../../../engine/index.ts";
 import { languageOf, loadLang } from "../../../../i18n/language.ts";
 import type { Followed } from "../../../../shared/link/stack-focus.ts";
 import { accountFor } from "../../../../shared/view/facts.ts";
-import { localStepsOf } from "../../../stage/stack/next-request.ts";
-import { stackModel } from "../../../stage/stack/stack-model.ts";
+import { etcdStack } from "../../../stage/stack/etcd/stack.ts";
 import { ScriptedRun } from "../../../stage/stack/testing.ts";
 import { bandsOf } from "../../../stage/timeline/bar-bands.ts";
+import { localStepsIn } from "../../debugger/local-steps.ts";
+import { LIVE_ETCD } from "../etcd/system.ts";
 import { placeOffers, placeTools } from "./bar-tools.ts";
-import { followedText } from "./followed-text.ts";
+import { headText } from "./head-text.ts";
 import { stepNews } from "./step-news.ts";
 
 await loadLang("en");
@@ -17,7 +18,13 @@ describe("the headline of what is followed", () => {
   const textOf = async (script: string, followed: Followed) => {
     const { view } = await ScriptedRun.of(script);
     const language = languageOf("en");
-    return followedText(view, view.etcd!, stackModel(view, language, { followed })!, language);
+    const layers = { system: LIVE_ETCD, view, model: etcdStack(view, language, { followed }) };
+    const text = headText(
+      { layers, chain: null, incident: null, headline: { title: "Usual.", detail: "" } },
+      null,
+      language,
+    );
+    return text.title === "Usual." ? null : text;
   };
   const KEY_OF_B = { kind: "key", id: "/lock/mylock/476de523" } as const;
 
@@ -52,8 +59,8 @@ describe("what a step did", () => {
       }
       const before = scripted.view;
       const client = `c${move.charCodeAt(0) - 64}` as ProcessId;
-      await scripted.debug({ do: "step-request", client, local: localStepsOf(before.lab!), rewinds: false });
-      const { did, remark } = stepNews(before, scripted.view, client, "en")!;
+      await scripted.debug({ do: "step-request", client, local: localStepsIn(before), rewinds: false });
+      const { did, remark } = stepNews(LIVE_ETCD, { before, after: scripted.view, client }, "en")!;
       news.push([did, remark].filter(Boolean).join(" "));
     }
     return news;

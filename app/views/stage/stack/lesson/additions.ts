@@ -4,13 +4,14 @@ import type { ProgramReplay } from "../../../../../engine/replay.ts";
 import { localize } from "../../../../i18n/messages.ts";
 import { watcherNames } from "../../../../shared/view/watchers.ts";
 import { programSteps } from "../../lock/program-steps.ts";
+import { storeOf } from "../etcd/member-store.ts";
+import type { KeyContent } from "../picture/content.ts";
 import type { Box } from "../picture/geometry.ts";
 import type { GlyphName } from "../picture/glyphs.ts";
 import { type Counts, isAlwaysSide } from "../picture/layout.ts";
 import type { Mark, Paint } from "../picture/marks.ts";
 import { type Piece, placeIn, row, sign, words } from "../picture/pieces.ts";
 import type { Additions, SceneContent } from "../picture/scene-content.ts";
-import type { KeyContent } from "../picture/store-content.ts";
 import type { Wordings } from "../picture/text-fit.ts";
 import { namesOf } from "./calls.ts";
 import { type Lesson, NOTE, renewalOf, ROW, STRONG } from "./lesson.ts";
@@ -71,7 +72,7 @@ function keyFooter(lesson: Lesson, scene: SceneContent, key: KeyContent, box: Bo
   const { view, model, language } = scene;
   const { is, id, value, lease } = key;
   const watchers = is === "key" ? watcherNames(view, id) : [];
-  const stored = model.store.etcd.leases.get(lease?.id ?? "");
+  const stored = storeOf(view, model.store.member).etcd.leases.get(lease?.id ?? "");
   const ending = stored?.state === "expired" || stored?.state === "revoked" ? stored.state : null;
   const names = is === "lease" || key.ownName === id ? [] : namesFor(id);
   const notes: Note[] = [

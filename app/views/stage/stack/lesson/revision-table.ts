@@ -1,15 +1,15 @@
 /** One member's store as a table of keys and revisions. Under it stands the lesson's watch, or its lease. */
 import { type KeyView, type LeaseView, watchCovers } from "../../../../../engine/index.ts";
-import { leaseModel } from "../key-model.ts";
-import { latestLeader } from "../member-store.ts";
+import { leaseModel } from "../etcd/keys.ts";
+import { latestLeader, storeOf } from "../etcd/member-store.ts";
 import { leaseBar } from "../picture/faces/lease.ts";
 import type { Box } from "../picture/geometry.ts";
+import { leaseContent } from "../picture/lease-content.ts";
 import { blend, type Face, type Mark, type Paint, plate, VACANT_EDGE } from "../picture/marks.ts";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
 import { badge, type Piece, placeIn, row, sign, words } from "../picture/pieces.ts";
 import { boxAt } from "../picture/routes.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
-import { leaseContent } from "../picture/store-content.ts";
 import type { Wordings } from "../picture/text-fit.ts";
 import { changesIn, type Lesson, renewalOf } from "./lesson.ts";
 import { LESSON_WORDS } from "./messages.ts";
@@ -34,7 +34,7 @@ interface Grid {
 export function revisionTable(lesson: Lesson, scene: SceneContent): Face {
   const { model, view, language } = scene;
   const messages = LESSON_WORDS[language.lang];
-  const { revision, keys, leases } = model.store.etcd;
+  const { revision, keys, leases } = storeOf(view, model.store.member).etcd;
   // The columns are those of the whole run, so that none moves while it plays.
   const last = Math.max(FIRST_REVISION + 1, lesson.replay.store?.changes.at(-1)?.revision ?? 0);
   const revisions = Array.from({ length: last - FIRST_REVISION + 1 }, (_, i) => FIRST_REVISION + i);
@@ -104,7 +104,11 @@ function keyMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, { id, changes 
     const cell = cellAt(place, revision);
     if (type === "delete")
       return placeIn(say(PICTURE_MESSAGES[scene.language.lang].deleted, cell.width + 4, "danger-ink", true), cell);
-    const bar = cellAt(place, revision, next ? next.revision - 1 : scene.model.store.etcd.revision);
+    const bar = cellAt(
+      place,
+      revision,
+      next ? next.revision - 1 : storeOf(scene.view, scene.model.store.member).etcd.revision,
+    );
     const look = next
       ? ({ fill: "sunk", edge: { paint: "line-strong", width: 1 } } as const)
       : ({ fill: "accent-wash", edge: { paint: "accent", width: 1.5 } } as const);

@@ -1,6 +1,7 @@
 /** The If, Then and Else of the clients' transaction, with who has taken which branch since the key was created. */
 import { comparisonText } from "../../../../../engine/index.ts";
-import { changedNothing } from "../comparison.ts";
+import { changedNothing } from "../etcd/comparison.ts";
+import { storeOf } from "../etcd/member-store.ts";
 import { KEY_RADIUS } from "../picture/faces/key.ts";
 import { leasesOf } from "../picture/faces/store.ts";
 import type { Box } from "../picture/geometry.ts";
@@ -31,7 +32,7 @@ export function transactionMarks(lesson: Lesson, scene: SceneContent, box: Box):
   const [comparison] = txn?.comparisons ?? [];
   if (!txn || !comparison) return [];
   const [key] = store.keys;
-  const failed = [...model.store.etcd.entries.values()].filter(
+  const failed = [...storeOf(scene.view, model.store.member).etcd.entries.values()].filter(
     (one) => one.index > (key?.entry ?? Infinity) && changedNothing(one),
   );
   const losers = [...new Set(failed.map(({ client }) => client))];
@@ -71,7 +72,7 @@ export function transactionMarks(lesson: Lesson, scene: SceneContent, box: Box):
   return [
     ...placeIn(scene.keys.length === 0 && absence, bay),
     plate(box, { radius: KEY_RADIUS, fill: "raised", edge: CARD_EDGE }),
-    ...line(0, "If", condition, messages.actual(key?.revision ?? 0), "ink-2"),
+    ...line(0, "If", condition, messages.actual(key?.order ?? 0), "ink-2"),
     ...line(
       1,
       "Then",

@@ -1,13 +1,13 @@
 /** What each client's card says: one sentence, its token, its fault, and a stamp while somebody's belief is wrong. */
 import { clientName, isDown, type LabClientView, type LabView, linked, SECOND } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
-import { lacksQuorum } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type ClientRow, clientRows, hasLock, isObserver, watchesOrphan } from "../../lock/card-model.ts";
 import type { Belief } from "../../lock/model.ts";
 import type { ClientModel } from "../client-model.ts";
 import { lostMember } from "../connections.ts";
 import { doingText } from "../next-request.ts";
+import type { Lanes, StackModel } from "../stack-model.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
 
@@ -31,7 +31,7 @@ export interface CardContent extends ClientModel {
 export function cardContents(
   view: Mirror,
   lab: LabView,
-  cards: readonly ClientModel[],
+  { cards, lanes }: StackModel,
   lang: Lang,
   showsFencing: boolean,
 ): CardContent[] {
@@ -63,7 +63,7 @@ export function cardContents(
       isIdle,
       hasPadlock,
       token: hasPadlock && showsFencing ? client.token : null,
-      fault: faultOf(view, client, lang),
+      fault: faultOf(view, lanes, client, lang),
       isPaused: client.liveness === "paused",
       isJudged,
       stamp: stamp(),
@@ -82,14 +82,12 @@ function shorterThan({ is }: Belief, lab: LabView, row: ClientRow, lang: Lang): 
   return (lab.goal === "lock" || is === "done" ? short[is] : undefined) ?? [];
 }
 
-function faultOf(view: Mirror, { id, liveness }: LabClientView, lang: Lang): Wordings | null {
+function faultOf(view: Mirror, lanes: Lanes, { id, liveness }: LabClientView, lang: Lang): Wordings | null {
   const messages = PICTURE_MESSAGES[lang];
   if (isDown(liveness)) return null;
   if (liveness === "paused") return messages.paused;
   const reached = [...view.members.values()].filter((member) => linked(view.cuts, id, member.id));
-  const hasWayIn =
-    reached.length === view.members.size ||
-    reached.some((member) => member.liveness === "running" && !lacksQuorum(view, member));
+  const hasWayIn = reached.length === view.members.size || reached.some((member) => lanes.canServe(member.id));
   const lost = lostMember(view, id);
   if (hasWayIn) return lost === undefined ? null : messages.disconnected(lost);
   return reached.length === 0 ? messages.cutOff : messages.reachesOnly(reached.map((one) => one.id).join(", "));

@@ -1,5 +1,6 @@
 /** While the run is paused, each message in flight is a dot on its link or wire, and can be held or dropped. */
 import { moveFocus } from "../../../../shared/ui/focus.ts";
+import { laneIds } from "../../../../shared/view/facts.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
 import { along, clamp, lengthOf, mix } from "./geometry.ts";
 import { routeBetween } from "./hop-routes.ts";
@@ -12,7 +13,7 @@ const CLEARANCE = 14;
 export function Flights({ scene, controls }: PictureProps) {
   if (controls === undefined) return null;
   const { view, layout } = scene;
-  const insetAt = (id: string): number => CLEARANCE + (view.memberIds.some((one) => one === id) ? layout.radius : 0);
+  const insetAt = (id: string): number => CLEARANCE + (laneIds(view).some((one) => one === id) ? layout.radius : 0);
   const placed = controls.flights.flatMap((flight) => {
     const { from, to, sentAt, arrivesAt, heldAt } = flight;
     const route = routeBetween(scene, from, to);

@@ -1,34 +1,25 @@
 /** The links between members, and the wires from clients to members. */
 import { isDown, linkKey, type ProcessId } from "../../../../../engine/index.ts";
-import { missedHeartbeat } from "../../../../shared/view/heartbeat.ts";
+import { laneIds } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { connectedMembers, lostMember } from "../connections.ts";
 import type { Hop } from "../hops.ts";
+import type { LinkState, MemberContent } from "./content.ts";
 import type { Box } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
-import type { MemberContent } from "./member-content.ts";
+import type { Moment } from "./moment.ts";
 import { linkOf, type Route, wireOf } from "./routes.ts";
 
-/** Its path leads from `from` to `to`: the way of a vote, of heartbeats, or the only way that is cut. */
-export interface LinkContent extends Route {
+export interface LinkContent extends LinkState, Route {
   /** The same for both directions. */
   readonly id: string;
-  readonly from: ProcessId;
-  readonly to: ProcessId;
-  readonly look: "idle" | "wire" | "broken" | "leads" | "asks" | "votes" | "down" | "cut" | "one-way";
-  /** The vote on it has been counted. */
-  readonly hasTick?: boolean;
-  /** The trace is delivering heartbeats along it. */
-  readonly hasHeartbeats?: boolean;
 }
-
-type Ends = Pick<LinkContent, "from" | "to" | "look" | "hasTick" | "hasHeartbeats">;
 
 /** Up to this many members, every link is drawn. */
 const ALL_LINKS_MAX = 3;
 const WIRES_APART = 13;
 
-function cutOf({ cuts }: Mirror, a: ProcessId, b: ProcessId): Ends | null {
+function cutOf({ cuts }: Mirror, a: ProcessId, b: ProcessId): LinkState | null {
   const forth = cuts.has(linkKey({ from: a, to: b }));
   const back = cuts.has(linkKey({ from: b, to: a }));
   if (forth === back) return forth ? { from: a, to: b, look: "cut" } : null;
@@ -37,19 +28,18 @@ function cutOf({ cuts }: Mirror, a: ProcessId, b: ProcessId): Ends | null {
 
 /** @param pointed a member whose links are all drawn */
 export function linkContents(
-  view: Mirror,
+  { view, model: { lanes }, layout }: Moment,
   members: readonly MemberContent[],
   hops: readonly Hop[],
-  layout: Layout,
   pointed: ProcessId | null,
 ): LinkContent[] {
-  const laneOf = (id: ProcessId): number => view.memberIds.indexOf(id);
+  const laneOf = (id: ProcessId): number => laneIds(view).indexOf(id);
   const isElecting = members.some(({ look }) => look === "candidate" || look === "pre-vote");
   const isMissed = ({ id, look }: MemberContent): boolean =>
     look === "down" &&
     !isElecting &&
     [...view.members.values()].some((one) => one.leader === id && !isDown(one.liveness));
-  const isWanted = (pair: readonly [MemberContent, MemberContent], { look }: Ends): boolean => {
+  const isWanted = (pair: readonly [MemberContent, MemberContent], { look }: LinkState): boolean => {
     const [a, b] = pair;
     const ids = [a.id, b.id];
     const carries = ({ from, to }: Hop): boolean =>
@@ -61,34 +51,29 @@ export function linkContents(
   };
   return members.flatMap((lower, i) =>
     members.slice(0, i).flatMap((upper): LinkContent | [] => {
-      const ends = cutOf(view, upper.id, lower.id) ?? directed(view, upper, lower) ?? directed(view, lower, upper);
-      const link = ends ?? { from: upper.id, to: lower.id, look: "idle" };
+      const isUp = upper.look !== "down" && lower.look !== "down";
+      const own = isUp ? (lanes.link(upper, lower) ?? lanes.link(lower, upper)) : null;
+      const link = cutOf(view, upper.id, lower.id) ??
+        own ?? { from: upper.id, to: lower.id, look: isUp ? "idle" : "down" };
       if (!isWanted([upper, lower], link)) return [];
       return { ...link, ...linkOf(layout, laneOf(link.from), laneOf(link.to)), id: `${upper.id} ${lower.id}` };
     }),
   );
 }
 
-/** Null unless the first member gives the link its look. */
-function directed(view: Mirror, sender: MemberContent, receiver: MemberContent): Ends | null {
-  const ends = { from: sender.id, to: receiver.id };
-  if (sender.look === "down" || receiver.look === "down") return { ...ends, look: "down" };
-  if (sender.look === "leader" || sender.look === "isolated") {
-    const { leader, timer, liveness } = view.members.get(receiver.id) ?? {};
-    const isFresh = timer?.kind === "election" && view.at - timer.setAt < missedHeartbeat(view.timing);
-    return { ...ends, look: "leads", hasHeartbeats: leader === sender.id && liveness === "running" && isFresh };
-  }
-  if (sender.look !== "candidate") return null;
-  const vote = sender.candidacy?.votes[receiver.id];
-  if (vote?.answer !== "granted") return { ...ends, look: "asks" };
-  return { from: receiver.id, to: sender.id, look: "votes", hasTick: vote.counted };
-}
-
-/** @param places of the clients that get wires */
-export function wireContents(view: Mirror, places: ReadonlyMap<ProcessId, Box>, layout: Layout): LinkContent[] {
+/**
+ * @param places of the clients that get wires
+ * @param idle the clients that need no connection now, and so miss none
+ */
+export function wireContents(
+  view: Mirror,
+  places: ReadonlyMap<ProcessId, Box>,
+  layout: Layout,
+  idle: readonly ProcessId[] = [],
+): LinkContent[] {
   const wires = [...places].flatMap(([client, place]) => {
     const connected = connectedMembers(view, client);
-    const lost = lostMember(view, client);
+    const lost = idle.includes(client) ? undefined : lostMember(view, client);
     return view.memberIds.flatMap((member, lane) =>
       member === lost || connected.includes(member) ? { client, place, member, lane, isLost: member === lost } : [],
     );
@@ -98,7 +83,11 @@ export function wireContents(view: Mirror, places: ReadonlyMap<ProcessId, Box>, 
     const sharing = wires.filter((other) => other.member === member);
     const apart = Math.min(WIRES_APART, (1.4 * layout.radius) / sharing.length);
     const { path, breakAt } = wireOf(layout, place, lane, (sharing.indexOf(wire) - (sharing.length - 1) / 2) * apart);
-    const ends: Ends = cutOf(view, client, member) ?? { from: client, to: member, look: isLost ? "broken" : "wire" };
+    const ends: LinkState = cutOf(view, client, member) ?? {
+      from: client,
+      to: member,
+      look: isLost ? "broken" : "wire",
+    };
     return { ...ends, id: `${client} ${member}`, path: ends.from === client ? path : path.toReversed(), breakAt };
   });
 }

@@ -5,7 +5,6 @@ import type { PictureProps } from "./controls.ts";
 import { Breaks, Links } from "./links.tsx";
 import { Logs } from "./logs.tsx";
 import { Members } from "./members.tsx";
-import { PICTURE_MESSAGES } from "./messages.ts";
 import { HasAppeared, MotionContext } from "./motion.ts";
 import { Marks } from "./paint.tsx";
 import css from "./picture.module.css";
@@ -34,7 +33,7 @@ export function Picture(props: PictureProps & PictureParts) {
 
 function Parts({ clients, store, children, ...props }: PictureProps & PictureParts) {
   const { scene } = props;
-  const { layout, language, faces } = scene;
+  const { layout, faces } = scene;
   return (
     <div
       className={css["picture"]}
@@ -45,7 +44,7 @@ function Parts({ clients, store, children, ...props }: PictureProps & PicturePar
       {clients ?? (faces.clients && <Cards {...props} face={faces.clients} />)}
       <section
         className={css["raft"]}
-        aria-label={PICTURE_MESSAGES[language.lang].raft}
+        aria-label={scene.model.lanes.title}
         data-panel="log"
         inert={scene.isRaftCovered}
       >

@@ -1,22 +1,22 @@
 /** What the picture has to say at one moment, with several wordings for each text. `scene.ts` turns it into faces. */
 import { type LabView, type Micros, type ProcessId, SECOND } from "../../../../../engine/index.ts";
+import { laneIds } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { hasLock } from "../../lock/card-model.ts";
 import type { Chain } from "../chain.ts";
 import { withCards } from "../client-model.ts";
 import type { Hop } from "../hops.ts";
+import type { Lanes, StackModel } from "../stack-model.ts";
 import { type CardContent, cardContents } from "./card-content.ts";
-import { type LogContent, logContents } from "./cell-content.ts";
+import { EMPTY_STORE, type KeyContent, type LogContent, type MemberContent, type StoreContent } from "./content.ts";
 import { clientsHead, type ClientsHead } from "./faces/clients-head.ts";
 import type { Box } from "./geometry.ts";
 import type { Counts } from "./layout.ts";
 import { type LinkContent, linkContents, wireContents } from "./link-content.ts";
 import type { Mark } from "./marks.ts";
-import { type MemberContent, memberContents } from "./member-content.ts";
 import type { Moment } from "./moment.ts";
 import { fencingMatters } from "./resource.ts";
 import { boxAt, type Cover, coverOf } from "./routes.ts";
-import { deletedKeys, type KeyContent, type StoreContent, storeContent } from "./store-content.ts";
 
 /** What a lesson adds to the picture. It brings these functions, so a live page does not load them. */
 export interface Additions {
@@ -69,7 +69,7 @@ export interface SceneContent extends Moment {
   readonly store: StoreContent;
   /** In their places, with a key that has just been deleted and the leases that have none. The last place counts the rest. */
   readonly keys: readonly KeyContent[];
-  /** Two believers are no fault of Raft's, so it steps back when they appear. A lesson can ask for that too. */
+  /** The lanes step back when an expiry has made two believers. A lesson can ask for that too. */
   readonly isRaftFaded: boolean;
   readonly isRaftCovered: boolean;
   /** The place of the counter's card, while that is open. */
@@ -80,23 +80,22 @@ export interface SceneContent extends Moment {
 
 const FADE_LASTS: Micros = 2 * SECOND;
 
-export function countsOf(view: Mirror, lab: LabView, chain: Chain | null = null): Counts {
-  const { memberIds, etcd } = view;
-  const deleted = etcd === null ? [] : deletedKeys(view, etcd, chain, "en");
+export function countsOf(view: Mirror, lab: LabView, { store }: StackModel, chain: Chain | null = null): Counts {
+  const { deleted } = store.content(lab, chain);
   const clients = lab.clients.length;
   // A client that has left a key behind has two.
   const keys = Math.max(clients, lab.queue.length + deleted.length);
-  return { members: Math.max(1, memberIds.length), clients, keys, hasLongNames: !hasLock(lab) };
+  return { members: Math.max(1, laneIds(view).length), clients, keys, hasLongNames: !hasLock(lab) };
 }
 
 export function lockContent(moment: Moment, lab: LabView, options: SceneOptions): SceneContent {
   const { view, model, layout, language } = moment;
   const showsFencing = fencingMatters(lab, model.followed !== null);
-  const clients = cardContents(view, lab, model.cards, language.lang, showsFencing);
+  const clients = cardContents(view, lab, model, language.lang, showsFencing);
   const cards = withCards(clients, layout.cards.length, model.marks.client);
   const tiles = clients.filter((client) => !cards.includes(client));
   const places = [...cards, ...tiles].map(({ id }, place) => [id, boxAt(layout.cards, place)] as const);
-  const store = storeContent(view, lab, model, options.chain, language);
+  const store = model.store.content(lab, options.chain);
   const overlap = lab.overlaps.findLast(({ to }) => to === null);
   const isOverlapNew = view.at < (overlap?.from ?? -Infinity) + FADE_LASTS;
   return {
@@ -109,16 +108,20 @@ export function lockContent(moment: Moment, lab: LabView, options: SceneOptions)
     tiles,
     store,
     keys: shownKeys(store, layout.keys.length, model.marks.key),
-    ...(isOverlapNew && options.chain === null && view.cuts.size === 0 && { isRaftFaded: true }),
+    ...(isOverlapNew &&
+      overlap?.why !== "forgotten" &&
+      options.chain === null &&
+      view.cuts.size === 0 && { isRaftFaded: true }),
   };
 }
 
 /** The members and their logs, without any client or key. */
 export function raftContent(moment: Moment, options: SceneOptions): SceneContent {
-  const { view, layout, language } = moment;
+  const { view, layout } = moment;
+  const { lanes } = moment.model;
   const { chain, hops, pointed = null, isRaftCovered = false, hasControls = false } = options;
-  const first = firstOf(view, layout.log.columns, options);
-  const members = memberContents(view, chain, language.lang);
+  const first = firstOf(lanes, layout.log.columns, options);
+  const members = lanes.members(chain);
   return {
     ...moment,
     additions: options.additions,
@@ -128,13 +131,13 @@ export function raftContent(moment: Moment, options: SceneOptions): SceneContent
     clock: options.clock ?? view.at,
     first,
     members,
-    logs: logContents(view, first, layout.log.columns, language),
-    links: linkContents(view, members, hops, layout, pointed),
+    logs: lanes.logs(first, layout.log.columns),
+    links: linkContents(moment, members, hops, pointed),
     places: new Map(),
     wires: [],
     cards: [],
     tiles: [],
-    store: { form: "plain", keys: [], deleted: [], leases: [], holder: [], about: [], watchers: "", comparison: null },
+    store: EMPTY_STORE,
     keys: [],
     isRaftCovered,
     isRaftFaded: options.isRaftFaded ?? false,
@@ -144,8 +147,7 @@ export function raftContent(moment: Moment, options: SceneOptions): SceneContent
 }
 
 /** A window at the log's end makes room for an entry that is on its way there. */
-function firstOf({ members }: Mirror, columns: number, { hops, first: wanted, expectsEntry }: SceneOptions): number {
-  const last = Math.max(0, ...Array.from(members.values(), ({ lastIndex }) => lastIndex));
+function firstOf({ last }: Lanes, columns: number, { hops, first: wanted, expectsEntry }: SceneOptions): number {
   if (wanted !== undefined && wanted + columns <= last) return wanted;
   const coming = hops.map(({ to }) => (to.is === "cell" ? to.index : 0));
   return Math.max(columns, expectsEntry ? last + 1 : last, ...coming) - columns + 1;
@@ -155,7 +157,7 @@ function firstOf({ members }: Mirror, columns: number, { hops, first: wanted, ex
 function shownKeys(store: StoreContent, places: number, marked: ReadonlySet<string>): readonly KeyContent[] {
   const { form, keys, deleted, leases } = store;
   const all = [...keys];
-  for (const key of deleted) all.splice(all.filter(({ revision }) => revision < key.revision).length, 0, key);
+  for (const key of deleted) all.splice(all.filter(({ order }) => order < key.order).length, 0, key);
   if (all.length <= places) return form === "single" ? all : [...all, ...leases].slice(0, places);
   const wanted = new Set([keys[0], deleted[0], keys.find(({ id }) => marked.has(id)), ...all].filter(Boolean));
   const chosen = [...wanted].slice(0, places - 1);

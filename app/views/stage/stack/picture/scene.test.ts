@@ -6,15 +6,15 @@ import { languageOf, loadLang } from "../../../../i18n/language.ts";
 import { specOf } from "../../../../playback/live/open-url.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../../shared/view/mirror.ts";
 import { connectedMembers, lostMember } from "../connections.ts";
+import { etcdStack } from "../etcd/stack.ts";
 import { hopOf, hopsOf } from "../hops.ts";
-import { stackModel } from "../stack-model.ts";
 import { ScriptedRun } from "../testing.ts";
 import { marksIn } from "./face-tree.ts";
 import { bracketFace } from "./faces/bracket.ts";
 import { type Box, centreOf, distance, endOf, type Point } from "./geometry.ts";
 import { routeOf } from "./hop-routes.ts";
 import { layoutOf } from "./layout.ts";
-import { memberContents } from "./member-content.ts";
+import { memberContents } from "../raft/member-content.ts";
 import { type Scene, sceneOf } from "./scene.ts";
 import { countsOf } from "./scene-content.ts";
 import { Ruler } from "./text-fit.ts";
@@ -30,8 +30,8 @@ const FIVE = "run servers=5 clients=5";
 
 function sceneIn(view: Mirror, room = WIDE, pointed: string | null = null): Scene {
   const language = languageOf("en");
-  const model = stackModel(view, language)!;
-  const layout = layoutOf(room, countsOf(view, view.lab!, model.chain));
+  const model = etcdStack(view, language);
+  const layout = layoutOf(room, countsOf(view, view.lab!, model, model.chain));
   const options = { chain: model.chain, hops: hopsOf(view), pointed: pointed as ProcessId };
   return sceneOf({ view, model, layout, language, ruler }, view.lab!, options);
 }
@@ -306,7 +306,7 @@ describe("what travels", () => {
 
   it("an expiry does not start in the store of a member that is cut off", async () => {
     const scene = await sceneAfter("run; at 2; pause A; split n3; at 8; until copies");
-    const model = stackModel(scene.view, scene.language, { member: "n3" as ProcessId })!;
+    const model = etcdStack(scene.view, scene.language, { member: "n3" as ProcessId });
     expect(trailOf({ ...scene, model })?.lines[0]?.path[0]).toEqual(scene.layout.lanes[0]!.disc);
   });
 

@@ -1,25 +1,15 @@
 /** What travels: a token for each hop, with its words and its way. */
-import { clientName, type Leg, type Micros, present } from "../../../../../engine/index.ts";
+import { clientName, type Micros } from "../../../../../engine/index.ts";
 import { livenessOf } from "../../../../shared/view/facts.ts";
-import { keyName } from "../entry-text.ts";
 import { type Hop, legsOf } from "../hops.ts";
-import { namingOf } from "../naming.ts";
-import { isDeletion, keysOf, writeChain } from "../write-chain.ts";
-import { comingEntry, entryWords } from "./entry-words.ts";
+import type { TokenWords } from "./content.ts";
 import { nearestOn, type Path, upTo } from "./geometry.ts";
-import type { GlyphName } from "./glyphs.ts";
 import { routeOf } from "./hop-routes.ts";
 import type { TimeSpan } from "./marks.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { SceneContent } from "./scene-content.ts";
 
-interface Words {
-  readonly look: "cause" | "answer" | "expiry" | "vote" | "pre-vote" | "refusal";
-  readonly glyph: GlyphName | null;
-  readonly text: string;
-}
-
-export interface TokenContent extends Words {
+export interface TokenContent extends TokenWords {
   readonly id: number;
   readonly kind: Hop["kind"];
   /** Null for a token that has come to rest. */
@@ -51,68 +41,30 @@ export function tokenContents(scene: SceneContent): TokenContent[] {
   });
 }
 
-function wordsOf(scene: SceneContent, hop: Hop): Words {
-  const { view, language, hops, store } = scene;
-  const messages = PICTURE_MESSAGES[language.lang].hops;
+/** These carry an entry, or go to one receiver. Of any other kind, only one message of a broadcast has words. */
+const ALWAYS_WORDED: ReadonlySet<Hop["kind"]> = new Set([
+  "ask",
+  "forward",
+  "propose",
+  "copy",
+  "apply",
+  "discard",
+  "answer",
+]);
+
+function wordsOf({ view, language, hops, model }: SceneContent, hop: Hop): TokenWords {
   const { kind, call } = hop;
   if (call?.isFailure) return { look: "expiry", glyph: "cross", text: call.text };
   if (call) return { look: kind === "answer" ? "answer" : "cause", glyph: null, text: call.text };
   const legs = legsOf(view).filter(({ chain }) => chain === hop.chain);
-  // Only one message of a broadcast has words.
-  const willBeHeard = ({ stop, to }: Hop): boolean => !stop && "id" in to && livenessOf(to.id)(view) === "running";
-  const isFirst =
-    hops.find((other) => other.chain === hop.chain && other.kind === kind && willBeHeard(other))?.id === hop.id;
-  const isFirstInQueue = "id" in hop.to && view.lab?.queue[0]?.client === hop.to.id;
-  const said = (text: string): string => (isFirst ? text : "");
-  switch (kind) {
-    case "pre-vote-request":
-    case "pre-vote":
-      return { look: "pre-vote", glyph: kind === "pre-vote" ? "tick" : null, text: said(messages[kind]) };
-    case "vote-request":
-    case "vote":
-      return { look: "vote", glyph: kind === "vote" ? "tick" : null, text: said(messages[kind]) };
-    case "refusal":
-      return { look: "refusal", glyph: "cross", text: said(messages.refusal) };
-    case "index-request":
-    case "index":
-    case "check":
-      return { look: "cause", glyph: null, text: said(messages[kind]) };
-    case "confirmation":
-    case "ack":
-      return { look: "cause", glyph: "tick", text: "" };
-    case "read":
-      return { look: "cause", glyph: null, text: said(store.form === "queue" ? messages.whoIsFirst : messages.read) };
-    case "answer":
-      if (view.lab === null) return { look: "cause", glyph: null, text: messages.answer };
-      return { look: "cause", glyph: "key", text: store.form === "queue" && isFirstInQueue ? messages.youAre : "" };
-    case "update": {
-      const { cause, from } = present(legs[0], "a hop has a leg");
-      const value = cause?.is === "update" && view.lab?.resource?.counter ? cause.value : "";
-      return { look: "cause", glyph: null, text: messages.update(clientName(from), value).trim() };
-    }
-    case "unblock":
-      return { look: "cause", glyph: null, text: said(messages.unblock) };
-    case "notify":
-      return { look: "cause", glyph: null, text: said(newsOf(scene, legs)) };
-    default:
-      return tileOf(scene, hop, legs);
+  const [first] = legs;
+  if (first?.cause?.is === "update") {
+    const value = view.lab?.resource?.counter ? first.cause.value : "";
+    const text = PICTURE_MESSAGES[language.lang].hops.update(clientName(first.from), value).trim();
+    return { look: "cause", glyph: null, text };
   }
-}
-
-function newsOf({ view, language }: SceneContent, legs: readonly Leg[]): string {
-  const messages = PICTURE_MESSAGES[language.lang].hops;
-  const { entry } = writeChain(view, legs);
-  if (entry === undefined || !isDeletion(legs)) return messages.changed;
-  return messages.gone(keyName({ ...entry, keys: keysOf(view, legs, entry) }, namingOf(view, language.lang)));
-}
-
-/** An entry's tile has the words of its cell, also before the entry exists. */
-function tileOf({ view, language }: SceneContent, { id }: Hop, legs: readonly Leg[]): Words {
-  const cause = legs[0]?.cause;
-  const look = cause?.is === "expiry" ? "expiry" : "cause";
-  const entry = view.etcd?.entries.get(legs.find((leg) => leg.id === id)?.entry ?? "") ?? comingEntry(view, legs);
-  const words = entry && entryWords(entry, namingOf(view, language.lang));
-  if (words) return { look, glyph: words.glyph, text: `${words.verb.at(-1)} ${words.name}` };
-  if (cause?.is === "catch-up") return { look, glyph: cause.isSnapshot ? "disk" : "key", text: "" };
-  return { look, glyph: "crown", text: PICTURE_MESSAGES[language.lang].verbs.noOp.join("") };
+  const willBeHeard = ({ stop, to }: Hop): boolean => !stop && "id" in to && livenessOf(to.id)(view) === "running";
+  const worded = hops.find((other) => other.chain === hop.chain && other.kind === kind && willBeHeard(other));
+  const words = model.tokenOf(hop, legs);
+  return worded?.id === hop.id || ALWAYS_WORDED.has(kind) ? words : { ...words, text: "" };
 }

@@ -1,6 +1,6 @@
 /** The tokens that travel. Each is one element with one animation of its transform. */
 import { use } from "react";
-import type { Micros } from "../../../../../engine/index.ts";
+import { type Micros, tablesOf } from "../../../../../engine/index.ts";
 import { type TokenFace, tokenFaces } from "./faces/token.ts";
 import { along, centreOf, lengthOf } from "./geometry.ts";
 import { Glyph } from "./glyph.tsx";
@@ -17,20 +17,16 @@ const RENEWAL_MS = 450;
 export function Tokens({ scene }: { readonly scene: Scene }) {
   const { view, wires } = scene;
   const isMoving = use(MotionContext) !== null;
-  const leases = [...(view.etcd?.leases.values() ?? [])];
-  const renewalsOf = (client: string): number =>
-    Math.max(
-      0,
-      ...leases.map(({ grantedTo, by, renewedAt }) => (grantedTo === client && by === "keep-alive" ? renewedAt : 0)),
-    );
   // A client may have several wires, and has just sent its renewal along one.
   const isInUse = ({ look, from, to }: LinkContent): boolean =>
-    look === "wire" && view.etcd?.connections.get(from)?.member === to;
+    look === "wire" && tablesOf(view)?.connections.get(from)?.member === to;
   return (
     <div aria-hidden>
       {isMoving &&
         !scene.hops.some(({ call }) => call) &&
-        wires.map((wire) => isInUse(wire) && <Renewal key={wire.id} wire={wire} at={renewalsOf(wire.from)} />)}
+        wires.map(
+          (wire) => isInUse(wire) && <Renewal key={wire.id} wire={wire} at={scene.model.renewedAt(wire.from)} />,
+        )}
       {tokenFaces(scene, isMoving).map((token) => (
         <Token key={token.id} token={token} />
       ))}

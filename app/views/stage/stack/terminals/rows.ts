@@ -1,15 +1,16 @@
 /** The store as a list: the keys in their order, the terminals' queues, and the leases and watches that have no key. */
 import { etcdClientName, type EtcdView, isTerminal, type KeyView, watchCovers } from "../../../../../engine/index.ts";
-import { currentStep } from "../chain.ts";
-import { isApplied } from "../entry-text.ts";
-import { leaseModel, leaseText } from "../key-model.ts";
-import { latestLeader } from "../member-store.ts";
+import { currentStep, isApplied, isDeletion } from "../chain.ts";
+import { leaseModel } from "../etcd/keys.ts";
+import { latestLeader, storeOf } from "../etcd/member-store.ts";
+import { leaseText } from "../key-model.ts";
 import { STACK_MESSAGES } from "../messages.ts";
+import type { LeaseContent } from "../picture/content.ts";
+import { leaseContent } from "../picture/lease-content.ts";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
-import { type LeaseContent, leaseContent } from "../picture/store-content.ts";
-import { queueCards, queueName, queuesOf } from "../queues.ts";
-import { isDeletion, keysOf, revokedLease } from "../write-chain.ts";
+import { queueCards, queueName, queuesOf } from "../etcd/queues.ts";
+import { entryOf, keysOf, revokedLease } from "../etcd/write-chain.ts";
 import { TERMINAL_MESSAGES } from "./messages.ts";
 
 /** A store may have thousands of rows, so a row gets its words only when it is in sight. */
@@ -45,7 +46,7 @@ const isLive = (key: KeyView | undefined): boolean => key?.changes.at(-1)?.type 
 
 export function keyListOf(source: Source, options: ListOptions = {}): KeyList {
   const { view, model, language } = source;
-  const store = model.store.etcd;
+  const store = storeOf(view, model.store.member).etcd;
   const { keys = store.keys, query = "", hasHint = false } = options;
   const { changed, passing } = causeRows(source, keys);
   const queued = queuesOf(store).flatMap((queue): Row[] => [
@@ -78,7 +79,8 @@ const activeWatches = ({ watches }: EtcdView) => [...watches.values()].filter(({
 function causeRows({ view, chain }: Source, keys: EtcdView["keys"]): { changed: Set<string>; passing: Row[] } {
   if (chain === null || (chain.kind !== "write" && chain.kind !== "expiry") || currentStep(chain)?.state === "failed")
     return { changed: new Set(), passing: [] };
-  const { legs, entry } = chain;
+  const { legs } = chain;
+  const entry = entryOf(view, chain);
   const isDone = entry !== undefined && isApplied(entry);
   const ids = keysOf(view, legs, entry);
   const missing = ids.filter((id) => !isLive(keys.get(id)) && (isDone ? keys.has(id) : !isDeletion(legs)));
@@ -95,8 +97,8 @@ function soughtIn(
   changed: ReadonlySet<string>,
   keys: EtcdView["keys"],
 ): KeyList["sought"] {
-  const { chain, model } = source;
-  const store = model.store.etcd;
+  const { view, chain, model } = source;
+  const store = storeOf(view, model.store.member).etcd;
   const isUsers = (id: string): boolean => {
     const last = keys.get(id)?.changes.at(-1);
     return last?.revision === store.revision && isTerminal(store, last.client);
@@ -131,7 +133,7 @@ export function rowContent(row: Row, { keys }: KeyList, { view, model, language 
   const { lang } = language;
   const messages = TERMINAL_MESSAGES[lang];
   const stack = STACK_MESSAGES[lang];
-  const store = model.store.etcd;
+  const store = storeOf(view, model.store.member).etcd;
   const key = is === "key" ? keys.get(id) : undefined;
   const { value = "", revision = null, lease: attached = null } = key?.changes.at(-1) ?? {};
   const leaseId = is === "lease" ? id : attached;

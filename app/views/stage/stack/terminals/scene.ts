@@ -104,14 +104,16 @@ export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: Termina
   const chips = chipsOf(moment, etcd, others, headWidth);
   const placesOf = (faces: readonly Pick<ChipContent, "id" | "box">[]) =>
     new Map(faces.map(({ id, box }) => [id, box]));
+  const idle = all.flatMap(({ id, busy }) => (busy ? [] : id));
   // A chip is small, so it has a wire only while it has an open stream, or has lost its member.
   const wired = chips.chips.filter(
-    ({ id }) => (etcd.connections.get(id)?.streams.length ?? 0) > 0 || lostMember(view, id) !== undefined,
+    ({ id }) =>
+      (etcd.connections.get(id)?.streams.length ?? 0) > 0 || (!idle.includes(id) && lostMember(view, id) !== undefined),
   );
   const content = {
     ...raftContent(moment, large ? { ...options, chain: null, hops: [], isRaftCovered: true } : options),
     places: placesOf([...terminals, ...chips.chips, ...chips.hiddenChips]),
-    wires: large ? [] : wireContents(view, placesOf([...terminals, ...wired]), layout),
+    wires: large ? [] : wireContents(view, placesOf([...terminals, ...wired]), layout, idle),
   };
   const solids = [...boxes, ...layout.keys, layout.heads.clients, layout.heads.store];
   return {

@@ -38,7 +38,6 @@ const EN = {
 };
 
 export type LegendLine = keyof typeof EN.lines;
-export type LegendGroup = keyof typeof EN.groups;
 
 export const LEGEND_MESSAGES = defineMessages({
   en: EN,

@@ -1,6 +1,6 @@
 /** A log entry's cell: a verb and a name, on two lines or on one. */
 import { currentStep } from "../../chain.ts";
-import type { CellContent } from "../cell-content.ts";
+import type { CellContent } from "../content.ts";
 import type { Box } from "../geometry.ts";
 import { type Edge, type Figure, type Mark, type Paint, plate } from "../marks.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
@@ -38,7 +38,7 @@ const OUTCOME = { large: { x: 3.2, y: 1.6 }, small: { x: 1.6, y: -2 }, diameter:
 
 export function cellFace(scene: SceneContent, lane: number, cell: CellContent, tones: Tones): CellFace {
   const { layout, language, first, ruler } = scene;
-  const { id, index, term, namesTerm, isCommitted, outcome, label } = cell;
+  const { id, index, term, namesTerm, isSolid, outcome, label } = cell;
   const box = boxAt(laneAt(layout, lane).cells, index - first);
   const ink = tones.ink("term-ink");
   const ring = ringOf(scene, lane, cell);
@@ -47,31 +47,26 @@ export function cellFace(scene: SceneContent, lane: number, cell: CellContent, t
   const marks = [
     plate(box, {
       radius: layout.log.hasTwoLines ? RADIUS.twoLines : RADIUS.oneLine,
-      fill: isCommitted ? tones.fill("term-wash") : "raised",
-      edge: edgeOf(isCommitted, ring),
+      fill: isSolid ? tones.fill("term-wash") : "raised",
+      edge: edgeOf(isSolid, ring),
     }),
     ...place(hasTag && badge(tag, { padding: TAG.padding, fill: "raised" }), { x: box.x + TAG.x, y: box.y + TAG.y }),
     ...textsOf(scene, cell, box, ink, namesTerm && !hasTag),
     ...outcomeOf(outcome, box),
   ];
-  return { id, index, term, namesTerm, isCommitted, outcome, label, ring, box, marks };
+  return { id, index, term, namesTerm, isSolid, outcome, label, ring, box, marks };
 }
 
-function ringOf(
-  { chain, members, model }: SceneContent,
-  lane: number,
-  { id, isCommitted }: CellContent,
-): CellFace["ring"] {
+function ringOf({ chain, members, model }: SceneContent, lane: number, { id, isSolid }: CellContent): CellFace["ring"] {
   if (model.marks.entry.has(id)) return "marked";
-  if (members[lane]?.look === "isolated" && !isCommitted) return "stuck";
-  if (chain?.entry?.id !== id) return undefined;
+  if (members[lane]?.look === "isolated" && !isSolid) return "stuck";
+  if (chain === null || (chain.entry?.id ?? chain.legs[0]?.entry) !== id) return undefined;
   const { state, name } = currentStep(chain) ?? {};
   return (state === "stuck" || state === "failed") && name !== "wakes" ? "stuck" : "cause";
 }
 
-/** An entry that the member does not know to be committed is dashed. */
-function edgeOf(isCommitted: boolean, ring: CellFace["ring"]): Edge | undefined {
-  if (!isCommitted) return { paint: ring === undefined ? "term-ink" : RINGS[ring], width: 2, style: "dashed" };
+function edgeOf(isSolid: boolean, ring: CellFace["ring"]): Edge | undefined {
+  if (!isSolid) return { paint: ring === undefined ? "term-ink" : RINGS[ring], width: 2, style: "dashed" };
   return ring && { paint: RINGS[ring], width: 3, inset: 2 };
 }
 
@@ -121,7 +116,8 @@ function nameTypeOf(name: string, { height }: Box, hasTwoLines: boolean): Type {
 function verbOf({ ruler, language }: SceneContent, cell: CellContent, box: Box, room: number, ink: Paint): Piece {
   const { revoke } = PICTURE_MESSAGES[language.lang].verbs;
   const longest = ruler.fit(revoke, SMALL, room);
-  const wordings = cell.glyph === "lease" ? cell.verb.slice(revoke.indexOf(longest)) : cell.verb;
+  const wordings =
+    cell.glyph === "lease" ? cell.verb.slice(Math.min(revoke.indexOf(longest), cell.verb.length - 1)) : cell.verb;
   const text = ruler.fit(wordings, SMALL, room);
   const shared = ruler.shrink(longest, { ...SMALL, size: box.height >= LARGE_FROM ? 15 : 13 }, room - 4);
   return words(ruler, text, ruler.shrink(text, shared, room), ink, { room: box.width });

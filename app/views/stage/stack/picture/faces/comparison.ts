@@ -1,6 +1,6 @@
 /** The comparison of a transaction that has just failed. */
 import { clientName } from "../../../../../../engine/index.ts";
-import type { FailedComparison } from "../../comparison.ts";
+import type { ComparisonContent } from "../content.ts";
 import type { Box } from "../geometry.ts";
 import { type Mark, plate } from "../marks.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
@@ -13,10 +13,10 @@ const THREE_LINES_FROM = 88;
 
 export function comparisonMarks(
   { ruler, language }: SceneContent,
-  comparison: FailedComparison,
+  comparison: ComparisonContent,
   box: Box,
 ): readonly Mark[] {
-  const { client, request, text, actual } = comparison;
+  const { client, text, actual } = comparison;
   const messages = PICTURE_MESSAGES[language.lang];
   const room = box.width - 2 * PADDING.x;
   const found = words(ruler, messages.actual(actual), { size: 13, weight: 650 }, "on-strong", { room: room / 2 });
@@ -26,7 +26,7 @@ export function comparisonMarks(
     room: titleRoom,
   });
   const condition = messages.condition(text);
-  const skipped = messages.skipped(request.txn?.success.join(", ") ?? "");
+  const skipped = messages.skipped(comparison.skipped.join(", "));
   const lines = [
     { ...title, height: verdict.height },
     words(ruler, condition, ruler.shrink(condition, { size: 15, isMono: true }, room), "ink", { room }),

@@ -1,5 +1,5 @@
-/** A key's card: its name and its revision, above its lease or its value. */
-import { STACK_MESSAGES } from "../../messages.ts";
+/** A key's card: its name and a remark, above its lease or its value. */
+import type { KeyContent } from "../content.ts";
 import type { Box } from "../geometry.ts";
 import {
   CARD_EDGE,
@@ -14,7 +14,6 @@ import {
 import { PICTURE_MESSAGES } from "../messages.ts";
 import { LEADING, type Piece, placeIn, row, sign, words } from "../pieces.ts";
 import type { SceneContent } from "../scene-content.ts";
-import type { KeyContent } from "../store-content.ts";
 import type { Type } from "../text-fit.ts";
 import { leaseBar } from "./lease.ts";
 
@@ -102,12 +101,11 @@ export function keyFace(context: Context, key: KeyContent, whole: Box, isMarked 
   };
 }
 
-/** It stands beside the name. An orphan's revision matters less than that it is one. */
+/** It stands beside the name. An orphan's number matters less than that it is one. */
 function remarkOf({ ruler, language: { lang } }: Context, key: KeyContent, type: Type, room: number): Piece {
-  const { orphaned, keyless, shortRevision } = PICTURE_MESSAGES[lang];
+  const { orphaned, keyless } = PICTURE_MESSAGES[lang];
   if (key.isOrphan) return words(ruler, ruler.fit([...orphaned, ""], ALARM, room + 3), ALARM, "danger-ink");
-  const wordings =
-    key.is === "lease" ? keyless : [STACK_MESSAGES[lang].revision(key.revision), shortRevision(key.revision)];
+  const wordings = key.is === "lease" ? keyless : key.remark;
   return words(ruler, ruler.fit([...wordings, ""], type, room), type, key.is === "deleted" ? "ink-2" : "ink-3");
 }
 
@@ -134,10 +132,11 @@ function lowerOf(
     draining === null || wordings !== key.left
       ? words(ruler, text, type, "ink-3")
       : words(ruler, text, { size: sizes.seconds, weight: 700 }, "ink");
+  const labelRoom = box.width - APART - left.width - (sizes === SIZES.full ? 1.3 * sizes.text : 0);
   const label = row(
     0.3 * sizes.text,
     sizes === SIZES.full && sign("lease", sizes.text, "ink-2"),
-    words(ruler, STACK_MESSAGES[language.lang].lease, type, "ink-2"),
+    words(ruler, ruler.fit(key.timer, type, labelRoom), type, "ink-2"),
   );
   const hasLabel = lease !== null && label.width + APART + left.width <= box.width;
   const bar = { ...box, y: box.y + box.height - sizes.bar, height: sizes.bar };

@@ -1,7 +1,7 @@
 /** The band behind a member and its log. */
+import type { MemberContent } from "../content.ts";
 import { LANE_RIM } from "../layout.ts";
 import { blend, type Corners, type Edge, type Hatching, type Paint, plate, type PlateMark } from "../marks.ts";
-import type { MemberContent } from "../member-content.ts";
 import { laneAt } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import { tonesOf } from "./tones.ts";
@@ -15,6 +15,7 @@ const WASHES: Readonly<Record<MemberContent["look"], Paint | null>> = {
   "pre-vote": QUIET,
   follower: QUIET,
   learner: QUIET,
+  plain: QUIET,
   paused: QUIET,
   down: null,
 };

@@ -1,9 +1,9 @@
 /** A lease's bar. */
 import type { Micros } from "../../../../../../engine/index.ts";
 import { levelOf } from "../../key-model.ts";
+import type { LeaseContent } from "../content.ts";
 import type { Box } from "../geometry.ts";
 import { type Mark, plate } from "../marks.ts";
-import type { LeaseContent } from "../store-content.ts";
 
 /** A lease with less than this part left is drawn as a warning. */
 const LOW_LEVEL = 0.45;

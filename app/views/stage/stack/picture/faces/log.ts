@@ -1,9 +1,9 @@
 /** The members' logs, on one axis of indexes, and the row under them. */
 import type { ProcessId } from "../../../../../../engine/index.ts";
-import type { LogContent } from "../cell-content.ts";
+import { indexOfEntry } from "../../hops.ts";
+import type { Count, LogContent, Tone } from "../content.ts";
 import type { Box } from "../geometry.ts";
 import { type Face, type Figure, glyphAt, type Mark, type Paint, plate, squareAt } from "../marks.ts";
-import type { Count, Tone } from "../member-content.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
 import { badge, coin, column, figure, type Piece, place, placeIn, row, words } from "../pieces.ts";
 import { boxAt, countOf, laneAt } from "../routes.ts";
@@ -16,6 +16,7 @@ import { DOWN, tonesOf } from "./tones.ts";
 /** Its own marks stand where it has no entries. */
 export interface LogFace extends Face {
   readonly id: ProcessId;
+  readonly label: string;
   readonly cells: readonly CellFace[];
   readonly commitBar: Figure | null;
   readonly count: Figure | null;
@@ -56,6 +57,7 @@ export function logFace(scene: SceneContent, log: LogContent, lane: number): Log
   const count = countIn(scene, lane);
   return {
     id,
+    label: log.label,
     part: ["log", id],
     marks: remarkOf(scene, log, first),
     cells: cells.map((cell) => cellFace(scene, lane, cell, tones)),
@@ -64,12 +66,14 @@ export function logFace(scene: SceneContent, log: LogContent, lane: number): Log
   };
 }
 
-function remarkOf(scene: SceneContent, { snapshot, note = "" }: LogContent, first: Box): readonly Mark[] {
+function remarkOf(scene: SceneContent, { snapshot, note }: LogContent, first: Box): readonly Mark[] {
   const { ruler, language } = scene;
-  const { pitch, columns } = scene.layout.log;
+  const { pitch, columns, hasTwoLines } = scene.layout.log;
   const ink = tonesOf(scene).ink("ink-2");
   const box = { ...first, width: first.width + ((snapshot || columns) - 1) * pitch };
-  if (snapshot === 0) return placeIn(words(ruler, note, SMALL, ink, { room: box.width }), box, "start");
+  const lines = hasTwoLines ? 2 : 1;
+  const fitting = note.find((one) => ruler.wrap(one, SMALL, box.width).length <= lines) ?? note.at(-1) ?? "";
+  if (snapshot === 0) return placeIn(words(ruler, fitting, SMALL, ink, { room: box.width, lines }), box, "start");
   const text = ruler.fit(PICTURE_MESSAGES[language.lang].snapshot, SMALL, box.width - 4);
   return [
     plate(box, { radius: 8, fill: "raised", edge: { paint: "line-strong", width: 1.5 } }),
@@ -77,14 +81,11 @@ function remarkOf(scene: SceneContent, { snapshot, note = "" }: LogContent, firs
   ];
 }
 
-/** While something is followed, each lane ends with its store's revision. A phone has room only for a number of votes. */
-function countIn({ members, view, model, language, layout }: SceneContent, lane: number): Count | null {
-  const { id, count = null, look } = members[lane] ?? {};
+/** A phone has room only for a number of votes. */
+function countIn({ members, layout }: SceneContent, lane: number): Count | null {
+  const { count = null } = members[lane] ?? {};
   if (layout.isPhone) return count?.tone === "asking" ? { ...count, what: [] } : null;
-  const revision = id && view.etcd?.members.get(id)?.revision;
-  if (model.followed === null || revision === undefined || look === "down") return count;
-  const { shortRevision, counted } = PICTURE_MESSAGES[language.lang];
-  return count ?? { figure: [shortRevision(revision), String(revision)], what: counted.store, tone: "plain" };
+  return count;
 }
 
 function countFace(scene: SceneContent, { figure: figures, what, tone }: Count, box: Box): Figure {
@@ -103,30 +104,31 @@ function countFace(scene: SceneContent, { figure: figures, what, tone }: Count, 
 }
 
 export function footFace(scene: SceneContent): FootFace {
-  const { layout, language, ruler, view, hasControls } = scene;
+  const { layout, ruler, hasControls } = scene;
+  const { lanes } = scene.model;
   const { heads, log, isSide, width } = layout;
-  const messages = PICTURE_MESSAGES[language.lang];
   const ink = tonesOf(scene).ink("ink");
   const y = heads.raft.y + heads.raft.height / 2;
 
-  const legendWidth = ruler.roomFor(messages.committed, SMALL) + COMMIT_BAR.width + LEGEND.gap + 1;
+  const isBar = lanes.legend.of === "bar";
+  const sampleWidth = isBar ? COMMIT_BAR.width : LEGEND.barHeight;
+  const legendWidth = ruler.roomFor(lanes.legend.text, SMALL) + sampleWidth + LEGEND.gap + 1;
   const legendX = width - Math.max(legendWidth, isSide ? laneAt(layout, 0).tail.width + 5 : 0);
-  const sample = { x: legendX, y: y - LEGEND.barHeight / 2, width: COMMIT_BAR.width, height: LEGEND.barHeight };
+  const sample = { x: legendX, y: y - LEGEND.barHeight / 2, width: sampleWidth, height: LEGEND.barHeight };
   const legend = [
-    plate(sample, { fill: ink }),
-    ...place(words(ruler, messages.committed, SMALL, "ink-3"), { x: legendX + COMMIT_BAR.width + LEGEND.gap, y }),
+    plate(sample, isBar ? { fill: ink } : { radius: 3, edge: { paint: ink, width: 1.5, style: "dashed" } }),
+    ...place(words(ruler, lanes.legend.text, SMALL, "ink-3"), { x: legendX + sampleWidth + LEGEND.gap, y }),
   ];
 
   // Where the store stands below, a trail crosses this row on its way to the bay.
   const headWidth = Math.min(log.x - OLDER.side, isSide ? Infinity : boxAt(layout.keys, 0).width - 6);
-  const { marks, rest } = headingOf(scene, messages.raft, { ...heads.raft, width: headWidth }, ink);
+  const { marks, rest } = headingOf(scene, lanes.title, { ...heads.raft, width: headWidth }, ink);
   const help = hasControls && !scene.isRaftCovered ? helpPiece(scene, rest.width) : null;
   const aboutRoom = rest.width - 8 - (help ? help.width + HEADING_GAP : 0);
-  const about = words(ruler, ruler.fit(messages.raftAbout, REMARK, aboutRoom), REMARK, "ink-3");
+  const about = words(ruler, ruler.fit(lanes.about, REMARK, aboutRoom), REMARK, "ink-3");
 
   const hasLogs = scene.cover === null;
-  const hasOlder =
-    hasLogs && hasControls && [...view.members.values()].some(({ lastIndex }) => lastIndex > log.columns);
+  const hasOlder = hasLogs && hasControls && lanes.last > log.columns;
   const helpX = rest.x + about.width + (about.width && HEADING_GAP);
   const older = { x: Math.max(helpX + (help?.width ?? 0) + OLDER.side / 2, Math.min(log.x, legendX) - 10), y };
   return {
@@ -148,26 +150,14 @@ function helpPiece({ ruler, language }: SceneContent, room: number): Piece {
   return badge(row(4, mark, words(ruler, text, REMARK, "cause")), { height: OLDER.side, padding: 3, radius: 0 });
 }
 
-/** While something is followed, an index also names the revision that its entry made. */
-function indexFaces({
-  layout: { heads, log },
-  language,
-  ruler,
-  first,
-  logs,
-  model,
-  view,
-}: SceneContent): FootFace["indexes"] {
-  const { shortRevision } = PICTURE_MESSAGES[language.lang];
-  const entries = model.followed === null ? [] : [...(view.etcd?.entries.values() ?? [])];
+function indexFaces({ layout: { heads, log }, ruler, first, logs, model }: SceneContent): FootFace["indexes"] {
+  const { indexLabel } = model.lanes;
+  if (indexLabel === undefined) return [];
   return Array.from({ length: Math.max(...logs.map(({ filled }) => filled)) }, (_, i) => {
     const index = first + i;
-    const own = entries.filter((entry) => entry.index === index);
-    const revision = own.find((entry) => entry.revision !== null)?.revision ?? null;
-    const withRevision = revision === null ? [] : [`${index} · ${shortRevision(revision)}`, `${index} · r${revision}`];
     const bold: Type = { ...SMALL, weight: 700 };
-    const text = ruler.fit([...withRevision, String(index)], bold, log.pitch);
-    const isMarked = own.some(({ id }) => model.marks.entry.has(id));
+    const text = ruler.fit(indexLabel(index), bold, log.pitch);
+    const isMarked = [...model.marks.entry].some((id) => indexOfEntry(id) === index);
     const box = { ...heads.raft, x: log.x + i * log.pitch, width: log.cell.width };
     return { index, box, marks: placeIn(words(ruler, text, isMarked ? bold : SMALL, isMarked ? "ink" : "ink-3"), box) };
   });

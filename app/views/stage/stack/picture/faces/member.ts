@@ -1,11 +1,11 @@
 /** A member: its role on its disc, and its term and one note beside it. */
 import type { ProcessId } from "../../../../../../engine/index.ts";
 import { STORY_MESSAGES } from "../../../words/messages.ts";
+import type { MemberContent, Tone } from "../content.ts";
 import { clamp, type Point } from "../geometry.ts";
 import type { GlyphName } from "../glyphs.ts";
 import type { SlotKind } from "../layout.ts";
 import { blend, type Edge, type Face, type Figure, type Mark, type Paint, plate, squareAt } from "../marks.ts";
-import type { MemberContent, Tone } from "../member-content.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
 import { badge, coin, column, figure, place, placeIn, row, sign, words } from "../pieces.ts";
 import { laneAt, tallyOf } from "../routes.ts";
@@ -110,6 +110,7 @@ function lookOf(look: Look, { ink, fill }: Tones, scale: number): DiscLook {
       edge: { width: 3 * scale, style: "dashed" },
       sign: "crown",
     },
+    plain: { edge: { width: 3 } },
     learner: { edge: { width: 2 } },
     paused: { edge: { width: 2, style: "dashed" }, sign: "pause" },
     down: {
@@ -173,16 +174,18 @@ function discFace(scene: SceneContent, { id, look, role, label, draining }: Memb
   return { box, marks, look, label, ripple: own.hue };
 }
 
-/** A click on the disc crashes the member, so its term is the handle of its panel. */
-function termFace(scene: SceneContent, { term }: MemberContent, lane: number): TermFace {
+/** A click on the disc crashes the member, so its term is the handle of its panel. Without a term, that is a sign. */
+function termFace(scene: SceneContent, member: MemberContent, lane: number): TermFace {
+  const term = member.term ?? 0;
+  const hasTerm = member.term !== null;
   const { layout, language, ruler, hasControls } = scene;
   const { slotKind, radius } = layout;
   const { disc, slot } = laneAt(layout, lane);
   const { y, size, height, padding } = TERMS[slotKind];
   const tones = tonesOf(scene);
-  const ink = tones.ink("term-ink");
+  const ink = tones.ink(hasTerm ? "term-ink" : "ink-2");
   const type: Type = { size, weight: 650 };
-  const label = PICTURE_MESSAGES[language.lang].term(term);
+  const label = hasTerm ? PICTURE_MESSAGES[language.lang].term(term) : "";
   const needed = ruler.roomFor(label, type);
   const isOnEdge = slotKind === "edge";
   const isShort = slotKind === "coin" || (isOnEdge && needed > 2 * radius + 6);
@@ -192,19 +195,19 @@ function termFace(scene: SceneContent, { term }: MemberContent, lane: number): T
     words(ruler, isShort ? String(term) : label, type, ink),
     hasHandle && sign("down", 0.85 * size, ink),
   );
-  const piece = badge(content, {
+  const piece = badge(hasTerm ? content : sign("more", size, ink), {
     height,
     widthMin: BADGE_SIDE,
     padding: [1 + padding[0] * size, 1 + padding[1] * size],
-    fill: tones.fill("term-wash"),
-    edge: { paint: "raised", width: 1.5 },
+    fill: hasTerm ? tones.fill("term-wash") : "raised",
+    edge: { paint: hasTerm ? "raised" : "line-strong", width: 1.5 },
   });
   // The button is larger than its badge, so that a finger can hit it.
   const target = { ...piece, width: Math.max(TARGET, piece.width), height: Math.max(TARGET, height) };
   const { box } = isOnEdge
     ? figure(target, { x: disc.x, y: disc.y + radius + y }, "middle")
     : figure(target, { x: slot.x - (slotKind === "coin" ? 2 : 0), y: disc.y + y });
-  const marks = placeIn(piece, box);
+  const marks = placeIn((hasTerm || hasControls) && piece, box);
   const digits = { term, marks: marks.filter(({ is }) => is === "text") };
   return { box, term, label, marks: marks.filter(({ is }) => is !== "text"), digits };
 }

@@ -1,6 +1,5 @@
 /** A chain's numbered steps on one or two rows. Where their words do not all fit, only the current step has them. */
-import type { Chain } from "../../chain.ts";
-import type { StepModel } from "../../step-text.ts";
+import type { Chain, StepModel } from "../../chain.ts";
 import type { Figure, Paint } from "../marks.ts";
 import { coin, figure, type Piece, row, words } from "../pieces.ts";
 import { type Ruler, SIZE_MIN, type Type } from "../text-fit.ts";

@@ -1,7 +1,5 @@
-/** The revision at the end of a store's heading. */
-import { STACK_MESSAGES } from "../../messages.ts";
+/** The status at the end of a store's heading. */
 import type { Face, Paint } from "../marks.ts";
-import { PICTURE_MESSAGES } from "../messages.ts";
 import { placeIn, words } from "../pieces.ts";
 import type { SceneContent } from "../scene-content.ts";
 import { MENU_ARROW, REMARK } from "./heading.ts";
@@ -14,18 +12,9 @@ export interface StatusFace extends Face {
   readonly width: number;
 }
 
-export function statusFace(
-  { layout, language, model, view, ruler, hasControls }: SceneContent,
-  room: number,
-): StatusFace {
-  const messages = PICTURE_MESSAGES[language.lang];
-  const stack = STACK_MESSAGES[language.lang];
-  const { revision } = model.store.etcd;
-  const behind = (view.etcd?.revision ?? revision) - revision;
-  const wordings = [stack.revision(revision), messages.shortRevision(revision)];
-  const lagging = [...wordings.map((one) => `${one} · ${stack.behind(behind)}`), stack.behind(behind)];
-  const text = ruler.fit(behind > 0 ? lagging : wordings, REMARK, room);
-  const paint = behind > 0 ? "danger-ink" : "ink-3";
+export function statusFace({ layout, model: { store }, ruler, hasControls }: SceneContent, room: number): StatusFace {
+  const text = ruler.fit(store.status, REMARK, room);
+  const paint = store.isBehind ? "danger-ink" : "ink-3";
   return {
     text,
     paint,

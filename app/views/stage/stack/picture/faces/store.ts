@@ -35,11 +35,12 @@ export function storeFace(scene: SceneContent): StoreFace {
   const { layout, language, store, keys, model, ruler } = scene;
   const messages = PICTURE_MESSAGES[language.lang];
   const head = layout.heads.store;
-  const heading = headingOf(scene, messages.storeOf(model.store.member ?? ""), head);
+  const heading = headingOf(scene, model.store.title, head);
 
   const marked = keys.find(({ id }) => model.marks.key.has(id));
   // The remark stands above the second place, whichever key is followed, so it names that key.
-  const origin = marked?.entry === undefined ? null : messages.origin(marked.name, marked.entry);
+  const origin =
+    marked?.entry === undefined || !model.lanes.indexLabel ? null : messages.origin(marked.name, marked.entry);
   const about = origin === null ? store.about : [...origin, ""];
   const aboutType: Type = origin === null ? REMARK : { ...REMARK, weight: 650 };
   // A deleted key keeps its place for a while, so the bay goes to meet the next one.

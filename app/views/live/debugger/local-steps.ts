@@ -1,0 +1,12 @@
+import { type LabSystem, type PicturedSystem, pictureOfLock, type ProcessId } from "../../../../engine/index.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+import { ETCD_PROGRAMS } from "../../stage/stack/etcd/programs.ts";
+import { localStepsOf, type ProgramWords } from "../../stage/stack/next-request.ts";
+
+const PROGRAMS: Readonly<Record<PicturedSystem, ProgramWords>> = { etcd: ETCD_PROGRAMS };
+
+/** The steps that the whole stack passes over, for each client. */
+export function localStepsIn({ lab }: Mirror): Record<ProcessId, string[]> {
+  const system = lab && pictureOfLock(lab.lab as LabSystem);
+  return system ? localStepsOf(lab, PROGRAMS[system]) : {};
+}

@@ -1,0 +1,90 @@
+/** etcd's legend, and the panel of one of its members. */
+import { isDown, type RunConfig } from "../../../../../engine/index.ts";
+import { useMessages } from "../../../../i18n/store.ts";
+import { focusOn } from "../../../../playback/live/stack.ts";
+import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
+import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
+import { protectedResource } from "../../../stage/stack/picture/resource.ts";
+import type { Scene } from "../../../stage/stack/picture/scene.ts";
+import { MemberMenu } from "../../cluster/member-menu.tsx";
+import type { LegendGroup } from "../picture/legend/legend.tsx";
+import { LEGEND_MESSAGES, type LegendLine } from "../picture/legend/messages.ts";
+import { LIVE_MESSAGES } from "../picture/messages.ts";
+import { type PopupProps, Popups, ServerFacts, type ServerMenuProps } from "../picture/popups.tsx";
+
+const when = (applies: boolean, ...lines: LegendLine[]): LegendLine[] => (applies ? lines : []);
+
+/** A user's program chooses its own watches, writes and tokens, so the legend says nothing about those. */
+function linesOf(
+  { view, store }: Scene,
+  { lab, etcd }: RunConfig,
+): readonly (readonly [keyof typeof LEGEND_MESSAGES.en.groups, LegendLine[]])[] {
+  const isLock = store.form !== "plain";
+  const isBuiltIn = isLock && lab?.source === undefined;
+  const clients: LegendLine[] = [
+    ...when(isBuiltIn && protectedResource(view)?.counter !== undefined, "counter"),
+    ...when(isLock, "padlock"),
+    ...when(isBuiltIn && store.form === "queue", "queue"),
+    "lease",
+    "deleted",
+    ...when(isLock, "orphan"),
+    "wire",
+    "broken",
+  ];
+  const time: LegendLine[] = [
+    "trail",
+    ...when(isLock, "holds"),
+    ...when(lab === undefined, "leases"),
+    "leads",
+    "stale",
+    "index",
+    ...when(isBuiltIn && lab?.system !== "kube-lease", "token"),
+  ];
+  return [
+    ["services", when(Boolean(etcd?.services), "proxy", "servers", "forgetful")],
+    ["clients", clients],
+    ["raft", ["leader", "ring", "heartbeat", "message", "term", "dashed", "commit", "outcome"]],
+    ["time", time],
+  ];
+}
+
+export default function EtcdPopups(props: PopupProps) {
+  const messages = useMessages(LEGEND_MESSAGES);
+  const config = useRunState(({ spec }) => spec.config);
+  const legend = linesOf(props.scene, config).flatMap(([group, lines]): LegendGroup | [] =>
+    lines.length === 0
+      ? []
+      : { title: messages.groups[group], lines: lines.map((line) => [line, messages.lines[line]]) },
+  );
+  return <Popups {...props} legend={legend} ServerMenu={MemberPanel} />;
+}
+
+function MemberPanel({ scene, id, ...place }: ServerMenuProps) {
+  const player = usePlayer();
+  const { viewStore } = useMessages(LIVE_MESSAGES);
+  const more = [{ id: "store", title: viewStore, onSelect: () => focusOn(player, { member: id }) }];
+  return <MemberMenu id={id} {...place} onWrite={null} about={<MemberFacts scene={scene} id={id} />} more={more} />;
+}
+
+function MemberFacts({ scene, id }: Pick<ServerMenuProps, "scene" | "id">) {
+  const { view, language } = scene;
+  const { panel } = LIVE_MESSAGES[language.lang];
+  const member = view.members.get(id);
+  if (member === undefined) return id;
+  const { leader, term, votedFor, lastIndex, commit, liveness, role, panic } = member;
+  const revision = view.etcd?.members.get(id)?.revision;
+  const follows = role === "follower" && liveness === "running" && leader !== null;
+  const facts = [
+    [panel.votedFor, votedFor],
+    [panel.lastEntry, lastIndex],
+    [panel.committed, isDown(liveness) ? null : commit],
+    [panel.storeAt, revision && PICTURE_MESSAGES[language.lang].shortRevision(revision)],
+  ] as const;
+  return (
+    <ServerFacts
+      {...{ scene, id, facts }}
+      title={follows ? panel.follows(id, leader, term) : undefined}
+      remark={panic?.message}
+    />
+  );
+}

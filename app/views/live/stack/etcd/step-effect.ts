@@ -1,0 +1,38 @@
+/** Says what a step did to etcd. */
+import { clientName } from "../../../../../engine/index.ts";
+import { hasLock } from "../../../stage/lock/card-model.ts";
+import { isApplied } from "../../../stage/stack/chain.ts";
+import { setbackOf } from "../../../stage/waits/setbacks.ts";
+import type { LiveSystem } from "../live-system.ts";
+import { LIVE_MESSAGES } from "../picture/messages.ts";
+
+export const stepEffect: LiveSystem["stepEffect"] = ({ before, after, client: id }, lang) => {
+  const messages = LIVE_MESSAGES[lang].step;
+  const who = clientName(id);
+  const isLock = after.lab !== null && hasLock(after.lab);
+  const hasFailed = [...(after.etcd?.requests.values() ?? [])].some(
+    (request) =>
+      request.client === id && request.sentAt >= before.at && ["failed", "unknown"].includes(request.outcome),
+  );
+  const entry = [...(after.etcd?.entries.values() ?? [])].findLast(
+    (one) => one.client === id && isApplied(one) && !before.etcd?.entries.has(one.id),
+  );
+  if (entry === undefined) return hasFailed ? { text: messages.failed(who), isFailure: true } : null;
+  if (entry.action === "grant") return { text: messages.lease(who) };
+  if (entry.isTxn && entry.revision === null) return { text: messages.unchanged(who) };
+  if (entry.action === "put")
+    return {
+      text: (isLock && entry.keys[0]?.startsWith(`${after.lab?.lock}/`) ? messages.queued : messages.wrote)(who),
+    };
+  return isLock && entry.revision !== null && before.lab?.queue[0]?.client === id
+    ? { text: messages.released(who) }
+    : null;
+};
+
+export const stepRemark: LiveSystem["stepRemark"] = ({ before, after, client: id }, lang) => {
+  const won = after.candidacies.findLast(({ outcome, pre, to }) => outcome === "won" && !pre && (to ?? 0) > before.at);
+  const election = won === undefined ? null : LIVE_MESSAGES[lang].step.elected(won.candidate, won.term);
+  const client = after.lab?.clients.find((one) => one.id === id);
+  const reason = client?.setback && client.setback.at >= before.at ? setbackOf(after, client, lang)?.sentence : null;
+  return [reason, election].filter(Boolean).join(" ") || null;
+};

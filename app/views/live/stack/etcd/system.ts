@@ -1,0 +1,44 @@
+import type { EtcdView } from "../../../../../engine/index.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
+import { lockHeadline } from "../../../stage/headline/lock-headline.ts";
+import { defaultMember, latestLeader, storeOf } from "../../../stage/stack/etcd/member-store.ts";
+import { ETCD_PROGRAMS } from "../../../stage/stack/etcd/programs.ts";
+import { etcdStack } from "../../../stage/stack/etcd/stack.ts";
+import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
+import { describeEntry } from "../../raft/log-entries.ts";
+import type { LiveSystem } from "../live-system.ts";
+import type { LayerProps } from "../use-layers.ts";
+import { followedText } from "./followed-text.ts";
+import { stepEffect, stepRemark } from "./step-effect.ts";
+
+export interface EtcdLayers extends LayerProps {
+  readonly etcd: EtcdView;
+}
+
+export const LIVE_ETCD: LiveSystem = {
+  stack: etcdStack,
+  headline: lockHeadline,
+  programs: ETCD_PROGRAMS,
+  followedText,
+  stepEffect,
+  stepRemark,
+  storeMenu: (view, { store }, lang) => ({
+    options: memberOptions(view, lang),
+    warning: storeOf(view, store.member).isIncomplete ? STACK_MESSAGES[lang].incomplete : undefined,
+  }),
+  describeCell: (view, { id, index }, cellId, language) =>
+    [describeEntry(language, view, id, index), ...(view.etcd?.entries.get(cellId ?? "")?.keys ?? [])].join(" "),
+  Popups: lazyPanel(() => import("./popups.tsx")),
+};
+
+/** The first option follows the default member, whichever that is. */
+export function memberOptions(view: Mirror, lang: Lang): { value: string; text: string }[] {
+  const messages = STACK_MESSAGES[lang];
+  const usual = defaultMember(view);
+  return [
+    { value: "", text: (usual === latestLeader(view) ? messages.onLeader : messages.onNewest)(usual ?? "") },
+    ...view.memberIds.map((value) => ({ value, text: messages.on(value) })),
+  ];
+}

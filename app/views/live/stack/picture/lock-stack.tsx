@@ -1,0 +1,61 @@
+/** The headline and the picture of a live run with lock clients. */
+import { type LabView, present } from "../../../../../engine/index.ts";
+import { useLanguage } from "../../../../i18n/use-text.ts";
+import { useRunState } from "../../../../playback/live/use.ts";
+import { isStepping } from "../../../../playback/store/selectors.ts";
+import { layoutOf, type Room } from "../../../stage/stack/picture/layout.ts";
+import { countsOf, type SceneOptions } from "../../../stage/stack/picture/scene-content.ts";
+import { sceneOf } from "../../../stage/stack/picture/scene.ts";
+import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
+import type { LiveSystem } from "../live-system.ts";
+import { type LayerProps, useLayers } from "../use-layers.ts";
+import { Column, MovingPicture, type StackProps } from "./column.tsx";
+import { useLockName } from "./heads.tsx";
+import { footerHeight } from "./step-footer.tsx";
+import { useCause } from "./use-cause.ts";
+import { useControls } from "./use-controls.tsx";
+import { useIncident } from "./use-incident.ts";
+
+export function LockStack({ system, ...props }: StackProps & { readonly system: LiveSystem }) {
+  const layers = useLayers(system);
+  const lab = present(layers.view.lab, "lock clients");
+  const language = useLanguage();
+  const incident = useIncident();
+  const inServers = useCause(layers);
+  // The servers have no part in a stale write.
+  const cause = incident === null ? inServers : { chain: null, hops: [], hasIncident: true };
+  const headline = system.headline(layers.view, language, { chain: cause.chain, incident: incident?.write ?? null });
+  return (
+    <Column {...props} layers={layers} chain={cause.chain} headline={headline} incident={incident}>
+      {(room) => <LockPicture {...{ layers, lab, cause, room }} />}
+    </Column>
+  );
+}
+
+interface PictureProps {
+  readonly layers: LayerProps;
+  readonly lab: LabView;
+  readonly cause: Pick<SceneOptions, "chain" | "hops" | "hasIncident">;
+  readonly room: Room;
+}
+
+function LockPicture({ layers, lab, cause, room }: PictureProps) {
+  const language = useLanguage();
+  const ruler = useRuler();
+  const { view, model } = layers;
+  const steps = useRunState(isStepping);
+  const lockName = useLockName();
+  const counts = countsOf(view, lab, model, cause.chain);
+  const plain = layoutOf(room, counts);
+  const footer = steps ? footerHeight(ruler, model.cards, plain.cards[0]?.width ?? 0, language.lang) : 0;
+  const layout = steps ? layoutOf(room, { ...counts, footer }) : plain;
+  const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
+  const scene = sceneOf({ view, model, layout, language, ruler }, lab, {
+    ...cause,
+    first,
+    pointed,
+    lockName,
+    hasControls: true,
+  });
+  return <MovingPicture {...{ scene, controls, room }} popups={popupIn(scene)} />;
+}

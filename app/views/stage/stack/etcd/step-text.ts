@@ -1,0 +1,207 @@
+/** Words a chain's steps. A step that has not happened names no winner. */
+import { linkKey, type ProcessId } from "../../../../../engine/index.ts";
+import type { Language } from "../../../../i18n/language.ts";
+import { defineMessages } from "../../../../i18n/messages.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { type Chain, type ChainStep, isApplied, isDeletion, ofKind, type StepModel, wakingLegs } from "../chain.ts";
+import { catchUpText, REPLICATION_MESSAGES, replicationText } from "../raft/step-text.ts";
+import { failedComparisonOf } from "./comparison.ts";
+import { namingOf } from "./naming.ts";
+import { rivalsIn } from "../raft/split-vote.ts";
+import { entryOf, keysOf, revokedLease } from "./write-chain.ts";
+
+const MESSAGES = defineMessages({
+  en: {
+    revokes: (who: string | null) => `the leader revokes ${who === null ? "a" : `${who}’s`} lease`,
+    granted: (who: string) => `${who} gets a lease`,
+    leaseEnds: "the lease ends",
+    unchanged: "nothing changes",
+    compares: "the comparison decides",
+    isFalse: "the comparison is false, so nothing changes",
+    joins: (who: string) => `${who}’s key joins the queue`,
+    deleted: (who: string | null) => `${who === null ? "the" : `${who}’s`} key is deleted`,
+    written: "the key is written",
+    keysChange: (count: number) => `${count} keys change`,
+    nextWakes: "a waiting client wakes",
+    wakes: (names: string, count: number) => `${names} ${count === 1 ? "wakes" : "wake"}`,
+    nextFires: "a watch fires",
+    fires: (names: string, count: number) => (count === 1 ? `${names}’s watch fires` : `${count} watches fire`),
+    clients: (count: number) => `${count} clients`,
+    wakesStuck: (names: string | null) => `${names ?? "the watcher"} has not heard of it`,
+    reads: (who: string, member: string) => `${who} asks ${member}`,
+    consults: (member: string) => `${member} asks the leader`,
+    consultsStuck: (member: string) => `${member} reaches no leader`,
+    confirms: "a majority confirms the leader",
+    confirmsStuck: "no majority confirms the leader",
+    answers: (member: string) => `${member} answers`,
+    answersAlone: (member: string) => `${member} answers alone, and asks no leader`,
+    answerStuck: "no answer arrives",
+    answerFailed: "the read fails",
+    silence: "heartbeats stop",
+    unanswered: (id: string) => `${id} loses its quorum`,
+    timer: (id: string | null) => `${id === null ? "a" : `${id}’s`} timer runs out`,
+    timerFailed: (id: string) => `${id}’s pre-vote finds no majority`,
+    campaigns: (id: string | null) => `${id ?? "a candidate"} asks for votes`,
+    timers: (count: number) => `${count} timers run out`,
+    rivals: (names: string) => `${names} ask for votes`,
+    votes: "a majority votes",
+    votesFailed: "no majority: they will try again",
+    leads: (id: string | null) => `${id ?? "it"} leads, and commits a no-op`,
+  },
+  zh: {
+    revokes: (who) => (who === null ? "领导者撤销一个租约" : `领导者撤销 ${who} 的租约`),
+    granted: (who) => `${who} 获得租约`,
+    leaseEnds: "租约结束",
+    unchanged: "没有任何改变",
+    compares: "由比较结果决定",
+    isFalse: "比较不成立，所以没有改变",
+    joins: (who) => `${who} 的键加入队列`,
+    deleted: (who) => (who === null ? "键被删除" : `${who} 的键被删除`),
+    written: "键被写入",
+    keysChange: (count) => `${count} 个键发生变化`,
+    nextWakes: "等待的客户端醒来",
+    wakes: (names) => `${names} 醒来`,
+    nextFires: "监听被触发",
+    fires: (names, count) => (count === 1 ? `${names} 的监听被触发` : `${count} 个监听被触发`),
+    clients: (count) => `${count} 个客户端`,
+    wakesStuck: (names) => (names === null ? "监听者还没有收到通知" : `${names} 还没有收到通知`),
+    reads: (who, member) => `${who} 询问 ${member}`,
+    consults: (member) => `${member} 询问领导者`,
+    consultsStuck: (member) => `${member} 联系不到领导者`,
+    confirms: "多数派确认领导者",
+    confirmsStuck: "没有多数派确认领导者",
+    answers: (member) => `${member} 答复`,
+    answersAlone: (member) => `${member} 独自答复，不问领导者`,
+    answerStuck: "没有收到答复",
+    answerFailed: "读取失败",
+    silence: "心跳停止",
+    unanswered: (id) => `${id} 失去多数派`,
+    timer: (id) => (id === null ? "某个计时器到期" : `${id} 的计时器到期`),
+    timerFailed: (id) => `${id} 的预投票没有得到多数`,
+    campaigns: (id) => (id === null ? "候选者请求投票" : `${id} 请求投票`),
+    timers: (count) => `${count} 个计时器到期`,
+    rivals: (names) => `${names} 请求投票`,
+    votes: "多数派投票",
+    votesFailed: "没有多数：将再次选举",
+    leads: (id) => (id === null ? "它当选并提交空条目" : `${id} 当选并提交空条目`),
+  },
+});
+
+/** More woken clients than this are counted instead of named. */
+const NAMED_MAX = 2;
+
+export function stepModels(chain: Chain, view: Mirror, language: Language): StepModel[] {
+  const texts = {
+    write: writeText,
+    expiry: writeText,
+    read: readText,
+    election: electionText,
+    "catch-up": catchUpText,
+  };
+  const textOf = texts[chain.kind];
+  return chain.steps.map((step) => ({ ...step, text: textOf(step, chain, view, language) }));
+}
+
+/** The client whose key or lease a write or an expiry concerns. */
+export function ownerOf({ kind, legs, entry }: Chain, view: Mirror): ProcessId | null {
+  const lease = view.etcd?.leases.get(revokedLease(view, legs) ?? "");
+  return entry?.owner ?? lease?.grantedTo ?? (kind === "write" ? (legs[0]?.from ?? null) : null);
+}
+
+function writeText(step: ChainStep, chain: Chain, view: Mirror, language: Language): string {
+  const messages = MESSAGES[language.lang];
+  const { nameOf } = namingOf(view, language.lang);
+  const { name, state } = step;
+  const owner = ownerOf(chain, view);
+  if (name === "changes" && state === "failed" && chain.isInVain)
+    return failedComparisonOf(view, entryOf(view, chain)) === null ? messages.unchanged : messages.isFalse;
+  const shared = replicationText(step, chain, nameOf, language.lang);
+  if (shared !== null) return shared;
+  if (name === "asks") return messages.revokes(owner && nameOf(owner));
+  if (name === "changes") return changeText(chain, view, owner && nameOf(owner), language);
+  return wakingText(state === "stuck", chain, view, language);
+}
+
+function readText(
+  { name, state }: ChainStep,
+  { legs: [first], steps }: Chain,
+  view: Mirror,
+  { lang }: Language,
+): string {
+  const messages = MESSAGES[lang];
+  if (first === undefined) return "";
+  const who = namingOf(view, lang).nameOf(first.from);
+  const isInVain = state === "stuck" || state === "failed";
+  if (name === "reads") return isInVain ? REPLICATION_MESSAGES[lang].askStuck(who) : messages.reads(who, first.to);
+  if (name === "consults") return (isInVain ? messages.consultsStuck : messages.consults)(first.to);
+  if (name === "confirms") return isInVain ? messages.confirmsStuck : messages.confirms;
+  if (isInVain) return state === "stuck" ? messages.answerStuck : messages.answerFailed;
+  return (steps.some((step) => step.name === "confirms") ? messages.answers : messages.answersAlone)(first.to);
+}
+
+function changeText(chain: Chain, view: Mirror, owner: string | null, { lang }: Language): string {
+  const { legs } = chain;
+  const entry = entryOf(view, chain);
+  const messages = MESSAGES[lang];
+  const cause = legs[0]?.cause;
+  if (cause?.is === "write" && cause.action === "grant" && owner !== null) return messages.granted(owner);
+  const isDone = entry !== undefined && isApplied(entry);
+  if (isDone && entry.revision === null) return entry.counts === undefined ? messages.leaseEnds : messages.unchanged;
+  const keys = keysOf(view, legs, entry);
+  if (keys.length === 0 && revokedLease(view, legs) !== undefined) return messages.leaseEnds;
+  // The Lock API names its key only when the entry is applied.
+  const isInQueue = view.lab !== null && keys.every((key) => key.startsWith(`${view.lab?.lock}/`));
+  const request = cause?.is === "write" ? view.etcd?.requests.get(cause.call) : undefined;
+  // A queue's transaction only makes sure that the client has no key yet.
+  if (!isDone && !isInQueue && request?.txn?.comparisons.length) return messages.compares;
+  const count = entry?.counts === undefined ? keys.length : entry.counts.put + entry.counts.deleted;
+  if (count > 1) return messages.keysChange(count);
+  if (isDone ? entry.action !== "put" : isDeletion(legs)) return messages.deleted(isInQueue ? owner : null);
+  const isNew = (view.etcd?.keys.get(keys[0] ?? "")?.changes.at(-1)?.version ?? 0) <= (isDone ? 1 : 0);
+  return isInQueue && view.lab?.goal === "lock" && isNew && owner !== null ? messages.joins(owner) : messages.written;
+}
+
+function wakingText(isStuck: boolean, { legs }: Chain, view: Mirror, { lang, list }: Language): string {
+  const messages = MESSAGES[lang];
+  const waking = wakingLegs(legs);
+  const reached = waking.filter(({ stop }) => stop === undefined);
+  const ids = [...new Set((reached.length > 0 ? reached : waking).map(({ to }) => to))];
+  const names = ids.length > NAMED_MAX ? messages.clients(ids.length) : list(ids.map(namingOf(view, lang).nameOf));
+  if (isStuck) return messages.wakesStuck(ids.length === 1 ? names : null);
+  const isWatch = (view.lab === null || view.lab.goal === "listing") && ofKind(legs, "unblock").length === 0;
+  if (ids.length === 0) return isWatch ? messages.nextFires : messages.nextWakes;
+  return (isWatch ? messages.fires : messages.wakes)(names, ids.length);
+}
+
+function electionText({ name, state }: ChainStep, { legs }: Chain, view: Mirror, { lang, list }: Language): string {
+  const messages = MESSAGES[lang];
+  const [first] = legs;
+  // The candidates of one term share one chain.
+  const own = view.candidacies.findLast((one) => one.candidate === first?.from && !one.pre);
+  const rivals =
+    own && ofKind(legs, "vote-request").length > 0 ? rivalsIn(view, own.term).map((one) => one.candidate) : [];
+  const candidate = state === "to-come" ? null : (first?.from ?? null);
+  const isInVain = state === "failed" || state === "stuck";
+  switch (name) {
+    case "silence": {
+      const unanswered = unansweredLeader(view);
+      return unanswered === undefined ? messages.silence : messages.unanswered(unanswered);
+    }
+    case "timer":
+      if (rivals.length > 1) return messages.timers(rivals.length);
+      return isInVain && candidate !== null ? messages.timerFailed(candidate) : messages.timer(candidate);
+    case "campaigns":
+      return rivals.length > 1 ? messages.rivals(list(rivals.sort())) : messages.campaigns(candidate);
+    case "votes":
+      return isInVain ? messages.votesFailed : messages.votes;
+    default:
+      return messages.leads(candidate);
+  }
+}
+
+/** A leader whose heartbeats still arrive everywhere, although it gets too few answers. */
+function unansweredLeader({ members, memberIds, cuts, status }: Mirror): ProcessId | undefined {
+  if (status.leader !== null) return undefined;
+  const leaders = [...members.values()].filter(({ role, liveness }) => role === "leader" && liveness === "running");
+  return leaders.find(({ id }) => memberIds.every((other) => !cuts.has(linkKey({ from: id, to: other }))))?.id;
+}

@@ -1,0 +1,135 @@
+/** Chooses the one cause that the picture explains at a moment, where the servers keep a Raft log. */
+import { byChain, CANDIDACIES_KEPT, isDown, type Leg, type Micros, SECOND } from "../../../../../engine/index.ts";
+import { cellAt } from "../../../../shared/view/entries.ts";
+import { lastActionAt } from "../../../../shared/view/last-action.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { type Chain, currentStep, isPending, lastMove, ofKind } from "../chain.ts";
+import { legsOf } from "../hops.ts";
+import { catchUpChain, electionChain } from "./chains.ts";
+
+/** A chain that is over stays this long. */
+const LINGERS: Micros = SECOND / 5;
+
+interface Causes {
+  readonly view: Mirror;
+  readonly campaigns: readonly (readonly Leg[])[];
+  /** That of the user's latest input, until it is old. */
+  readonly typed: Chain | null;
+  /** Every write and expiry, oldest first. */
+  readonly writes: readonly Chain[];
+  /** The last election, the writes that are neither typed nor routine, and the followers that catch up. */
+  readonly notable: readonly Chain[];
+}
+
+/** The first rule that finds a chain decides. */
+const RULES: readonly ((causes: Causes) => Chain | null | undefined)[] = [
+  // Nothing commits until an election is over.
+  openElection,
+  endingElection,
+  // Something is happening.
+  goingCommand,
+  oldestGoing,
+  // Something has just happened.
+  lastCommand,
+  justEnded,
+  // Something should have happened.
+  oldestStuck,
+];
+
+/** What only the store can say. */
+interface StoreCauses {
+  readonly writeOf: (legs: readonly Leg[]) => Chain;
+  readonly isNotable: (write: Chain) => boolean;
+  readonly typed: Chain | null;
+}
+
+export function chooseChain(view: Mirror, store: StoreCauses): Chain | null {
+  const causes = causesOf(view, store);
+  return RULES.reduce<Chain | null>((found, rule) => found ?? rule(causes) ?? null, null);
+}
+
+function causesOf(view: Mirror, { writeOf, isNotable, typed }: StoreCauses): Causes {
+  const all = byChain(legsOf(view));
+  const causedBy = (...causes: string[]): Leg[][] => all.filter(([first]) => causes.includes(first?.cause?.is ?? ""));
+  const campaigns = causedBy("campaign");
+  const won = campaigns.findLast((legs) => ofKind(legs, "propose")[0]?.from === view.status.leader);
+  const writes = causedBy("write", "expiry").map(writeOf);
+  const notable = [
+    ...(won && hasChangedLeader(view) ? [electionChain(view, won)] : []),
+    ...writes.filter(isNotable),
+    ...causedBy("catch-up").map((legs) => catchUpChain(view, legs)),
+  ];
+  return { view, campaigns, typed, writes, notable };
+}
+
+function openElection({ view, campaigns }: Causes): Chain | null {
+  const { leader, hasQuorum, since } = view.status;
+  if (leader !== null || !hasQuorum || since === 0) return null;
+  return electionChain(view, leadingCampaign(campaigns.filter((legs) => lastMove(legs) >= since)));
+}
+
+function endingElection({ view, notable }: Causes): Chain | undefined {
+  return notable.find((chain) => chain.kind === "election" && isGoing(chain, view));
+}
+
+function goingCommand({ view, typed }: Causes): Chain | null {
+  return typed !== null && isGoing(typed, view) ? typed : null;
+}
+
+function oldestGoing({ view, notable }: Causes): Chain | undefined {
+  return notable.find((chain) => isGoing(chain, view));
+}
+
+function lastCommand({ view, typed }: Causes): Chain | null {
+  return typed === null || isBeforeLastAction(typed, view) ? null : typed;
+}
+
+function justEnded({ view, notable, writes }: Causes): Chain | null {
+  const [latest] = notable.toSorted((a, b) => lastMove(b.legs) - lastMove(a.legs));
+  if (latest === undefined || isBeforeLastAction(latest, view)) return null;
+  const endedAt = lastMove(latest.legs);
+  // A trail that stayed beside a newer entry would seem to be about that one.
+  const isOvertaken = writes.some(({ legs, entry }) => entry !== undefined && (legs[0]?.start ?? 0) > endedAt);
+  return view.at < endedAt + LINGERS && !isOvertaken ? latest : null;
+}
+
+function oldestStuck({ view, writes }: Causes): Chain | undefined {
+  return writes.find((chain) => isStuck(chain, view));
+}
+
+function isGoing(chain: Chain, { at }: Mirror): boolean {
+  return currentStep(chain)?.state === "now" || ofKind(chain.legs, "discard")[0]?.start === at;
+}
+
+/** A chain that is over gives way to the user's next fault. One that failed at the time of a fault is its effect. */
+function isBeforeLastAction(chain: Chain, view: Mirror): boolean {
+  const state = currentStep(chain)?.state;
+  if (state === "failed") return lastMove(chain.legs) < lastActionAt(view);
+  return state === undefined && lastMove(chain.legs) <= lastActionAt(view);
+}
+
+/** A member that is cut off campaigns in vain, and a late pre-vote does not stop an election that has begun. */
+function leadingCampaign(campaigns: readonly (readonly Leg[])[]): readonly Leg[] {
+  const heard = campaigns.filter((legs) => legs.some(({ stop }) => stop === undefined));
+  const real = heard.findLast((legs) => ofKind(legs, "vote-request").length > 0);
+  const latest = heard.at(-1) ?? [];
+  return real !== undefined && (latest[0]?.start ?? 0) <= lastMove(real) ? real : latest;
+}
+
+/** The cluster's first election follows no silence, and its layers are still empty. */
+export function hasChangedLeader({ candidacies }: Mirror): boolean {
+  const wins = candidacies.filter(({ outcome, pre }) => outcome === "won" && !pre);
+  // A long time without a quorum fills the list with failed candidacies.
+  return wins.length > 1 || candidacies.length >= CANDIDACIES_KEPT;
+}
+
+/** It stays until its entry commits or is overwritten, or until its held message is released. */
+function isStuck(chain: Chain, { logs, members }: Mirror): boolean {
+  const { entry, legs } = chain;
+  if (entry?.stage === "lost")
+    return [...members.values()].some(
+      ({ id, liveness }) => !isDown(liveness) && cellAt(logs.get(id), entry.index)?.term === entry.term,
+    );
+  const isHeld = legs.some(({ stop }) => stop?.why === "held");
+  return currentStep(chain)?.state === "stuck" && (isPending(entry) || isHeld);
+}
