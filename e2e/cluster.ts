@@ -41,6 +41,7 @@ const PANELS = {
   Compare: "compare",
   Cases: "cases",
   Events: "events",
+  Servers: "servers",
   Write: "write",
   Log: "log",
   Lock: "lock",

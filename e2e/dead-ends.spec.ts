@@ -1,7 +1,8 @@
 /** From the home page, every lock can be reached and left again, and the keyboard never loses its place. */
 import type { Page } from "@playwright/test";
-import { member } from "./cluster.ts";
+import { member, openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { linkAfter } from "./layout/states.ts";
 import { pickLock } from "./lock-picker.ts";
 import { expectKeys } from "./picture.ts";
 import { variantOf } from "./tiers.ts";
@@ -12,16 +13,16 @@ const button = (page: Page, name: string | RegExp) => page.getByRole("button", {
 const introduction = (page: Page) => page.getByText("A simulated etcd cluster");
 const picker = (page: Page) => button(page, /^Lock /);
 
-test("a lock that is not on etcd opens in its own view, and Back and the logo lead home", async ({ page }) => {
+test("a lock without a picture opens in its own view, and Back and the logo lead home", async ({ page }) => {
   await page.goto("/");
   await button(page, "Crash the leader").click();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
-  await pickLock(page, "ZooKeeper lock");
-  await expect(picker(page)).toContainText("ZooKeeper");
+  await pickLock(page, "Redlock");
+  await expect(picker(page)).toContainText("Redlock");
   await expect(picker(page)).toBeFocused();
-  await expect(button(page, "Whole stack")).toHaveAttribute("aria-pressed", "false");
+  await expect(button(page, "Whole stack")).toBeHidden();
   await page.reload();
-  await expect(picker(page)).toContainText("ZooKeeper");
+  await expect(picker(page)).toContainText("Redlock");
   await page.goBack();
   await expect(introduction(page)).toBeVisible();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
@@ -34,12 +35,16 @@ test("a lock that is not on etcd opens in its own view, and Back and the logo le
   await expect(member(page, "n1")).toHaveAccessibleName(/leader/);
 });
 
-test("the servers of such a lock keep the picker", async ({ page }) => {
-  await page.goto("/?sandbox=locks&stack");
-  await pickLock(page, "ZooKeeper lock");
-  await expect(picker(page)).toContainText("ZooKeeper");
-  await button(page, "Whole stack").click();
-  await expect(member(page, "n1")).toBeVisible();
+test("a link that asks for the whole stack of such a lock opens its view, with its servers' faults", async ({
+  page,
+}) => {
+  await page.goto(`/#${await linkAfter("run program=redlock-published; at 1; crash n1; at 2")}`);
+  await expect(picker(page)).toContainText("Redlock");
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  await member(page, "n2").click();
+  await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
+  await openPanel(page, "Servers");
+  await expect(button(page, "Partition…")).toBeVisible();
   await pickLock(page, "Fair lock");
   await expectKeys(page, /A’s key/);
 });

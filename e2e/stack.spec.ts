@@ -119,7 +119,7 @@ test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", 
   await expect(card(page, "B")).toContainText(/await/);
   await expect(page.getByRole("region", { name: "Code" }).first()).toContainText("etcd3");
   await page.goto("/?sandbox&story=three-clients-zookeeper&stack");
-  await expect(layer(page, "log")).toContainText("ZooKeeper replicates with ZAB");
+  await expect(layer(page, "log")).toContainText("Raft stands in for ZooKeeper’s ZAB");
 });
 
 for (const [query, width, colorScheme, tag, wait] of [

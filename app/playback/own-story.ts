@@ -1,5 +1,5 @@
 /** Makes a playable story from a link, a run file or a playback. Loaded on demand. */
-import { highlightsOf, isOnEtcd, needsStack, ownStory, recordedPlot, withTimes } from "../../engine/annotate.ts";
+import { highlightsOf, isPictured, needsStack, ownStory, recordedPlot, withTimes } from "../../engine/annotate.ts";
 import { FILE_LIMITS, type Micros, type RunRecording } from "../../engine/index.ts";
 import { plotOf } from "../../engine/replay.ts";
 import { decodeLink, type LinkResult, refuse, type SharedRun } from "../shared/link/link.ts";
@@ -29,7 +29,7 @@ export async function bundleOfRun(
 ): Promise<LinkResult<StoryBundle>> {
   const story = withTimes(given);
   if (story.end <= story.start) return refuse({ why: "not-valid", path: "at", expected: "> 0" });
-  if (needsStack(story) && !isOnEtcd(given.spec)) {
+  if (needsStack(story) && !isPictured(given.spec)) {
     const caption = story.captions?.findIndex(({ show }) => show === "stack") ?? -1;
     return refuse({
       why: "not-valid",

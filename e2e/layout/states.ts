@@ -1,10 +1,14 @@
 /** The hard states of the whole stack's picture, as links that open paused. */
+import type { Annotation } from "../../engine/annotate.ts";
 import { assert } from "../../engine/index.ts";
 import { encodeLink } from "../../app/shared/link/link.ts";
 import type { StackFocus } from "../../app/shared/link/stack-focus.ts";
 import { ScriptedRun } from "../../app/views/stage/stack/testing.ts";
 
 const FIVE = "run servers=5 clients=5";
+const REDIS = "run program=redis-token-published";
+const ZOOKEEPER = "run program=zookeeper-mended";
+const TIMESTAMP = "run program=redis-timestamp-mended";
 
 export const STATES = {
   rest: "run; at 0.9",
@@ -36,6 +40,20 @@ export const STATES = {
   discovery: "run program=etcd-uses-published; at 2",
   optimistic: "run program=optimistic-published; at 0.5",
   kubernetes: "run program=kube-lease-published; at 3",
+  redis: `${REDIS}; at 6.103`,
+  "redis-uncopied": `${REDIS}; at 6.1; cut n1 n2; at 6.12`,
+  "redis-failover": `${REDIS}; at 2; crash n1; at 2.6`,
+  "redis-lost": `${REDIS}; at 6.1; cut n1 n2; at 6.14; crash n1; until inherits`,
+  "redis-believers": `${REDIS}; at 6.1; cut n1 n2; at 6.14; crash n1; at 7`,
+  "redis-split": `${REDIS} servers=3; at 2; split n1; at 5`,
+  "redis-alone": `${REDIS} servers=1; at 2; crash n1; at 11`,
+  "redis-timestamp": `${TIMESTAMP}; at 123`,
+  "redis-getset": `${TIMESTAMP}; at 2; jump B 10; until answers`,
+  zookeeper: `${ZOOKEEPER}; at 6; until wakes`,
+  "zookeeper-election": `${ZOOKEEPER}; at 1; crash n1; until leads`,
+  "zookeeper-reconnected": `${ZOOKEEPER}; at 1; crash n1; at 5`,
+  "zookeeper-believers": `${ZOOKEEPER}; at 1; pause A; at 11`,
+  "zookeeper-no-quorum": `${ZOOKEEPER}; at 1; crash n1 n2; at 7`,
   "typed-put": "run etcd; at 2; type put greeting hello; at 2.3",
   "typed-lease": "run etcd; at 2; type lease grant 60; at 3; type lock door; at 4",
   "typed-stuck": "run etcd; at 2; crash n1 n2; type put greeting hello; at 4",
@@ -47,11 +65,11 @@ export type StateName = keyof typeof STATES;
 export const linkTo = (name: StateName, focus?: StackFocus): Promise<string> => linkAfter(STATES[name], focus);
 
 /** @param script the commands of a transcript, between semicolons */
-export async function linkAfter(script: string, focus?: StackFocus): Promise<string> {
+export async function linkAfter(script: string, focus?: StackFocus, story?: Annotation): Promise<string> {
   const { run, spec } = await ScriptedRun.of(script);
   const { at, n } = run.position;
   const view = { stack: true, speed: "auto", ...(focus && { focus }) } as const;
-  const link = await encodeLink({ spec, commands: run.commands, at, n, hash: run.hash, view });
+  const link = await encodeLink({ spec, commands: run.commands, at, n, hash: run.hash, view, ...(story && { story }) });
   assert(link.ok, script);
   return link.value.replace(/^#/, "");
 }

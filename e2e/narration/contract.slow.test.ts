@@ -145,7 +145,7 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
     const account = accountFor(view);
     const shown = readLanes(lanes, at);
     // The live timeline merges the lanes of a crowd, so the lanes of its account stand in for it.
-    const live = isCrowd ? lanesOf(account, view.at + 1, "en") : liveLanes(view, view.at + 1, EN, false);
+    const live = isCrowd ? lanesOf(account, view.at + 1, "en") : liveLanes(view, view.at + 1, EN);
     compare("live", readLanes(live, view.at), isCrowd ? readLanes(lanesOf(replay.account, end, "en"), at) : shown);
     if (catalogue)
       compare(

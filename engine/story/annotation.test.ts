@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { labOf } from "../labs/stories/parts.ts";
 import { cluster } from "../scenario/stories/story.ts";
-import { type Annotation, highlightsOf, isOnEtcd, recordedPlot, withTimes } from "./annotation.ts";
+import { type Annotation, highlightsOf, isPictured, recordedPlot, withTimes } from "./annotation.ts";
 import type { Replay } from "./replay.ts";
 import { ETCD } from "./scripts/etcd/parts.ts";
 import { labPlot } from "./scripts/locks/parts.ts";
@@ -15,11 +15,12 @@ const SPECS = {
   mutex: lockOn("etcd-mutex"),
   kubernetes: lockOn("kube-lease"),
   redis: lockOn("redis-token"),
+  redlock: lockOn("redlock"),
 };
 
-it("etcd, its locks and Kubernetes are on etcd", () => {
-  const names = Object.entries(SPECS).flatMap(([name, spec]) => (isOnEtcd(spec) ? name : []));
-  expect(names).toEqual(["etcd", "mutex", "kubernetes"]);
+it("etcd, its locks, Kubernetes and Redis have a picture, but Raft and Redlock do not", () => {
+  const names = Object.entries(SPECS).flatMap(([name, spec]) => (isPictured(spec) ? name : []));
+  expect(names).toEqual(["etcd", "mutex", "kubernetes", "redis"]);
 });
 
 describe("a story's defaults", () => {
@@ -38,7 +39,8 @@ describe("a story's defaults", () => {
     ["etcd", { view: {} }, undefined],
     ["etcd", {}, undefined],
     ["etcd", { view: { stack: true }, story: {} }, undefined],
-    ["redis", { view: { stack: true } }, undefined],
+    ["redis", { view: { stack: true } }, "stack"],
+    ["redlock", { view: { stack: true } }, undefined],
   ] as const)("for a %s run with %j show %s", (name, shared, show) => {
     expect(withTimes({ spec: SPECS[name], commands: [], at: SECOND, ...shared }).show).toBe(show);
   });

@@ -8,7 +8,7 @@ import { NO_LIMIT } from "../scenario/position.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import { State } from "../verify/state.ts";
-import { isOnEtcd } from "./annotation.ts";
+import { isPictured } from "./annotation.ts";
 import { ReplayRecorder } from "./recorder.ts";
 import type { Replay, TimeSpan } from "./replay.ts";
 import { ViewsRecorder } from "./recorders/views.ts";
@@ -37,7 +37,7 @@ export function replayOf(
 ): Replay {
   const live = new RunExecution(spec, null, registry, { hashes: false, isComplete: true });
   const state = new State(registry.sim(spec));
-  const wantsHops = hasStack && isOnEtcd(spec);
+  const wantsHops = hasStack && isPictured(spec);
   const hasSubject = spec.config.lab !== undefined || spec.config.system === "etcd";
   const options = { origin, from, to, wantsHops, violation: () => live.checks.violation };
   const views = wantsHops || (hasViews && hasSubject) ? new ViewsRecorder(registry, spec, options) : undefined;

@@ -19,6 +19,8 @@ export interface Account {
   readonly holds: readonly Hold[];
   /** See `LabView`. */
   readonly isHolderUnknown?: true;
+  /** Clients keep sessions alive with pings, and Raft only stands in for the servers' own protocol. */
+  readonly isEnsemble?: true;
   readonly overlaps: readonly Overlap[];
   /** The writes to the file that the lock protects. */
   readonly writes: readonly ResourceWrite[];

@@ -53,11 +53,13 @@ export interface Sentences {
   staleRead: WithTwoProcesses;
   staleToken: WithProcess;
   afterExpiry: WithProcess;
+  afterLoss: WithProcess;
   afterOther: WithProcess;
   tookOver: WithProcess;
   wasFree: None;
   notGranted: None;
   notRenewed: None;
+  notPinged: None;
   fromOutside: None;
   hasLock: WithProcess;
   stuck: WithProcess;
@@ -85,6 +87,8 @@ export interface Sentences {
   lastRenewal: WithSpan;
   leaseCounted: { readonly span: Micros };
   leaseRestarted: WithSpan;
+  lastPing: WithSpan;
+  sessionExpires: WithProcess;
   lockExpires: WithProcess;
   waiterExpires: WithProcess;
   letsGo: WithProcess;

@@ -26,7 +26,8 @@ function endOf(reader: ChartReader, grant: Grant): (ExplanationStep | undefined)
   if (expired) {
     const found = timerBefore(reader, to);
     const spot = found === 0 ? { at: to, lane } : reader.spot(found);
-    const kind = wasUnused(reader, grant) ? "waiterExpires" : "lockExpires";
+    const ofLease = wasUnused(reader, grant) ? "waiterExpires" : "lockExpires";
+    const kind = reader.chart.account.isEnsemble ? "sessionExpires" : ofLease;
     return [renewalObstacle(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { kind, who } }];
   }
   const successor = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
@@ -84,6 +85,7 @@ function lastRenewal(reader: ChartReader, grant: Grant): ExplanationStep | undef
   const leadership = reader.chart.bands.find(({ kind, from }) => kind === "leader" && from === at);
   if (leadership !== undefined)
     return { at, lane: leadership.lane, phrase: { kind: "leaseRestarted", who: reader.id(leadership.lane), span } };
+  if (reader.chart.account.isEnsemble) return { at, lane, phrase: { kind: "lastPing", who: reader.id(lane), span } };
   const kind = reader.chart.lanes[lane]?.kind === "leases" || wasUnused(reader, grant) ? "leaseCounted" : "lastRenewal";
   return { at, lane, phrase: { kind, who: reader.id(lane), span } };
 }
@@ -108,7 +110,7 @@ export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serve
   const request = requestBefore(reader, renewed);
   const both = {
     title: expiryTitle(reader, grant),
-    gist: { kind: "notRenewed" },
+    gist: { kind: reader.chart.account.isEnsemble ? "notPinged" : "notRenewed" },
     ends: [
       [end, from],
       [renewed, request === 0 ? from : reader.at(request)],
@@ -178,7 +180,7 @@ export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
     return { title, gist: { kind: "wasFree" }, steps: [asks, gets], ends };
   const steps = endOf(reader, before);
   const gist = {
-    kind: before.ending === "expired" ? "afterExpiry" : "afterOther",
+    kind: before.ending === "expired" ? "afterExpiry" : before.ending === "forgotten" ? "afterLoss" : "afterOther",
     who: reader.id(before.lane),
   } as const;
   return { title, gist, steps: [...steps, gets], ends: [[began, steps.at(-1)?.at ?? from]] };

@@ -39,7 +39,7 @@ export async function optionalSystems() {
   for (const registry of registries) modules.set(sourceId(registry.file), moduleOf(registry));
   modules.set(
     sourceId("app/playback/engine/program.ts"),
-    `export const loadProgram = () => lockstepRuntime.workerProgram("./${WORKER_CHUNK}.js");`,
+    `export const loadProgram = (systems) => lockstepRuntime.workerProgram("./${WORKER_CHUNK}.js", systems);`,
   );
   return {
     name: "optional-systems",

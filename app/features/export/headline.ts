@@ -10,6 +10,7 @@ import { stated, statedSteps } from "../../views/stage/headline/stated.ts";
 import type { ReplayedScene } from "../../views/stage/stack/replayed-scene.ts";
 import type { Head } from "../../views/stage/stack/shown-head.ts";
 import { describeStatus, headlineDetails, partitionText } from "../../views/live/cluster/labels.ts";
+import { drawnSystemOf } from "../../views/stage/systems.ts";
 
 /** The language's dictionary must have been loaded. */
 export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: string; detail: string } {
@@ -28,6 +29,6 @@ export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: str
 
 /** What the rules say above the whole stack. */
 export function stackHead({ scene: { view, language, chain, model }, incident }: ReplayedScene): Head {
-  const headline = headlineOf(view, language, { chain, incident: incident?.write ?? null });
+  const headline = drawnSystemOf(view).headline(view, language, { chain, incident: incident?.write ?? null });
   return { ...stated(headline, language.lang), steps: chain === null ? [] : statedSteps(headline, chain, model.steps) };
 }

@@ -10,14 +10,12 @@ import { ownStory } from "../../../engine/story/own-story.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { viewAt } from "../../shared/view/replayed.ts";
-import { headlineOf } from "../../views/stage/headline/headline.ts";
 import { stated } from "../../views/stage/headline/stated.ts";
-import { etcdStack } from "../../views/stage/stack/etcd/stack.ts";
 import { hopsOf } from "../../views/stage/stack/hops.ts";
 import { cardContents } from "../../views/stage/stack/picture/card-content.ts";
-import { memberContents } from "../../views/stage/stack/raft/member-content.ts";
 import { fencingMatters } from "../../views/stage/stack/picture/resource.ts";
 import { describeStack, playTranscript, ScriptedRun, TRANSCRIPTS } from "../../views/stage/stack/testing.ts";
+import { drawnSystemOf } from "../../views/stage/systems.ts";
 import { framesOf, imageAt, lacksHops, plainClip, STILL_SECONDS } from "./clip.ts";
 import { type ImageFrame, NARROW } from "./draw/frame.ts";
 import type { Appearance } from "./draw/style.ts";
@@ -59,38 +57,43 @@ it.each(TRANSCRIPTS)("$name", async ({ text }) => {
     const { view, origin } = scripted;
     const at = view.at - origin;
     const language = languageOf(lang);
+    const { stack, headline } = drawnSystemOf(view);
+    const model = stack(view, language);
     const page = describeStack(view, lang);
     const { clip } = clipOf(scripted);
     for (const replay of [storyOf(scripted).replay, clip.replay]) {
       const replayed = viewAt(replay, at);
       expect(describeStack(replayed, lang)).toEqual(page);
       expect(hopsOf(replayed)).toEqual(hopsOf(view));
-      expect(memberContents(replayed, null, lang)).toEqual(memberContents(view, null, lang));
+      expect(stack(replayed, language).lanes.members(null)).toEqual(model.lanes.members(null));
     }
 
     const svg = imageAt(clip, at, { lang, theme: "light" });
-    const { chain, cards, keys } = etcdStack(view, language);
-    const { title, detail } = stated(headlineOf(view, language, { chain }), lang);
+    const { chain, cards, keys } = model;
+    const { title, detail } = stated(headline(view, language, { chain }), lang);
     expect(wordsIn(svg)).toContain(title.replaceAll(/\s/g, " "));
     expect(wordsIn(svg)).toContain(detail.slice(0, 40).replaceAll(/\s/g, " "));
     for (const { name, says, token } of view.lab && cards.length <= 3
-      ? cardContents(view, view.lab, etcdStack(view, language), lang, fencingMatters(view.lab, false))
+      ? cardContents(view, view.lab, model, lang, fencingMatters(view.lab, false))
       : []) {
       // Only the sentence about an old key is too long for a card.
       expect(partOf(svg, "card", name)).toContain(says[0]!.replace(/^I’m waiting for (?=.*old key)/, ""));
       expect(partOf(svg, "card", name)).toContain(token ?? "");
     }
     // A narrow card has no room for its revision.
-    for (const { order: revision, isOrphan } of Math.max(cards.length, keys.length) <= 3 ? keys : [])
+    for (const { order: revision, isOrphan } of view.etcd && Math.max(cards.length, keys.length) <= 3 ? keys : [])
       expect(wordsIn(svg)).toMatch(isOrphan ? /orphaned|old|已遗弃/ : new RegExp(`rev(ision)? ${revision}`));
     expect(view.lab === null || svg.includes("data-key=")).toBe(view.lab === null || keys.length > 0);
-    const last = Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
+    const last = view.redis
+      ? model.lanes.last
+      : Math.max(...[...view.members.values()].map(({ lastIndex }) => lastIndex));
     // The counter's card covers the logs.
-    for (const { id, cells } of svg.includes("data-incident") ? [] : etcdStack(view, language).lanes.logs(last, 1))
+    for (const { id, cells } of svg.includes("data-incident") ? [] : model.lanes.logs(last, 1))
       for (const { verb, name } of cells)
         expect(partOf(svg, "log", id)).toMatch(new RegExp(`(${verb.join("|")}) ${name}`));
+    const sentinels = view.redis && view.members.size > 1 ? 1 : 0;
     const narrow = imageAt(clip, at, { lang, theme: "dark" }, NARROW);
-    expect(narrow.match(/data-member=/g) ?? []).toHaveLength(view.members.size);
+    expect(narrow.match(/data-member=/g) ?? []).toHaveLength(view.members.size + sentinels);
     return page;
   });
 });

@@ -1,5 +1,5 @@
 /** Decides which views a caption can show, and what becomes of its highlight when its view changes. */
-import { type Annotation, type Caption, highlightsOf, isOnEtcd } from "../../../engine/annotate.ts";
+import { type Annotation, type Caption, highlightsOf, isPictured } from "../../../engine/annotate.ts";
 import type { RunSpec } from "../../../engine/index.ts";
 import { hostsAt, type Replay } from "../../../engine/replay.ts";
 
@@ -10,7 +10,7 @@ export function viewsOf(replay: Replay, spec: RunSpec): CaptionView[] {
   return [
     ...(replay.programs.length > 0 ? (["lock"] as const) : []),
     ...(hostsAt(replay, 0).length === 0 ? (["servers"] as const) : []),
-    ...(isOnEtcd(spec) ? (["stack"] as const) : []),
+    ...(isPictured(spec) ? (["stack"] as const) : []),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { useMemo } from "react";
-import { type Caption, notableEvents } from "../../../engine/annotate.ts";
+import { type Caption, highlightsOf, notableEvents } from "../../../engine/annotate.ts";
 import { inMicros } from "../../../engine/index.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
@@ -18,10 +18,12 @@ export function useSuggestions(): readonly Caption[] {
     () => notableEvents(replay, { from: inMicros(start), to: inMicros(end) }, SUGGESTIONS_MAX),
     [replay, start, end],
   );
+  // A story cannot be opened if a caption points at a part that its view lacks.
+  const parts = highlightsOf(replay, draft.show);
   const captions = events.map(({ at, heading, highlight }) => ({
     at: Math.min(end, secondsAt(at)),
     heading: strings.of(heading),
-    highlight,
+    highlight: parts.find((part) => part === highlight),
   }));
   return isFull(draft)
     ? []

@@ -16,7 +16,7 @@ interface Runtime {
   optional(path: string): object | null;
   load?(path: string): Promise<void>;
   addStyle?(css: string): void;
-  workerProgram?(path: string): Promise<string>;
+  workerProgram?(path: string, systems?: readonly string[]): Promise<string>;
 }
 type Definition = (require: (path: string) => object, module: object, exports: object, runtime: Runtime) => void;
 type Definitions = Record<string, Definition>;
@@ -46,18 +46,25 @@ function run(defined: Definitions, entry: string, extras: Omit<Runtime, "optiona
 
 const pathOf = (name: string): string => `./${name}.js`;
 
-/** A chunk and all that it imports, directly or not. */
-function closureOf(path: string): ChunkTable["chunks"] {
+/** A chunk and all that it imports, directly or not. With `systems`, the optional chunks of the others are left out. */
+function closureOf(path: string, systems?: readonly string[]): ChunkTable["chunks"] {
   const first = chunks.find(([name]) => pathOf(name) === path);
   if (first === undefined)
     throw new Error(`This copy of Lockstep was exported without ${path}. Export it again with this story.`);
   const found = new Set([first]);
-  for (const [, , ...imports] of found) for (const index of imports) found.add(chunks[index] ?? first);
+  for (const [, , ...imports] of found)
+    for (const index of imports) {
+      const chunk = chunks[index] ?? first;
+      const system = /^system-(\w+)-(?:servers|programs|oracles)$/.exec(chunk[0])?.[1];
+      if (!system || !systems || systems.includes(system)) found.add(chunk);
+    }
   return [...found];
 }
 
-async function load(path: string): Promise<void> {
-  const missing = [...new Set(closureOf(path).map(([, block]) => block))].filter((block) => !unpacked.has(block));
+async function load(path: string, systems?: readonly string[]): Promise<void> {
+  const missing = [...new Set(closureOf(path, systems).map(([, block]) => block))].filter(
+    (block) => !unpacked.has(block),
+  );
   await Promise.all(missing.filter((block) => blockNamed(block) === undefined).map(request));
   for (const block of missing) define(block);
 }
@@ -98,9 +105,9 @@ function define(name: string): void {
 }
 
 /** A worker runs the same chunks as the page, so the engine is stored only once. */
-async function workerProgram(path: string): Promise<string> {
-  await load(path);
-  const entries = closureOf(path).map(([name]) => `"${pathOf(name)}":${String(definitions[pathOf(name)])}`);
+async function workerProgram(path: string, systems?: readonly string[]): Promise<string> {
+  await load(path, systems);
+  const entries = closureOf(path, systems).map(([name]) => `"${pathOf(name)}":${String(definitions[pathOf(name)])}`);
   return `(${String(run)})({${entries.join()}},"${path}",{})`;
 }
 

@@ -2,6 +2,7 @@
  * Keeps the last run of each sandbox, as a run file. Runs are kept in memory for switching between sandboxes, and in
  * `sessionStorage` for a reload. A run that may contain a password stays in memory only.
  */
+import type { PicturedSystem } from "../../../engine/index.ts";
 import type { SandboxKind } from "../../playback/store/selectors.ts";
 import type { Problem } from "../../shared/problem.ts";
 import { writeStored } from "../../shared/storage.ts";
@@ -10,10 +11,11 @@ import { writeStored } from "../../shared/storage.ts";
 export type Slot = SandboxKind | "editor";
 
 /**
- * `stack` has the run that the user has left for a lock without layers, so that Back returns to it. A case that was only
- * viewed has a place of its own too, so that it survives a reload without replacing its sandbox's last run.
+ * `stack-etcd` and the like have the run that the user has left for a lock on another system, so that Back returns to it.
+ * `stack` is the older name of that place. A case that was only viewed has a place of its own too, so that it survives a
+ * reload without replacing its sandbox's last run.
  */
-export type Place = Slot | "stack" | `${Slot}-case`;
+export type Place = Slot | "stack" | `stack-${PicturedSystem}` | `${Slot}-case`;
 
 type Reason = Extract<Problem, { kind: "saved-run" }>["why"];
 

@@ -4,8 +4,11 @@ import type { Compute } from "../playback.ts";
 import { type Connect, type Engine, EngineFailure, type EngineBundleName, withTimeout } from "./engine.ts";
 import { loadProgram } from "./program.ts";
 
-export async function startEngine(): Promise<Engine> {
-  const [{ connectSystems }, program] = await Promise.all([import("./connect-systems.ts"), loadProgram()]);
+export const startEngine = (): Promise<Engine> => startEngineFor(undefined);
+
+/** @param systems those that the engine must have, or undefined for all */
+export async function startEngineFor(systems: readonly string[] | undefined): Promise<Engine> {
+  const [{ connectSystems }, program] = await Promise.all([import("./connect-systems.ts"), loadProgram(systems)]);
   return await connectSystems(program);
 }
 

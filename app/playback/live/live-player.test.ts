@@ -1049,10 +1049,10 @@ describe("the whole stack", () => {
   );
 
   it.each([true, undefined] as const)(
-    "leaves the stack for a lock that is not on etcd; stepping: %s",
+    "leaves the stack for a lock that has no picture; stepping: %s",
     async (isStepping) => {
       const { player, read } = await stack({ speed: "auto", focus: { isStepping } });
-      await startLab(player, { ...LAB, system: "zookeeper" });
+      await startLab(player, { ...LAB, system: "redlock" });
       expect(read()).toMatchObject({ isStack: false, speed: 1, playing: !isStepping });
     },
   );

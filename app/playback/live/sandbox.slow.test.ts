@@ -370,7 +370,21 @@ describe("the endless queue in the whole stack", () => {
     ]);
     await player.seek(0);
     await player.seek(paused.at);
-    expect(etcdStack(shownView(state()), languageOf("en"))).toEqual(etcdStack(paused, languageOf("en")));
+    const dataOf = (view: Mirror) => {
+      const { cards, keys, marks, chain, steps, lanes, store } = etcdStack(view, languageOf("en"));
+      return [
+        cards,
+        keys,
+        marks,
+        chain,
+        steps,
+        lanes.members(chain),
+        lanes.logs(1, lanes.last),
+        store.status,
+        store.content(view.lab!, chain),
+      ];
+    };
+    expect(dataOf(shownView(state()))).toEqual(dataOf(paused));
   });
 
   it.each([0.5, 1.3, 2.9, 7.2, 8.6, 14])("shows an election for 4 to 8 s, after a crash at %d s", async (second) => {

@@ -1,7 +1,7 @@
 import type { SharedView } from "../../shared/link/link-body.ts";
 import type { StackFocus } from "../../shared/link/stack-focus.ts";
 import { patchRunState, readRunState, type RunState } from "../store/run-state.ts";
-import { showsLayers, showsStack } from "../store/selectors.ts";
+import { showsLayers } from "../store/selectors.ts";
 import type { LivePlayback } from "./controls.ts";
 
 /**
@@ -29,7 +29,7 @@ export async function startStepping(player: LivePlayback): Promise<void> {
 
 /** What a link says about the whole-stack view. */
 export function sharedStackOf(state: RunState): Pick<SharedView, "stack" | "focus"> {
-  if (!showsStack(state)) return {};
+  if (!showsLayers(state)) return {};
   const { focus, spec } = state;
   // The keys of real clients may be masked in the link, so it must not name one.
   const isPrivate = spec.config.etcd?.outside !== undefined && focus?.followed?.kind === "key";

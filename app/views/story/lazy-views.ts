@@ -11,8 +11,10 @@ const loadCode = loadOnce(() => import("./code/story-code.tsx"));
 const LOAD_LAYERS: Readonly<Record<Layers, () => Promise<ComponentType>>> = {
   drawing: loadOnce(async () => (await import("./stage/drawing.tsx")).Drawing),
   members: loadOnce(async () => (await import("./stage/members/story-members.tsx")).StoryMembers),
-  stack: loadOnce(async () => (await import("./stage/stack/story-stack.tsx")).StoryStack),
-  terminals: loadOnce(async () => (await import("./stage/stack/story-terminals.tsx")).StoryStack),
+  etcd: loadOnce(async () => (await import("./stage/stack/story-etcd.tsx")).StoryEtcd),
+  redis: loadOnce(async () => (await import("./stage/stack/story-redis.tsx")).StoryRedis),
+  zookeeper: loadOnce(async () => (await import("./stage/stack/story-zookeeper.tsx")).StoryZooKeeper),
+  terminals: loadOnce(async () => (await import("./stage/stack/story-terminals.tsx")).StoryTerminals),
 };
 
 export async function loadViewsFor(story: StagedStory): Promise<void> {

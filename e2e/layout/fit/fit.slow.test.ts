@@ -6,6 +6,7 @@ import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { placeIn } from "../../../app/pages/home/still/room.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
 import { headlineFace } from "../../../app/views/live/stack/picture/headline-face.ts";
+import { isAtLastStage } from "../../../app/views/stage/stack/chain.ts";
 import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
 import { incidentFace } from "../../../app/views/stage/stack/picture/faces/incident.ts";
 import { tokenFaces } from "../../../app/views/stage/stack/picture/faces/token.ts";
@@ -18,7 +19,6 @@ import { type StateName, STATES } from "../states.ts";
 import { fitDefects } from "./defects.ts";
 import { RULERS } from "./fonts.ts";
 import { type Picture, pictureOf, type Setting } from "./pictures.ts";
-import { isAtLastStage } from "../../../app/views/live/stack/log-facts.ts";
 
 await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 
@@ -32,11 +32,11 @@ const WINDOWS =
     });
 const IMAGE = { width: 978, height: 376 };
 /** With more members, a narrow picture may scroll. */
-const MANY = new Set<StateName>(["five", "five-partition", "nine", "stuck"]);
+const MANY = new Set<StateName>(["five", "five-partition", "nine", "stuck", "redis-split"]);
 
 /** Keys, values and commands are set in a monospace font, except for a key's name on its card or in a cell. */
 const isWritten = ({ scene: { view } }: Picture) => {
-  const keys = [...view.etcd!.keys.keys()];
+  const keys = [...(view.etcd?.keys.keys() ?? [])];
   return ({ type, whole }: TextMark) =>
     type.isMono === true || keys.some((key) => key.endsWith(whole!) || whole!.includes(key));
 };
@@ -111,6 +111,7 @@ it.each([
   ["a handover", "run; at 6.072"],
   ["an election", "run; at 2; crash n1; until timer"],
   ["an expiry", "run; at 2; pause A; at 8; until copies"],
+  ["a Redis handover", "run program=redis-token-published; at 6.04"],
   ["a typed put", "run etcd; at 2; type put greeting hello"],
 ])("no token of %s covers a text where it starts, pauses or stops", async (_, script) => {
   const scripted = await ScriptedRun.of(script);

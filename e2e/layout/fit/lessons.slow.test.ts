@@ -6,7 +6,7 @@ import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { tokenFaces } from "../../../app/views/stage/stack/picture/faces/token.ts";
 import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
 import type { TextMark } from "../../../app/views/stage/stack/picture/marks.ts";
-import { replayedScene } from "../../../app/views/stage/stack/replayed-scene.ts";
+import { replayedScene } from "../../../app/views/stage/systems.ts";
 import { present, type ProcessId } from "../../../engine/index.ts";
 import { chapterOf, lengthOf } from "../../../engine/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";

@@ -1,11 +1,8 @@
 /** What a paused page shows of a view, computed in Node. */
 import type { Language } from "../../../app/i18n/language.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
-import { LIVE_ETCD } from "../../../app/views/live/stack/etcd/system.ts";
 import { type HeadText, headText } from "../../../app/views/live/stack/picture/head-text.ts";
 import { lockNameOf } from "../../../app/views/live/stack/picture/lock-name.ts";
-import { headlineOf } from "../../../app/views/stage/headline/headline.ts";
-import { etcdStack } from "../../../app/views/stage/stack/etcd/stack.ts";
 import { shownHops } from "../../../app/views/stage/stack/hops.ts";
 import { incidentOf, isFresh } from "../../../app/views/stage/stack/picture/incident.ts";
 import { layoutOf, type Room } from "../../../app/views/stage/stack/picture/layout.ts";
@@ -15,6 +12,7 @@ import { countsOf } from "../../../app/views/stage/stack/picture/scene-content.t
 import type { Ruler } from "../../../app/views/stage/stack/picture/text-fit.ts";
 import type { ReplayedScene } from "../../../app/views/stage/stack/replayed-scene.ts";
 import { terminalLayout, terminalSceneOf } from "../../../app/views/stage/stack/terminals/scene.ts";
+import { drawnSystemOf } from "../../../app/views/stage/systems.ts";
 
 export interface Picture extends ReplayedScene {
   readonly head: HeadText;
@@ -30,7 +28,8 @@ export interface Setting {
 export function pictureOf(view: Mirror, { room, language, ruler, hasControls }: Setting): Picture {
   const { lab } = view;
   const etcd = view.etcd!;
-  const model = etcdStack(view, language);
+  const system = drawnSystemOf(view);
+  const model = system.stack(view, language);
   const resource = protectedResource(view);
   const latest = resource && incidentOf(resource, language.lang);
   const incident = isFresh(latest, view) ? latest : null;
@@ -47,10 +46,10 @@ export function pictureOf(view: Mirror, { room, language, ruler, hasControls }: 
     lab === null ? terminalLayout(room, view, undefined) : layoutOf(room, countsOf(view, lab, model, chain));
   const moment = { view, model, layout, language, ruler };
   const scene = lab === null ? terminalSceneOf(moment, etcd, options) : sceneOf(moment, lab, options);
-  const headline = headlineOf(view, language, { chain, incident: incident?.write ?? null });
+  const headline = system.headline(view, language, { chain, incident: incident?.write ?? null });
   return {
     scene,
     incident,
-    head: headText({ layers: { system: LIVE_ETCD, view, model }, chain, incident, headline }, null, language),
+    head: headText({ layers: { view, model }, chain, incident, headline }, null, language),
   };
 }

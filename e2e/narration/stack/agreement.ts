@@ -70,7 +70,7 @@ function stuckSteps({ shown: { chain, steps, isReason }, truth }: Moment): Claim
   return [[`“${stuck.text}” is followed by its reason, and by no step`, isReason && stuck === steps.at(-1)]];
 }
 
-function believers({ shown: { title, cards }, truth }: Moment): Claim[] {
+export function believers({ shown: { title, cards }, truth }: Moment): Claim[] {
   const claiming = cards.filter(({ hasPadlock }) => hasPadlock).map(({ name }) => name);
   if (claiming.length < 2) return [];
   const namesAll = claiming.every((name) => new RegExp(`\\b${name}\\b.* think they hold`).test(title));

@@ -27,6 +27,14 @@ function writesOf({ success, failure }: TxnRequest): Write[] {
   ]);
 }
 
+/** A Kubernetes Lease names its writer. A release names nobody, and may be that of any client that has had the Lease. */
+function writerOfLease(txn: TxnRequest | null, { leaseOwners }: Truth, shown: string): string | undefined {
+  const identity = /"holderIdentity":"([^"]*)"/.exec(txn?.success[0]?.requestPut?.value ?? "")?.[1];
+  return identity === ""
+    ? [...leaseOwners.values()].find((who) => who === shown)
+    : identity && leaseOwners.get(identity);
+}
+
 export type Cell = Pick<CellContent, "verb" | "name" | "outcome">;
 
 /** The visible verb and name must be what the entry's request asks for. */
@@ -47,7 +55,7 @@ export function isTrueName({ verb: [verb], name }: Cell, entry: LogEntry, truth:
   // A lock's entry is called after a client.
   const names = (key: string): boolean =>
     /^[A-Z]$/.test(name)
-      ? name === asker || namesKey(`${name}’s key`, key, truth, lock)
+      ? name === (asker ?? writerOfLease(txn, truth, name)) || namesKey(`${name}’s key`, key, truth, lock)
       : namesKey(name, key, truth, lock);
   // A transaction may be called after any of its writes.
   return writes.some((write) => write.verb === verb && names(write.key));

@@ -57,7 +57,7 @@ const STALL_RULES = STALLS.flatMap(([cause, test]): Rule[] => [
 function isTrueSetback(facts: Facts, who: string, cause: string): boolean {
   const { truth } = facts;
   const causes: Rule[] = [
-    [/no renewal was answered before its own deadline/, () => truth.wasLate.has(who)],
+    [/no renewal was answered before its own deadline|its own deadline had passed/, () => truth.wasLate.has(who)],
     [/its lease had expired/, () => truth.hasExpired(who)],
     [/its fencing token was refused/, () => truth.refusal?.who === who],
     [/its key was no longer its own|its last request failed/, () => !truth.wasLate.has(who)],
@@ -119,6 +119,19 @@ export const CLUSTER_RULES: readonly Rule[] = [
   ],
   [/The leader brings (n\d) up to date/, ({ truth }, id) => truth.wasBehind.has(id)],
   [/(n\d)’s log had fallen behind/, ({ truth }, id) => truth.wasBehind.has(id)],
+  [
+    /Only (n\d) has this write, so nobody is told OK/,
+    ({ truth }, id) =>
+      truth.members.every((one) => one.id === id || one.log.length < (truth.lastAppended.get(id)?.index ?? 0)),
+  ],
+  [/The answer waits until a majority has a copy/, isLeaderless],
+  [
+    /(n\d)’s last write is lost, but nobody was told OK, so no client relies on it/,
+    ({ truth }, id) => {
+      const { index, term } = truth.lastAppended.get(id) ?? {};
+      return truth.leader?.log.every((entry) => entry.index !== index || entry.term !== term) === true;
+    },
+  ],
   [/Writes wait for a slow disk/, ({ truth }) => truth.slowDisks.size > 0],
   [/(n\d) waits for a slow disk/, ({ truth }, id) => truth.slowDisks.has(id)],
   [

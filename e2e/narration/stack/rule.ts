@@ -4,12 +4,12 @@ import type { Truth } from "./truth.ts";
 export interface Queued {
   readonly key: string;
   readonly owner: string | undefined;
-  /** The holder that a Kubernetes Lease names. */
+  /** The identity of its holder, if no lease of etcd tells it. */
   readonly holderIdentity?: string;
 }
 
-export interface Facts {
-  readonly truth: Truth;
+export interface Facts<Known = Truth> {
+  readonly truth: Known;
   /** The lock's keys in the newest store, oldest first. */
   readonly queue: readonly Queued[];
   /** The line in which the sentence stands. */
@@ -17,13 +17,13 @@ export interface Facts {
 }
 
 /** A whole sentence without its full stop, and the test of what it says. */
-export type Rule = readonly [RegExp, (facts: Facts, ...parts: string[]) => boolean];
+export type Rule<Known = Truth> = readonly [RegExp, (facts: Facts<Known>, ...parts: string[]) => boolean];
 
-export const ruleFor = (text: string, rules: readonly Rule[]): Rule | undefined =>
+export const ruleFor = <Known>(text: string, rules: readonly Rule<Known>[]): Rule<Known> | undefined =>
   rules.find(([pattern]) => pattern.exec(text)?.[0] === text);
 
 /** A sentence that no rule knows is false. */
-export function isTrue(text: string, facts: Facts, rules: readonly Rule[]): boolean {
+export function isTrue<Known>(text: string, facts: Facts<Known>, rules: readonly Rule<Known>[]): boolean {
   const [pattern, test] = ruleFor(text, rules) ?? [];
   const parts = pattern?.exec(text)?.slice(1) ?? [];
   return test?.(facts, ...parts.map((part: string | undefined) => part ?? "")) ?? false;

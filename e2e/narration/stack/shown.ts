@@ -19,6 +19,8 @@ export interface Shown extends Pick<Scene, "view" | "members" | "logs" | "cards"
   /** The cause of the steps. */
   readonly chain: Chain | null;
   readonly tokens: readonly Pick<TokenContent, "id" | "text">[];
+  /** The words beside a lock's only key. */
+  readonly beside: string;
   /** Whose store is shown, and its revision. */
   readonly store: { readonly member: string | undefined; readonly revision: number };
 }
@@ -34,7 +36,8 @@ export function shownIn(view: Mirror): Shown {
     detail: text.detail,
     isReason: text.isReason === true,
     steps: text.stages ?? [],
+    beside: scene.store.watchers,
     tokens: tokenContents(scene),
-    store: { member: model.store.member, revision: storeOf(view, model.store.member).etcd.revision },
+    store: { member: model.store.member, revision: view.etcd ? storeOf(view, model.store.member).etcd.revision : 0 },
   };
 }

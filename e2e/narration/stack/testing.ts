@@ -2,6 +2,7 @@
 import { languageOf } from "../../../app/i18n/language.ts";
 import { specOf } from "../../../app/playback/live/open-url.ts";
 import { slowDiskCommand } from "../../../app/playback/store/slowing.ts";
+import { laneIds } from "../../../app/shared/view/facts.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../../app/shared/view/mirror.ts";
 import { linksOf } from "../../../app/views/stage/faults.ts";
 import { hasLock } from "../../../app/views/stage/lock/card-model.ts";
@@ -23,6 +24,7 @@ import {
 import { Run } from "../../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { caseNamed } from "../../../engine/story/cases.ts";
+import { tablesOf } from "../../../engine/systems/all/views.ts";
 import { claimsOf } from "./agreement.ts";
 import { namesKey } from "./cells.ts";
 import { type Shown, shownIn } from "./shown.ts";
@@ -36,7 +38,7 @@ export const pick = <Item>(rng: Rng, items: readonly Item[]) => items[rng.betwee
 
 export class Watched {
   readonly run;
-  readonly truth;
+  readonly truth: Truth;
   view;
   /** A test may plant a mistake in what is shown. */
   distort = (shown: Shown) => shown;
@@ -45,9 +47,9 @@ export class Watched {
   readonly stalledSince = new Map<ProcessId, { what: string; at: number }>();
   readonly lies = new Map<string, number>();
 
-  constructor(spec: RunSpec) {
+  constructor(spec: RunSpec, Known = Truth) {
     this.run = new Run(spec, [], undefined, ALL_SYSTEMS);
-    this.truth = new Truth(this.run);
+    this.truth = new Known(this.run);
     this.view = applyDelta(EMPTY_MIRROR, this.run.keyframe());
   }
 
@@ -59,11 +61,12 @@ export class Watched {
   /** Looks at each change of a chain, an entry or an election, and twice a second. */
   async watch(span: number) {
     for (let passed = 0; passed < span; passed += 4 * MS) {
-      const { etcd, candidacies } = this.view;
+      const { candidacies } = this.view;
+      const before = tablesOf(this.view);
       await this.skip(4 * MS);
-      const now = this.view.etcd;
+      const now = tablesOf(this.view);
       const hasChanged =
-        etcd?.entries !== now?.entries || etcd?.legs !== now?.legs || candidacies !== this.view.candidacies;
+        before?.entries !== now?.entries || before?.legs !== now?.legs || candidacies !== this.view.candidacies;
       if (hasChanged || passed % (500 * MS) === 0) await this.check();
     }
   }
@@ -175,7 +178,8 @@ export class Watched {
   }
 
   injectFault(rng: Rng) {
-    const { memberIds, status, lab } = this.view;
+    const { status, lab } = this.view;
+    const memberIds = laneIds(this.view);
     const clients = lab?.clients.map(({ id }) => id) ?? [];
     const member = pick(rng, [...memberIds, status.leader ?? memberIds[0]!]);
     const anyone = pick(rng, [member, member, ...clients]);
@@ -191,7 +195,7 @@ export class Watched {
           links: linksOf(member, [
             pick(
               rng,
-              memberIds.filter((id) => id !== member),
+              (memberIds.length > 1 ? memberIds : clients).filter((id) => id !== member),
             ),
           ]),
         },
@@ -204,7 +208,11 @@ export class Watched {
     const { members, lab, slow } = this.view;
     this.run.command({ type: "heal" });
     for (const { id } of slow.disks) this.run.command(slowDiskCommand(null, id, this.run.spec.config.disk));
-    for (const { id, liveness } of [...members.values(), ...(lab?.clients ?? [])])
+    for (const { id, liveness } of [
+      ...members.values(),
+      ...(tablesOf(this.view)?.monitors?.values() ?? []),
+      ...(lab?.clients ?? []),
+    ])
       if (liveness !== "running") this.run.command({ type: isDown(liveness) ? "restart" : "resume", process: id });
   }
 

@@ -97,6 +97,8 @@ export class Truth {
   readonly crowds = new Set<number>();
   /** The members that have been without an entry that was committed. */
   readonly wasBehind = new Set<string>();
+  /** Each member's last entry, which outlasts its memory. */
+  readonly lastAppended = new Map<string, { readonly index: number; readonly term: number } | undefined>();
   readonly crashed = new Set<string>();
   readonly paused = new Set<string>();
   /** The key that each client calls its own, and the one that it waits for. */
@@ -118,19 +120,19 @@ export class Truth {
   readonly #watchers = new Map<string, string>();
   readonly #askers = new Map<string, string | undefined>();
   readonly #cuts = new Set<string>();
-  readonly #run: Run;
+  protected readonly run: Run;
   #commit = 0;
 
   constructor(run: Run) {
-    this.#run = run;
-    run.listener = (traced) => this.#add(traced);
+    this.run = run;
+    run.listener = (traced) => this.add(traced);
   }
 
   hasExpired(who: string): boolean {
     return [...this.expired].some((lease) => this.leaseOwners.get(lease) === who);
   }
 
-  #add(traced: TraceEvent): void {
+  protected add(traced: TraceEvent): void {
     this.#addFault(traced);
     this.#addProgram(traced);
     this.#addRequest(traced);
@@ -145,6 +147,7 @@ export class Truth {
     if (event.type === "resumed" || event.type === "crashed") this.paused.delete(who);
     if (event.type === "entries-shown" && event.entries.some(({ index }) => index <= this.#commit))
       this.wasBehind.add(String(process));
+    if (event.type === "entries-shown") this.lastAppended.set(String(process), event.entries.at(-1));
     if (event.type === "commit-advanced") this.#commit = Math.max(this.#commit, event.to);
     if (event.type === "booted") this.crashed.delete(who);
     if (event.type !== "crashed") return;
@@ -227,13 +230,13 @@ export class Truth {
   }
 
   async read(): Promise<void> {
-    const { sim, inline } = await this.#run.lookahead();
+    const { sim, inline } = await this.run.lookahead();
     this.at = sim.now;
     this.members = sim.living().flatMap(({ id }): TrueMember[] => {
       if (!/^n\d$/.test(id)) return [];
       const saved = inline.get(id).checkpoint() as Memory & { member?: Memory };
       const { peer, service } = saved.member ?? saved;
-      const history = itemsOf(service.state.mvcc.history);
+      const { history, expiries } = this.storeOf(service);
       return [
         {
           ...peer,
@@ -245,11 +248,15 @@ export class Truth {
           log: itemsOf(peer.log.entries),
           history,
           keys: keysAfter(history),
-          expiries: new Map(service.state.lessor.counting?.expiresAt),
+          expiries,
         },
       ];
     });
     for (const { id, log } of this.members) if (log.length < this.#commit) this.wasBehind.add(id);
+  }
+
+  protected storeOf({ state }: Memory["service"]): Pick<TrueMember, "history" | "expiries"> {
+    return { history: itemsOf(state.mvcc.history), expiries: new Map(state.lessor.counting?.expiresAt) };
   }
 
   member(id: string | undefined): TrueMember | undefined {
@@ -265,7 +272,7 @@ export class Truth {
     const reached = this.members.filter(
       (one) => one.id === id || (!one.isPaused && one.term <= termMax && this.isLinked(id, one.id)),
     );
-    return 2 * reached.length > this.#run.spec.config.members;
+    return 2 * reached.length > this.run.spec.config.members;
   }
 
   get isHealthy(): boolean {

@@ -1,6 +1,7 @@
 /** The one narrator: it words the account's events for sandboxes, stories, captions, the search and the command line. */
 import type { ProcessId } from "../../sim/command.ts";
 import { type Account, nameIn } from "../../trace/account.ts";
+import { ENSEMBLE } from "./ensemble.ts";
 import { FAULTS } from "./faults.ts";
 import { LOCKS } from "./locks.ts";
 import type { Narrated, Narration, Narrations } from "./narration.ts";
@@ -21,7 +22,6 @@ export function narrate(
 ): Narration | null {
   const nameOf: Narrated["nameOf"] = (id) => nameIn(account, String(id ?? ""));
   const who = event.process as ProcessId;
-  return (
-    (NARRATIONS as Narrations)[event.what]?.({ ...event, account, who, name: nameOf(who), nameOf, byUser }) ?? null
-  );
+  const word = (account.isEnsemble && ENSEMBLE[event.what]) ?? (NARRATIONS as Narrations)[event.what];
+  return word?.({ ...event, account, who, name: nameOf(who), nameOf, byUser }) ?? null;
 }

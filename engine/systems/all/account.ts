@@ -26,6 +26,7 @@ export function accountOf(view: Source): Account {
     spans: [...spans.values(), ...(store?.spans ?? [])],
     holds: lab?.held ?? store?.holds ?? [],
     ...(lab?.isHolderUnknown && { isHolderUnknown: true }),
+    ...(lab?.lab === "zookeeper" && { isEnsemble: true }),
     overlaps: lab?.overlaps ?? [],
     writes: lab?.resource?.writes ?? [],
     ...(lab?.resource?.counter && { reads: lab.resource.counter.reads }),

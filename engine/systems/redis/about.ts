@@ -14,4 +14,5 @@ export const ABOUT_REDIS = {
   releases: RELEASES,
   switches: ["durable"],
   hasPrimary: true,
+  picture: { part: "redis", suitsAnyLock: false },
 } as const satisfies SystemInfo;

@@ -6,9 +6,11 @@ import type { TraceEvent } from "../../sim/events.ts";
 import { clientOf, type LockLossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";
 import { textToBytes } from "./core/bytes.ts";
 import type { RedisEvent } from "./core/events.ts";
+import { type Primacy, primacyAfter } from "./primary.ts";
 
 interface RedisFacts {
   primary: ProcessId;
+  acting: Primacy["acting"];
   /** The value of the lock key on each server. */
   values: ReadonlyMap<ProcessId, { readonly value: string; readonly expireAt: number | null; readonly at: Micros }>;
   gone: ReadonlyMap<string, LockLossReason>;
@@ -44,6 +46,7 @@ export class RedisOracle implements Oracle {
     const primary = servers[0] as ProcessId;
     this.#facts = {
       primary,
+      acting: [],
       values: new Map(),
       gone: new Map(),
       owner: null,
@@ -64,11 +67,13 @@ export class RedisOracle implements Oracle {
       this.#facts.clocks = new Map(this.#facts.clocks).set(process, clock.state());
       return true;
     }
-    if (event.type === "redis-role") {
-      if (event.role !== "primary" || event.why.rule === "configured" || this.#mode === "majority") return false;
+    if (event.type === "redis-role" || event.type === "crashed") {
+      const { primary, acting } = primacyAfter(this.#facts, process, event);
+      this.#facts.acting = acting;
+      if (primary === null || primary === this.#facts.primary || this.#mode === "majority") return false;
       const before = this.#facts.values.get(this.#facts.primary);
-      this.#facts.primary = process;
-      const now = this.#facts.values.get(process);
+      this.#facts.primary = primary;
+      const now = this.#facts.values.get(primary);
       if (before !== undefined && before.value !== now?.value) this.#recordLoss(before.value, "forgotten");
       this.#facts.owner = now?.value ?? null;
       return true;

@@ -15,4 +15,5 @@ export const ABOUT_ZOOKEEPER = {
   // ZooKeeper's reads are local, and its trace does not tie a response to a log entry.
   raft: { unchecked: ["linearizable-read", "acknowledged-write"] },
   switches: [],
+  picture: { part: "zookeeper", suitsAnyLock: false },
 } as const satisfies SystemInfo;

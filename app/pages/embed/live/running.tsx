@@ -1,7 +1,7 @@
 /** A live run in an embed: the headline and the subject of its sandbox, without the controls beside them. */
 import { showStack } from "../../../playback/live/stack.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
-import { showsStack, subjectOf } from "../../../playback/store/selectors.ts";
+import { subjectOf } from "../../../playback/store/selectors.ts";
 import { HasDrawers } from "../../../shared/ui/show-panel.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { OpenMenu } from "../../../views/live/cluster/open-menu.tsx";
@@ -31,7 +31,6 @@ export default function Running() {
 
 function Subject() {
   const kind = useRunState(subjectOf);
-  const isStack = useRunState(showsStack);
-  if (kind === "raft" || isStack) return <ClusterSubject />;
+  if (kind === "raft") return <ClusterSubject />;
   return <div className={css["column"]}>{kind === "etcd" ? <StoreSubject /> : <LockSubject />}</div>;
 }

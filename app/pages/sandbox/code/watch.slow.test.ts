@@ -112,7 +112,7 @@ it.each<[Partial<LabFault>, string, string, string]>([
   expect(lane?.bands.map((band) => band.label)).toContain(label);
   const { view } = await watch(run, present(run.injected[0], "a fault").at + SECOND);
   // A band without a length has no room for its label.
-  const bands = liveLanes(view(), view().at, EN, false).flatMap((one) => one.bands);
+  const bands = liveLanes(view(), view().at, EN).flatMap((one) => one.bands);
   expect(bands.flatMap((band) => (band.to > band.from + 1 ? band.label : [])).join()).toContain(label);
   expect(notableEvents({ account }, { from: 0, to: at }, 8).map(({ heading }) => heading[0])).toContain(caption);
   const narrator = new Narrator(new ChartReader(chartOf({ spec, commands, around: 0, until: at })), EN, 0);

@@ -3,7 +3,7 @@ import { type Command, isDown, type MembershipStep, type ProcessId } from "../..
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
-import { confPlaceOf, leaderId, leaderOrPrimary, memberIds, roleOf } from "../../../shared/view/facts.ts";
+import { confPlaceOf, laneIds, leaderId, leaderOrPrimary, memberIds, roleOf } from "../../../shared/view/facts.ts";
 import { MenuAt, type MenuEntry } from "../../../shared/ui/menu.tsx";
 import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../../playback/store/slowing.ts";
 import { useWhyEntry } from "../../why-button/why-button.tsx";
@@ -129,6 +129,34 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
       label={actionMessages.menuLabel(id)}
       title={id}
       entries={[...entries, ...own, whyEntry]}
+      returnTo={document.querySelector<SVGElement>(`[data-member="${id}"]`)}
+    />
+  );
+}
+
+/** The menu of a server that offers none of Raft's actions. */
+export function ServerMenu({ id, ...menu }: Omit<Props, "onWrite" | "more">) {
+  const lang = useLang();
+  const player = usePlayer();
+  const view = useView((current) => current);
+  const whyEntry = useWhyEntry(id);
+  const slowLink = useSlowEntries(id).filter((one) => one.id === "link");
+  const faults = offersFor(
+    targetIn(view, id, laneIds(view)),
+    "restart",
+    "crash",
+    "resume",
+    "pause",
+    "isolate",
+    "reconnect",
+  );
+  const entries = faultEntries(faults, player, lang).map((one): MenuEntry => ({ ...one, isMain: true }));
+  return (
+    <MenuAt
+      {...menu}
+      label={ACTION_MESSAGES[lang].menuLabel(id)}
+      title={id}
+      entries={[...entries, ...slowLink, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-member="${id}"]`)}
     />
   );

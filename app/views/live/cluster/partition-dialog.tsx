@@ -1,13 +1,15 @@
 import { useState } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { nameIn, type ProcessId } from "../../../../engine/index.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
-import { accountFor, leaderOrPrimary, memberIds } from "../../../shared/view/facts.ts";
+import { accountFor, laneIds, leaderOrPrimary, runsRaft } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Dialog } from "../../../shared/ui/dialog.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
+import { STORY_MESSAGES } from "../../stage/words/messages.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 import { clientsOf, groupsOf, initialSides, partitionCommands, sideOptions, sidesAfterMove } from "./partition-form.ts";
 import css from "./stage.module.css";
@@ -18,7 +20,7 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
   const lang = useLang();
   const messages = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
-  const members = useView(memberIds);
+  const members = useView(useShallow(laneIds));
   const leader = useView(leaderOrPrimary);
   const [{ view }] = useState(() => readRunState(player.runId));
   const clients = clientsOf(view);
@@ -42,7 +44,11 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
           {[...members, ...clients].map((id) => (
             <li key={id}>
               <Select
-                label={id === leader ? `${id} (${text("role.leader")})` : nameOf(id)}
+                label={
+                  id === leader
+                    ? `${id} (${runsRaft(view) ? text("role.leader") : STORY_MESSAGES[lang].roles.primary})`
+                    : nameOf(id)
+                }
                 value={String(sides.findIndex((side) => side.includes(id)))}
                 options={sideOptions(form, id, lang)}
                 onChange={(side) => setSides(sidesAfterMove(form, id, Number(side)))}

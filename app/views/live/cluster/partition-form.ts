@@ -2,7 +2,7 @@
 import { type Command, linked, linkKey, majority, type ProcessId } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { leaderOrPrimary } from "../../../shared/view/facts.ts";
+import { laneIds, leaderOrPrimary } from "../../../shared/view/facts.ts";
 import { type Sides, sidesOf } from "../../../playback/store/sides.ts";
 import { linksOf } from "../../stage/faults.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
@@ -15,7 +15,7 @@ export interface PartitionForm {
 }
 
 export const initialSides = (view: Mirror): Sides =>
-  currentSides(view) ?? leaderInMinority(leaderOrPrimary(view), view.memberIds);
+  currentSides(view) ?? leaderInMinority(leaderOrPrimary(view), laneIds(view));
 
 /** There can be a side for each member, and one more for clients that reach no member. */
 export function sideOptions({ members, clients, sides }: PartitionForm, id: ProcessId, lang: Lang) {
@@ -55,7 +55,7 @@ export const clientsOf = ({ lab, etcd, clientIds }: Mirror): readonly ProcessId[
 
 /** Null if the members are connected. A client that reaches no member gets a side of its own. */
 function currentSides(view: Mirror): Sides | null {
-  const sides = sidesOf(view);
+  const sides = sidesOf({ memberIds: laneIds(view), cuts: view.cuts });
   if (sides.length === 0) return null;
   const reachedBy = (client: ProcessId): Sides =>
     sides.filter((side) => side.some((id) => linked(view.cuts, client, id)));

@@ -45,7 +45,7 @@ describe("a partition", () => {
     expect(describeUncommitted(languageOf("en"), view, [2])).toMatch(/^“fig” is on 2 of 5, and will never commit/);
   });
   it("is marked in the lanes of the minority, whose leader stays beside the new one", () => {
-    const lanes = liveLanes(view, view.at, languageOf("en"), true);
+    const lanes = liveLanes(view, view.at, languageOf("en"));
     expect(
       Object.fromEntries(
         lanes.map(({ name, bands }) => [

@@ -2,8 +2,14 @@ import { type LabSystem, type PicturedSystem, pictureOfLock, type ProcessId } fr
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { ETCD_PROGRAMS } from "../../stage/stack/etcd/programs.ts";
 import { localStepsOf, type ProgramWords } from "../../stage/stack/next-request.ts";
+import { REDIS_PROGRAMS } from "../../stage/stack/redis/programs.ts";
+import { ZOOKEEPER_PROGRAMS } from "../../stage/stack/zookeeper/programs.ts";
 
-const PROGRAMS: Readonly<Record<PicturedSystem, ProgramWords>> = { etcd: ETCD_PROGRAMS };
+const PROGRAMS: Readonly<Record<PicturedSystem, ProgramWords>> = {
+  etcd: ETCD_PROGRAMS,
+  redis: REDIS_PROGRAMS,
+  zookeeper: ZOOKEEPER_PROGRAMS,
+};
 
 /** The steps that the whole stack passes over, for each client. */
 export function localStepsIn({ lab }: Mirror): Record<ProcessId, string[]> {

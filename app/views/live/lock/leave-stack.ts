@@ -1,4 +1,4 @@
 import { createContext } from "react";
 
-/** Called before the picker leaves the whole stack for a lock's own view. A page adds its history entry here. */
-export const OnLeaveStack = createContext<() => void>(() => undefined);
+/** Called before the picker leaves one system's picture. A page adds its history entry here. */
+export const OnLeaveStack = createContext<(next: "picture" | "own-view") => void>(() => undefined);

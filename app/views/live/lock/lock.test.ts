@@ -39,7 +39,7 @@ it.each([...new Map(DECLARED.toReversed().map((program) => [program.lock.id, pro
     }
     expect(beliefs.size).toBeGreaterThan(1);
     expect(
-      liveLanes(view, view.at, EN, false)
+      liveLanes(view, view.at, EN)
         .map(({ name }) => name)
         .slice(0, 3),
     ).toEqual(["A", "B", "C"]);
@@ -55,7 +55,7 @@ it.each(["etcd-fair-mended", "zookeeper-mended"])("%s: lanes and variables show 
   const config = labRunConfig(withProgram(THREE, program));
   let view = applyDelta(EMPTY_MIRROR, (await engine.open("run", { seed: 1, config }, [], null)).delta);
   view = applyDelta(view, (await engine.advance("run", THREE.warmUp + 2 * SECOND, Number.POSITIVE_INFINITY)).delta);
-  const waits = liveLanes(view, view.at, EN, false).map(({ bands }) =>
+  const waits = liveLanes(view, view.at, EN).map(({ bands }) =>
     bands.filter(({ kind, from, to }) => kind === "waiting" && to - from > SECOND / 2),
   );
   expect(waits.slice(0, 3).map((bands) => bands.map(({ label }) => label))).toEqual([

@@ -1,6 +1,7 @@
 /** Chooses the lock and its client program. A choice starts a new run with that program's defaults. */
 import { DropdownMenu as Menu } from "radix-ui";
 import { type Ref, use, useState } from "react";
+import { pictureOfLock } from "../../../../engine/index.ts";
 import {
   DECLARED,
   type LabConfig,
@@ -8,16 +9,20 @@ import {
   type DeclaredProgram,
   usualProgramOf,
 } from "../../../../engine/lock-labs.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { leavesStack, startLab } from "../../../playback/live/start-lab.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
+import { showsLayers } from "../../../playback/store/selectors.ts";
 import { portalContainer } from "../../../shared/ui/landmark.ts";
 import { variantName } from "../panels/lab/names.ts";
 import { OnLeaveStack } from "./leave-stack.ts";
 import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
 import css from "./picker.module.css";
+
+const MESSAGES = defineMessages({ en: { ownView: "own view" }, zh: { ownView: "独立视图" } });
 
 const LOCKS = [...new Map(DECLARED.map(({ lock }) => [lock.id, lock])).values()];
 
@@ -45,13 +50,16 @@ function keepFocus(trigger: HTMLButtonElement | null): void {
 export function LockPicker({ isShort = false }: { readonly isShort?: boolean }) {
   const player = usePlayer();
   const lab = useRunState(({ spec }) => spec.config.lab);
+  const isInPicture = useRunState(showsLayers);
   const onLeaveStack = use(OnLeaveStack);
   const choose = (next: LabConfig): void => {
     isBeingReplaced = leavesStack(readRunState(player.runId), next);
-    if (isBeingReplaced) onLeaveStack();
+    if (isBeingReplaced) onLeaveStack(pictureOfLock(next.system) ? "picture" : "own-view");
     void startLab(player, next);
   };
-  return lab === undefined ? null : <LockMenu ref={keepFocus} lab={lab} isShort={isShort} onChange={choose} />;
+  return lab === undefined ? null : (
+    <LockMenu ref={keepFocus} lab={lab} isShort={isShort} isInPicture={isInPicture} onChange={choose} />
+  );
 }
 
 interface MenuProps {
@@ -59,10 +67,12 @@ interface MenuProps {
   readonly lab: LabConfig;
   /** The button shows only the lock's name. */
   readonly isShort?: boolean;
+  /** The locks that would leave the picture are marked. */
+  readonly isInPicture?: boolean;
   readonly onChange: (lab: LabConfig) => void;
 }
 
-export function LockMenu({ ref, lab, isShort = false, onChange }: MenuProps) {
+export function LockMenu({ ref, lab, isShort = false, isInPicture = false, onChange }: MenuProps) {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   // Opening renders this again, because the menu's container does not exist yet during the first render.
@@ -74,6 +84,7 @@ export function LockMenu({ ref, lab, isShort = false, onChange }: MenuProps) {
     name: find(`lock.name.${id}`) ?? find(`lab.system.${id}`) ?? id,
     hint: find(`lock.hint.${id}`) ?? find(`lock.ordered.${id}`),
     system: messages.systems[system].name,
+    remark: isInPicture && pictureOfLock(id) === undefined ? MESSAGES[language.lang].ownView : undefined,
     isLock: excludes !== false,
   })).toSorted((a, b) => Number(b.isLock) - Number(a.isLock));
   const groupOf = ({ isLock, system }: (typeof locks)[number]): string => (isLock ? system : messages.noLock);
@@ -120,7 +131,12 @@ export function LockMenu({ ref, lab, isShort = false, onChange }: MenuProps) {
 
 interface GroupProps {
   readonly title: string;
-  readonly entries: readonly { readonly id: string; readonly name: string; readonly hint?: string | null }[];
+  readonly entries: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly hint?: string | null;
+    readonly remark?: string | undefined;
+  }[];
   readonly value: string;
   /** It is not called for the current entry, because that would discard the run. */
   readonly onChange: (id: string) => void;
@@ -132,9 +148,16 @@ function Group({ title, entries, value, onChange }: GroupProps) {
       <Menu.Label className={css["group"]} aria-hidden>
         {title}
       </Menu.Label>
-      {entries.map(({ id, name, hint }) => (
+      {entries.map(({ id, name, hint, remark }) => (
         <Menu.RadioItem key={id} value={id} className={css["entry"]}>
-          {hint === undefined ? name : <b>{name}</b>} {hint && <span>{hint}</span>}
+          {hint === undefined ? (
+            name
+          ) : (
+            <b>
+              {name} {remark && <small>{remark}</small>}
+            </b>
+          )}{" "}
+          {hint && <span>{hint}</span>}
         </Menu.RadioItem>
       ))}
     </Menu.RadioGroup>

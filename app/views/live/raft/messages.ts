@@ -10,7 +10,6 @@ export const RAFT_MESSAGES = defineMessages({
     repairs: (id: string, term: number) => `${id} leads term ${term} and repairs the logs.`,
     hint: "Click a member to crash it, or right-click it for more faults. Its ring is its election timer.",
     touchHint: "Tap a member to crash it; hold it for more. Its ring is its election timer.",
-    notZab: "ZooKeeper replicates with ZAB. This log and these votes are the simulator’s stand-in for it.",
     serverHint: "Click a server to crash it. Circle servers to partition them.",
 
     votes: "Votes",
@@ -77,7 +76,6 @@ export const RAFT_MESSAGES = defineMessages({
     repairs: (id, term) => `${id} 领导任期 ${term}，正在修复日志。`,
     hint: "点击成员使其宕机，右键查看更多操作。外圈是它的选举计时器。",
     touchHint: "轻触成员使其宕机，长按查看更多操作。外圈是它的选举计时器。",
-    notZab: "ZooKeeper 用 ZAB 复制。这里的日志和投票是模拟器用来代替它的。",
     serverHint: "点击服务器使其宕机。圈住服务器可制造分区。",
 
     votes: "选票",

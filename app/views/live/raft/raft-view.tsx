@@ -1,4 +1,4 @@
-/** The two columns of the Raft view. A lock that is not on etcd shows its servers with it. */
+/** The two columns of the Raft view. A lock without a picture has the left one in a drawer. */
 import { requestProgress } from "../panels/scenes/request-progress.ts";
 import { useMemo } from "react";
 import { useMessages } from "../../../i18n/store.ts";
@@ -69,14 +69,8 @@ export function RaftHeadline() {
 export function RaftSubject() {
   const messages = useMessages(RAFT_MESSAGES);
   const isRegister = useRunState(subjectOf) === "raft";
-  const isZooKeeper = useRunState(({ spec }) => spec.config.lab?.system === "zookeeper");
   return (
-    <Card
-      title={messages.log}
-      subtitle={isZooKeeper && messages.notZab}
-      panel="log"
-      actions={isRegister ? <WriteButton /> : null}
-    >
+    <Card title={messages.log} panel="log" actions={isRegister ? <WriteButton /> : null}>
       <LiveLog />
     </Card>
   );

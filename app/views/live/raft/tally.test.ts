@@ -50,7 +50,7 @@ it("a member with a stale log that times out is denied, with the reason", async 
   expect(sentences.join()).toMatch(
     /voted no: the voter’s log \(term 1, index 2\) is more up to date than n1’s \(term 1, index 1\)/,
   );
-  const kinds = liveLanes(view, view.at, languageOf("en"), true).map(({ bands }) => bands.map(({ kind }) => kind));
+  const kinds = liveLanes(view, view.at, languageOf("en")).map(({ bands }) => bands.map(({ kind }) => kind));
   expect([kinds[0], kinds[2]]).toEqual([["accepted"], ["vote-granted", "vote-denied"]]);
 });
 

@@ -5,6 +5,7 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { emptyRunState, type RunState } from "../../../playback/store/run-state.ts";
 import { byId, entryView, etcdMirror, labView, memberView } from "../../../playback/store/testing.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
+import { isAtLastStage } from "../../stage/stack/chain.ts";
 import { etcdStack } from "../../stage/stack/etcd/stack.ts";
 import { ScriptedRun } from "../../stage/stack/testing.ts";
 import type { StepNote } from "../debugger/step-note.ts";
@@ -12,7 +13,7 @@ import type { LogRow } from "../../stage/log/model.ts";
 import { followedAfter, isPartitionWaiting, type Offer, repairLabel, repairsOf, stepText } from "./choices.ts";
 import { protectedResource, resourceContent } from "../../stage/stack/picture/resource.ts";
 import { memberOptions } from "./etcd/system.ts";
-import { isAtLastStage, replicationOf } from "./log-facts.ts";
+import { replicationOf } from "./log-facts.ts";
 import { commandOfClick } from "../../stage/faults.ts";
 
 const B = "c2" as ProcessId;

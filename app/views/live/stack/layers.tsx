@@ -3,7 +3,7 @@ import type { ComponentType } from "react";
 import { picturedIn, type PicturedSystem } from "../../../../engine/index.ts";
 import { useRunState } from "../../../playback/live/use.ts";
 import { shownView } from "../../../playback/store/selectors.ts";
-import { firstPanel } from "../../boundary/lazy-panel.tsx";
+import { firstPanel, lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { LIVE_ETCD } from "./etcd/system.ts";
 import type { Typing } from "./etcd/terminals/offers.ts";
 import type { StackProps } from "./picture/column.tsx";
@@ -14,6 +14,8 @@ const TerminalStack = firstPanel(() => import("./etcd/terminals/stack.tsx"));
 /** The home page opens on etcd. Any other system loads with its first run. */
 const LOCK_STACKS: Readonly<Record<PicturedSystem, ComponentType<StackProps>>> = {
   etcd: (props) => <LockStack {...props} system={LIVE_ETCD} />,
+  redis: lazyPanel(() => import("./redis/live-redis.tsx")),
+  zookeeper: lazyPanel(() => import("./zookeeper/live-zookeeper.tsx")),
 };
 
 export interface LayersProps extends StackProps {

@@ -26,20 +26,32 @@ export interface TakenStep {
   readonly client: ProcessId;
 }
 
+export interface StepNews {
+  readonly did: string;
+  /** It also invites the next step. */
+  readonly title: string;
+  /** Why the client gave up, and whether the step took long enough for a new leader. */
+  readonly remark: string | null;
+}
+
+export interface LiveDetails {
+  /** Null if nothing is followed, or if the view no longer has it. */
+  readonly followed: (view: Mirror, model: StackModel, language: Language) => FollowedText | null;
+  readonly step: (step: TakenStep, lang: Lang) => StepNews | null;
+}
+
 export interface LiveSystem {
   readonly stack: StackSystem;
   readonly headline: HeadlineOf;
   readonly programs: ProgramWords;
-  /** The headline of a followed key, lease or cell. Null if the view no longer has it. */
-  readonly followedText: (view: Mirror, model: StackModel, language: Language) => FollowedText | null;
-  /** What the servers made of the step's request. Null if that is not worth a word. */
-  readonly stepEffect: (step: TakenStep, lang: Lang) => { readonly text: string; readonly isFailure?: true } | null;
-  /** What else has happened on the way. */
-  readonly stepRemark: (step: TakenStep, lang: Lang) => string | null;
+  /** The first picture needs no words for following and stepping, so they load afterwards. */
+  readonly loadDetails: () => Promise<{ readonly default: LiveDetails }>;
   /** The menu of the servers whose store can be shown. Without it, there is only one store. */
   readonly storeMenu?: (view: Mirror, model: StackModel, lang: Lang) => StoreMenu;
   /** For a screen reader. Default: the cell's label. */
   readonly describeCell?: (view: Mirror, cursor: LogCursor, cellId: string | undefined, language: Language) => string;
+  /** Raft only stands in for its protocol, so the picture suggests no question that Raft's votes would answer. */
+  readonly hidesRaft?: true;
   readonly Popups: ComponentType<PopupProps>;
 }
 

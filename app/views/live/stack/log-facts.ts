@@ -8,10 +8,6 @@ import { logRows } from "../../stage/log/rows.ts";
 import type { StepModel } from "../../stage/stack/chain.ts";
 import { copiesOf, stageLabels } from "../../stage/stack/raft/log-model.ts";
 
-/** Whether the entry has no further stage to step to. */
-export const isAtLastStage = ({ stage, isWatched }: LogEntryView): boolean =>
-  (stage === "applied" && !isWatched) || stage === "told" || stage === "lost";
-
 interface Replication {
   /** The number of voters that have the entry on disk. */
   readonly copies: number;

@@ -3,11 +3,12 @@ import { defineMessages } from "../../../i18n/messages.ts";
 /** The words of the live stack's controls. */
 export const CONTROL_MESSAGES = defineMessages({
   en: {
-    introduction: "A simulated etcd cluster runs in your browser.",
+    introduction: (system: string) => `A simulated ${system} runs in your browser.`,
+    systems: { etcd: "etcd cluster", redis: "Redis", zookeeper: "ZooKeeper" },
     tour: "Take the tour",
     questions: {
       crash: "Does the holder keep the lock?",
-      pause: "What if its lease runs out?",
+      pause: "What if its time runs out?",
       partition: "Which side carries on?",
     },
     offered: "What to do next",
@@ -23,9 +24,10 @@ export const CONTROL_MESSAGES = defineMessages({
     stuck: (who: string) => `${who} cannot move, even if everyone runs for five minutes.`,
   },
   zh: {
-    introduction: "一个模拟的 etcd 集群正在你的浏览器里运行。",
+    introduction: (system) => `一个模拟的 ${system}正在你的浏览器里运行。`,
+    systems: { etcd: "etcd 集群", redis: "Redis ", zookeeper: "ZooKeeper " },
     tour: "观看导览",
-    questions: { crash: "持有者还能保住锁吗？", pause: "它的租约到期会怎样？", partition: "哪一边能继续工作？" },
+    questions: { crash: "持有者还能保住锁吗？", pause: "它的锁到期会怎样？", partition: "哪一边能继续工作？" },
     offered: "接下来可以做的",
     partition: "分区…",
     more: "更多操作",

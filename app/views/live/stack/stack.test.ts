@@ -158,7 +158,7 @@ it("slow disks are named in the headline and on the timeline", async () => {
     await wait(span);
     expect(headlineOf(view(), languageOf("en")).detail).toMatch(/^An fsync takes up to 15 s on n/);
   }
-  const lane = liveLanes(view(), view().at, languageOf("en"), false).at(-1)!;
+  const lane = liveLanes(view(), view().at, languageOf("en")).at(-1)!;
   expect([lane.name, lane.bands.at(-1)!.label]).toEqual(["disks", "n1 and n2: slow"]);
 });
 

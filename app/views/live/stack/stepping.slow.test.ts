@@ -102,7 +102,9 @@ it("one comparison fails in a race for the transaction lock", async () => {
 it.each([...new Set(DECLARED.map(({ lock }) => lock.id))])("%s opens in a view that shows the lock", async (id) => {
   const { pick, state } = await open();
   await pick(usualProgramOf(id));
-  expect(state().isStack).toBe(state().view.etcd !== null);
+  expect(state().isStack).toBe(
+    state().view.etcd !== null || ["zookeeper", "redis-timestamp", "redis-token"].includes(id),
+  );
 });
 
 it("a paused holder's lease expires within a waiter's step, and nobody else moves", async () => {

@@ -168,7 +168,7 @@ describe("the store", () => {
   it("keeps an expired lease on the timeline after its card has gone", async () => {
     const { view, etcd } = await new Sandbox().until(60);
     expect(etcd.leases.size).toBe(2);
-    const lanes = liveLanes(view, view.at, languageOf("en"), false);
+    const lanes = liveLanes(view, view.at, languageOf("en"));
     expect(lanes.map(({ name }) => name)).toEqual(["api-1", "api-2", "api-3", "n1–3"]);
     const [lease, expiry] = ["holder", "failure"].map((kind) => lanes[2]?.bands.find((band) => band.kind === kind));
     expect(lease?.fill?.levelAt(lease.from + 5 * SECOND)).toBeCloseTo(0.5, 1);
@@ -179,7 +179,7 @@ describe("the store", () => {
     const sandbox = await new Sandbox().until(5);
     await sandbox.do({ type: "crash", process: id("api-1") }).until(7);
     const { view } = await sandbox.do({ type: "restart", process: id("api-1") }).until(9);
-    const bands = liveLanes(view, view.at, languageOf("en"), false)[0]?.bands;
+    const bands = liveLanes(view, view.at, languageOf("en"))[0]?.bands;
     expect(bands?.filter(({ kind }) => kind === "down")).toMatchObject([{ from: 5 * SECOND, to: 7 * SECOND }]);
   });
 

@@ -20,17 +20,16 @@ const ON_LANES =
 
 /**
  * @param run the view at the furthest point simulated
- * @param showsServers whether each server has a lane, whatever the run's subject is
  */
-export function liveLanes(run: Mirror, end: Micros, language: Language, showsServers: boolean): TimelineLane[] {
+export function liveLanes(run: Mirror, end: Micros, language: Language): TimelineLane[] {
   const account = accountFor(run);
-  const lanes = lanesOf(showsServers ? { ...account, subject: "register" } : account, end, language.lang);
+  const lanes = lanesOf(account, end, language.lang);
   const withVotes = withMarks(lanes, (of) =>
     run.candidacies.flatMap(({ candidate, votes: { [of]: vote } }) =>
       vote === undefined || vote.answer === "ignored" || candidate === of ? [] : markAt(`vote-${vote.answer}`, vote.at),
     ),
   );
-  const isCrowd = run.lab !== null && !showsServers && account.clients.length > CLIENT_LANES_MAX;
+  const isCrowd = run.lab !== null && account.clients.length > CLIENT_LANES_MAX;
   return [
     ...(isCrowd ? merged(lanes, language) : withVotes),
     ...networkLanes(run, end, language),
@@ -58,7 +57,7 @@ export function keptSince({ spans, lab }: Mirror): Micros {
 
 /** The whole stack has room for few lanes. It has none for the resource, and its clients share theirs if they must. */
 export function stackLanes(run: Mirror, end: Micros, language: Language, room: number): TimelineLane[] {
-  const lanes = liveLanes(run, end, language, false).filter(({ of }) => of !== "file");
+  const lanes = liveLanes(run, end, language).filter(({ of }) => of !== "file");
   if (lanes.length <= room || lanes.some(({ of }) => of === "key")) return lanes;
   return run.lab === null ? lanes.slice(-room) : merged(lanes, language);
 }

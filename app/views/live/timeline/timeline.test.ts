@@ -40,7 +40,7 @@ describe("the lanes", () => {
     }
     const view = applyDelta(EMPTY_MIRROR, run.keyframe());
     const seconds = (at: number) => Math.round(at / SECOND);
-    return liveLanes(view, view.at, EN, true).flatMap(({ name, bands }) =>
+    return liveLanes(view, view.at, EN).flatMap(({ name, bands }) =>
       bands.flatMap(({ label, from, to }) =>
         pattern.test(label) ? `${name}: ${label} ${seconds(from)}-${seconds(to)}` : [],
       ),

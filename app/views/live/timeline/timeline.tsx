@@ -21,16 +21,11 @@ const LABELLED_LANE = 15;
 /** The whole stack packs its lanes more tightly, and has no scene numbers above them. */
 const STACK_LANE = 12.5;
 
-interface Props {
-  /** Whether each server has a lane, whatever the run's subject is. */
-  readonly showsServers: boolean;
+export default function Timeline() {
+  return <Scrubber className={css["timeline"]}>{(plot) => <Lanes {...plot} />}</Scrubber>;
 }
 
-export default function Timeline({ showsServers }: Props) {
-  return <Scrubber className={css["timeline"]}>{(plot) => <Lanes {...plot} showsServers={showsServers} />}</Scrubber>;
-}
-
-const Lanes = memo(function Lanes({ showsServers, width, height, span, from, x }: Plot & Props) {
+const Lanes = memo(function Lanes({ width, height, span, from, x }: Plot) {
   const language = useLanguage();
   const { scale } = usePalette();
   const origin = useRunState(originOf);
@@ -39,14 +34,14 @@ const Lanes = memo(function Lanes({ showsServers, width, height, span, from, x }
   const end = useOpenEnd(span);
   const lanes = useMemo(() => {
     const room = Math.floor(height / ((isStack ? STACK_LANE : LABELLED_LANE) * scale));
-    const all = isStack ? stackLanes(run, end, language, room) : liveLanes(run, end, language, showsServers);
+    const all = isStack ? stackLanes(run, end, language, room) : liveLanes(run, end, language);
     const isCrowded = all.length > room;
     return all.map(({ bands, ...lane }) => ({
       ...lane,
       ...(isCrowded && { thin: true }),
       ...thinned(bands, x, width),
     }));
-  }, [isStack, showsServers, run, end, language, width, height, scale, x]);
+  }, [isStack, run, end, language, width, height, scale, x]);
   const dropped = useMemo(() => x(keptSince(run)), [x, run]);
   const { timelineDropped } = TIMELINE_MESSAGES[language.lang];
   const ticks = ticksFor(span, width, 90 * scale);

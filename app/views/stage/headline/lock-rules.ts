@@ -13,7 +13,7 @@ import { comparisonSentence, failedComparisonOf } from "../stack/etcd/comparison
 import { currentStep, isDeletion } from "../stack/chain.ts";
 import { holdersLease, pendingRevocation } from "../stack/etcd/revocation.ts";
 import { stateText } from "./lock-text.ts";
-import type { Facts, Headline } from "./rule.ts";
+import type { Facts, Headline, Rule } from "./rule.ts";
 import { catchingUp, hasStopped } from "./step-rules.ts";
 import type { LockSummary } from "./summary.ts";
 
@@ -60,9 +60,11 @@ export function lockFactsOf(facts: Facts): LockFacts | null {
 }
 
 /** The reason why a client has just given up takes the place of any other detail. */
-export function setback({ view, language }: LockFacts, rest: () => Headline): Headline | null {
-  const reason = setbackNews(view, language.lang);
-  return reason === null ? null : { ...rest(), detail: reason, isRunOn: false, isReason: false };
+export function setback(reasonOf?: Parameters<typeof setbackNews>[2]): Rule<LockFacts> {
+  return ({ view, language }, rest) => {
+    const reason = setbackNews(view, language.lang, reasonOf);
+    return reason === null ? null : { ...rest(), detail: reason, isRunOn: false, isReason: false };
+  };
 }
 
 export function failedAttempt({ view, lab, language, chain }: LockFacts, rest: () => Headline): Headline | null {
@@ -101,14 +103,14 @@ export function electionUnderLock(facts: LockFacts): Headline | null {
 }
 
 /** An election's result gives way to other steps, to the user's next action, and to a handover. */
-function isResultNews({ view, lab, chain }: LockFacts, wonAt: Micros): boolean {
+export function isResultNews({ view, lab, chain }: LockFacts, wonAt: Micros): boolean {
   if (chain !== null) return chain.kind === "election";
   const hasChangedHands = lab.held.some(({ from, to }) => (to ?? from) > wonAt);
   return view.at - wonAt < RESULT_SHOWN && lastActionAt(view) <= wonAt && !hasChangedHands;
 }
 
 /** Empty unless the lock has had one holder since that time. */
-function holderRemark({ lab, language, summary }: LockFacts, since: Micros): string {
+export function holderRemark({ lab, language, summary }: LockFacts, since: Micros): string {
   const messages = MESSAGES[language.lang];
   const { hold, holder } = holdOf(lab);
   if (hold === undefined || holder === undefined || hold.from > since) return "";

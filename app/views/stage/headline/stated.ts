@@ -17,6 +17,6 @@ export function statedSteps(
   steps: readonly StepModel[],
 ): readonly StepModel[] {
   // A failed election is tried again.
-  const hasStopped = isReason === true || (kind !== "election" && steps.some(({ state }) => state === "failed"));
+  const hasStopped = kind !== "election" && (isReason === true || steps.some(({ state }) => state === "failed"));
   return hasStopped ? steps.filter(({ state }) => state !== "to-come") : steps;
 }

@@ -1,5 +1,5 @@
 /** A cause as numbered steps. Each step's state follows from the legs so far, and never from what has yet to happen. */
-import { type Leg, type LegKind, type LogEntryView, type Micros, MS } from "../../../../engine/index.ts";
+import { type Leg, type LegKind, type LogEntryView, type Micros, MS, SECOND } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
 export type StepName =
@@ -20,6 +20,9 @@ export type StepName =
   | "campaigns"
   | "votes"
   | "leads"
+  /** A failover, which also begins with a silence and a timer. */
+  | "promotes"
+  | "inherits"
   /** A follower that is behind. */
   | "resends"
   | "catches-up";
@@ -39,13 +42,16 @@ export interface StepModel extends ChainStep {
 export interface Chain {
   /** The id of its first leg, or 0 for an election without a candidate. */
   readonly id: number;
-  readonly kind: "write" | "expiry" | "read" | "election" | "catch-up";
+  readonly kind: "write" | "expiry" | "read" | "election" | "failover" | "catch-up";
   readonly steps: readonly ChainStep[];
   readonly legs: readonly Leg[];
   readonly entry: LogEntryView | undefined;
   /** Its request was carried out, but its condition was false. */
   readonly isInVain?: boolean;
 }
+
+/** A chain that is over stays this long. */
+export const LINGERS: Micros = SECOND / 5;
 
 /** A chain rests if none of its legs has moved for this many latencies. The Lock API reads twice before it answers. */
 const QUIET_TRIPS = 12;
@@ -73,8 +79,14 @@ export const isCommitted = (entry: LogEntryView | undefined): boolean =>
 
 export const isApplied = ({ stage }: LogEntryView): boolean => stage === "applied" || stage === "told";
 
+/** Whether the entry has no further stage to step to. */
+export const isAtLastStage = ({ stage, isWatched }: LogEntryView): boolean =>
+  (stage === "applied" && !isWatched) || stage === "told" || stage === "lost";
+
 export const isPending = (entry: LogEntryView | undefined): boolean =>
   entry?.stage === "proposed" || entry?.stage === "stored";
+
+export const changesLeader = (kind: Chain["kind"]): boolean => kind === "election" || kind === "failover";
 
 /** The first step that is not done. */
 export const currentStep = ({ steps }: Chain): ChainStep | undefined => steps.find(({ state }) => state !== "done");
@@ -107,5 +119,5 @@ const FLEETING: Micros = 50 * MS;
 /** At normal speed, a write is over before its steps could be read. */
 export function isFleeting({ kind, isInVain = false, legs: [first] }: Chain, at: Micros): boolean {
   // A client that polls fails again and again.
-  return kind !== "election" && (isInVain || at - (first?.start ?? 0) < FLEETING);
+  return !changesLeader(kind) && (isInVain || at - (first?.start ?? 0) < FLEETING);
 }

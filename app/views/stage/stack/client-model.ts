@@ -1,4 +1,4 @@
-import type { ProcessId } from "../../../../engine/index.ts";
+import { clientName, type ProcessId } from "../../../../engine/index.ts";
 import type { ClientCard } from "../lock/card-text.ts";
 import type { TileModel } from "../lock/model.ts";
 import type { Doing } from "./next-request.ts";
@@ -28,3 +28,6 @@ export function withCards<Client extends ClientModel>(
   const chosen = clients.toSorted((a, b) => weight(b) - weight(a)).slice(0, room - 1);
   return clients.filter((client) => chosen.includes(client));
 }
+
+/** Empty for nobody. */
+export const letterOf = (id: ProcessId | null | undefined): string => (id ? clientName(id) : "");

@@ -373,7 +373,7 @@ it("the next leader commits a copy that was under way when the leader crashed", 
 
 it("a leader that is cut off while it copies never commits the entry", async () => {
   expect(await stepsAfter([cutOff("n1", ["n2", "n3"])], 4)).toMatchInlineSnapshot(
-    `"silence, timer, campaigns, votes, leads, copies failed"`,
+    `"copies stuck, silence, timer, campaigns, votes, leads, copies failed"`,
   );
 });
 

@@ -1,5 +1,5 @@
 /** The whole stack at one moment of a replay. A story's stage and an exported image both draw the result. */
-import { BEAT, clientName, type Micros, present, terminalsOf } from "../../../../engine/index.ts";
+import { BEAT, clientName, type Micros, present } from "../../../../engine/index.ts";
 import {
   BEAT_OVER,
   clockAt,
@@ -9,31 +9,24 @@ import {
   type Staging,
   type TimeScale,
 } from "../../../../engine/replay.ts";
+import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
+import { laneIds } from "../../../shared/view/facts.ts";
 import { viewAt } from "../../../shared/view/replayed.ts";
 import { type Chain, currentStep, isFleeting, lastMove } from "./chain.ts";
-import { etcdStack } from "./etcd/stack.ts";
 import { shownHops } from "./hops.ts";
-import { additionsOf, lessonFooters } from "./lesson/additions.ts";
-import { callHops } from "./lesson/calls.ts";
-import type { Lesson } from "./lesson/lesson.ts";
-import { revisionTable } from "./lesson/revision-table.ts";
 import type { Box } from "./picture/geometry.ts";
 import { type Incident, incidentOf, isFresh } from "./picture/incident.ts";
-import { layoutOf, type Room } from "./picture/layout.ts";
+import { type Counts, layoutOf, type Room } from "./picture/layout.ts";
+import type { Moment } from "./picture/moment.ts";
 import { protectedResource } from "./picture/resource.ts";
 import { boxAt, laneAt } from "./picture/routes.ts";
 import { type Scene, sceneOf } from "./picture/scene.ts";
-import { countsOf } from "./picture/scene-content.ts";
+import { countsOf, type SceneOptions } from "./picture/scene-content.ts";
 import type { Ruler } from "./picture/text-fit.ts";
 import type { ShownHead } from "./shown-head.ts";
-import {
-  byLastCommand,
-  terminalCounts,
-  terminalLayout,
-  type TerminalScene,
-  terminalSceneOf,
-} from "./terminals/scene.ts";
+import type { StackSystem } from "./stack-model.ts";
+import type { TerminalScene } from "./terminals/scene.ts";
 
 export interface ReplayMoment {
   readonly replay: Replay;
@@ -60,46 +53,67 @@ export function isInBeat({ timeScale, playbackTime, at, playing }: Omit<ReplayMo
   return at === from && to === from + BEAT && speedChange === "slow" && part < BEAT_OVER && (playing || part > 0);
 }
 
-export function replayedScene(moment: ReplayMoment, room: Room, language: Language, ruler: Ruler): ReplayedScene {
-  const { replay, timeScale, playbackTime, at, playing, head, staging = {} } = moment;
-  const { hides = [], showsEveryWrite = head?.showsEveryWrite, dimsRaft = false, storeOf } = moment.scene ?? {};
+/** Draws the replays of one system. */
+export type SceneMaker = (moment: ReplayMoment, room: Room, language: Language, ruler: Ruler) => ReplayedScene;
+
+export interface ReplayedCause extends Pick<Moment, "view" | "model">, Pick<ReplayedScene, "incident"> {
+  readonly options: SceneOptions;
+  /** Its messages are slow enough to be seen. */
+  readonly travels: boolean;
+  /** The start of the story's scene, on the simulation's clock. */
+  readonly since: Micros;
+}
+
+export function replayedCause(stack: StackSystem, moment: ReplayMoment, language: Language): ReplayedCause {
+  const { replay, timeScale, playbackTime, at, playing, head } = moment;
+  const { showsEveryWrite = head?.showsEveryWrite, dimsRaft = false, storeOf } = moment.scene ?? {};
   const view = viewAt(replay, at, isInBeat(moment));
-  const { lab, etcd } = view;
-  const model = etcdStack(view, language, { showsEveryWrite, member: storeOf });
+  const model = stack(view, language, { showsEveryWrite, member: storeOf });
   const resource = protectedResource(view);
   const latest = resource && incidentOf(resource, language.lang);
   const incident = isFresh(latest, view) ? latest : null;
   const travels = !playing || segmentAt(timeScale, playbackTime).speedChange === "slow";
   const isShown = model.chain !== null && incident === null && (travels || !isFleeting(model.chain, view.at));
-  const lesson: Lesson = { replay, staging, at, since: (replay.views?.origin ?? 0) + (moment.scene?.from ?? 0) };
+  const since = (replay.views?.origin ?? 0) + (moment.scene?.from ?? 0);
   // A user's caption is about one moment, so it keeps the trail that has led there.
-  const isStale = moment.scene !== undefined && !moment.scene.moment && hasEndedBefore(model.chain, lesson.since);
+  const isStale = moment.scene !== undefined && !moment.scene.moment && hasEndedBefore(model.chain, since);
   const chain = isShown && !isStale && !dimsRaft && head?.hasChain !== false ? model.chain : null;
   const clock = view.at + (playing || view.isInBeat ? clockAt(timeScale, playbackTime) % 1 : 0);
-  const hops = incident
-    ? []
-    : dimsRaft
-      ? callHops(lesson, travels, language.lang)
-      : shownHops(view, chain?.id, travels);
-  const cause = { chain, hops, clock, hasIncident: incident !== null, isRaftFaded: dimsRaft };
-  const footers = lessonFooters(lesson, room.width);
-  if (lab === null) {
-    const store = present(etcd ?? undefined, "a store");
-    const [last] = byLastCommand(store);
-    const hasTable = staging.detail === "revision-table";
-    const layout = hasTable
-      ? layoutOf(room, { ...terminalCounts(view.memberIds.length), ...footers })
-      : terminalLayout(
-          room,
-          view,
-          terminalsOf(store).find(({ id }) => id === last),
-        );
-    const scene = terminalSceneOf({ view, model, layout, language, ruler }, store, cause);
-    return { scene: hasTable ? { ...scene, table: revisionTable(lesson, scene) } : scene, incident };
-  }
-  const layout = layoutOf(room, { ...countsOf(view, lab, model, chain), ...footers });
-  const options = { ...cause, additions: additionsOf(lesson) };
-  return { scene: sceneOf({ view, model, layout, language, ruler }, lab, options, hides), incident };
+  const hops = incident || dimsRaft ? [] : shownHops(view, chain?.id, travels);
+  return {
+    view,
+    model,
+    incident,
+    travels,
+    since,
+    options: { chain, hops, clock, hasIncident: incident !== null, isRaftFaded: dimsRaft },
+  };
+}
+
+/** What a lesson adds to the scene's options, and the room that it needs for that. */
+export type Extension = (
+  moment: ReplayMoment,
+  cause: ReplayedCause,
+  width: number,
+  lang: Lang,
+) => { readonly options: Partial<SceneOptions>; readonly footers: Partial<Counts> };
+
+/** The scenes of a run with lock clients. */
+export function lockScenes(stack: StackSystem, extend?: Extension): SceneMaker {
+  return (moment, room, language, ruler) => {
+    const cause = replayedCause(stack, moment, language);
+    const { view, model, incident } = cause;
+    const lab = present(view.lab, "lock clients");
+    const { options, footers } = extend?.(moment, cause, room.width, language.lang) ?? {};
+    const layout = layoutOf(room, { ...countsOf(view, lab, model, cause.options.chain), ...footers });
+    const scene = sceneOf(
+      { view, model, layout, language, ruler },
+      lab,
+      { ...cause.options, ...options },
+      moment.scene?.hides,
+    );
+    return { scene, incident };
+  };
 }
 
 const hasEndedBefore = (chain: Chain | null, time: Micros): boolean =>
@@ -117,7 +131,7 @@ export function highlightBox({ layout, view, places }: Scene, name: string | und
   if (name === "keys") return row(layout.keys);
   if (name === "logs")
     return around(boxAt(laneAt(layout, 0).cells, 0), boxAt(laneAt(layout, layout.lanes.length - 1).cells, Infinity));
-  const lane = view.memberIds.findIndex((id) => id === name);
+  const lane = laneIds(view).findIndex((id) => id === name);
   if (lane < 0) return [...places].find(([id]) => clientName(id) === name)?.[1] ?? null;
   const { disc } = laneAt(layout, lane);
   const { radius } = layout;

@@ -19,13 +19,12 @@ import { storyNamed } from "../../../playback/live/stories.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { languageOf } from "../../../i18n/language.ts";
 import { specOf } from "../../../playback/live/open-url.ts";
+import { laneIds } from "../../../shared/view/facts.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../shared/view/mirror.ts";
 import { linksOf } from "../faults.ts";
-import { headlineOf } from "../headline/headline.ts";
 import { statedSteps } from "../headline/stated.ts";
+import { drawnSystemOf } from "../systems.ts";
 import { currentStep } from "./chain.ts";
-import { chainOf } from "./etcd/chains.ts";
-import { etcdStack } from "./etcd/stack.ts";
 import { leaseText } from "./key-model.ts";
 import { keyListOf, rowContent } from "./terminals/rows.ts";
 
@@ -39,7 +38,7 @@ function labWith(settings: string[]): LabConfig {
   const declared = DECLARED.find(({ id }) => id === program);
   const lab = withClients(declared ? withProgram(HOME, declared) : HOME, Number(clients ?? 3));
   const params = { ...lab.params, ...(deadline === "off" && { ownDeadline: false }) };
-  return { ...lab, params, servers: Number(servers ?? 3), fenced: fenced === "on" };
+  return { ...lab, params, servers: Number(servers ?? lab.servers), fenced: fenced === "on" };
 }
 
 function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunConfig): Command[] {
@@ -48,6 +47,7 @@ function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunC
     const text = names.join(" ").replaceAll(" ↵ ", "\n");
     return [{ type: "console", client: view.etcd!.console!.id, input: { do: "submit", text } }];
   }
+  if (verb === "jump") return [{ type: "clock", process: ids[0]!, driftPpm: 0, jumpUs: Number(names[1]) * SECOND }];
   if (verb === "heal") return [{ type: "heal" }];
   if (verb === "slow") {
     const latency = Number(names[2]) * MS;
@@ -70,7 +70,7 @@ function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunC
   if (verb !== "split") return ids.map((process) => ({ type: verb, process }) as Command);
   // A client that is not named keeps all its links.
   const hasClient = names.some((name) => /^[A-Z]$/.test(name));
-  const others = [...view.memberIds, ...(hasClient ? view.lab!.clients.map(({ id }) => id) : [])];
+  const others = [...laneIds(view), ...(hasClient ? view.lab!.clients.map(({ id }) => id) : [])];
   return [{ type: "partition", groups: [ids, others.filter((id) => !ids.includes(id))] }];
 }
 
@@ -87,7 +87,7 @@ export class ScriptedRun {
     this.origin = isSandbox ? 0 : lab.warmUp;
     this.spec = isSandbox
       ? specOf({ sandbox: "etcd", services: !settings.includes("services=off") }, 7)
-      : { seed: 1, config: labRunConfig(lab) };
+      : { seed: Number(/seed=(\d+)/.exec(settings)?.[1] ?? 1), config: labRunConfig(lab) };
     this.run = new Run(this.spec, [], undefined, ALL_SYSTEMS);
   }
 
@@ -104,7 +104,7 @@ export class ScriptedRun {
     if (verb === "at") return await this.advance(this.origin + Math.round(Number(args[0]) * SECOND));
     if (verb === "until") {
       const limit = this.view.at + 2 * SECOND;
-      const isReached = (chain = chainOf(this.view)) =>
+      const isReached = (chain = drawnSystemOf(this.view).stack(this.view, languageOf("en")).chain) =>
         chain !== null && (currentStep(chain)?.name ?? "done") === args[0];
       while (!isReached() && this.view.at < limit) await this.advance(this.view.at + MS);
       return assert(isReached(), line);
@@ -114,6 +114,26 @@ export class ScriptedRun {
       assert(refusal === null, `${line}: ${JSON.stringify(refusal)}`);
     }
     await this.advance(this.view.at);
+  }
+
+  /** The moves of a live player. */
+  get player() {
+    const show = () => (this.view = applyDelta(this.view, this.run.keyframe()));
+    return {
+      view: () => this.view,
+      seek: async (at: number) => {
+        this.run.seek(at);
+        show();
+      },
+      runTo: (at: number) => this.advance(at),
+      dispatch: async (command: Command) => {
+        const refusal = this.run.command(command);
+        assert(refusal === null, JSON.stringify(refusal));
+        show();
+        return null;
+      },
+      release: async () => false,
+    };
   }
 
   async debug(request: DebugRequest): Promise<void> {
@@ -140,12 +160,15 @@ export const TRANSCRIPTS = readdirSync(FOLDER).map((name) => {
 /** What the whole stack says: its headline, steps, cards, keys, and the end of each log. */
 export function describeStack(view: Mirror, lang: Lang): string[] {
   const language = languageOf(lang);
-  const model = etcdStack(view, language);
+  const system = drawnSystemOf(view);
+  const model = system.stack(view, language);
   const { cards, keys, chain, steps } = model;
   const source = { view, model, language, chain };
-  const list = keyListOf(source);
-  const rows = list.rows.map((row) => `${list.changed.has(row.id) ? "→" : "-"} ${rowContent(row, list, source).label}`);
-  const headline = headlineOf(view, language, { chain });
+  const list = view.lab === null && keyListOf(source);
+  const rows = !list
+    ? []
+    : list.rows.map((row) => `${list.changed.has(row.id) ? "→" : "-"} ${rowContent(row, list, source).label}`);
+  const headline = system.headline(view, language, { chain });
   const { last } = model.lanes;
   const members = model.lanes.members(chain);
   const queue = keys

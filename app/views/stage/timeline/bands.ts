@@ -61,10 +61,11 @@ function labelOf({ kind, process, from, term = 0, other, text = "" }: Span, { ac
   const { subject } = account;
   const name = nameIn(account, process);
   switch (kind) {
-    case "leader":
     case "primary":
+      return messages.primary(name);
+    case "leader":
     case "candidate":
-      return messages[kind](name, term);
+      return account.isEnsemble ? messages.ensemble[kind](name) : messages[kind](name, term);
     case "holder":
       return subject === "store" || subject === "register" ? text : messages.holder[subject](name);
     case "stale-holder":

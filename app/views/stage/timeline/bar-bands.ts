@@ -51,14 +51,22 @@ export function bandsOf({ spans, holds, subject }: Account, end: Micros, lang: L
       wordings: subject === "lock" ? [messages.holds(name), name] : subject === "lead" ? [name] : [],
     };
   });
-  const leads = [...of("leader", "leads"), ...of("primary", "leads")];
+  const primaries = of("primary", "leads");
+  const twice = primaries.flatMap((later, i) =>
+    primaries
+      .slice(0, i)
+      .flatMap(({ to }): Band | [] =>
+        later.from < to ? { from: later.from, to: Math.min(to, later.to), look: "stale", wordings: [] } : [],
+      ),
+  );
+  const leads = [...of("leader", "leads"), ...primaries];
   // A member that is cut off campaigns in vain while another leads.
   const campaigns = of("candidate", "asks").filter(({ from }) =>
     leads.every((one) => from < one.from || from >= one.to),
   );
   return [
     [...withStale(held, of("stale-holder", "stale")), ...leaseBands(holds, end, lang)],
-    [...campaigns, ...withStale(leads, of("stale-leader", "stale"))],
+    [...campaigns, ...withStale(leads, [...of("stale-leader", "stale"), ...twice])],
   ];
 }
 

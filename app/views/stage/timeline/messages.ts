@@ -11,6 +11,7 @@ const EN = {
   leader: (id: string, term: number) => `${id} leads term ${term}`,
   primary: (id: string) => `${id} is primary`,
   candidate: (id: string) => `${id} asks for votes`,
+  ensemble: { leader: (id: string) => `${id} leads`, candidate: (id: string) => `${id} is looking` },
   waitsFor: (who: string) => `waits for ${who}`,
   holder: {
     lock: (who: string) => `${who} has it`,
@@ -76,6 +77,7 @@ const ZH: typeof EN = {
   leader: (id, term) => `领导者 ${id}（任期 ${term}）`,
   primary: (id) => `主节点 ${id}`,
   candidate: (id) => `${id} 在拉票`,
+  ensemble: { leader: (id) => `领导者 ${id}`, candidate: (id) => `${id} 在寻找领导者` },
   waitsFor: (who) => `等待 ${who}`,
   holder: {
     lock: (who) => `${who} 持有锁`,

@@ -1,15 +1,16 @@
-/** Says why a lock client on etcd has given up, has lost the lock, or is no longer queued. */
+/** Says why a lock client has given up, has lost the lock, or is no longer queued. */
 import { clientName, isDown, type LabClientView, type LabView, type Micros, SECOND } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
-const MESSAGES = defineMessages({
+export const SETBACK_MESSAGES = defineMessages({
   en: {
     gaveUp: (who: string, cause: string) => `${who} gave up: ${cause}.`,
     lost: (who: string, cause: string) => `${who} let go of the lock: ${cause}.`,
     causes: {
       late: ["no renewal was answered before its own deadline", "Deadline passed", "Too late"],
+      overdue: ["its own deadline had passed", "Deadline passed", "Too late"],
       expired: ["its lease had expired", "Lease expired", "Expired"],
       taken: ["its key was no longer its own", "Key is gone", "Gone"],
       refused: ["its fencing token was refused", "Token refused", "Refused"],
@@ -26,6 +27,7 @@ const MESSAGES = defineMessages({
     lost: (who, cause) => `${who} 不再使用锁：${cause}。`,
     causes: {
       late: ["在它自己的截止时间之前，没有一次续约得到答复", "已过截止时间", "已超时"],
+      overdue: ["它自己的截止时间已过", "已过截止时间", "已超时"],
       expired: ["它的租约已到期", "租约已到期", "已到期"],
       taken: ["键已不再属于它", "键已丢失", "已丢失"],
       refused: ["它的 fencing token 被拒绝", "token 被拒绝", "被拒绝"],
@@ -48,15 +50,18 @@ export interface Reason {
   readonly short: readonly string[];
 }
 
-type Cause = keyof typeof MESSAGES.en.causes;
+type Cause = keyof typeof SETBACK_MESSAGES.en.causes;
 
-/** Null unless the client has given up a moment ago, or has stayed like that. */
+/** Whether the client has given up a moment ago, or has stayed like that. */
+export function hasFreshSetback({ at }: Mirror, { setback, state, liveness, believes }: LabClientView): boolean {
+  return setback !== undefined && !isDown(liveness) && (state === "gave-up" || (at < setback.at + SHOWN && !believes));
+}
+
 export function setbackOf(view: Mirror, client: LabClientView, lang: Lang): Reason | null {
-  const { id, setback, state, liveness } = client;
-  const { lab, etcd, at } = view;
-  if (lab === null || etcd === null || setback === undefined || isDown(liveness)) return null;
-  if (state !== "gave-up" && (at >= setback.at + SHOWN || client.believes)) return null;
-  const messages = MESSAGES[lang];
+  const { id, setback } = client;
+  const { lab, etcd } = view;
+  if (lab === null || etcd === null || setback === undefined || !hasFreshSetback(view, client)) return null;
+  const messages = SETBACK_MESSAGES[lang];
   const request = [...etcd.requests.values()].findLast((one) => one.client === id && one.sentAt < setback.at);
   const cause = causeOf(view, lab, client, setback.at) ?? "failed";
   const [general = "", ...short] = messages.causes[cause];
@@ -72,7 +77,7 @@ export function setbackOf(view: Mirror, client: LabClientView, lang: Lang): Reas
 }
 
 /** What the client itself has noticed comes first, because that is why it stopped. */
-function causeOf({ etcd }: Mirror, lab: LabView, { id, setback }: LabClientView, at: Micros): Cause | null {
+export function causeOf({ etcd }: Mirror, lab: LabView, { id, setback }: LabClientView, at: Micros): Cause | null {
   if (setback?.wasLate) return "late";
   const believed = lab.believed.findLast(({ client, from }) => client === id && from <= at)?.from ?? 0;
   const write = lab.resource?.writes.findLast((one) => one.client === id && one.at <= at && one.at >= believed);
@@ -95,17 +100,21 @@ export function lapseOf(
   // An ended lease leaves the view after a while, and nothing but its expiry deletes the key of a waiter.
   const lease = etcd?.leases.get(put?.lease ?? "");
   if (gone?.type !== "delete" || lease?.state === "revoked") return null;
-  return { sentence: MESSAGES[lang].lapsed(clientName(id)), short: MESSAGES[lang].notQueued };
+  return { sentence: SETBACK_MESSAGES[lang].lapsed(clientName(id)), short: SETBACK_MESSAGES[lang].notQueued };
 }
 
 /** The latest setback that is still news. */
-export function setbackNews(view: Mirror, lang: Lang): string | null {
+export function setbackNews(
+  view: Mirror,
+  lang: Lang,
+  reasonOf: (...args: Parameters<typeof setbackOf>) => { readonly sentence?: string | undefined } | null = setbackOf,
+): string | null {
   const { lab, at } = view;
   if (lab === null) return null;
   const [latest] = lab.clients
     .filter(({ setback }) => setback !== undefined && at < setback.at + SHOWN)
     .toSorted((a, b) => (b.setback?.at ?? 0) - (a.setback?.at ?? 0));
-  return (latest && setbackOf(view, latest, lang)?.sentence) ?? null;
+  return (latest && reasonOf(view, latest, lang)?.sentence) ?? null;
 }
 
 /** Says where the queue and its waiters disagree. */
@@ -115,5 +124,5 @@ export function queueNews(view: Mirror, lang: Lang): string | null {
   const lapse = lab.clients.map((client) => lapseOf(view, client, lang)).find(Boolean);
   const waiting = lab.goal === "lock" || lab.goal === "lead" ? lab.queue.slice(1) : [];
   const dead = lab.clients.find(({ id, liveness }) => isDown(liveness) && waiting.some(({ client }) => client === id));
-  return lapse?.sentence ?? (dead ? MESSAGES[lang].deadWaiter(clientName(dead.id)) : null);
+  return lapse?.sentence ?? (dead ? SETBACK_MESSAGES[lang].deadWaiter(clientName(dead.id)) : null);
 }

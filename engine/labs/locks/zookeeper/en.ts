@@ -4,6 +4,7 @@ export const EN = {
   "lock.hint.zookeeper": "ephemeral sequential nodes",
   "lab.system.zookeeper.about":
     "The node with the lowest sequence number holds the lock. This simulation replicates with Raft instead of ZAB.",
+  "lock.why.lease-ended.zookeeper": "An earlier holder’s session ended, and it did not notice.",
   "lock.ordered.zookeeper": "ordered by sequence number",
   "lab.take.zookeeper":
     "When you already run ZooKeeper. Like etcd’s lock, it is fair and survives a server failure. Use a library’s recipe, and czxid as the token.",

@@ -5,6 +5,7 @@ export const ZH: typeof EN = {
   "lock.name.zookeeper": "ZooKeeper 锁",
   "lock.hint.zookeeper": "临时顺序节点",
   "lab.system.zookeeper.about": "编号最小的节点持有。这里用 Raft 代替 ZAB 复制。",
+  "lock.why.lease-ended.zookeeper": "先前持有者的会话已结束，而它没有察觉。",
   "lock.ordered.zookeeper": "按顺序号排队",
   "lab.take.zookeeper":
     "已经在用 ZooKeeper。它和 etcd 的锁一样公平，服务器宕机也不丢。用现成的库，并以 czxid 作为 token。",

@@ -1,13 +1,17 @@
 /** Keeps chains in step with their entries in a Raft log. */
 import type { Micros } from "../../../base/units.ts";
-import type { EntryShown } from "../../../replica/events.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { OpenChains } from "./open-chains.ts";
 import { campaignOf } from "./raft-legs.ts";
 import { entryId, type LogEntryView } from "./view.ts";
 
 /** A new leader's no-op ends its campaign. */
-export function addNoOp(chains: OpenChains, at: Micros, member: ProcessId, { term, index }: EntryShown): void {
+export function addNoOp(
+  chains: OpenChains,
+  at: Micros,
+  member: ProcessId,
+  { term, index }: Pick<LogEntryView, "term" | "index">,
+): void {
   const [chain, wanted] = campaignOf(chains, member);
   if (chain === undefined || wanted !== term || chain.entry !== undefined) return;
   chains.beat("propose", at, member, chains.amend(chain, { entry: { term, index }, pendingAt: member }));

@@ -21,10 +21,13 @@ export interface LegsState {
 export const NO_LEGS: LegsState = { legs: [], flying: [], count: 0 };
 
 /** What a leg gets from its chain. */
-export type LegLabel = Pick<Leg, "chain" | "cause" | "entry">;
+export type LegLabel = Pick<Leg, "chain" | "cause" | "entry" | "text">;
 
 /** A chain drops further messages. Only a herd of watchers, or copies that are sent again and again, are so many. */
 const LEGS_PER_CHAIN = 96;
+
+/** A crash that comes later than this after a cut is another event. */
+const STRANDED_WITHIN: Micros = 200_000;
 
 export class LegTracker {
   readonly kept: TrackedMap<number, Leg>;
@@ -76,7 +79,8 @@ export class LegTracker {
     return this.#legsWith(this.#flying.get(message));
   }
 
-  onNetworkEvent({ at, event }: TraceEvent): void {
+  onNetworkEvent({ at, process, event }: TraceEvent): void {
+    if (event.type === "crashed") return this.#onCrash(process, at);
     if (this.#flying.size === 0) return;
     switch (event.type) {
       case "delivered":
@@ -92,6 +96,15 @@ export class LegTracker {
       case "released":
         return this.#onRelease(event.message, at, event.arrivesAt);
       default:
+    }
+  }
+
+  #onCrash(server: ProcessId | null, at: Micros): void {
+    const isStranded = ({ from, start, stop }: Leg): boolean =>
+      from === server && stop !== undefined && start < stop.at && stop.at <= at && at - stop.at <= STRANDED_WITHIN;
+    for (const ids of this.#byChain.values()) {
+      const copies = this.#legsWith(ids).filter(({ kind }) => kind === "copy");
+      if (copies.every(isStranded)) for (const leg of copies) this.kept.put({ ...leg, strandedAt: at });
     }
   }
 

@@ -9,14 +9,10 @@ import { stepsFace, wordedSteps } from "../../../../views/stage/stack/picture/fa
 import { tokenFaces } from "../../../../views/stage/stack/picture/faces/token.ts";
 import type { Room } from "../../../../views/stage/stack/picture/layout.ts";
 import type { Scene } from "../../../../views/stage/stack/picture/scene.ts";
-import {
-  highlightBox,
-  type ReplayedScene,
-  replayedScene,
-  type ReplayMoment,
-} from "../../../../views/stage/stack/replayed-scene.ts";
+import { highlightBox, type ReplayedScene, type ReplayMoment } from "../../../../views/stage/stack/replayed-scene.ts";
 import type { Head } from "../../../../views/stage/stack/shown-head.ts";
 import { stillList, stillScreen } from "../../../../views/stage/stack/terminals/still.ts";
+import { replayedScene } from "../../../../views/stage/systems.ts";
 import { stackHead } from "../../headline.ts";
 import type { ImageFrame } from "../frame.ts";
 import type { DrawStyle } from "../style.ts";

@@ -16,14 +16,14 @@ import { namingOf } from "../../../stage/stack/etcd/naming.ts";
 import type { StackModel } from "../../../stage/stack/stack-model.ts";
 import type { FollowedText } from "../live-system.ts";
 import { stagesOf } from "../log-facts.ts";
-import { LIVE_MESSAGES } from "../picture/messages.ts";
+import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
 
 /** Null if nothing is followed, or if the view no longer has it. */
 export function followedText(view: Mirror, model: StackModel, language: Language): FollowedText | null {
   const etcd = present(view.etcd, "a run on etcd");
   const { kind, id = "" } = model.followed ?? {};
   const { lang } = language;
-  const messages = LIVE_MESSAGES[lang].followed;
+  const messages = DETAIL_MESSAGES[lang].followed;
   const entry = kind === "entry" ? etcd.entries.get(id) : undefined;
   if (entry !== undefined) return aboutEntry(view, entry, language);
   if (kind === "key") return aboutKey(view, etcd, model, id, language);
@@ -43,7 +43,7 @@ function aboutKey(
   id: string,
   { lang, list }: Language,
 ): FollowedText {
-  const messages = LIVE_MESSAGES[lang].followed;
+  const messages = DETAIL_MESSAGES[lang].followed;
   const stack = STACK_MESSAGES[lang];
   const key = keys.find((one) => one.id === id);
   if (key === undefined) {
@@ -71,7 +71,7 @@ function aboutEntry(view: Mirror, entry: EntryView, language: Language): Followe
   const cell = [...view.logs.values()].map((log) => cellAt(log, index)).find((one) => one?.term === term);
   const { verb, name } = ownWords(cell ?? { kind: "no-op", label: "" }, lang);
   const what = entryText(entry, namingOf(view, lang))?.join(" ") ?? `${verb[0]} ${name}`.trim();
-  const title = LIVE_MESSAGES[lang].followed.entry(index, what);
+  const title = DETAIL_MESSAGES[lang].followed.entry(index, what);
   if (stage === "lost") return { title, detail: STACK_MESSAGES[lang].lost, entry };
   const surprise = isApplied(entry) ? surpriseOf(view, entry, cell?.label ?? "", lang) : null;
   if (surprise !== null) return { title, detail: surprise, entry };
@@ -81,12 +81,14 @@ function aboutEntry(view: Mirror, entry: EntryView, language: Language): Followe
 /** Null unless the lease has more than its TTL left. */
 function extensionOf({ etcd, at }: Mirror, id: string | null | undefined, lang: Lang): string | null {
   const { by, expiresAt, ttl = 0 } = etcd?.leases.get(id ?? "") ?? {};
-  return by === "leader-change" && (expiresAt ?? 0) > at + ttl * SECOND ? LIVE_MESSAGES[lang].followed.extended : null;
+  return by === "leader-change" && (expiresAt ?? 0) > at + ttl * SECOND
+    ? DETAIL_MESSAGES[lang].followed.extended
+    : null;
 }
 
 /** An entry that is applied has no stages left, so its line explains it if it looks pointless. */
 function surpriseOf(view: Mirror, entry: EntryView, label: string, lang: Lang): string | null {
-  const messages = LIVE_MESSAGES[lang].followed;
+  const messages = DETAIL_MESSAGES[lang].followed;
   if (entry.action === "other") return label.startsWith("publish") ? messages.publish : null;
   if (entry.counts === undefined || entry.revision !== null) return null;
   const comparison = failedComparisonOf(view, entry);

@@ -7,6 +7,7 @@ import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
 import { protectedResource } from "../../../stage/stack/picture/resource.ts";
 import type { Scene } from "../../../stage/stack/picture/scene.ts";
 import { MemberMenu } from "../../cluster/member-menu.tsx";
+import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
 import type { LegendGroup } from "../picture/legend/legend.tsx";
 import { LEGEND_MESSAGES, type LegendLine } from "../picture/legend/messages.ts";
 import { LIVE_MESSAGES } from "../picture/messages.ts";
@@ -68,7 +69,7 @@ function MemberPanel({ scene, id, ...place }: ServerMenuProps) {
 
 function MemberFacts({ scene, id }: Pick<ServerMenuProps, "scene" | "id">) {
   const { view, language } = scene;
-  const { panel } = LIVE_MESSAGES[language.lang];
+  const { panel } = DETAIL_MESSAGES[language.lang];
   const member = view.members.get(id);
   if (member === undefined) return id;
   const { leader, term, votedFor, lastIndex, commit, liveness, role, panic } = member;

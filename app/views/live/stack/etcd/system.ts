@@ -10,8 +10,6 @@ import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { describeEntry } from "../../raft/log-entries.ts";
 import type { LiveSystem } from "../live-system.ts";
 import type { LayerProps } from "../use-layers.ts";
-import { followedText } from "./followed-text.ts";
-import { stepEffect, stepRemark } from "./step-effect.ts";
 
 export interface EtcdLayers extends LayerProps {
   readonly etcd: EtcdView;
@@ -21,9 +19,7 @@ export const LIVE_ETCD: LiveSystem = {
   stack: etcdStack,
   headline: lockHeadline,
   programs: ETCD_PROGRAMS,
-  followedText,
-  stepEffect,
-  stepRemark,
+  loadDetails: () => import("./details.ts"),
   storeMenu: (view, { store }, lang) => ({
     options: memberOptions(view, lang),
     warning: storeOf(view, store.member).isIncomplete ? STACK_MESSAGES[lang].incomplete : undefined,

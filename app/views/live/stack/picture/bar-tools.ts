@@ -41,17 +41,19 @@ export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
   return { row, menu: [...all].filter((tool) => !row.includes(tool)) };
 }
 
-/** The next step towards a lost update, or a repair by its place among the repairs. */
-export type MomentOffer = "guide" | number;
+/** The next step towards a lost update, the crash before the copy, or a repair by its place among the repairs. */
+export type MomentOffer = "guide" | "beforeCopy" | number;
 
 /** An invitation to lose an update gives way to a repair, but the later steps of that path come first. */
 export function placeOffers(
   { width, isStepping, hasOwnRow }: ToolNeeds,
   repairs: number,
   guide: GuideStage | null,
+  wasLucky = false,
 ): Record<"row" | "menu", MomentOffer[]> {
   const all: MomentOffer[] = Array.from({ length: repairs }, (_, place) => place);
   if (guide !== null) all.splice(guide === "invites" ? 1 : 0, 0, "guide");
+  if (wasLucky) all.unshift("beforeCopy");
   const places = hasOwnRow === true || (width >= TWO_OFFERS_FROM && !isStepping) ? 2 : 1;
   return { row: all.slice(0, places), menu: all.slice(places) };
 }

@@ -1,19 +1,15 @@
 /** Chooses what the live picture's headline says. The rules know only the run, and not what the user steps or follows. */
-import { clientName } from "../../../../../engine/index.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Headline } from "../../../stage/headline/rule.ts";
 import { stated, statedSteps } from "../../../stage/headline/stated.ts";
 import { type Chain, currentStep } from "../../../stage/stack/chain.ts";
-import { doingText } from "../../../stage/stack/next-request.ts";
 import type { Incident } from "../../../stage/stack/picture/incident.ts";
 import type { StepNote } from "../../debugger/step-note.ts";
-import type { FollowedText } from "../live-system.ts";
+import type { FollowedText, StepNews } from "../live-system.ts";
 import type { LayerProps } from "../use-layers.ts";
-import { LIVE_MESSAGES } from "./messages.ts";
-import { type StepNews, stepNews } from "./step-news.ts";
 
 export interface HeadFacts {
-  readonly layers: Pick<LayerProps, "system" | "view" | "model">;
+  readonly layers: Pick<LayerProps, "details" | "view" | "model">;
   readonly chain: Chain | null;
   /** Its rows take the place of a chain's steps. */
   readonly incident: Incident | null;
@@ -42,7 +38,9 @@ const RULES: readonly ((known: Known) => HeadText | null)[] = [alarm, followed, 
 
 export function headText(facts: HeadFacts, note: StepNote | null, language: Language): HeadText {
   const news =
-    note?.kind === "done" ? stepNews(facts.layers.system, { ...note, after: facts.layers.view }, language.lang) : null;
+    note?.kind === "done"
+      ? (facts.layers.details?.step({ ...note, after: facts.layers.view }, language.lang) ?? null)
+      : null;
   const known = { ...facts, language, news, usual: usualText(facts, language) };
   return RULES.reduce<HeadText | null>((found, rule) => found ?? rule(known), null) ?? known.usual;
 }
@@ -69,17 +67,13 @@ function alarm({ headline: { topic }, incident, news, usual }: Known): HeadText 
     : { title: usual.title, detail: news.did, isAlarm: topic === "alarm" };
 }
 
-function followed({ layers: { system, view, model }, language }: Known): HeadText | null {
-  const client = model.cards.find(({ id }) => model.followed?.kind === "client" && id === model.followed.id);
-  if (client === undefined) return system.followedText(view, model, language);
-  const [belief, truth] = client.card.text;
-  const detail = [doingText(client.doing, language.lang), client.where, truth].filter(Boolean).join(" · ");
-  return { title: LIVE_MESSAGES[language.lang].followed.client(clientName(client.id), belief), detail };
+function followed({ layers: { details, view, model }, language }: Known): HeadText | null {
+  return details?.followed(view, model, language) ?? null;
 }
 
-function lastStep({ chain, headline, language, news, usual }: Known): HeadText | null {
+function lastStep({ chain, headline, news, usual }: Known): HeadText | null {
   if (news === null) return null;
-  const title = news.did + LIVE_MESSAGES[language.lang].step.next;
+  const { title } = news;
   if (news.remark !== null) return { title, detail: news.remark };
   const hasStopped = usual.isReason === true || (chain !== null && currentStep(chain)?.state === "failed");
   return { ...usual, title, detail: hasStopped ? headline.detail : usual.title, isAlarm: false };

@@ -9,7 +9,7 @@ import { isMoving, isStepping, politenessOf } from "../../../../playback/store/s
 import { cellAt } from "../../../../shared/view/entries.ts";
 import { useStepNote } from "../../debugger/step-note.ts";
 import { useStopWhenOver } from "../../lock/headline.tsx";
-import type { Chain } from "../../../stage/stack/chain.ts";
+import { type Chain, isAtLastStage } from "../../../stage/stack/chain.ts";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { flag, rem } from "../../../stage/stack/picture/style.ts";
 import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
@@ -17,7 +17,6 @@ import { shownHeads } from "../../../stage/stack/shown-head.ts";
 import { Steps } from "../../../stage/stack/steps.tsx";
 import { useSuggestion } from "../../../why-button/suggestion.tsx";
 import { WhyButton } from "../../../why-button/why-button.tsx";
-import { isAtLastStage } from "../log-facts.ts";
 import { useStepText } from "../stepping.tsx";
 import type { LayerProps } from "../use-layers.ts";
 import { type HeadFacts, type HeadText, headText } from "./head-text.ts";
@@ -75,7 +74,10 @@ export function PictureHeadline(props: HeadlineProps) {
   const remark = useStepText();
   const politeness = useRunState(politenessOf);
   const isPaused = useRunState((state) => !isMoving(state));
-  const suggestion = useSuggestion();
+  const { hidesRaft } = layers.system;
+  const suggested = useSuggestion();
+  const suggestion =
+    hidesRaft && ["leader", "refused-vote"].includes(suggested?.question.about ?? "") ? undefined : suggested;
   useStopWhenOver();
   const { view, model } = layers;
   const said = headText(props, note, language);
@@ -97,7 +99,7 @@ export function PictureHeadline(props: HeadlineProps) {
     asideWidth: offered?.width ?? null,
   });
   const holder = entry && view.memberIds.find((id) => cellAt(view.logs.get(id), entry.index)?.term === entry.term);
-  const question = questionOf(entry, holder, isReason ? chain : undefined) ?? suggestion?.question;
+  const question = (hidesRaft ? null : questionOf(entry, holder, isReason ? chain : undefined)) ?? suggestion?.question;
   const step = (one: LogEntryView): void => {
     // A newer entry may be proposed on the way, and must not take this one's place.
     focusOn(player, { followed: { kind: "entry", id: one.id } });

@@ -16,6 +16,7 @@ import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
 import type { Scene } from "../../../stage/stack/picture/scene.ts";
 import { pauseBeforeWrite } from "../../lock/guided-offer.ts";
 import { LOCK_MESSAGES } from "../../../stage/lock/messages.ts";
+import { DETAIL_MESSAGES } from "./detail-messages.ts";
 import { guideStepIn } from "./guide.ts";
 import { showCode } from "./code-choice.tsx";
 import { Legend, type LegendGroup } from "./legend/legend.tsx";
@@ -76,7 +77,7 @@ export function Popups({ opened: { what, opener, ...at }, scene, range, onClose,
   if (client === undefined) return <ServerMenu id={what} scene={scene} {...place} />;
   const about = (
     <div className={css["about"]}>
-      <b>{messages.followed.client(client.name, client.card.text[0])}</b> <div>{client.description}</div>
+      <b>{DETAIL_MESSAGES[lang].followed.client(client.name, client.card.text[0])}</b> <div>{client.description}</div>
     </div>
   );
   const step = guideStepIn(readRunState(player.runId));
@@ -106,7 +107,7 @@ export function ServerFacts({
   facts,
   remark,
 }: FactsProps) {
-  const { serves, servesNobody } = LIVE_MESSAGES[language.lang].panel;
+  const { serves, servesNobody } = DETAIL_MESSAGES[language.lang].panel;
   const served = [...places.keys()]
     .flatMap((client) => (connectedMembers(view, client).includes(id) ? model.nameOf(client) : []))
     .sort();

@@ -48,7 +48,10 @@ export function useControls(layers: LayerProps, columns: number): Controls {
   useRunState(({ waiting }) => waiting);
   const [opened, setOpened] = useState<Opened | null>(null);
   const [pointed, setPointed] = useState<ProcessId | null>(null);
-  const marked = [...model.marks.entry].map(indexOfEntry).at(-1);
+  const marked = [...model.marks.entry]
+    .map(indexOfEntry)
+    .sort((a, b) => a - b)
+    .at(-1);
   const cellUnder = ({ id, index }: LogCursor): CellContent | undefined =>
     model.lanes.logs(index, 1).find((log) => log.id === id)?.cells[0];
   const follow = (cursor: LogCursor): void => {
@@ -89,7 +92,11 @@ export function useControls(layers: LayerProps, columns: number): Controls {
     menuLabel: ACTION_MESSAGES[lang].menuLabel,
     open,
     onPoint: setPointed,
-    flights: isPaused ? [...view.flights.values()].filter((flight) => isOnItsWay(flight, view)) : [],
+    flights: isPaused
+      ? [...view.flights.values()].filter(
+          (flight) => isOnItsWay(flight, view) && !(system.hidesRaft && flight.kind.includes("vote")),
+        )
+      : [],
     flightLabel: (flight) => flightTitle(language, flight),
     openFlight: ({ id }, at) => open(id, at),
     linksLabel: messages.links,

@@ -7,10 +7,9 @@ import { etcdStack } from "../../../stage/stack/etcd/stack.ts";
 import { ScriptedRun } from "../../../stage/stack/testing.ts";
 import { bandsOf } from "../../../stage/timeline/bar-bands.ts";
 import { localStepsIn } from "../../debugger/local-steps.ts";
-import { LIVE_ETCD } from "../etcd/system.ts";
 import { placeOffers, placeTools } from "./bar-tools.ts";
 import { headText } from "./head-text.ts";
-import { stepNews } from "./step-news.ts";
+import details from "../etcd/details.ts";
 
 await loadLang("en");
 
@@ -18,7 +17,7 @@ describe("the headline of what is followed", () => {
   const textOf = async (script: string, followed: Followed) => {
     const { view } = await ScriptedRun.of(script);
     const language = languageOf("en");
-    const layers = { system: LIVE_ETCD, view, model: etcdStack(view, language, { followed }) };
+    const layers = { details, view, model: etcdStack(view, language, { followed }) };
     const text = headText(
       { layers, chain: null, incident: null, headline: { title: "Usual.", detail: "" } },
       null,
@@ -60,7 +59,7 @@ describe("what a step did", () => {
       const before = scripted.view;
       const client = `c${move.charCodeAt(0) - 64}` as ProcessId;
       await scripted.debug({ do: "step-request", client, local: localStepsIn(before), rewinds: false });
-      const { did, remark } = stepNews(LIVE_ETCD, { before, after: scripted.view, client }, "en")!;
+      const { did, remark } = details.step({ before, after: scripted.view, client }, "en")!;
       news.push([did, remark].filter(Boolean).join(" "));
     }
     return news;

@@ -49,7 +49,7 @@ function isRoutine(chain: Chain, view: Mirror): boolean {
   const entry = entryOf(view, chain);
   const cause = legs[0]?.cause;
   if (cause?.is !== "write" || entry?.stage === "lost") return false;
-  if (cause.isRejoin || cause.action === "grant") return true;
+  if (cause.isRejoin || cause.isRenewal || cause.action === "grant") return true;
   if (entry !== undefined && isApplied(entry)) return entry.revision === null && !changedNothing(entry);
   return cause.action === "revoke" && keysOf(view, legs, entry).length === 0;
 }

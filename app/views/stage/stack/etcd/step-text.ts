@@ -91,14 +91,12 @@ const MESSAGES = defineMessages({
 const NAMED_MAX = 2;
 
 export function stepModels(chain: Chain, view: Mirror, language: Language): StepModel[] {
-  const texts = {
-    write: writeText,
-    expiry: writeText,
+  const texts: Partial<Record<Chain["kind"], typeof writeText>> = {
     read: readText,
     election: electionText,
     "catch-up": catchUpText,
   };
-  const textOf = texts[chain.kind];
+  const textOf = texts[chain.kind] ?? writeText;
   return chain.steps.map((step) => ({ ...step, text: textOf(step, chain, view, language) }));
 }
 

@@ -15,7 +15,7 @@ import { hasLock, NAMED_MAX } from "../../lock/card-model.ts";
 import { type Chain, isApplied } from "../chain.ts";
 import { type KeyModel, leaseText } from "../key-model.ts";
 import type { ComparisonContent, KeyContent, StoreContent } from "../picture/content.ts";
-import { leaseContent } from "../picture/lease-content.ts";
+import { asDeleted, leaseContent } from "../picture/key-content.ts";
 import { failedComparisonOf } from "./comparison.ts";
 import { keyCardsOn, leaseModel } from "./keys.ts";
 import { latestLeader, type MemberStore } from "./member-store.ts";
@@ -60,12 +60,9 @@ function deletedKeys(view: Mirror, store: EtcdView, chain: Chain | null, lang: L
     return isDeleted ? [[id, { ...key, changes: key.changes.slice(0, -1) }] as const] : [];
   });
   if (before.length === 0) return [];
-  return keyCardsOn(view, { ...store, keys: new Map(before) }, lang).map((key) => ({
-    ...keyContent(key, view.at, lang),
-    is: "deleted",
-    holds: false,
-    label: `${key.name}: ${PICTURE_MESSAGES[lang].deleted[0]}`,
-  }));
+  return keyCardsOn(view, { ...store, keys: new Map(before) }, lang).map((key) =>
+    asDeleted(keyContent(key, view.at, lang), lang),
+  );
 }
 
 const NO_KEY = {

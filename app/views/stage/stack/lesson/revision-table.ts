@@ -4,7 +4,7 @@ import { leaseModel } from "../etcd/keys.ts";
 import { latestLeader, storeOf } from "../etcd/member-store.ts";
 import { leaseBar } from "../picture/faces/lease.ts";
 import type { Box } from "../picture/geometry.ts";
-import { leaseContent } from "../picture/lease-content.ts";
+import { leaseContent } from "../picture/key-content.ts";
 import { blend, type Face, type Mark, type Paint, plate, VACANT_EDGE } from "../picture/marks.ts";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
 import { badge, type Piece, placeIn, row, sign, words } from "../picture/pieces.ts";

@@ -53,6 +53,8 @@ export interface CellContent extends EntryWords {
   readonly namesTerm: boolean;
   /** A write that may yet be lost is dashed. */
   readonly isSolid: boolean;
+  /** The real system has no such entry. */
+  readonly isDimmed?: boolean;
   /** A tick for a transaction that changed a key, and a cross for any entry that changed nothing. */
   readonly outcome: "tick" | "cross" | null;
   /** The accessible name. */

@@ -44,7 +44,7 @@ function Parts({ clients, store, children, ...props }: PictureProps & PicturePar
       {clients ?? (faces.clients && <Cards {...props} face={faces.clients} />)}
       <section
         className={css["raft"]}
-        aria-label={scene.model.lanes.title}
+        aria-label={scene.model.lanes.title[0]}
         data-panel="log"
         inert={scene.isRaftCovered}
       >

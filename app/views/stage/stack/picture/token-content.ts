@@ -50,6 +50,7 @@ const ALWAYS_WORDED: ReadonlySet<Hop["kind"]> = new Set([
   "apply",
   "discard",
   "answer",
+  "reply",
 ]);
 
 function wordsOf({ view, language, hops, model }: SceneContent, hop: Hop): TokenWords {

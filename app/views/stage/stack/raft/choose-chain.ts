@@ -1,14 +1,11 @@
 /** Chooses the one cause that the picture explains at a moment, where the servers keep a Raft log. */
-import { byChain, CANDIDACIES_KEPT, isDown, type Leg, type Micros, SECOND } from "../../../../../engine/index.ts";
+import { byChain, CANDIDACIES_KEPT, isDown, type Leg } from "../../../../../engine/index.ts";
 import { cellAt } from "../../../../shared/view/entries.ts";
 import { lastActionAt } from "../../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { type Chain, currentStep, isPending, lastMove, ofKind } from "../chain.ts";
+import { type Chain, currentStep, isPending, lastMove, LINGERS, ofKind } from "../chain.ts";
 import { legsOf } from "../hops.ts";
 import { catchUpChain, electionChain } from "./chains.ts";
-
-/** A chain that is over stays this long. */
-const LINGERS: Micros = SECOND / 5;
 
 interface Causes {
   readonly view: Mirror;
@@ -23,6 +20,7 @@ interface Causes {
 
 /** The first rule that finds a chain decides. */
 const RULES: readonly ((causes: Causes) => Chain | null | undefined)[] = [
+  justCutOff,
   // Nothing commits until an election is over.
   openElection,
   endingElection,
@@ -60,6 +58,19 @@ function causesOf(view: Mirror, { writeOf, isNotable, typed }: StoreCauses): Cau
     ...causedBy("catch-up").map((legs) => catchUpChain(view, legs)),
   ];
   return { view, campaigns, typed, writes, notable };
+}
+
+/** A write whose copies were all on their way when a cut cost its leader the quorum. */
+export function isCutOff({ legs, entry }: Chain, { status }: Mirror): boolean {
+  const copies = ofKind(legs, "copy");
+  const wasUnderWay = ({ start, stop }: Leg): boolean => start < status.since && stop?.at === status.since;
+  return status.leader === null && isPending(entry) && copies.length > 0 && copies.every(wasUnderWay);
+}
+
+/** No timer runs out this soon, so until then the write says more than the election. */
+function justCutOff({ view, notable }: Causes): Chain | undefined {
+  if (view.at >= view.status.since + view.timing.tick * (view.timing.electionTicks - 2)) return undefined;
+  return notable.find((chain) => (chain.kind === "write" || chain.kind === "expiry") && isCutOff(chain, view));
 }
 
 function openElection({ view, campaigns }: Causes): Chain | null {

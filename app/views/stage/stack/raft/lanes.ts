@@ -12,7 +12,7 @@ import { memberContents } from "./member-content.ts";
 export function raftLanes(view: Mirror, language: Language, wordsOf: (cell: LoggedCell) => CellWords): Lanes {
   const messages = PICTURE_MESSAGES[language.lang];
   return {
-    title: messages.raft,
+    title: [messages.raft],
     about: messages.raftAbout,
     legend: { of: "bar", text: messages.committed },
     last: Math.max(0, ...Array.from(view.members.values(), ({ lastIndex }) => lastIndex)),

@@ -6,7 +6,7 @@ import { latestLeader, storeOf } from "../etcd/member-store.ts";
 import { leaseText } from "../key-model.ts";
 import { STACK_MESSAGES } from "../messages.ts";
 import type { LeaseContent } from "../picture/content.ts";
-import { leaseContent } from "../picture/lease-content.ts";
+import { leaseContent } from "../picture/key-content.ts";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
 import { queueCards, queueName, queuesOf } from "../etcd/queues.ts";

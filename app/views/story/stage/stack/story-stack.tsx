@@ -7,10 +7,12 @@ import { languageOf } from "../../../../i18n/language.ts";
 import { captionTime, type ReplayState } from "../../../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../../../playback/replay/use.ts";
 import { useMedia } from "../../../../shared/ui/use-media.ts";
-import { deltasUpTo } from "../../../../shared/view/replayed.ts";
+import { laneIds } from "../../../../shared/view/facts.ts";
+import { deltasUpTo, viewAt } from "../../../../shared/view/replayed.ts";
 import { clickLabel, clickOn, targetIn } from "../../../stage/faults.ts";
-import { lessonFooters } from "../../../stage/stack/lesson/additions.ts";
+import type { Lesson } from "../../../stage/stack/lesson/lesson.ts";
 import type { PictureControls } from "../../../stage/stack/picture/controls.ts";
+import type { Rows } from "../../../stage/stack/picture/heights.ts";
 import { IncidentCard } from "../../../stage/stack/picture/incident-card.tsx";
 import { type Room, snugHeight } from "../../../stage/stack/picture/layout.ts";
 import { type Motion, MotionContext } from "../../../stage/stack/picture/motion.ts";
@@ -18,8 +20,8 @@ import { Picture } from "../../../stage/stack/picture/picture.tsx";
 import { boxStyle, rem } from "../../../stage/stack/picture/style.ts";
 import { Tokens } from "../../../stage/stack/picture/tokens.tsx";
 import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
-import { highlightBox, isInBeat, replayedScene } from "../../../stage/stack/replayed-scene.ts";
-import { terminalCounts, type TerminalScene } from "../../../stage/stack/terminals/scene.ts";
+import { highlightBox, isInBeat, type SceneMaker } from "../../../stage/stack/replayed-scene.ts";
+import type { TerminalScene } from "../../../stage/stack/terminals/scene.ts";
 import { useRoom } from "../../../stage/stack/use-room.ts";
 import { useStoryStrings } from "../../../stage/words/messages.ts";
 import { highlightAt } from "../highlight.ts";
@@ -48,6 +50,9 @@ export interface Layers {
 }
 
 interface Props {
+  readonly sceneAt: SceneMaker;
+  /** The rows that differ from those of a plain lock. */
+  readonly rowsOf?: (lesson: Pick<Lesson, "replay" | "staging">, width: number) => Partial<Rows>;
   readonly terminalLayers?: (scene: TerminalScene, lang: Lang) => Layers;
 }
 
@@ -55,9 +60,8 @@ export function StoryStack(props: Props) {
   const [measure, { width, height }] = useRoom();
   const replay = useReplayState((state) => state.replay);
   const { staging = {} } = useReplayPlayback().story.script;
-  const members = replay.servers.length;
-  const counts = replay.lab ? { members } : terminalCounts(members);
-  const least = snugHeight(width * 16, { ...counts, ...lessonFooters({ replay, staging }, width * 16) });
+  const members = useMemo(() => Math.max(replay.servers.length, laneIds(viewAt(replay, 1)).length), [replay]);
+  const least = snugHeight(width * 16, { members, ...props.rowsOf?.({ replay, staging }, width * 16) });
   return (
     <div className={css["stack"]} style={{ "--least": rem(least) }} data-story-stack="">
       <div ref={measure} className={css["extent"]} />
@@ -79,7 +83,7 @@ function useReplayMotion(): Motion {
   }, [player]);
 }
 
-function StoryPicture({ room, terminalLayers }: Props & { readonly room: Room }) {
+function StoryPicture({ room, sceneAt, terminalLayers }: Props & { readonly room: Room }) {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const ruler = useRuler();
@@ -92,7 +96,7 @@ function StoryPicture({ room, terminalLayers }: Props & { readonly room: Room })
   const { state } = player;
   const shown = state.chapter.scenes[state.scene];
   const moment = { ...state, scene: shown, staging: player.story.script.staging, playing: isMoving(state) };
-  const { scene, incident } = replayedScene(moment, room, languageOf(strings.lang), ruler);
+  const { scene, incident } = sceneAt(moment, room, languageOf(strings.lang), ruler);
   const { layout, view } = scene;
   const pointed = highlightBox(scene, highlightAt(shown, captionTime(state)));
   const memberAction: PictureControls["memberAction"] = (id) => {

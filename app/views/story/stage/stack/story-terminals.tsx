@@ -1,13 +1,15 @@
 /** The whole stack of a run without a lock. A story with a lock does not load these parts. */
 import type { Lang } from "../../../../i18n/lang.ts";
 import { wordedLine } from "../../../live/panels/etcd/shell-messages.ts";
+import { lessonFooters } from "../../../stage/stack/lesson/additions.ts";
+import { terminalScenes } from "../../../stage/stack/lesson/terminal-scenes.ts";
 import { Marks } from "../../../stage/stack/picture/paint.tsx";
 import { boxAt } from "../../../stage/stack/picture/routes.ts";
 import { StoreList } from "../../../stage/stack/terminals/key-list.tsx";
 import { keyListOf } from "../../../stage/stack/terminals/rows.ts";
 import type { TerminalScene } from "../../../stage/stack/terminals/scene.ts";
 import { Terminals } from "../../../stage/stack/terminals/terminals.tsx";
-import { type Layers, StoryStack as Stack } from "./story-stack.tsx";
+import { type Layers, StoryStack } from "./story-stack.tsx";
 
 const terminalLayers = (scene: TerminalScene, lang: Lang): Layers => ({
   clients: <Terminals scene={scene} worded={(line) => wordedLine(line, lang)} />,
@@ -20,6 +22,12 @@ const terminalLayers = (scene: TerminalScene, lang: Lang): Layers => ({
   ),
 });
 
-export function StoryStack() {
-  return <Stack terminalLayers={terminalLayers} />;
+export function StoryTerminals() {
+  return (
+    <StoryStack
+      sceneAt={terminalScenes}
+      rowsOf={(...given) => ({ terminals: "usual", ...lessonFooters(...given) })}
+      terminalLayers={terminalLayers}
+    />
+  );
 }

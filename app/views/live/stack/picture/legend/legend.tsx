@@ -6,13 +6,12 @@ import type { Scene } from "../../../../stage/stack/picture/scene.ts";
 import { sizeStyle, termStyle } from "../../../../stage/stack/picture/style.ts";
 import { CLUSTER_MESSAGES } from "../../../cluster/messages.ts";
 import css from "./legend.module.css";
-import type { LegendLine } from "./messages.ts";
-import { SAMPLE, samplesOf } from "./samples.ts";
+import { SAMPLE, type SampleName, samplesOf } from "./samples.ts";
 
 export interface LegendGroup {
   readonly title: string;
   /** Each with the name of its sample. */
-  readonly lines: readonly (readonly [LegendLine, text: string])[];
+  readonly lines: readonly (readonly [SampleName, text: string])[];
 }
 
 interface Props {

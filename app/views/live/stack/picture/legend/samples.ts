@@ -30,7 +30,9 @@ const dot = (fill: Paint): Mark[] => [line("line"), plate(squareAt(MIDDLE, 9), {
 const band = (fill: Paint, part?: Partial<Box>): Mark =>
   plate({ ...SAMPLE, y: 5, height: 18, ...part }, { radius: 4, fill });
 
-export function samplesOf(ruler: Ruler): Partial<Record<LegendLine, readonly Mark[]>> {
+export type SampleName = LegendLine | "colour";
+
+export function samplesOf(ruler: Ruler): Partial<Record<SampleName, readonly Mark[]>> {
   const holding = band(blend("keeping", "18%", "keeping-wash"));
   return {
     counter: [
@@ -52,6 +54,7 @@ export function samplesOf(ruler: Ruler): Partial<Record<LegendLine, readonly Mar
       plate(CELL, { radius: 8, fill: "term-wash" }),
       ...placeIn(badge(words(ruler, "1", { size: 13 }, "raised"), { padding: 3, radius: 4, fill: "term-ink" }), CELL),
     ],
+    colour: [plate(CELL, { radius: 8, fill: "term-wash" })],
     outcome: placeIn(coin(sign("cross", 13, "raised"), 16, { fill: "danger" }), SAMPLE),
     dashed: [plate(CELL, { radius: 8, edge: { paint: "term-ink", width: 2, style: "dashed" } })],
     commit: [plate(CELL, { radius: 8, fill: "term-wash" }), plate({ ...SAMPLE, x: 39, width: 3 }, { fill: "ink" })],

@@ -2,7 +2,7 @@
 import { currentStep } from "../../chain.ts";
 import type { CellContent } from "../content.ts";
 import type { Box } from "../geometry.ts";
-import { type Edge, type Figure, type Mark, type Paint, plate } from "../marks.ts";
+import { CARD_EDGE, type Edge, type Figure, type Mark, type Paint, plate } from "../marks.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
 import { badge, coin, column, type Piece, place, placeIn, row, sign, words } from "../pieces.ts";
 import { boxAt, laneAt } from "../routes.ts";
@@ -40,15 +40,15 @@ export function cellFace(scene: SceneContent, lane: number, cell: CellContent, t
   const { layout, language, first, ruler } = scene;
   const { id, index, term, namesTerm, isSolid, outcome, label } = cell;
   const box = boxAt(laneAt(layout, lane).cells, index - first);
-  const ink = tones.ink("term-ink");
+  const ink = cell.isDimmed ? "ink-3" : tones.ink("term-ink");
   const ring = ringOf(scene, lane, cell);
   const hasTag = namesTerm && layout.laneHeight >= TERM_TAG_FROM;
   const tag = words(ruler, hasTag ? PICTURE_MESSAGES[language.lang].term(term) : "", SMALL, ink);
   const marks = [
     plate(box, {
       radius: layout.log.hasTwoLines ? RADIUS.twoLines : RADIUS.oneLine,
-      fill: isSolid ? tones.fill("term-wash") : "raised",
-      edge: edgeOf(isSolid, ring),
+      fill: cell.isDimmed ? "paper" : isSolid ? tones.fill("term-wash") : "raised",
+      edge: edgeOf(isSolid, ring) ?? (cell.isDimmed ? CARD_EDGE : undefined),
     }),
     ...place(hasTag && badge(tag, { padding: TAG.padding, fill: "raised" }), { x: box.x + TAG.x, y: box.y + TAG.y }),
     ...textsOf(scene, cell, box, ink, namesTerm && !hasTag),

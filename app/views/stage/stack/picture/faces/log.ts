@@ -122,7 +122,8 @@ export function footFace(scene: SceneContent): FootFace {
 
   // Where the store stands below, a trail crosses this row on its way to the bay.
   const headWidth = Math.min(log.x - OLDER.side, isSide ? Infinity : boxAt(layout.keys, 0).width - 6);
-  const { marks, rest } = headingOf(scene, lanes.title, { ...heads.raft, width: headWidth }, ink);
+  const title = ruler.fit(lanes.title, { size: 15, weight: 700 }, headWidth - OLDER.side - HEADING_GAP);
+  const { marks, rest } = headingOf(scene, title, { ...heads.raft, width: headWidth }, ink);
   const help = hasControls && !scene.isRaftCovered ? helpPiece(scene, rest.width) : null;
   const aboutRoom = rest.width - 8 - (help ? help.width + HEADING_GAP : 0);
   const about = words(ruler, ruler.fit(lanes.about, REMARK, aboutRoom), REMARK, "ink-3");

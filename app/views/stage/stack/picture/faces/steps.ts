@@ -1,5 +1,5 @@
 /** A chain's numbered steps on one or two rows. Where their words do not all fit, only the current step has them. */
-import type { Chain, StepModel } from "../../chain.ts";
+import { type Chain, changesLeader, type StepModel } from "../../chain.ts";
 import type { Figure, Paint } from "../marks.ts";
 import { coin, figure, type Piece, row, words } from "../pieces.ts";
 import { type Ruler, SIZE_MIN, type Type } from "../text-fit.ts";
@@ -91,7 +91,7 @@ export function stepsFace(ruler: Ruler, steps: readonly Step[], look: StepsLook)
   const parts = steps.flatMap((step, i) => {
     if (isAlone && step !== current) return [];
     const { state, text } = step;
-    const hue = state === "stuck" || state === "failed" ? "danger-ink" : kind === "election" ? "asking" : "cause";
+    const hue = state === "stuck" || state === "failed" ? "danger-ink" : changesLeader(kind) ? "asking" : "cause";
     const ink = step === current ? hue : state === "to-come" ? "ink-2" : "ink";
     const hasWords = look.words === "all" || (look.words === "current" && step === current);
     const type: Type = { size, weight: step === current ? 700 : 400 };

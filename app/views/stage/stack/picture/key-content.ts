@@ -1,7 +1,7 @@
 import { type Micros, SECOND } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { LeaseModel } from "../key-model.ts";
-import type { LeaseContent } from "./content.ts";
+import type { KeyContent, LeaseContent } from "./content.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
 
@@ -17,4 +17,9 @@ function leftOf(lease: LeaseModel | null, at: Micros, lang: Lang): Wordings {
   const expiresAt = lease.countdown?.expiresAt ?? null;
   if (expiresAt === null) return messages.leases[lease.status];
   return [messages.seconds((Math.max(0, expiresAt - at) / SECOND).toFixed(1))];
+}
+
+/** A key as it was just before the shown cause deleted it. */
+export function asDeleted(key: KeyContent, lang: Lang): KeyContent {
+  return { ...key, is: "deleted", holds: false, label: `${key.name}: ${PICTURE_MESSAGES[lang].deleted[0]}` };
 }

@@ -2,12 +2,14 @@
 import { clientName } from "../../../../../engine/index.ts";
 import { hasLock } from "../../../stage/lock/card-model.ts";
 import { isApplied } from "../../../stage/stack/chain.ts";
+import { ETCD_PROGRAMS } from "../../../stage/stack/etcd/programs.ts";
 import { setbackOf } from "../../../stage/waits/setbacks.ts";
-import type { LiveSystem } from "../live-system.ts";
-import { LIVE_MESSAGES } from "../picture/messages.ts";
+import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
+import { detailsOf, type OwnDetails } from "../picture/details.ts";
+import { followedText } from "./followed-text.ts";
 
-export const stepEffect: LiveSystem["stepEffect"] = ({ before, after, client: id }, lang) => {
-  const messages = LIVE_MESSAGES[lang].step;
+const stepEffect: OwnDetails["stepEffect"] = ({ before, after, client: id }, lang) => {
+  const messages = DETAIL_MESSAGES[lang].step;
   const who = clientName(id);
   const isLock = after.lab !== null && hasLock(after.lab);
   const hasFailed = [...(after.etcd?.requests.values() ?? [])].some(
@@ -29,10 +31,12 @@ export const stepEffect: LiveSystem["stepEffect"] = ({ before, after, client: id
     : null;
 };
 
-export const stepRemark: LiveSystem["stepRemark"] = ({ before, after, client: id }, lang) => {
+const stepRemark: OwnDetails["stepRemark"] = ({ before, after, client: id }, lang) => {
   const won = after.candidacies.findLast(({ outcome, pre, to }) => outcome === "won" && !pre && (to ?? 0) > before.at);
-  const election = won === undefined ? null : LIVE_MESSAGES[lang].step.elected(won.candidate, won.term);
+  const election = won === undefined ? null : DETAIL_MESSAGES[lang].step.elected(won.candidate, won.term);
   const client = after.lab?.clients.find((one) => one.id === id);
   const reason = client?.setback && client.setback.at >= before.at ? setbackOf(after, client, lang)?.sentence : null;
   return [reason, election].filter(Boolean).join(" ") || null;
 };
+
+export default detailsOf({ programs: ETCD_PROGRAMS, followedText, stepEffect, stepRemark });

@@ -1,0 +1,20 @@
+import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
+import { zooKeeperHeadline } from "../../../stage/headline/zookeeper-headline.ts";
+import { ZOOKEEPER_PROGRAMS } from "../../../stage/stack/zookeeper/programs.ts";
+import { zooKeeperStack } from "../../../stage/stack/zookeeper/stack.ts";
+import type { LiveSystem } from "../live-system.ts";
+import type { StackProps } from "../picture/column.tsx";
+import { LockStack } from "../picture/lock-stack.tsx";
+
+const LIVE_ZOOKEEPER: LiveSystem = {
+  stack: zooKeeperStack,
+  headline: zooKeeperHeadline,
+  programs: ZOOKEEPER_PROGRAMS,
+  loadDetails: () => import("./details.ts"),
+  hidesRaft: true,
+  Popups: lazyPanel(() => import("./popups.tsx")),
+};
+
+export default function ZooKeeperStack(props: StackProps) {
+  return <LockStack {...props} system={LIVE_ZOOKEEPER} />;
+}

@@ -1,0 +1,34 @@
+/** Every system's picture at once, for an exported image. A page loads only the system that it shows. */
+import { picturedIn, type PicturedSystem, present } from "../../../engine/index.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
+import { viewAt } from "../../shared/view/replayed.ts";
+import type { HeadlineOf } from "./headline/choose.ts";
+import { headlineOf } from "./headline/headline.ts";
+import { redisHeadline } from "./headline/redis-headline.ts";
+import { zooKeeperHeadline } from "./headline/zookeeper-headline.ts";
+import { etcdStack } from "./stack/etcd/stack.ts";
+import { etcdLockScenes } from "./stack/lesson/lock-scenes.ts";
+import { terminalScenes } from "./stack/lesson/terminal-scenes.ts";
+import { redisStack } from "./stack/redis/stack.ts";
+import { lockScenes, type SceneMaker } from "./stack/replayed-scene.ts";
+import type { StackSystem } from "./stack/stack-model.ts";
+import { zooKeeperStack } from "./stack/zookeeper/stack.ts";
+
+interface DrawnSystem {
+  readonly stack: StackSystem;
+  readonly headline: HeadlineOf;
+}
+
+const SYSTEMS: Readonly<Record<PicturedSystem, DrawnSystem>> = {
+  etcd: { stack: etcdStack, headline: headlineOf },
+  redis: { stack: redisStack, headline: redisHeadline },
+  zookeeper: { stack: zooKeeperStack, headline: zooKeeperHeadline },
+};
+
+export const drawnSystemOf = (view: Mirror): DrawnSystem => SYSTEMS[present(picturedIn(view), "a run with a picture")];
+
+export const replayedScene: SceneMaker = (moment, ...rest) => {
+  const view = viewAt(moment.replay, moment.at);
+  const ofEtcd = view.lab === null ? terminalScenes : etcdLockScenes;
+  return (view.etcd === null ? lockScenes(drawnSystemOf(view).stack) : ofEtcd)(moment, ...rest);
+};

@@ -1,0 +1,21 @@
+/** Several servers may act as primaries, or none. This chooses the one whose key decides who holds the lock. */
+import type { ProcessId } from "../../sim/command.ts";
+import type { AnyEvent } from "../../sim/events.ts";
+
+export interface Primacy {
+  /** It stays after a crash, until another server takes writes. Null before any server has started. */
+  readonly primary: ProcessId | null;
+  /** The servers that are up and take writes. */
+  readonly acting: readonly ProcessId[];
+}
+
+export const NO_PRIMACY: Primacy = { primary: null, acting: [] };
+
+/** A former primary that restarts does not displace the one that the sentinel has promoted. */
+export function primacyAfter(before: Primacy, server: ProcessId, event: AnyEvent): Primacy {
+  if (event.type !== "redis-role" && event.type !== "crashed") return before;
+  const isPrimary = event.type === "redis-role" && event.role === "primary";
+  const acting = [...before.acting.filter((id) => id !== server), ...(isPrimary ? [server] : [])];
+  if (isPrimary && event.why.rule === "replicaof") return { primary: server, acting };
+  return { primary: acting.find((id) => id === before.primary) ?? acting.at(-1) ?? before.primary, acting };
+}

@@ -1,0 +1,65 @@
+/** Redis's part of the view: the writes that each server has, the changes of primary, and the sentinel. */
+import type { Micros } from "../../base/units.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { ClockView, MonitorView, StackTables } from "../contract/stack/view.ts";
+
+/** Redis keeps no numbered log. These numbers only line up the servers' writes in the picture. */
+export interface RedisWrite {
+  /** `stream/index` */
+  readonly id: string;
+  /** Like a replication ID, it changes whenever a server starts to act as a primary. */
+  readonly stream: number;
+  readonly index: number;
+  readonly at: Micros;
+  /** The primary that made it. */
+  readonly server: ProcessId;
+  /** Null for an expiry. */
+  readonly command: { readonly client: ProcessId; readonly name: string; readonly text: string } | null;
+  readonly effect: "set" | "renew" | "delete";
+  readonly key: string;
+  /** The value that it wrote or deleted, and the client that had set that value. */
+  readonly value: string;
+  readonly owner: ProcessId | null;
+}
+
+export interface HistoryView {
+  readonly id: ProcessId;
+  /** The latest writes that the server has, oldest first. */
+  readonly writes: readonly RedisWrite[];
+}
+
+/** A server has become the one whose key decides who holds the lock. */
+export interface Takeover {
+  readonly id: number;
+  readonly at: Micros;
+  /** Null at the start of the run. It equals `to` if the primary has restarted. */
+  readonly from: ProcessId | null;
+  readonly to: ProcessId;
+  readonly isPromotion: boolean;
+  /** The last write that each of the two had. */
+  readonly before: RedisWrite | null;
+  readonly after: RedisWrite | null;
+  /** The last write that the new primary had before it last restarted. */
+  readonly beforeRestart: RedisWrite | null;
+}
+
+export interface SentinelView extends MonitorView {
+  /** How long a primary must be silent before it is replaced. */
+  readonly waits: Micros;
+  /** The server that it takes for the primary. Null until its first failover, for the first server. */
+  readonly primary: ProcessId | null;
+}
+
+export interface RedisView extends StackTables {
+  readonly histories: ReadonlyMap<ProcessId, HistoryView>;
+  readonly monitors: ReadonlyMap<ProcessId, SentinelView>;
+  /** The latest few, oldest first. The last one names the primary. */
+  readonly takeovers: ReadonlyMap<number, Takeover>;
+  readonly clocks: ReadonlyMap<ProcessId, ClockView>;
+}
+
+declare module "../../trace/part.ts" {
+  interface PartViews {
+    redis: RedisView;
+  }
+}
