@@ -55,7 +55,7 @@ for (const viewport of [
 ])
   test(
     `each lock can be chosen, stepped and left at ${viewport.width} px`,
-    variantOf("a lock that is not on etcd opens in its own view"),
+    variantOf("a lock without a picture opens in its own view"),
     async ({ page }) => {
       test.slow();
       await page.setViewportSize(viewport);

@@ -266,6 +266,7 @@ test(
 const REACT_APP = `import { StrictMode, useRef, useState } from "react";
 import { createRoot } from "react-dom/client";
 import type { StoryElement } from "lockstep/embed/element";
+import { Story } from "./story.tsx";
 
 function Controlled() {
   const story = useRef<StoryElement>(null);
