@@ -1,23 +1,25 @@
 /** A lesson's frame, and the one Next button that leads through the course. */
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { NARRATED_STORIES } from "../engine/story/catalog.ts";
-import { courseOf } from "../engine/story/course.ts";
+import { courseOf, ESSENTIALS } from "../engine/story/course.ts";
 import { expect, test } from "./harness.ts";
 import { chooseInMenu } from "./header.ts";
 import { nextButton, openScenes, sceneOf } from "./lesson.ts";
 
 const COURSE = courseOf(NARRATED_STORIES);
-const RAFT = COURSE.filter(({ chapter }) => chapter === "raft");
+const ETCD_BEGINS = COURSE.findIndex(({ id }) => id === "one-put");
+/** In CI, two inputs share the way, and both pass the end card. */
+const WAYS = { mouse: [0, ETCD_BEGINS], touch: [0, ESSENTIALS.length], keyboard: [ESSENTIALS.length - 1, ETCD_BEGINS] };
 
 const position = (page: Page) => page.locator("[data-position]");
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 const INPUTS = {
-  mouse: (page: Page) => nextButton(page).click(),
-  touch: (page: Page) => nextButton(page).tap(),
-  keyboard: async (page: Page) => {
-    await expect(nextButton(page)).toBeFocused();
-    await page.keyboard.press("Enter");
+  mouse: (next: Locator) => next.click(),
+  touch: (next: Locator) => next.tap(),
+  keyboard: async (next: Locator) => {
+    await expect(next).toBeFocused();
+    await next.page().keyboard.press("Enter");
   },
 };
 
@@ -26,31 +28,34 @@ test.use({ contextOptions: { reducedMotion: "reduce" }, viewport: { width: 1366,
 for (const [input, press] of Object.entries(INPUTS))
   test.describe(input, () => {
     if (input === "touch") test.use({ hasTouch: true, viewport: { width: 360, height: 640 } });
-    test("Next alone leads from the tour through the Raft chapter", { tag: input === "mouse" ? "@long" : [] }, async ({
-      page,
-    }) => {
+    test("Next alone leads through the essentials, their end card and the Raft chapter", {
+      tag: input === "mouse" ? "@long" : [],
+    }, async ({ page }) => {
       test.slow();
-      await page.goto("/?story=whole-stack");
+      const steps = COURSE.slice(...WAYS[input as keyof typeof WAYS]);
+      await page.goto(`/?story=${steps[0]!.id}`);
       await nextButton(page).focus();
-      for (const [i, step] of RAFT.entries()) {
-        await expect(page.getByText(`Step ${i + 1} of ${COURSE.length}`)).toBeVisible();
+      for (const step of steps) {
+        const i = COURSE.indexOf(step);
         const scenes = "story" in step ? step.story.script.scenes : [];
         for (const n of scenes.keys()) {
-          if (n > 0 || (await position(page).textContent())?.includes("Preview")) await press(page);
+          if (n > 0 || (await position(page).textContent())?.includes("Preview")) await press(nextButton(page));
           await expect(position(page)).toContainText(`Scene ${n + 1} of ${scenes.length}`);
           await expect(sceneOf(page)).not.toContainText("✓");
         }
         if ("story" in step) await expect(page).toHaveURL(new RegExp(`scene=${scenes.length}`));
         const after = COURSE[i + 1]!;
         await expect(nextButton(page)).toBeInViewport({ ratio: 1 });
-        await expect(nextButton(page)).toHaveText(
-          "story" in after ? `Next lesson: ${after.story.script.topic[0]}` : `Next challenge: ${after.title[0]}`,
-        );
-        await press(page);
+        const name =
+          "story" in after ? `Next lesson: ${after.story.script.topic[0]}` : `Next challenge: ${after.title[0]}`;
+        const hasEndCard = step.id === ESSENTIALS.at(-1);
+        await expect(nextButton(page)).toHaveText(hasEndCard ? "Next: What you have learned" : name);
+        await press(nextButton(page));
+        if (hasEndCard) await press(page.getByRole("link", { name }));
+        await expect(page.getByText(`Step ${i + 2} of ${COURSE.length}`)).toBeVisible();
       }
-      await expect(page).toHaveURL(/one-put/);
       const progress = await page.evaluate(() => JSON.parse(localStorage.getItem("lockstep.progress") ?? ""));
-      expect(progress).toEqual(RAFT.flatMap((step) => ("story" in step ? step.id : [])));
+      expect(progress).toEqual(steps.flatMap((step) => ("story" in step ? step.id : [])));
     });
   });
 
@@ -61,7 +66,7 @@ test("a skipped turn stays skipped after a reload, and a skipped lesson is not d
   await page.reload();
   await expect(sceneOf(page)).toContainText("Turn skipped. The story chose “Crash n5”.");
   await page.getByRole("link", { name: "Skip lesson" }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Log replication");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(/partition/i);
   expect(await page.evaluate(() => localStorage.getItem("lockstep.progress"))).toBeNull();
 });
 
@@ -110,4 +115,22 @@ test("a lesson in the picture is embedded by its id", async ({ page }) => {
   await page.goto("/?story=fair-lock");
   await chooseInMenu(page, /^Embed/);
   await expect(page.getByRole("dialog").locator("textarea").first()).toHaveValue(/story="fair-lock"/);
+});
+
+test("each chapter of the same fault loads its own system into an embed", async ({ page }) => {
+  const systems = new Set<string>();
+  page.on("request", (request) => systems.add(/(?:story|engine)-(redis|zookeeper)\./.exec(request.url())?.[1] ?? ""));
+  await page.goto("/player.html#story=same-fault&start=still&at=step:1");
+  await expect(page.locator("[data-picture]")).toContainText("1 of 3");
+  expect([...systems]).toEqual([""]);
+  for (const [words, system] of [
+    ["ZAB", "zookeeper"],
+    ["sentinel", "redis"],
+  ] as const) {
+    await button(page, "Next scene").click();
+    await expect(page.locator("[data-picture]")).toContainText("I have the lock.");
+    await button(page, "Next scene").click();
+    await expect(page.locator("[data-picture]")).toContainText(words);
+    expect([...systems].at(-1)).toBe(system);
+  }
 });

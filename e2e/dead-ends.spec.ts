@@ -70,7 +70,7 @@ for (const viewport of [
       for (const name of await locks.allTextContents())
         await test.step(name, async () => {
           await locks.getByText(name, { exact: true }).click();
-          await expect(picker(page)).toContainText(name);
+          await expect(picker(page)).toContainText(name.replace(" own view", ""));
           await button(page, "Step through it").click();
           if (!page.url().endsWith("/")) await button(page, /^Restart and step/).click();
           const untouched = page.getByText(/^(Choose who moves|No client has run a line yet)/).first();

@@ -1,17 +1,18 @@
 /** The stages of lab programs: a pair on servers without elections, a row, a crowd. */
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test } from "./harness.ts";
+import { sceneOf } from "./lesson.ts";
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
 test("the user crashes the primary, and five servers lose the lock as well", async ({ page }) => {
-  const scene = page.locator("[aria-current=step]");
+  const scene = sceneOf(page);
   await page.goto("/?story=redis-lock");
   await page.getByRole("slider").press("End");
-  await page.getByRole("button", { name: "n1: primary, has A’s lock" }).click();
+  await page.getByRole("button", { name: "n1: primary, A has the key" }).click();
   await expect(scene).toContainText("The replica takes over.");
   await page.getByRole("slider").press("End");
-  await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
+  await expect(page.locator("[data-card]").filter({ hasText: "I have the lock." })).toHaveCount(2);
   await page.getByRole("button", { name: "Would five servers help?" }).click();
   await expect(scene).toContainText("Redlock asks five servers.");
   await page.getByRole("slider").press("End");

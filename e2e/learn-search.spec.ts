@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import { KEYWORDS } from "../app/pages/learn/search/keywords.ts";
 import { expect, test } from "./harness.ts";
-import { HELD_OUT, type LabelledQuery, TUNING } from "./search-queries.ts";
+import { HELD_OUT, type LabelledQuery, SPECIFIC, TUNING } from "./search-queries.ts";
 
 /** Each query, and an entry that must be among its first three results. */
 const TERMS = {
@@ -87,7 +87,7 @@ async function missesIn(page: Page, queries: readonly LabelledQuery[]): Promise<
 
 test("a right page is among the first three results, and what the site lacks is named", async ({ page }) => {
   await openSearch(page);
-  expect.soft(await missesIn(page, [...TUNING, ...Object.entries(TERMS)])).toEqual([]);
+  expect.soft(await missesIn(page, [...TUNING, ...SPECIFIC, ...Object.entries(TERMS)])).toEqual([]);
   const covered = HELD_OUT.filter(([, pages]) => pages !== "");
   const uncovered = HELD_OUT.filter(([, pages]) => pages === "");
   const misses = await missesIn(page, covered);

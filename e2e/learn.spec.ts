@@ -13,24 +13,26 @@ test("a finished story is ticked, and Next and Continue lead to the same step", 
     .first()
     .click();
   await page.getByRole("slider").press("End");
-  await expect(nextButton(page)).toHaveText("Next lesson: Leader failover");
+  await expect(nextButton(page)).toHaveText("Next lesson: Log replication");
   await expect.poll(() => page.evaluate(() => localStorage.getItem("lockstep.progress"))).toContain("first-election");
   await section(page, "Learn").click();
-  await expect(link(page, /^Continue Leader failover/)).toHaveAttribute("href", /crash-the-leader/);
+  await expect(link(page, /^Continue Log replication/)).toHaveAttribute("href", /log-replication/);
   await expect(page.locator("summary", { hasText: /^1 of \d+ done/ })).toBeVisible();
-  await expect(link(page, /Leader election and roles/)).toHaveCount(0);
+  await expect(page.getByRole("region", { name: "The essentials" })).toContainText("1 of 12 done");
   await link(page, /^All \d+ steps/)
     .first()
     .click();
   await expect(link(page, /Leader election and roles Done/)).toBeVisible();
-  await expect(link(page, /You are here/)).toContainText("Leader failover");
+  await expect(link(page, /You are here/)).toContainText("Log replication");
 });
 
 test("the first screen has at most 220 words, and each chapter opens all its steps", async ({ page }) => {
   await page.setViewportSize({ width: 1_440, height: 800 });
   await page.goto("/stories/");
-  const texts = await page.locator("header, h1, .continue, .chapters, .doors, .further").allInnerTexts();
+  const texts = await page.locator("header, h1, .continue, .essentials, .chapters, .doors, .further").allInnerTexts();
   expect(texts.join(" ").trim().split(/\s+/).length).toBeLessThanOrEqual(220);
+  const [, minutes] = /(\d+) minutes/.exec(await page.locator(".essentials").innerText()) ?? [];
+  expect(Number(minutes)).toBeLessThanOrEqual(16);
   let steps = 0;
   for (const chapter of await link(page, /^All \d+ steps/).all()) {
     await chapter.click();
@@ -92,4 +94,16 @@ test("a mistyped story id is answered with the nearest one, in the page and in a
   await expect(page.getByRole("link", { name: "Did you mean figure-8?" })).toHaveAttribute("href", /story=figure-8/);
   await page.goto("/embed.html#story=pg-row-hang");
   await expect(page.getByText("Did you mean pg-row-hangs?")).toBeVisible();
+});
+
+test("Continue follows the course from one chapter to another", async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem("lockstep.progress", '["log-replication"]'));
+  await page.goto("/stories/");
+  await expect(link(page, /^Continue Revisions.*Step 4 of/)).toBeVisible();
+});
+
+test("the comparison of the systems has the title of its link", async ({ page }) => {
+  await page.goto("/stories/?q=redis+vs+zookeeper");
+  await page.locator(".results").getByRole("link", { name: "etcd, ZooKeeper or Redis?" }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveAccessibleName("etcd, ZooKeeper or Redis?");
 });

@@ -113,6 +113,7 @@ for (const [looks, width] of [
       `/stories/?q=fencing&${looks}`,
       `/story/old-leader-3.4?${looks}`,
       `/stories/?q=paxos&${looks}`,
+      `/stories/essentials/?${looks}`,
       `/stories/which-lock/?cost=damage&target=outside&system=redis&${looks}`,
       `/stories/is-my-lock-safe/?${looks}`,
       `/stories/docs-and-talks/?${looks}`,

@@ -17,7 +17,7 @@ export const TUNING: readonly LabelledQuery[] = [
   ["why 3 or 5 nodes and not 4", "question/odd-number control-members"],
   ["my put timed out, did it go through?", "question/unacknowledged-write"],
   ["redison watchdog", "redisson-watchdog"],
-  ["is it safe to use redis SETNX as a lock", "redis-lock question/redlock question/redis-failover"],
+  ["is it safe to use redis SETNX as a lock", "setnx-lock redis-lock question/redlock question/redis-failover"],
   ["follower has conflicting log entries", "log-repair figure-7"],
   ["what happens if the process holding the lock gets killed", "question/holder-crashes lease compare/holder-dies"],
   ["linearizable vs serializable reads", "stale-read question/stale-read"],
@@ -57,6 +57,21 @@ export const TUNING: readonly LabelledQuery[] = [
   ["拜占庭将军问题", ""],
   ["分布式事务两阶段提交", ""],
   ["mysql 间隙锁", ""],
+];
+
+/** Each of these describes one case, or a narrow topic, in words that general lessons also have. They were tuned on. */
+export const SPECIFIC: readonly LabelledQuery[] = [
+  ["server loses its vote after restart", "second-vote"],
+  ["who can be elected leader", "vote-refused"],
+  ["who can be elected leader", "figure-7"],
+  ["谁能当选领导者", "vote-refused"],
+  ["leader does not step down on a higher term", "deposed-leads-on"],
+  ["leader commits without a majority", "leader-alone"],
+  ["one lock name is a prefix of another", "neighbour-* compare/neighbour"],
+  ["connection pool exhausted by lock waiters", "pg-row-pool-full"],
+  ["redis 重启后锁丢了", "power-cut-redis*"],
+  ["does writing a key refresh its lease", "question/put-renews-lease"],
+  ["put without lease", "question/detach-key"],
 ];
 
 /**

@@ -113,6 +113,7 @@ test("a released link to ZooKeeper's whole stack keeps its facts", async ({ page
   await page.goto(`/${link.trim()}`);
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
   await expect(page.locator('[data-log=n3] [data-entry="14"]')).toHaveAccessibleName(/close 0x1000000000000002/);
+  await expect(card(page, "A")).not.toContainText("lost its link");
   await member(page, "n3").click({ button: "right" });
   await expect(page.getByRole("menu")).toContainText(/n3: leader.*committed 15.*simulation’s Raft 2/);
 });
@@ -121,7 +122,7 @@ for (const [program, words, others] of [
   ["redis-token-published", "our choice", /story-zookeeper|engine-zookeeper|stack-etcd|engine-etcd(?:-kubernetes)?\./],
   ["zookeeper-mended", "ZAB", /story-redis|engine-redis\.|stack-etcd|engine-etcd(?:-kubernetes)?\./],
 ] as const)
-  test(`an embedded story of ${program} has the picture, and loads no other system`, async ({ page }) => {
+  test(`an embedded story or run of ${program} has the picture, and loads no other system`, async ({ page }) => {
     const captions = [
       { at: 1.2, heading: "n1 is gone" },
       { at: 5, heading: "Another takes over" },
@@ -135,6 +136,12 @@ for (const [program, words, others] of [
     await page.goto(`/player.html#${link}&start=still&at=1.2`);
     await expect(page.locator("[data-picture]")).toContainText(words);
     await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+
+    await page.goto("about:blank");
+    await page.goto(`/player.html#${await linkAfter(`run program=${program}; at 1`)}&start=still`);
+    await expect(page.locator("[data-picture]")).toContainText(words);
+    await member(page, "n2").click();
+    await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
     expect(requested.filter((url) => others.test(url))).toEqual([]);
   });
 
@@ -150,6 +157,7 @@ test("ZooKeeper's suggested captions name no term, and one about the counter ope
   await addSuggested(page, /n[23] becomes the leader/, "Another takes over.");
   await addSuggested(page, /A reads 0/, "The work begins.");
   await expect(page.locator("main")).not.toContainText(/term \d|votes/);
+  await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
   await page.goto(await page.locator("input[readonly]").inputValue());
   await expect(page.getByRole("group", { name: "Suggested" })).toBeHidden();
   await expect(page.locator("[data-picture]")).toContainText("ZAB");

@@ -4,4 +4,3 @@ export { fromFirstFault } from "./story/first-fault.ts";
 export { notableEvents } from "./story/notable.ts";
 export { ownStory } from "./story/own-story.ts";
 export { type CodePosition, codePositionAt } from "./story/code-position.ts";
-export { systemsOfStory } from "./story/systems-used.ts";

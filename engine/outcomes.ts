@@ -4,4 +4,4 @@ export type { SliderCard } from "./story/controls/card.ts";
 export { systemsOfStory } from "./story/systems-used.ts";
 export { recordedCells, type ShownCell, withRecorded } from "./verify/search/default-search.ts";
 export { RECORDED_CARDS, type RecordedCard } from "./verify/search/recorded-cards.ts";
-export { CHAPTERS, type CourseStep, courseOf, inCourseOrder } from "./story/course.ts";
+export { CHAPTERS, type CourseStep, courseOf, ESSENTIALS, inCourseOrder } from "./story/course.ts";

@@ -5,6 +5,7 @@ import { cluster, N1 } from "../../engine/scenario/stories/story.ts";
 import { ETCD } from "../../engine/story/scripts/etcd/parts.ts";
 import { encodeLink } from "../shared/link/link.ts";
 import { encodeFile } from "../shared/link/run-file.ts";
+import { storyNamed } from "./live/stories.ts";
 import { bundleOfRun, openOwnStory, type StorySource, wholeRecording } from "./own-story.ts";
 import type { Compute } from "./playback.ts";
 import { computeInPage } from "./testing.ts";
@@ -46,6 +47,12 @@ describe("a story", () => {
     const { bundle } = await open({ spec: SPECS.etcd, story });
     expect(bundle?.story.script.scenes).toMatchObject([{ show: "stack", moment: { highlight: "logs" } }]);
     expect(bundle?.replay.hasStack).toBe(true);
+  });
+
+  it("opens if a caption in a lock's whole stack points at the file", async () => {
+    const story = { show: "stack", ...captioned({ highlight: "file" }) } as const;
+    const { bundle } = await open({ spec: storyNamed("fair-lock")!.spec, story });
+    expect(bundle?.story.script.scenes).toMatchObject([{ show: "stack" }]);
   });
 
   it.each([

@@ -38,6 +38,7 @@ test("a captioned crash has the same layers in images, an offline file and revea
   const html = await download(page, /^Download as HTML/, folder);
   hosts.file("crash.json", readFileSync(await download(page, /^Save story file/, folder), "utf8"));
 
+  await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
   await page.goto(await page.locator("input[readonly]").inputValue());
   await button(page, "Share").click();
   const [image] = await Promise.all([page.waitForEvent("download"), button(page, "SVG").first().click()]);

@@ -65,7 +65,7 @@ export const SCENE_COUNTS = {
   "stale-read": 6,
   "one-put": 6,
   revisions: 6,
-  "lease-and-leader": 6,
+  "lease-and-leader": 8,
   watch: 6,
   lease: 7,
   "fair-lock": 8,

@@ -53,7 +53,7 @@ for (const [kind, story] of [
     expect(says).toMatch(kind === "story" ? /lost/ : /refuse|fence/i);
     expect(await eventsOf(page, "overlap")).toMatchObject([{ who: ["A", "B"] }]);
     expect(await eventsOf(page, "lock")).toContainEqual(expect.objectContaining({ holds: "B", believes: ["A", "B"] }));
-    await expect(page.frameLocator("iframe").getByText("The end.")).toBeVisible();
+    await expect(page.frameLocator("iframe").getByText(kind === "story" ? "Next chapter:" : "The end.")).toBeVisible();
   });
 }
 

@@ -79,7 +79,7 @@ async function visitScenes(page: Page, script: StoryScript, visit: (frame: strin
       continue;
     }
     const onward = await nextButton(page).innerText();
-    if (!onward.startsWith("Next:")) {
+    if (!onward.startsWith("Next:") || onward.endsWith("What you have learned")) {
       await page.getByRole("slider").press("End");
       await visit(`end of scene ${scene}`);
       if (!onward.startsWith("Next chapter")) break;

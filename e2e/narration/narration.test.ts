@@ -82,6 +82,7 @@ async function after(story: ScriptedStory, ...commands: (Command | "cut off A")[
 
 describe("a wrong answer is played out, and can be retried", () => {
   it.each<[string, (Command | "cut off A")[], RegExp]>([
+    ["redis-lock", [crash("s1")], /You crashed s1/],
     ["redis-lock", [{ type: "heal" }, crash("n1")], /n2 becomes the primary\. It knows that the lock is A’s/],
     ["lease-and-leader", [crash("n2"), crash("n3")], /You crashed n3\. Quorum is lost/],
     ["kubernetes-lease", ["cut off A"], /A stops by itself.*B gets the job.*No other client claims it/],

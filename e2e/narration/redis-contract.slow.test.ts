@@ -11,7 +11,8 @@ import { WatchedRedis } from "./stack/redis/testing.ts";
 import type { Shown } from "./stack/shown.ts";
 import { QUEUE } from "./stack/testing.ts";
 
-const SEEDS = Array.from({ length: Number(process.env["STACK_SEEDS"] ?? 1) }, (_, i) => i + 1);
+const USUAL_SEEDS = process.env["NARRATION"] === "all" ? 5 : 1;
+const SEEDS = Array.from({ length: Number(process.env["STACK_SEEDS"] ?? USUAL_SEEDS) }, (_, i) => i + 1);
 const N1 = "n1" as ProcessId;
 
 const LABS = [

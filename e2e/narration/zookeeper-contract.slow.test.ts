@@ -12,7 +12,8 @@ import type { Shown } from "./stack/shown.ts";
 import { QUEUE, Watched } from "./stack/testing.ts";
 import { WatchedZooKeeper } from "./stack/zookeeper/testing.ts";
 
-const SEEDS = Array.from({ length: Number(process.env["STACK_SEEDS"] ?? 1) }, (_, i) => i + 1);
+const USUAL_SEEDS = process.env["NARRATION"] === "all" ? 5 : 1;
+const SEEDS = Array.from({ length: Number(process.env["STACK_SEEDS"] ?? USUAL_SEEDS) }, (_, i) => i + 1);
 const VARIANTS = ["mended", "published", "herd", "expired-only", "asks-owner"];
 
 beforeAll(() => loadLang("en"));

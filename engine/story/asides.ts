@@ -8,6 +8,7 @@ import { narrate, type NarratedName } from "./narrator/narrate.ts";
 import type { Aside } from "./aside.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import { hasSingleLock, serverStatus } from "./status.ts";
+import type { Localized } from "./story-data.ts";
 
 /** Playback time for a vote. */
 const VOTE_SECONDS = 9;
@@ -60,8 +61,10 @@ function onceShown(event: RunScene, { store }: Replay): RunScene {
   return event.what.startsWith("call-") && line !== undefined ? { ...event, at: line.at } : event;
 }
 
-function changesLock(event: RunScene, { account }: Replay): boolean {
+function changesLock(event: RunScene, { account, userActions }: Replay): boolean {
   const { what, at } = event;
+  // The story's own crash still happens, and would otherwise seem to follow from the user's action.
+  if (what === "crashed") return userActions.every((action) => action.at !== at);
   if (what === "lock-let-go") return stopsByItself(event, account);
   if (what !== "lock-expired") return OF_LOCK.includes(what);
   // The next client's scene says that the lease has expired.
@@ -69,14 +72,21 @@ function changesLock(event: RunScene, { account }: Replay): boolean {
 }
 
 /** The action itself, and then the election or failover that follows it. */
-function asidesOf({ at }: RecordedAction, replay: Replay): Aside[] {
+function asidesOf({ at, command }: RecordedAction, replay: Replay): Aside[] {
   const { account } = replay;
   const event = account.events.find((one) => one.at === at && isFault(one));
   const isAtClient = event !== undefined && replay.programs.some(({ id }) => id === event.process);
   const ofClient = isAtClient && asideOf(event, replay, "lock", true);
   if (ofClient) return [ofClient];
-  const title = (event && narrate(event, account, true)?.title) ?? ["You changed the run.", "你改变了这次运行。"];
+  const title = (event && narrate(event, account, true)?.title) ?? unlistedTitle(command);
   return [{ ...serverStatus(replay, at), title }, ...recovery(replay, at)];
+}
+
+/** The account has no events of a process that is neither a server nor a client, such as a sentinel. */
+function unlistedTitle(command: RecordedAction["command"]): Localized {
+  if (command.type === "crash") return [`You crashed ${command.process}.`, `你让 ${command.process} 宕机了。`];
+  if (command.type === "restart") return [`You restarted ${command.process}.`, `你重启了 ${command.process}。`];
+  return ["You changed the run.", "你改变了这次运行。"];
 }
 
 /** The campaign that is won, and its result. Campaigns that fail before it are fast-forwarded. */

@@ -5,16 +5,33 @@ import { challengeStepId, type Localized, stepOfStory, type StoryScript } from "
 
 export const CHAPTERS: readonly StoryScript["category"][] = ["raft", "etcd", "lock", "today"];
 
-/** A challenge, marked with `!`, follows the stories that teach what it needs. Each chapter ends with one. */
+/** The course begins with these stories. Each may use only the terms that it or an earlier one explains. */
+export const ESSENTIALS: readonly string[] = [
+  "whole-stack",
+  "first-election",
+  "log-replication",
+  "revisions",
+  "lease",
+  "watch",
+  "fair-lock",
+  "transaction-lock",
+  "zookeeper-lock",
+  "setnx-lock",
+  "same-fault",
+  "pause-open-write",
+];
+
+/**
+ * The other steps. A challenge, marked with `!`, follows the stories that teach what it needs. Each chapter ends with
+ * a challenge.
+ */
 const ORDER: Readonly<Record<StoryScript["category"], string>> = {
-  raft: `whole-stack first-election
-    crash-the-leader log-replication minority !leaderless split-vote vote-refused !lose-a-write
-    !two-leaders log-repair figure-7 figure-8-paper !stage-figure-8 no-op pre-vote add-a-member stale-read
-    !read-too-early`,
-  etcd: `one-put member-restart revisions watch !old-value lease-and-leader service-discovery failure-detection
-    job-election !outlive-the-ttl`,
-  lock: `lease pause-open-write !lose-an-update fencing-token fence-the-read !fencing-gap transaction-lock !stop-in-time
-    fair-lock thundering-herd redis-lock !no-expiry !check-then-set !blind-release version-column !fence-both`,
+  raft: `crash-the-leader minority !leaderless split-vote vote-refused !lose-a-write !two-leaders log-repair figure-7
+    figure-8-paper !stage-figure-8 no-op pre-vote add-a-member stale-read !read-too-early`,
+  etcd: `one-put member-restart !old-value lease-and-leader service-discovery failure-detection job-election
+    !outlive-the-ttl`,
+  lock: `!lose-an-update fencing-token fence-the-read !fencing-gap !stop-in-time thundering-herd redis-lock !no-expiry
+    !check-then-set !blind-release version-column !fence-both`,
   today: `postgres-pool postgres-row-lock postgres-lock-table postgres-version redisson-watchdog redisson-replica
     !redisson-two-holders kubernetes-lease !two-pods`,
 };
@@ -37,7 +54,7 @@ export type CourseStep<Story> = { readonly id: string; readonly chapter: StorySc
 
 /** A story that is not named above comes at the end of its chapter. */
 export function courseOf<Story extends Narrated>(stories: readonly Story[]): CourseStep<Story>[] {
-  return CHAPTERS.flatMap((chapter) => {
+  const steps = CHAPTERS.flatMap((chapter) => {
     const own = stories.filter(({ script }) => script.category === chapter);
     const names = new Set([...ORDER[chapter].split(/\s+/), ...own.map(({ id }) => stepOfStory(id))]);
     return [...names].flatMap((id): CourseStep<Story>[] => {
@@ -46,6 +63,10 @@ export function courseOf<Story extends Narrated>(stories: readonly Story[]): Cou
       return [{ id: challengeStepId(id.slice(1)), chapter, ...({ kind, title, task } as ChallengeStep) }];
     });
   });
+  return [
+    ...ESSENTIALS.flatMap((name) => steps.filter(({ id }) => id === name)),
+    ...steps.filter(({ id }) => !ESSENTIALS.includes(id)),
+  ];
 }
 
 /** A story that another has replaced in the course follows that one. */

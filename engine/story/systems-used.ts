@@ -8,9 +8,13 @@ export function systemsOfStory({ spec, reruns = {} }: Pick<Story, "spec" | "reru
   return [...new Set([spec, ...Object.values(reruns).map((plot) => plot.spec)].flatMap(systemsOfRun))];
 }
 
+export function systemOfRun({ config: { lab, system = "register" } }: RunSpec): string {
+  return lab === undefined ? system : backingSystemOf(lab.system);
+}
+
 /** The runtime and the libraries of a user's program count as systems. */
-function systemsOfRun({ config: { lab, system = "register" } }: RunSpec): string[] {
-  if (lab === undefined) return [system];
-  const runtime = lab.source ? ["core", ...librariesIn(lab.source.text).map((name) => `library-${name}`)] : [];
-  return [backingSystemOf(lab.system), ...runtime.map((name) => `guest-${name}`)];
+function systemsOfRun(spec: RunSpec): string[] {
+  const source = spec.config.lab?.source;
+  const runtime = source ? ["core", ...librariesIn(source.text).map((name) => `library-${name}`)] : [];
+  return [systemOfRun(spec), ...runtime.map((name) => `guest-${name}`)];
 }

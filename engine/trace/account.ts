@@ -21,6 +21,8 @@ export interface Account {
   readonly isHolderUnknown?: true;
   /** Clients keep sessions alive with pings, and Raft only stands in for the servers' own protocol. */
   readonly isEnsemble?: true;
+  /** A lock ends at a deadline that its client has written, and is never renewed. */
+  readonly hasDeadlines?: true;
   readonly overlaps: readonly Overlap[];
   /** The writes to the file that the lock protects. */
   readonly writes: readonly ResourceWrite[];

@@ -77,7 +77,7 @@ export interface LabClientView {
   readonly variables: readonly { readonly name: string; readonly value: string }[];
   readonly believes: boolean;
   readonly standing: Standing;
-  /** For a user's program, which reports no identity: its queue entries from before its last restart. */
+  /** Its queue entries from an earlier round, or for a user's program from before its last restart. */
   readonly leftBehind?: readonly string[];
   /** The fencing token of its grant. */
   readonly token: string | null;

@@ -25,6 +25,7 @@ type None = object;
 export interface Sentences {
   whyThis: None;
   whyWon: WithTerm;
+  whyLeads: WithTerm;
   whyNoLeader: None;
   whyRefused: WithTwoProcesses;
   whySteppedDown: WithProcess;
@@ -43,6 +44,8 @@ export interface Sentences {
   wonFirst: None;
   wonFirstNewer: None;
   wonLater: None;
+  elected: None;
+  notElectedYet: None;
   noTimerYet: None;
   noMajorityYet: None;
   votesWaitForDisk: None;
@@ -59,6 +62,7 @@ export interface Sentences {
   wasFree: None;
   notGranted: None;
   notRenewed: None;
+  notReleased: None;
   notPinged: None;
   fromOutside: None;
   hasLock: WithProcess;
@@ -87,6 +91,8 @@ export interface Sentences {
   lastRenewal: WithSpan;
   leaseCounted: { readonly span: Micros };
   leaseRestarted: WithSpan;
+  untilDeadline: WithSpan;
+  deadlinePasses: WithProcess;
   lastPing: WithSpan;
   sessionExpires: WithProcess;
   lockExpires: WithProcess;

@@ -67,6 +67,7 @@ function countOf(reader: ChartReader, title: AnswerPhrase, event: number): Count
   const lane =
     "who" in title ? reader.laneOf(title.who) : reader.chart.lanes.findIndex(({ kind }) => kind === "leases");
   switch (title.kind) {
+    case "whyLeads":
     case "whyWon":
       return ({ chart }, until) =>
         chart.bands.filter(

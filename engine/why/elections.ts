@@ -60,6 +60,14 @@ function endOf(reader: ChartReader, { ended, to }: ChartBand): ExplanationStep |
 export function whyWon(reader: ChartReader, { event, process, figures }: Note): Reasons {
   const [who, term] = [process ?? "", Number(figures["term"])];
   const timeout = timeoutBefore(reader, event);
+  // Raft only stands in for an ensemble's protocol, so its timers and terms would be no true reason.
+  if (reader.chart.account.isEnsemble)
+    return {
+      title: { kind: "whyLeads", who, term },
+      gist: { kind: "elected" },
+      steps: [timeout?.silencer, stepAt(reader, event, { kind: "title", event })],
+      ends: [timeout ? [event, timeout.since] : [event]],
+    };
   const along = reader.notesAlong(reader.chain(event, timeout?.step?.at));
   const vote = along.findLast((note) => note.what === "voted" && note.figures["term"] === term);
   const [theirs, ours] = [termIn(vote?.figures["last"]), termIn(vote?.figures["ours"])];
@@ -154,10 +162,13 @@ export function whyNoLeader(reader: ChartReader, at: Micros): Reasons {
   const waiting = candidacy ? (disks.length > 0 ? "votesWaitForDisk" : "noMajorityYet") : "noTimerYet";
   const { steps, ends } = candidacy === undefined ? nextTimer(reader, at) : voteTally(reader, candidacy, at);
   const end = leadership && leadership.to <= at ? endOf(reader, leadership) : undefined;
+  const causes = [end, ...(lost || !end ? faults : [])];
+  if (reader.chart.account.isEnsemble)
+    return { title: { kind: "whyNoLeader" }, gist: lost ?? { kind: "notElectedYet" }, steps: causes, ends };
   return {
     title: { kind: "whyNoLeader" },
     gist: lost ?? { kind: waiting },
-    steps: [end, ...(lost || !end ? faults : []), ...(lost || !candidacy ? [] : disks), ...steps],
+    steps: [...causes, ...(lost || !candidacy ? [] : disks), ...steps],
     ends,
   };
 }

@@ -75,7 +75,7 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
     },
     leadership &&
       of(leadership.began, leadership.from, {
-        kind: "whyWon",
+        kind: account.isEnsemble ? "whyLeads" : "whyWon",
         who: reader.id(leadership.lane),
         term: leadership.term ?? 0,
       }),
@@ -83,6 +83,7 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
       primary.from > 0 &&
       of(primary.began, primary.from, { kind: "whyPrimary", who: reader.id(primary.lane) }),
     refusal &&
+      !account.isEnsemble &&
       of(refusal.event, refusal.at, {
         kind: "whyRefused",
         who: refusal.process ?? "",

@@ -26,7 +26,9 @@ const SEARCHES = ["engine/verify/search/cases", "engine/verify/search/report-car
 const OWN_LOCKS = ["engine/guest/samples", "engine/guest/variants"];
 const NARRATION = "e2e/narration/narration";
 /** The full tier has a sample of each among its slow unit tests. */
-const CONTRACTS = ["e2e/narration/contract", "e2e/narration/stack-contract"];
+const CONTRACTS = ["contract", "stack-contract", "redis-contract", "zookeeper-contract"].map(
+  (name) => `e2e/narration/${name}`,
+);
 /** @type {(...args: string[]) => Runner} Another stage has the second core, and a third process would slow both. */
 const oneWorker = (...args) => vitest("--maxWorkers=1", ...args);
 const transcripts = externalData("etcd-raft");

@@ -12,6 +12,7 @@ import { drawDiagram } from "./draw/diagram.ts";
 import { svgOf } from "./draw/svg-renderer.ts";
 import { DiagramModel } from "./model.ts";
 import { Narrator } from "./text/narrator.ts";
+import { ScriptedRun } from "../../views/stage/stack/testing.ts";
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 
@@ -254,4 +255,23 @@ describe("the diagram", () => {
     const model = await inquiryInto({ ...run, commands: run.commands.toReversed() });
     expect(model.state).toMatchObject({ error: "failed", progress: null });
   });
+});
+
+it.each([
+  ["crash n1; at 1.2", "leader", ["Why is there no leader?", "A majority has not elected one yet."]],
+  ["crash n1; crash n2; at 5", "leader", ["At most 1 of 3 servers can reach each other. That is not a quorum."]],
+  ["crash n1; at 5", "leader", ["It had every committed write, and a majority elected it."]],
+  ["crash A; at 20", "expiry", ["No ping reached the servers in time.", "A’s session expires. Its znode is deleted."]],
+] as const)("ZooKeeper after %s is explained without the words of Raft or etcd", async (script, about, sentences) => {
+  const { spec, run, view } = await ScriptedRun.of(`run program=zookeeper-mended; at 1; ${script}`);
+  const lines = answerLines({ spec, commands: run.commands, until: view.at, around: view.at }, { about, at: view.at });
+  expect(lines).toEqual(expect.arrayContaining([...sentences]));
+  expect(lines.join(" ")).not.toMatch(/term|vote|timer|lease/);
+});
+
+it("a lock with a deadline has no TTL and no renewal", () => {
+  const run = runOf("setnx-lock");
+  const lines = answerLines(run, { about: "expiry", at: run.until });
+  expect(lines).toContain("A’s deadline passes. Another client may take over.");
+  expect(lines.join(" ")).not.toMatch(/TTL|renew/);
 });

@@ -49,6 +49,7 @@ export function DiagramView({ model, strings, onClose }: Props & { readonly onCl
         </div>
         {charted && <Suggestions model={model} charted={charted} but={title} />}
       </div>
+      {charted?.reader.chart.account.isEnsemble && <p className={css["notice"]}>{strings.standIn}</p>}
       <Notice model={model} strings={strings} />
       {charted && (isList ? <Lists model={model} charted={charted} /> : <Plot model={model} charted={charted} />)}
       {charted && <Tools model={model} charted={charted} isList={isList} onList={() => setList(!isList)} />}

@@ -3,7 +3,7 @@ import { COURSE } from "virtual:stories";
 import { challengeStepId, pathOfStep } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { defineMessages, localize } from "../../i18n/messages.ts";
-import { readStored, removeStored, writeStored } from "../../shared/storage.ts";
+import { END_CARD_PATH, passFocusOn, takeFocus } from "../../shared/next-step.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import type { StepButton, Steps } from "../../views/story/controls/transport.tsx";
 
@@ -16,6 +16,7 @@ export const COURSE_MESSAGES = defineMessages({
     next: "Next: ",
     lesson: "Next lesson: ",
     challenge: "Next challenge: ",
+    summary: "What you have learned",
     overview: "The course overview",
   },
   zh: {
@@ -26,24 +27,19 @@ export const COURSE_MESSAGES = defineMessages({
     next: "下一步：",
     lesson: "下一课：",
     challenge: "下一个挑战：",
+    summary: "回顾所学",
     overview: "课程总览",
   },
 });
-
-const FOCUS_KEY = "lockstep.focus-next";
 
 /** Counted from 1. It is 0 for a page that is not in the course. */
 export const placeOf = (step: string): number => COURSE.findIndex(({ id }) => id === step) + 1;
 
 /** Beyond either end of the course lies its overview. */
-export const urlAt = (place: number): string => siteUrl(pathOfStep(COURSE[place - 1]?.id));
+const urlAt = (place: number): string => siteUrl(pathOfStep(COURSE[place - 1]?.id));
 
-/** Each step is a page of its own, so a reader who came with the keyboard would have to find Next again. */
-function takeFocus(button: HTMLElement | null): void {
-  if (button === null || readStored("sessionStorage", FOCUS_KEY) !== true) return;
-  removeStored("sessionStorage", FOCUS_KEY);
-  button.focus({ preventScroll: true });
-}
+export const urlAfter = (place: number): string =>
+  COURSE[place - 1]?.hasEndCard ? siteUrl(END_CARD_PATH) : urlAt(place + 1);
 
 export function nextButton(lead: string, destination: string, onClick: StepButton["onClick"]): StepButton {
   const children = (
@@ -58,7 +54,9 @@ export function nextButton(lead: string, destination: string, onClick: StepButto
 export function courseSteps(place: number, lang: Lang): Steps {
   const messages = COURSE_MESSAGES[lang];
   const before = COURSE[place - 2];
-  const after = COURSE[place];
+  const hasEndCard = COURSE[place - 1]?.hasEndCard === true;
+  const after = hasEndCard ? undefined : COURSE[place];
+  const destination = after ? localize(after.topic, lang) : hasEndCard ? messages.summary : messages.overview;
   const kind = after === undefined ? "next" : after.id.startsWith(challengeStepId("")) ? "challenge" : "lesson";
   return {
     back: {
@@ -67,9 +65,9 @@ export function courseSteps(place: number, lang: Lang): Steps {
       "aria-disabled": before === undefined,
       onClick: before && (() => location.assign(urlAt(place - 1))),
     },
-    next: nextButton(messages[kind], after ? localize(after.topic, lang) : messages.overview, ({ currentTarget }) => {
-      if (currentTarget.matches(":focus-visible") && after) writeStored("sessionStorage", FOCUS_KEY, true);
-      location.assign(urlAt(place + 1));
+    next: nextButton(messages[kind], destination, ({ currentTarget }) => {
+      if (place < COURSE.length) passFocusOn(currentTarget);
+      location.assign(urlAfter(place));
     }),
   };
 }

@@ -83,7 +83,13 @@ export function Card({ isStory, isControl, isAuthored, hasCode, isSelfHosted, ha
   );
 }
 
-export function Stopped({ why, children }: { readonly why: PauseReason | null; readonly children?: ReactNode }) {
+export function Stopped({
+  why,
+  children,
+}: {
+  readonly why: PauseReason | "chapter" | null;
+  readonly children?: ReactNode;
+}) {
   const pausedBy = useFrame((frame) => frame.pausedBy);
   return (
     <p className={css["stopped"]} aria-live="polite">

@@ -1,11 +1,16 @@
 /**
  * An engine that can be stopped between any two calls. The next call starts a new one and replays each open run to the
  * same event, so callers notice no difference. All members run in one worker.
+ *
+ * A reader should download only the systems that are shown. So the engine has those that its calls have needed so far,
+ * and restarts when a call needs another.
  */
 import type { Coordinator, RunRecording, RunId } from "../../../engine/index.ts";
 import { type Engine, withTimeout } from "../../playback/engine/engine.ts";
+import type { Systems } from "./needed-systems.ts";
 
 type Calls = Required<Coordinator>;
+type Start = (systems: readonly string[] | undefined) => Promise<Engine>;
 
 export class IdleEngine {
   readonly coordinator = new Proxy({} as Calls, {
@@ -14,13 +19,14 @@ export class IdleEngine {
       (...given: unknown[]) =>
         this.#enqueue(() => this.#call(name, given)),
   });
-  readonly #start: () => Promise<Engine>;
+  readonly #start: Start;
   /** The open runs. While the engine is stopped, each has the recording that restores it. */
   readonly #runs = new Map<RunId, RunRecording | null>();
+  #systems: Systems = [];
   #engine: Engine | null = null;
   #tail: Promise<unknown> = Promise.resolve();
 
-  constructor(start: () => Promise<Engine>) {
+  constructor(start: Start) {
     this.#start = start;
   }
 
@@ -32,18 +38,29 @@ export class IdleEngine {
   };
 
   async sleep(): Promise<void> {
-    await this.#enqueue(async () => {
-      const engine = this.#engine;
-      if (engine === null) return;
-      const keep = async (key: RunId) => this.#runs.set(key, await engine.coordinator.recording(key));
-      await Promise.allSettled([...this.#runs.keys()].map(keep));
-      this.dispose();
-    });
+    await this.#enqueue(() => this.#stop());
+  }
+
+  async #stop(): Promise<void> {
+    const engine = this.#engine;
+    if (engine === null) return;
+    const keep = async (key: RunId) => this.#runs.set(key, await engine.coordinator.recording(key));
+    await Promise.allSettled([...this.#runs.keys()].map(keep));
+    this.dispose();
+  }
+
+  async #include(needed: Systems): Promise<void> {
+    const present = this.#systems;
+    if (present === "all" || (needed !== "all" && needed.every((system) => present.includes(system)))) return;
+    this.#systems = needed === "all" ? needed : [...new Set([...present, ...needed])];
+    await this.#stop();
   }
 
   async #call(name: keyof Calls, given: readonly unknown[]): Promise<unknown> {
     const key = given[0] as RunId;
     if (name === "close" && this.#runs.delete(key) && this.#engine === null) return undefined;
+    const { systemsOfCall } = await import("./needed-systems.ts");
+    await this.#include(systemsOfCall(name, given));
     const { coordinator } = (this.#engine ??= await this.#wake());
     const call = coordinator[name] as (...all: readonly unknown[]) => Promise<unknown>;
     const answer = await withTimeout(call(...given), this.lastError);
@@ -52,7 +69,7 @@ export class IdleEngine {
   }
 
   async #wake(): Promise<Engine> {
-    const engine = await this.#start();
+    const engine = await this.#start(this.#systems === "all" ? undefined : this.#systems);
     await engine.coordinator.disableWorkers?.();
     await Promise.all(
       [...this.#runs].map(

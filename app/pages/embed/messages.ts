@@ -14,6 +14,7 @@ const EN = {
     "Web Workers are blocked here, so the simulation runs more slowly. To allow them, add worker-src blob: to the Content-Security-Policy of embed.html.",
   stopped: {
     end: "The end.",
+    chapter: "Next chapter:",
     until: "This excerpt ends here.",
     turn: "Your turn.",
     crowded: "Paused: three other embeds on this page are running.",
@@ -51,6 +52,7 @@ const ZH: typeof EN = {
   workers: "这里禁用了 Worker，运行会慢一些。在 embed.html 的安全策略中加上 worker-src blob: 即可。",
   stopped: {
     end: "播放结束。",
+    chapter: "下一章：",
     until: "片段到此结束。",
     turn: "等你动手。",
     crowded: "已暂停：本页另有三个正在运行。",

@@ -7,7 +7,7 @@ import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { applyAppearance } from "./appearance.ts";
 import { drawUnseen } from "./draw-unseen.ts";
 import { claimSlot, waitForQuiet } from "./engine-slot.ts";
-import { engine, liftEngineLimit } from "./engine.ts";
+import { engine } from "./engine.ts";
 import { waitUntilVisible } from "./in-view.ts";
 import { invalidSource } from "./not-opened.ts";
 import {
@@ -91,7 +91,6 @@ export async function openOther({
 
 async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
   const { story, file, link, src } = options;
-  await liftEngineLimit();
   if (await isChallenge(options)) return await (await import("./challenge.tsx")).challengeContent(options);
   const slider = options.control === undefined ? null : await loadControlBundle(options.control);
   if (slider !== null) return new StoryContent({ bundle: slider, page: null }, options);
@@ -99,7 +98,6 @@ async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
   if (source !== undefined && (isOwnStory(options) || wantsScenes(options))) {
     const subject = await (await import("./story/own.ts")).recordOwnStory(source, isHostsFile(options));
     if (subject.ok) return new StoryContent(subject.value, options);
-    await liftEngineLimit();
     // A plain link opens live instead: it may have no time to play, and the live view explains a damaged link.
     if (isOwnStory(options)) throw await invalidSource(currentLang(), file ? "file" : "link", subject.problem, src);
   } else if (source === undefined && story !== undefined && !wantsLive(options)) {

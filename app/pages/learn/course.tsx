@@ -1,7 +1,8 @@
 /** The course on the page Learn. `search/course.ts` adds the reader's progress. */
 import { present } from "../../../engine/index.ts";
-import { CHAPTERS, type CourseStep, type StoryOutcome } from "../../../engine/outcomes.ts";
-import { pathOfStep } from "../../../engine/replay.ts";
+import { CHAPTERS, type CourseStep, ESSENTIALS, type StoryOutcome } from "../../../engine/outcomes.ts";
+import { lengthOf, pathOfStep, timeScaleOf } from "../../../engine/replay.ts";
+import { END_CARD_PATH } from "../../shared/next-step.ts";
 import { ChallengeMark } from "../../shared/ui/challenge-mark.tsx";
 import { CHAPTER_PICTURES, StackPicture } from "./chapter-pictures.tsx";
 import { headingOf } from "./entry.ts";
@@ -28,9 +29,6 @@ export const challengeEntries = (steps: Props["steps"]): PageEntry[] =>
 
 type Step = Props["steps"][number];
 type ChapterName = (typeof CHAPTERS)[number];
-
-/** A chapter's card lists this many steps. */
-const LISTED = 3;
 
 const linkTo = (step: Step): string => ("story" in step ? pageOf(step.story) : `../${pathOfStep(step.id)}`);
 const anchorOf = (name: ChapterName): string => `course-${name}`;
@@ -59,6 +57,42 @@ export function NextStep({ steps }: Props) {
   );
 }
 
+export function Essentials({ steps }: Props) {
+  const path = steps.flatMap((step) => ("story" in step && ESSENTIALS.includes(step.id) ? step : []));
+  const minutes = Math.ceil(path.reduce((sum, { story }) => sum + playingSeconds(story), 0) / 60);
+  return (
+    <section className="essentials" aria-labelledby="essentials">
+      <div>
+        <h2 id="essentials">
+          <Bilingual render={({ essentials }) => essentials} />
+        </h2>
+        <p>
+          <Bilingual render={({ playingTime }) => playingTime(minutes)} />
+        </p>
+        <p>
+          <Bilingual render={({ doneOf }) => doneOf(<span data-slot="essentials-done">0</span>, path.length)} />
+        </p>
+        <a href={`../${END_CARD_PATH}`}>
+          <Bilingual render={({ summary }) => summary} />
+        </a>
+      </div>
+      <ol>
+        {path.map((step, i) => (
+          <li key={step.id} data-step={step.id}>
+            <a href={linkTo(step)}>
+              <Title step={step} number={i + 1} />
+            </a>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** With all its chapters, and every turn answered at once. */
+const playingSeconds = ({ chapters, script }: StoryOutcome): number =>
+  chapters.reduce((sum, chapter) => sum + lengthOf(timeScaleOf(chapter, script.speed)), 0);
+
 export function Chapters({ steps }: Props) {
   return (
     <section className="chapters" aria-labelledby="course">
@@ -74,9 +108,8 @@ export function Chapters({ steps }: Props) {
 
 function ChapterCard({ name, steps: all }: Props & { readonly name: ChapterName }) {
   const steps = all.filter(({ chapter }) => chapter === name);
-  const listed = steps.filter((step) => step !== all[0]).slice(0, LISTED);
   return (
-    <div className="chapter" data-chapter={name} data-listed={LISTED}>
+    <div className="chapter" data-chapter={name}>
       {CHAPTER_PICTURES[name]}
       <h3>
         <Bilingual render={({ chapters }) => chapters[name][0]} />
@@ -89,16 +122,6 @@ function ChapterCard({ name, steps: all }: Props & { readonly name: ChapterName 
           <i key={id} data-step={id} />
         ))}
       </p>
-      <ol>
-        {steps.map((step) => (
-          <li key={step.id} data-step={step.id} hidden={!listed.includes(step)}>
-            <a href={linkTo(step)}>
-              <Title step={step} number={all.indexOf(step) + 1} />
-              {"story" in step ? null : <Kind kind={step.kind} />}
-            </a>
-          </li>
-        ))}
-      </ol>
       <a className="all-steps" href={`#${anchorOf(name)}`}>
         <Bilingual render={({ allSteps }) => allSteps(steps.length)} />
       </a>
@@ -134,7 +157,7 @@ export function Course({ steps }: Props) {
 function Tile({ step, number }: { readonly step: Step; readonly number: number }) {
   const poster = (theme: string): string => `../story/${step.id}/poster.en.${theme}.svg`;
   return (
-    <li data-step={step.id}>
+    <li data-step={step.id} value={number}>
       <a href={linkTo(step)}>
         {"story" in step ? (
           <picture>

@@ -61,6 +61,9 @@ export const EN = {
   resume: "Continue",
   step: (number: ReactNode, of: number): ReactNode[] => ["Step ", number, ` of ${of}`],
   course: "The course",
+  essentials: "The essentials",
+  playingTime: (minutes: number) => `${minutes} minutes`,
+  summary: "Summary",
   doneOf: (count: ReactNode, of: number): ReactNode[] => [count, ` of ${of} done`],
   allSteps: (count: number) => `All ${count} steps`,
   counted: {

@@ -2,7 +2,7 @@
 import { SECOND } from "../../../engine/index.ts";
 import { courseOf, inCourseOrder, type LearnInput } from "../../../engine/outcomes.ts";
 import { CaseLinks } from "./cases-page.tsx";
-import { challengeEntries, Chapters, Course, NextStep, Progress } from "./course.tsx";
+import { challengeEntries, Chapters, Course, Essentials, NextStep, Progress } from "./course.tsx";
 import { DOORS, doorEntries } from "./landing/pages.tsx";
 import { headingOf } from "./entry.ts";
 import { listingEntries, lockEntries } from "./lock-entries.ts";
@@ -57,6 +57,7 @@ export function ListPage({ lessons, cases, sliders }: LearnInput) {
         <ul className="rows" />
       </div>
       <NextStep steps={steps} />
+      <Essentials steps={steps} />
       <Chapters steps={steps} />
       <div className="doors">
         {DOORS.map((door) => (

@@ -5,6 +5,7 @@ import type { LearnInput, RunOutcome, StoryOutcome } from "../../../engine/outco
 import { type Question, QUESTIONS } from "../../../engine/questions.ts";
 import type { StoryScript } from "../../../engine/replay.ts";
 import { storyPath } from "../../shared/url/site.ts";
+import { endCardPage } from "./landing/end-card.tsx";
 import { indexFile } from "./search/index-files.ts";
 import { casesPage } from "./cases-page.tsx";
 import { compareEntries, comparePages, type Page } from "./compare/compare-pages.tsx";
@@ -59,7 +60,7 @@ export function learnFiles(input: LearnInput, site: SiteInput): SiteFile[] {
       }),
     ],
     ...assetFiles(site.linkedScript, ASSETS),
-    ...doorPages(lessons).map((page) => plainPageOf(site, page)),
+    ...[...doorPages(lessons), endCardPage(lessons)].map((page) => plainPageOf(site, page)),
     ...QUESTIONS.flatMap((question) => [ENGLISH, CHINESE].map((strings) => questionPageOf(site, question, strings))),
     ...homeOf(site),
   ];

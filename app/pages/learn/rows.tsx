@@ -10,7 +10,9 @@ export const pageOf = ({ id }: RunOutcome): string => `../story/${encodeURICompo
 
 export function Row({ outcome, axis }: { readonly outcome: RunOutcome; readonly axis: Micros }) {
   const { id, endsAt, program, subject } = outcome;
-  const more = isCase(outcome) ? [] : [ENGLISH, CHINESE].flatMap((strings) => extraSearchText(outcome, strings));
+  const more = isCase(outcome)
+    ? (outcome.errors ?? [])
+    : [ENGLISH, CHINESE].flatMap((strings) => extraSearchText(outcome, strings));
   return (
     <li
       className="row"

@@ -10,6 +10,9 @@ export const ZH: typeof EN = {
   resume: "继续",
   step: (number, of) => ["第 ", number, ` 课，共 ${of} 课`],
   course: "课程",
+  essentials: "核心课程",
+  playingTime: (minutes) => `${minutes} 分钟`,
+  summary: "小结",
   doneOf: (count, of) => ["已完成 ", count, ` / ${of}`],
   allSteps: (count) => `全部 ${count} 课`,
   counted: {

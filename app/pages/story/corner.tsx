@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { sceneIndex } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../../views/stage/words/strings.ts";
-import { COURSE_MESSAGES, urlAt } from "../course/course.tsx";
+import { COURSE_MESSAGES, urlAfter } from "../course/course.tsx";
 import css from "./head.module.css";
 import { TakeOver } from "./header.tsx";
 import { LESSON_MESSAGES } from "./messages.ts";
@@ -31,7 +31,7 @@ export function Corner({ place, children }: Props) {
       <h1>{of(place > 0 ? topic : title)}</h1>
       <p data-position="">{place > 0 ? `${COURSE_MESSAGES[lang].step(place)} · ${position}` : position}</p>
       <p>
-        <TakeOver /> {place > 0 && <a href={urlAt(place + 1)}>{messages.skip}</a>}
+        <TakeOver /> {place > 0 && <a href={urlAfter(place)}>{messages.skip}</a>}
         {children}
       </p>
     </div>

@@ -11,6 +11,7 @@ import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { parseParams, setFragmentParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
+import { loadViewsFor } from "../../views/story/lazy-views.ts";
 import { Chooser } from "./chooser.tsx";
 import { useTalkStrings } from "./messages.ts";
 import css from "./slide.module.css";
@@ -38,7 +39,7 @@ export async function startTalk(
   const bundles = stories ?? (await storiesIn(given));
   if ("why" in bundles || "unknown" in bundles) return void renderRoot(root, <Chooser reason={bundles} />);
   const talk = new Talk(
-    bundles.map((bundle) => createPresentation(bundle, computeOnWorker)),
+    bundles.map((bundle) => createPresentation(bundle, computeOnWorker, { loadViews: loadViewsFor })),
     leave,
   );
   await talk.begin(Number(given.get("stop")) || 1);

@@ -2,8 +2,12 @@ import type { Compute, StoryBundle } from "../playback.ts";
 import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 
-export function createReplayPlayback(bundle: StoryBundle, compute: Compute): ReplayPlayback {
-  return withClock(new ReplayPlayer(bundle, compute, defaultOptions()));
+export function createReplayPlayback(
+  bundle: StoryBundle,
+  compute: Compute,
+  options: Partial<ReplayOptions> = {},
+): ReplayPlayback {
+  return withClock(new ReplayPlayer(bundle, compute, { ...defaultOptions(), ...options }));
 }
 
 /** Limits the jump after a slow frame or a hidden tab, so that no caption is skipped. */

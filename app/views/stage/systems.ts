@@ -9,26 +9,28 @@ import { zooKeeperHeadline } from "./headline/zookeeper-headline.ts";
 import { etcdStack } from "./stack/etcd/stack.ts";
 import { etcdLockScenes } from "./stack/lesson/lock-scenes.ts";
 import { terminalScenes } from "./stack/lesson/terminal-scenes.ts";
+import { redisScenes } from "./stack/redis/scenes.ts";
 import { redisStack } from "./stack/redis/stack.ts";
-import { lockScenes, type SceneMaker } from "./stack/replayed-scene.ts";
+import type { SceneMaker } from "./stack/replayed-scene.ts";
 import type { StackSystem } from "./stack/stack-model.ts";
+import { zooKeeperScenes } from "./stack/zookeeper/scenes.ts";
 import { zooKeeperStack } from "./stack/zookeeper/stack.ts";
 
 interface DrawnSystem {
   readonly stack: StackSystem;
   readonly headline: HeadlineOf;
+  readonly scenes: SceneMaker;
 }
 
 const SYSTEMS: Readonly<Record<PicturedSystem, DrawnSystem>> = {
-  etcd: { stack: etcdStack, headline: headlineOf },
-  redis: { stack: redisStack, headline: redisHeadline },
-  zookeeper: { stack: zooKeeperStack, headline: zooKeeperHeadline },
+  etcd: { stack: etcdStack, headline: headlineOf, scenes: etcdLockScenes },
+  redis: { stack: redisStack, headline: redisHeadline, scenes: redisScenes },
+  zookeeper: { stack: zooKeeperStack, headline: zooKeeperHeadline, scenes: zooKeeperScenes },
 };
 
 export const drawnSystemOf = (view: Mirror): DrawnSystem => SYSTEMS[present(picturedIn(view), "a run with a picture")];
 
 export const replayedScene: SceneMaker = (moment, ...rest) => {
   const view = viewAt(moment.replay, moment.at);
-  const ofEtcd = view.lab === null ? terminalScenes : etcdLockScenes;
-  return (view.etcd === null ? lockScenes(drawnSystemOf(view).stack) : ofEtcd)(moment, ...rest);
+  return (view.lab === null ? terminalScenes : drawnSystemOf(view).scenes)(moment, ...rest);
 };

@@ -1,19 +1,27 @@
 import type { PicturedSystem } from "../../../engine/index.ts";
-import type { Story, StoryScene } from "../../../engine/replay.ts";
+import type { Plot, Story, StoryScene } from "../../../engine/replay.ts";
 
-export type StagedStory = Pick<Story, "spec" | "hasStack" | "script">;
+export type StagedStory = Pick<Story, "spec" | "hasStack" | "picture" | "script" | "reruns">;
 
 /** The views of a stage. `drawing` shows one layer, and the others several. Each is a download of its own. */
 export type Layers = "drawing" | "members" | "terminals" | PicturedSystem;
 
-export function layersOf({ spec, script }: StagedStory, show: StoryScene["show"] | undefined): Layers {
-  if (script?.staging?.opensMembers) return "members";
-  if (show !== "stack") return "drawing";
-  return spec.config.lab ? (script?.staging?.picture ?? "etcd") : "terminals";
+/** The run of a scene's chapter, unless that is the story's own run. */
+export function rerunAt({ script, reruns }: StagedStory, index: number): Plot | undefined {
+  return reruns?.[script?.scenes.findLast(({ chapter }, i) => chapter && i <= index)?.branch ?? ""];
 }
 
-/** The page loads these views, and the player's build packs them with the story. */
-export function allLayersOf(story: StagedStory): Layers[] {
-  const shows = story.script?.scenes.map(({ show }) => show) ?? [undefined];
-  return [...new Set([...shows, ...(story.hasStack ? ["stack" as const] : [])].map((show) => layersOf(story, show)))];
+export function layersOf(story: StagedStory, show: StoryScene["show"] | undefined, rerun?: Plot): Layers {
+  const { spec, picture = "etcd" } = rerun ?? story;
+  if (story.script?.staging?.opensMembers) return "members";
+  if (show !== "stack") return "drawing";
+  return spec.config.lab ? picture : "terminals";
+}
+
+/** The views that one of a story's runs needs. The player's build packs those of its own run with the story. */
+export function allLayersOf(story: StagedStory, rerun?: Plot): Layers[] {
+  const scenes = story.script?.scenes.filter((_, i) => rerunAt(story, i) === rerun);
+  const shows = scenes?.length ? scenes.map(({ show }) => show) : [story.script?.scenes[0]?.show];
+  if ((rerun ?? story).hasStack) shows.push("stack");
+  return [...new Set(shows.map((show) => layersOf(story, show, rerun)))];
 }

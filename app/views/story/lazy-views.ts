@@ -3,6 +3,7 @@
  * complete. A component gets a view only from its loader, so one that is not there yet is waited for, never left out.
  */
 import { type ComponentType, use } from "react";
+import type { Plot } from "../../../engine/replay.ts";
 import { loadOnce } from "../boundary/load-once.ts";
 import { allLayersOf, type Layers, type StagedStory } from "./layers.ts";
 
@@ -17,10 +18,11 @@ const LOAD_LAYERS: Readonly<Record<Layers, () => Promise<ComponentType>>> = {
   terminals: loadOnce(async () => (await import("./stage/stack/story-terminals.tsx")).StoryTerminals),
 };
 
-export async function loadViewsFor(story: StagedStory): Promise<void> {
+/** @param rerun the run of a later chapter, which may be on another system */
+export async function loadViewsFor(story: StagedStory, rerun?: Plot): Promise<void> {
   await Promise.all([
     story.spec.config.lab?.source && loadCode(),
-    ...allLayersOf(story).map((layers) => LOAD_LAYERS[layers]()),
+    ...allLayersOf(story, rerun).map((layers) => LOAD_LAYERS[layers]()),
   ]);
 }
 

@@ -79,6 +79,8 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "no leader counts it down|up",
     "11.0 s left, in n3’s memory",
     "deleted|expired",
+    "v1|v2|2.7 s left, in n1’s memory",
+    "v2|v3|v4|lease 3498000100000004, TTL 6 s|expired|-deleted",
   ],
   "service-discovery": [
     72,
@@ -100,6 +102,38 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "renewed: 3.0 → 6 s",
     "deleted|I see A.",
   ],
+  "zookeeper-lock": [
+    80,
+    "lock_…000|A’s znode gets the next number",
+    "last read: A|I have the lock.",
+    "lock_…001|lock_…002",
+    "B watches it|C watches it",
+    "deleted|B’s watch fires|last read: B, C",
+    "Crashed.|lock_…001|session",
+    "deleted|the leader expires B’s session|I have the lock.",
+  ],
+  "setnx-lock": [
+    95,
+    "SETNX lock 5.0 s|→ 1|until 5.0 s",
+    "Crashed.|until 5.0 s",
+    "GET lock|→ 5.0 s|Its deadline is 5.0 s. B’s clock says 2.7 s.",
+    "Its deadline is 5.0 s. B’s clock says 6.5 s.",
+    "GETSET lock 10.4 s|→ 5.0 s|→ 10.4 s|until 10.6 s",
+    "DEL lock|I have the lock.",
+    "Its deadline is 5.0 s. B’s clock says 7.2 s.",
+    "one lock|Yes, for 4 s more",
+  ],
+  "same-fault": [
+    105,
+    "1 of 3|no copy gets through",
+    "I give up.|I have the lock.",
+    "1 of 3|no copy gets through",
+    "I have the lock.|A’s znode gets the next number",
+    "I have the lock.|no replica has it",
+    "one lock|sentinel",
+    "one lock",
+    "one lock",
+  ],
   "job-election": [
     73,
     "job/5674000100000001|written by A|leads",
@@ -111,6 +145,9 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "-I am in charge.",
   ],
 };
+
+/** The chapters that answer a common question, by their last scene. Each has a limit of its own. */
+const ANSWERS: Record<string, number[]> = { "lease-and-leader": [6, 7] };
 
 const playerOf = (id: string) =>
   new Explorer(
@@ -170,15 +207,18 @@ describe.each(Object.entries(LESSONS))("%s", (id, [seconds, ...stills]) => {
 
   it("plays within its time, and speaks of a lock only if it has one", async () => {
     let length = 0;
+    const answers = [0];
     const said = new Set(script.scenes.flatMap(({ title, text }) => [title[0], text[0]]));
     for (const last of new Set(script.scenes.map((_, index) => chapterOf(script, index).at(-1)!))) {
       await player.reach(last);
-      length += lengthOf(player.state.timeScale);
+      if (ANSWERS[id]?.includes(last)) answers.push(lengthOf(player.state.timeScale));
+      else length += lengthOf(player.state.timeScale);
       for (const { starts, lasts } of player.state.timeScale) {
         player.scrub(starts + lasts / 2);
         for (const text of textsOf(pictureOf(player))) said.add(text);
       }
     }
+    expect(Math.max(...answers)).toBeLessThanOrEqual(12);
     expect(length).toBeLessThanOrEqual(seconds);
     const mayName = ["lock", "store"].includes(player.state.replay.account.subject);
     expect([...said].filter((text) => !mayName && /\b(lock|queue|holder)/.test(text))).toEqual([]);
@@ -214,4 +254,13 @@ it("another member's table does not show the watch as its own", async () => {
   await player.reach(3);
   await player.dispatch({ type: "crash", process: "n3" as ProcessId });
   expect(textsOf(pictureOf(player))).toEqual(expect.arrayContaining(["n1’s store", "The watch on app/ went to n3."]));
+});
+
+it("the lesson on SET NX PX shows its command and its token", async () => {
+  const player = playerOf("redis-lock");
+  await player.reach(0);
+  expect(textsOf(pictureOf(player))).toEqual(
+    expect.arrayContaining(["SET lock 0dd6d05a", "NX PX 30000 → OK", "0dd6d05a"]),
+  );
+  expect(textsOf(pictureOf(player, ROOMS.at(-1)))).toEqual(expect.arrayContaining(["SET NX PX", "0dd6d05a"]));
 });

@@ -26,8 +26,8 @@ function isOrphanFirst({ truth, queue: [first] }: Facts): boolean {
   if (key === undefined || truth.believers.has(owner)) return false;
   const hasLeft = ["done", "gave-up", "failed"].includes(truth.states.get(owner) ?? "");
   const identity = truth.identities.get(owner);
-  // A client learns the name of its znode only from the answer to its request.
-  if (holderIdentity === key && identity == null) return hasLeft;
+  // A client learns the name of its znode only from the answer to its request. One whose name it has dropped is old.
+  if (holderIdentity === key && identity == null) return hasLeft || truth.leaseOwners.has(key);
   if (holderIdentity !== undefined) return hasLeft || identity !== holderIdentity;
   const lease = keysAfter(truth.history).find((kv) => kv.key === key)?.lease;
   const lastLease = [...truth.leaseOwners].findLast(([id, who]) => who === owner && /^\d+$/.test(id))?.[0];

@@ -13,8 +13,14 @@ export type StoreFact =
   | { readonly is: "output"; readonly stream: "stdout" | "stderr" }
   /** Any command so far has printed this line. */
   | { readonly is: "ever-printed"; readonly text: string }
-  /** The key's value (null if it does not exist) and the revision of its last change. */
-  | { readonly is: "key"; readonly key: string; readonly value: string | null; readonly revision?: number }
+  /** The key's value (null if it does not exist), the revision of its last change, and its lease (null if none). */
+  | {
+      readonly is: "key";
+      readonly key: string;
+      readonly value: string | null;
+      readonly revision?: number;
+      readonly lease?: string | null;
+    }
   /** The key exists, and has these three numbers. */
   | {
       readonly is: "key-numbers";
@@ -49,9 +55,10 @@ export const STORE_EVALUATORS: Evaluators<StoreFact> = {
   output: ({ stream }, replay, at) => lastCommand(replay, at).some((line) => line.stream === stream),
   "ever-printed": ({ text }, replay, at) =>
     storeAt(replay, "lines", at).some((line) => line.stream.startsWith("std") && line.text === text),
-  key({ key, value, revision }, replay, at) {
+  key({ key, value, revision, lease }, replay, at) {
     const last = lastChange(replay, at, key);
     const current = last?.type === "put" ? (last.full ?? last).value : null;
+    if (lease !== undefined && lease !== (last?.lease ?? null)) return false;
     return value === current && (revision === undefined || revision === last?.revision);
   },
   "key-numbers"({ key, create, mod, version }, replay, at) {

@@ -1,7 +1,7 @@
 /** Acquiring and losing a lab's lock, and writes to the file that it protects. */
 import type { Survival } from "../../labs/fold/events.ts";
 import { type Micros, SECOND } from "../../base/units.ts";
-import { type Account, holdAt } from "../../trace/account.ts";
+import { type Account, holdAt, spansAt } from "../../trace/account.ts";
 import type { Note } from "../../trace/view.ts";
 import type { Localized } from "../story-data.ts";
 import { expiryCause, goalName, type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
@@ -63,11 +63,18 @@ export function stopsByItself({ at, process }: Note, account: Account): boolean 
   return hold?.client === process && isKnown;
 }
 
+function hasExpired(name: string, { hasDeadlines, isEnsemble }: Account): Localized {
+  if (hasDeadlines) return [`${name}’s deadline has passed.`, `${name} 的期限已过。`];
+  return isEnsemble
+    ? [`${name}’s session has expired.`, `${name} 的会话已过期。`]
+    : [`${name}’s lease has expired.`, `${name} 的租约已过期。`];
+}
+
 export const LOCKS = {
   "lock-taken": ({ name, who, account, nameOf, figures: { token, expired } }) => ({
     title: [`${name} gets ${goalName(account)[0]}.`, `${name} 拿到了${goalName(account)[1]}。`],
     text: sentences(
-      expired !== null && [`${nameOf(expired)}’s lease has expired.`, `${nameOf(expired)} 的租约已过期。`],
+      expired !== null && hasExpired(nameOf(expired), account),
       token !== null && [`${name}’s fencing token is ${token}.`, `${name} 的 fencing token 是 ${token}。`],
       token === null && ["No other client claims it.", "没有别的客户端自认为持有它。"],
     ),
@@ -122,7 +129,8 @@ export const LOCKS = {
     const { name, who, account } = event;
     const [goal, goalZh] = goalName(account);
     const claims = [{ is: "not", fact: { is: "believes", who } } as const];
-    if (!stopsByItself(event, account))
+    const down = spansAt(account, event.at, "down").map(({ process }) => process);
+    if (!stopsByItself(event, account) || account.servers.every((id) => down.includes(id)))
       return { title: [`${name} no longer claims ${goal}.`, `${name} 不再认为${goalZh}在自己手里。`], claims };
     return {
       title: [`${name} stops by itself.`, `${name} 自己停了下来。`],

@@ -86,7 +86,8 @@ const NOT_RENEWED: Readonly<Record<string, Localized>> = {
 };
 
 /** Why a client's lease was not renewed, from the fault that the event names. */
-export function expiryCause({ name, figures }: Narrated): Localized {
+export function expiryCause({ name, figures, account }: Narrated): Localized {
+  if (account.hasDeadlines) return ["Its deadline has passed.", "它的期限已过。"];
   const [en, zh] = NOT_RENEWED[String(figures["fault"])] ?? [];
   return en === undefined
     ? ["It was not renewed in time.", "没有及时续约。"]

@@ -70,6 +70,8 @@ export interface CaseOutcome extends RunInfo {
   readonly account: Account;
   readonly ending: StoryEnding;
   readonly summary?: LabSummary;
+  /** The errors that its clients have at the end. People search for these by their text. */
+  readonly errors?: readonly string[];
   /** The run goes on after `endsAt`. */
   readonly isEndless?: true;
   /** For a case that opens in the whole stack: that moment, which is its poster. */

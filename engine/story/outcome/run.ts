@@ -4,6 +4,7 @@ import { inMicros } from "../../base/units.ts";
 import { backingSystemOf } from "../../labs/catalog.ts";
 import { COMPARISONS } from "../../labs/compare.ts";
 import type { LabConfig } from "../../labs/config.ts";
+import { variableOf } from "../../labs/threads.ts";
 import { accountIn } from "../../systems/all/account.ts";
 import { Fold } from "../../scenario/fold/fold.ts";
 import { RULE_CASES } from "../../scenario/rule-cases.ts";
@@ -19,7 +20,7 @@ import type { ScriptedStory, Story } from "../story-data.ts";
 import { endingOf } from "./ending.ts";
 import type { CaseOutcome, RunInfo, RunOutcome, StoryOutcome } from "./outcome.ts";
 
-type RunResult = Pick<CaseOutcome, "account" | "ending" | "summary" | "isEndless">;
+type RunResult = Pick<CaseOutcome, "account" | "ending" | "summary" | "errors" | "isEndless">;
 
 export function infoOf({ id, spec, endsAt }: Story): RunInfo {
   const { lab, system } = spec.config;
@@ -82,6 +83,9 @@ function runLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
   return {
     account,
     ending: endingOf(lab, view, account, end),
+    errors: view.clients.flatMap(
+      (client) => client.error ?? variableOf(client, "error") ?? variableOf(client, "exception") ?? [],
+    ),
     ...(view.isEndless && { isEndless: true }),
     summary: {
       system: SYSTEM_INFO[backingSystemOf(lab.system)].name,

@@ -3,6 +3,7 @@ import { A } from "../../labs/stories/parts.ts";
 import { N1, N3, N4 } from "../../scenario/stories/story.ts";
 import { never } from "../claims.ts";
 import { all } from "../facts.ts";
+import { PUT_DOES_NOT_RENEW, PUT_SETS_LEASE } from "../scripts/etcd/lease-and-leader.ts";
 import { CONNECTED, confirmed, copies, down, isolated, LEADERLESS, leads } from "../scripts/facts.ts";
 import type { Question } from "./question.ts";
 
@@ -68,6 +69,26 @@ export const ETCD_QUESTIONS: readonly Question[] = [
       all(LEADERLESS, { is: "key", key: "worker", value: "up" }),
       { is: "lease-set", by: "leader-change", seconds: 11 },
     ],
+  },
+  {
+    id: "put-renews-lease",
+    title: ["Does a put renew a key’s lease?", "put 会给键的租约续约吗？"],
+    answer: [
+      "No: even with the same --lease, a put changes only the key, so the countdown goes on and the key expires on time. To reset the TTL, a client must send a keep-alive for the lease.",
+      "不会：即使带上同一个 --lease，put 也只修改键，倒计时照常继续，键仍会准时过期。要重置 TTL，客户端必须为租约发送 keep-alive。",
+    ],
+    run: { story: "lease-and-leader", scene: 7 },
+    claims: PUT_DOES_NOT_RENEW,
+  },
+  {
+    id: "detach-key",
+    title: ["How is a key detached from its lease?", "键怎样与租约解绑？"],
+    answer: [
+      "A put without --lease detaches the key, which then outlives the lease, and a put with another lease moves the key to that lease. To update the value and keep the current lease, use --ignore-lease.",
+      "不带 --lease 的 put 会让键与租约解绑，租约到期后键依然存在；带另一个租约的 put 则把键改绑到那个租约。要更新值并保留当前租约，请用 --ignore-lease。",
+    ],
+    run: { story: "lease-and-leader", scene: 8 },
+    claims: PUT_SETS_LEASE,
   },
   {
     id: "shortest-lease",

@@ -27,6 +27,7 @@ export function accountOf(view: Source): Account {
     holds: lab?.held ?? store?.holds ?? [],
     ...(lab?.isHolderUnknown && { isHolderUnknown: true }),
     ...(lab?.lab === "zookeeper" && { isEnsemble: true }),
+    ...(lab?.lab === "redis-timestamp" && { hasDeadlines: true }),
     overlaps: lab?.overlaps ?? [],
     writes: lab?.resource?.writes ?? [],
     ...(lab?.resource?.counter && { reads: lab.resource.counter.reads }),

@@ -18,11 +18,13 @@ interface RedisFacts {
   owner: string | null;
   /** The last GET result on each connection. */
   shown: ReadonlyMap<string, string | null>;
-  /** The client that wrote each value. */
+  /** The client that wrote each value. Two primaries can get the same timestamp, so it is also kept by `writtenOn`. */
   writers: ReadonlyMap<string, ProcessId>;
   /** The clocks that a fault has changed. A key expires by its server's wall clock. */
   clocks: ReadonlyMap<ProcessId, ClockState>;
 }
+
+const writtenOn = (value: string, server: ProcessId): string => `${server} ${value}`;
 
 /**
  * The holder depends on the mode:
@@ -133,10 +135,10 @@ export class RedisOracle implements Oracle {
   }
 
   copies(): Readonly<Record<ProcessId, ProcessId>> {
-    const { values, writers } = this.#facts;
+    const { values } = this.#facts;
     return Object.fromEntries(
       [...values].flatMap(([server, { value }]) => {
-        const writer = writers.get(value);
+        const writer = this.#writerOf(value, server);
         return writer === undefined ? [] : [[server, writer]];
       }),
     );
@@ -186,13 +188,21 @@ export class RedisOracle implements Oracle {
   #isWriter(server: ProcessId, connection: string, at: Micros): boolean {
     const { values, writers } = this.#facts;
     const held = values.get(server);
-    if (held === undefined || held.at !== at || writers.has(held.value)) return false;
-    this.#facts.writers = new Map(writers).set(held.value, clientOf(connection));
+    if (held === undefined || held.at !== at || writers.has(writtenOn(held.value, server))) return false;
+    // Only a timestamp is not unique. A token that is written again has been renewed.
+    if (this.#mode !== "timestamp" && writers.has(held.value)) return false;
+    const client = clientOf(connection);
+    this.#facts.writers = new Map(writers).set(held.value, client).set(writtenOn(held.value, server), client);
     return true;
   }
 
+  #writerOf(value: string, server: ProcessId): ProcessId | undefined {
+    const { writers, acting, primary } = this.#facts;
+    return writers.get(writtenOn(value, acting.includes(server) ? server : primary)) ?? writers.get(value);
+  }
+
   #queueEntry(identity: string, rest: Omit<QueueEntry, "identity" | "owner">): QueueEntry {
-    return { identity, owner: this.#facts.writers.get(identity) ?? null, ...rest };
+    return { identity, owner: this.#writerOf(identity, this.#facts.primary) ?? null, ...rest };
   }
 
   // ── the timestamp lock ──
@@ -221,8 +231,10 @@ export class RedisOracle implements Oracle {
 
   #timestampQueue(now: Micros): readonly QueueEntry[] {
     const { owner, values, primary } = this.#facts;
-    const expiresAt = this.#ownerExpiry();
-    if (owner === null || expiresAt === null || expiresAt <= now) return [];
+    const deadline = this.#ownerExpiry();
+    if (owner === null || deadline === null || deadline <= now) return [];
+    // A client with a fast clock writes a deadline beyond its key's TTL.
+    const expiresAt = Math.min(deadline, this.#endOf(values.get(primary)) ?? deadline);
     const renewedAt = values.get(primary)?.at ?? null;
     const span = renewedAt === null ? null : expiresAt - renewedAt;
     return [this.#queueEntry(owner, { order: null, expiresAt, renewedAt, span })];

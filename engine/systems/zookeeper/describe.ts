@@ -6,7 +6,7 @@ import type { CallInfo } from "../contract/system.ts";
 type ZkMessage = ToServer | ToClient;
 
 export function describeZooKeeper(data: unknown): Described {
-  return plain("request", 0, { value: (data as ZkMessage).type });
+  return plain("request", 0, { value: callIn(data).name });
 }
 
 export function callIn(data: unknown): CallInfo {

@@ -3,6 +3,7 @@ import { showStack } from "../../../playback/live/stack.ts";
 import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
 import { HasDrawers } from "../../../shared/ui/show-panel.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
+import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { ViewSwitch } from "../../../views/live/sandbox/view-switch.tsx";
 import { heightFor } from "../../../views/live/stack/picture/measures.ts";
 import PictureView from "../../../views/live/stack/picture/view.tsx";
@@ -14,6 +15,8 @@ import { fullPagePath } from "./model.ts";
 import css from "./running.module.css";
 import { StageViewport } from "../viewport.tsx";
 import { PlayButton } from "./play-button.tsx";
+
+const EtcdStack = lazyPanel(() => import("../../../views/live/stack/etcd/live-etcd.tsx"));
 
 export default function PictureSubject({ hasTransport }: { readonly hasTransport: boolean }) {
   const player = usePlayer();
@@ -48,7 +51,7 @@ export default function PictureSubject({ hasTransport }: { readonly hasTransport
           <PictureView
             isEmbed
             typing={canType(options) ? "allowed" : "none"}
-            {...{ canAct, more }}
+            {...{ canAct, more, EtcdStack }}
             aside={useShows("title") ? aside : null}
             hasTimeline={useShows("timeline") && act !== "none"}
             transport={hasTransport ? undefined : <PlayButton playing={playing} />}

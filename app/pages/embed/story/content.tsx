@@ -7,6 +7,7 @@ import { createPresentation } from "../../../playback/replay/create-presentation
 import { isFinished, sceneIndex } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
+import { loadViewsFor } from "../../../views/story/lazy-views.ts";
 import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.ts";
 import { engine } from "../engine.ts";
 import type { EmbedOptions } from "../options.ts";
@@ -34,6 +35,7 @@ export class StoryContent implements EmbedContent {
 
   constructor({ bundle, page }: StorySubject, { at, until, speed }: EmbedOptions) {
     this.playback = createPresentation(bundle, (task) => task(engine.coordinator), {
+      loadViews: loadViewsFor,
       onDispatch: reportAction,
       ...(until !== undefined && {
         until: { time: () => this.#marks.playbackTime(until), reached: () => pauseFor("until") },

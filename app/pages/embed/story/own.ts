@@ -1,6 +1,5 @@
 /** Records a link, a file or a case as a story with scenes. Loaded on demand, because it needs the engine. */
 import { replaysExactly } from "../../../../engine/index.ts";
-import { systemsOfStory } from "../../../../engine/annotate.ts";
 import { bundleOfRun } from "../../../playback/own-story.ts";
 import type { Compute } from "../../../playback/playback.ts";
 import { decodeLink, encodeLink, type LinkResult } from "../../../shared/link/link.ts";
@@ -8,7 +7,7 @@ import { readFragment } from "../../../shared/link/fragment.ts";
 import { decodeFile } from "../../../shared/link/run-file.ts";
 import { loadViewsFor } from "../../../views/story/lazy-views.ts";
 import { waitForQuiet } from "../engine-slot.ts";
-import { engine, limitEngineTo } from "../engine.ts";
+import { engine } from "../engine.ts";
 import type { StorySubject } from "./content.tsx";
 
 /** The reader has not asked for this engine, so it waits for those of the page's other embeds. */
@@ -25,7 +24,6 @@ async function withEngine<T>(record: (compute: Compute) => Promise<T>): Promise<
 export async function recordOwnStory(source: string | Blob, isSelfHosted: boolean): Promise<LinkResult<StorySubject>> {
   const run = typeof source === "string" ? decodeLink(source) : await decodeFile(source);
   if (!run.ok) return run;
-  limitEngineTo(systemsOfStory(run.value));
   const bundle = await withEngine((compute) => bundleOfRun(run.value, compute));
   if (!bundle.ok) return bundle;
   await loadViewsFor(bundle.value.story);

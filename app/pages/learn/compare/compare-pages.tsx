@@ -57,7 +57,7 @@ export function compareEntries(outcomes: readonly RunOutcome[]): PageEntry[] {
       id: "compare",
       path: "compare/",
       kind: "guide",
-      title: nameOf("all"),
+      title: ({ whichSystem }) => whichSystem,
       about: ({ compare }) => compare.about,
       more: advice.join(" "),
     },
@@ -97,7 +97,7 @@ function whereAndHow({ rows }: ComparisonResult, strings: CatalogStrings): [wher
 function ComparisonPage({ compared }: { readonly compared: ComparisonResult }) {
   return (
     <main className="compare">
-      <Top name={compared.id} compared={compared} about={({ compare }) => compare.oneAxis} />
+      <Top name={nameOf(compared.id)} compared={compared} about={({ compare }) => compare.oneAxis} />
       <Chart compared={compared} root="../../" />
       <p className="ways">
         <a href="../#which">
@@ -118,7 +118,7 @@ function Overview({ all }: All) {
   );
   return (
     <main className="compare">
-      <Top name="all" compared={first} about={({ compare }) => compare.pauseAbout}>
+      <Top name={({ whichSystem }) => whichSystem} compared={first} about={({ compare }) => compare.pauseAbout}>
         <a href="../stories/which-lock/">
           <Bilingual render={({ doors }) => doors["which-lock"][0]} />
         </a>
@@ -138,7 +138,7 @@ function Overview({ all }: All) {
 }
 
 interface TopProps {
-  readonly name: string;
+  readonly name: Translate;
   readonly compared: ComparisonResult;
   readonly about: Translate;
   readonly children?: ReactNode;
@@ -148,7 +148,7 @@ function Top({ name, compared, about, children }: TopProps) {
   return (
     <hgroup>
       <h1>
-        <Bilingual render={nameOf(name)} />
+        <Bilingual render={name} />
       </h1>
       <p className="upshot">
         <Bilingual render={(strings) => describeSummary(compared, strings)} />

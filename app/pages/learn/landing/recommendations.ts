@@ -228,7 +228,7 @@ export const RECOMMENDATIONS: readonly Recommendation[] = [
       {
         when: [...stakes, "zookeeper"],
         program: "zookeeper-czxid",
-        story: "thundering-herd",
+        story: "zookeeper-lock",
         title: ["ZooKeeper’s lock recipe", "ZooKeeper 的锁方案"],
         why: [
           "It is fair, it survives the loss of a server, and its node’s czxid is a fencing token.",

@@ -4,7 +4,9 @@ import { saveFile } from "../../../shared/ui/save-file.ts";
 import { currentTheme } from "../../../shared/ui/theme.ts";
 import { all, one } from "./document.ts";
 
-const stepIds = (): string[] => all(".course li").map(({ dataset }) => dataset["step"] ?? "");
+/** The page groups the steps by chapter, so their numbers give the order. */
+const stepRows = (): HTMLLIElement[] => all<HTMLLIElement>(".course li").toSorted((a, b) => a.value - b.value);
+const stepIds = (): string[] => stepRows().map(({ dataset }) => dataset["step"] ?? "");
 
 export function initProgressFiles(): void {
   const input = one(".progress input") as HTMLInputElement;
@@ -20,7 +22,8 @@ export function initProgressFiles(): void {
 }
 
 export function showProgress(): void {
-  const [rows, course] = [all(".course li"), stepIds()];
+  const rows = stepRows();
+  const course = stepIds();
   const finished = finishedSteps();
   const current = currentStep(course, finished);
   const hasBegun = course.some((id) => finished.includes(id));
@@ -29,13 +32,8 @@ export function showProgress(): void {
     step.dataset["is"] = finished.includes(id) ? "done" : id === current ? "here" : "ahead";
   }
   for (const count of all("[data-slot=done]")) count.textContent = String(all(".course li[data-is=done]").length);
-  for (const card of all(".chapter")) {
-    const steps = all("li", card);
-    const count = Number(card.dataset["listed"]);
-    const ahead = steps.filter(({ dataset }) => dataset["is"] === "ahead").slice(0, count);
-    const listed = ahead.length > 0 ? ahead : steps.slice(-count);
-    for (const step of steps) step.hidden = !listed.includes(step);
-  }
+  for (const count of all("[data-slot=essentials-done]"))
+    count.textContent = String(all(".essentials [data-is=done]").length);
 
   const place = Math.max(0, course.indexOf(current ?? ""));
   const [button, row] = [one(".continue") as HTMLAnchorElement, rows[place]];

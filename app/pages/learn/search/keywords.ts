@@ -45,9 +45,9 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
     kleppmann, ddia, lost update, race`,
   "fencing-token": "fencing, sequencer, monotonic token, stale write, stale holder, kleppmann, ddia, 单调递增",
   "fence-the-read": "read modify write, lost update, oversell, inventory, 库存, 超卖, 秒杀",
-  "redis-lock": `redis lock, redis distributed lock, setnx, redlock, lua script, unique value, release own lock, antirez,
+  "redis-lock": `redis lock, redis distributed lock, redlock, lua script, unique value, release own lock, antirez,
     kleppmann, 误删`,
-  "thundering-herd":
+  "zookeeper-lock":
     "zookeeper lock, zookeeper distributed lock, ephemeral sequential node, znode, curator, zookeeper watch",
   "version-column": "optimistic lock, optimistic concurrency, cas, version",
   "kubernetes-lease":

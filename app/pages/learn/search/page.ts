@@ -1,6 +1,7 @@
 /** What every static page does. It runs in the head, so language and theme are set before the first paint. */
 import { nearestId } from "../../../../engine/index.ts";
 import { pickLang } from "../../../i18n/lang.ts";
+import { passFocusOn, takeFocus } from "../../../shared/next-step.ts";
 import { closeMenusOnUse } from "../../../shared/ui/close-menus.ts";
 import { asTheme, chooseTheme, currentTheme } from "../../../shared/ui/theme.ts";
 import { parseParams, queryParam, setQuery, withAppearance, withQuery } from "../../../shared/url/location.ts";
@@ -23,6 +24,10 @@ function initContent(): void {
     initProgressFiles();
     // Back may restore the page as it was before the reader finished a story.
     addEventListener("pageshow", showProgress);
+  }
+  for (const next of all(".end-card .button")) {
+    takeFocus(next);
+    next.addEventListener("click", () => passFocusOn(next));
   }
   if (all(".chooser").length > 0) initChooser();
   showLanguage();

@@ -71,7 +71,8 @@ function entryOf(row: HTMLElement): Entry {
     weight: Number(weight),
     span: Number(span),
     names: all(":is(a, .term) > [lang]", row).map(({ textContent }) => textContent),
-    text: `${textIn(".text, .ending")} ${more}`,
+    text: textIn(".text, .ending"),
+    body: more,
   };
 }
 
@@ -97,7 +98,17 @@ function manualEntryOf({ path, anchor, title, lead, chineseLead, weight, words }
   one(".text [lang=zh-CN]", row).textContent = chineseLead ?? lead;
   // A Chinese definition begins with the term's translation, if it has one.
   const names = [title, ...(chineseLead?.match(/^[^：]+(?=：)/) ?? [])];
-  return { id, page: path, row, tone: undefined, weight, span: 0, names, text: words };
+  return {
+    id,
+    page: path,
+    row,
+    tone: undefined,
+    weight,
+    span: 0,
+    names,
+    text: `${lead} ${chineseLead ?? ""}`,
+    body: words,
+  };
 }
 
 function show(index: Index<Entry>, query: string, ending: string): void {

@@ -1,4 +1,4 @@
-/** Ranks the site's pages for a query with MiniSearch (BM25). A page needs only some of the query's words. */
+/** Ranks the site's pages for a query with MiniSearch (BM25), and by how much of the query each page covers. */
 import MiniSearch, { type SearchResult } from "minisearch";
 import { PAPER_NAME, QUESTION } from "./ids.ts";
 import { INTRODUCTIONS, KEYWORDS } from "./keywords.ts";
@@ -10,8 +10,11 @@ export interface Searchable {
   readonly id: string;
   /** Its titles and subtitles, in both languages. */
   readonly names: readonly string[];
+  /** The description that its row shows. */
   readonly text: string;
-  /** Multiplies its score. Default: 1 */
+  /** The other words on its page, which it may mention only in passing. */
+  readonly body?: string;
+  /** Multiplies its score, in full for a short query and less for a longer one. Default: 1 */
   readonly weight?: number;
 }
 
@@ -26,7 +29,13 @@ export interface Results<Entry> {
   readonly unknown: readonly string[];
 }
 
-const BOOSTS = { names: 3, keywords: 3, neighbours: 2, text: 1 };
+const BOOSTS = { names: 3, keywords: 2.5, neighbours: 2, text: 2, body: 0.5 };
+/** Coverage is raised to the query's length, up to this, so a case with all the words beats a lesson with most. */
+const COVERAGE_POWER_MAX = 4;
+/** The coverage of a word that is only in an entry's body. */
+const BODY_COVERAGE = 0.5;
+/** A query with more words than this is specific, and the entries' weights fade. */
+const BROAD_WORDS_MAX = 2;
 /** The rest of a longer query is ignored. */
 const TOKENS_MAX = 60;
 /** After the first few, an entry that lacks some of the words is listed only if it has this share of the best score. */
@@ -37,6 +46,9 @@ const QUESTION_SHARE_MIN = 0.7;
 
 /** The form in which a query is compared with a whole id or title, so that `voted_for` is `votedFor`. */
 const exactFormOf = (text: string): string => tokensOf(text.replace(PAPER_NAME, "")).join("");
+
+/** In "how does voting work", the last word does not mean a client's work. */
+const HOW_IT_WORKS = /(?<=^how .+) works?\W*$/i;
 
 const subjectOf = (words: readonly Word[]): string => words.flatMap(({ terms }) => terms).join("");
 
@@ -51,7 +63,6 @@ export class Index<Entry extends Searchable> {
     tokenize: (terms) => terms.split("\n"),
     searchOptions: {
       boost: BOOSTS,
-      boostDocument: (i: number) => this.#entries[i]?.weight ?? 1,
       // A page with many keywords is about each of them no less, so length counts for less than by default.
       bm25: { k: 1.2, b: 0.3, d: 0.5 },
     },
@@ -63,7 +74,7 @@ export class Index<Entry extends Searchable> {
 
   add(entries: readonly Entry[]): void {
     for (const entry of entries) {
-      const { id, names, text } = entry;
+      const { id, names, text, body = "" } = entry;
       const i = this.#entries.push(entry) - 1;
       const keywords = KEYWORDS[id]?.split(/,\s+/) ?? [];
       if (id.startsWith(PAPER_NAME)) keywords.push(id.slice(PAPER_NAME.length).replaceAll(/(?=[A-Z])/g, " "));
@@ -76,6 +87,7 @@ export class Index<Entry extends Searchable> {
         neighbours: [...new Set(phrases.flatMap((tokens) => neighboursIn(wordsOf(tokens))))].join("\n"),
         // The folders in the id of a manual's section would match every section.
         text: termsOf(isManual ? text : `${id} ${text}`).join("\n"),
+        body: termsOf(body).join("\n"),
       });
       for (const token of phrases.flat()) this.#dictionary.add(token);
       for (const name of names.map(exactFormOf)) if (!this.#exact.has(name)) this.#exact.set(name, entry);
@@ -85,7 +97,7 @@ export class Index<Entry extends Searchable> {
   }
 
   search(query: string): Results<Entry> {
-    const tokens = tokensOf(query).slice(0, TOKENS_MAX);
+    const tokens = tokensOf(query.replace(HOW_IT_WORKS, "")).slice(0, TOKENS_MAX);
     const words = wordsOf(tokens.map((token) => this.#corrected(token)));
     const known = words.filter((word) => this.#has(word));
     const unknown = words.filter((word) => word.kind === "plain" && !known.includes(word));
@@ -115,9 +127,20 @@ export class Index<Entry extends Searchable> {
 
   #ranked(words: readonly Word[]): SearchResult[] {
     const terms = new Set(words.flatMap((word) => word.terms));
-    const results = this.#index.search([...terms, ...new Set(neighboursIn(words))].join("\n"), {
+    const matches = this.#index.search([...terms, ...new Set(neighboursIn(words))].join("\n"), {
       prefix: (term) => terms.has(term) && this.#isBeginning(term),
     });
+    const rarities = new Map(Array.from(terms, (term) => [term, rarityOf(term, matches, this.#entries.length)]));
+    const breadth = Math.min(1, BROAD_WORDS_MAX / words.length);
+    const power = Math.min(COVERAGE_POWER_MAX, words.length);
+    const results = matches
+      .map((result) => {
+        const weight = (this.#entryOf(result)?.weight ?? 1) ** breadth;
+        // MiniSearch multiplies by the number of matched terms, which the coverage replaces.
+        const bm25 = result.score / result.queryTerms.length;
+        return { ...result, score: bm25 * weight * coverageOf(result, rarities) ** power };
+      })
+      .sort((a, b) => b.score - a.score);
     const scoreMin = (results[0]?.score ?? 0) * SCORE_SHARE_MIN;
     return results.filter(
       ({ score, queryTerms }, i) =>
@@ -143,8 +166,21 @@ export class Index<Entry extends Searchable> {
 
 const textsOf = (words: readonly Word[]): string[] => [...new Set(words.map(({ text }) => text))];
 
+/** The term's inverse document frequency. */
+function rarityOf(term: string, matches: readonly SearchResult[], entryCount: number): number {
+  const { length } = matches.filter(({ queryTerms }) => queryTerms.includes(term));
+  return Math.log(1 + entryCount / (1 + length));
+}
+
+/** The sum of the rarities of the query's terms that the result has. */
+function coverageOf({ queryTerms, match }: SearchResult, rarities: ReadonlyMap<string, number>): number {
+  const shareOf = (term: string): number => (match[term]?.every((field) => field === "body") ? BODY_COVERAGE : 1);
+  return queryTerms.reduce((sum, term) => sum + shareOf(term) * (rarities.get(term) ?? 0), 0);
+}
+
 /** The share of the words that the result has in its titles or keywords. */
 function titledShare({ match }: SearchResult, words: readonly Word[]): number {
-  const isTitled = (term: string): boolean => match[term]?.some((field) => field !== "text") ?? false;
+  const isTitled = (term: string): boolean =>
+    match[term]?.some((field) => field === "names" || field === "keywords") ?? false;
   return words.filter(({ terms }) => terms.every(isTitled)).length / words.length;
 }

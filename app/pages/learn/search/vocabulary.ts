@@ -13,12 +13,13 @@ leader, master, primary, 领导者, 领导人, 领袖, 领导, 主节点, 主库
 follower, 跟随者, 追随者, 从节点, 跟随
 candidate, 候选者, 候选人, 竞选者
 learner, non voting, nonvoting, 学习者
-member, node, server, peer, machine, 成员, 节点, 服务器, 机器
+member, node, server, peer, machine, n1, n2, n3, n4, n5, 成员, 节点, 服务器, 机器
 client, process, worker, instance, app, application, 客户端, 进程, 实例, 线程, 应用程序
 holder, owner, hold, held, 持有者, 持有, 持锁
 cluster, 集群
 role, 角色, 身份
-election, elect, reelect, reelection, 选举, 当选, 竞选, 选出
+election, elect, reelect, reelection, 选举, 竞选, 选出
+electable, be elected, be elected leader, 当选, 当选领导者
 leader election, leaderelection, master election, 选主
 vote, voter, ballot, 投票, 选票, 拉票, 邀票
 split vote, tie, tied, draw, 平票, 瓜分, 分票, 平局
@@ -88,7 +89,7 @@ request, 请求
 acknowledge, ack, confirm, 确认
 key, 键
 data, 数据
-lose, lost, loss, 丢失, 丢, 失去
+lose, lost, loss, forget, forgot, forgotten, 丢失, 丢, 失去, 忘记
 miss, 漏掉, 错过, 遗漏
 delete, deletion, del, 删除, 删
 update, 更新
@@ -129,7 +130,8 @@ reentrant, re entrant, reentrancy, 可重入, 重入
 fair, fairness, fifo, 公平
 queue, 排队, 队列
 wait, waiter, 等待
-block, hang, stuck, 阻塞, 卡住, 卡死
+give up, gave up, abandon, 放弃
+block, hang, hung, stuck, 阻塞, 卡住, 卡死
 contention, contend, 竞争, 争抢
 fencing, fence, 防护, 栅栏, 屏障
 token, 令牌

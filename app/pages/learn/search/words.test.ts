@@ -10,7 +10,10 @@ it.each([
 ])("splits %j into %j", (text, tokens) => expect(tokensOf(text).join(" ")).toBe(tokens));
 
 it.each([
-  ["retry", "retries"],
+  ["retry", "retries retried"],
+  ["vote", "votes voted voting"],
+  ["add", "adds added adding"],
+  ["speed", "speed"],
   ["lock", "locks locked locking"],
   ["fenc", "fence fences fenced fencing"],
   ["stop", "stopped stopping"],

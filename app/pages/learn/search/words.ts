@@ -24,10 +24,13 @@ export function stemOf(word: string): string {
   const stem =
     STEMS.get(word) ??
     word
-      .replace(/(?<=^[a-z]{3,})ies$/, "y")
+      .replace(/(?<=^[a-z]{3,})ie[sd]$/, "y")
       .replace(/(?<=^[a-z]{2,}[^su\d])s$/, "")
       .replace(/(?<=^[a-z]{3,})([gpnt])\1(?:ing|ed)$/, "$1")
-      .replace(/(?<=^[a-z]{4,})(?:ing|ed|e)$/, "");
+      .replace(/(?<=^[a-z]{4,})(?:ing|ed|e)$/, "")
+      // A short stem keeps its "e", so that "voting" is "vote", and "note" is not "not".
+      .replace(/(?<=^[^aeiou][aeiou][^aeiouwxy])(?:ing|ed)$/, "e")
+      .replace(/(?<=^[a-z]{3})(?:ing|(?<!e)ed)$/, "");
   STEMS.set(word, stem);
   return stem;
 }

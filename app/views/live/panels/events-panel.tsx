@@ -4,6 +4,7 @@ import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePauseAt, useView, useRunState } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
+import { accountFor } from "../../../shared/view/facts.ts";
 import { WhyButton } from "../../why-button/why-button.tsx";
 import { PANEL_MESSAGES } from "./messages.ts";
 import { noteKey, NoteLine } from "./note-line.tsx";
@@ -16,10 +17,12 @@ const LISTED = 80;
 export default function EventsPanel() {
   const messages = useMessages(PANEL_MESSAGES);
   const notes = useView((view) => view.notes);
+  const isEnsemble = useView((view) => accountFor(view).isEnsemble);
   const listed = notes.slice(-LISTED).reverse();
   return (
     <div className={css["panel"]}>
       {listed.length === 0 ? <p className={css["quiet"]}>{messages.eventsNone}</p> : null}
+      {isEnsemble && <p className={css["quiet"]}>{messages.eventsStandIn}</p>}
       <ol className={css["events"]}>
         {listed.map((note) => (
           <EventRow key={noteKey(note)} note={note} />

@@ -4,28 +4,27 @@ import { picturedIn, type PicturedSystem } from "../../../../engine/index.ts";
 import { useRunState } from "../../../playback/live/use.ts";
 import { shownView } from "../../../playback/store/selectors.ts";
 import { firstPanel, lazyPanel } from "../../boundary/lazy-panel.tsx";
-import { LIVE_ETCD } from "./etcd/system.ts";
 import type { Typing } from "./etcd/terminals/offers.ts";
 import type { StackProps } from "./picture/column.tsx";
-import { LockStack } from "./picture/lock-stack.tsx";
 
 const TerminalStack = firstPanel(() => import("./etcd/terminals/stack.tsx"));
 
-/** The home page opens on etcd. Any other system loads with its first run. */
-const LOCK_STACKS: Readonly<Record<PicturedSystem, ComponentType<StackProps>>> = {
-  etcd: (props) => <LockStack {...props} system={LIVE_ETCD} />,
+/** Each loads with its first run. */
+const LOCK_STACKS: Readonly<Record<Exclude<PicturedSystem, "etcd">, ComponentType<StackProps>>> = {
   redis: lazyPanel(() => import("./redis/live-redis.tsx")),
   zookeeper: lazyPanel(() => import("./zookeeper/live-zookeeper.tsx")),
 };
 
 export interface LayersProps extends StackProps {
   readonly typing: Typing;
+  /** The home page opens on etcd, and so includes its picture. An embed loads it only for a run that needs it. */
+  readonly EtcdStack: ComponentType<StackProps>;
 }
 
-export function Layers({ typing, ...props }: LayersProps) {
+export function Layers({ typing, EtcdStack, ...props }: LayersProps) {
   const system = useRunState((state) => picturedIn(shownView(state)));
   const hasLock = useRunState((state) => shownView(state).lab !== null);
   if (system === undefined) return null;
-  const Stack = LOCK_STACKS[system];
+  const Stack = system === "etcd" ? EtcdStack : LOCK_STACKS[system];
   return hasLock ? <Stack {...props} /> : <TerminalStack {...props} typing={typing} />;
 }

@@ -103,6 +103,18 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
     /The old primary said OK to (\w) before (n\d) had the key/,
     (facts, who, id) => facts.truth.believers.has(who) && wasPromoted(facts, id) && lacked(facts, id, who),
   ],
+  // Two clients can write the same timestamp, and a server cannot tell such keys apart.
+  [
+    /The servers treated both clients as the holder/,
+    ({ truth }) =>
+      truth.servers.some(
+        ({ key }) =>
+          key !== undefined &&
+          [...truth.believers.keys()].filter((who) =>
+            truth.executed.some((one) => one.who === who && one.words.includes(key.value)),
+          ).length > 1,
+      ),
+  ],
   [/So (n\d) said OK to (\w)/, ({ truth }, id, who) => truth.believers.has(who) && truth.ownerOn(id) === who],
   [
     /(n\d) is the new primary/,

@@ -47,10 +47,16 @@ export class RedisTruth extends Truth {
   repairedAt = 0;
   /** The clients that have written to a server other than the one that was promoted last. */
   readonly replacedGrants = new Set<string>();
+  readonly #changedAt = new Map<string, number>();
   readonly #writers = new Map<string, string>();
 
   ownerOn(id: string): string | undefined {
-    return this.#writers.get(this.keyOn(id)?.value ?? "");
+    return this.#ownerOf(this.keyOn(id), id);
+  }
+
+  /** Two primaries can get the same timestamp from two clients. */
+  #ownerOf(key: TrueKey | undefined, server: string): string | undefined {
+    return key && (this.#writers.get(`${server} ${key.value}`) ?? this.#writers.get(key.value));
   }
 
   keyOn(id: string): TrueKey | undefined {
@@ -70,16 +76,20 @@ export class RedisTruth extends Truth {
     super.add(traced);
     const { event, at } = traced;
     const server = String(traced.process);
-    const ownerOf = (key: TrueKey | undefined): string | undefined => this.#writers.get(key?.value ?? "");
     if (["booted", "resumed", "mended"].includes(event.type)) this.repairedAt = at;
     if (event.type === "booted") this.reported.delete(server);
-    if (event.type === "redis-key" && event.key === "lock") this.reported.set(server, event);
+    if (event.type === "redis-link" && event.state === "full-sync")
+      this.#writers.delete(`${server} ${this.reported.get(server)?.value}`);
+    if (event.type === "redis-key" && event.key === "lock") {
+      if (this.reported.get(server)?.value !== event.value) this.#changedAt.set(server, at);
+      this.reported.set(server, event);
+    }
     if (event.type === "redis-key-gone" && event.key === "lock") {
-      this.deletions.push({ server, owner: ownerOf(this.reported.get(server)), why: event.why, at });
+      this.deletions.push({ server, owner: this.#ownerOf(this.reported.get(server), server), why: event.why, at });
       this.reported.delete(server);
     }
     if (event.type === "redis-role" || (event.type === "crashed" && server.startsWith("n"))) {
-      const owners = Object.fromEntries([...this.reported].map(([id, key]) => [id, ownerOf(key)]));
+      const owners = Object.fromEntries([...this.reported].map(([id, key]) => [id, this.#ownerOf(key, id)]));
       this.turns.push({
         server,
         what: event.type === "crashed" ? "crashed" : `${event.role} ${event.why.rule}`,
@@ -89,7 +99,8 @@ export class RedisTruth extends Truth {
     if (event.type === "redis-command" && event.connection.startsWith("c")) {
       const who = clientName(event.connection.split("/")[0] ?? "");
       const value = this.reported.get(server)?.value ?? "";
-      if (event.args.includes(value) && !this.#writers.has(value)) this.#writers.set(value, who);
+      if (event.args.includes(value) && this.#changedAt.get(server) === at)
+        this.#writers.set(value, who).set(`${server} ${value}`, who);
       const promoted = this.turns.findLast(({ what }) => what === "primary replicaof")?.server ?? server;
       if (promoted !== server && event.args.includes(value)) this.replacedGrants.add(who);
       this.executed.push({ who, server, words: event.args.join(" "), at });

@@ -1,14 +1,35 @@
-/** etcd leases: granting, renewal, the TTL reset after a leader change, and expiry. */
+/** etcd leases: granting, renewal, the TTL reset after a leader change, expiry, and the effect of a put. */
+import type { StoryCommand } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
-import { always } from "../../claims.ts";
+import { always, type SceneClaim } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { LEADER_STOPPED, LEADERLESS, HAS_LEADER, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 
-/** The id that the lease gets in this run. */
+/** The ids that the leases get in this run. */
 const LEASE = "3498000100000001";
+const OTHER_LEASE = "3498000100000004";
 const KEY_EXISTS: Fact = { is: "key", key: "worker", value: "up" };
+
+const ATTACH: readonly StoryCommand[] = [
+  etcdctl(100, "lease grant 10"),
+  etcdctl(500, `put worker v1 --lease=${LEASE}`),
+];
+const GRANTED: Fact = { is: "lease-set", by: "grant", seconds: 10 };
+
+const worker = (value: string, lease: string | null): Fact => ({ is: "key", key: "worker", value, lease });
+
+/** After the second put, the grant is still the latest change to the lease's expiry. */
+export const PUT_DOES_NOT_RENEW: readonly SceneClaim[] = [
+  all(worker("v2", LEASE), GRANTED),
+  all({ is: "lease-expired" }, { is: "key", key: "worker", value: null, revision: 4 }),
+];
+export const PUT_SETS_LEASE: readonly SceneClaim[] = [
+  worker("v2", LEASE),
+  worker("v3", OTHER_LEASE),
+  all(worker("v4", null), { is: "lease-expired" }),
+];
 
 export const LEASE_AND_LEADER: ScriptedStory = {
   ...ETCD,
@@ -17,6 +38,16 @@ export const LEASE_AND_LEADER: ScriptedStory = {
     etcdctl(500, `put worker up --lease=${LEASE}`),
     etcdctl(4_000, `lease keep-alive --once ${LEASE}`),
   ]),
+  branches: {
+    "put-again": stepsOf([...ATTACH, etcdctl(7_000, `put worker v2 --lease=${LEASE}`)]),
+    detach: stepsOf([
+      ...ATTACH,
+      etcdctl(2_000, "put worker v2 --ignore-lease"),
+      etcdctl(4_000, "lease grant 6"),
+      etcdctl(5_000, `put worker v3 --lease=${OTHER_LEASE}`),
+      etcdctl(7_500, "put worker v4"),
+    ]),
+  },
   endsAt: 28,
   hasStack: true,
   id: "lease-and-leader",
@@ -36,7 +67,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "A lease is a countdown that etcd keeps. This key is attached to one with a TTL of 10 seconds. When the lease expires, the key is deleted.",
           "租约是 etcd 维护的一个倒计时。这个键绑定了一个 10 秒的租约。租约到期，键就跟着消失。",
         ],
-        claims: [{ is: "lease-set", by: "grant", seconds: 10 }, KEY_EXISTS],
+        claims: [GRANTED, KEY_EXISTS],
         show: "stack",
         still: 0.6,
       },
@@ -94,6 +125,46 @@ export const LEASE_AND_LEADER: ScriptedStory = {
         ],
         claims: [{ is: "key", key: "worker", value: null, revision: 3 }],
         show: "stack",
+      },
+      {
+        chapter: {
+          label: ["Does a put renew it?", "put 会续约吗？"],
+          topic: ["Puts and the TTL", "put 与 TTL"],
+          heading: ["Does a put\nrenew the lease?", "put\n会续约吗？"],
+          headingClaims: [],
+        },
+        branch: "put-again",
+        when: 6,
+        title: ["A put does not renew the lease.", "put 不会续约。"],
+        text: [
+          "The client puts v2 with the same --lease. The countdown goes on, and the key is deleted when the lease expires.",
+          "客户端用同一个 --lease 写入 v2。倒计时照常继续，租约到期，键就被删除。",
+        ],
+        claims: PUT_DOES_NOT_RENEW,
+        show: "stack",
+        dimsRaft: true,
+        still: 7.5,
+        until: 11.5,
+      },
+      {
+        chapter: {
+          label: ["Detach the key", "解绑这个键"],
+          topic: ["Detaching a key", "键与租约解绑"],
+          heading: ["How does a key\nleave its lease?", "键怎样\n与租约解绑？"],
+          headingClaims: [],
+        },
+        branch: "detach",
+        when: 1.5,
+        title: ["A put without --lease detaches the key.", "不带 --lease 的 put 会解绑。"],
+        text: [
+          "With --ignore-lease, v2 keeps the lease. v3 moves the key to another lease. v4 names none, so the key outlives both.",
+          "v2 用 --ignore-lease 保留租约。v3 把键改绑到另一个租约。v4 不带租约，所以租约到期后键还在。",
+        ],
+        claims: PUT_SETS_LEASE,
+        show: "stack",
+        dimsRaft: true,
+        still: 11,
+        until: 11.5,
       },
     ],
   },

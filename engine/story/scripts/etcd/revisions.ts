@@ -43,8 +43,8 @@ export const REVISIONS: ScriptedStory = {
         when: { is: "typed", text: "put price 10" },
         title: ["Every change gets a number.", "每次修改都有一个编号。"],
         text: [
-          "The number is the revision: one counter for the whole store. An empty store is at 1, so this put is revision 2. The new key keeps that as its create_revision.",
-          "这个编号叫 revision，整个存储共用一个计数器。空的存储是 1，所以这次 put 是 revision 2。新建的键把它记为自己的 create_revision。",
+          "The number is the revision: one counter for the whole store. An empty store is at 1, so this write, a put, is revision 2. The new key keeps that as its create_revision.",
+          "这个编号叫 revision，整个存储共用一个计数器。空的存储是 1，所以这次写入（put）是 revision 2。新建的键把它记为自己的 create_revision。",
         ],
         claims: [all({ is: "key", key: "price", value: "10", revision: 2 }, numbers(2, 2, 1))],
         show: "servers",

@@ -71,8 +71,8 @@ export const WATCH: ScriptedStory = {
         when: { is: "typed", text: "watch" },
         title: ["A watch can begin in the past.", "监听可以从过去开始。"],
         text: [
-          "Suppose your client last saw revision 2. It asks n3 for all changes under app/ from 3 on. It gets 3, but not 4: that is another key.",
-          "假设你的客户端上次看到的是 revision 2。它向 n3 监听 app/ 下从 3 开始的所有修改。它收到了 3，没有 4：那是别的键。",
+          "A watch subscribes to changes. This client last saw revision 2, so it asks n3 for app/ from 3 on. It gets 3, but not 4: that is another key.",
+          "监听就是订阅修改。这个客户端上次看到的是 revision 2，于是向 n3 监听 app/ 下从 3 开始的所有修改。它收到了 3，没有 4：那是别的键。",
         ],
         claims: [
           all({ is: "watched", revisions: [3] }, { is: "printed", lines: ["PUT", "app/size", "8"] }),

@@ -46,8 +46,8 @@ export const WHOLE_STACK: ScriptedStory = {
         when: 1,
         title: ["The log builds a store.", "日志构成存储。"],
         text: [
-          "An entry counts once two of the three have it. These two entries give client A a lease, which is a countdown, and a key.",
-          "三台中有两台存下，条目才算数。这两个条目给了客户端 A 一份租约（也就是倒计时）和一个键。",
+          "This is etcd. An entry counts once two servers have it. These two give client A a lease, which is a countdown, and a key, a named value.",
+          "这就是 etcd。两台服务器存下，条目才算数。这两个条目给了客户端 A 一份租约（倒计时）和一个键（有名字的值）。",
         ],
         claims: [holds(A)],
         still: 1.5,
@@ -58,8 +58,8 @@ export const WHOLE_STACK: ScriptedStory = {
         when: 2,
         title: ["The keys make a lock.", "键排成一把锁。"],
         text: [
-          "B and C add keys too. The oldest key holds the lock, and each other client waits for the key before its own.",
-          "B 和 C 也写入各自的键。最早的键持有锁，其他客户端各自等待排在前面的那个键。",
+          "A lock lets one client work at a time. B and C add keys too. The oldest key holds the lock, and the others wait in line.",
+          "锁让客户端一次只有一个在工作。B 和 C 也写入各自的键。最早的键持有锁，其余的排队等待。",
         ],
         claims: [QUEUED, always(holds(A))],
         still: 2.8,
@@ -91,8 +91,8 @@ export const WHOLE_STACK: ScriptedStory = {
         when: HAS_LEADER,
         title: ["A keeps the lock.", "锁仍在 A 手里。"],
         text: [
-          "{leader} has won, and leads for term {term}. Its log has the same entries, so its store has the same keys.",
-          "{leader} 赢得选举，领导任期 {term}。它的日志里有同样的条目，所以存储里也有同样的键。",
+          "{leader} has won. Each election begins a term, here {term}. The winner’s log has the same entries, so its store has the same keys.",
+          "{leader} 获胜。每次选举开启一个任期，这是任期 {term}。它的日志里有同样的条目，所以存储里也有同样的键。",
         ],
         claims: [always(HAS_LEADER), always(holds(A))],
         show: "stack",
@@ -101,8 +101,8 @@ export const WHOLE_STACK: ScriptedStory = {
         when: paused(A),
         title: ["A pauses. Its lease runs out.", "A 停顿，租约到期。"],
         text: [
-          "A paused client cannot renew. Expiry is a log entry too: A’s key stays until two servers have the entry that expires its lease.",
-          "停顿的客户端无法续约。到期同样是一个日志条目：两台服务器存下让 A 的租约过期的条目之后，A 的键才会删除。",
+          "A paused client cannot restart its countdown. Expiry is a log entry too: A’s key stays until two servers have the entry that expires its lease.",
+          "停顿的客户端无法重置倒计时。到期同样是一个日志条目：两台服务器存下让 A 的租约过期的条目之后，A 的键才会删除。",
         ],
         claims: [always(paused(A)), always(HAS_LEADER), expired(A)],
         still: 13,

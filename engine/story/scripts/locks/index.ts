@@ -7,11 +7,14 @@ import { FENCING_TOKEN } from "./fencing-token.ts";
 import { JOB_ELECTION } from "./job-election.ts";
 import { LEASE } from "./lease.ts";
 import { REDIS_LOCK } from "./redis-lock.ts";
+import { SAME_FAULT } from "./same-fault.ts";
 import { SERVICE_DISCOVERY } from "./service-discovery.ts";
+import { SETNX_LOCK } from "./setnx-lock.ts";
 import { THUNDERING_HERD } from "./thundering-herd.ts";
 import { TRANSACTION_LOCK } from "./transaction-lock.ts";
 import { TWO_OWNERS } from "./two-owners.ts";
 import { VERSION_COLUMN } from "./version-column.ts";
+import { ZOOKEEPER_LOCK } from "./zookeeper-lock.ts";
 
 export const LOCK_STORIES: readonly ScriptedStory[] = [
   TWO_OWNERS,
@@ -20,6 +23,9 @@ export const LOCK_STORIES: readonly ScriptedStory[] = [
   LEASE,
   FAIR_LOCK,
   TRANSACTION_LOCK,
+  ZOOKEEPER_LOCK,
+  SETNX_LOCK,
+  SAME_FAULT,
   THUNDERING_HERD,
   REDIS_LOCK,
   VERSION_COLUMN,

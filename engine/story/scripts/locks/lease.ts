@@ -117,8 +117,8 @@ export const LEASE: ScriptedStory = {
         when: believes(B),
         title: ["A short pause costs A the lock.", "一次小停顿，A 就丢了锁。"],
         text: [
-          "Now both think they have it. A long lease means long waits; a short one, more false alarms. No TTL replaces fencing.",
-          "现在两个客户端都认为锁在自己手里。租约长，等得久；租约短，误判多。无论多长，都代替不了 fencing token。",
+          "Now both think they have it. A long lease means long waits; a short one, more false alarms. No TTL outlasts every pause.",
+          "现在两个客户端都认为锁在自己手里。租约长，等得久；租约短，误判多。无论多长，总可能有更长的停顿。",
         ],
         claims: [all({ is: "overlap" }, wronglyBelieves(A)), { is: "runs", who: A }, never(DEAD)],
         show: "stack",

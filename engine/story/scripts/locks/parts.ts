@@ -1,5 +1,6 @@
 /** Builders for the plots, commands and facts of the scripted lock stories. */
 import { standardize, STEP_ALIASES } from "../../../base/aliases.ts";
+import { pictureOfLock } from "../../../labs/catalog.ts";
 import type { LabConfig } from "../../../labs/config.ts";
 import type { StoryStep } from "../../../labs/story.ts";
 import { labRunConfig } from "../../../scenario/labs.ts";
@@ -14,7 +15,11 @@ export function labPlot(lab: LabConfig, endsAt: number, steps: readonly StorySte
 }
 
 /** The plot of a lesson that shows the picture. */
-export const picturePlot: typeof labPlot = (...parts) => ({ ...labPlot(...parts), hasStack: true });
+export const picturePlot: typeof labPlot = (lab, ...parts) => ({
+  ...labPlot(lab, ...parts),
+  hasStack: true,
+  picture: pictureOfLock(lab.system),
+});
 
 export function cut(one: ProcessId, others: readonly ProcessId[]): Command {
   return {

@@ -6,7 +6,18 @@ import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
-import { believes, called, cut, expired, holds, labPlot, wronglyBelieves, OVERLAP, waits } from "./parts.ts";
+import {
+  believes,
+  called,
+  cut,
+  expired,
+  holds,
+  labPlot,
+  OVERLAP,
+  picturePlot,
+  waits,
+  wronglyBelieves,
+} from "./parts.ts";
 
 const [N4, N5] = ["n4" as ProcessId, "n5" as ProcessId];
 const LOCK_PARAMS = { ...LONG, ttl: 30 * SECOND, beatFirst: null, retry: 1 * SECOND };
@@ -16,7 +27,7 @@ const NO_PRIMARY = not({ is: "primary" });
 
 export const REDIS_LOCK: ScriptedStory = {
   id: "redis-lock",
-  ...labPlot(TWO, 10, [at(0, cut(N1, [N2]))]),
+  ...picturePlot(TWO, 10, [at(0, cut(N1, [N2]))]),
   branches: {},
   reruns: {
     redlock: labPlot(FIVE, 5, [
@@ -32,6 +43,7 @@ export const REDIS_LOCK: ScriptedStory = {
     topic: ["Redis locks: SET NX and Redlock", "Redis 锁：SET NX 与 Redlock"],
     poster: 2,
     speed: 1,
+    staging: { detail: "commands" },
     scenes: [
       {
         when: called(A, "SET"),
@@ -41,8 +53,8 @@ export const REDIS_LOCK: ScriptedStory = {
           "SET NX PX：键不存在才创建，30 秒后过期。值是一个随机 token，这样 A 就不会误删别人的锁。",
         ],
         claims: [all(believes(A), holds(A), { is: "lease", who: A, seconds: 30 })],
-        show: "lock",
-        pace: [{ to: believes(A), seconds: 5 }],
+        show: "stack",
+        still: believes(A),
       },
       {
         when: waits(B),
@@ -56,7 +68,8 @@ export const REDIS_LOCK: ScriptedStory = {
           always({ is: "unreachable", who: N2, from: N1 }),
           never(believes(B)),
         ],
-        show: "lock",
+        show: "stack",
+        still: waits(B),
       },
       {
         when: 3,
@@ -68,7 +81,7 @@ export const REDIS_LOCK: ScriptedStory = {
           always({ is: "unreachable", who: N2, from: N1 }),
           always(runs(N2)),
         ],
-        show: "lock",
+        show: "stack",
         turn: {
           until: NO_PRIMARY,
           goal: OVERLAP,
@@ -84,7 +97,8 @@ export const REDIS_LOCK: ScriptedStory = {
           "哨兵发现 n1 没有响应，把 n2 提升为主节点。在 n2 看来，锁无人持有。",
         ],
         claims: [all({ is: "primary", who: N2 }, { is: "free" }), never(runs(N1))],
-        show: "lock",
+        show: "stack",
+        still: { is: "primary", who: N2 },
       },
       {
         when: believes(B),
@@ -94,7 +108,7 @@ export const REDIS_LOCK: ScriptedStory = {
           "两个客户端都被告知加锁成功。etcd 和 ZooKeeper 要等多数派落盘才答复，所以新的领导者一定知道这把锁。",
         ],
         claims: [holds(B), always(OVERLAP), never(expired(A))],
-        show: "lock",
+        show: "stack",
       },
       {
         chapter: {
@@ -133,6 +147,7 @@ export const REDIS_LOCK: ScriptedStory = {
           always(believes(A)),
         ],
         show: "lock",
+        still: runs(N3),
       },
       {
         when: believes(B),
@@ -148,7 +163,7 @@ export const REDIS_LOCK: ScriptedStory = {
     cases: {
       "failover-wait": ["Waiting for the replica", "等待副本确认"],
       "redlock-majority-forgets-durable": ["Redlock with every write on disk", "每次写入都落盘的 Redlock"],
-      "fast-client-clock": ["The older lock, by timestamp", "更早的时间戳锁"],
+      "setnx-lock": ["The older lock, by timestamp", "更早的时间戳锁"],
     },
   },
 };

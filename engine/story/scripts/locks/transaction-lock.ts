@@ -51,8 +51,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
         when: called(A, "txn"),
         title: ["So they check and write atomically.", "所以，查和写要一步完成。"],
         text: [
-          "Each sends a transaction: “If the key does not exist, create it with my lease. Otherwise tell me whose it is.” A missing key’s create_revision is 0.",
-          "各自发送一个事务：“如果键不存在，就带上我的租约创建它；否则告诉我它是谁的。”不存在的键，create_revision 是 0。",
+          "A transaction is one indivisible step: “If the key does not exist, create it with my lease. Otherwise tell me whose it is.” A missing key’s create_revision is 0.",
+          "事务是不可分割的一步：“如果键不存在，就带上我的租约创建它；否则告诉我它是谁的。”不存在的键，create_revision 是 0。",
         ],
         claims: [called(B, "txn"), always({ is: "free" })],
         show: "stack",
@@ -89,8 +89,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
         when: { is: "free" },
         title: ["A is done, and B is asleep.", "A 用完了，B 还在休眠。"],
         text: [
-          "A revokes its lease, which deletes the key. The lock is free, but nobody tells B.",
-          "A 撤销租约，键随之删除。锁空出来了，却没有人通知 B。",
+          "A revokes its lease, which deletes the key. After a crash, expiry would do that. The lock is free, but nobody tells B.",
+          "A 撤销租约，键随之删除。如果 A 宕机，租约到期也会删除它。锁空出来了，却没有人通知 B。",
         ],
         claims: [all(done(A), atStep(B, "pause")), always({ is: "free" }), always({ is: "woken", count: 0 })],
         show: "stack",
@@ -111,7 +111,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
         when: believes(B),
         title: ["One at a time, but not fair.", "互斥做到了，公平没有。"],
         text: [
-          "B gets the lock at its fifth try. Use this lock when contention is low, or when a loser can simply skip the job.",
+          "B gets the lock at its fifth try. Use this lock when few clients compete, or when a loser can simply skip the job.",
           "B 试到第五次才拿到锁。竞争不多，或者没抢到就可以不做时，用这种锁正合适。",
         ],
         claims: [all({ is: "served", order: [A, C, B] }, called(B, "txn", 5)), never(called(B, "txn", 6)), NEVER_TWO],

@@ -37,8 +37,8 @@ export const TWO_OWNERS: ScriptedStory = {
         when: { is: "frozen", who: A },
         title: ["A pauses just before it writes.", "A 正要写入，整个进程停顿了。"],
         text: [
-          "A long garbage collection can do that. Paused, it cannot renew.",
-          "比如一次很长的 GC。续约线程也停了，没法续约。",
+          "A long garbage collection, which frees memory, can do that. Paused, it cannot renew.",
+          "比如一次很长的 GC（垃圾回收）。续约线程也停了，没法续约。",
         ],
         note: [
           "Ask the room: how could the servers tell a paused client from a dead one? They cannot.",

@@ -28,8 +28,8 @@ export const LOG_REPLICATION: ScriptedStory = {
         when: 0.26,
         title: ["A client sends “x” to the leader.", "客户端把“x”发给领导者。"],
         text: [
-          "Each server has a log, which is a numbered list of entries. So far it holds only the empty entry with which n1 began its term.",
-          "每台服务器都有一份日志，即一串带编号的条目。目前只有 n1 上任时追加的那个空条目。",
+          "Each server has a log, which is a numbered list of entries. So far it holds only the no-op, an empty entry with which n1 began its term.",
+          "每台服务器都有一份日志，即一串带编号的条目。目前只有 n1 上任时追加的那个空条目（no-op）。",
         ],
         claims: [always(all(leads(N1), copies("", 3))), { is: "sent", kind: "request", to: N1 }],
         show: "servers",
@@ -38,8 +38,8 @@ export const LOG_REPLICATION: ScriptedStory = {
         when: copies("x", 1),
         title: ["n1 appends it, and sends AppendEntries.", "n1 追加条目，并发出 AppendEntries。"],
         text: [
-          "The entry gets index 2 and the current term. One copy could be lost, so the client must wait.",
-          "这个条目的索引是 2，任期是当前任期。只有一份副本还可能丢失，所以客户端必须等待。",
+          "The entry gets index 2 and the current term, and this message copies it. One copy could be lost, so the client must wait.",
+          "这个条目的索引是 2，任期是当前任期，这条消息负责复制它。只有一份副本还可能丢失，所以客户端必须等待。",
         ],
         claims: [{ is: "copies", entry: "x", index: 2, term: 1, count: 2 }, never(confirmed("x"))],
         still: copies("x", 1),
@@ -59,8 +59,8 @@ export const LOG_REPLICATION: ScriptedStory = {
         when: commitIndex(N1, 2),
         title: ["One reply makes a majority: “x” is committed.", "一个回复就凑足多数派：“x”已提交。"],
         text: [
-          "matchIndex records what each follower has confirmed. With two of three copies, n1 moves commitIndex to 2 and applies “x”.",
-          "matchIndex 记录每个跟随者确认到了哪里。三台中已有两台存下，n1 便把 commitIndex 推进到 2，并应用“x”。",
+          "Committed means final. matchIndex records what each follower has. With two copies, n1 moves commitIndex to 2. It applies “x”: it carries the write out.",
+          "提交就是不可再改。matchIndex 记录跟随者确认到了哪里。已有两台存下，n1 便把 commitIndex 推进到 2，并应用“x”，即执行这次写入。",
         ],
         claims: [
           all(any(all(matchIndex(N2, 2), matchIndex(N3, 1)), all(matchIndex(N2, 1), matchIndex(N3, 2))), {

@@ -8,6 +8,7 @@ import type { AnyEvent } from "../../../sim/events.ts";
 import type { WriteRequest } from "../../../trace/lab-view.ts";
 import type { Cause } from "../../../trace/leg.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
+import type { UseReader } from "../../contract/stack/connections.ts";
 import { addNoOp, closeSettled, forgetTruncated } from "../../contract/stack/entry-chains.ts";
 import { type EntryPlace, EntryStages, NO_STAGES, type StagesState } from "../../contract/stack/entry-stages.ts";
 import { NO_SHARED_STATE, type SharedState, StackFold, type Tables } from "../../contract/stack/fold.ts";
@@ -51,6 +52,12 @@ const SESSIONS_KEPT = 256;
 
 type Action = Extract<Cause, { is: "write" }>["action"];
 
+const useIn: UseReader = (data, isFromClient) => {
+  const packet = data as ToServer;
+  if (!isFromClient) return null;
+  return { is: packet.type === "request" && packet.call.call === "closeSession" ? "goodbye" : "request" };
+};
+
 export class ZooKeeperFold extends StackFold<ZooKeeperView> {
   readonly #stages: EntryStages<ZooKeeperEntry>;
   readonly #libraries: TrackedMap<ProcessId, LibraryView>;
@@ -69,7 +76,7 @@ export class ZooKeeperFold extends StackFold<ZooKeeperView> {
 
   constructor(saved: unknown) {
     const state = (saved as State | undefined) ?? START;
-    super(state);
+    super(state, useIn);
     this.#stages = new EntryStages(state.stages, (shown, place) => this.#describe(shown, place));
     this.#libraries = new TrackedMap(state.libraries);
     this.#watched = new Map(state.watched);

@@ -76,8 +76,7 @@ export function PictureHeadline(props: HeadlineProps) {
   const isPaused = useRunState((state) => !isMoving(state));
   const { hidesRaft } = layers.system;
   const suggested = useSuggestion();
-  const suggestion =
-    hidesRaft && ["leader", "refused-vote"].includes(suggested?.question.about ?? "") ? undefined : suggested;
+  const suggestion = hidesRaft && suggested?.question.about === "refused-vote" ? undefined : suggested;
   useStopWhenOver();
   const { view, model } = layers;
   const said = headText(props, note, language);

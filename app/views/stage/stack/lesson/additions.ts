@@ -7,31 +7,20 @@ import { programSteps } from "../../lock/program-steps.ts";
 import { storeOf } from "../etcd/member-store.ts";
 import type { KeyContent } from "../picture/content.ts";
 import type { Box } from "../picture/geometry.ts";
-import type { GlyphName } from "../picture/glyphs.ts";
 import { type Counts, isAlwaysSide } from "../picture/layout.ts";
-import type { Mark, Paint } from "../picture/marks.ts";
-import { type Piece, placeIn, row, sign, words } from "../picture/pieces.ts";
+import type { Mark } from "../picture/marks.ts";
+import { placeIn, sign, words } from "../picture/pieces.ts";
 import type { Additions, SceneContent } from "../picture/scene-content.ts";
 import type { Wordings } from "../picture/text-fit.ts";
 import { namesOf } from "./calls.ts";
 import { type Lesson, NOTE, renewalOf, ROW, STRONG } from "./lesson.ts";
 import { LESSON_WORDS } from "./messages.ts";
 import { transactionMarks } from "./transaction.ts";
+import { type Note, noteMarks, rowAt, STAMP_ROOM } from "./notes.ts";
 
-/** A card's stamp reaches this far into its footer. */
-const STAMP_ROOM = 9;
 const STEP_ROWS = 3;
 /** From this width of the picture, a card has room for two columns of steps. */
 const ALL_STEPS_FROM = 1_100;
-const GLYPH_ROOM = 16;
-
-interface Note {
-  readonly wordings: Wordings;
-  readonly glyph?: GlyphName;
-  /** Default: a quiet ink. */
-  readonly paint?: Paint;
-}
-
 /** A narrow picture is high already, so its cards show only the current step. */
 export function lessonFooters(
   { replay, staging: { lines, detail } }: Pick<Lesson, "replay" | "staging">,
@@ -50,19 +39,6 @@ export function additionsOf(lesson: Lesson): Additions {
     ...(lesson.staging.detail === "transaction" && { besideKey: (scene, box) => transactionMarks(lesson, scene, box) }),
   };
 }
-
-/** The sign gives way before the words do. */
-function notePiece({ ruler }: SceneContent, { wordings, glyph, paint }: Note, room: number): Piece {
-  const type = paint === undefined ? NOTE : STRONG;
-  const text = words(ruler, ruler.fit(wordings, type, room - (glyph ? GLYPH_ROOM : 0)), type, paint ?? "ink-2", {
-    room,
-    isKey: true,
-  });
-  return row(3, glyph && text.width + GLYPH_ROOM <= room && sign(glyph, 13, paint ?? "ink-2"), text);
-}
-
-/** The card's own padding lies above its footer, so the rows begin a little higher. */
-const rowAt = (box: Box, place: number): Box => ({ ...box, y: box.y - 2 + place * ROW, height: ROW });
 
 /** The last is cut short in its middle. */
 const namesFor = (key: string): Wordings => [key, key.replace(/^.*\//, "…/"), key];
@@ -96,7 +72,7 @@ function keyFooter(lesson: Lesson, scene: SceneContent, key: KeyContent, box: Bo
   return notes
     .filter(({ wordings }) => wordings.length > 0)
     .slice(-Math.floor(box.height / ROW))
-    .flatMap((note, place) => placeIn(notePiece(scene, note, box.width + 6), rowAt(box, place), "start"));
+    .flatMap((note, place) => noteMarks(scene, note, box, place));
 }
 
 function cardFooter(lesson: Lesson, scene: SceneContent, id: ProcessId, box: Box): readonly Mark[] {
@@ -106,7 +82,7 @@ function cardFooter(lesson: Lesson, scene: SceneContent, id: ProcessId, box: Box
   const note = lesson.staging.detail && clientNote(lesson, scene, client, program);
   return [
     ...stepMarks(lesson, scene, program, box),
-    ...placeIn(note && notePiece(scene, note, box.width + 6), rowAt(box, Math.floor(box.height / ROW) - 1), "start"),
+    ...(note ? noteMarks(scene, note, box, Math.floor(box.height / ROW) - 1) : []),
   ];
 }
 

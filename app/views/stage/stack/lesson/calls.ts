@@ -4,6 +4,7 @@ import { isCall, type ProgramReplay } from "../../../../../engine/replay.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { viewAt } from "../../../../shared/view/replayed.ts";
 import type { Hop } from "../hops.ts";
+import type { ReplayedCause, ReplayMoment } from "../replayed-scene.ts";
 import type { Lesson } from "./lesson.ts";
 import { LESSON_WORDS } from "./messages.ts";
 
@@ -12,8 +13,20 @@ type Message = ProgramReplay["wire"][number];
 /** A lost call rests where it was lost for this long, so that a still can show it. */
 const LOST_STAYS: Micros = 1.4 * SECOND;
 
+export const lessonOf = ({ replay, staging = {}, at }: ReplayMoment, { since }: ReplayedCause): Lesson => ({
+  replay,
+  staging,
+  at,
+  since,
+});
+
+/** While Raft is dimmed, the clients' calls travel in the place of its messages. */
+export function lessonHops(lesson: Lesson, { options, incident, travels }: ReplayedCause, lang: Lang): readonly Hop[] {
+  return options.isRaftFaded && incident === null ? callHops(lesson, travels, lang) : options.hops;
+}
+
 /** @param travels false at normal speed, where a call crosses within a frame */
-export function callHops(lesson: Lesson, travels: boolean, lang: Lang): Hop[] {
+function callHops(lesson: Lesson, travels: boolean, lang: Lang): Hop[] {
   const { replay, at } = lesson;
   const origin = replay.views?.origin ?? 0;
   const messages = replay.programs.flatMap(({ id, wire }) => wire.filter(isCall).map((message) => ({ id, message })));
@@ -54,6 +67,7 @@ function answerText({ replay }: Lesson, client: ProcessId, { at, duration, summa
   const words = LESSON_WORDS[lang];
   const [verb = "", , ttl = ""] = summary.split(" ");
   if (verb === "keep-alive") return Number(ttl) > 0 ? words.ttl(ttl) : words.noLease;
+  if (verb === "reply") return replyText(replay, client, at + duration);
   if (verb !== "OK") return verb === "created" ? words.watching : verb;
   // The trace has only "OK", and the rest of an answer is in the view once it has arrived.
   const { lab, etcd } = viewAt(replay, at + duration);
@@ -65,6 +79,14 @@ function answerText({ replay }: Lesson, client: ProcessId, { at, duration, summa
   if (request?.method === "KV/Range" && listed) return namesOf(listed.first);
   if (request?.txn) return request.otherwise ? "Else" : "Then";
   return request?.method === "Lease/LeaseGrant" ? words.granted : verb;
+}
+
+/** ZooKeeper's reply does not name its call. A list of znodes is in the view once it has arrived. */
+function replyText(replay: Lesson["replay"], client: ProcessId, arrival: Micros): string {
+  const calls = replay.programs.find(({ id }) => id === client)?.wire;
+  const asked = calls?.findLast(({ at, requestName }) => at < arrival && requestName !== null);
+  const listed = viewAt(replay, arrival).lab?.clients.find(({ id }) => id === client)?.listed;
+  return asked?.requestName === "getChildren" && listed ? namesOf(listed.first) : "";
 }
 
 export const namesOf = (clients: readonly (ProcessId | null)[]): string =>

@@ -16,7 +16,7 @@ import { LESSON_WORDS } from "./messages.ts";
 
 /** An empty store has revision 1. */
 const FIRST_REVISION = 2;
-/** One row has the revisions. The others have three keys and a watch, or one key and its lease. */
+/** One row has the revisions. The others have three keys and a watch, or one key and its latest lease. */
 const ROWS = 5;
 const PADDING = 6;
 const LARGE_FROM = { width: 480, height: 130 };
@@ -41,8 +41,9 @@ export function revisionTable(lesson: Lesson, scene: SceneContent): Face {
   const grid = gridOf(scene, revisions.length);
   const { rowAt, cellAt, say, nameWidth } = grid;
   const [watch] = changesIn(lesson).flatMap(({ watches }) => watches?.changed ?? []);
-  const [lease] = leases.values();
   const sorted = [...keys.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
+  const attached = sorted[0]?.changes.findLast((change) => change.lease !== null)?.lease;
+  const lease = leases.get(attached ?? "") ?? [...leases.values()][0];
   const newest = view.etcd?.revision ?? revision;
   const missing = { ...cellAt(1, revision + 1, newest), height: Math.max(1, sorted.length) * rowAt(1).height - 2 };
   const watched = sorted.flatMap(({ id }, i) => (watch && watchCovers(watch.target, id) ? i + 1 : []));

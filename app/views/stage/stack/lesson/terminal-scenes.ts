@@ -4,7 +4,7 @@ import { layoutOf } from "../picture/layout.ts";
 import { replayedCause, type SceneMaker } from "../replayed-scene.ts";
 import { byLastCommand, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
 import { lessonFooters } from "./additions.ts";
-import { lessonHops, lessonOf } from "./lock-scenes.ts";
+import { lessonHops, lessonOf } from "./calls.ts";
 import { revisionTable } from "./revision-table.ts";
 
 /** The scenes of a run on etcd without lock clients. */

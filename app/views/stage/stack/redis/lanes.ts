@@ -65,14 +65,16 @@ function serverContent(view: Mirror, id: ProcessId, lang: Lang): MemberContent {
 
 /** Whose key a server has. It is a warning if a client relies on another. */
 function keyCount(view: Mirror, id: ProcessId, lang: Lang): Count {
-  const { hasKey, hadKey, noKey } = REDIS_MESSAGES[lang];
+  const { hasKey, hadKey, wroteKey, noKey } = REDIS_MESSAGES[lang];
   const key = keyOn(view, id);
   const isUp = !isDown(livenessOf(id)(view));
   const believers = view.lab?.clients.filter(({ believes }) => believes) ?? [];
   const tone = isUp && believers.length > 0 && believers.every((one) => one.id !== key?.owner) ? "danger" : "plain";
+  // The loser of a race with GETSET leaves its value in the key.
+  const isLosers = key?.command?.name === "GETSET" && (view.lab?.queue[0]?.client ?? key.owner) !== key.owner;
   return key === undefined
     ? { figure: noKey, what: [], tone }
-    : { figure: [letterOf(key.owner)], what: isUp ? hasKey : hadKey, tone };
+    : { figure: [letterOf(key.owner)], what: isUp ? (isLosers ? wroteKey : hasKey) : hadKey, tone };
 }
 
 function writesContent(view: Mirror, id: ProcessId, first: number, columns: number, language: Language): LogContent {
@@ -91,7 +93,12 @@ function writesContent(view: Mirror, id: ProcessId, first: number, columns: numb
     snapshot: 0,
     filled: columns,
     barAt: null,
-    note: sentinel ? messages.sentinel(sentinel.waits / SECOND) : note,
+    note:
+      sentinel === undefined
+        ? note
+        : isRunning(view, id)
+          ? messages.sentinel(sentinel.waits / SECOND)
+          : messages.sentinelAway,
   };
 }
 

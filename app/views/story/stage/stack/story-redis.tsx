@@ -1,9 +1,6 @@
-import { redisStack } from "../../../stage/stack/redis/stack.ts";
-import { lockScenes } from "../../../stage/stack/replayed-scene.ts";
+import { redisFooters, redisScenes } from "../../../stage/stack/redis/scenes.ts";
 import { StoryStack } from "./story-stack.tsx";
 
-const sceneAt = lockScenes(redisStack);
-
 export function StoryRedis() {
-  return <StoryStack sceneAt={sceneAt} />;
+  return <StoryStack sceneAt={redisScenes} rowsOf={redisFooters} />;
 }

@@ -1,9 +1,6 @@
-import { lockScenes } from "../../../stage/stack/replayed-scene.ts";
-import { zooKeeperStack } from "../../../stage/stack/zookeeper/stack.ts";
+import { zooKeeperFooters, zooKeeperScenes } from "../../../stage/stack/zookeeper/scenes.ts";
 import { StoryStack } from "./story-stack.tsx";
 
-const sceneAt = lockScenes(zooKeeperStack);
-
 export function StoryZooKeeper() {
-  return <StoryStack sceneAt={sceneAt} />;
+  return <StoryStack sceneAt={zooKeeperScenes} rowsOf={zooKeeperFooters} />;
 }
