@@ -75,8 +75,8 @@ export const SPECIFIC: readonly LabelledQuery[] = [
 ];
 
 /**
- * These were not run until the tuning had ended, so do not tune on them. The same model wrote them and the keywords,
- * so their score is an upper estimate for other readers’ queries.
+ * Do not tune on these. Their total was known when the ranking's weights were chosen, and the same model wrote them and
+ * the keywords. So their score is an upper estimate for other readers’ queries.
  */
 export const HELD_OUT: readonly LabelledQuery[] = [
   ["when is a log entry considered committed", "log-replication figure-8 figure-8-paper paper/commitIndex"],

@@ -19,7 +19,7 @@ const SESSION = { begins: "lastPing", ends: "sessionExpires", gist: "notPinged" 
 const DEADLINE = { begins: "untilDeadline", ends: "deadlinePasses", gist: "notReleased" } as const;
 
 /** The sentences of a lock whose time is not kept by a lease. */
-function ownTimerOf({ chart: { account } }: ChartReader): typeof SESSION | typeof DEADLINE | undefined {
+function expiryPhrasesOf({ chart: { account } }: ChartReader): typeof SESSION | typeof DEADLINE | undefined {
   return account.isEnsemble ? SESSION : account.hasDeadlines && DEADLINE;
 }
 
@@ -34,7 +34,7 @@ function endOf(reader: ChartReader, grant: Grant): (ExplanationStep | undefined)
   if (expired) {
     const found = timerBefore(reader, to);
     const spot = found === 0 ? { at: to, lane } : reader.spot(found);
-    const kind = ownTimerOf(reader)?.ends ?? (wasUnused(reader, grant) ? "waiterExpires" : "lockExpires");
+    const kind = expiryPhrasesOf(reader)?.ends ?? (wasUnused(reader, grant) ? "waiterExpires" : "lockExpires");
     return [renewalObstacle(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { kind, who } }];
   }
   const successor = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
@@ -92,7 +92,7 @@ function lastRenewal(reader: ChartReader, grant: Grant): ExplanationStep | undef
   const leadership = reader.chart.bands.find(({ kind, from }) => kind === "leader" && from === at);
   if (leadership !== undefined)
     return { at, lane: leadership.lane, phrase: { kind: "leaseRestarted", who: reader.id(leadership.lane), span } };
-  const own = ownTimerOf(reader);
+  const own = expiryPhrasesOf(reader);
   if (own !== undefined) return { at, lane, phrase: { kind: own.begins, who: reader.id(lane), span } };
   const kind = reader.chart.lanes[lane]?.kind === "leases" || wasUnused(reader, grant) ? "leaseCounted" : "lastRenewal";
   return { at, lane, phrase: { kind, who: reader.id(lane), span } };
@@ -118,7 +118,7 @@ export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serve
   const request = requestBefore(reader, renewed);
   const both = {
     title: expiryTitle(reader, grant),
-    gist: { kind: ownTimerOf(reader)?.gist ?? "notRenewed" },
+    gist: { kind: expiryPhrasesOf(reader)?.gist ?? "notRenewed" },
     ends: [
       [end, from],
       [renewed, request === 0 ? from : reader.at(request)],

@@ -71,10 +71,10 @@ function keyCount(view: Mirror, id: ProcessId, lang: Lang): Count {
   const believers = view.lab?.clients.filter(({ believes }) => believes) ?? [];
   const tone = isUp && believers.length > 0 && believers.every((one) => one.id !== key?.owner) ? "danger" : "plain";
   // The loser of a race with GETSET leaves its value in the key.
-  const isLosers = key?.command?.name === "GETSET" && (view.lab?.queue[0]?.client ?? key.owner) !== key.owner;
+  const isFromLoser = key?.command?.name === "GETSET" && (view.lab?.queue[0]?.client ?? key.owner) !== key.owner;
   return key === undefined
     ? { figure: noKey, what: [], tone }
-    : { figure: [letterOf(key.owner)], what: isUp ? (isLosers ? wroteKey : hasKey) : hadKey, tone };
+    : { figure: [letterOf(key.owner)], what: isUp ? (isFromLoser ? wroteKey : hasKey) : hadKey, tone };
 }
 
 function writesContent(view: Mirror, id: ProcessId, first: number, columns: number, language: Language): LogContent {
