@@ -7,6 +7,7 @@ import type { StoryScript } from "../../../engine/replay.ts";
 import { storyPath } from "../../shared/url/site.ts";
 import { endCardPage } from "./landing/end-card.tsx";
 import { indexFile } from "./search/index-files.ts";
+import { aliasesOf } from "./case-search-text.ts";
 import { casesPage } from "./cases-page.tsx";
 import { compareEntries, comparePages, type Page } from "./compare/compare-pages.tsx";
 import { doorPages } from "./landing/pages.tsx";
@@ -73,9 +74,17 @@ export async function catalogueFiles(
   site: SiteInput,
 ): Promise<SiteFile[]> {
   const cases = outcomes.filter(isCase);
+  const scripts = outcomes.filter(isStory).map(({ script }) => script);
   const rows = [
     ...[...compareEntries(outcomes), ...sliders.map(sliderEntry)].map((page) => <PageRow key={page.id} page={page} />),
-    ...cases.map((one) => <Row key={one.id} outcome={one} axis={one.endsAt} />),
+    ...cases.map((one) => (
+      <Row
+        key={one.id}
+        outcome={one}
+        axis={one.endsAt}
+        aliases={[...aliasesOf(one.id, scripts), ...(one.errors ?? [])]}
+      />
+    )),
   ];
   return [
     indexFile("cases", renderToStaticMarkup(rows)),

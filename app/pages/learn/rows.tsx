@@ -1,6 +1,7 @@
 /** One row of the catalogue: a story's or case's description, thumbnail and verdict. */
 import type { Micros } from "../../../engine/index.ts";
 import type { RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/outcomes.ts";
+import { backgroundOf } from "./case-search-text.ts";
 import { describeEnding, headingOf, isCase, minutesOf, extraSearchText, subtitleOf, textOf, toneOf } from "./entry.ts";
 import { Bilingual, CHINESE, ENGLISH, type Translate } from "./messages.tsx";
 import { RunThumbnail } from "./thumbnail.tsx";
@@ -8,10 +9,17 @@ import { RunThumbnail } from "./thumbnail.tsx";
 /** Relative to `stories/` and `cases/`. */
 export const pageOf = ({ id }: RunOutcome): string => `../story/${encodeURIComponent(id)}/`;
 
-export function Row({ outcome, axis }: { readonly outcome: RunOutcome; readonly axis: Micros }) {
+interface RowProps {
+  readonly outcome: RunOutcome;
+  readonly axis: Micros;
+  /** Further phrases by which the search finds the row. */
+  readonly aliases?: readonly string[];
+}
+
+export function Row({ outcome, axis, aliases }: RowProps) {
   const { id, endsAt, program, subject } = outcome;
   const more = isCase(outcome)
-    ? (outcome.errors ?? [])
+    ? backgroundOf(outcome)
     : [ENGLISH, CHINESE].flatMap((strings) => extraSearchText(outcome, strings));
   return (
     <li
@@ -19,6 +27,7 @@ export function Row({ outcome, axis }: { readonly outcome: RunOutcome; readonly 
       data-id={id}
       data-span={endsAt}
       data-weight={isCase(outcome) ? undefined : 3}
+      data-aliases={aliases?.join("\n")}
       data-more={[subject, ...Object.values(program ?? {}), ...more].join(" ")}
     >
       <a href={pageOf(outcome)}>

@@ -71,3 +71,14 @@ it.each(NARRATED_STORIES)("$id: reaches every scene, including those after the u
     ...story.script.scenes.keys(),
   ]);
 });
+
+it.each([
+  ["pg-row-nowait", "could not obtain lock on row"],
+  ["kube-conflict", "the object has been modified"],
+  ["missed-delete-compacted", "required revision has been compacted"],
+  ["closed-channel-published", "nil pointer dereference"],
+  ["lost-reply-zookeeper-published", /^ConnectionLoss$/],
+  ["three-clients-zookeeper", /^$/],
+])("%s keeps the errors that its clients received", (id, message) => {
+  expect(run(caseNamed(id)).errors?.join()).toMatch(message);
+});

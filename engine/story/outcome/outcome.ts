@@ -70,7 +70,7 @@ export interface CaseOutcome extends RunInfo {
   readonly account: Account;
   readonly ending: StoryEnding;
   readonly summary?: LabSummary;
-  /** The errors that its clients have at the end. People search for these by their text. */
+  /** The errors that its clients receive during the run. People search for these by their text. */
   readonly errors?: readonly string[];
   /** The run goes on after `endsAt`. */
   readonly isEndless?: true;

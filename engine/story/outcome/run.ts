@@ -4,7 +4,6 @@ import { inMicros } from "../../base/units.ts";
 import { backingSystemOf } from "../../labs/catalog.ts";
 import { COMPARISONS } from "../../labs/compare.ts";
 import type { LabConfig } from "../../labs/config.ts";
-import { variableOf } from "../../labs/threads.ts";
 import { accountIn } from "../../systems/all/account.ts";
 import { Fold } from "../../scenario/fold/fold.ts";
 import { RULE_CASES } from "../../scenario/rule-cases.ts";
@@ -17,6 +16,7 @@ import { Simulation } from "../../verify/simulation.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
 import { type ReplaySource, solveChapter } from "../solved.ts";
 import type { ScriptedStory, Story } from "../story-data.ts";
+import { clientErrorOf } from "./client-errors.ts";
 import { endingOf } from "./ending.ts";
 import type { CaseOutcome, RunInfo, RunOutcome, StoryOutcome } from "./outcome.ts";
 
@@ -69,10 +69,17 @@ function openingOf(story: Story, replayOf: ReplaySource): Pick<CaseOutcome, "ope
 function runLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
   const fold = new Fold(spec.config, ALL_SYSTEMS.parts(spec.config, null, spec.engine), undefined, true);
   const end = inMicros(endsAt);
+  const errors = new Set<string>();
   const simulation = new Simulation(
     ALL_SYSTEMS,
     { spec, startsAt: lab.warmUp, faults: faultsOf(steps) },
-    { listener: (event) => fold.add(event) },
+    {
+      listener: (traced) => {
+        fold.add(traced);
+        const error = clientErrorOf(traced.event);
+        if (error !== undefined) errors.add(error);
+      },
+    },
   );
   simulation.runUntil(lab.warmUp + end);
   fold.settle(lab.warmUp + end, simulation.sim.n, null);
@@ -83,9 +90,7 @@ function runLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
   return {
     account,
     ending: endingOf(lab, view, account, end),
-    errors: view.clients.flatMap(
-      (client) => client.error ?? variableOf(client, "error") ?? variableOf(client, "exception") ?? [],
-    ),
+    errors: [...errors],
     ...(view.isEndless && { isEndless: true }),
     summary: {
       system: SYSTEM_INFO[backingSystemOf(lab.system)].name,

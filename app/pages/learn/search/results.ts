@@ -57,7 +57,7 @@ export function initSearch(): void {
 }
 
 function entryOf(row: HTMLElement): Entry {
-  const { id = "", span = 0, more = "", weight = 1 } = row.dataset;
+  const { id = "", span = 0, aliases, more = "", weight = 1 } = row.dataset;
   const textIn = (selector: string): string =>
     all(selector, row)
       .map(({ textContent }) => textContent)
@@ -71,6 +71,7 @@ function entryOf(row: HTMLElement): Entry {
     weight: Number(weight),
     span: Number(span),
     names: all(":is(a, .term) > [lang]", row).map(({ textContent }) => textContent),
+    aliases: aliases?.split("\n") ?? [],
     text: textIn(".text, .ending"),
     body: more,
   };

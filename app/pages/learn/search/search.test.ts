@@ -81,6 +81,28 @@ it.each<[string, string, Searchable[], string[]]>([
   ["a keyword", "flapping", [page("a", "flapping"), page("pre-vote", "")], ["pre-vote", "a"]],
   ["a word of a title", "plum", [page("a", "plum"), page("b", "", "Pear or plum")], ["b", "a"]],
   ["a phrase", "plum pear", [page("a", "", "Plum fig pear"), page("b", "", "Fig pear plum")], ["b", "a"]],
+  ["an alias", "plum", [page("a", "plum"), { ...page("b", ""), aliases: ["Plum"] }], ["b", "a"]],
+  [
+    "no alias that repeats a title",
+    "plum",
+    [
+      { ...page("a", "", "Red plum"), weight: 1.1 },
+      { ...page("b", "", "Big plum"), aliases: ["Big plum"] },
+    ],
+    ["a", "b"],
+  ],
+  ["a word of an error code", "plum", [{ ...page("a", ""), aliases: ["PlumMissing"] }], ["a"]],
+  ["the words of an unknown name", "RipePlumException", [page("a", "pear"), page("b", "ripe plum")], ["b"]],
+  ["a known name, and not its words", "RipePlum", [page("a", "ripe plum"), page("b", "RipePlum")], ["b"]],
+  [
+    "every word, even in a body",
+    "plum pear",
+    [
+      { ...page("a", "plum"), weight: 8 },
+      { ...page("b", "plum"), body: "pear" },
+    ],
+    ["b", "a"],
+  ],
   ["a heavier page", "plum", [page("a", "plum"), { ...page("b", "plum"), weight: 2 }], ["b", "a"]],
   ["a description over a body", "plum", [{ ...page("a", ""), body: "plum" }, page("b", "plum")], ["b", "a"]],
   [

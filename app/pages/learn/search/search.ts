@@ -4,12 +4,14 @@ import { PAPER_NAME, QUESTION } from "./ids.ts";
 import { INTRODUCTIONS, KEYWORDS } from "./keywords.ts";
 import { nearestSpelling } from "./spelling.ts";
 import { NOT_COVERED, SYNONYMS } from "./vocabulary.ts";
-import { isPhrase, neighboursIn, termsOf, tokensOf, type Word, wordsOf } from "./words.ts";
+import { isPhrase, neighboursIn, splitCamelCase, termsOf, tokensOf, type Word, wordsOf } from "./words.ts";
 
 export interface Searchable {
   readonly id: string;
   /** Its titles and subtitles, in both languages. */
   readonly names: readonly string[];
+  /** Other phrases that identify it, such as link labels and error messages. They count as keywords. */
+  readonly aliases?: readonly string[];
   /** The description that its row shows. */
   readonly text: string;
   /** The other words on its page, which it may mention only in passing. */
@@ -34,6 +36,8 @@ const BOOSTS = { names: 3, keywords: 2.5, neighbours: 2, text: 2, body: 0.5 };
 const COVERAGE_POWER_MAX = 4;
 /** The coverage of a word that is only in an entry's body. */
 const BODY_COVERAGE = 0.5;
+/** Multiplies the score of an entry that has every word of the query, in any field. */
+const ALL_WORDS_BOOST = 2;
 /** A query with more words than this is specific, and the entries' weights fade. */
 const BROAD_WORDS_MAX = 2;
 /** The rest of a longer query is ignored. */
@@ -64,7 +68,7 @@ export class Index<Entry extends Searchable> {
     searchOptions: {
       boost: BOOSTS,
       // A page with many keywords is about each of them no less, so length counts for less than by default.
-      bm25: { k: 1.2, b: 0.3, d: 0.5 },
+      bm25: { k: 1.2, b: 0.6, d: 0.5 },
     },
   });
 
@@ -74,10 +78,13 @@ export class Index<Entry extends Searchable> {
 
   add(entries: readonly Entry[]): void {
     for (const entry of entries) {
-      const { id, names, text, body = "" } = entry;
+      const { id, names, aliases = [], text, body = "" } = entry;
       const i = this.#entries.push(entry) - 1;
       const keywords = KEYWORDS[id]?.split(/,\s+/) ?? [];
-      if (id.startsWith(PAPER_NAME)) keywords.push(id.slice(PAPER_NAME.length).replaceAll(/(?=[A-Z])/g, " "));
+      // An alias that repeats a title would count its words twice.
+      for (const alias of aliases)
+        if (!names.some((name) => name.includes(alias))) keywords.push(...new Set([alias, splitCamelCase(alias)]));
+      if (id.startsWith(PAPER_NAME)) keywords.push(splitCamelCase(id.slice(PAPER_NAME.length)));
       const phrases = [...names, ...keywords].map(tokensOf);
       const isManual = id.startsWith("docs/");
       this.#index.add({
@@ -97,7 +104,7 @@ export class Index<Entry extends Searchable> {
   }
 
   search(query: string): Results<Entry> {
-    const tokens = tokensOf(query.replace(HOW_IT_WORKS, "")).slice(0, TOKENS_MAX);
+    const tokens = tokensOf(this.#splitUnknownNames(query.replace(HOW_IT_WORKS, ""))).slice(0, TOKENS_MAX);
     const words = wordsOf(tokens.map((token) => this.#corrected(token)));
     const known = words.filter((word) => this.#has(word));
     const unknown = words.filter((word) => word.kind === "plain" && !known.includes(word));
@@ -133,19 +140,19 @@ export class Index<Entry extends Searchable> {
     const rarities = new Map(Array.from(terms, (term) => [term, rarityOf(term, matches, this.#entries.length)]));
     const breadth = Math.min(1, BROAD_WORDS_MAX / words.length);
     const power = Math.min(COVERAGE_POWER_MAX, words.length);
+    const hasAllWords = ({ queryTerms }: SearchResult): boolean =>
+      [...terms].every((term) => queryTerms.includes(term));
     const results = matches
       .map((result) => {
         const weight = (this.#entryOf(result)?.weight ?? 1) ** breadth;
         // MiniSearch multiplies by the number of matched terms, which the coverage replaces.
         const bm25 = result.score / result.queryTerms.length;
-        return { ...result, score: bm25 * weight * coverageOf(result, rarities) ** power };
+        const boost = hasAllWords(result) ? ALL_WORDS_BOOST : 1;
+        return { ...result, score: bm25 * weight * boost * coverageOf(result, rarities) ** power };
       })
       .sort((a, b) => b.score - a.score);
     const scoreMin = (results[0]?.score ?? 0) * SCORE_SHARE_MIN;
-    return results.filter(
-      ({ score, queryTerms }, i) =>
-        i < FIRST_FEW || score >= scoreMin || [...terms].every((term) => queryTerms.includes(term)),
-    );
+    return results.filter((result, i) => i < FIRST_FEW || result.score >= scoreMin || hasAllWords(result));
   }
 
   /** A word that no entry has in full may be half typed. */
@@ -157,10 +164,20 @@ export class Index<Entry extends Searchable> {
     return terms.some((term) => this.#index.search(term, { prefix: this.#isBeginning(term) }).length > 0);
   }
 
+  #isKnown(token: string): boolean {
+    return this.#dictionary.has(token) || wordsOf([token]).every((word) => word.kind !== "plain" || this.#has(word));
+  }
+
+  /** No entry has `SessionExpiredException`, but some have its words. */
+  #splitUnknownNames(query: string): string {
+    return query.replaceAll(/[a-z]+/gi, (name) => {
+      const split = splitCamelCase(name);
+      return split === name || this.#isKnown(this.#corrected(name.toLowerCase())) ? name : split;
+    });
+  }
+
   #corrected(token: string): string {
-    if (this.#dictionary.has(token) || wordsOf([token]).every((word) => word.kind !== "plain" || this.#has(word)))
-      return token;
-    return nearestSpelling(token, this.#dictionary) ?? token;
+    return this.#isKnown(token) ? token : (nearestSpelling(token, this.#dictionary) ?? token);
   }
 }
 

@@ -17,6 +17,8 @@ const SEGMENTER = "Segmenter" in Intl ? new Intl.Segmenter("zh", { granularity: 
 
 export const tokensOf = (text: string): string[] => text.normalize("NFKC").toLowerCase().match(TOKEN) ?? [];
 
+export const splitCamelCase = (text: string): string => text.replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ");
+
 /** The pages repeat a few thousand words, and stemming each occurrence would be most of the indexing time. */
 const STEMS = new Map<string, string>();
 
@@ -26,6 +28,9 @@ export function stemOf(word: string): string {
     word
       .replace(/(?<=^[a-z]{3,})ie[sd]$/, "y")
       .replace(/(?<=^[a-z]{2,}[^su\d])s$/, "")
+      .replace(/(?<=^[a-z]{2,}[cp]t)ion$/, "")
+      .replace(/(?<=^[a-z]{3,}at)ion$/, "e")
+      .replace(/(?<=^[a-z]{4,})(?:ward|ship|(?<![ip])ly)$/, "")
       .replace(/(?<=^[a-z]{3,})([gpnt])\1(?:ing|ed)$/, "$1")
       .replace(/(?<=^[a-z]{4,})(?:ing|ed|e)$/, "")
       // A short stem keeps its "e", so that "voting" is "vote", and "note" is not "not".
