@@ -11,7 +11,7 @@ for (const page_ of ["", "embed.html"]) {
     const tag = i === 0 && page_ === "" ? [] : ["@long"];
     test(`axe finds no violations: ${page_ === "" ? "page" : page_}, ${theme}, ${lang}`, { tag }, async ({ page }) => {
       await page.goto(`/${page_}?seed=${SEED}&speed=1&autoplay=1&theme=${theme}&lang=${lang}`);
-      await expect(page.getByRole("button", { name: /^n\d/ })).toHaveCount(5);
+      await expect(page.getByRole("button", { name: /^n\d[:：]/ })).toHaveCount(5);
       await expect(page.locator("html")).toHaveAttribute("lang", lang);
       for (const width of WIDTHS) {
         await page.setViewportSize({ width, height: 800 });
@@ -41,7 +41,7 @@ for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
         .getByRole("region", { name: /^(Playback|播放控制)$/ })
         .getByRole("button", { name: /^(Pause|暂停)$/ })
         .click();
-      await expect(page.locator(`[data-panel=${["log", "console", "lock"][i]}]`)).toBeVisible();
+      await expect(page.locator(["[data-picture]", "[data-panel=console]", "[data-panel=lock]"][i]!)).toBeVisible();
       const folded = page.locator("[data-panel] > h2 > [aria-expanded=false]");
       for (const drawer of await page.locator("[data-drawer]").all()) {
         await openMenu(page);

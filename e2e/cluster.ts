@@ -4,7 +4,7 @@ import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expect } from "./harness.ts";
 import { openMenu } from "./header.ts";
 
-type Root = Page | FrameLocator;
+type Root = Page | FrameLocator | Locator;
 
 /** A fixed seed gives each test the same run every time. */
 export const SEED = 7;
@@ -19,6 +19,11 @@ export function members(root: Root): Locator {
 
 export function leader(root: Root): Locator {
   return root.getByRole("button", { name: /^n\d: leader, term \d+/ });
+}
+
+/** The members that are marked as unable to reach a quorum. */
+export function withoutQuorum(root: Root): Locator {
+  return root.getByRole("button", { name: /^n\d: .*, no quorum/ });
 }
 
 /** Opens the page on a fixed run and waits for its first leader. */
@@ -40,10 +45,11 @@ const PANELS = {
   Stories: "stories",
   Compare: "compare",
   Cases: "cases",
+  "Timeline and captions": "timeline",
   Events: "events",
   Servers: "servers",
   Write: "write",
-  Log: "log",
+  "Log indexes": "indexes",
   Lock: "lock",
   History: "history",
   Keys: "keys",
@@ -63,7 +69,7 @@ const PANELS = {
   Cluster: "cluster",
 } as const;
 
-const ON_THE_PAGE = new Set(["log", "lock", "keys", "code", "console"]);
+const ON_THE_PAGE = new Set(["lock", "keys", "code", "console"]);
 const IN_SETTINGS = new Set(["setup", "network", "cluster"]);
 
 /** Opens and expands a panel. It retries, because the previous sandbox remains while another one loads. */
@@ -71,7 +77,7 @@ export async function openPanel(page: Page, name: keyof typeof PANELS): Promise<
   const id = PANELS[name];
   const panel = page.locator(`[data-panel=${id}]`);
   const opener = ON_THE_PAGE.has(id)
-    ? page.getByRole("button", { name: "Whole stack", pressed: id !== "log" })
+    ? page.getByRole("button", { name: "Whole stack", pressed: true })
     : page.locator(`[data-drawer=${IN_SETTINGS.has(id) ? "settings" : "details"}][aria-expanded=false]`);
   await expect(async () => {
     if (!(await panel.isVisible()) && (await opener.count()) > 0) {
@@ -106,9 +112,7 @@ export async function progressOf(page: Page, value: string): Promise<Record<stri
 
 /** Each member's row in the log table, without its name, so that equal rows mean equal logs. */
 export async function logRows(page: Page): Promise<readonly string[]> {
-  const details = (await openPanel(page, "Log")).locator("details");
-  if ((await details.getAttribute("open")) === null) await details.locator("summary").click();
-  const rows = page.getByRole("table", { name: "Log indexes" }).getByRole("row");
+  const rows = (await openPanel(page, "Log indexes")).getByRole("table", { name: "Log indexes" }).getByRole("row");
   const texts = await rows.allInnerTexts();
   return texts.slice(1).map((text) => text.replace(/^\s*n\d\s*/, "").replaceAll(/\s+/g, " "));
 }

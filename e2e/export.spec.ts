@@ -84,7 +84,7 @@ test("a story is exported as images, a video and a run file that opens as the sa
   await expect(page.getByRole("button", { name: "Turn the rule on", exact: true }).first()).toBeVisible();
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByRole("textbox", { name: /^This story/ })).toHaveValue(/\/story\/figure-8\/$/);
-  expect(String(await saved(page, "Image of this moment", "SVG"))).toContain("n2 leads term");
+  expect(String(await saved(page, "Image of this moment", "SVG"))).toContain("Invariant violated.");
   await open(page, file.subarray(0, 200));
   await expect(page.getByText(/The file is truncated.*The current run is unchanged/)).toBeVisible();
   await expectLoadedHash(page, hash);

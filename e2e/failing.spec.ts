@@ -16,7 +16,7 @@ test("a panel that fails to render shows an error, and the cluster keeps running
   await expect(panel.getByRole("button", { name: "Try again" })).toBeVisible();
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await expect(leader(page)).toHaveCount(1);
-  await expect(await openPanel(page, "Log")).toContainText("no-op");
+  await expect(page.locator("[data-panel=log]")).toContainText("no-op");
 });
 
 for (const [name, url] of [

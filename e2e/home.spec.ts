@@ -143,7 +143,7 @@ test("it does no work in a hidden tab", async ({ page }) => {
 test("only the root without a route's parameters is the home page, and no other route flashes it", async ({ page }) => {
   await page.addInitScript(() => {
     const look = () => {
-      if (document.querySelector("[data-fault]")) Reflect.set(globalThis, "sawStack", true);
+      if (document.querySelector("[data-sandbox=picture] [data-belief]")) Reflect.set(globalThis, "sawStack", true);
       if (document.querySelector("#root .still")) Reflect.set(globalThis, "sawStill", true);
     };
     new MutationObserver(look).observe(document, { childList: true, subtree: true });

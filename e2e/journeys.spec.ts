@@ -58,43 +58,12 @@ test("a write on the minority side of a partition never commits, and the logs co
     Object.values(await progressOf(page, "lost")).filter((stage) => /^(?:committed|applied)$/.test(stage)),
   ).toEqual([]);
 
-  await page.getByRole("button", { name: "Heal all links" }).click();
+  await page.getByRole("button", { name: "Heal", exact: true }).click();
   await expect.poll(async () => new Set(await logRows(page)).size, { timeout: 30_000 }).toBe(1);
   await page.screenshot({ path: ".tmp/shots/healed.png" });
   const stages = Object.values(await progressOf(page, "lost"));
   expect(stages.filter((stage) => stage === "committed" || stage === "applied")).toStrictEqual([]);
   await expect(leader(page)).toHaveCount(1);
-});
-
-test("a path drawn around a member partitions it, and one drawn across a link cuts the link", async ({ page }) => {
-  await openCluster(page);
-  await pause(page);
-  const heal = page.getByRole("button", { name: "Heal all links" });
-  await expect(heal).toHaveCount(0);
-
-  const box = (await member(page, "n3").boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
-  const [x, y, radius] = [box.x + box.width / 2, box.y + box.height / 2, Math.max(box.width, box.height) * 0.6];
-  await draw(
-    page,
-    Array.from({ length: 25 }, (_, i) => [
-      x + radius * Math.cos((i * Math.PI) / 12),
-      y + radius * Math.sin((i * Math.PI) / 12),
-    ]),
-  );
-  await expect(page.getByText(/up .* partition 4 \| 1/)).toBeVisible();
-  await heal.click();
-  await expect(heal).toHaveCount(0);
-  await expect(page.getByRole("region", { name: "The cluster" })).not.toHaveAttribute("aria-busy");
-
-  const [a, b] = [await centre(page, "n4"), await centre(page, "n3")];
-  const middle = [(a[0] + b[0]) / 2, (a[1] + b[1]) / 2] as const;
-  await draw(page, [
-    [middle[0], middle[1] - 30],
-    [middle[0], middle[1] + 30],
-  ]);
-  await expect(heal).toBeEnabled();
-  await openPanel(page, "Network");
-  await expect(page.getByRole("button", { name: "Reconnect n4 to n3" })).toBeVisible();
 });
 
 test("a member's menu, by keyboard: pause and resume", async ({ page }) => {
@@ -239,11 +208,12 @@ test("a story with its safety rule off stops at the violation, and the list link
   await stories.getByRole("button", { name: "Two leaders in one term: Rule off" }).click();
   await expect(page.getByRole("note")).toContainText("Rules switched off: Forget the vote on restart");
 
-  const log = page.getByRole("region", { name: "Replicated log" });
-  await expect(log.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
+  const picture = page.locator("[data-picture]");
+  await expect(picture.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  await openPanel(page, "Timeline and captions");
   await expect(page.getByRole("region", { name: "What just happened" })).toContainText("voted for both n1");
-  await log.getByRole("button", { name: /^Invariant violated/ }).click();
+  await picture.getByRole("button", { name: /^Invariant violated/ }).click();
   const jump = page.getByRole("button", { name: /^Go to event \d+/ });
   const at = Number(/at ([\d.]+) s/.exec(await jump.innerText())?.[1]);
   await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -254,7 +224,7 @@ test("a story with its safety rule off stops at the violation, and the list link
   await openPanel(page, "Cases");
   await stories.getByRole("button", { name: "Two leaders in one term: Rule on" }).click();
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(0.6);
-  await expect(log.getByRole("button", { name: /invariants hold/ })).toBeVisible();
+  await expect(picture.getByRole("button", { name: /invariants hold/ })).toBeVisible();
 });
 
 test("PreVote can be enabled during a run, and a read returns the value", async ({ page }) => {
@@ -291,19 +261,6 @@ async function menuOf(page: Page, id: string, entry: string): Promise<void> {
   await member(page, id).focus();
   await page.keyboard.press("m");
   await page.getByRole("menuitem", { name: entry }).press("Enter");
-}
-
-/** Moves the pressed pointer along a path. */
-async function draw(page: Page, [first, ...rest]: readonly (readonly number[])[]): Promise<void> {
-  await page.mouse.move(first?.[0] ?? 0, first?.[1] ?? 0);
-  await page.mouse.down();
-  for (const [x = 0, y = 0] of rest) await page.mouse.move(x, y, { steps: 4 });
-  await page.mouse.up();
-}
-
-async function centre(page: Page, id: string): Promise<readonly [number, number]> {
-  const box = await member(page, id).boundingBox();
-  return box === null ? [0, 0] : [box.x + box.width / 2, box.y + box.height / 2];
 }
 
 test(

@@ -70,5 +70,5 @@ test("Figure 7 shows whole logs, votes and nextIndex, and its link opens with th
   const link = await shareLink(page);
   await page.goto("about:blank");
   await page.goto(link);
-  await expect(row).toContainText("t3");
+  await expect(page.locator("[data-log=n7] [data-entry='11']")).toHaveAttribute("data-term", "3");
 });

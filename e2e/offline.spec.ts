@@ -8,7 +8,7 @@ test("a panel that fails to load shows an error and can be retried, and the run 
   await openPanel(page, "Scenes");
   await expect(page.getByRole("list", { name: "This run" })).toBeVisible();
   await expect(page.getByRole("slider")).toBeVisible();
-  await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Write x=1" })).toBeVisible();
   await context.setOffline(true);
   const panel = await openPanel(page, "Cases");
   const again = panel.getByRole("button", { name: "Load it again" });

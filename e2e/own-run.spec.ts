@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import { encodeLink } from "../app/shared/link/link.ts";
 import { SUBJECT_SPECS } from "../app/playback/live/subjects.ts";
-import { leader, member, openCluster, openPanel, pause, virtualTime } from "./cluster.ts";
+import { leader, member, openCluster, openPanel, pause, virtualTime, withoutQuorum } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
@@ -36,12 +36,15 @@ test("on a phone the cluster is split into two sides, and reconnected", async ({
   await openCluster(page);
   await pause(page);
   await expect(page.getByRole("button", { name: "Crash the leader" })).toBeInViewport();
+  await press(page, "More controls");
   await press(page, "Partition…");
   await press(page, "Partition");
-  const sides = page.getByRole("group", { name: /^n\d n\d/ });
-  await expect(sides).toHaveText(["2 of 5: no quorum", "3 of 5: quorum"]);
-  await press(page, "Heal all links");
+  const sides = page.getByText("partition 3 | 2");
+  await expect(sides).toBeVisible();
+  await expect(withoutQuorum(page)).toHaveCount(2);
+  await press(page, "Heal");
   await expect(sides).toHaveCount(0);
+  await expect(withoutQuorum(page)).toHaveCount(0);
 });
 
 test("a put has four scenes under the console, and a link that names a panel opens it in its tab", async ({ page }) => {

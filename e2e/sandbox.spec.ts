@@ -57,7 +57,7 @@ test("a lock story counts time from its start, keeps its later events, and repor
 
 test("Auto speed slows an election and keeps its description on screen, also in the embed", async ({ page }) => {
   await page.goto(`${EMBED_FILE}?story=crash-the-leader&speed=deserved&autoplay=1`);
-  await expect(page.getByRole("region", { name: "What just happened" })).toContainText(/n\d asks for votes/);
+  await expect(page.locator("[data-chain] > [aria-current=step]")).toContainText(/n\d asks for votes/);
   await pause(page);
   expect(await virtualTime(page)).toBeLessThan(0.25);
 });

@@ -36,8 +36,10 @@ test("the sandbox explains why there is no leader; keys and clicks seek, and the
   await pause(page);
   const [{ id }, crashedAt] = [await currentLeader(page), await virtualTime(page)];
   await leader(page).click();
-  await page.getByRole("main").getByRole("button", { name: "Why is there no leader?" }).click();
+  await expect(leader(page)).toHaveCount(0);
+  await page.getByRole("main").getByRole("button", { name: "Why?" }).click();
   const view = page.getByRole("dialog", { name: "Space-time" });
+  await expect(view.getByRole("heading")).toHaveText("Why is there no leader?");
   await expect(view.getByRole("listitem").first()).toHaveText(`The leader, ${id}, crashes.`);
   await expect(view.getByText(`Replayed without this fault, it does not happen: ${id} crashed`)).toBeVisible();
 

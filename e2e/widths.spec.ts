@@ -12,7 +12,7 @@ for (const [what, query] of [
       await page.setViewportSize({ width, height: 800 });
       const html = page.locator("html");
       await expect.poll(() => html.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
-      const stage = await page.getByRole("region", { name: "The cluster" }).boundingBox();
+      const stage = await page.locator("[data-picture]").boundingBox();
       expect(stage?.width).toBeGreaterThan(Math.min(width / 2, 280));
       await expect(members(page)).toHaveCount(5);
     }

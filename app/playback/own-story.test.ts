@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { Annotation } from "../../engine/annotate.ts";
 import { ENGINE_VERSION, SECOND } from "../../engine/index.ts";
+import { labOf } from "../../engine/labs/stories/parts.ts";
 import { cluster, N1 } from "../../engine/scenario/stories/story.ts";
 import { ETCD } from "../../engine/story/scripts/etcd/parts.ts";
+import { labPlot } from "../../engine/story/scripts/locks/parts.ts";
 import { encodeLink } from "../shared/link/link.ts";
 import { encodeFile } from "../shared/link/run-file.ts";
 import { storyNamed } from "./live/stories.ts";
@@ -10,7 +12,11 @@ import { bundleOfRun, openOwnStory, type StorySource, wholeRecording } from "./o
 import type { Compute } from "./playback.ts";
 import { computeInPage } from "./testing.ts";
 
-const SPECS = { raft: cluster(1, {}), etcd: ETCD.spec };
+const SPECS = {
+  raft: cluster(1, {}),
+  etcd: ETCD.spec,
+  redlock: labPlot(labOf("redlock", "published", [], {}, {}), 1).spec,
+};
 const RUN = { spec: SPECS.raft, commands: [], at: SECOND / 10 };
 
 async function open(run: Partial<StorySource>, compute = computeInPage) {
@@ -25,10 +31,11 @@ const captioned = (...fields: object[]): Annotation => ({
 describe("a story", () => {
   it.each([
     ["raft", { start: 0.1 }, "at", "> 0"],
-    ["raft", { show: "stack" }, "story.show", "lock | servers"],
-    ["raft", { show: "stack", ...captioned({}) }, "story.show", "lock | servers"],
-    ["raft", captioned({ show: "stack" }), "story.captions.0.show", "lock | servers"],
-    ["raft", captioned({ show: "servers" }, { show: "stack" }), "story.captions.1.show", "lock | servers"],
+    ["redlock", { show: "stack" }, "story.show", "lock | servers"],
+    ["redlock", { show: "stack", ...captioned({}) }, "story.show", "lock | servers"],
+    ["redlock", captioned({ show: "stack" }), "story.captions.0.show", "lock | servers"],
+    ["redlock", captioned({ show: "lock" }, { show: "stack" }), "story.captions.1.show", "lock | servers"],
+    ["raft", captioned({ show: "stack", highlight: "keys" }), "story.captions.0.highlight", "n1 | n2 | n3 | logs"],
     ["raft", captioned({}, { highlight: "keys" }), "story.captions.1.highlight", "n1 | n2 | n3 | logs"],
     [
       "etcd",

@@ -17,8 +17,8 @@ import { lockSummarySelector } from "./stage/headline/summary.ts";
 import { latestNote } from "./live/panels/note-line.tsx";
 import { noteLine } from "./stage/headline/note-text.ts";
 import { writeStage } from "./live/panels/write-results.tsx";
-import { describeUncommitted } from "./live/raft/uncommitted.ts";
-import { raftTitle } from "./live/raft/title.ts";
+import { describeUncommitted } from "./stage/raft/uncommitted.ts";
+import { raftTitle } from "./stage/headline/raft-title.ts";
 
 await loadLang("en");
 const EN = languageOf("en");

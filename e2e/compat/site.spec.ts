@@ -30,7 +30,9 @@ for (const [name, panels] of [
         view: { ...view, tab },
       });
       await page.goto(`/#${link.ok ? link.value : ""}`);
-      await expect(page.locator(`[data-panel=${tab}]`)).toBeVisible();
+      const panel = page.locator(`[data-panel=${tab}]`);
+      // The picture's log has no box of its own, because all of its parts are positioned.
+      await expect(tab === "log" ? panel.locator("[data-entry]").first() : panel).toBeVisible();
     }
   });
 

@@ -36,12 +36,24 @@ export function linksWithFacts(release: Release): { name: string; link: string; 
   });
 }
 
-/** The facts that a release showed at once, and that are now one click away. */
-const CLICKS: readonly (readonly [fact: RegExp, target: string])[] = [[/^Entry 5 proposed/, "[data-entry='5']"]];
+/** The facts that a release showed at once, and that are now a click or two away. */
+const CLICKS: readonly (readonly [fact: RegExp, target: string])[] = [
+  [/^Entry 5 proposed/, "[data-entry='5']"],
+  [/^0\\\.497 n2/, "role=button[name='More controls']"],
+  [/^0\\\.497 n2/, "role=button[name='Timeline and captions']"],
+];
 
-/** The picture names whose store it shows, and has the log above the keys. The facts' values are the released ones. */
+/**
+ * The picture names whose store it shows, has the log above the keys, and on the Raft page has each entry's term above
+ * its value. The facts' values are the released ones.
+ */
 const asWordedNow = (fact: string): string =>
-  fact.replace(/^Store revision/, "n1’s store Keys History revision").replace(/^(A’s key .*)\.\*(grant .*)$/, "$2.*$1");
+  fact
+    .replace(/^Store revision/, "n1’s store Keys History revision")
+    .replace(/^(A’s key .*)\.\*(grant .*)$/, "$2.*$1")
+    .replace(/^(x=1|no-op) (?=x)/, "$1 term 1 ")
+    // A member's role is on the ring, and its row repeats its name, followed by a remark and the leader's indexes.
+    .replace(/^n2 follower (term 1 a)/, "n2 follower .*\\bn2 (?:(?!term).)*$1");
 
 /**
  * Runs in the page. The whole stack's picture has fewer words than the releases had, and keeps the rest as accessible

@@ -20,7 +20,7 @@ test("embeds that were never on screen are printed with their runs, at their ful
   await page.goto(pageOf(hosts, [STACK, MOMENT, 'story="figure-8" at="scene:3"']));
   const embeds = page.locator("lockstep-story");
   await expect(mainOf(embeds.nth(0))).toContainText("A holds the lock");
-  await expect(mainOf(embeds.nth(1))).toContainText("Replicated log");
+  await expect(mainOf(embeds.nth(1)).locator("[data-log=n1] [data-entry='2']")).toHaveAccessibleName(/order-17/);
   await expect.poll(() => page.workers()).toEqual([]);
   const stage = mainOf(embeds.nth(2)).locator("[style*=scale] > section");
   await expect(stage).toBeAttached();

@@ -52,9 +52,9 @@ test("an embed shows the moment that a link names", async ({ page }) => {
   await openCluster(page);
   await pause(page);
   const link = await shareLink(page);
-  const [at, { id, term }] = [await virtualTime(page), await currentLeader(page)];
+  const [at, name] = [await virtualTime(page), await leader(page).getAttribute("aria-label")];
   const frame = await openSandboxed(page, link.slice(link.indexOf("#")), 640);
-  await expect(member(frame, id)).toHaveAccessibleName(`${id}: leader, term ${term}`);
+  await expect(leader(frame)).toHaveAccessibleName(name ?? "");
   await expect.poll(() => virtualTime(frame)).toBe(at);
 });
 

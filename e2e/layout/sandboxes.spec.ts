@@ -85,6 +85,9 @@ for (const [sandbox, journey] of Object.entries(JOURNEYS)) {
       await atEachSize(page, SIZES, () => expectCleanLayout(page, `${sandbox} ${moment}`));
     });
     await atEachSize(page, SIZES, async () => {
+      // The member under the pointer shows one more opener.
+      await page.mouse.move(0, 0);
+      await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
       for (const opener of await page.locator("main [aria-haspopup=menu]").filter({ visible: true }).all())
         await checkMenu(page, opener, sandbox);
     });

@@ -141,9 +141,9 @@ export async function stageOf(page) {
     .map((name) => /** @type {const} */ ([name.slice(0, 2), memberSummary(name)]));
   const clients = names.filter((name) => /^[A-Z]{1,2}\s*[:：]/.test(name));
   const details = (await texts(page, "main h2 + *")).join("\n");
-  const logs = (await texts(page, "main :is(.sr-only, .heard) p:not([hidden])")).filter((line) =>
-    /^\D*?n\d\D/.test(line),
-  );
+  const summaries = await texts(page, "main :is(.sr-only, .heard) p:not([hidden])");
+  const rows = await page.locator("[data-log] > ol").evaluateAll((all) => all.map((row) => row.ariaDescription ?? ""));
+  const logs = [...summaries, ...rows].filter((line) => /^\D*?n\d\D/.test(line));
   return {
     leaders: members.filter(([, is]) => is.startsWith("leader")).map(([id, is]) => is.replace("leader", id)),
     members: Object.fromEntries(members),

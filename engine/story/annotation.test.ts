@@ -18,9 +18,9 @@ const SPECS = {
   redlock: lockOn("redlock"),
 };
 
-it("etcd, its locks, Kubernetes and Redis have a picture, but Raft and Redlock do not", () => {
+it("Raft, etcd, its locks, Kubernetes and Redis have a picture, but Redlock does not", () => {
   const names = Object.entries(SPECS).flatMap(([name, spec]) => (isPictured(spec) ? name : []));
-  expect(names).toEqual(["etcd", "mutex", "kubernetes", "redis"]);
+  expect(names).toEqual(["raft", "etcd", "mutex", "kubernetes", "redis"]);
 });
 
 describe("a story's defaults", () => {
@@ -36,6 +36,8 @@ describe("a story's defaults", () => {
 
   it.each([
     ["etcd", { view: { stack: true } }, "stack"],
+    ["raft", { view: {} }, "stack"],
+    ["raft", { story: {} }, undefined],
     ["etcd", { view: {} }, undefined],
     ["etcd", {}, undefined],
     ["etcd", { view: { stack: true }, story: {} }, undefined],

@@ -1,7 +1,7 @@
 /** The part of a replay from which the page's own view of any moment is rebuilt. Its times are the simulation's. */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { picturedIn } from "../systems/all/views.ts";
+import { idleSpeedOf, picturedIn } from "../systems/all/views.ts";
 import { ALARMS, type Leg, type Outlook } from "../trace/leg.ts";
 import { paceLegs } from "../trace/leg-pace.ts";
 import type { Delta } from "../trace/view.ts";
@@ -32,12 +32,12 @@ function legsIn(parts: Delta["parts"]): readonly Leg[] {
 function outlookIn({ deltas }: ViewsReplay): Outlook {
   const legs = new Map<number, Leg>();
   const alarms: Micros[] = [];
-  let hasLed = false;
+  let isElectionShown = deltas[0]?.parts?.register !== undefined;
   for (const { parts, notes = [], status } of deltas) {
-    // The layers are empty until the first leader, so that election is not worth waiting for.
-    for (const leg of legsIn(parts)) if (hasLed || leg.cause?.is !== "campaign") legs.set(leg.id, leg);
+    // The whole stack's layers are empty until the first leader, so that election is not worth waiting for.
+    for (const leg of legsIn(parts)) if (isElectionShown || leg.cause?.is !== "campaign") legs.set(leg.id, leg);
     for (const { what, at } of notes) if (ALARMS.has(what)) alarms.push(at);
-    hasLed ||= (status?.leader ?? null) !== null || (parts?.etcd?.fields.revision ?? 0) > 1;
+    isElectionShown ||= (status?.leader ?? null) !== null || (parts?.etcd?.fields.revision ?? 0) > 1;
   }
   return { legs: [...legs.values()], alarms };
 }
@@ -49,7 +49,13 @@ function outlookIn({ deltas }: ViewsReplay): Outlook {
 export function hopSpans(views: ViewsReplay, { from, to }: TimeSpan, showsEveryWrite = false): HopSpan[] {
   const { origin, hasHops, deltas } = views;
   if (!hasHops) return [];
-  const setting = { voters: deltas[0]?.members?.length ?? 1, isStepping: showsEveryWrite };
+  const { members, parts, timing } = deltas[0] ?? {};
+  const setting = {
+    voters: members?.length ?? 1,
+    isStepping: showsEveryWrite,
+    isAboutRaft: parts?.register !== undefined,
+    idleSpeed: timing ? idleSpeedOf({ ...parts, timing }) : 1,
+  };
   // The beat of the span's first instant belongs to it.
   const segments = paceLegs(outlookIn(views), origin + from - 1, origin + to, setting);
   return segments.flatMap(({ to: end, speed, speedChange }, i): HopSpan | [] => {

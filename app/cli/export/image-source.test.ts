@@ -52,13 +52,15 @@ describe("a story's span", () => {
 describe("a run without captions", () => {
   it("ends at its shared moment, and lasts as long as requested", async () => {
     const { clip } = await found(await linkTo(), { seconds: 4 });
-    expect([clip.title[0], clip.timeScale]).toMatchObject(["A Raft cluster", [{ from: 0, to: 500 * MS, lasts: 4 }]]);
+    const { title, timeScale } = clip;
+    expect([title[0], timeScale[0]?.from, timeScale.at(-1)?.to]).toEqual(["A Raft cluster", 0, 500 * MS]);
+    expect(timeScale.reduce((sum, { lasts }) => sum + lasts, 0)).toBeCloseTo(4);
   });
 
   it.each([
     ["etcd", { stack: true }, true],
     ["etcd", {}, false],
-    ["raft", { stack: true }, false],
+    ["raft", {}, true],
   ])("on %s with the view %j has the stack: %s", async (system, view, hasStack) => {
     const { clip } = await found(await linkTo(system === "etcd" ? { spec: ETCD.spec } : {}, { view }));
     expect(clip.replay.hasStack === true).toBe(hasStack);

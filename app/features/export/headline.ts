@@ -5,16 +5,18 @@ import { languageOf } from "../../i18n/language.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { headline } from "../../views/stage/headline/cluster-status.ts";
 import { viewAt } from "../../shared/view/replayed.ts";
+import { describeStatus, headlineDetails, partitionText } from "../../views/stage/headline/cluster-text.ts";
 import { headlineOf } from "../../views/stage/headline/headline.ts";
+import { registerHeadline } from "../../views/stage/headline/register-headline.ts";
 import { stated, statedSteps } from "../../views/stage/headline/stated.ts";
 import type { ReplayedScene } from "../../views/stage/stack/replayed-scene.ts";
 import type { Head } from "../../views/stage/stack/shown-head.ts";
-import { describeStatus, headlineDetails, partitionText } from "../../views/live/cluster/labels.ts";
 import { drawnSystemOf } from "../../views/stage/systems.ts";
 
 /** The language's dictionary must have been loaded. */
 export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: string; detail: string } {
-  if (replay.views !== undefined) return stated(headlineOf(viewAt(replay, at), languageOf(lang)), lang);
+  const view = replay.views && viewAt(replay, at);
+  if (view !== undefined) return stated((view.register ? registerHeadline : headlineOf)(view, languageOf(lang)), lang);
   const head = headline(clusterAt(replay, at));
   // An entry stays committed when the only server that knew of it restarts.
   const commit = replay.servers

@@ -19,7 +19,7 @@ const replayOf = (name: keyof typeof SPECS) =>
   recordReplay(ALL_SYSTEMS, { spec: SPECS[name], startsAt: 0, steps: [], endsAt: 0.01 });
 
 it.each([
-  ["raft", ["servers"]],
+  ["raft", ["servers", "stack"]],
   ["etcd", ["servers", "stack"]],
   ["fair", ["lock", "servers", "stack"]],
   ["redlock", ["lock"]],

@@ -124,7 +124,7 @@ function RunItems({
   const { diagram } = useMessages(WHY_MESSAGES);
   const [player, session, askWhy] = [usePlayer(), useSession(), useAskWhy()];
   const drawer = usePanelState((state) => state.drawer);
-  // The Raft sandbox has this button beside its ring.
+  // The Raft sandbox has this button in its bar.
   const kind = useRunState((state) => (subjectOf(state) === "raft" ? "none" : leaderKind(state.view)));
   const hasLeader = useView(leaderOrPrimary) !== null;
   return (

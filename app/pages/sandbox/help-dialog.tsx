@@ -2,6 +2,8 @@ import type { ReactNode } from "react";
 import type { FlightKind } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
+import { useRunState } from "../../playback/live/use.ts";
+import { showsLayers } from "../../playback/store/selectors.ts";
 import { GlyphIcon } from "../../views/live/cluster/glyph-icon.tsx";
 import { MarkIcon } from "../../views/live/cluster/mark-icon.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
@@ -38,6 +40,7 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
   const text = useText();
   const messages = useMessages(HELP_MESSAGES);
   const clusterMessages = useMessages(CLUSTER_MESSAGES);
+  const hasPicture = useRunState(showsLayers);
   const { shift, alt } = messages;
   const list: readonly (readonly [readonly string[], string])[] = [
     [[messages.spaceBar], messages.keySpace],
@@ -59,9 +62,9 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
           <ul>
             <li>{messages.pointerClick}</li>
             <li>{messages.pointerMenu}</li>
-            <li>{messages.pointerMessage}</li>
-            <li>{messages.pointerCut}</li>
-            <li>{messages.pointerLasso}</li>
+            {messages[hasPicture ? "inPicture" : "onRing"].map((line) => (
+              <li key={line}>{line}</li>
+            ))}
           </ul>
         </Part>
         <Part title={messages.keys}>
@@ -79,23 +82,26 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
           </dl>
           <Check label={messages.keysOn} checked={keys} onChange={onKeys} />
         </Part>
-        <Part title={messages.marks}>
-          <ul className={css["marks"]}>
-            {KINDS.map((kind) => (
-              <li key={kind}>
-                <GlyphIcon kind={kind} /> {text(`flight.${kind}`)}
+        {/* The picture has its own legend. */}
+        {!hasPicture && (
+          <Part title={messages.marks}>
+            <ul className={css["marks"]}>
+              {KINDS.map((kind) => (
+                <li key={kind}>
+                  <GlyphIcon kind={kind} /> {text(`flight.${kind}`)}
+                </li>
+              ))}
+              <li>
+                <GlyphIcon kind="lost" /> {messages.mark.lost}
               </li>
-            ))}
-            <li>
-              <GlyphIcon kind="lost" /> {messages.mark.lost}
-            </li>
-            {MARKS.map((mark) => (
-              <li key={mark}>
-                <MarkIcon mark={mark} /> {messages.mark[mark]}
-              </li>
-            ))}
-          </ul>
-        </Part>
+              {MARKS.map((mark) => (
+                <li key={mark}>
+                  <MarkIcon mark={mark} /> {messages.mark[mark]}
+                </li>
+              ))}
+            </ul>
+          </Part>
+        )}
       </div>
       <p>
         <a href="LICENSES.txt" target="_blank">

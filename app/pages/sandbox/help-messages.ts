@@ -21,9 +21,15 @@ export const HELP_MESSAGES = defineMessages({
     keyFocus: "move between controls",
     pointerClick: "Click a member to crash or restart it.",
     pointerMenu: "Right-click or hold a member to open its menu.",
-    pointerMessage: "Click a message to hold, drop or duplicate it.",
-    pointerCut: "Drag across links to cut them, or to reconnect cut ones.",
-    pointerLasso: "Circle members to partition them from the rest.",
+    inPicture: [
+      "While the run is paused, click a message to hold, drop or duplicate it.",
+      "Click a link to cut it, and click its break to reconnect it.",
+    ],
+    onRing: [
+      "Click a message to hold, drop or duplicate it.",
+      "Drag across links to cut them, or to reconnect cut ones.",
+      "Circle members to partition them from the rest.",
+    ],
     mark: {
       ring: "time left on the election timer",
       volatile: "entry not known to be committed",
@@ -57,9 +63,8 @@ export const HELP_MESSAGES = defineMessages({
     keyFocus: "在控件之间移动",
     pointerClick: "点击成员：使其宕机，或者重启。",
     pointerMenu: "右键点击或长按成员：打开菜单。",
-    pointerMessage: "点击消息：扣住、丢弃或复制。",
-    pointerCut: "划过链路：切断；已切断的则恢复。",
-    pointerLasso: "圈住成员：将其隔离。",
+    inPicture: ["暂停时点击消息：扣住、丢弃或复制。", "点击链路：切断；点击断口：恢复。"],
+    onRing: ["点击消息：扣住、丢弃或复制。", "划过链路：切断；已切断的则恢复。", "圈住成员：将其隔离。"],
     mark: {
       ring: "选举计时器：剩余时间",
       volatile: "尚不知是否已提交的条目",

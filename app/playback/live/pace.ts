@@ -2,7 +2,7 @@
  * Lowers the frame rate in slow motion while only timers and heartbeats move. A frame costs the browser about the same
  * however little has changed.
  */
-import { type FlightKind, isEqual, type Micros, MS, type SimulationView } from "../../../engine/index.ts";
+import { type FlightKind, idleSpeedOf, isEqual, type Micros, MS, type SimulationView } from "../../../engine/index.ts";
 import type { Speed } from "../../shared/speed.ts";
 import { missedHeartbeat } from "../../shared/view/heartbeat.ts";
 
@@ -59,7 +59,7 @@ const IDLE_MAX: Micros = 90 * MS;
 /** Whether two views are close in time, and differ only in their timers and heartbeats. */
 export function isIdleBetween(before: SimulationView, after: SimulationView): boolean {
   const isSame = (name: keyof SimulationView): boolean => {
-    if (name === "at") return before.at <= after.at && after.at - before.at < IDLE_MAX;
+    if (name === "at") return before.at <= after.at && after.at - before.at < IDLE_MAX * idleSpeedOf(after);
     if (name === "flights" && before.flights !== after.flights)
       return [...before.flights.values(), ...after.flights.values()].every(({ kind }) => ROUTINE.has(kind));
     if (name === "members") return isEqual(withoutTimers(before), withoutTimers(after));

@@ -1,7 +1,7 @@
 import type { SharedView } from "../../shared/link/link-body.ts";
 import type { StackFocus } from "../../shared/link/stack-focus.ts";
 import { patchRunState, readRunState, type RunState } from "../store/run-state.ts";
-import { showsLayers } from "../store/selectors.ts";
+import { showsLayers, showsStack } from "../store/selectors.ts";
 import type { LivePlayback } from "./controls.ts";
 
 /**
@@ -33,5 +33,9 @@ export function sharedStackOf(state: RunState): Pick<SharedView, "stack" | "focu
   const { focus, spec } = state;
   // The keys of real clients may be masked in the link, so it must not name one.
   const isPrivate = spec.config.etcd?.outside !== undefined && focus?.followed?.kind === "key";
-  return { stack: true, ...(focus && { focus: isPrivate ? { member: focus.member } : focus }) };
+  // Raft alone has only one view, so its links need not name it.
+  return {
+    ...(showsStack(state) && { stack: true }),
+    ...(focus && { focus: isPrivate ? { member: focus.member } : focus }),
+  };
 }

@@ -5,12 +5,15 @@ import { viewAt } from "../../shared/view/replayed.ts";
 import type { HeadlineOf } from "./headline/choose.ts";
 import { headlineOf } from "./headline/headline.ts";
 import { redisHeadline } from "./headline/redis-headline.ts";
+import { registerHeadline } from "./headline/register-headline.ts";
 import { zooKeeperHeadline } from "./headline/zookeeper-headline.ts";
 import { etcdStack } from "./stack/etcd/stack.ts";
 import { etcdLockScenes } from "./stack/lesson/lock-scenes.ts";
 import { terminalScenes } from "./stack/lesson/terminal-scenes.ts";
 import { redisScenes } from "./stack/redis/scenes.ts";
 import { redisStack } from "./stack/redis/stack.ts";
+import { registerScenes } from "./stack/register/scenes.ts";
+import { registerStack } from "./stack/register/stack.ts";
 import type { SceneMaker } from "./stack/replayed-scene.ts";
 import type { StackSystem } from "./stack/stack-model.ts";
 import { zooKeeperScenes } from "./stack/zookeeper/scenes.ts";
@@ -26,11 +29,12 @@ const SYSTEMS: Readonly<Record<PicturedSystem, DrawnSystem>> = {
   etcd: { stack: etcdStack, headline: headlineOf, scenes: etcdLockScenes },
   redis: { stack: redisStack, headline: redisHeadline, scenes: redisScenes },
   zookeeper: { stack: zooKeeperStack, headline: zooKeeperHeadline, scenes: zooKeeperScenes },
+  register: { stack: registerStack, headline: registerHeadline, scenes: registerScenes },
 };
 
 export const drawnSystemOf = (view: Mirror): DrawnSystem => SYSTEMS[present(picturedIn(view), "a run with a picture")];
 
 export const replayedScene: SceneMaker = (moment, ...rest) => {
   const view = viewAt(moment.replay, moment.at);
-  return (view.lab === null ? terminalScenes : drawnSystemOf(view).scenes)(moment, ...rest);
+  return (view.lab === null && view.etcd !== null ? terminalScenes : drawnSystemOf(view).scenes)(moment, ...rest);
 };

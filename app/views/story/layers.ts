@@ -15,7 +15,7 @@ export function layersOf(story: StagedStory, show: StoryScene["show"] | undefine
   const { spec, picture = "etcd" } = rerun ?? story;
   if (story.script?.staging?.opensMembers) return "members";
   if (show !== "stack") return "drawing";
-  return spec.config.lab ? picture : "terminals";
+  return spec.config.lab || picture === "register" ? picture : "terminals";
 }
 
 /** The views that one of a story's runs needs. The player's build packs those of its own run with the story. */

@@ -15,6 +15,7 @@ const LOAD_LAYERS: Readonly<Record<Layers, () => Promise<ComponentType>>> = {
   etcd: loadOnce(async () => (await import("./stage/stack/story-etcd.tsx")).StoryEtcd),
   redis: loadOnce(async () => (await import("./stage/stack/story-redis.tsx")).StoryRedis),
   zookeeper: loadOnce(async () => (await import("./stage/stack/story-zookeeper.tsx")).StoryZooKeeper),
+  register: loadOnce(async () => (await import("./stage/stack/story-register.tsx")).StoryRegister),
   terminals: loadOnce(async () => (await import("./stage/stack/story-terminals.tsx")).StoryTerminals),
 };
 

@@ -78,8 +78,19 @@ function headlineDefects(view: Mirror, setting: Setting, { measures }: (typeof W
   ];
 }
 
-it.each(Object.keys(STATES) as StateName[])("%s", async (name) => {
-  const { view } = await ScriptedRun.of(STATES[name]);
+const TWELVE_WRITES = Array.from({ length: 12 }, (_, i) => `write x=${i + 1}`).join("; ");
+const RAFT_STATES = {
+  "raft-one": "run raft members=1; at 1; write x=1; at 1.1",
+  "raft-election": "run raft members=4 preVote=true; at 1; crash n1; time-out n3; at 1.01",
+  "raft-full": `run raft clients=3; at 1; crash n2; ${TWELVE_WRITES}; at 1.2`,
+  "raft-read": "run raft members=3; at 1; write x=1; at 1.2; read linearizable n1; until confirms",
+  "raft-lost": "run raft; at 1; split n5 n1; write x=1; at 3",
+  "raft-slow": "run raft; at 1; slow n1 n3 100; slow n5 n4 40; slow-disk n2; write order-17; at 1.2",
+  "raft-nine": "run raft members=9; at 1; split n5 n6 n2; pause n9; write x=1; at 1.06",
+};
+
+it.each(Object.entries({ ...STATES, ...RAFT_STATES }))("%s", async (name, script) => {
+  const { view } = await ScriptedRun.of(script);
   const found = new Map<string, string[]>();
   const note = (where: string, defects: string[]) => {
     for (const defect of defects) found.set(defect, [...(found.get(defect) ?? []), where]);
@@ -97,7 +108,10 @@ it.each(Object.keys(STATES) as StateName[])("%s", async (name) => {
         const where = `${window.name} in ${font}`;
         note(where, [...pictureDefects(view, setting), ...headlineDefects(view, setting, window)]);
         note(`a story at ${where}`, pictureDefects(view, { ...setting, hasControls: false }));
-        const mayScroll = room.width < 900 && MANY.has(name);
+        // The tally takes room too, and nine rows need 460 px.
+        const mayScroll = view.register
+          ? room.width < 520 || room.height < (name === "raft-nine" ? 490 : 350)
+          : room.width < 900 && MANY.has(name as StateName);
         if (!mayScroll && pictureOf(view, setting).scene.layout.height > room.height + 5)
           note(where, ["the picture scrolls"]);
       }

@@ -10,6 +10,8 @@ import { protectedResource } from "../../../app/views/stage/stack/picture/resour
 import { sceneOf } from "../../../app/views/stage/stack/picture/scene.ts";
 import { countsOf } from "../../../app/views/stage/stack/picture/scene-content.ts";
 import type { Ruler } from "../../../app/views/stage/stack/picture/text-fit.ts";
+import { registerLayout } from "../../../app/views/stage/stack/register/layout.ts";
+import { registerCounts, registerSceneOf } from "../../../app/views/stage/stack/register/scene.ts";
 import type { ReplayedScene } from "../../../app/views/stage/stack/replayed-scene.ts";
 import { terminalLayout, terminalSceneOf } from "../../../app/views/stage/stack/terminals/scene.ts";
 import { drawnSystemOf } from "../../../app/views/stage/systems.ts";
@@ -27,7 +29,6 @@ export interface Setting {
 
 export function pictureOf(view: Mirror, { room, language, ruler, hasControls }: Setting): Picture {
   const { lab } = view;
-  const etcd = view.etcd!;
   const system = drawnSystemOf(view);
   const model = system.stack(view, language);
   const resource = protectedResource(view);
@@ -42,10 +43,15 @@ export function pictureOf(view: Mirror, { room, language, ruler, hasControls }: 
     hasIncident: incident !== null,
     lockName: hasControls ? lockNameOf(lab?.lab, language) : "",
   };
-  const layout =
-    lab === null ? terminalLayout(room, view, undefined) : layoutOf(room, countsOf(view, lab, model, chain));
-  const moment = { view, model, layout, language, ruler };
-  const scene = lab === null ? terminalSceneOf(moment, etcd, options) : sceneOf(moment, lab, options);
+  const moment = { view, model, language, ruler };
+  const sceneOfRun = () => {
+    if (lab) return sceneOf({ ...moment, layout: layoutOf(room, countsOf(view, lab, model, chain)) }, lab, options);
+    if (view.etcd)
+      return terminalSceneOf({ ...moment, layout: terminalLayout(room, view, undefined) }, view.etcd, options);
+    const layout = registerLayout(room, { ...registerCounts(view, ruler), isLive: hasControls });
+    return registerSceneOf({ ...moment, layout }, options);
+  };
+  const scene = sceneOfRun();
   const headline = system.headline(view, language, { chain, incident: incident?.write ?? null });
   return {
     scene,

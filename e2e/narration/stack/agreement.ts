@@ -155,7 +155,10 @@ function counts({ shown: { members, chain }, truth }: Moment): Claim[] {
   });
 }
 
-function roles({ shown: { members }, truth }: Moment): Claim[] {
+export function roles({
+  shown: { members },
+  truth,
+}: Pick<Moment, "truth"> & { shown: Pick<Shown, "members"> }): Claim[] {
   return members.flatMap(({ id, term, look, note }): Claim[] => {
     const member = truth.member(id);
     const vote = /voted for (n\d)/.exec(note?.wordings[0] ?? "")?.[1];

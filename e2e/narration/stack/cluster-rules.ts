@@ -94,7 +94,9 @@ export const CLUSTER_RULES: readonly Rule[] = [
     ({ truth: { members } }, needed) =>
       members.filter(campaigns).length > 1 &&
       members.every(
-        ({ id, term }) => members.filter((one) => one.term === term && one.vote === id).length < Number(needed),
+        ({ id, term, conf }) =>
+          members.filter((one) => one.term === term && one.vote === id && conf.voters.map(String).includes(one.id))
+            .length < Number(needed),
       ),
   ],
   [

@@ -8,7 +8,7 @@ import type { Scene } from "../../../app/views/stage/stack/picture/scene.ts";
 import { type TokenContent, tokenContents } from "../../../app/views/stage/stack/picture/token-content.ts";
 import { pictureOf } from "../../layout/fit/pictures.ts";
 
-const ROOM = { width: 1_360, height: 558 };
+export const ROOM = { width: 1_360, height: 558 };
 
 export interface Shown extends Pick<Scene, "view" | "members" | "logs" | "cards" | "keys" | "hops"> {
   readonly title: string;

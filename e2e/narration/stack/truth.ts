@@ -1,6 +1,7 @@
 /** The facts that the whole stack's words are checked against. They are read from the members' memory, not the fold. */
 import { memoized } from "../../../app/shared/memoized.ts";
 import { clientName, type ProcessId } from "../../../engine/index.ts";
+import type { ConfState } from "../../../engine/raft/types.ts";
 import { envelopeOf, requestKey } from "../../../engine/replica/envelope.ts";
 import type { Run } from "../../../engine/scenario/run.ts";
 import type { TraceEvent } from "../../../engine/sim/events.ts";
@@ -19,6 +20,7 @@ interface SharedList<Item> {
 
 interface Memory {
   readonly peer: {
+    readonly conf: ConfState;
     readonly role: string;
     readonly term: number;
     readonly vote: string | null;
@@ -39,7 +41,7 @@ interface Memory {
   };
 }
 
-export interface TrueMember extends Pick<Memory["peer"], "role" | "term" | "vote" | "votes" | "progress"> {
+export interface TrueMember extends Pick<Memory["peer"], "conf" | "role" | "term" | "vote" | "votes" | "progress"> {
   readonly id: ProcessId;
   readonly isPaused: boolean;
   readonly commit: number;
@@ -237,6 +239,7 @@ export class Truth {
       const saved = inline.get(id).checkpoint() as Memory & { member?: Memory };
       const { peer, service } = saved.member ?? saved;
       const { history, expiries } = this.storeOf(service);
+      this.onMemory?.(saved);
       return [
         {
           ...peer,
@@ -255,6 +258,9 @@ export class Truth {
     for (const { id, log } of this.members) if (log.length < this.#commit) this.wasBehind.add(id);
   }
 
+  /** Gets all that a member has in memory, whenever the members are read. */
+  protected onMemory?(memory: unknown): void;
+
   protected storeOf({ state }: Memory["service"]): Pick<TrueMember, "history" | "expiries"> {
     return { history: itemsOf(state.mvcc.history), expiries: new Map(state.lessor.counting?.expiresAt) };
   }
@@ -263,8 +269,12 @@ export class Truth {
     return this.members.find((member) => member.id === id);
   }
 
+  isCut(from: string, to: string): boolean {
+    return this.#cuts.has(`${from} ${to}`);
+  }
+
   isLinked(a: string, b: string): boolean {
-    return !this.#cuts.has(`${a} ${b}`) && !this.#cuts.has(`${b} ${a}`);
+    return !this.isCut(a, b) && !this.isCut(b, a);
   }
 
   /** Whether a majority would answer this member, if it ran. */

@@ -6,6 +6,7 @@ import { processProgram } from "../../sim/program.ts";
 import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
 import type { ClusterSystem } from "../contract/system.ts";
 import { callIn, describeRegister } from "./describe.ts";
+import { RegisterFold } from "./fold.ts";
 import { initialDisk } from "./initial-disk.ts";
 
 const MEMBER = processProgram(
@@ -19,6 +20,7 @@ export const REGISTER: ClusterSystem = {
   programs: [MEMBER, CLIENT],
   describe: describeRegister,
   callIn,
+  folds: (_config, saved) => ({ register: new RegisterFold(saved.register) }),
   cluster(config) {
     const members = memberIds(config);
     const { initialLogs = [] } = config;

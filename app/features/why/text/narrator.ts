@@ -5,7 +5,7 @@ import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../.
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { noteLine, noteText } from "../../../views/stage/headline/note-text.ts";
-import { describeViolation } from "../../../views/live/panels/violation.ts";
+import { describeViolation } from "../../../views/stage/headline/violation.ts";
 import type { FaultCheck } from "../dependencies.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";

@@ -3,7 +3,7 @@ import { isDetailed, type ProtocolReplay, serversAt, valueAt } from "../../../..
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { TallyCard } from "../../../views/live/raft/tally-card.tsx";
-import type { Traffic } from "../../../views/live/raft/tally.ts";
+import type { Traffic } from "../../../views/stage/raft/tally.ts";
 import css from "./board.module.css";
 import { BOARD_MESSAGES } from "./messages.ts";
 import { useChallenge } from "./use.ts";

@@ -5,9 +5,10 @@ import { HasDrawers } from "../../../shared/ui/show-panel.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { ViewSwitch } from "../../../views/live/sandbox/view-switch.tsx";
-import { heightFor } from "../../../views/live/stack/picture/measures.ts";
+import { heightAround, heightFor } from "../../../views/live/stack/picture/measures.ts";
 import PictureView from "../../../views/live/stack/picture/view.tsx";
 import { useRuler } from "../../../views/stage/stack/picture/use-ruler.ts";
+import { registerHeight } from "../../../views/stage/stack/register/layout.ts";
 import { FullPageLink, useTitle } from "../frame.tsx";
 import { canType } from "../options.ts";
 import { useFrame, useShows } from "../state.ts";
@@ -25,7 +26,12 @@ export default function PictureSubject({ hasTransport }: { readonly hasTransport
   const playing = useRunState((state) => state.playing);
   const members = useView(({ memberIds }) => memberIds.length);
   const hasTerminals = useView(({ lab }) => lab === null);
+  const hasRegister = useView(({ register }) => register !== null);
   const [measure, size] = useSize();
+  const width = size?.width ?? innerWidth;
+  const height = hasRegister
+    ? heightAround(width, (inner) => registerHeight(inner, { members, clients: 1, isLive: true }))
+    : heightFor(width, members, hasTerminals);
   const { act = "all" } = options;
   const canAct = act === "all";
   const hasLink = useShows("open");
@@ -45,7 +51,7 @@ export default function PictureSubject({ hasTransport }: { readonly hasTransport
     </>
   );
   return (
-    <StageViewport grows isStack inert={false} height={heightFor(size?.width ?? innerWidth, members, hasTerminals)}>
+    <StageViewport grows isStack inert={false} height={height}>
       <HasDrawers value={false}>
         <div ref={measure} className={css["picture"]}>
           <PictureView

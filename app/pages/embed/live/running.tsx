@@ -7,7 +7,6 @@ import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { OpenMenu } from "../../../views/live/cluster/open-menu.tsx";
 import { Notices } from "../../../views/live/panels/notices.tsx";
 import { ViewSwitch } from "../../../views/live/sandbox/view-switch.tsx";
-import { ClusterSubject } from "./cluster-subject.tsx";
 import css from "./running.module.css";
 
 const StoreSubject = lazyPanel(() => import("./store-subject.tsx"));
@@ -31,6 +30,7 @@ export default function Running() {
 
 function Subject() {
   const kind = useRunState(subjectOf);
-  if (kind === "raft") return <ClusterSubject />;
+  // Raft alone has the picture, once its run has opened.
+  if (kind === "raft") return null;
   return <div className={css["column"]}>{kind === "etcd" ? <StoreSubject /> : <LockSubject />}</div>;
 }

@@ -1,6 +1,7 @@
 /** The Raft sandbox's first picture. The page's head requests all that this imports at once, so no part waits for another. */
 import opening from "virtual:stories/opening/raft";
 import "../../sandbox/raft-page.tsx";
-import "../../../views/live/cluster/stage-tools.tsx";
+import "../../../views/live/stack/register/live-register.tsx";
+import "../../../views/live/stack/request-buttons.tsx";
 
 export default opening;

@@ -15,7 +15,7 @@ export interface PartitionForm {
 }
 
 export const initialSides = (view: Mirror): Sides =>
-  currentSides(view) ?? leaderInMinority(leaderOrPrimary(view), laneIds(view));
+  currentSides(view) ?? leaderInMinority(leaderOrPrimary(view), laneIds(view), view.register !== null);
 
 /** There can be a side for each member, and one more for clients that reach no member. */
 export function sideOptions({ members, clients, sides }: PartitionForm, id: ProcessId, lang: Lang) {
@@ -65,9 +65,11 @@ function currentSides(view: Mirror): Sides | null {
 }
 
 /** The default puts the leader in the minority, which is the most common demonstration. */
-function leaderInMinority(leader: ProcessId | null, members: readonly ProcessId[]): Sides {
+function leaderInMinority(leader: ProcessId | null, members: readonly ProcessId[], isRing: boolean): Sides {
   const first = leader ?? members[0];
-  const others = members.filter((id) => id !== first);
+  // On a ring, two sides are easiest to tell apart if each has only neighbours.
+  const start = isRing && leader !== null ? members.indexOf(leader) : 0;
+  const others = [...members.slice(start), ...members.slice(0, start)].filter((id) => id !== first);
   const rest = others.slice(Math.max(0, members.length - majority(members.length) - 1));
-  return [members.filter((id) => !rest.includes(id)), rest];
+  return [members.filter((id) => !rest.includes(id)), members.filter((id) => rest.includes(id))];
 }

@@ -3,7 +3,7 @@ import { type Command, DEFAULT_CONFIG, MS, type ProcessId } from "../../../../en
 import { REGISTER_ONLY } from "../../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
-import { describeUncommitted } from "../raft/uncommitted.ts";
+import { describeUncommitted } from "../../stage/raft/uncommitted.ts";
 import { liveLanes } from "../timeline/live-lanes.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";
 import { sidesOf } from "../../../playback/store/sides.ts";

@@ -1,9 +1,10 @@
 import { useEffect, useRef, useState } from "react";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { everLed, memberIds } from "../../../shared/view/facts.ts";
+import { memberIds } from "../../../shared/view/facts.ts";
 import { useView, useRunId } from "../../../playback/live/use.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
+import { logSummary } from "../../stage/log/summary.ts";
 import { flightName } from "./flight-labels.ts";
 import { TOOL_MESSAGES } from "./tool-messages.ts";
 
@@ -32,13 +33,7 @@ export default function StageSummary() {
         flights.length === 0
           ? messages.summaryNone
           : messages.summary(flights.length, more > 0 ? messages.summaryMore(listed, more) : listed);
-      const logs = (everLed(view) ? ids : []).map((id) => {
-        const member = view.members.get(id);
-        const last = view.logs.get(id)?.cells.at(-1);
-        return member === undefined || last === undefined
-          ? messages.logEmpty(id)
-          : messages.log(id, member.lastIndex, last.term, member.commit, member.applied);
-      });
+      const logs = ids.flatMap((id) => logSummary(view, id, language.lang) ?? []);
       const all = [label, ...logs].join("\n");
       if (all === before.current) return;
       before.current = all;

@@ -11,7 +11,6 @@ export const TOOL_MESSAGES = defineMessages({
     tools: "Inject faults",
     partition: "Partition…",
     heal: "Heal all links",
-    logEmpty: (id: string) => `Log of ${id}: empty`,
     diskSlow: "Slow down its disk",
     diskUsual: "Restore its disk speed",
     linkSlow: (other: string) => `Slow down its link to ${other}`,
@@ -19,8 +18,6 @@ export const TOOL_MESSAGES = defineMessages({
     write: "Write a value here…",
     panic: (id: string) => `${id} panicked`,
     panicStack: "Stack",
-    log: (id: string, length: number, term: number, commit: number, applied: number) =>
-      `Log of ${id}: ${length === 1 ? "1 entry," : `${length} entries, the last`} of term ${term}; committed up to ${commit}, applied up to ${applied}`,
     promote: "Promote to voter",
     remove: "Remove from the cluster",
     whyLeads: "It is already the leader.",
@@ -55,7 +52,6 @@ export const TOOL_MESSAGES = defineMessages({
     tools: "注入故障",
     partition: "分区…",
     heal: "全部重连",
-    logEmpty: (id) => `${id} 的日志：空`,
     diskSlow: "让它的磁盘变慢",
     diskUsual: "恢复它的磁盘速度",
     linkSlow: (other) => `让它到 ${other} 的链路变慢`,
@@ -63,8 +59,6 @@ export const TOOL_MESSAGES = defineMessages({
     write: "在这里写入一个值…",
     panic: (id) => `${id} 异常终止`,
     panicStack: "调用栈",
-    log: (id, length, term, commit, applied) =>
-      `${id} 的日志：共 ${length} 条，最后一条属于任期 ${term}；已提交到 ${commit}，已应用到 ${applied}`,
     promote: "提升为投票成员",
     remove: "移出集群",
     whyLeads: "它已经是领导者。",

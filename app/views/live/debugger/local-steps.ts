@@ -5,7 +5,7 @@ import { localStepsOf, type ProgramWords } from "../../stage/stack/next-request.
 import { REDIS_PROGRAMS } from "../../stage/stack/redis/programs.ts";
 import { ZOOKEEPER_PROGRAMS } from "../../stage/stack/zookeeper/programs.ts";
 
-const PROGRAMS: Readonly<Record<PicturedSystem, ProgramWords>> = {
+const PROGRAMS: Partial<Record<PicturedSystem, ProgramWords>> = {
   etcd: ETCD_PROGRAMS,
   redis: REDIS_PROGRAMS,
   zookeeper: ZOOKEEPER_PROGRAMS,
@@ -14,5 +14,6 @@ const PROGRAMS: Readonly<Record<PicturedSystem, ProgramWords>> = {
 /** The steps that the whole stack passes over, for each client. */
 export function localStepsIn({ lab }: Mirror): Record<ProcessId, string[]> {
   const system = lab && pictureOfLock(lab.lab as LabSystem);
-  return system ? localStepsOf(lab, PROGRAMS[system]) : {};
+  const programs = system && PROGRAMS[system];
+  return programs ? localStepsOf(lab, programs) : {};
 }

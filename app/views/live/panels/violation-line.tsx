@@ -2,7 +2,7 @@ import type { ViolationView } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { STATUS_MESSAGES } from "../../stage/headline/status-messages.ts";
-import { describeViolation } from "./violation.ts";
+import { describeViolation } from "../../stage/headline/violation.ts";
 
 export default function ViolationLine({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();

@@ -1,4 +1,3 @@
-import { useState } from "react";
 import type { ProcessId } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useView } from "../../../playback/live/use.ts";
@@ -6,21 +5,10 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { memberIds } from "../../../shared/view/facts.ts";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import css from "../panels/panels.module.css";
-import { RAFT_MESSAGES } from "./messages.ts";
+import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
 
-/** Each member's log indexes, as an accessible table. It is rendered only while it is expanded. */
-export function LogTable() {
-  const messages = useMessages(RAFT_MESSAGES);
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{messages.logTable}</summary>
-      {isOpen ? <Indexes /> : null}
-    </details>
-  );
-}
-
-function Indexes() {
+/** Each member's log indexes, as an accessible table. */
+export default function LogTable() {
   const messages = useMessages(RAFT_MESSAGES);
   const members = useView(memberIds);
   const compacted = useView(anyCompacted);

@@ -1,24 +1,22 @@
-/** The two columns of the Raft view. A lock without a picture has the left one in a drawer. */
+/** The servers of a lock that has no picture. */
+import { headlineDetails } from "../../stage/headline/cluster-text.ts";
 import { requestProgress } from "../panels/scenes/request-progress.ts";
 import { useMemo } from "react";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useRunState, useView } from "../../../playback/live/use.ts";
-import { inPast, subjectOf } from "../../../playback/store/selectors.ts";
+import { inPast } from "../../../playback/store/selectors.ts";
 import { runsRaft } from "../../../shared/view/facts.ts";
 import { useThrottled, useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import { firstPanel, lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { headlineSelector } from "../../stage/headline/cluster-status.ts";
-import { headlineDetails } from "../cluster/labels.ts";
 import { Ring } from "../cluster/ring.tsx";
-import { Card, Headline } from "../sandbox/parts.tsx";
-import { LiveLog } from "./live-log.tsx";
-import { RAFT_MESSAGES } from "./messages.ts";
+import { Headline } from "../sandbox/parts.tsx";
+import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
 import css from "./raft.module.css";
 import { TallyCard } from "./tally-card.tsx";
-import { raftTitle } from "./title.ts";
-import { WriteButton } from "./write-button.tsx";
+import { raftTitle } from "../../stage/headline/raft-title.ts";
 
 const StageTools = firstPanel(() => import("../cluster/stage-tools.tsx"));
 
@@ -48,7 +46,7 @@ function VoteTally() {
   return <TallyCard candidacies={view.candidacies} view={view} members={[...view.members.values()]} />;
 }
 
-export function RaftHeadline() {
+function RaftHeadline() {
   const language = useLanguage();
   const messages = useMessages(RAFT_MESSAGES);
   const head = useView(useMemo(() => headlineSelector(), []));
@@ -63,15 +61,5 @@ export function RaftHeadline() {
       </Headline>
       {head.absent ? <Unstarted /> : null}
     </div>
-  );
-}
-
-export function RaftSubject() {
-  const messages = useMessages(RAFT_MESSAGES);
-  const isRegister = useRunState(subjectOf) === "raft";
-  return (
-    <Card title={messages.log} panel="log" actions={isRegister ? <WriteButton /> : null}>
-      <LiveLog />
-    </Card>
   );
 }

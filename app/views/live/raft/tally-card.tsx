@@ -2,7 +2,7 @@ import { useState } from "react";
 import { type Candidacy, majority, type MemberState, type Micros } from "../../../../engine/index.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { RAFT_MESSAGES } from "./messages.ts";
+import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
 import css from "./raft.module.css";
 import {
   explainIgnoredElection,
@@ -12,7 +12,7 @@ import {
   resultText,
   slotsOf,
   type Traffic,
-} from "./tally.ts";
+} from "../../stage/raft/tally.ts";
 
 const SIGNS = { self: "✓", granted: "✓", "in-flight": "…", denied: "✕", ignored: "", "no-reply": "" } as const;
 /** With more voters than this, the slots are too narrow for captions. */
@@ -24,7 +24,10 @@ export function TallyCard({
   view,
   members,
   now,
+  isCompact = false,
 }: {
+  /** It fills a box of the picture, and scrolls if the reasons are longer than that. */
+  readonly isCompact?: boolean;
   readonly candidacies: readonly Candidacy[];
   readonly view: Traffic;
   readonly members: readonly MemberState[];
@@ -40,38 +43,45 @@ export function TallyCard({
   const shown = rivals.find(({ id }) => id === chosen) ?? rivals.find(isNews) ?? rivals[0];
   const hopeless = candidacies.findLast((one) => one.outcome === "open" && isInVain(one, candidacies));
   return (
-    <section className={css["tally"]} aria-label={messages.votes} data-outcome={shown?.outcome}>
-      {shown === undefined ? (
-        <p>{messages.noElection}</p>
-      ) : (
-        <>
-          {shown.halves.map((_, half) => (
-            <Half
-              key={half}
-              candidacy={shown}
-              half={half}
-              view={view}
-              member={members.find(({ id }) => id === shown.candidate)}
-            />
-          ))}
-          {[...explainVotes(language, shown, view), explainIgnoredElection(language, shown, candidacies)].map(
+    <section
+      className={css["tally"]}
+      aria-label={messages.votes}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- Many reasons make it scroll.
+      tabIndex={isCompact ? 0 : undefined}
+      data-outcome={shown?.outcome}
+      data-compact={isCompact ? "" : undefined}
+    >
+      <div>
+        {shown === undefined && <p>{messages.noElection}</p>}
+        {shown?.halves.map((_, half) => (
+          <Half
+            key={half}
+            candidacy={shown}
+            half={half}
+            view={view}
+            member={members.find(({ id }) => id === shown.candidate)}
+          />
+        ))}
+      </div>
+      <div>
+        {shown &&
+          [...explainVotes(language, shown, view), explainIgnoredElection(language, shown, candidacies)].map(
             (sentence) => sentence && <p key={sentence}>{sentence}</p>,
           )}
-        </>
-      )}
-      {hopeless && <p>{messages.inVain(hopeless.candidate)}</p>}
-      {rivals.length < 2 ? null : (
-        <div className={css["rivals"]}>
-          {messages.rivals}
-          {rivals
-            .toSorted((a, b) => a.id - b.id)
-            .map(({ id, candidate }) => (
-              <button key={id} type="button" aria-pressed={id === shown?.id} onClick={() => setChosen(id)}>
-                {candidate}
-              </button>
-            ))}
-        </div>
-      )}
+        {hopeless && <p>{messages.inVain(hopeless.candidate)}</p>}
+        {rivals.length < 2 ? null : (
+          <div className={css["rivals"]}>
+            {messages.rivals}
+            {rivals
+              .toSorted((a, b) => a.id - b.id)
+              .map(({ id, candidate }) => (
+                <button key={id} type="button" aria-pressed={id === shown?.id} onClick={() => setChosen(id)}>
+                  {candidate}
+                </button>
+              ))}
+          </div>
+        )}
+      </div>
     </section>
   );
 }

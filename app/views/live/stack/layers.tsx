@@ -10,7 +10,8 @@ import type { StackProps } from "./picture/column.tsx";
 const TerminalStack = firstPanel(() => import("./etcd/terminals/stack.tsx"));
 
 /** Each loads with its first run. */
-const LOCK_STACKS: Readonly<Record<Exclude<PicturedSystem, "etcd">, ComponentType<StackProps>>> = {
+const STACKS: Readonly<Record<Exclude<PicturedSystem, "etcd">, ComponentType<StackProps>>> = {
+  register: firstPanel(() => import("./register/live-register.tsx")),
   redis: lazyPanel(() => import("./redis/live-redis.tsx")),
   zookeeper: lazyPanel(() => import("./zookeeper/live-zookeeper.tsx")),
 };
@@ -25,6 +26,6 @@ export function Layers({ typing, EtcdStack, ...props }: LayersProps) {
   const system = useRunState((state) => picturedIn(shownView(state)));
   const hasLock = useRunState((state) => shownView(state).lab !== null);
   if (system === undefined) return null;
-  const Stack = system === "etcd" ? EtcdStack : LOCK_STACKS[system];
-  return hasLock ? <Stack {...props} /> : <TerminalStack {...props} typing={typing} />;
+  const Stack = system === "etcd" ? EtcdStack : STACKS[system];
+  return hasLock || system !== "etcd" ? <Stack {...props} /> : <TerminalStack {...props} typing={typing} />;
 }

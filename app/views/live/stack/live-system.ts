@@ -43,7 +43,8 @@ export interface LiveDetails {
 export interface LiveSystem {
   readonly stack: StackSystem;
   readonly headline: HeadlineOf;
-  readonly programs: ProgramWords;
+  /** Absent if its runs have no lock clients. */
+  readonly programs?: ProgramWords;
   /** The first picture needs no words for following and stepping, so they load afterwards. */
   readonly loadDetails: () => Promise<{ readonly default: LiveDetails }>;
   /** The menu of the servers whose store can be shown. Without it, there is only one store. */

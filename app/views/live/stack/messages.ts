@@ -4,7 +4,7 @@ import { defineMessages } from "../../../i18n/messages.ts";
 export const CONTROL_MESSAGES = defineMessages({
   en: {
     introduction: (system: string) => `A simulated ${system} runs in your browser.`,
-    systems: { etcd: "etcd cluster", redis: "Redis", zookeeper: "ZooKeeper" },
+    systems: { etcd: "etcd cluster", redis: "Redis", zookeeper: "ZooKeeper", register: "Raft" },
     tour: "Take the tour",
     questions: {
       crash: "Does the holder keep the lock?",
@@ -25,7 +25,7 @@ export const CONTROL_MESSAGES = defineMessages({
   },
   zh: {
     introduction: (system) => `一个模拟的 ${system}正在你的浏览器里运行。`,
-    systems: { etcd: "etcd 集群", redis: "Redis ", zookeeper: "ZooKeeper " },
+    systems: { etcd: "etcd 集群", redis: "Redis ", zookeeper: "ZooKeeper ", register: "Raft " },
     tour: "观看导览",
     questions: { crash: "持有者还能保住锁吗？", pause: "它的锁到期会怎样？", partition: "哪一边能继续工作？" },
     offered: "接下来可以做的",

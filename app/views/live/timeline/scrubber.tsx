@@ -30,10 +30,12 @@ export interface Plot {
 
 interface Props {
   readonly className: string | undefined;
+  /** A page may have two, and each region needs a name of its own. */
+  readonly label?: string | undefined;
   readonly children: (plot: Plot) => ReactNode;
 }
 
-export function Scrubber({ className, children }: Props) {
+export function Scrubber({ className, label, children }: Props) {
   const { seconds } = useLanguage();
   const messages = useMessages(TIMELINE_MESSAGES);
   const runId = useRunId();
@@ -112,7 +114,7 @@ export function Scrubber({ className, children }: Props) {
   };
 
   return (
-    <section className={className} aria-label={messages.timelineLabel}>
+    <section className={className} aria-label={label ?? messages.timelineLabel}>
       <div ref={box} className={css["plot"]}>
         <div
           ref={slider}

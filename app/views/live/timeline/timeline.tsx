@@ -22,7 +22,13 @@ const LABELLED_LANE = 15;
 const STACK_LANE = 12.5;
 
 export default function Timeline() {
-  return <Scrubber className={css["timeline"]}>{(plot) => <Lanes {...plot} />}</Scrubber>;
+  const { lang } = useLanguage();
+  const label = useRunState(showsLayers) ? TIMELINE_MESSAGES[lang].timelineLanes : undefined;
+  return (
+    <Scrubber className={css["timeline"]} label={label}>
+      {(plot) => <Lanes {...plot} />}
+    </Scrubber>
+  );
 }
 
 const Lanes = memo(function Lanes({ width, height, span, from, x }: Plot) {

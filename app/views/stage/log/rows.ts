@@ -6,6 +6,7 @@ import {
   type LogView,
   type MemberView,
   type Micros,
+  placeIn,
   type ProcessId,
   SECOND,
 } from "../../../../engine/index.ts";
@@ -64,7 +65,8 @@ export function logRows(view: Mirror, language: Language, first: number, restart
   return members.map((member): LogRow => {
     const { id, liveness } = member;
     const log = view.logs.get(id) ?? { firstIndex: 1, cells: [] };
-    const progress = leader === undefined || leader.id === id ? undefined : leader.progress?.[id];
+    const isTracked = leader?.conf && leader.id !== id && placeIn(leader.conf, id) !== "outside";
+    const progress = isTracked ? leader.progress?.[id] : undefined;
     return logRow(
       member,
       log,
@@ -84,8 +86,9 @@ export function logRows(view: Mirror, language: Language, first: number, restart
 function noteOn(member: MemberView, leader: MemberView | undefined, view: Mirror, notes: Notes): string | null {
   const { id, role, lastIndex } = member;
   const overwritten = overwriteNote(member, view, notes);
-  if (overwritten !== null || leader === undefined || leader.id === id) return overwritten;
+  if (overwritten !== null || !leader || leader.id === id) return overwritten;
   if (role === "leader") return notes.staleLeader;
+  if (leader.conf && placeIn(leader.conf, id) === "outside") return null;
   const flights = [...view.flights.values()].filter(({ to, lost }) => to === id && lost === null);
   if (flights.some(({ kind }) => kind === "snapshot")) return notes.snapshotInFlight;
   const appends = flights.filter(
@@ -95,20 +98,20 @@ function noteOn(member: MemberView, leader: MemberView | undefined, view: Mirror
   const from = Math.min(...appends.map(({ figures }) => Number(figures["prevIndex"]) + 1));
   if (upTo > lastIndex) return notes.inFlight(Math.max(from, lastIndex + 1), upTo);
   const [own, wanted] = [id, leader.id].map((owner) => cellAt(view.logs.get(owner), lastIndex));
-  if (own !== undefined && wanted !== undefined && own.term !== wanted.term) return notes.conflicts(leader.id);
+  if (own && wanted && own.term !== wanted.term) return notes.conflicts(leader.id);
   if (!linked(view.cuts, leader.id, id)) return notes.cutOff(leader.id);
   return leader.commit > lastIndex ? notes.behind(leader.commit - lastIndex) : null;
 }
 
 function overwriteNote({ id, lastIndex }: MemberView, view: Mirror, notes: Notes): string | null {
   const truncation = view.notes.findLast(({ what, process }) => what === "truncated" && process === id);
-  if (truncation === undefined) return null;
+  if (!truncation) return null;
   const index = Number(truncation.figures["index"]);
   if (lastIndex > index && view.at - truncation.at > OVERWRITE_SHOWN) return null;
   // The log no longer has the old entry. Its value is known if exactly one other write was appended at that index.
   const term = cellAt(view.logs.get(id), index)?.term;
   const writes = [...view.clients.values()].flatMap((client) => client.requests);
   const [lost, ...others] = writes.filter(({ entry }) => entry?.index === index && entry.term !== term);
-  if (lost === undefined || others.length > 0) return notes.overwritten(index);
+  if (!lost || others.length > 0) return notes.overwritten(index);
   return lastIndex === index ? notes.was(lost.value ?? "") : notes.indexWas(index, lost.value ?? "");
 }

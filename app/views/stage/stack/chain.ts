@@ -1,5 +1,13 @@
 /** A cause as numbered steps. Each step's state follows from the legs so far, and never from what has yet to happen. */
-import { type Leg, type LegKind, type LogEntryView, type Micros, MS, SECOND } from "../../../../engine/index.ts";
+import {
+  idleSpeedOf,
+  type Leg,
+  type LegKind,
+  type LogEntryView,
+  type Micros,
+  MS,
+  SECOND,
+} from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
 export type StepName =
@@ -117,7 +125,7 @@ export function isDeletion([first]: readonly Leg[]): boolean {
 const FLEETING: Micros = 50 * MS;
 
 /** At normal speed, a write is over before its steps could be read. */
-export function isFleeting({ kind, isInVain = false, legs: [first] }: Chain, at: Micros): boolean {
+export function isFleeting({ kind, isInVain = false, legs: [first] }: Chain, view: Mirror): boolean {
   // A client that polls fails again and again.
-  return !changesLeader(kind) && (isInVain || at - (first?.start ?? 0) < FLEETING);
+  return !changesLeader(kind) && (isInVain || view.at - (first?.start ?? 0) < FLEETING * idleSpeedOf(view));
 }

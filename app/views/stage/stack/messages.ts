@@ -50,7 +50,7 @@ const EN = {
   stages: { proposed: "proposed", committed: "committed", applied: "applied", told: "watchers told" },
   storedOn: (count: number, of: number) => `stored on ${count} of ${of}`,
   unwatched: "no watcher",
-  lost: "lost: a newer leader’s log does not have it",
+  lost: "lost: a newer leader’s log lacks it",
   nextStage: "Next stage",
 };
 

@@ -40,8 +40,8 @@ export interface ReplayMoment {
   readonly head?: ShownHead | undefined;
 }
 
-export interface ReplayedScene {
-  readonly scene: Scene | TerminalScene;
+export interface ReplayedScene<Drawn extends Scene = Scene | TerminalScene> {
+  readonly scene: Drawn;
   /** Its card lies over the logs. */
   readonly incident: Incident | null;
 }
@@ -54,7 +54,12 @@ export function isInBeat({ timeScale, playbackTime, at, playing }: Omit<ReplayMo
 }
 
 /** Draws the replays of one system. */
-export type SceneMaker = (moment: ReplayMoment, room: Room, language: Language, ruler: Ruler) => ReplayedScene;
+export type SceneMaker<Drawn extends Scene = Scene | TerminalScene> = (
+  moment: ReplayMoment,
+  room: Room,
+  language: Language,
+  ruler: Ruler,
+) => ReplayedScene<Drawn>;
 
 export interface ReplayedCause extends Pick<Moment, "view" | "model">, Pick<ReplayedScene, "incident"> {
   readonly options: SceneOptions;
@@ -73,7 +78,7 @@ export function replayedCause(stack: StackSystem, moment: ReplayMoment, language
   const latest = resource && incidentOf(resource, language.lang);
   const incident = isFresh(latest, view) ? latest : null;
   const travels = !playing || segmentAt(timeScale, playbackTime).speedChange === "slow";
-  const isShown = model.chain !== null && incident === null && (travels || !isFleeting(model.chain, view.at));
+  const isShown = model.chain !== null && incident === null && (travels || !isFleeting(model.chain, view));
   const since = (replay.views?.origin ?? 0) + (moment.scene?.from ?? 0);
   // A user's caption is about one moment, so it keeps the trail that has led there.
   const isStale = moment.scene !== undefined && !moment.scene.moment && hasEndedBefore(model.chain, since);

@@ -1,4 +1,4 @@
-/** Runs of the home page's lab or of the etcd sandbox for tests, written as lines such as `at 2`, `pause A` and `until copies`. */
+/** Runs of the home page's lab or of a sandbox for tests, written as lines such as `at 2`, `pause A` and `until copies`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import {
@@ -19,7 +19,8 @@ import { storyNamed } from "../../../playback/live/stories.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { languageOf } from "../../../i18n/language.ts";
 import { specOf } from "../../../playback/live/open-url.ts";
-import { laneIds } from "../../../shared/view/facts.ts";
+import { FIRST_SPEC } from "../../../playback/live/subjects.ts";
+import { laneIds, leaderId } from "../../../shared/view/facts.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../shared/view/mirror.ts";
 import { linksOf } from "../faults.ts";
 import { statedSteps } from "../headline/stated.ts";
@@ -47,6 +48,11 @@ function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunC
     const text = names.join(" ").replaceAll(" ↵ ", "\n");
     return [{ type: "console", client: view.etcd!.console!.id, input: { do: "submit", text } }];
   }
+  // The order of a command's fields is hashed, and must be the one in which a link decodes them.
+  const request = { client: view.clientIds[0]!, member: ids[1] ?? leaderId(view) };
+  if (verb === "write") return [{ type: "write", ...request, value: names[0]!, immediate: true }];
+  if (verb === "read")
+    return [{ type: "read", ...request, serializable: names[0] === "serializable", immediate: true }];
   if (verb === "jump") return [{ type: "clock", process: ids[0]!, driftPpm: 0, jumpUs: Number(names[1]) * SECOND }];
   if (verb === "heal") return [{ type: "heal" }];
   if (verb === "slow") {
@@ -74,6 +80,16 @@ function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunC
   return [{ type: "partition", groups: [ids, others.filter((id) => !ids.includes(id))] }];
 }
 
+/** The Raft page's run, with changes such as `members=9 timing=etcd preVote=true`. */
+export function raftSpec(settings: string): RunSpec {
+  const pairs = Array.from(settings.matchAll(/(\w+)=(\S+)/g), ([, name, value]) => [
+    name,
+    name === "timing" ? value : JSON.parse(value!),
+  ]);
+  const { seed = FIRST_SPEC.seed, ...changes } = Object.fromEntries(pairs);
+  return { seed, config: { ...FIRST_SPEC.config, ...changes } };
+}
+
 export class ScriptedRun {
   readonly spec: RunSpec;
   readonly run: Run;
@@ -84,10 +100,11 @@ export class ScriptedRun {
   constructor(settings: string) {
     const lab = labWith(settings.split(" "));
     const isSandbox = settings.startsWith("run etcd");
-    this.origin = isSandbox ? 0 : lab.warmUp;
     this.spec = isSandbox
       ? specOf({ sandbox: "etcd", services: !settings.includes("services=off") }, 7)
       : { seed: Number(/seed=(\d+)/.exec(settings)?.[1] ?? 1), config: labRunConfig(lab) };
+    if (settings.startsWith("run raft")) this.spec = raftSpec(settings);
+    this.origin = this.spec.config.lab?.warmUp ?? 0;
     this.run = new Run(this.spec, [], undefined, ALL_SYSTEMS);
   }
 
@@ -164,7 +181,7 @@ export function describeStack(view: Mirror, lang: Lang): string[] {
   const model = system.stack(view, language);
   const { cards, keys, chain, steps } = model;
   const source = { view, model, language, chain };
-  const list = view.lab === null && keyListOf(source);
+  const list = view.lab === null && view.etcd !== null && keyListOf(source);
   const rows = !list
     ? []
     : list.rows.map((row) => `${list.changed.has(row.id) ? "→" : "-"} ${rowContent(row, list, source).label}`);

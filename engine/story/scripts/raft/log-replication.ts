@@ -13,6 +13,8 @@ export const LOG_REPLICATION: ScriptedStory = {
   spec: cluster(10),
   startsAt: 0,
   isDetailed: true,
+  hasStack: true,
+  picture: "register",
   steps: stepsOf([write(260, "x", N1)]),
   endsAt: 0.65,
   branches: { unacknowledged: stepsOf([write(260, "x", N1), crash(312, N1)]) },
@@ -32,7 +34,7 @@ export const LOG_REPLICATION: ScriptedStory = {
           "每台服务器都有一份日志，即一串带编号的条目。目前只有 n1 上任时追加的那个空条目（no-op）。",
         ],
         claims: [always(all(leads(N1), copies("", 3))), { is: "sent", kind: "request", to: N1 }],
-        show: "servers",
+        show: "stack",
       },
       {
         when: copies("x", 1),
@@ -43,7 +45,7 @@ export const LOG_REPLICATION: ScriptedStory = {
         ],
         claims: [{ is: "copies", entry: "x", index: 2, term: 1, count: 2 }, never(confirmed("x"))],
         still: copies("x", 1),
-        show: "servers",
+        show: "stack",
       },
       {
         when: copies("x", 2),
@@ -53,7 +55,7 @@ export const LOG_REPLICATION: ScriptedStory = {
           "每台先检查自己的前一个条目与领导者的一致，再把新条目写入磁盘。",
         ],
         claims: [all(copies("x", 3), commitIndex(N1, 1)), never(confirmed("x"))],
-        show: "servers",
+        show: "stack",
       },
       {
         when: commitIndex(N1, 2),
@@ -69,7 +71,7 @@ export const LOG_REPLICATION: ScriptedStory = {
             entry: "x",
           }),
         ],
-        show: "servers",
+        show: "stack",
       },
       {
         when: any(confirmed("x"), commitIndex(N2, 2), commitIndex(N3, 2)),
@@ -79,7 +81,7 @@ export const LOG_REPLICATION: ScriptedStory = {
           "它们从领导者的下一条消息得知 commitIndex。大家按相同顺序应用相同的条目，所以值也相同。",
         ],
         claims: [all(confirmed("x"), APPLIED_BY_FOLLOWERS)],
-        show: "servers",
+        show: "stack",
         until: 0.36,
       },
       {
@@ -100,7 +102,7 @@ export const LOG_REPLICATION: ScriptedStory = {
           all(down(N1), copies("x", 3), { is: "call", does: "write", value: "x", outcome: "unknown" }),
           never(commitIndex(N1, 2)),
         ],
-        show: "servers",
+        show: "stack",
         pace: [{ to: down(N1), seconds: 4 }],
       },
       {
@@ -111,7 +113,7 @@ export const LOG_REPLICATION: ScriptedStory = {
           "它的日志里有“x”，于是连同自己的第一个条目一起提交。因此客户端重试可能写入两次。",
         ],
         claims: [APPLIED_BY_FOLLOWERS, never(confirmed("x"))],
-        show: "servers",
+        show: "stack",
         until: 0.62,
       },
     ],

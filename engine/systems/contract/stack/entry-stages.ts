@@ -10,9 +10,10 @@ export interface StagesState<Entry> {
   readonly entries: readonly Entry[];
   readonly open: readonly (readonly [string, readonly ProcessId[]])[];
   readonly applied: { readonly term: number; readonly index: number };
+  readonly leaders: readonly ProcessId[];
 }
 
-export const NO_STAGES: StagesState<never> = { entries: [], open: [], applied: { term: 0, index: 0 } };
+export const NO_STAGES: StagesState<never> = { entries: [], open: [], applied: { term: 0, index: 0 }, leaders: [] };
 
 export type EntryPlace = Pick<LogEntryView, "id" | "term" | "index" | "stage">;
 
@@ -26,9 +27,11 @@ export class EntryStages<Entry extends LogEntryView> {
   /** The entries that no member has applied, each with the members whose log has it. */
   readonly #open: Map<string, readonly ProcessId[]>;
   #applied: StagesState<Entry>["applied"];
+  /** The members that act as leaders, including the deposed ones. */
+  readonly #leaders: Set<ProcessId>;
 
   constructor(
-    { entries, open, applied }: StagesState<Entry>,
+    { entries, open, applied, leaders }: StagesState<Entry>,
     describe: Describe<Entry>,
     onEvict?: (entry: Entry) => void,
   ) {
@@ -37,10 +40,11 @@ export class EntryStages<Entry extends LogEntryView> {
     this.#onEvict = onEvict;
     this.#open = new Map(open);
     this.#applied = applied;
+    this.#leaders = new Set(leaders);
   }
 
   state(): StagesState<Entry> {
-    return { entries: this.kept.all(), open: [...this.#open], applied: this.#applied };
+    return { entries: this.kept.all(), open: [...this.#open], applied: this.#applied, leaders: [...this.#leaders] };
   }
 
   clear(): void {
@@ -56,6 +60,8 @@ export class EntryStages<Entry extends LogEntryView> {
 
   add(process: ProcessId, event: AnyEvent): void {
     switch (event.type) {
+      case "role-changed":
+        return void this.#leaders[event.role === "leader" ? "add" : "delete"](process);
       case "entries-shown":
         return this.#onAppend(process, event.entries);
       case "entries-truncated":
@@ -76,7 +82,8 @@ export class EntryStages<Entry extends LogEntryView> {
     for (const entry of entries) {
       const id = entryId(entry);
       // A follower that catches up appends entries that were applied long ago, and may have been dropped here.
-      const isNew = entry.index > this.#applied.index || entry.term > this.#applied.term;
+      // But a leader appends only new ones, even if it is deposed and another has applied that index.
+      const isNew = this.#leaders.has(member) || entry.index > this.#applied.index || entry.term > this.#applied.term;
       if (isNew && this.kept.get(id) === undefined) this.#propose(entry);
       const holders = this.#open.get(id);
       if (holders?.includes(member) === false) this.#open.set(id, [...holders, member]);
@@ -90,6 +97,7 @@ export class EntryStages<Entry extends LogEntryView> {
 
   /** A restarted member has only the entries that reached its disk. */
   #onRecover(member: ProcessId, entries: readonly EntryShown[]): void {
+    this.#leaders.delete(member);
     this.#onTruncate(member, 0);
     this.#onAppend(member, entries);
     this.#onDurable(member, Infinity);

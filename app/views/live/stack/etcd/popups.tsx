@@ -1,5 +1,5 @@
 /** etcd's legend, and the panel of one of its members. */
-import { isDown, type RunConfig } from "../../../../../engine/index.ts";
+import type { RunConfig } from "../../../../../engine/index.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { focusOn } from "../../../../playback/live/stack.ts";
 import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
@@ -10,8 +10,9 @@ import { MemberMenu } from "../../cluster/member-menu.tsx";
 import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
 import type { LegendGroup } from "../picture/legend/legend.tsx";
 import { LEGEND_MESSAGES, type LegendLine } from "../picture/legend/messages.ts";
+import { MemberFacts } from "../picture/member-facts.tsx";
 import { LIVE_MESSAGES } from "../picture/messages.ts";
-import { type PopupProps, Popups, ServerFacts, type ServerMenuProps } from "../picture/popups.tsx";
+import { type PopupProps, Popups, type ServerMenuProps } from "../picture/popups.tsx";
 
 const when = (applies: boolean, ...lines: LegendLine[]): LegendLine[] => (applies ? lines : []);
 
@@ -64,28 +65,11 @@ function MemberPanel({ scene, id, ...place }: ServerMenuProps) {
   const player = usePlayer();
   const { viewStore } = useMessages(LIVE_MESSAGES);
   const more = [{ id: "store", title: viewStore, onSelect: () => focusOn(player, { member: id }) }];
-  return <MemberMenu id={id} {...place} onWrite={null} about={<MemberFacts scene={scene} id={id} />} more={more} />;
-}
-
-function MemberFacts({ scene, id }: Pick<ServerMenuProps, "scene" | "id">) {
-  const { view, language } = scene;
-  const { panel } = DETAIL_MESSAGES[language.lang];
-  const member = view.members.get(id);
-  if (member === undefined) return id;
-  const { leader, term, votedFor, lastIndex, commit, liveness, role, panic } = member;
-  const revision = view.etcd?.members.get(id)?.revision;
-  const follows = role === "follower" && liveness === "running" && leader !== null;
-  const facts = [
-    [panel.votedFor, votedFor],
-    [panel.lastEntry, lastIndex],
-    [panel.committed, isDown(liveness) ? null : commit],
-    [panel.storeAt, revision && PICTURE_MESSAGES[language.lang].shortRevision(revision)],
+  const { lang } = scene.language;
+  const revision = scene.view.etcd?.members.get(id)?.revision;
+  const state = [
+    DETAIL_MESSAGES[lang].panel.storeAt,
+    revision && PICTURE_MESSAGES[lang].shortRevision(revision),
   ] as const;
-  return (
-    <ServerFacts
-      {...{ scene, id, facts }}
-      title={follows ? panel.follows(id, leader, term) : undefined}
-      remark={panic?.message}
-    />
-  );
+  return <MemberMenu id={id} {...place} onWrite={null} about={<MemberFacts {...{ scene, id, state }} />} more={more} />;
 }

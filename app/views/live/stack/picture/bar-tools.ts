@@ -3,7 +3,7 @@ import { PHONE_BELOW } from "../../../stage/stack/picture/layout.ts";
 import type { BarFault } from "../choices.ts";
 import type { GuideStage } from "./guide.ts";
 
-export type Tool = BarFault | "stepBack" | "stepThrough" | "code";
+export type Tool = BarFault | "stepBack" | "stepThrough" | "code" | "write" | "read";
 
 export interface ToolNeeds {
   readonly width: number;
@@ -11,6 +11,8 @@ export interface ToolNeeds {
   readonly hasLock: boolean;
   /** The clients are terminals, which have no program to show or step through. */
   readonly hasTerminals?: boolean;
+  /** The user writes and reads a register. */
+  readonly hasRegister?: boolean;
   readonly isEmbed: boolean;
   /** The playback controls stand in a row of their own. */
   readonly hasOwnRow?: boolean;
@@ -18,7 +20,7 @@ export interface ToolNeeds {
 
 const ALL_FROM = { playing: 1240, stepping: 1300 };
 const TWO_FROM = { page: 700, embed: 800 };
-const THREE_FROM = 960;
+const THREE_FROM = { stack: 960, register: 860 };
 const TWO_OFFERS_FROM = 1400;
 
 /** Below this width, the bar has smaller buttons, and an offer takes the place of the list of branches. */
@@ -27,6 +29,11 @@ export const AMPLE_FROM = ALL_FROM.playing;
 /** The row does not depend on the moment, so no fault moves a button. */
 export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
   const { width, isStepping, hasLock, hasTerminals, isEmbed, hasOwnRow } = needs;
+  if (needs.hasRegister) {
+    const tools: Tool[] = ["write", "crash", "partition", "read"];
+    const count = hasOwnRow || width >= THREE_FROM.register ? 3 : 2;
+    return { row: tools.slice(0, count), menu: tools.slice(count) };
+  }
   const faults: Tool[] = hasLock ? ["crash", "pause", "partition"] : ["crash", "partition"];
   const steps: Tool[] = isStepping ? ["stepBack", "stepThrough", "code"] : ["stepThrough"];
   const usual = hasTerminals ? faults : [...faults, ...steps];
@@ -35,7 +42,7 @@ export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
   const urgent: Tool[] = ["crash", isStepping ? "stepBack" : "stepThrough", "pause", "partition"];
   const kept = urgent
     .filter((tool) => usual.includes(tool))
-    .slice(0, isSlim ? 1 : hasOwnRow || width >= THREE_FROM ? 3 : 2);
+    .slice(0, isSlim ? 1 : hasOwnRow || width >= THREE_FROM.stack ? 3 : 2);
   const row = usual.filter((tool) => isWide || kept.includes(tool));
   const all = new Set<Tool>(hasTerminals ? usual : [...usual, "code"]);
   return { row, menu: [...all].filter((tool) => !row.includes(tool)) };

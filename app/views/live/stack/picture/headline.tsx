@@ -98,7 +98,9 @@ export function PictureHeadline(props: HeadlineProps) {
     asideWidth: offered?.width ?? null,
   });
   const holder = entry && view.memberIds.find((id) => cellAt(view.logs.get(id), entry.index)?.term === entry.term);
-  const question = (hidesRaft ? null : questionOf(entry, holder, isReason ? chain : undefined)) ?? suggestion?.question;
+  // Beside the steps of a read, "Why?" would seem to ask about that read.
+  const fallback = chain?.kind === "read" ? undefined : suggestion?.question;
+  const question = (hidesRaft ? null : questionOf(entry, holder, isReason ? chain : undefined)) ?? fallback;
   const step = (one: LogEntryView): void => {
     // A newer entry may be proposed on the way, and must not take this one's place.
     focusOn(player, { followed: { kind: "entry", id: one.id } });

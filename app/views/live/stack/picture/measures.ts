@@ -48,11 +48,17 @@ export function measuresFor({ width, height }: Room): Measures {
 }
 
 /** The least height at which a picture of this width does not scroll, with its headline and its bar. */
-export function heightFor(width: number, members: number, hasTerminals = false): number {
+export function heightAround(width: number, snugAt: (inner: number) => number): number {
   const { margin, head, bar } = measuresFor({ width, height: COMFORTABLE });
   const inner = width - 2 * margin;
-  const snug = snugHeight(inner, { members, ...(hasTerminals && { terminals: "usual" }) });
   // Side by side, snug lanes are far lower than comfortable ones.
-  const height = head + bar + CLEARANCE + (isAlwaysSide(inner) ? Math.max(snug, COMFORTABLE) : snug);
+  return head + bar + CLEARANCE + Math.max(snugAt(inner), isAlwaysSide(inner) ? COMFORTABLE : 0);
+}
+
+/** The same for the whole stack. */
+export function heightFor(width: number, members: number, hasTerminals = false): number {
+  const height = heightAround(width, (inner) =>
+    snugHeight(inner, { members, ...(hasTerminals && { terminals: "usual" }) }),
+  );
   return hasTerminals ? Math.max(height, WITH_TERMINALS) : height;
 }

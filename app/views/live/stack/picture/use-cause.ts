@@ -22,7 +22,7 @@ export function noteIn(state: RunState, note: StepNote | null): StepNote | null 
 
 /** While the user steps, a chain that is over belongs to the last step only if it ended during that step. */
 function isShown(chain: Chain, state: RunState, note: StepNote | null): boolean {
-  if (state.playing) return isInSlowMotion(state) || !isFleeting(chain, shownView(state).at);
+  if (state.playing) return isInSlowMotion(state) || !isFleeting(chain, shownView(state));
   if (!isStepping(state)) return true;
   return currentStep(chain) !== undefined || lastMove(chain.legs) > (noteIn(state, note)?.before.at ?? Infinity);
 }

@@ -38,6 +38,7 @@ interface Controls {
 export function useControls(layers: LayerProps, columns: number): Controls {
   const { system, view, model, following } = layers;
   const { lab } = view;
+  const { programs } = system;
   const language = useLanguage();
   const { lang } = language;
   const messages = LIVE_MESSAGES[lang];
@@ -106,10 +107,10 @@ export function useControls(layers: LayerProps, columns: number): Controls {
       about: cursor === null ? "" : (system.describeCell?.(view, cursor, cell?.id, language) ?? cell?.label ?? ""),
     },
     footerOf:
-      steps && lab
+      steps && lab && programs
         ? (id) => (
             <StepFooter
-              programs={system.programs}
+              programs={programs}
               id={id}
               lab={lab}
               doing={model.cards.find((card) => card.id === id)?.doing ?? { is: "down" }}

@@ -1,13 +1,14 @@
 /** Words a chain's steps. A step that has not happened names no winner. */
-import { linkKey, type ProcessId } from "../../../../../engine/index.ts";
+import type { ProcessId } from "../../../../../engine/index.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type Chain, type ChainStep, isApplied, isDeletion, ofKind, type StepModel, wakingLegs } from "../chain.ts";
-import { catchUpText, REPLICATION_MESSAGES, replicationText } from "../raft/step-text.ts";
+import { electionText } from "../raft/election-text.ts";
+import { readText } from "../raft/read-text.ts";
+import { catchUpText, replicationText } from "../raft/step-text.ts";
 import { failedComparisonOf } from "./comparison.ts";
 import { namingOf } from "./naming.ts";
-import { rivalsIn } from "../raft/split-vote.ts";
 import { entryOf, keysOf, revokedLease } from "./write-chain.ts";
 
 const MESSAGES = defineMessages({
@@ -28,25 +29,6 @@ const MESSAGES = defineMessages({
     fires: (names: string, count: number) => (count === 1 ? `${names}’s watch fires` : `${count} watches fire`),
     clients: (count: number) => `${count} clients`,
     wakesStuck: (names: string | null) => `${names ?? "the watcher"} has not heard of it`,
-    reads: (who: string, member: string) => `${who} asks ${member}`,
-    consults: (member: string) => `${member} asks the leader`,
-    consultsStuck: (member: string) => `${member} reaches no leader`,
-    confirms: "a majority confirms the leader",
-    confirmsStuck: "no majority confirms the leader",
-    answers: (member: string) => `${member} answers`,
-    answersAlone: (member: string) => `${member} answers alone, and asks no leader`,
-    answerStuck: "no answer arrives",
-    answerFailed: "the read fails",
-    silence: "heartbeats stop",
-    unanswered: (id: string) => `${id} loses its quorum`,
-    timer: (id: string | null) => `${id === null ? "a" : `${id}’s`} timer runs out`,
-    timerFailed: (id: string) => `${id}’s pre-vote finds no majority`,
-    campaigns: (id: string | null) => `${id ?? "a candidate"} asks for votes`,
-    timers: (count: number) => `${count} timers run out`,
-    rivals: (names: string) => `${names} ask for votes`,
-    votes: "a majority votes",
-    votesFailed: "no majority: they will try again",
-    leads: (id: string | null) => `${id ?? "it"} leads, and commits a no-op`,
   },
   zh: {
     revokes: (who) => (who === null ? "领导者撤销一个租约" : `领导者撤销 ${who} 的租约`),
@@ -65,25 +47,6 @@ const MESSAGES = defineMessages({
     fires: (names, count) => (count === 1 ? `${names} 的监听被触发` : `${count} 个监听被触发`),
     clients: (count) => `${count} 个客户端`,
     wakesStuck: (names) => (names === null ? "监听者还没有收到通知" : `${names} 还没有收到通知`),
-    reads: (who, member) => `${who} 询问 ${member}`,
-    consults: (member) => `${member} 询问领导者`,
-    consultsStuck: (member) => `${member} 联系不到领导者`,
-    confirms: "多数派确认领导者",
-    confirmsStuck: "没有多数派确认领导者",
-    answers: (member) => `${member} 答复`,
-    answersAlone: (member) => `${member} 独自答复，不问领导者`,
-    answerStuck: "没有收到答复",
-    answerFailed: "读取失败",
-    silence: "心跳停止",
-    unanswered: (id) => `${id} 失去多数派`,
-    timer: (id) => (id === null ? "某个计时器到期" : `${id} 的计时器到期`),
-    timerFailed: (id) => `${id} 的预投票没有得到多数`,
-    campaigns: (id) => (id === null ? "候选者请求投票" : `${id} 请求投票`),
-    timers: (count) => `${count} 个计时器到期`,
-    rivals: (names) => `${names} 请求投票`,
-    votes: "多数派投票",
-    votesFailed: "没有多数：将再次选举",
-    leads: (id) => (id === null ? "它当选并提交空条目" : `${id} 当选并提交空条目`),
   },
 });
 
@@ -92,7 +55,7 @@ const NAMED_MAX = 2;
 
 export function stepModels(chain: Chain, view: Mirror, language: Language): StepModel[] {
   const texts: Partial<Record<Chain["kind"], typeof writeText>> = {
-    read: readText,
+    read: (step) => readText(step, chain, namingOf(view, language.lang).nameOf, language.lang),
     election: electionText,
     "catch-up": catchUpText,
   };
@@ -118,23 +81,6 @@ function writeText(step: ChainStep, chain: Chain, view: Mirror, language: Langua
   if (name === "asks") return messages.revokes(owner && nameOf(owner));
   if (name === "changes") return changeText(chain, view, owner && nameOf(owner), language);
   return wakingText(state === "stuck", chain, view, language);
-}
-
-function readText(
-  { name, state }: ChainStep,
-  { legs: [first], steps }: Chain,
-  view: Mirror,
-  { lang }: Language,
-): string {
-  const messages = MESSAGES[lang];
-  if (first === undefined) return "";
-  const who = namingOf(view, lang).nameOf(first.from);
-  const isInVain = state === "stuck" || state === "failed";
-  if (name === "reads") return isInVain ? REPLICATION_MESSAGES[lang].askStuck(who) : messages.reads(who, first.to);
-  if (name === "consults") return (isInVain ? messages.consultsStuck : messages.consults)(first.to);
-  if (name === "confirms") return isInVain ? messages.confirmsStuck : messages.confirms;
-  if (isInVain) return state === "stuck" ? messages.answerStuck : messages.answerFailed;
-  return (steps.some((step) => step.name === "confirms") ? messages.answers : messages.answersAlone)(first.to);
 }
 
 function changeText(chain: Chain, view: Mirror, owner: string | null, { lang }: Language): string {
@@ -169,37 +115,4 @@ function wakingText(isStuck: boolean, { legs }: Chain, view: Mirror, { lang, lis
   const isWatch = (view.lab === null || view.lab.goal === "listing") && ofKind(legs, "unblock").length === 0;
   if (ids.length === 0) return isWatch ? messages.nextFires : messages.nextWakes;
   return (isWatch ? messages.fires : messages.wakes)(names, ids.length);
-}
-
-function electionText({ name, state }: ChainStep, { legs }: Chain, view: Mirror, { lang, list }: Language): string {
-  const messages = MESSAGES[lang];
-  const [first] = legs;
-  // The candidates of one term share one chain.
-  const own = view.candidacies.findLast((one) => one.candidate === first?.from && !one.pre);
-  const rivals =
-    own && ofKind(legs, "vote-request").length > 0 ? rivalsIn(view, own.term).map((one) => one.candidate) : [];
-  const candidate = state === "to-come" ? null : (first?.from ?? null);
-  const isInVain = state === "failed" || state === "stuck";
-  switch (name) {
-    case "silence": {
-      const unanswered = unansweredLeader(view);
-      return unanswered === undefined ? messages.silence : messages.unanswered(unanswered);
-    }
-    case "timer":
-      if (rivals.length > 1) return messages.timers(rivals.length);
-      return isInVain && candidate !== null ? messages.timerFailed(candidate) : messages.timer(candidate);
-    case "campaigns":
-      return rivals.length > 1 ? messages.rivals(list(rivals.sort())) : messages.campaigns(candidate);
-    case "votes":
-      return isInVain ? messages.votesFailed : messages.votes;
-    default:
-      return messages.leads(candidate);
-  }
-}
-
-/** A leader whose heartbeats still arrive everywhere, although it gets too few answers. */
-function unansweredLeader({ members, memberIds, cuts, status }: Mirror): ProcessId | undefined {
-  if (status.leader !== null) return undefined;
-  const leaders = [...members.values()].filter(({ role, liveness }) => role === "leader" && liveness === "running");
-  return leaders.find(({ id }) => memberIds.every((other) => !cuts.has(linkKey({ from: id, to: other }))))?.id;
 }

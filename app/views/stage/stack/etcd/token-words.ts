@@ -6,6 +6,7 @@ import { isDeletion } from "../chain.ts";
 import type { Hop } from "../hops.ts";
 import type { TokenWords } from "../picture/content.ts";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
+import { raftToken } from "../raft/token-words.ts";
 import { keyName } from "./entry-text.ts";
 import { comingEntry, entryWords } from "./entry-words.ts";
 import { namingOf } from "./naming.ts";
@@ -18,21 +19,6 @@ export function tokenWords(view: Mirror, lang: Lang, hop: Hop, legs: readonly Le
   const isQueue = view.lab !== null && formOf(view, view.lab) === "queue";
   const isFirstInQueue = "id" in hop.to && view.lab?.queue[0]?.client === hop.to.id;
   switch (kind) {
-    case "pre-vote-request":
-    case "pre-vote":
-      return { look: "pre-vote", glyph: kind === "pre-vote" ? "tick" : null, text: messages[kind] };
-    case "vote-request":
-    case "vote":
-      return { look: "vote", glyph: kind === "vote" ? "tick" : null, text: messages[kind] };
-    case "refusal":
-      return { look: "refusal", glyph: "cross", text: messages.refusal };
-    case "index-request":
-    case "index":
-    case "check":
-      return { look: "cause", glyph: null, text: messages[kind] };
-    case "confirmation":
-    case "ack":
-      return { look: "cause", glyph: "tick", text: "" };
     case "read":
       return { look: "cause", glyph: null, text: isQueue ? messages.whoIsFirst : messages.read };
     case "answer":
@@ -43,7 +29,7 @@ export function tokenWords(view: Mirror, lang: Lang, hop: Hop, legs: readonly Le
     case "notify":
       return { look: "cause", glyph: null, text: newsOf(view, lang, legs) };
     default:
-      return tileOf(view, lang, hop, legs);
+      return raftToken(kind, lang) ?? tileOf(view, lang, hop, legs);
   }
 }
 

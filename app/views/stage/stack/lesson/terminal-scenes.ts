@@ -2,13 +2,19 @@ import { present, terminalsOf } from "../../../../../engine/index.ts";
 import { etcdStack } from "../etcd/stack.ts";
 import { layoutOf } from "../picture/layout.ts";
 import { replayedCause, type SceneMaker } from "../replayed-scene.ts";
-import { byLastCommand, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
+import {
+  byLastCommand,
+  terminalCounts,
+  terminalLayout,
+  type TerminalScene,
+  terminalSceneOf,
+} from "../terminals/scene.ts";
 import { lessonFooters } from "./additions.ts";
 import { lessonHops, lessonOf } from "./calls.ts";
 import { revisionTable } from "./revision-table.ts";
 
 /** The scenes of a run on etcd without lock clients. */
-export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
+export const terminalScenes: SceneMaker<TerminalScene> = (moment, room, language, ruler) => {
   const cause = replayedCause(etcdStack, moment, language);
   const { view, model, incident } = cause;
   const lesson = lessonOf(moment, cause);

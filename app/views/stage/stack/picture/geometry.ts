@@ -12,6 +12,12 @@ export interface Box extends Point {
 
 export type Path = readonly Point[];
 
+export interface Route {
+  readonly path: Path;
+  /** Where a cut is drawn, and where the messages that it stops come to rest. */
+  readonly breakAt: Point;
+}
+
 const ORIGIN: Point = { x: 0, y: 0 };
 const CURVE_PIECES = 12;
 

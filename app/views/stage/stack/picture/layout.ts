@@ -2,7 +2,7 @@
  * The one layout of the whole stack, in pixels at a root font of 16 px. It depends on the room and the counts, and never
  * on the moment, so nothing moves when a fault happens.
  */
-import { type Box, clamp, type Point } from "./geometry.ts";
+import { type Box, clamp, type Point, type Route } from "./geometry.ts";
 import { footersOf, footOf, HEAD, heightsIn, type Rows, snugHeights, totalOf } from "./heights.ts";
 
 export interface Room {
@@ -51,6 +51,13 @@ export interface Layout extends Room {
   readonly radius: number;
   readonly slotKind: SlotKind;
   readonly log: LogLayout;
+  /** Set if the members stand on a ring, apart from their logs. It brings its lines, so that only Raft's page loads them. */
+  readonly ring?: RingLines;
+}
+
+export interface RingLines {
+  readonly linkOf: (from: number, to: number) => Route;
+  readonly wireOf: (card: Box, lane: number, nudge: number) => Route;
 }
 
 export interface LogLayout {

@@ -5,10 +5,10 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { connectedMembers, lostMember } from "../connections.ts";
 import type { Hop } from "../hops.ts";
 import type { LinkState, MemberContent } from "./content.ts";
-import type { Box } from "./geometry.ts";
+import type { Box, Route } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
 import type { Moment } from "./moment.ts";
-import { linkOf, type Route, wireOf } from "./routes.ts";
+import { linkOf, wireOf } from "./routes.ts";
 
 export interface LinkContent extends LinkState, Route {
   /** The same for both directions. */
@@ -46,6 +46,7 @@ export function linkContents(
       from.is === "member" && "id" in to && from.id !== to.id && ids.includes(from.id) && ids.includes(to.id);
     if (members.length <= ALL_LINKS_MAX || ids.some((id) => id === pointed) || hops.some(carries)) return true;
     if (look === "down") return pair.some(isMissed);
+    if (layout.ring && look !== "cut") return true;
     if (look === "one-way" || (look === "cut" && a.isAlone === b.isAlone)) return true;
     return pair.some((one) => ["leader", "isolated", "candidate"].includes(one.look));
   };

@@ -44,7 +44,7 @@ const EN = {
     "leave joint": ["end change", "end"],
   },
   noQuorum: "no quorum",
-  slowDisk: ["slow disk", "slow"],
+  slowDisk: (takes: string) => [`slow disk: ${takes}`, "slow disk", "slow"],
   reaches: (whom: string) => `reaches ${whom}`,
   count: (has: number, of: number) => `${has} of ${of}`,
   counted: {
@@ -175,7 +175,7 @@ export const PICTURE_MESSAGES = defineMessages({
       "leave joint": ["结束变更", "结束"],
     },
     noQuorum: "无多数派",
-    slowDisk: ["磁盘慢"],
+    slowDisk: (takes) => [`磁盘慢：${takes}`, "磁盘慢"],
     reaches: (whom) => `可达 ${whom}`,
     count: (has, of) => `${has}/${of}`,
     counted: {

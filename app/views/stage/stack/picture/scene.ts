@@ -68,14 +68,16 @@ export function sceneOf(moment: Moment, lab: LabView, options: SceneOptions, hid
 /**
  * Adds the members, their logs and the trail to the other two layers.
  * @param solids the parts of those layers that nothing may cover, apart from their texts and signs
+ * @param adapt adds what only Raft's own page shows
  */
 export function withRaft(
   content: SceneContent,
   layers: Pick<Faces, "clients" | "store">,
   solids: readonly Box[],
+  adapt = (raft: RaftFaces): RaftFaces => raft,
 ): Scene {
   const trail = trailOf(content);
-  const raft = raftFaces(content, trail);
+  const raft = adapt(raftFaces(content, trail));
   if (trail === null && content.hops.length === 0)
     return { ...content, faces: { raft, ...layers, numbers: [] }, obstacles: [] };
   const taken = [...solids, ...raft.members.map(({ disc }) => disc.box), ...inkIn([raft, layers])];

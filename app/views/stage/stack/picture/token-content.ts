@@ -53,6 +53,8 @@ const ALWAYS_WORDED: ReadonlySet<Hop["kind"]> = new Set([
   "reply",
 ]);
 
+const COPIES_WORDED_UP_TO = 5;
+
 function wordsOf({ view, language, hops, model }: SceneContent, hop: Hop): TokenWords {
   const { kind, call } = hop;
   if (call?.isFailure) return { look: "expiry", glyph: "cross", text: call.text };
@@ -67,5 +69,7 @@ function wordsOf({ view, language, hops, model }: SceneContent, hop: Hop): Token
   const willBeHeard = ({ stop, to }: Hop): boolean => !stop && "id" in to && livenessOf(to.id)(view) === "running";
   const worded = hops.find((other) => other.chain === hop.chain && other.kind === kind && willBeHeard(other));
   const words = model.tokenOf(hop, legs);
-  return worded?.id === hop.id || ALWAYS_WORDED.has(kind) ? words : { ...words, text: "" };
+  // The copies of a large cluster would cover each other.
+  const isCrowded = kind === "copy" && view.memberIds.length > COPIES_WORDED_UP_TO && worded !== undefined;
+  return worded?.id === hop.id || (ALWAYS_WORDED.has(kind) && !isCrowded) ? words : { ...words, text: "" };
 }

@@ -51,9 +51,9 @@ function causesOf(view: Mirror, { writeOf, isNotable, typed }: StoreCauses): Cau
   const causedBy = (...causes: string[]): Leg[][] => all.filter(([first]) => causes.includes(first?.cause?.is ?? ""));
   const campaigns = causedBy("campaign");
   const won = campaigns.findLast((legs) => ofKind(legs, "propose")[0]?.from === view.status.leader);
-  const writes = causedBy("write", "expiry").map(writeOf);
+  const writes = causedBy("write", "expiry", "membership").map(writeOf);
   const notable = [
-    ...(won && hasChangedLeader(view) ? [electionChain(view, won)] : []),
+    ...(won && (view.register !== null || hasChangedLeader(view)) ? [electionChain(view, won)] : []),
     ...writes.filter(isNotable),
     ...causedBy("catch-up").map((legs) => catchUpChain(view, legs)),
   ];
@@ -75,7 +75,7 @@ function justCutOff({ view, notable }: Causes): Chain | undefined {
 
 function openElection({ view, campaigns }: Causes): Chain | null {
   const { leader, hasQuorum, since } = view.status;
-  if (leader !== null || !hasQuorum || since === 0) return null;
+  if (leader !== null || !hasQuorum || (since === 0 && view.register === null)) return null;
   return electionChain(view, leadingCampaign(campaigns.filter((legs) => lastMove(legs) >= since)));
 }
 

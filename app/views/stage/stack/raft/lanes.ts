@@ -1,4 +1,5 @@
 /** The lanes of servers that keep a Raft log. */
+import { placeIn } from "../../../../../engine/index.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { lacksQuorum } from "../../../../shared/view/facts.ts";
 import { missedHeartbeat } from "../../../../shared/view/heartbeat.ts";
@@ -29,6 +30,8 @@ export function raftLanes(view: Mirror, language: Language, wordsOf: (cell: Logg
 function directed(view: Mirror, sender: MemberContent, receiver: MemberContent): LinkState | null {
   const ends = { from: sender.id, to: receiver.id };
   if (sender.look === "leader" || sender.look === "isolated") {
+    const { conf } = view.members.get(sender.id) ?? {};
+    if (conf && placeIn(conf, receiver.id) === "outside") return null;
     const { leader, timer, liveness } = view.members.get(receiver.id) ?? {};
     const isFresh = timer?.kind === "election" && view.at - timer.setAt < missedHeartbeat(view.timing);
     return { ...ends, look: "leads", hasHeartbeats: leader === sender.id && liveness === "running" && isFresh };

@@ -4,6 +4,7 @@ import {
   type Candidacy,
   entryId,
   halvesOf,
+  idleSpeedOf,
   isDown,
   linked,
   type MemberView,
@@ -13,6 +14,8 @@ import {
   SECOND,
 } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
+import { languageOf } from "../../../../i18n/language.ts";
+import { formatSpan } from "../../../../i18n/span.ts";
 import { clusterOf, confOf, confPlaceOf, lacksQuorum } from "../../../../shared/view/facts.ts";
 import { missedHeartbeat } from "../../../../shared/view/heartbeat.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
@@ -63,11 +66,12 @@ export function memberContents(view: Mirror, chain: Chain | null, lang: Lang): M
   });
 }
 
-function shownCandidacy({ candidacies, members, at }: Mirror, id: ProcessId): Candidacy | null {
+function shownCandidacy(view: Mirror, id: ProcessId): Candidacy | null {
+  const { candidacies, members, at } = view;
   const member = members.get(id);
   const last = candidacies.findLast(({ candidate, pre }) => candidate === id && !pre);
   if (member === undefined || last?.term !== member.term || isDown(member.liveness)) return null;
-  const hasJustWon = last.outcome === "won" && at < (last.to ?? at) + RESULT_STAYS;
+  const hasJustWon = last.outcome === "won" && at < (last.to ?? at) + RESULT_STAYS * idleSpeedOf(view);
   return member.role === "candidate" || hasJustWon ? last : null;
 }
 
@@ -88,7 +92,8 @@ function noteOf(view: Mirror, member: MemberView, lang: Lang): MemberContent["no
   if (liveness !== "running") return null;
   if (votedFor !== null && votedFor !== id && shownCandidacy(view, votedFor)?.term === term)
     return { wordings: [strings.votedFor(votedFor)], tone: "asking" };
-  if (view.slow.disks.some((disk) => disk.id === id)) return { wordings: messages.slowDisk, tone: "danger" };
+  const disk = view.slow.disks.find((one) => one.id === id);
+  if (disk) return { wordings: messages.slowDisk(formatSpan(languageOf(lang), disk.takes)), tone: "danger" };
   const place = confPlaceOf(id)(view);
   if (place === "old" || place === "new") return { wordings: [strings.halves[place]], tone: "plain" };
   // With a hatched lane between them, two members would otherwise look cut off from each other.
@@ -113,9 +118,10 @@ function copiesOf(view: Mirror, leader: MemberView, chain: Chain | null, lang: L
   const { id, role, liveness, commit, lastIndex, durable, progress, term } = leader;
   if (role !== "leader" || isDown(liveness)) return null;
   const { counted } = PICTURE_MESSAGES[lang];
-  const voters = [...new Set(halvesOf(confOf(view)).flat())];
-  const heardOf = (index: number): number =>
-    voters.filter((voter) => (voter === id ? durable : (progress?.[voter]?.match ?? 0)) >= index).length;
+  const halves = halvesOf(confOf(view));
+  const voters = [...new Set(halves.flat())];
+  const heardOf = (index: number, among: readonly ProcessId[] = voters): number =>
+    among.filter((voter) => (voter === id ? durable : (progress?.[voter]?.match ?? 0)) >= index).length;
   const count = (has: number, what: Wordings, tone: Tone = "plain"): Count => ({
     figure: figureOf(has, voters.length, lang),
     what,
@@ -125,6 +131,8 @@ function copiesOf(view: Mirror, leader: MemberView, chain: Chain | null, lang: L
   const entry = chain?.kind === "catch-up" ? undefined : chain?.entry;
   if (chain && entry?.id === entryId({ index: entry?.index ?? 0, term })) {
     const copies = heardOf(entry.index);
+    // A membership change is committed by a majority of the voters before it.
+    if (isCommitted(entry) && halves.some((half) => 2 * heardOf(entry.index, half) <= half.length)) return null;
     if (isCommitted(entry)) return count(copies, copies < voters.length ? counted.majority : counted.confirmed);
     const isStuck = currentStep(chain)?.state === "stuck";
     return isStuck ? count(copies, counted.stuck, "danger") : count(copies, counted.confirmed);

@@ -14,10 +14,9 @@ export function splitVoteOf(view: Mirror): { readonly needed: number } | null {
   );
   const voters = candidacies[0]?.halves[0] ?? [];
   const needed = majority(voters.length);
-  const votes = candidacies.map(
-    (one) => Object.values(one.votes).filter(({ answer, counted }) => answer === "granted" && counted).length,
+  const votes = candidacies.map((one) =>
+    Object.entries(one.votes).flatMap(([id, { answer, counted }]) => (answer === "granted" && counted ? id : [])),
   );
-  const counted = votes.reduce((sum, count) => sum + count, 0);
-  const isDecided = counted >= running.filter(({ id }) => voters.includes(id)).length;
-  return candidacies.length > 1 && isDecided && votes.every((count) => count < needed) ? { needed } : null;
+  const isDecided = running.every(({ id }) => !voters.includes(id) || votes.some((some) => some.includes(id)));
+  return candidacies.length > 1 && isDecided && votes.every(({ length }) => length < needed) ? { needed } : null;
 }

@@ -15,7 +15,7 @@ export const REPLICATION_MESSAGES = defineMessages({
     copiesStuck: "no copy gets through",
     commits: "a majority commits",
     commitsStuck: "no majority has confirmed it",
-    lost: "a newer leader’s log does not have it",
+    lost: "a newer leader’s log lacks it",
     resends: (id: string) => `the leader sends ${id} what it missed`,
     snapshot: (id: string) => `the leader sends ${id} a snapshot`,
     catchesUp: (id: string) => `${id} confirms it`,

@@ -17,11 +17,11 @@ import { IncidentCard } from "../../../stage/stack/picture/incident-card.tsx";
 import { type Room, snugHeight } from "../../../stage/stack/picture/layout.ts";
 import { type Motion, MotionContext } from "../../../stage/stack/picture/motion.ts";
 import { Picture } from "../../../stage/stack/picture/picture.tsx";
+import type { Scene } from "../../../stage/stack/picture/scene.ts";
 import { boxStyle, rem } from "../../../stage/stack/picture/style.ts";
 import { Tokens } from "../../../stage/stack/picture/tokens.tsx";
 import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { highlightBox, isInBeat, type SceneMaker } from "../../../stage/stack/replayed-scene.ts";
-import type { TerminalScene } from "../../../stage/stack/terminals/scene.ts";
 import { useRoom } from "../../../stage/stack/use-room.ts";
 import { useStoryStrings } from "../../../stage/words/messages.ts";
 import { highlightAt } from "../highlight.ts";
@@ -49,19 +49,24 @@ export interface Layers {
   readonly store: ReactNode;
 }
 
-interface Props {
-  readonly sceneAt: SceneMaker;
+interface Props<Drawn extends Scene> {
+  readonly sceneAt: SceneMaker<Drawn>;
   /** The rows that differ from those of a plain lock. */
   readonly rowsOf?: (lesson: Pick<Lesson, "replay" | "staging">, width: number) => Partial<Rows>;
-  readonly terminalLayers?: (scene: TerminalScene, lang: Lang) => Layers;
+  /** The height that a picture with another layout asks for. */
+  readonly heightOf?: (width: number, members: number) => number;
+  /** Take the places of a lock's cards and of its queue. */
+  readonly ownLayers?: (scene: Drawn, lang: Lang) => Layers;
 }
 
-export function StoryStack(props: Props) {
+export function StoryStack<Drawn extends Scene>(props: Props<Drawn>) {
   const [measure, { width, height }] = useRoom();
   const replay = useReplayState((state) => state.replay);
   const { staging = {} } = useReplayPlayback().story.script;
   const members = useMemo(() => Math.max(replay.servers.length, laneIds(viewAt(replay, 1)).length), [replay]);
-  const least = snugHeight(width * 16, { members, ...props.rowsOf?.({ replay, staging }, width * 16) });
+  const least =
+    props.heightOf?.(width * 16, members) ??
+    snugHeight(width * 16, { members, ...props.rowsOf?.({ replay, staging }, width * 16) });
   return (
     <div className={css["stack"]} style={{ "--least": rem(least) }} data-story-stack="">
       <div ref={measure} className={css["extent"]} />
@@ -83,7 +88,7 @@ function useReplayMotion(): Motion {
   }, [player]);
 }
 
-function StoryPicture({ room, sceneAt, terminalLayers }: Props & { readonly room: Room }) {
+function StoryPicture<Drawn extends Scene>({ room, sceneAt, ownLayers }: Props<Drawn> & { readonly room: Room }) {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const ruler = useRuler();
@@ -110,7 +115,7 @@ function StoryPicture({ room, sceneAt, terminalLayers }: Props & { readonly room
       run: () => void player.dispatch(clickOn(target).command),
     };
   };
-  const layers = "console" in scene ? terminalLayers?.(scene, strings.lang) : {};
+  const layers = ownLayers?.(scene, strings.lang);
   return (
     // A slide cannot grow, so there a picture that needs more than its room is scaled down.
     <div className={css["fitted"]} style={{ scale: Math.min(1, room.height / layout.height) }}>

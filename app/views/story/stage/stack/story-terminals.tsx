@@ -27,7 +27,7 @@ export function StoryTerminals() {
     <StoryStack
       sceneAt={terminalScenes}
       rowsOf={(...given) => ({ terminals: "usual", ...lessonFooters(...given) })}
-      terminalLayers={terminalLayers}
+      ownLayers={terminalLayers}
     />
   );
 }

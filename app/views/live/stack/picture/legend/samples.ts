@@ -30,7 +30,7 @@ const dot = (fill: Paint): Mark[] => [line("line"), plate(squareAt(MIDDLE, 9), {
 const band = (fill: Paint, part?: Partial<Box>): Mark =>
   plate({ ...SAMPLE, y: 5, height: 18, ...part }, { radius: 4, fill });
 
-export type SampleName = LegendLine | "colour";
+export type SampleName = LegendLine | "colour" | "sides";
 
 export function samplesOf(ruler: Ruler): Partial<Record<SampleName, readonly Mark[]>> {
   const holding = band(blend("keeping", "18%", "keeping-wash"));
@@ -59,6 +59,7 @@ export function samplesOf(ruler: Ruler): Partial<Record<SampleName, readonly Mar
     dashed: [plate(CELL, { radius: 8, edge: { paint: "term-ink", width: 2, style: "dashed" } })],
     commit: [plate(CELL, { radius: 8, fill: "term-wash" }), plate({ ...SAMPLE, x: 39, width: 3 }, { fill: "ink" })],
     trail: [line("cause", 3.5), ...placeIn(numberPiece(ruler, 1, false), SAMPLE)],
+    sides: [line(blend("danger", "20%", "paper"), 16), line("line-strong")],
     holds: [holding],
     leases: [holding],
     leads: [band("asking", { width: 7 }), band(blend("leading", "30%", "leading-wash"), { x: 8, width: 36 })],

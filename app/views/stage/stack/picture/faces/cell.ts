@@ -21,6 +21,7 @@ const RINGS = { cause: "cause", stuck: "danger", marked: "ink" } as const satisf
 const SMALL: Type = { size: 13, weight: 500 };
 /** From this height, a cell has larger type. */
 const LARGE_FROM = 58;
+const LOW_BELOW = 42;
 /** From this height, a lane has room for a term's name on the edge of a cell. */
 const TERM_TAG_FROM = 84;
 const RADIUS = { twoLines: 10.4, oneLine: 5.6 };
@@ -108,6 +109,7 @@ function textsOf(scene: SceneContent, cell: CellContent, box: Box, ink: Paint, h
 
 /** A client's letter is larger than a key's name. */
 function nameTypeOf(name: string, { height }: Box, hasTwoLines: boolean): Type {
+  if (hasTwoLines && height < LOW_BELOW) return { size: 13, weight: 700 };
   if (name.length > 2) return { size: 15, weight: 700 };
   return { size: height >= LARGE_FROM ? 22 : hasTwoLines ? 17 : 14, weight: 700 };
 }

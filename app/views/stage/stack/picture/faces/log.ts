@@ -17,6 +17,8 @@ import { DOWN, tonesOf } from "./tones.ts";
 export interface LogFace extends Face {
   readonly id: ProcessId;
   readonly label: string;
+  /** For screen readers, where the logs are the subject. */
+  readonly summary?: string | undefined;
   readonly cells: readonly CellFace[];
   readonly commitBar: Figure | null;
   readonly count: Figure | null;
@@ -151,15 +153,17 @@ function helpPiece({ ruler, language }: SceneContent, room: number): Piece {
   return badge(row(4, mark, words(ruler, text, REMARK, "cause")), { height: OLDER.side, padding: 3, radius: 0 });
 }
 
-function indexFaces({ layout: { heads, log }, ruler, first, logs, model }: SceneContent): FootFace["indexes"] {
+function indexFaces({ layout, ruler, first, logs, model }: SceneContent): FootFace["indexes"] {
   const { indexLabel } = model.lanes;
   if (indexLabel === undefined) return [];
+  const { heads, log, lanes, laneHeight } = layout;
+  const y = laneAt(layout, lanes.length - 1).box.y + laneHeight + 2;
   return Array.from({ length: Math.max(...logs.map(({ filled }) => filled)) }, (_, i) => {
     const index = first + i;
     const bold: Type = { ...SMALL, weight: 700 };
     const text = ruler.fit(indexLabel(index), bold, log.pitch);
     const isMarked = [...model.marks.entry].some((id) => indexOfEntry(id) === index);
-    const box = { ...heads.raft, x: log.x + i * log.pitch, width: log.cell.width };
+    const box = { ...heads.raft, y, x: log.x + i * log.pitch, width: log.cell.width };
     return { index, box, marks: placeIn(words(ruler, text, isMarked ? bold : SMALL, isMarked ? "ink" : "ink-3"), box) };
   });
 }

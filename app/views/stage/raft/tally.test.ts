@@ -4,9 +4,9 @@ import { REGISTER_ONLY } from "../../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";
-import { linksOf } from "../../stage/faults.ts";
-import { liveLanes } from "../timeline/live-lanes.ts";
-import { logRows } from "../../stage/log/rows.ts";
+import { linksOf } from "../faults.ts";
+import { liveLanes } from "../../live/timeline/live-lanes.ts";
+import { logRows } from "../log/rows.ts";
 import { explainIgnoredElection, explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";
 
 const ids = (names: string) => names.split(" ") as ProcessId[];
@@ -95,4 +95,17 @@ it("a joint configuration needs a majority of both halves", async () => {
   const votes = { n1: { at: 0, answer: "granted", counted: true, reason: null } } as const;
   expect(votesMissing({ ...candidacy, votes, halves: [ids("n1 n2 n3"), ids("n1 n4 n5")] })).toBe(2);
   expect(votesMissing({ ...candidacy, votes, halves: [ids("n1 n2 n3"), ids("n1 n2 n5")] })).toBe(1);
+});
+
+it("of two rivals, the tally shows the one with more votes, and then the winner", async () => {
+  const N2 = "n2" as ProcessId;
+  const settings = { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] } as const;
+  const steps = [
+    { type: "settings", settings },
+    { type: "cut", links: linksOf(N1, ids("n2 n3 n4 n5")) },
+    { type: "time-out", process: N1 },
+    { type: "time-out", process: N2 },
+  ] as const;
+  expect((await play(...steps, 820)).candidacy).toMatchObject({ candidate: N2, outcome: "open" });
+  expect((await play(...steps, 860)).candidacy).toMatchObject({ candidate: N2, outcome: "won" });
 });

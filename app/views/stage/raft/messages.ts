@@ -3,10 +3,12 @@ import { defineMessages } from "../../../i18n/messages.ts";
 export const RAFT_MESSAGES = defineMessages({
   en: {
     stop: ".",
+    noOp: "no-op",
     needs: (id: string, count: number, term: number) =>
       `${id} needs ${count === 1 ? "one more vote" : `${count} more votes`} to lead term ${term}.`,
     needsPreVotes: (id: string, count: number, term: number) =>
       `${id} needs ${count === 1 ? "one more pre-vote" : `${count} more pre-votes`} to run for term ${term}.`,
+    tooFewVotes: (id: string, term: number) => `${id} has too few votes to lead term ${term}.`,
     repairs: (id: string, term: number) => `${id} leads term ${term} and repairs the logs.`,
     hint: "Click a member to crash it, or right-click it for more faults. Its ring is its election timer.",
     touchHint: "Tap a member to crash it; hold it for more. Its ring is its election timer.",
@@ -40,12 +42,11 @@ export const RAFT_MESSAGES = defineMessages({
       `the voter’s log (${ours}) is more up to date than ${candidate}’s (${theirs})`,
     alreadyVoted: (id: string) => `already voted for ${id} in this term`,
     leaderAlive: (id: string) => `the leader, ${id}, was heard from less than an election timeout ago (CheckQuorum)`,
+    stillLeader: "it still acted as the leader (CheckQuorum)",
     lastEntry: (term: string, index: string) => (index === "0" ? "empty" : `term ${term}, index ${index}`),
 
-    log: "Replicated log",
-    seenBy: (id: string) => `as ${id} sees them`,
-    noLeader: "no leader",
     write: (value: string) => `Write ${value}`,
+    read: "Read",
     moreWrites: "Other values and reads",
     toLeader: (id: string) => `Goes to ${id}, the leader`,
     toStaleLeader: (id: string) => `Goes to ${id}, which can’t reach a majority`,
@@ -54,7 +55,6 @@ export const RAFT_MESSAGES = defineMessages({
     candidate: (pre: boolean): string => (pre ? "pre-candidate" : "candidate"),
     opening: "Starting the cluster…",
     logTable: "Log indexes",
-    logEmpty: "Every log is empty.",
     logLost: (words: string, count: number, all: number) =>
       `“${words}” is on ${count} of ${all}, and will never commit: another entry is committed at its index.`,
     logOpen: (words: string, count: number, all: number) =>
@@ -71,8 +71,10 @@ export const RAFT_MESSAGES = defineMessages({
   },
   zh: {
     stop: "。",
+    noOp: "空条目",
     needs: (id, count, term) => `${id} 还差 ${count} 票就能成为任期 ${term} 的领导者。`,
     needsPreVotes: (id, count, term) => `${id} 还差 ${count} 张预投票才能竞选任期 ${term}。`,
+    tooFewVotes: (id, term) => `${id} 的票数不足以领导任期 ${term}。`,
     repairs: (id, term) => `${id} 领导任期 ${term}，正在修复日志。`,
     hint: "点击成员使其宕机，右键查看更多操作。外圈是它的选举计时器。",
     touchHint: "轻触成员使其宕机，长按查看更多操作。外圈是它的选举计时器。",
@@ -104,12 +106,11 @@ export const RAFT_MESSAGES = defineMessages({
     newerLog: (candidate, ours, theirs) => `投票者的日志（${ours}）比 ${candidate} 的（${theirs}）更新`,
     alreadyVoted: (id) => `本任期已投给 ${id}`,
     leaderAlive: (id) => `不到一个选举超时之前还收到过领导者 ${id} 的消息（CheckQuorum）`,
+    stillLeader: "它当时仍以领导者自居（CheckQuorum）",
     lastEntry: (term, index) => (index === "0" ? "空" : `任期 ${term}，索引 ${index}`),
 
-    log: "复制日志",
-    seenBy: (id) => `${id} 所见`,
-    noLeader: "没有领导者",
     write: (value) => `写入 ${value}`,
+    read: "读取",
     moreWrites: "写入其他值或读取",
     toLeader: (id) => `发往领导者 ${id}`,
     toStaleLeader: (id) => `发往 ${id}，但它联系不上多数派`,
@@ -118,7 +119,6 @@ export const RAFT_MESSAGES = defineMessages({
     candidate: (pre) => (pre ? "预候选者" : "候选者"),
     opening: "正在启动集群…",
     logTable: "日志索引",
-    logEmpty: "所有日志都是空的。",
     logLost: (words, count, all) =>
       `“${words}”在 ${all} 台中的 ${count} 台上，但永远不会提交：同一索引已提交了别的条目。`,
     logOpen: (words, count, all) => `“${words}”在 ${all} 台中的 ${count} 台上，尚不知是否已提交。`,

@@ -1,12 +1,15 @@
-import { linked, type ProcessId } from "../../../../engine/index.ts";
+import { type Candidacy, linked, type ProcessId } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { cellAt } from "../../../shared/view/entries.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import type { Headline } from "../../stage/headline/cluster-status.ts";
-import { describeStatus, partitionText } from "../cluster/labels.ts";
-import { STATUS_MESSAGES } from "../../stage/headline/status-messages.ts";
-import { RAFT_MESSAGES } from "./messages.ts";
-import { votesMissing } from "./tally.ts";
+import { isQuiet, ofKind } from "../stack/chain.ts";
+import { legsOf } from "../stack/hops.ts";
+import { REGISTER_MESSAGES } from "../stack/register/messages.ts";
+import type { ClusterStatus, Headline } from "./cluster-status.ts";
+import { describeStatus, partitionText } from "./cluster-text.ts";
+import { STATUS_MESSAGES } from "./status-messages.ts";
+import { RAFT_MESSAGES } from "../raft/messages.ts";
+import { votesMissing } from "../raft/tally.ts";
 
 /**
  * The Raft view's headline. A violated invariant stays in it for the rest of the run. An election that can succeed
@@ -14,22 +17,35 @@ import { votesMissing } from "./tally.ts";
  * @param request the progress of the console's open request
  */
 export function raftTitle(language: Language, view: Mirror, head: Headline, request: string | null): string {
-  const { status } = head;
+  // The status counts by the newest configuration, but members that still have an older one can elect a leader.
+  const isElectable = head.status.is.startsWith("majority") && view.status.hasQuorum;
+  const status: ClusterStatus = isElectable ? { is: "waiting" } : head.status;
   const messages = RAFT_MESSAGES[language.lang];
   if (view.violation !== null) return STATUS_MESSAGES[language.lang].violated + messages.stop;
   const open = view.candidacies.findLast(({ outcome }) => outcome === "open");
-  const isElecting =
-    status.is === "campaign" || status.is === "pre-campaign" || status.is === "alone" || status.is === "leaderPaused";
-  if (isElecting && open !== undefined && open.term >= status.term) {
+  const isElecting = "term" in status ? status.is !== "leads" && (open?.term ?? 0) >= status.term : isElectable;
+  if (isElecting && view.status.hasQuorum && open !== undefined) {
+    if (!open.pre && isStalled(view, open)) return messages.tooFewVotes(open.candidate, open.term);
     const needs = open.pre ? messages.needsPreVotes : messages.needs;
     return needs(open.candidate, votesMissing(open), open.term);
   }
+  // The detail counts a paused member as up.
+  if (status.is === "majority-down" && status.up < head.up)
+    return REGISTER_MESSAGES[language.lang].tooFewRun(status.up, status.members, status.needed);
   if (status.is !== "leads") return describeStatus(language, status) + messages.stop;
   const partition = partitionText(language, head);
   if (partition !== null) return partition + messages.stop;
   if (request !== null) return request;
   if (isRepairing(view, status.leader, status.term)) return messages.repairs(status.leader, status.term);
   return describeStatus(language, status) + messages.stop;
+}
+
+/** Once its requests and their answers have come to rest, a candidate can only wait for the next timer. */
+function isStalled(view: Mirror, { candidate, from: since }: Candidacy): boolean {
+  const legs = ofKind(legsOf(view), "vote-request", "vote").filter(
+    ({ from, to, start }) => start >= since && (from === candidate || to === candidate),
+  );
+  return legs.length > 0 && isQuiet(legs, view);
 }
 
 /** Whether a reachable follower has a conflicting entry, or lacks one from before the leader's term. */

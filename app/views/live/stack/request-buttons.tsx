@@ -3,11 +3,12 @@ import { useMessages } from "../../../i18n/store.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
-import { clientIds, leaderId, suggestsCrash } from "../../../shared/view/facts.ts";
+import { clientIds, leaderId } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { HasDrawers, ShowPanel } from "../../../shared/ui/show-panel.ts";
 import { headlineSelector } from "../../stage/headline/cluster-status.ts";
-import { RAFT_MESSAGES } from "./messages.ts";
+import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
+import { CloseMore } from "./more.tsx";
 
 /** The largest N among the recent writes of the form `x=N`. */
 function lastWritten({ clients }: Mirror): number {
@@ -16,13 +17,10 @@ function lastWritten({ clients }: Mirror): number {
 }
 
 /** Writes x=1, x=2 and so on through the newest leader. */
-export function WriteButton() {
+function WriteButton() {
   const messages = useMessages(RAFT_MESSAGES);
   const player = usePlayer();
-  const show = use(ShowPanel);
-  const hasDrawers = use(HasDrawers);
   const [client] = useView(clientIds);
-  const isSuggested = !useView(suggestsCrash);
   const leader = useView(leaderId);
   const { status } = useView(useMemo(() => headlineSelector(), []));
   // While the run is paused, a write is not in the view yet, but the next one must still get a new value.
@@ -34,19 +32,42 @@ export function WriteButton() {
     setSent({ at: readRunState(player.runId).view.at, count });
     void player.dispatch({ type: "write", client, member: leader, value, immediate: true });
   };
+  const title =
+    leader === null ? messages.toAnyone : messages[status.is === "alone" ? "toStaleLeader" : "toLeader"](leader);
+  return (
+    <Button title={title} disabled={client === undefined} onClick={write}>
+      {messages.write(value)}
+    </Button>
+  );
+}
+
+/** A linearizable read, and the way to the form that has every other request. */
+function OtherRequests() {
+  const messages = useMessages(RAFT_MESSAGES);
+  const player = usePlayer();
+  const show = use(ShowPanel);
+  const closeMore = use(CloseMore);
+  const [client] = useView(clientIds);
+  const member = useView(leaderId);
+  const read = (): void => {
+    if (client !== undefined)
+      void player.dispatch({ type: "read", client, member, serializable: false, immediate: true });
+    closeMore?.();
+  };
+  const openForm = (): void => {
+    closeMore?.();
+    show("write");
+  };
   return (
     <>
-      <span>
-        {leader === null ? messages.toAnyone : messages[status.is === "alone" ? "toStaleLeader" : "toLeader"](leader)}
-      </span>
-      <Button {...(isSuggested && { look: "solid" })} disabled={client === undefined} onClick={write}>
-        {messages.write(value)}
+      <Button disabled={client === undefined} onClick={read}>
+        {messages.read}
       </Button>
-      {hasDrawers ? (
-        <Button look="quiet" square aria-label={messages.moreWrites} onClick={() => show("write")}>
-          …
-        </Button>
-      ) : null}
+      {use(HasDrawers) && <Button onClick={openForm}>{messages.moreWrites}</Button>}
     </>
   );
+}
+
+export default function RequestButtons({ tool }: { readonly tool: "write" | "read" }) {
+  return tool === "write" ? <WriteButton /> : <OtherRequests />;
 }

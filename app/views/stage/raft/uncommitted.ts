@@ -1,13 +1,20 @@
 import { halvesOf, newestConf, type SimulationView } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { cellAt, counts, entryLabel } from "../../../shared/view/entries.ts";
-import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 type Logs = Pick<SimulationView, "members" | "logs">;
 
-/** Describes the first entry at these indexes that no member knows to be committed. Null if there is none. */
-export function describeUncommitted({ lang }: Language, view: Logs, indexes: readonly number[]): string | null {
+/**
+ * Describes the first entry at these indexes that no member knows to be committed. Null if there is none.
+ * @param term leaves out the entries of other terms
+ */
+export function describeUncommitted(
+  { lang }: Language,
+  view: Logs,
+  indexes: readonly number[],
+  term?: number,
+): string | null {
   const messages = RAFT_MESSAGES[lang];
   const ids = [...view.members.keys()];
   // Only voters count towards a commit.
@@ -19,10 +26,10 @@ export function describeUncommitted({ lang }: Language, view: Logs, indexes: rea
       const cell = cellAt(view.logs.get(id), index);
       return cell === undefined ? [] : { id, cell, isCommitted: counts(view, id, index) };
     });
-    const open = copies.find(({ isCommitted }) => !isCommitted)?.cell;
+    const open = copies.find(({ cell, isCommitted }) => !isCommitted && cell.term === (term ?? cell.term))?.cell;
     if (open === undefined) continue;
     return (copies.some(({ isCommitted }) => isCommitted) ? messages.logLost : messages.logOpen)(
-      entryLabel(open, CLUSTER_MESSAGES[lang].noOp),
+      entryLabel(open, messages.noOp),
       copies.filter(({ id, cell }) => cell.term === open.term && voters.has(id)).length,
       voters.size,
     );

@@ -38,8 +38,10 @@ export function latestElection(all: readonly Candidacy[]): readonly Candidacy[] 
     (one) => !one.pre || (one === last && !isInVain(one, all)) || inTerm.every(({ pre }) => pre),
   );
   const latest = new Map(rivals.map((one) => [one.candidate, one]));
-  const rank = ({ outcome, pre }: Candidacy): number => (outcome === "open" ? 2 : outcome === "won" && !pre ? 1 : 0);
-  return [...latest.values()].toSorted((a, b) => rank(b) - rank(a) || a.id - b.id);
+  const rank = ({ outcome, pre }: Candidacy): number => (outcome === "won" && !pre ? 2 : outcome === "open" ? 1 : 0);
+  const grantedTo = ({ votes }: Candidacy): number =>
+    Object.values(votes).filter(({ answer }) => answer === "granted").length;
+  return [...latest.values()].toSorted((a, b) => rank(b) - rank(a) || grantedTo(b) - grantedTo(a) || a.id - b.id);
 }
 
 function slotState({ candidate, outcome, votes, term }: Candidacy, id: ProcessId, view: Traffic): SlotState {
@@ -95,7 +97,7 @@ export function explainVotes(language: Language, candidacy: Candidacy, view: Tra
   for (const { id, state } of slotsOf(candidacy, voters, view)) {
     const vote = candidacy.votes[id];
     if (vote === undefined || (state !== vote.answer && state !== "no-reply") || state === "granted") continue;
-    const reason = vote.reason === null ? "" : describeReason(language, candidacy.candidate, vote.reason);
+    const reason = vote.reason === null ? "" : describeReason(language, candidacy.candidate, id, vote.reason);
     const sentence = (ids: string) => messages[vote.answer === "granted" ? "uncounted" : vote.answer](ids, reason);
     const key = sentence("");
     groups.set(key, { ids: [...(groups.get(key)?.ids ?? []), id], sentence });
@@ -116,11 +118,11 @@ export function explainIgnoredElection(language: Language, shown: Candidacy, all
   return RAFT_MESSAGES[language.lang].ignoredBefore(before.candidate, before.term);
 }
 
-function describeReason(language: Language, candidate: ProcessId, reason: Note["figures"]): string {
-  const { newerLog, lastEntry, alreadyVoted, leaderAlive } = RAFT_MESSAGES[language.lang];
+function describeReason(language: Language, candidate: ProcessId, voter: ProcessId, reason: Note["figures"]): string {
+  const { newerLog, lastEntry, alreadyVoted, leaderAlive, stillLeader } = RAFT_MESSAGES[language.lang];
   const { rule, vote, leader } = reason;
   if (rule === "one-vote-a-term" && typeof vote === "string") return alreadyVoted(vote);
-  if (rule === "leader-lease") return leaderAlive(String(leader));
+  if (rule === "leader-lease") return leader === voter ? stillLeader : leaderAlive(String(leader));
   if (rule !== "log-up-to-date") return language.translateText("rule", String(rule), reason);
   const entry = (name: string): string => {
     const [term = "", index = ""] = String(reason[name]).split("/");
