@@ -166,7 +166,7 @@ describe("a story file", async () => {
     ['"start": 0.5', '"end": 86400', /story\.end\. Expected: ≤ 603/],
     ['"start": 0.5', '"start": 9', /story\.end\. Expected: > 9/],
     ['"highlight": "n5"', '"highlight": "A"', /story\.captions\.1\.highlight\. Expected: n1 \| n2/],
-    ['"highlight": "n5"', '"show": "stack"', /story\.captions\.1\.show\. Expected: lock \| servers/],
+    ['"highlight": "n5"', '"show": "stack", "highlight": "keys"', /story\.captions\.1\.highlight\. Expected: n1 \| n2/],
     ["More.", "x".repeat(401), /story\.captions\.1\.text\. The limit is 400/],
     ["More.", 'An "open quote', /not valid JSON: line 16, column 22$/],
     [`"n":${RUN.commands[1]?.n},`, `"n":${(RUN.commands[1]?.n ?? 0) - 1},`, /invalid value at commands\.1\./],

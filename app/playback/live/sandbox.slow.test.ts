@@ -85,11 +85,11 @@ async function open(search: string, hash = "") {
 }
 
 it.each([
-  ["?sandbox", "raft", 0.1],
+  ["?sandbox", "raft", "auto"],
   ["?sandbox=etcd&lang=zh", "etcd", 1],
   ["?sandbox=locks&speed=auto", "labs", "auto"],
   ["?sandbox=locks&speed=deserved", "labs", "auto"],
-  ["?sandbox=locks&story=crash-the-leader", "raft", 0.1],
+  ["?sandbox=locks&story=crash-the-leader", "raft", "auto"],
 ])("%s opens %s at speed %s", async (search, subject, speed) => {
   const { state, problems } = await open(search);
   expect([subjectOf(state()), state().speed, problems()]).toEqual([subject, speed, []]);
@@ -148,18 +148,19 @@ describe("a story with user actions", () => {
   });
 });
 
-describe("Auto speed", () => {
+describe("Auto speed in a view without the picture", () => {
+  const PLAIN = "?sandbox=etcd&services=0&speed=auto";
+
   it("leaves time to read each sentence of an election at 200 words a minute, and does not change the run", async () => {
-    const { watch, link } = await open("?speed=auto");
-    const seen = await watch(1);
-    expect(seen.map(({ what }) => what)).toEqual(["election-started", "voted", "became-leader", "committed"]);
-    for (const { what, figures, process, seconds } of seen)
-      expect(seconds).toBeGreaterThan(
-        0.3 *
-          languageOf("en")
-            .translateText("note", what, { ...figures, process })
-            .split(" ").length,
-      );
+    const { watch, link } = await open(PLAIN);
+    const seen = await watch(3);
+    expect(seen.map(({ what }) => what)).toEqual(["voted", "vote-refused", "became-leader", "committed"]);
+    for (const { what, figures, process, seconds } of seen) {
+      const words = languageOf("en")
+        .translateText("note", what, { ...figures, process })
+        .split(" ");
+      expect(Math.round((60 * words.length) / seconds), what).toBeLessThanOrEqual(200);
+    }
     const linked = await open("", await link());
     expect([linked.state().speed, linked.problems()]).toEqual(["auto", []]);
   });
@@ -172,10 +173,10 @@ describe("Auto speed", () => {
   });
 
   it("recomputes its lookahead after a user action", async () => {
-    const { player, watch } = await open("?speed=auto");
-    await watch(0.5);
-    await player.dispatch(crash("n5"));
-    expect((await watch(1))[0]).toMatchObject({ what: "election-started", figures: { term: 2 } });
+    const { player, watch, state } = await open(PLAIN);
+    await watch(3);
+    await player.dispatch(crash(state().view.status.leader!));
+    expect((await watch(6))[0]).toMatchObject({ what: "voted", figures: { term: 2 } });
   });
 });
 
