@@ -52,7 +52,12 @@ export async function bundleOfRun(
     const own = { story, branches: { name: run.name, futures: run.futures } };
     return {
       ok: true,
-      value: { story: ownStory(plot, story, replay), replay, own, ...(isApproximate && { isApproximate }) },
+      value: {
+        story: ownStory(plot, story, replay, "view" in given ? given.view.labels : undefined),
+        replay,
+        own,
+        ...(isApproximate && { isApproximate }),
+      },
     };
   } catch (error) {
     const detail = messageOf(error);

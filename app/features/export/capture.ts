@@ -5,7 +5,7 @@ import type { Lang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { imageBlob } from "./image.ts";
-import { type Clip, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
+import { type Clip, imageAt, labelled, plainClip, STILL_SECONDS } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
 import { shownHeads } from "../../views/stage/stack/shown-head.ts";
 import { runTitle } from "../../views/run-title.ts";
@@ -21,9 +21,10 @@ export interface StillOptions extends Appearance {
  * @param seconds how long the span plays, for a run that has no scenes to set its pace
  */
 export async function captureSpan(playback: Playback, span: TimeSpan, lang: Lang, seconds: number): Promise<Clip> {
-  const { narration, bundle } = playback.info();
+  const { narration, bundle, view } = playback.info();
   const [replay] = await Promise.all([playback.replay(span), narration ?? loadLang(lang)]);
-  if (narration === undefined) return plainClip(await titleOf(playback, lang), replay, span, seconds);
+  if (narration === undefined)
+    return labelled(plainClip(await titleOf(playback, lang), replay, span, seconds), view.labels);
   const { heading: title, timeScale, scenes } = narration;
   return { title, replay, timeScale, scenes, staging: bundle?.story.script.staging };
 }

@@ -1,3 +1,5 @@
+import type { RunSpec } from "../../../engine/index.ts";
+import type { Labels } from "../../shared/link/labels.ts";
 import type { SharedView } from "../../shared/link/link-body.ts";
 import type { StackFocus } from "../../shared/link/stack-focus.ts";
 import { patchRunState, readRunState, type RunState } from "../store/run-state.ts";
@@ -27,15 +29,24 @@ export async function startStepping(player: LivePlayback): Promise<void> {
   focusOn(player, { isStepping: true });
 }
 
-/** What a link says about the whole-stack view. */
-export function sharedStackOf(state: RunState): Pick<SharedView, "stack" | "focus"> {
+/** Opens a run that starts from given logs. It stays paused, so that the user can choose who times out first. */
+export async function startFromLogs(player: LivePlayback, spec: RunSpec, labels: Labels | undefined): Promise<boolean> {
+  player.pause();
+  const hasOpened = await player.restart(spec);
+  if (hasOpened) patchRunState(player.runId, { labels });
+  return hasOpened;
+}
+
+/** What a link says about the picture. */
+export function sharedStackOf(state: RunState): Pick<SharedView, "stack" | "focus" | "labels"> {
   if (!showsLayers(state)) return {};
-  const { focus, spec } = state;
+  const { focus, labels, spec } = state;
   // The keys of real clients may be masked in the link, so it must not name one.
   const isPrivate = spec.config.etcd?.outside !== undefined && focus?.followed?.kind === "key";
   // Raft alone has only one view, so its links need not name it.
   return {
     ...(showsStack(state) && { stack: true }),
+    ...(labels && { labels }),
     ...(focus && { focus: isPrivate ? { member: focus.member } : focus }),
   };
 }

@@ -9,7 +9,8 @@ export function storyNamed(id: string | undefined): Story | undefined {
 }
 
 export function loadStory(story: Story, branch?: string): LoadedStory {
-  return { plot: plotOf(story, branch), branchNames: Object.keys(story.branches), title: story.script?.title };
+  const { title, staging: { paperNames: labels } = {} } = story.script ?? {};
+  return { plot: plotOf(story, branch), branchNames: Object.keys(story.branches), title, ...(labels && { labels }) };
 }
 
 /** Loads a story for a link. It keeps the link's seed and config, because the story's may have changed since. */

@@ -7,6 +7,7 @@ import {
   BRANCH_NAME_MAX,
   integer,
   type Marked,
+  MEMBERS_MAX,
   type ProcessId,
   processId,
   type RunConfig,
@@ -17,6 +18,7 @@ import { AnnotationSchema, AT_MAX_US, OWN_AT_MAX_US } from "./annotation-schema.
 import { FIRST_RECIPE } from "./fragment.ts";
 import { SeedSchema, SpeedSchema, StorySchema } from "../url/ranges.ts";
 import { ConfigSchema } from "./schema.ts";
+import { LABEL_LENGTH_MAX, type Labels } from "./labels.ts";
 import { FOLLOWED_KINDS, type StackFocus } from "./stack-focus.ts";
 
 const Id = processId();
@@ -30,6 +32,7 @@ export interface SharedView {
   readonly tab?: string | undefined;
   readonly stack?: true | undefined;
   readonly focus?: StackFocus | undefined;
+  readonly labels?: Labels | undefined;
   readonly story?: string | undefined;
   /** The index of the branch that was being compared. */
   readonly compared?: number | undefined;
@@ -65,6 +68,7 @@ const ViewSchema = v.strictObject({
       isStepping: v.optional(v.literal(true)),
     }),
   ),
+  labels: v.optional(v.pipe(v.array(v.pipe(v.string(), v.maxLength(LABEL_LENGTH_MAX))), v.maxLength(MEMBERS_MAX))),
   compared: v.optional(integer(0)),
   story: v.optional(StorySchema),
 });

@@ -51,7 +51,9 @@ export function openingsOfRun(info: RunInfo, forms: SharedForms, language: Langu
     parameters === null ? [] : [{ id: "sandbox", label: messages.sandbox, title, named: parameters, switches }];
   const sliders = slidersOf(info, title, language);
   // Only a live embed of the whole stack keeps running, so that is offered first.
-  if (isLive && info.view.stack === true) return [moment, ...sandbox, played];
+  // An exercise is live too, so that its reader can choose who times out.
+  const isExercise = info.view.labels !== undefined && info.view.story === undefined;
+  if (isLive && (info.view.stack === true || isExercise)) return [moment, ...sandbox, played];
   if (story === undefined || isOwnStory(info)) return [...sliders, played, moment, ...sandbox];
   if (isLive) return [played, moment, { id: "whole", label: messages.whole, title, named: { story } }, ...sandbox];
   const scene = info.narration.scene + 1;
@@ -81,13 +83,13 @@ export function sandboxOf({ config }: RunSpec): "raft" | "etcd" | "locks" {
   return config.system === "etcd" ? "etcd" : "raft";
 }
 
-/** Null if parameters cannot describe the run: it has a user's program, real clients, or a lock that is not a case. */
+/** Null if parameters cannot describe the run: it has a user's program, real clients, given logs, or a lock that is not a case. */
 function parametersOf({ view, source, externalClients }: RunInfo, spec: RunSpec): EmbedAttributes | null {
   if (source !== undefined || externalClients !== undefined) return null;
-  const { members, timing, lab } = spec.config;
+  const { members, timing, lab, initialLogs } = spec.config;
   const screen = { sandbox: sandboxOf(spec), ...(view.stack === true && { stack: "1" }) };
   if (view.story !== undefined) return { ...screen, story: view.story };
-  if (lab !== undefined) return null;
+  if (lab !== undefined || initialLogs !== undefined) return null;
   return {
     ...screen,
     members: String(members),

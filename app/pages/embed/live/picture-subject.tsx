@@ -27,10 +27,11 @@ export default function PictureSubject({ hasTransport }: { readonly hasTransport
   const members = useView(({ memberIds }) => memberIds.length);
   const hasTerminals = useView(({ lab }) => lab === null);
   const hasRegister = useView(({ register }) => register !== null);
+  const isExercise = useRunState(({ spec }) => spec.config.initialLogs !== undefined);
   const [measure, size] = useSize();
   const width = size?.width ?? innerWidth;
   const height = hasRegister
-    ? heightAround(width, (inner) => registerHeight(inner, { members, clients: 1, isLive: true }))
+    ? heightAround(width, (inner) => registerHeight(inner, { members, clients: 1, isLive: true, isExercise }))
     : heightFor(width, members, hasTerminals);
   const { act = "all" } = options;
   const canAct = act === "all";

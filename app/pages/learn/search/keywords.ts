@@ -139,6 +139,7 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   "docs/guides/locks/": "lock sandbox, 沙盒",
   "docs/guides/marking/": "grade homework, grade students, teacher, gradebook, csv, 成绩, 老师",
   "docs/guides/publishing/": "slides, embed, export gif, export video, export image, captions, 字幕, 视频",
+  "docs/guides/raft-exercise/": "练习, 习题, 初始日志",
   "docs/guides/real-clients/": "gateway, 网关, 真实客户端",
   "docs/guides/sandbox/": "raft sandbox, raft visualization, simulator, playground, 沙盒, 可视化, 模拟器",
   "docs/guides/testing-lock-code/": "unit test, test lock code, 单元测试",

@@ -14,6 +14,7 @@ import {
 import type { Language } from "../../../i18n/language.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
+import { startFromLogs } from "../../../playback/live/stack.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Check, Range, TextField } from "../../../shared/ui/field.tsx";
@@ -103,6 +104,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
   const { text } = language;
   const player = usePlayer();
   const placement = useRunState((state) => state.placement);
+  const labels = useRunState((state) => state.labels);
   // A new run keeps the current pre-vote and check-quorum settings. Reads and rules return to their defaults.
   const preVote = useView((view) => view.settings.preVote);
   const checkQuorum = useView((view) => view.settings.checkQuorum);
@@ -119,9 +121,9 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
   const start = (event: FormEvent): void => {
     event.preventDefault();
     if (!ready) return;
-    void player
-      .restart({ seed: Number(seed), config: { ...config, preVote, checkQuorum } })
-      .then((started) => (started ? player.play() : undefined));
+    const next = { seed: Number(seed), config: { ...config, preVote, checkQuorum } };
+    if (config.initialLogs) void startFromLogs(player, next, labels);
+    else void player.restart(next).then((started) => (started ? player.play() : undefined));
   };
 
   return (

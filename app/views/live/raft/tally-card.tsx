@@ -2,13 +2,16 @@ import { useState } from "react";
 import { type Candidacy, majority, type MemberState, type Micros } from "../../../../engine/index.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
+import { labelOf, type Labels } from "../../../shared/link/labels.ts";
 import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
 import css from "./raft.module.css";
 import {
+  explainGrants,
   explainIgnoredElection,
   explainVotes,
   isInVain,
   latestElection,
+  named,
   resultText,
   slotsOf,
   type Traffic,
@@ -25,7 +28,11 @@ export function TallyCard({
   members,
   now,
   isCompact = false,
+  labels,
+  explainsGrants = false,
 }: {
+  readonly labels?: Labels | undefined;
+  readonly explainsGrants?: boolean;
   /** It fills a box of the picture, and scrolls if the reasons are longer than that. */
   readonly isCompact?: boolean;
   readonly candidacies: readonly Candidacy[];
@@ -59,15 +66,18 @@ export function TallyCard({
             candidacy={shown}
             half={half}
             view={view}
+            labels={labels}
             member={members.find(({ id }) => id === shown.candidate)}
           />
         ))}
       </div>
       <div>
         {shown &&
-          [...explainVotes(language, shown, view), explainIgnoredElection(language, shown, candidacies)].map(
-            (sentence) => sentence && <p key={sentence}>{sentence}</p>,
-          )}
+          [
+            explainsGrants && explainGrants(language, shown, labels),
+            ...explainVotes(language, shown, view, labels),
+            explainIgnoredElection(language, shown, candidacies),
+          ].map((sentence) => sentence && <p key={sentence}>{sentence}</p>)}
         {hopeless && <p>{messages.inVain(hopeless.candidate)}</p>}
         {rivals.length < 2 ? null : (
           <div className={css["rivals"]}>
@@ -92,9 +102,10 @@ interface HalfProps {
   readonly half: number;
   readonly view: Traffic;
   readonly member: MemberState | undefined;
+  readonly labels: Labels | undefined;
 }
 
-function Half({ candidacy, half, view, member }: HalfProps) {
+function Half({ candidacy, half, view, member, labels }: HalfProps) {
   const messages = useMessages(RAFT_MESSAGES);
   const { candidate, term, pre, halves } = candidacy;
   const slots = slotsOf(candidacy, halves[half] ?? [], view);
@@ -105,7 +116,7 @@ function Half({ candidacy, half, view, member }: HalfProps) {
   return (
     <>
       <header>
-        {half === 0 ? <h3>{messages.votesFor(candidate, term, pre)}</h3> : null}
+        {half === 0 ? <h3>{messages.votesFor(named(labels, candidate), term, pre)}</h3> : null}
         <span>
           {halves.length > 1 ? messages.halves[half] : null} <b>{messages.count(granted, slots.length)}</b> · {result}
         </span>
@@ -122,6 +133,11 @@ function Half({ candidacy, half, view, member }: HalfProps) {
               <span aria-hidden>{SIGNS[state]}</span>
               {id}
             </b>{" "}
+            {labelOf(labels, id) && (
+              <span className={css["label"]} title={labelOf(labels, id)}>
+                {labelOf(labels, id)}
+              </span>
+            )}
             <span className={isCaptioned ? undefined : "sr-only"}>{messages.slot[state]}</span>
           </li>
         ))}

@@ -6,9 +6,12 @@ import { readRunState } from "../../../playback/store/run-state.ts";
 import { clientIds, leaderId } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { HasDrawers, ShowPanel } from "../../../shared/ui/show-panel.ts";
+import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { headlineSelector } from "../../stage/headline/cluster-status.ts";
 import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
 import { CloseMore } from "./more.tsx";
+
+const LogsDialog = lazyPanel(() => import("../logs/logs-dialog.tsx"));
 
 /** The largest N among the recent writes of the form `x=N`. */
 function lastWritten({ clients }: Mirror): number {
@@ -41,7 +44,7 @@ function WriteButton() {
   );
 }
 
-/** A linearizable read, and the way to the form that has every other request. */
+/** A linearizable read, and on the page the forms for other requests and for an exercise's logs. */
 function OtherRequests() {
   const messages = useMessages(RAFT_MESSAGES);
   const player = usePlayer();
@@ -63,7 +66,24 @@ function OtherRequests() {
       <Button disabled={client === undefined} onClick={read}>
         {messages.read}
       </Button>
-      {use(HasDrawers) && <Button onClick={openForm}>{messages.moreWrites}</Button>}
+      {use(HasDrawers) && (
+        <>
+          <Button onClick={openForm}>{messages.moreWrites}</Button>
+          <LogsButton />
+        </>
+      )}
+    </>
+  );
+}
+
+function LogsButton() {
+  const { fromLogs } = useMessages(RAFT_MESSAGES);
+  const closeMore = use(CloseMore);
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button onClick={() => setOpen(true)}>{fromLogs}</Button>
+      {isOpen && <LogsDialog onClose={closeMore ?? (() => setOpen(false))} />}
     </>
   );
 }

@@ -14,6 +14,7 @@ export const RAFT_MESSAGES = defineMessages({
     touchHint: "Tap a member to crash it; hold it for more. Its ring is its election timer.",
     serverHint: "Click a server to crash it. Circle servers to partition them.",
 
+    chooseFirst: "Choose who times out first.",
     votes: "Votes",
     noElection: "No election yet. The first member to time out asks for votes.",
     votesFor: (id: string, term: number, pre: boolean) => `${pre ? "Pre-votes" : "Votes"} for ${id}, term ${term}`,
@@ -37,6 +38,7 @@ export const RAFT_MESSAGES = defineMessages({
     ignored: (ids: string, reason: string) => `${ids} ignored the request: ${reason}.`,
     ignoredBefore: (id: string, term: number) =>
       `Voters ignored ${id} in term ${term}, because they had just heard from the leader (CheckQuorum).`,
+    granted: (ids: string, candidate: string) => `${ids} voted yes: ${candidate}’s log is at least as up to date.`,
     uncounted: (ids: string) => `${ids} voted yes, but the vote was not counted.`,
     newerLog: (candidate: string, ours: string, theirs: string) =>
       `the voter’s log (${ours}) is more up to date than ${candidate}’s (${theirs})`,
@@ -47,6 +49,7 @@ export const RAFT_MESSAGES = defineMessages({
 
     write: (value: string) => `Write ${value}`,
     read: "Read",
+    fromLogs: "Start from logs…",
     moreWrites: "Other values and reads",
     toLeader: (id: string) => `Goes to ${id}, the leader`,
     toStaleLeader: (id: string) => `Goes to ${id}, which can’t reach a majority`,
@@ -80,6 +83,7 @@ export const RAFT_MESSAGES = defineMessages({
     touchHint: "轻触成员使其宕机，长按查看更多操作。外圈是它的选举计时器。",
     serverHint: "点击服务器使其宕机。圈住服务器可制造分区。",
 
+    chooseFirst: "请选择谁最先超时。",
     votes: "选票",
     noElection: "还没有选举。最先超时的成员会请求投票。",
     votesFor: (id, term, pre) => `${id} 的${pre ? "预投票" : "选票"}，任期 ${term}`,
@@ -102,6 +106,7 @@ export const RAFT_MESSAGES = defineMessages({
     denied: (ids, reason) => `${ids} 拒绝投票${reason === "" ? "" : `：${reason}`}。`,
     ignored: (ids, reason) => `${ids} 忽略了请求：${reason}。`,
     ignoredBefore: (id, term) => `任期 ${term} 中，投票者刚收到过领导者的消息，所以忽略了 ${id}（CheckQuorum）。`,
+    granted: (ids, candidate) => `${ids} 投了赞成票：${candidate} 的日志至少一样新。`,
     uncounted: (ids) => `${ids} 投了赞成票，但没有被计入。`,
     newerLog: (candidate, ours, theirs) => `投票者的日志（${ours}）比 ${candidate} 的（${theirs}）更新`,
     alreadyVoted: (id) => `本任期已投给 ${id}`,
@@ -111,6 +116,7 @@ export const RAFT_MESSAGES = defineMessages({
 
     write: (value) => `写入 ${value}`,
     read: "读取",
+    fromLogs: "从给定日志开始…",
     moreWrites: "写入其他值或读取",
     toLeader: (id) => `发往领导者 ${id}`,
     toStaleLeader: (id) => `发往 ${id}，但它联系不上多数派`,

@@ -11,6 +11,7 @@ import {
 } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
+import { labelOf, type Labels } from "../../../shared/link/labels.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 /** In display order, so that the granted votes fill the tally towards the majority line. */
@@ -89,18 +90,38 @@ export function votesMissing({ halves, votes }: Candidacy): number {
   return Math.max(0, ...missing, missing.reduce((a, b) => a + b, 0) - shared);
 }
 
+/** A member's name with its label, if it has one. */
+export const named = (labels: Labels | undefined, id: ProcessId): string => `${id} ${labelOf(labels, id)}`.trim();
+
+/** Null until a voter has granted its vote. The reason holds only while none of Raft's rules is switched off. */
+export function explainGrants(
+  { lang, list }: Language,
+  { candidate, votes }: Candidacy,
+  labels?: Labels,
+): string | null {
+  const voters = Object.keys(votes).sort() as ProcessId[];
+  const names = voters.flatMap((id) => (id !== candidate && votes[id]?.answer === "granted" ? named(labels, id) : []));
+  return names.length === 0 ? null : RAFT_MESSAGES[lang].granted(list(names), named(labels, candidate));
+}
+
 /** A sentence for each vote that was denied, ignored or lost. Voters with the same reason share a sentence. */
-export function explainVotes(language: Language, candidacy: Candidacy, view: Traffic): readonly string[] {
+export function explainVotes(
+  language: Language,
+  candidacy: Candidacy,
+  view: Traffic,
+  labels?: Labels,
+): readonly string[] {
   const messages = RAFT_MESSAGES[language.lang];
   const voters = [...new Set(candidacy.halves.flat())];
   const groups = new Map<string, { ids: string[]; sentence: (ids: string) => string }>();
   for (const { id, state } of slotsOf(candidacy, voters, view)) {
     const vote = candidacy.votes[id];
     if (vote === undefined || (state !== vote.answer && state !== "no-reply") || state === "granted") continue;
-    const reason = vote.reason === null ? "" : describeReason(language, candidacy.candidate, id, vote.reason);
+    const reason =
+      vote.reason === null ? "" : describeReason(language, named(labels, candidacy.candidate), id, vote.reason);
     const sentence = (ids: string) => messages[vote.answer === "granted" ? "uncounted" : vote.answer](ids, reason);
     const key = sentence("");
-    groups.set(key, { ids: [...(groups.get(key)?.ids ?? []), id], sentence });
+    groups.set(key, { ids: [...(groups.get(key)?.ids ?? []), named(labels, id)], sentence });
   }
   return Array.from(groups.values(), ({ ids, sentence }) => sentence(language.list(ids)));
 }
@@ -118,7 +139,7 @@ export function explainIgnoredElection(language: Language, shown: Candidacy, all
   return RAFT_MESSAGES[language.lang].ignoredBefore(before.candidate, before.term);
 }
 
-function describeReason(language: Language, candidate: ProcessId, voter: ProcessId, reason: Note["figures"]): string {
+function describeReason(language: Language, candidate: string, voter: ProcessId, reason: Note["figures"]): string {
   const { newerLog, lastEntry, alreadyVoted, leaderAlive, stillLeader } = RAFT_MESSAGES[language.lang];
   const { rule, vote, leader } = reason;
   if (rule === "one-vote-a-term" && typeof vote === "string") return alreadyVoted(vote);

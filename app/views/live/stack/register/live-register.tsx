@@ -1,10 +1,13 @@
 /** The live picture of the Raft page. */
 import { use } from "react";
 import { useLanguage } from "../../../../i18n/use-text.ts";
+import { useRunState } from "../../../../playback/live/use.ts";
+import { awaitsFirstTimeout } from "../../../../playback/store/selectors.ts";
 import { HasDrawers, ShowPanel } from "../../../../shared/ui/show-panel.ts";
 import { confOf } from "../../../../shared/view/facts.ts";
 import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
 import { registerHeadline } from "../../../stage/headline/register-headline.ts";
+import { RAFT_MESSAGES } from "../../../stage/raft/messages.ts";
 import type { Room } from "../../../stage/stack/picture/layout.ts";
 import type { SceneOptions } from "../../../stage/stack/picture/scene-content.ts";
 import { boxStyle } from "../../../stage/stack/picture/style.ts";
@@ -24,6 +27,7 @@ import { type LayerProps, useLayers } from "../use-layers.ts";
 import css from "./register.module.css";
 
 const Unstarted = lazyPanel(() => import("../../cluster/recovery/unstarted.tsx"));
+const FirstElection = lazyPanel(() => import("../../logs/first-election.tsx"));
 
 const LIVE_REGISTER: LiveSystem = {
   stack: registerStack,
@@ -36,7 +40,10 @@ const LIVE_REGISTER: LiveSystem = {
 export default function RegisterStack(props: StackProps) {
   const layers = useLayers(LIVE_REGISTER);
   const cause = useCause(layers);
-  const headline = registerHeadline(layers.view, useLanguage(), { chain: cause.chain });
+  const language = useLanguage();
+  const usual = registerHeadline(layers.view, language, { chain: cause.chain });
+  const isChoosing = useRunState(awaitsFirstTimeout);
+  const headline = isChoosing ? { ...usual, title: RAFT_MESSAGES[language.lang].chooseFirst } : usual;
   return (
     <Column {...props} layers={layers} chain={cause.chain} headline={headline} incident={null}>
       {(room) => <RegisterPicture {...{ layers, cause, room }} />}
@@ -54,38 +61,57 @@ function RegisterPicture({ layers, cause, room }: Props) {
   const language = useLanguage();
   const ruler = useRuler();
   const { view, model } = layers;
-  const layout = registerLayout(room, { ...registerCounts(view, ruler), isLive: true });
+  const labels = useRunState((state) => state.labels);
+  const isExercise = useRunState(({ spec }) => spec.config.initialLogs !== undefined);
+  const layout = registerLayout(room, { ...registerCounts(view, ruler, labels), isLive: true, isExercise });
   const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
   const scene = registerSceneOf(
     { view, model, layout, language, ruler },
     { ...cause, first, pointed, hasControls: true },
+    labels,
   );
   return (
     <MovingPicture
       {...{ scene, controls, room }}
       clients={<Callers scene={scene} />}
-      store={<Checks scene={scene} />}
+      store={<Checks {...{ scene, isExercise }} />}
       popups={popupIn(scene)}
     />
   );
 }
 
 /** The latest election's votes, and whether the invariants hold. */
-function Checks({ scene: { view, layout } }: { readonly scene: RegisterScene }) {
+function Checks({
+  scene: { view, layout },
+  isExercise,
+}: {
+  readonly scene: RegisterScene;
+  readonly isExercise: boolean;
+}) {
   const showPanel = use(ShowPanel);
   const hasDrawers = use(HasDrawers);
   const { votes, rowsHead, isPhone } = layout;
   const { voters, learners } = confOf(view);
   const isAnyAbsent = [...voters, ...learners].some((id) => !view.members.has(id));
+  const labels = useRunState((state) => state.labels);
+  const members = [...view.members.values()];
+  const tally = (
+    <TallyCard
+      isCompact
+      candidacies={view.candidacies}
+      explainsGrants={isExercise && view.settings.broken.length === 0}
+      {...{ view, members, labels }}
+    />
+  );
   return (
     <>
       <div className={css["votes"]} style={boxStyle(votes)}>
         {isAnyAbsent && <Unstarted />}
-        <TallyCard isCompact candidacies={view.candidacies} view={view} members={[...view.members.values()]} />
+        {isExercise ? <FirstElection>{tally}</FirstElection> : tally}
       </div>
       <div
         className={css["invariants"]}
-        style={boxStyle(isPhone ? { ...rowsHead, y: votes.y - rowsHead.height - 4 } : rowsHead)}
+        style={boxStyle(isPhone ? { ...rowsHead, y: rowsHead.y + 2 * rowsHead.height + 4 } : rowsHead)}
       >
         {hasDrawers ? (
           <button type="button" onClick={() => showPanel("rules")}>

@@ -12,6 +12,10 @@ export interface RegisterCounts {
   readonly entries?: number;
   /** The room that the longest value needs. Cells widen for it while the whole log still fits. */
   readonly valueWidth?: number;
+  /** The room that the longest of the members' labels needs. */
+  readonly labelWidth?: number;
+  /** The run starts from given logs. Their cells shrink until all are seen, and the tally has more reasons to give. */
+  readonly isExercise?: boolean;
 }
 
 export interface RegisterLayout extends Layout {
@@ -26,12 +30,12 @@ const LINE = 24;
 const TOP = 4;
 /** A cell has two lines: its term and its value. */
 const PITCH = { least: 34, snug: 46, most: 92 };
-const CELL = { pitch: 51, phonePitch: 48, widthMax: 92, gap: 4, margins: 10 };
+const CELL = { pitch: 51, phonePitch: 48, exercisePitch: 34, widthMax: 92, gap: 4, margins: 10 };
 /** From this width, the leader's indexes have their full names, and the tally has two columns. */
 const WIDE_FROM = 560;
 const TAIL = { wide: 120, narrow: 80, phone: 34 };
-const VOTES = { wide: 92, narrow: 120, phone: 150 };
-const ROW_NAME = 38;
+const VOTES = { wide: 92, narrow: 120, phone: 150, exercise: 190 };
+export const ROW_NAME = 38;
 const RING = { share: 0.335, widthMin: 250, gap: 16, heightMin: 250, heightEach: 33 };
 const STAIRS = { share: 0.2, radius: 17, inset: 14, gutter: 34, term: 34 };
 const COLUMNS = { few: 9, many: 12, phone: 5 };
@@ -50,22 +54,21 @@ export function registerLayout(room: Room, counts: RegisterCounts): RegisterLayo
 /** The height that a picture of this width asks for. */
 export function registerHeight(width: number, counts: RegisterCounts): number {
   const { height } = registerLayout({ width, height: 0 }, counts);
-  return height + (width < PHONE_BELOW ? counts.members : 3) * (PITCH.snug - PITCH.least);
+  const forReasons = counts.isExercise && width >= PHONE_BELOW ? VOTES.exercise - VOTES.narrow : 0;
+  return height + forReasons + (width < PHONE_BELOW ? counts.members : 3) * (PITCH.snug - PITCH.least);
 }
 
 function ringLayout({ width, height: given }: Room, counts: RegisterCounts): RegisterLayout {
-  const { members, isLive } = counts;
+  const { members, isLive, isExercise, labelWidth = 0 } = counts;
   const ringTop = TOP + CARD_HEIGHT;
   const ringLeast = Math.max(RING.heightMin, members * RING.heightEach);
   // An upright window has room for the rows under the ring, where they show more entries.
   const isUpright = given >= ringTop + Math.max(ringLeast, width / 2) + members * PITCH.snug + 3 * LINE;
   const ringWidth = isUpright ? width / 2 : Math.max(RING.widthMin, RING.share * width);
   const beside = ringWidth + RING.gap;
-  const votesHeight = isUpright
-    ? ringTop + Math.max(ringLeast, ringWidth) - TOP
-    : isLive
-      ? VOTES[sizeAt(width - beside)]
-      : 0;
+  const spare = isExercise ? given - TOP - 2 * LINE - 2 - members * PITCH.least : 0;
+  const aboveRows = isLive ? clamp(spare, VOTES[sizeAt(width - beside)], VOTES.exercise) : 0;
+  const votesHeight = isUpright ? ringTop + Math.max(ringLeast, ringWidth) - TOP : aboveRows;
   const rowsTop = TOP + votesHeight + LINE + 2;
   const bottom = Math.max(given - LINE, rowsTop + members * PITCH.least, ringTop + ringLeast);
   // Under the ring, the rows' indexes cannot share a line with the heading.
@@ -80,7 +83,7 @@ function ringLayout({ width, height: given }: Room, counts: RegisterCounts): Reg
   );
   return {
     ...rowsOf(
-      { width, y, pitch, logX: x + ROW_NAME, tail: TAIL[sizeAt(width - x)], cellPitch: CELL.pitch },
+      { width, y, pitch, logX: x + ROW_NAME + labelWidth, tail: TAIL[sizeAt(width - x)], cellPitch: CELL.pitch },
       discs.map((disc) => ({ disc, x })),
       counts,
     ),
@@ -98,10 +101,13 @@ function ringLayout({ width, height: given }: Room, counts: RegisterCounts): Reg
 }
 
 function stairsLayout({ width, height }: Room, counts: RegisterCounts): RegisterLayout {
-  const { members, isLive } = counts;
+  const { members, isLive, isExercise, labelWidth = 0 } = counts;
+  const votesHeight = isLive ? VOTES.phone : 0;
+  // An exercise begins with the choice of a candidate, which must not be below the fold.
+  const above = isLive && isExercise ? votesHeight + CARD.gap : 0;
   const { radius, inset, gutter, term } = STAIRS;
-  const y = TOP + CARD_HEIGHT + gutter;
-  const under = 3 * LINE + (isLive ? LINE + VOTES.phone : 0);
+  const y = TOP + above + CARD_HEIGHT + gutter;
+  const under = (isLive ? 4 : 3) * LINE + (above > 0 ? 0 : votesHeight);
   const pitch = clamp((height - y - under) / members, 2 * radius + 6, 64);
   const bottom = y + members * pitch;
   const step = Math.min(2 * radius - 6, (STAIRS.share * width) / Math.max(1, members - 1));
@@ -109,18 +115,18 @@ function stairsLayout({ width, height }: Room, counts: RegisterCounts): Register
     x: inset + i * step,
     disc: { x: inset + i * step + radius, y: y + i * pitch + laneHeightAt(pitch) / 2 },
   }));
-  const logX = inset + (members - 1) * step + 2 * radius + term;
+  const logX = inset + (members - 1) * step + 2 * radius + term + labelWidth;
   return {
     ...rowsOf({ width, y, pitch, logX, tail: TAIL.phone, cellPitch: CELL.phonePitch }, starts, counts),
     ...headsAt(width, bottom + 2 * LINE - 8),
     height: Math.floor(bottom + under),
     isPhone: true,
-    cards: cardsIn(width, counts),
+    cards: cardsIn(width, counts).map((card) => ({ ...card, y: card.y + above })),
     stair: { x: step, y: pitch },
     radius,
     slotKind: "coin",
     rowsHead: { x: 0, y: bottom + LINE - 8, width, height: LINE },
-    votes: { x: 0, y: bottom + 4 * LINE, width, height: isLive ? VOTES.phone : 0 },
+    votes: { x: 0, y: above > 0 ? TOP : bottom + 4 * LINE, width, height: votesHeight },
   };
 }
 
@@ -140,7 +146,7 @@ interface RowMeasures {
 function rowsOf(
   { width, y: top, pitch, logX, tail, cellPitch }: RowMeasures,
   starts: readonly { readonly disc: Point; readonly x: number }[],
-  { entries = Infinity, valueWidth = 0 }: RegisterCounts,
+  { entries = Infinity, valueWidth = 0, isExercise }: RegisterCounts,
 ): Pick<Layout, "lanes" | "laneHeight" | "log"> {
   const height = laneHeightAt(pitch);
   const space = width - tail - logX;
@@ -151,7 +157,8 @@ function rowsOf(
   );
   const wide = Math.floor(space / (valueWidth + CELL.margins));
   // A spare column holds a count of copies. A phone has so few columns that it would rather scroll than cut a value.
-  const columns = clamp(Math.max(wide, usual <= COLUMNS.phone ? 2 : entries + 1), 1, usual);
+  const fitting = clamp(Math.max(wide, usual <= COLUMNS.phone ? 2 : entries + 1), 1, usual);
+  const columns = Math.max(fitting, isExercise ? Math.min(entries + 1, Math.floor(space / CELL.exercisePitch)) : 0);
   const cell = { width: space / columns - CELL.gap, height: clamp(height - 4, 32, 56) };
   const lanes = starts.map(({ disc, x }, i): LaneLayout => {
     const y = top + i * pitch;

@@ -1,5 +1,6 @@
 /** What Raft's own picture adds to each log: its member's name, a remark, and the indexes that the leader keeps for it. */
 import { present, type ProcessId } from "../../../../../engine/index.ts";
+import { labelOf, type Labels } from "../../../../shared/link/labels.ts";
 import { confPlaceOf, everLed, leaderId } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { logRows } from "../../log/rows.ts";
@@ -11,10 +12,11 @@ import { column, type Piece, place, placeIn, row, words } from "../picture/piece
 import { laneAt } from "../picture/routes.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
 import type { Type } from "../picture/text-fit.ts";
-import { type RegisterLayout, sizeAt } from "./layout.ts";
+import { type RegisterLayout, ROW_NAME, sizeAt } from "./layout.ts";
 import { REGISTER_MESSAGES } from "./messages.ts";
 
 const SMALL: Type = { size: 13 };
+export const LABEL: Type = { size: 13, weight: 500 };
 const BOLD: Type = { size: 15, weight: 700 };
 /** In less room, a remark would break inside a word. */
 const REMARK_ROOM_MIN = 84;
@@ -28,7 +30,12 @@ function fieldMarks(layout: RegisterLayout, pieces: readonly Piece[], box: Box):
   );
 }
 
-export function withRows(scene: SceneContent, layout: RegisterLayout, faces: readonly LogFace[]): LogFace[] {
+export function withRows(
+  scene: SceneContent,
+  layout: RegisterLayout,
+  faces: readonly LogFace[],
+  labels: Labels,
+): LogFace[] {
   const { view, language, ruler, first, logs } = scene;
   const rows = logRows(view, language, first);
   return faces.map((face, lane) => {
@@ -44,7 +51,12 @@ export function withRows(scene: SceneContent, layout: RegisterLayout, faces: rea
     const known = countEnd > tail.x ? [] : fields.filter(({ text }) => text !== "–");
     const indexes = known.map(({ text }) => words(ruler, text, SMALL, "ink"));
     const marks = [
-      ...placeIn(layout.ring && words(ruler, face.id, BOLD, "ink"), { ...box, width: layout.log.x - box.x }),
+      ...placeIn(layout.ring && words(ruler, face.id, BOLD, "ink"), { ...box, width: ROW_NAME }),
+      ...placeIn(
+        layout.ring && words(ruler, labelOf(labels, face.id), LABEL, "ink-2"),
+        { ...box, x: box.x + ROW_NAME },
+        "start",
+      ),
       ...(filled > 0 ? face.marks : []),
       ...placeIn(hasRemark && words(ruler, note, SMALL, "ink-2", { room, lines: 2 }), { ...box, x }, "start"),
       ...(layout.ring ? fieldMarks(layout, indexes, tail) : placeIn(column(0, ...indexes), tail)),

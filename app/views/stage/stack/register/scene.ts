@@ -1,6 +1,9 @@
 /** One moment of Raft's own picture. */
+import { labelOf, type Labels } from "../../../../shared/link/labels.ts";
 import { shorten } from "../../../../shared/shorten.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { RAFT_MESSAGES } from "../../raft/messages.ts";
+import type { CellContent, LogContent, MemberContent } from "../picture/content.ts";
 import { wireContents } from "../picture/link-content.ts";
 import type { Mark } from "../picture/marks.ts";
 import type { Moment } from "../picture/moment.ts";
@@ -10,20 +13,27 @@ import { type Faces, type RaftFaces, type Scene, withRaft } from "../picture/sce
 import type { Ruler } from "../picture/text-fit.ts";
 import { type ClientFace, clientFace } from "./client-face.ts";
 import type { RegisterCounts, RegisterLayout } from "./layout.ts";
+import { REGISTER_MESSAGES } from "./messages.ts";
 import { sideMarks, withoutCrossings, withRingNotes } from "./ring-faces.ts";
-import { rowsHeadMarks, withRows } from "./row-faces.ts";
+import { LABEL, rowsHeadMarks, withRows } from "./row-faces.ts";
 import { slowLinksFace } from "./slow-links.ts";
 import { VALUE_SHOWN } from "./step-text.ts";
 
 /** A longer log has no room to spare for long values. */
 const VALUES_MEASURED = 12;
+/** A narrower cell has no room for the word. */
+const NO_OP_FROM = 44;
 
 export interface RegisterScene extends Scene {
   readonly layout: RegisterLayout;
   readonly faces: Faces & { readonly callers: readonly ClientFace[] };
 }
 
-export function registerCounts({ memberIds, clientIds, members, logs }: Mirror, ruler: Ruler): RegisterCounts {
+export function registerCounts(
+  { memberIds, clientIds, members, logs }: Mirror,
+  ruler: Ruler,
+  labels: Labels = [],
+): RegisterCounts {
   const values = [...logs.values()].flatMap(({ cells }) => cells.slice(-VALUES_MEASURED));
   const widths = values.flatMap(({ kind, label }) =>
     kind === "config" ? [] : ruler.roomFor(shorten(label, VALUE_SHOWN), { size: 13, weight: 700 }),
@@ -33,10 +43,15 @@ export function registerCounts({ memberIds, clientIds, members, logs }: Mirror, 
     clients: clientIds.length,
     entries: Math.max(0, ...Array.from(members.values(), ({ lastIndex }) => lastIndex)),
     valueWidth: Math.max(0, ...widths),
+    labelWidth: Math.max(0, ...labels.map((label) => (label ? ruler.roomFor(label, LABEL) + 8 : 0))),
   };
 }
 
-export function registerSceneOf(moment: Moment & Pick<RegisterScene, "layout">, options: SceneOptions): RegisterScene {
+export function registerSceneOf(
+  moment: Moment & Pick<RegisterScene, "layout">,
+  options: SceneOptions,
+  labels: Labels = [],
+): RegisterScene {
   const { view, layout } = moment;
   const clients = view.clientIds.flatMap((id) => view.clients.get(id) ?? []);
   const callers = clients.map((client, i) => clientFace(moment, client, boxAt(layout.cards, i)));
@@ -45,6 +60,8 @@ export function registerSceneOf(moment: Moment & Pick<RegisterScene, "layout">, 
   const whole = raftContent(moment, options);
   const content = {
     ...whole,
+    members: whole.members.map((member) => withLabel(member, labelOf(labels, member.id))),
+    logs: labels.length > 0 ? whole.logs.map((log) => asExercise(log, moment)) : whole.logs,
     links: withoutCrossings(whole, options.pointed),
     places,
     wires: wireContents(view, places, layout, idle),
@@ -55,12 +72,30 @@ export function registerSceneOf(moment: Moment & Pick<RegisterScene, "layout">, 
       lanes: { marks: layout.ring ? [...sideMarks(content), ...raft.lanes.marks.map(asRow)] : raft.lanes.marks },
       origins: { marks: rowsHeadMarks(content, layout) },
       members: layout.ring ? withRingNotes(content, raft, layout.votes.x - 2) : raft.members,
-      logs: withRows(content, layout, raft.logs),
+      logs: withRows(content, layout, raft.logs, labels),
     };
     return { ...own, signs: { marks: [...slowLinksFace(content, own).marks, ...raft.signs.marks] } };
   };
   const scene = withRaft(content, { clients: null, store: null }, [...places.values(), layout.votes], adapt);
   return { ...scene, layout, faces: { ...scene.faces, callers } };
+}
+
+/** A label gives way to a more urgent note, because the ring's row has it too. */
+function withLabel(member: MemberContent, label: string): MemberContent {
+  if (label === "") return member;
+  const note = member.note ?? { wordings: [label], tone: "plain" };
+  return { ...member, label: `${member.label}, ${label}`, note };
+}
+
+/** A given entry has no value but its term, so that stands in the value's place. */
+function asExercise(log: LogContent, { layout, language: { lang } }: Moment): LogContent {
+  const cells = log.cells.map((cell): CellContent => {
+    if (cell.name === `t${cell.term}`)
+      return { ...cell, verb: REGISTER_MESSAGES[lang].termWord, name: String(cell.term) };
+    const isCut = cell.name === RAFT_MESSAGES[lang].noOp && layout.log.cell.width < NO_OP_FROM;
+    return isCut ? { ...cell, name: "", glyph: "crown" } : cell;
+  });
+  return { ...log, cells };
 }
 
 /** A lane begins with a half circle around its disc, and a row has no disc. */

@@ -15,6 +15,8 @@ const longestLogIn = memoized(({ views }: Replay): number =>
 
 export const registerScenes: SceneMaker<RegisterScene> = (moment, room, language, ruler) => {
   const { view, model, options } = replayedCause(registerStack, moment, language);
-  const layout = registerLayout(room, { ...registerCounts(view, ruler), entries: longestLogIn(moment.replay) });
-  return { scene: registerSceneOf({ view, model, layout, language, ruler }, options), incident: null };
+  const labels = moment.staging?.paperNames;
+  const counts = { ...registerCounts(view, ruler, labels), entries: longestLogIn(moment.replay) };
+  const layout = registerLayout(room, { ...counts, isExercise: labels !== undefined });
+  return { scene: registerSceneOf({ view, model, layout, language, ruler }, options, labels), incident: null };
 };

@@ -1,0 +1,101 @@
+/** The form in which a teacher types the logs of an exercise. */
+import { type FormEvent, useEffect, useId, useRef, useState } from "react";
+import { create } from "zustand";
+import { useMessages } from "../../../i18n/store.ts";
+import { startFromLogs } from "../../../playback/live/stack.ts";
+import { FIRST_SPEC } from "../../../playback/live/subjects.ts";
+import { usePlayer, useRunState } from "../../../playback/live/use.ts";
+import { readStored, writeStored } from "../../../shared/storage.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import controls from "../../../shared/ui/controls.module.css";
+import { Dialog } from "../../../shared/ui/dialog.tsx";
+import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import css from "./logs.module.css";
+import { LOGS_MESSAGES } from "./messages.ts";
+import { formatLogs, parseLogs } from "./parse.ts";
+
+const DRAFT_KEY = "lockstep-typed-logs";
+const EXAMPLE = "(a) 1 1 2\n(b) 1 1\n(c) []";
+const FIGURE_7 = `1 1 1 4 4 5 5 6 6 6
+(a) 1 1 1 4 4 5 5 6 6
+(b) 1 1 1 4
+(c) 1 1 1 4 4 5 5 6 6 6 6
+(d) 1 1 1 4 4 5 5 6 6 6 7 7
+(e) 1 1 1 4 4 4 4
+(f) 1 1 1 2 2 2 3 3 3 3 3`;
+
+/** The text outlasts the dialog, and a reload too if the browser has storage. Null until the user types. */
+const useDraft = create<string | null>(() => {
+  const stored = readStored("sessionStorage", DRAFT_KEY);
+  return typeof stored === "string" ? stored : null;
+});
+
+function setDraft(text: string): void {
+  useDraft.setState(text, true);
+  writeStored("sessionStorage", DRAFT_KEY, text);
+}
+
+export default function LogsDialog({ onClose }: { readonly onClose: () => void }) {
+  const messages = useMessages(LOGS_MESSAGES);
+  const { close } = useMessages(CLUSTER_MESSAGES);
+  const player = usePlayer();
+  const { initialLogs = [], timing } = useRunState(({ spec }) => spec.config);
+  const labels = useRunState((state) => state.labels) ?? [];
+  const text = useDraft() ?? formatLogs({ logs: initialLogs, labels });
+  // A line that is still being typed is often wrong, so a problem is an alert only once the user tries to start.
+  const [hasTried, setTried] = useState(false);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const note = useId();
+  useEffect(() => field.current?.focus(), []);
+  const typed = parseLogs(text);
+  const isRefused = hasTried && "why" in typed;
+
+  const start = (event: FormEvent): void => {
+    event.preventDefault();
+    setTried(true);
+    if ("why" in typed) return goToLine(field.current, typed.line);
+    const config = { ...FIRST_SPEC.config, timing, members: typed.logs.length, initialLogs: typed.logs };
+    void startFromLogs(player, { ...FIRST_SPEC, config }, typed.labels);
+    onClose();
+  };
+
+  return (
+    <Dialog title={messages.heading} close={close} onClose={onClose}>
+      <form className={css["form"]} onSubmit={start}>
+        <p>{messages.help}</p>
+        <textarea
+          ref={field}
+          className={controls["input"]}
+          rows={9}
+          wrap="off"
+          value={text}
+          placeholder={EXAMPLE}
+          spellCheck={false}
+          autoCapitalize="off"
+          aria-label={messages.field}
+          aria-invalid={isRefused}
+          aria-describedby={note}
+          onChange={({ target }) => setDraft(target.value)}
+        />
+        <p id={note} className={controls[isRefused ? "problem" : "what"]} role={isRefused ? "alert" : undefined}>
+          {"why" in typed
+            ? messages.problem(typed)
+            : messages.read(typed.logs.length, Math.max(0, ...typed.logs.flat()))}
+        </p>
+        <div className={css["buttons"]}>
+          <Button type="submit" look="solid">
+            {messages.start}
+          </Button>
+          {text.trim() === "" && <Button onClick={() => setDraft(FIGURE_7)}>{messages.figure7}</Button>}
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** The field has no line numbers, so its caret goes to the end of the line. A selection could be typed over. */
+function goToLine(field: HTMLTextAreaElement | null, line: number): void {
+  const end = field?.value.split("\n").slice(0, line).join("\n").length ?? 0;
+  field?.focus();
+  field?.setSelectionRange(end, end);
+}
